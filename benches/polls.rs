@@ -39,7 +39,7 @@ fn measure(span: Millis, rounds: usize) {
             let histories = (0..100).map(|_| played(&scenario, World::new(&scenario)));
             histories.last().expect("there are some")
         });
-        let every = table.turn("played", || played(&scenario, World::with_every_poll(&scenario)));
+        let every = table.turn("played", || played(&scenario, World::with_every_health_check(&scenario)));
         assert!(elided.0 == every.0, "the same log, byte for byte");
         (steps, polls) = (elided.1, every.1 - elided.1);
     }

@@ -174,7 +174,7 @@ impl Losses {
     }
 
     fn at_moment(&self, course: &SweepRun<'_>) -> State {
-        let strikes = if course.is_at_rest() { FaultTiming::AtRest } else { FaultTiming::Next };
+        let strikes = if course.has_cluster_settled() { FaultTiming::AtRest } else { FaultTiming::Next };
         self.state(&course.world, strikes)
     }
 
@@ -213,8 +213,8 @@ impl Model for Losses {
                 course.inject(line, strikes).ok()?;
                 return Some(self.struck(&mut course));
             }
-            (Next::Moment, FaultTiming::AtOnce) => course.finish_moment().expect("it comes to rest"),
-            (Next::Moment, _) => course.next_moment().expect("it comes to rest"),
+            (Next::Moment, FaultTiming::AtOnce) => course.run_events_due_now().expect("it comes to rest"),
+            (Next::Moment, _) => course.run_next_due_events().expect("it comes to rest"),
         }
         Some(self.at_moment(&course))
     }
@@ -259,7 +259,7 @@ impl Steps {
     /// Losses strike at rest, and in a storm wherever a moment is over.
     fn stepped(&self, course: &SweepRun<'_>) -> Between {
         let is_over = course.world.queue.next_due() != Some(course.world.now);
-        let strikes = match is_over && course.is_at_rest() {
+        let strikes = match is_over && course.has_cluster_settled() {
             true => Some(FaultTiming::AtRest),
             false => (is_over && self.losses.mode != Mode::Settled).then_some(FaultTiming::Next),
         };

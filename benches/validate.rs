@@ -125,7 +125,7 @@ fn parse(text: &str) -> Tree {
 
 fn survey(files: &MemoryFiles, document: EstateDocument) -> Survey {
     let mut reader = Reader::new(files);
-    let source = reader.text(ESTATE, None).expect("it can be read");
+    let source = reader.load_text(ESTATE, None).expect("it can be read");
     Survey::build(document, source, &mut reader)
 }
 

@@ -14,7 +14,7 @@ use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::record::{StepOutput, TraceDetailLevel};
-use callboard_sim::step::{simulate_line_at, step_into};
+use callboard_sim::step::{simulate_script_step_at, step_into};
 use callboard_sim::sweep::vocabulary;
 use callboard_sim::world::World;
 use callboard_tests::peers::{Layout, Problem, estate, problem};
@@ -113,7 +113,7 @@ fn settled(scenario: &Scenario, told: &mut StepOutput) -> World {
 /// The steps after the loss of a node.
 fn what_if(scenario: &Scenario, world: &mut World, node: usize, told: &mut StepOutput) -> usize {
     let line = u16::try_from(node).expect("there are 64 at most");
-    simulate_line_at(scenario, world, (line, AT), &mut Nominal, told);
+    simulate_script_step_at(scenario, world, (line, AT), &mut Nominal, told);
     let mut steps = 1;
     while step_into(scenario, world, &mut Nominal, told) {
         steps += 1;

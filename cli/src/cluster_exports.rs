@@ -4,17 +4,19 @@
 use std::path::Path;
 
 use callboard_validator::check;
-use callboard_validator::files::{Files, MemoryFiles, OpenFile, Origin, SHIPPED, resolve};
-use callboard_validator::import::{self, ESTATE, ImportError, Imported, Options};
+use callboard_validator::files::{
+    BUILT_IN_FILE_PREFIX, FileNameOrigin, Files, MemoryFiles, OpenFile, resolve,
+};
+use callboard_validator::import::{self, ESTATE_FILE_NAME, ImportError, Imported, Options};
 
-use crate::disk::{DiskFiles, files_below, name_of, path_from_portable_name, read_to_end};
+use crate::disk::{DiskFiles, files_below, path_from_portable_name, portable_file_name, read_to_end};
 use crate::error::Error;
 use crate::io::Io;
 use crate::text::phrases::quote_argument;
 use crate::text::printable;
 
-/// The last path component in the name of an estate that was imported in memory. It distinguishes the estate
-/// from its export, whose line numbers differ.
+/// The suffix of the virtual file name of an estate that was imported in memory. It tells the estate apart
+/// from the cluster export that it came from, whose line numbers differ.
 const IMPORTED_ESTATE_SUFFIX: &str = "as-imported";
 const MAX_PRINTED_IMPORT_WARNINGS: usize = 5;
 
@@ -28,24 +30,27 @@ impl From<ImportError> for Error {
 }
 
 /// Returns the file at a path, or the files below a folder whose extension a cluster export can have.
-pub(crate) fn list_possible_export_files(path: &Path) -> Vec<(String, Origin)> {
+pub(crate) fn list_possible_export_files(path: &Path) -> Vec<(String, FileNameOrigin)> {
     list_files_with_extensions(path, &import::EXPORT_EXTENSIONS)
 }
 
-fn list_files_with_extensions(path: &Path, extensions: &[&str]) -> Vec<(String, Origin)> {
-    let path = path_from_portable_name(&name_of(path));
+fn list_files_with_extensions(path: &Path, extensions: &[&str]) -> Vec<(String, FileNameOrigin)> {
+    let path = path_from_portable_name(&portable_file_name(path));
     if path.is_dir() {
-        files_below(&path, extensions).iter().map(|file| (name_of(file), Origin::Named)).collect()
+        files_below(&path, extensions)
+            .iter()
+            .map(|file| (portable_file_name(file), FileNameOrigin::Named))
+            .collect()
     } else {
-        vec![(name_of(&path), Origin::Typed)]
+        vec![(portable_file_name(&path), FileNameOrigin::Typed)]
     }
 }
 
 /// Lists the SSIS configuration files and node registry exports in a folder of cluster exports. The imported
 /// estate does not always include them.
 pub(crate) fn list_ssis_and_registry_files(path: &Path, io: &Io<'_>) -> Vec<String> {
-    let is_artefact = |(name, origin): &(String, Origin)| {
-        *origin == Origin::Named
+    let is_artefact = |(name, origin): &(String, FileNameOrigin)| {
+        *origin == FileNameOrigin::Named
             && !import::is_export(io.files.as_ref(), name, *origin)
             && io.files.read_named(name).is_ok_and(|bytes| check::is_input_file(name, bytes))
     };
@@ -59,21 +64,21 @@ pub(crate) fn list_ssis_and_registry_files(path: &Path, io: &Io<'_>) -> Vec<Stri
 /// Imports a path in memory if it is a cluster export or a folder of them. Returns the path's name and the
 /// imported estate.
 pub(crate) fn import_if_export(path: &Path, io: &mut Io<'_>) -> Result<Option<(String, Imported)>, Error> {
-    let typed = name_of(path);
+    let typed = portable_file_name(path);
     // Answers print commands with the estate's name, so that name must be accepted as input too.
     let name = typed
         .strip_suffix(&format!("/{IMPORTED_ESTATE_SUFFIX}"))
         .filter(|_| !path.exists())
         .unwrap_or(&typed)
         .to_owned();
-    let is_estate_input = name.starts_with(SHIPPED)
+    let is_estate_input = name.starts_with(BUILT_IN_FILE_PREFIX)
         || name.to_lowercase().ends_with(".toml")
         || path_from_portable_name(&name).is_dir()
             && !files_below(&path_from_portable_name(&name), &["toml"]).is_empty();
     if is_estate_input {
         return Ok(None);
     }
-    io.keep_input();
+    io.cache_standard_input();
     let files = list_possible_export_files(Path::new(&name));
     if !files.iter().any(|(file, origin)| import::is_export(io.files.as_ref(), file, *origin)) {
         return Ok(None);
@@ -82,7 +87,7 @@ pub(crate) fn import_if_export(path: &Path, io: &mut Io<'_>) -> Result<Option<(S
 }
 
 /// Imports cluster exports into an in-memory estate, without merging an earlier import.
-pub(crate) fn import_in_memory(files: &[(String, Origin)], io: &Io<'_>) -> Result<Imported, Error> {
+pub(crate) fn import_in_memory(files: &[(String, FileNameOrigin)], io: &Io<'_>) -> Result<Imported, Error> {
     let options = Options { windows: io.windows, ..Options::default() };
     Ok(import::import(io.files.as_ref(), files, &options, &|_| Ok(None))?)
 }
@@ -96,7 +101,8 @@ pub(crate) fn read_import_notes(path: &Path, io: &mut Io<'_>) -> Result<import::
 /// Returns true if the bytes are in a format that `import` recognizes.
 pub(crate) fn is_recognized_export(bytes: &[u8]) -> bool {
     let file = MemoryFiles([(String::new(), bytes.to_vec())].into());
-    match import::import(&file, &[(String::new(), Origin::Named)], &Options::default(), &|_| Ok(None)) {
+    match import::import(&file, &[(String::new(), FileNameOrigin::Named)], &Options::default(), &|_| Ok(None))
+    {
         Ok(imported) => imported.is_recognized,
         Err(why) => matches!(why, ImportError::Refused(_)),
     }
@@ -138,7 +144,8 @@ pub(crate) fn add_estate_to_file_reader(
         writeln!(io.err, "callboard: assumed: {}", printable(assumption))?;
     }
     let name = format!("{}/{IMPORTED_ESTATE_SUFFIX}", name.trim_end_matches('/'));
-    let mounted_name = |file: String| if file == ESTATE { name.clone() } else { resolve(&name, &file) };
+    let mounted_name =
+        |file: String| if file == ESTATE_FILE_NAME { name.clone() } else { resolve(&name, &file) };
     let files =
         MemoryFiles(imported.files.0.into_iter().map(|(file, bytes)| (mounted_name(file), bytes)).collect());
     let others = std::mem::replace(&mut io.files, Box::new(DiskFiles));
@@ -154,14 +161,14 @@ struct ImportOverlayFiles<'a> {
 
 impl Files for ImportOverlayFiles<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
-        read_to_end(self, name, Origin::Typed)
+        read_to_end(self, name, FileNameOrigin::Typed)
     }
 
     fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
-        read_to_end(self, name, Origin::Named)
+        read_to_end(self, name, FileNameOrigin::Named)
     }
 
-    fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
+    fn open(&self, name: &str, origin: FileNameOrigin) -> Result<OpenFile<'_>, String> {
         self.imported_files.open(name, origin).or_else(|_| self.fallback_reader.open(name, origin))
     }
 }

@@ -3,15 +3,17 @@
 use std::path::{Path, PathBuf};
 
 use callboard_validator::check;
-use callboard_validator::files::{Files, OpenFile, Origin, SHIPPED};
+use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin, Files, OpenFile};
 use callboard_validator::source::text::decode;
 
 use crate::cluster_exports;
 use crate::disk::write::{self, InterruptedWrite};
-use crate::disk::{STANDARD_INPUT, files_below, name_of, path_from_portable_name, read_to_end, wildcards};
+use crate::disk::{
+    STANDARD_INPUT, files_below, path_from_portable_name, portable_file_name, read_to_end, wildcards,
+};
 use crate::error::Error;
 use crate::io::Io;
-use crate::library::{self, LibraryEntry};
+use crate::library::{self, BuiltInFileOrFolder};
 use crate::text::{count_with_noun, printable};
 
 /// The extensions of the files that are read from a folder.
@@ -29,11 +31,11 @@ pub(crate) enum ResolvedPath {
 impl ResolvedPath {
     /// Resolves a path. A missing file is not an error here; it is reported when it is read.
     pub(crate) fn from_path(path: &Path, io: &mut Io<'_>) -> Result<ResolvedPath, Error> {
-        let name = name_of(path);
-        if let Some(wanted) = name.strip_prefix(SHIPPED) {
+        let name = portable_file_name(path);
+        if let Some(wanted) = name.strip_prefix(BUILT_IN_FILE_PREFIX) {
             let unknown =
                 |help| Error::UnknownName { kind: "shipped file or folder", name: name.clone(), help };
-            return library::find_entry(wanted)
+            return library::find_built_in_entry(wanted)
                 .map(|found| ResolvedPath::from_library_entry(found, ""))
                 .map_err(unknown);
         }
@@ -42,7 +44,10 @@ impl ResolvedPath {
             std::fs::read_dir(path)
                 .map_err(|error| Error::Unreadable { name: name.clone(), why: error.to_string() })?;
             return Ok(ResolvedPath::Folder(
-                files_below(path, &INPUT_FILE_EXTENSIONS).iter().map(|path| name_of(path)).collect(),
+                files_below(path, &INPUT_FILE_EXTENSIONS)
+                    .iter()
+                    .map(|path| portable_file_name(path))
+                    .collect(),
             ));
         }
         if name == STANDARD_INPUT || path.exists() {
@@ -68,26 +73,26 @@ impl ResolvedPath {
     /// Looks up a missing path below `scenarios/` in the built-in library, for files that have moved or are
     /// not checked out.
     fn find_in_library(path: &Path) -> Option<ResolvedPath> {
-        let typed = name_of(path);
-        let absolute = std::path::absolute(path).map(|path| name_of(&path)).unwrap_or_default();
+        let typed = portable_file_name(path);
+        let absolute = std::path::absolute(path).map(|path| portable_file_name(&path)).unwrap_or_default();
         let (folder, path) = library::split_at_library_folder(&typed)
             .or_else(|| library::split_at_library_folder(&absolute))?;
         Some(ResolvedPath::from_library_entry(library::find_by_exact_path(path)?, folder))
     }
 
     /// Converts a built-in file or folder to a resolved path, preferring the copies on disk below `folder`.
-    fn from_library_entry(found: LibraryEntry, folder: &str) -> ResolvedPath {
+    fn from_library_entry(found: BuiltInFileOrFolder, folder: &str) -> ResolvedPath {
         let name = |path: String| {
             let on_disk = format!("{folder}/{path}");
             if !folder.is_empty() && Path::new(&on_disk).is_file() {
                 on_disk
             } else {
-                format!("{SHIPPED}{path}")
+                format!("{BUILT_IN_FILE_PREFIX}{path}")
             }
         };
         match found {
-            LibraryEntry::File(path) => ResolvedPath::File(name(path)),
-            LibraryEntry::Folder(paths) => {
+            BuiltInFileOrFolder::File(path) => ResolvedPath::File(name(path)),
+            BuiltInFileOrFolder::Folder(paths) => {
                 let read = paths.into_iter().filter(|path| has_extension(path, &INPUT_FILE_EXTENSIONS));
                 ResolvedPath::Folder(read.map(name).collect())
             }
@@ -95,7 +100,7 @@ impl ResolvedPath {
     }
 }
 
-/// A file reader for files found by scanning a folder. It opens each as [`Origin::Named`], so that devices,
+/// A file reader for files found by scanning a folder. It opens each as [`FileNameOrigin::Named`], so that devices,
 /// pipes and files outside `--confine-to` are refused.
 pub(crate) struct FolderScanReader<'a>(pub(crate) &'a dyn Files);
 
@@ -104,8 +109,8 @@ impl Files for FolderScanReader<'_> {
         self.0.read_named(name)
     }
 
-    fn open(&self, name: &str, _: Origin) -> Result<OpenFile<'_>, String> {
-        self.0.open(name, Origin::Named)
+    fn open(&self, name: &str, _: FileNameOrigin) -> Result<OpenFile<'_>, String> {
+        self.0.open(name, FileNameOrigin::Named)
     }
 }
 
@@ -128,7 +133,7 @@ pub(crate) fn resolve_file(path: &Path, io: &mut Io<'_>) -> Result<String, Error
     let paths = wildcards::expand_argument(path);
     let [path] = paths.as_slice() else {
         return Err(Error::Unreadable {
-            name: name_of(path),
+            name: portable_file_name(path),
             why: format!("it stands for {} files; name one", paths.len()),
         });
     };
@@ -138,7 +143,7 @@ pub(crate) fn resolve_file(path: &Path, io: &mut Io<'_>) -> Result<String, Error
             let example = files
                 .first()
                 .map_or(String::new(), |file| format!("; name one of its files, such as `{file}`"));
-            Err(Error::Unreadable { name: name_of(path), why: format!("it is a folder{example}") })
+            Err(Error::Unreadable { name: portable_file_name(path), why: format!("it is a folder{example}") })
         }
     }
 }
@@ -149,7 +154,7 @@ pub(crate) fn read_file_bytes(name: &str, io: &Io<'_>) -> Result<Vec<u8>, Error>
 }
 
 /// Reads a file as text, and detects its encoding.
-pub(crate) fn read_text(name: &str, origin: Origin, io: &Io<'_>) -> Result<String, Error> {
+pub(crate) fn read_text(name: &str, origin: FileNameOrigin, io: &Io<'_>) -> Result<String, Error> {
     let unreadable = |why| Error::Unreadable { name: name.to_owned(), why };
     let bytes = read_to_end(io.files.as_ref(), name, origin).map_err(unreadable)?;
     decode(bytes).map(|decoded| decoded.text).map_err(|why| unreadable(format!("{why}; save it as UTF-8")))
@@ -158,7 +163,7 @@ pub(crate) fn read_text(name: &str, origin: Origin, io: &Io<'_>) -> Result<Strin
 /// Keeps the files that callboard can read. Prints how many others, such as a `Cargo.toml`, were skipped.
 pub(crate) fn keep_supported_files(files: Vec<String>, io: &mut Io<'_>) -> Result<Vec<String>, Error> {
     let is_supported = |name: &String| {
-        name.starts_with(SHIPPED)
+        name.starts_with(BUILT_IN_FILE_PREFIX)
             || io.files.read_named(name).map_or(true, |bytes| check::is_input_file(name, bytes))
     };
     let (supported, others): (Vec<String>, Vec<String>) = files.into_iter().partition(is_supported);
@@ -177,7 +182,7 @@ pub(crate) fn has_extension(name: &str, extensions: &[&str]) -> bool {
 
 /// Returns true if the file's extension is that of an HTML page.
 pub(crate) fn is_html_file(path: &Path) -> bool {
-    has_extension(&name_of(path), &["html", "htm"])
+    has_extension(&portable_file_name(path), &["html", "htm"])
 }
 
 /// Removes the temporary files that interrupted runs left next to these paths, and prints a note for each.
@@ -186,7 +191,7 @@ pub(crate) fn remove_stale_temp_files<'a>(
     io: &mut Io<'_>,
 ) -> Result<(), Error> {
     for path in paths {
-        let name = printable(&name_of(path)).into_owned();
+        let name = printable(&portable_file_name(path)).into_owned();
         match write::remove_stale_temp_files(path) {
             None => {}
             Some(InterruptedWrite::BeforeReplace) => {
@@ -210,14 +215,14 @@ pub(crate) fn confined_output_path(folder: &Path, name: &str, io: &Io<'_>) -> Re
     };
     if io.confined_to.as_ref().is_some_and(leads_out) {
         let why = "a link leads out of the folder of `--confine-to`".to_owned();
-        return Err(Error::Unwritable { name: name_of(&path), why });
+        return Err(Error::Unwritable { name: portable_file_name(&path), why });
     }
     Ok(path)
 }
 
 /// Fails if an output path names a built-in `shipped:` file, which is read-only.
 pub(crate) fn ensure_not_built_in(name: &str) -> Result<(), Error> {
-    if !name.starts_with(SHIPPED) {
+    if !name.starts_with(BUILT_IN_FILE_PREFIX) {
         return Ok(());
     }
     let why = "files that ship with callboard are never changed; name a file of your own".to_owned();

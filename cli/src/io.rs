@@ -37,8 +37,15 @@ pub struct Io<'a> {
 }
 
 impl<'a> Io<'a> {
-    /// Creates the environment of the real process, and detects its terminal.
+    /// Former name of [`Io::for_current_process`].
+    #[deprecated(note = "renamed: `for_current_process`")]
+    #[doc(hidden)]
     pub fn process(out: &'a mut dyn Write, err: &'a mut dyn Write) -> Self {
+        Self::for_current_process(out, err)
+    }
+
+    /// Creates the environment of the real process, and detects its terminal.
+    pub fn for_current_process(out: &'a mut dyn Write, err: &'a mut dyn Write) -> Self {
         let watched = io::stderr().is_terminal();
         let (input, output) = (io::stdin(), io::stdout());
         let width = terminal_size::terminal_size_of(&output).map(|(width, _)| usize::from(width.0));
@@ -100,8 +107,15 @@ impl<'a> Io<'a> {
         });
     }
 
-    /// Caches standard input, for commands that read a file more than once.
+    /// Former name of [`Io::cache_standard_input`].
+    #[deprecated(note = "renamed: `cache_standard_input`")]
+    #[doc(hidden)]
     pub fn keep_input(&mut self) {
+        self.cache_standard_input();
+    }
+
+    /// Caches standard input, for commands that read a file more than once.
+    pub fn cache_standard_input(&mut self) {
         let files = std::mem::replace(&mut self.files, Box::new(DiskFiles));
         self.files = Box::new(CachedInput::new(files));
     }

@@ -77,7 +77,7 @@ use disk::DiskFiles;
 use error::Error;
 use exit::Exit;
 use io::Io;
-use library::LibraryOverlayFiles;
+use library::BuiltInOverlayReader;
 
 /// Simulates a Windows failover cluster from files, without touching it
 ///
@@ -165,7 +165,7 @@ impl Command {
 /// Returns the file reader that the commands use: the disk, plus built-in files such as `shipped:k2d`. It can
 /// be passed to [`callboard_validator::check::check`] and related functions.
 pub fn files() -> impl Files {
-    LibraryOverlayFiles(Box::new(DiskFiles))
+    BuiltInOverlayReader(Box::new(DiskFiles))
 }
 
 /// Runs the program with these command-line arguments, the first of which is the program name.

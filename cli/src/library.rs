@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
-use callboard_validator::files::{Files, OpenFile, Origin, SHIPPED, resolve};
+use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin, Files, OpenFile, resolve};
 use callboard_validator::source::Sources;
 use callboard_validator::syntax::nearest::{join_names, nearest};
 use callboard_validator::syntax::tree::{self, Node, Tree};
@@ -28,31 +28,38 @@ const RENAMED_FOLDERS: [(&str, &str); 6] = [
     ("trade-off", "ssis/same-or-separate-role/row-"),
 ];
 
+/// Former name of [`BuiltInFileReader`].
+#[deprecated(note = "renamed: `BuiltInFileReader`")]
+#[doc(hidden)]
+pub use self::BuiltInFileReader as Library;
+
 /// A file reader for the built-in files, named as `shipped:k2d` or as `scenarios/estates/k2d.toml`.
 #[derive(Debug, Clone, Copy)]
-pub struct Library;
+pub struct BuiltInFileReader;
 
-impl Files for Library {
+impl Files for BuiltInFileReader {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
-        shipped_bytes(name).map(<[u8]>::to_vec).ok_or_else(|| "no such file ships with callboard".to_owned())
+        built_in_file_bytes(name)
+            .map(<[u8]>::to_vec)
+            .ok_or_else(|| "no such file ships with callboard".to_owned())
     }
 }
 
 /// A file reader that serves `shipped:` names from the library, and all others from the wrapped reader.
-pub(crate) struct LibraryOverlayFiles<'a>(pub(crate) Box<dyn Files + 'a>);
+pub(crate) struct BuiltInOverlayReader<'a>(pub(crate) Box<dyn Files + 'a>);
 
-impl Files for LibraryOverlayFiles<'_> {
+impl Files for BuiltInOverlayReader<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
-        read_to_end(self, name, Origin::Typed)
+        read_to_end(self, name, FileNameOrigin::Typed)
     }
 
     fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
-        read_to_end(self, name, Origin::Named)
+        read_to_end(self, name, FileNameOrigin::Named)
     }
 
-    fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
-        if name.starts_with(SHIPPED) {
-            Library.open(name, origin)
+    fn open(&self, name: &str, origin: FileNameOrigin) -> Result<OpenFile<'_>, String> {
+        if name.starts_with(BUILT_IN_FILE_PREFIX) {
+            BuiltInFileReader.open(name, origin)
         } else {
             fall_back_to_renamed_file(name, self.0.open(name, origin))
         }
@@ -69,7 +76,7 @@ fn fall_back_to_renamed_file<'a>(
         let former =
             split_at_library_folder(name).map(|(_, path)| resolve_renamed_path(path)).unwrap_or_default();
         match former.as_slice() {
-            [path] => Library.read(&format!("{SHIPPED}{path}")).map(OpenFile::from),
+            [path] => BuiltInFileReader.read(&format!("{BUILT_IN_FILE_PREFIX}{path}")).map(OpenFile::from),
             _ => Err(why),
         }
     })
@@ -77,17 +84,17 @@ fn fall_back_to_renamed_file<'a>(
 
 /// Returns the text of a built-in file; `None` if it does not exist or is not UTF-8.
 pub fn text(name: &str) -> Option<&'static str> {
-    std::str::from_utf8(shipped_bytes(name)?).ok()
+    std::str::from_utf8(built_in_file_bytes(name)?).ok()
 }
 
-fn shipped_bytes(name: &str) -> Option<&'static [u8]> {
-    let path = match name.strip_prefix(SHIPPED) {
+fn built_in_file_bytes(name: &str) -> Option<&'static [u8]> {
+    let path = match name.strip_prefix(BUILT_IN_FILE_PREFIX) {
         // A file opened by its short name resolves relative paths from the library's root.
         Some(path) => path.trim_start_matches("../"),
         None => name.strip_prefix(LIBRARY_FOLDER)?.strip_prefix('/')?,
     };
-    let short = || match find_entry(path) {
-        Ok(LibraryEntry::File(path)) => callboard_scenarios::bytes(&path),
+    let short = || match find_built_in_entry(path) {
+        Ok(BuiltInFileOrFolder::File(path)) => callboard_scenarios::bytes(&path),
         _ => None,
     };
     callboard_scenarios::bytes(path).or_else(short)
@@ -95,7 +102,7 @@ fn shipped_bytes(name: &str) -> Option<&'static [u8]> {
 
 /// The built-in file or folder that a name such as `shipped:k2d` resolves to.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum LibraryEntry {
+pub(crate) enum BuiltInFileOrFolder {
     /// The path of one built-in file, relative to the library's root.
     File(String),
     /// The paths of all built-in files in a folder, relative to the library's root.
@@ -103,11 +110,11 @@ pub(crate) enum LibraryEntry {
 }
 
 /// Resolves a library name, which may omit leading folders and `.toml`. The error suggests valid names.
-pub(crate) fn find_entry(name: &str) -> Result<LibraryEntry, String> {
-    let files = shipped_paths();
+pub(crate) fn find_built_in_entry(name: &str) -> Result<BuiltInFileOrFolder, String> {
+    let files = built_in_file_paths();
     let wanted = name.trim_matches('/').to_lowercase();
     if wanted.is_empty() {
-        return Ok(LibraryEntry::Folder(files.to_vec()));
+        return Ok(BuiltInFileOrFolder::Folder(files.to_vec()));
     }
     let folders = containing_folders(files);
     let entries = folders.iter().chain(files.iter().filter(|_| !name.ends_with('/')));
@@ -119,14 +126,17 @@ pub(crate) fn find_entry(name: &str) -> Result<LibraryEntry, String> {
         move |(match_quality, _)| Some(*match_quality) == best
     });
     match ranked.as_slice() {
-        [(_, entry)] if entry.ends_with('/') => Ok(LibraryEntry::Folder(files_with_prefix(entry, files))),
-        [(_, entry)] => Ok(LibraryEntry::File((*entry).clone())),
+        [(_, entry)] if entry.ends_with('/') => {
+            Ok(BuiltInFileOrFolder::Folder(files_with_prefix(entry, files)))
+        }
+        [(_, entry)] => Ok(BuiltInFileOrFolder::File((*entry).clone())),
         [] => match resolve_renamed_path(&wanted) {
             former if former.is_empty() => Err(suggest_similar_name(&wanted, files, &folders)),
             former => Ok(entry_from_paths(former)),
         },
         several => {
-            let several: Vec<String> = several.iter().map(|(_, entry)| format!("{SHIPPED}{entry}")).collect();
+            let several: Vec<String> =
+                several.iter().map(|(_, entry)| format!("{BUILT_IN_FILE_PREFIX}{entry}")).collect();
             Err(format!("it could be {}", join_names(several.iter().map(String::as_str))))
         }
     }
@@ -161,10 +171,10 @@ fn name_match_quality(entry: &str, wanted: &str) -> Option<NameMatchQuality> {
 
 /// Returns a built-in file with its relative references rewritten to `shipped:` names, so that the copy works
 /// in any folder. The error suggests valid names.
-pub(crate) fn copy_with_shipped_references(name: &str) -> Result<Vec<u8>, String> {
-    let path = match find_entry(name)? {
-        LibraryEntry::File(path) => path,
-        LibraryEntry::Folder(files) => {
+pub(crate) fn relocatable_built_in_copy(name: &str) -> Result<Vec<u8>, String> {
+    let path = match find_built_in_entry(name)? {
+        BuiltInFileOrFolder::File(path) => path,
+        BuiltInFileOrFolder::Folder(files) => {
             return Err(format!(
                 "it is a folder of {}",
                 join_names(files.iter().map(|path| short_file_name(path)))
@@ -177,7 +187,11 @@ pub(crate) fn copy_with_shipped_references(name: &str) -> Result<Vec<u8>, String
     };
     let rewrite_reference = |word: &str| {
         let file = resolve(&path, word);
-        if callboard_scenarios::bytes(&file).is_some() { format!("{SHIPPED}{file}") } else { word.to_owned() }
+        if callboard_scenarios::bytes(&file).is_some() {
+            format!("{BUILT_IN_FILE_PREFIX}{file}")
+        } else {
+            word.to_owned()
+        }
     };
     // After splitting at quotation marks, every second part is the content of a string.
     let line = |line: &str| {
@@ -191,10 +205,10 @@ pub(crate) fn copy_with_shipped_references(name: &str) -> Result<Vec<u8>, String
 
 /// Finds a built-in file or folder by its exact path below `scenarios/`, or by the path that it had before it
 /// was moved.
-pub(crate) fn find_by_exact_path(path: &str) -> Option<LibraryEntry> {
-    let files = shipped_paths();
+pub(crate) fn find_by_exact_path(path: &str) -> Option<BuiltInFileOrFolder> {
+    let files = built_in_file_paths();
     if files.iter().any(|file| file == path) {
-        return Some(LibraryEntry::File(path.to_owned()));
+        return Some(BuiltInFileOrFolder::File(path.to_owned()));
     }
     let folder = if path.is_empty() { String::new() } else { format!("{path}/") };
     let found = match files_with_prefix(&folder, files) {
@@ -203,11 +217,15 @@ pub(crate) fn find_by_exact_path(path: &str) -> Option<LibraryEntry> {
         }
         found => found,
     };
-    Some(LibraryEntry::Folder(found))
+    Some(BuiltInFileOrFolder::Folder(found))
 }
 
-fn entry_from_paths(mut paths: Vec<String>) -> LibraryEntry {
-    if paths.len() == 1 { LibraryEntry::File(paths.remove(0)) } else { LibraryEntry::Folder(paths) }
+fn entry_from_paths(mut paths: Vec<String>) -> BuiltInFileOrFolder {
+    if paths.len() == 1 {
+        BuiltInFileOrFolder::File(paths.remove(0))
+    } else {
+        BuiltInFileOrFolder::Folder(paths)
+    }
 }
 
 /// Returns the current paths of the files that a former file or folder path referred to.
@@ -217,10 +235,10 @@ fn resolve_renamed_path(path: &str) -> Vec<String> {
     let mut found = Vec::new();
     for (old, current_prefix) in RENAMED_FOLDERS {
         if old == path || old.starts_with(&within) {
-            found.extend(files_with_prefix(current_prefix, shipped_paths()));
+            found.extend(files_with_prefix(current_prefix, built_in_file_paths()));
         } else if old == folder {
             found.extend(
-                files_with_prefix(current_prefix, shipped_paths())
+                files_with_prefix(current_prefix, built_in_file_paths())
                     .into_iter()
                     .filter(|file| short_file_name(file) == short_file_name(name)),
             );
@@ -245,10 +263,10 @@ pub(crate) fn split_at_library_folder(name: &str) -> Option<(&str, &str)> {
 
 /// Returns the paths of all built-in files. The list is cached, because every `shipped:` name is looked up in
 /// it.
-fn shipped_paths() -> &'static [String] {
-    static SHIPPED_PATHS: LazyLock<Vec<String>> =
+fn built_in_file_paths() -> &'static [String] {
+    static BUILT_IN_PATHS: LazyLock<Vec<String>> =
         LazyLock::new(|| callboard_scenarios::files().into_iter().map(|file| file.path).collect());
-    &SHIPPED_PATHS
+    &BUILT_IN_PATHS
 }
 
 fn files_with_prefix(folder: &str, files: &[String]) -> Vec<String> {
@@ -270,21 +288,22 @@ fn suggest_similar_name(wanted: &str, files: &[String], folders: &BTreeSet<Strin
         files.iter().filter(|file| !file.starts_with(LESSONS_FOLDER)).map(|file| short_file_name(file));
     let known = names.chain(folders.iter().map(|folder| short_file_name(folder)));
     match nearest(short_file_name(wanted), known) {
-        Some(near) => format!("did you mean `{SHIPPED}{near}`?"),
+        Some(near) => format!("did you mean `{BUILT_IN_FILE_PREFIX}{near}`?"),
         None => {
             let top = folders.iter().filter(|folder| folder.matches('/').count() == 1);
             let top: Vec<String> =
-                top.map(|folder| format!("{SHIPPED}{}", short_file_name(folder))).collect();
+                top.map(|folder| format!("{BUILT_IN_FILE_PREFIX}{}", short_file_name(folder))).collect();
             format!("these folders ship with callboard: {}", join_names(top.iter().map(String::as_str)))
         }
     }
 }
 
 /// Converts a repository path to the shortest `shipped:` name that resolves to the same file.
-pub(crate) fn shipped_name(name: &str) -> String {
+pub(crate) fn shortest_built_in_name(name: &str) -> String {
     let path = name.strip_prefix(LIBRARY_FOLDER).map_or(name, |path| path.trim_start_matches('/'));
-    let by_short_name = find_entry(short_file_name(path)) == Ok(LibraryEntry::File(path.to_owned()));
-    format!("{SHIPPED}{}", if by_short_name { short_file_name(path) } else { path })
+    let by_short_name =
+        find_built_in_entry(short_file_name(path)) == Ok(BuiltInFileOrFolder::File(path.to_owned()));
+    format!("{BUILT_IN_FILE_PREFIX}{}", if by_short_name { short_file_name(path) } else { path })
 }
 
 /// Returns the last component of a path, without `.toml`.
@@ -294,8 +313,13 @@ fn short_file_name(path: &str) -> &str {
     name.strip_suffix(".toml").unwrap_or(name)
 }
 
+/// Former name of [`cited_sources_per_scenario`].
+#[deprecated(note = "renamed: `cited_sources_per_scenario`")]
+#[doc(hidden)]
+pub use self::cited_sources_per_scenario as sources;
+
 /// Returns the path and the `sources` list of each built-in scenario and lesson that has one.
-pub fn sources() -> Vec<(String, Vec<String>)> {
+pub fn cited_sources_per_scenario() -> Vec<(String, Vec<String>)> {
     callboard_scenarios::files().iter().filter_map(read_cited_source_ids).collect()
 }
 

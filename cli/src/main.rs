@@ -13,7 +13,7 @@ static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 fn main() -> ExitCode {
     let mut out = IgnoreBrokenPipe::new(anstream::stdout().lock());
     let mut err = IgnoreBrokenPipe::new(anstream::stderr());
-    let mut io = callboard::io::Io::process(&mut out, &mut err);
+    let mut io = callboard::io::Io::for_current_process(&mut out, &mut err);
     match callboard::run(std::env::args_os(), &mut io) {
         callboard::exit::Exit::YourTurn => std::process::exit(3010),
         exit => exit.into(),

@@ -20,7 +20,7 @@ pub struct WhatIfSequence {
     /// The estate and all script steps. In a batch of steps that waits for the cluster to settle, times are
     /// relative to the start of the batch.
     pub scenario: Scenario,
-    /// The batches of script steps, in execution order.
+    /// The scenario's commands and faults, grouped into batches that start together, in execution order.
     pub turns: Vec<ScriptStepBatch>,
     /// The condition under which the simulation stops.
     pub ends: StopCondition,
@@ -48,12 +48,13 @@ impl WhatIfSequence {
     }
 }
 
-/// A batch of script steps that start together.
+/// A batch of script steps (commands and faults of a scenario) that start together.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ScriptStepBatch {
     /// The time or condition at which these script steps start.
     pub start: BatchStartTime,
-    /// The indexes of this batch's steps in the script, including the steps that end its temporary faults.
+    /// The indexes into the scenario's script of this batch's commands and faults, including the steps that
+    /// end its temporary faults.
     pub lines: Vec<u16>,
 }
 
@@ -80,13 +81,14 @@ pub enum StopCondition {
 /// The result of a what-if simulation.
 #[derive(Debug, Clone)]
 pub struct WhatIfSequenceOutcome {
-    /// The state just before the first script step.
+    /// The state of the simulated cluster just before the first scripted command or fault.
     pub before: World,
     /// The start time of each batch of script steps that the simulation reached.
     pub starts: Vec<SimTime>,
-    /// The trace, outages and final state.
+    /// The simulated run: its trace of events, its outages and the final state of the cluster.
     pub run: Run,
-    /// Whether the cluster had settled when the simulation stopped.
+    /// The activity that remained in the cluster when the simulation stopped, which tells whether it had
+    /// settled.
     pub rest: Quiescence,
 }
 
@@ -130,7 +132,7 @@ pub fn simulate_from_state(
             break;
         }
     }
-    let rest = quiescence::of(&simulation.world);
+    let rest = quiescence::remaining_activity(&simulation.world);
     let run = simulation.into_run();
     Ok(WhatIfSequenceOutcome { before: before.unwrap_or_else(|| run.last.clone()), starts, run, rest })
 }
@@ -148,7 +150,7 @@ fn start_ready_batches(
             BatchStartTime::Settled if is_settled_before_batch(chain, world, starts.len()) => {
                 schedule_batch(chain, turn, world)
             }
-            BatchStartTime::Settled => return check_no_missed_start(chain, world, starts.len()),
+            BatchStartTime::Settled => return check_later_batches_on_time(chain, world, starts.len()),
         };
         if starts.last().is_some_and(|last| *last > at) {
             return Err(MissedStartError { turn: starts.len(), at });
@@ -160,7 +162,7 @@ fn start_ready_batches(
 
 /// Fails if a later batch of script steps has a fixed start time that would pass while the batch at index
 /// `waiting` still waits for the cluster to settle.
-fn check_no_missed_start(
+fn check_later_batches_on_time(
     chain: &WhatIfSequence,
     world: &World,
     waiting: usize,
@@ -192,16 +194,16 @@ fn schedule_batch(chain: &WhatIfSequence, turn: &ScriptStepBatch, world: &mut Wo
     start
 }
 
-/// Whether the cluster has settled and no script step is pending.
+/// Whether no node, group or resource is changing its state, and no scripted command or fault is pending.
 fn is_settled(world: &World) -> bool {
-    quiescence::of(world) < Quiescence::UnderWay
+    quiescence::remaining_activity(world) < Quiescence::UnderWay
         && !world.queue.has(|event| matches!(event, Event::ScriptStepDue(_)))
 }
 
 /// Whether the cluster has settled and no script step of a batch before the one at index `turn` is pending.
 fn is_settled_before_batch(chain: &WhatIfSequence, world: &World, turn: usize) -> bool {
     let earlier = |line: u16| chain.turns[..turn].iter().any(|turn| turn.lines.contains(&line));
-    quiescence::of(world) < Quiescence::UnderWay
+    quiescence::remaining_activity(world) < Quiescence::UnderWay
         && !world.queue.has(|event| matches!(event, Event::ScriptStepDue(line) if earlier(line)))
 }
 

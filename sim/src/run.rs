@@ -3,12 +3,16 @@
 
 use std::collections::BTreeSet;
 
+/// Former name of [`SplitBrainPeriod`].
+#[deprecated(note = "renamed: `SplitBrainPeriod`")]
+#[doc(hidden)]
+pub use self::SplitBrainPeriod as Overlap;
 use crate::containers::shared::CowIdVec;
 use crate::engine::step::step_into;
 use crate::history::failovers::FailoverLog;
 pub use crate::history::failovers::{Failover, ListenerChange, MissingFailoverInput};
-pub use crate::history::overlaps::Overlap;
 use crate::history::overlaps::SplitBrainLog;
+pub use crate::history::overlaps::SplitBrainPeriod;
 use crate::history::record::{Record, RecordKind, StepOutput};
 use crate::judge::{ExpectationChecker, Judgement};
 use crate::model::assumptions::{Assumption, AssumptionSet};
@@ -47,7 +51,7 @@ pub struct Run {
     /// Whether the run was aborted at [`step_limit`]. Its verdict is then unknown.
     pub given_up: bool,
     /// The periods in which both sides of a network split ran the same role, sorted by start time.
-    pub overlaps: Vec<Overlap>,
+    pub overlaps: Vec<SplitBrainPeriod>,
     /// The failovers of availability groups in order, followed by those still needed at the end.
     pub failovers: Vec<Failover>,
     /// The DNS registration of each availability group listener at the start and at the end.
@@ -88,11 +92,18 @@ impl Run {
     }
 
     /// The SSIS packages that were interrupted, each with its trace record and start time.
-    pub fn lost_work(&self) -> impl Iterator<Item = (&Record, PackageId, SimTime)> {
+    pub fn interrupted_packages(&self) -> impl Iterator<Item = (&Record, PackageId, SimTime)> {
         self.trace.iter().filter_map(|record| match record.what {
             RecordKind::PackageLost { package, since } => Some((record, package, since)),
             _ => None,
         })
+    }
+
+    /// Former name of [`Self::interrupted_packages`].
+    #[deprecated(note = "renamed: `interrupted_packages`")]
+    #[doc(hidden)]
+    pub fn lost_work(&self) -> impl Iterator<Item = (&Record, PackageId, SimTime)> {
+        self.interrupted_packages()
     }
 }
 
@@ -120,7 +131,7 @@ pub fn run_from(start: World, scenario: &Scenario, choices: &mut impl Choices) -
 /// Simulates a scenario including the health checks that find nothing. Tests use it to check that skipping
 /// them changes no result.
 pub fn run_every_poll(scenario: &Scenario, choices: &mut impl Choices) -> Run {
-    run_observed_from_state(World::with_every_poll(scenario), scenario, choices, |_| {})
+    run_observed_from_state(World::with_every_health_check(scenario), scenario, choices, |_| {})
 }
 
 fn run_observed_from_state(

@@ -3,7 +3,7 @@
 //! Whatever comes of them: no panic, a documented exit code, a reason for each refusal, JSON that parses, and no text that
 //! commands a terminal or a build server.
 
-use callboard::library::Library;
+use callboard::library::BuiltInFileReader;
 use callboard_sim::model::verb::{TargetKind, VERBS};
 use callboard_validator::files::{Files, MemoryFiles};
 use callboard_validator::source::text::{Encoding, decode, encode};
@@ -121,7 +121,7 @@ struct Session<'a> {
 impl<'a> Session<'a> {
     fn new(bytes: &'a [u8]) -> Self {
         let shipped = |name: &str| {
-            decode(Library.read(&format!("shipped:estates/{name}")).expect("it ships"))
+            decode(BuiltInFileReader.read(&format!("shipped:estates/{name}")).expect("it ships"))
                 .expect("it is text")
                 .text
         };

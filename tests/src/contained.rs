@@ -8,14 +8,14 @@ use callboard_sim::choices::{ChoicePoint, Choices, Seeded};
 use callboard_sim::event::Event;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::{Millis, SimTime};
-use callboard_sim::sweep::encoding::Encoding;
+use callboard_sim::sweep::encoding::StateEncoder;
 use callboard_sim::sweep::exhaustive::durations;
 use callboard_sim::sweep::{Settings, explore_with_observer};
 use callboard_sim::world::World;
 
 /// The times of those worlds whose canonical state a sweep leaves behind at no moment.
 pub fn unvisited(vocabulary: &Scenario, settings: &Settings, worlds: Vec<World>) -> Vec<SimTime> {
-    let encoding = Encoding::of(&vocabulary.estate);
+    let encoding = StateEncoder::of(&vocabulary.estate);
     let without_script = |mut world: World| {
         world.queue.cancel_all(|event| matches!(event, Event::ScriptStepDue(_)));
         (world.now, encoding.encode(&world))

@@ -9,10 +9,10 @@ use callboard::json::findings::FindingsV1;
 use callboard::json::write_json;
 use callboard::render;
 use callboard_validator::check;
+use callboard_validator::files::FileNameOrigin;
 use callboard_validator::files::Files;
-use callboard_validator::files::Origin;
 use callboard_validator::finding::Report;
-use callboard_validator::import::{ESTATE, Options, import};
+use callboard_validator::import::{ESTATE_FILE_NAME, Options, import};
 use callboard_validator::logs::{Cause, LogSet};
 use callboard_validator::source::Place;
 
@@ -164,15 +164,15 @@ fn lies_inside(place: Place, report: &Report) -> bool {
 fn hold_export(bytes: &[u8]) {
     const SMALL: &str = "Name,Id,NodeWeight,BuildNumber\nALMA1,1,1,17763\nALMA2,2,1,17763\nName,OwnerGroup,ResourceType\nOrders,Orders,Physical Disk\n";
     let files = |name: &str| Ok(if name == "small" { SMALL.as_bytes() } else { bytes }.to_vec());
-    let names = ["ALMA1.txt", "small"].map(|name| (name.to_owned(), Origin::Typed));
+    let names = ["ALMA1.txt", "small"].map(|name| (name.to_owned(), FileNameOrigin::Typed));
     let Ok(mut first) = import(&files, &names, &Options::default(), &|_| Ok(None)) else { return };
-    let estate = first.files.0.get_mut(ESTATE).expect("there is a cluster");
+    let estate = first.files.0.get_mut(ESTATE_FILE_NAME).expect("there is a cluster");
     estate.extend(b"# mine\n");
     let text = String::from_utf8(estate.clone()).expect("an estate is UTF-8");
     assert!(text.parse::<toml::Table>().is_ok(), "{text}");
     let again = import(&files, &names, &Options::default(), &|name| Ok(first.files.0.get(name).cloned()))
         .expect("it was imported before");
-    assert_eq!(String::from_utf8_lossy(&again.files.0[ESTATE]), text);
+    assert_eq!(String::from_utf8_lossy(&again.files.0[ESTATE_FILE_NAME]), text);
 }
 
 /// For any bytes, each incident points at lines that exist and has no cause twice, and `explain` prints only text.

@@ -10,7 +10,7 @@
 
 use std::collections::BTreeSet;
 
-use callboard::disk::{files_below, name_of};
+use callboard::disk::{files_below, portable_file_name};
 use callboard_sim::model::scenario::Scenario;
 use callboard_validator::check;
 
@@ -32,8 +32,10 @@ const GENERATED: [&str; 5] =
 pub fn all_pages() -> Vec<String> {
     let root = workspace();
     let paths = files_below(&root.join("docs"), &["md"]);
-    let mut pages: Vec<String> =
-        paths.iter().map(|path| name_of(path.strip_prefix(&root).expect("it is below the root"))).collect();
+    let mut pages: Vec<String> = paths
+        .iter()
+        .map(|path| portable_file_name(path.strip_prefix(&root).expect("it is below the root")))
+        .collect();
     pages.sort();
     pages
 }

@@ -5,7 +5,7 @@ use std::fmt::Write;
 use callboard_sim::chain::{self, WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::Choices;
 use callboard_validator::survey::script::asked::RequestedAction;
-use callboard_validator::what_if::question;
+use callboard_validator::what_if::read_and_validate;
 
 use crate::Overlay;
 
@@ -101,7 +101,7 @@ pub fn what_if(
     let words = |step: &str| step.split(' ').map(|word| word.replace('_', " ")).collect();
     let asked: Vec<_> =
         steps.iter().map(|step| RequestedAction { words: words(step.as_ref()), at: None }).collect();
-    let question = question(&files_with(estate), "estate.toml", &asked, None);
+    let question = read_and_validate(&files_with(estate), "estate.toml", &asked, None);
     let chain = question.unwrap_or_else(|error| panic!("{error:?}\n{estate}")).chain;
     let outcome = chain::simulate(&chain, choices).expect("the steps are in the order of time");
     (chain, outcome)

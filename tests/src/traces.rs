@@ -3,7 +3,7 @@
 //! Only names, numbers and fixed words are written. No sentence and no `Debug` output of a record is, so rewording a reason
 //! or adding a field changes nothing here.
 
-use callboard::disk::{files_below, name_of};
+use callboard::disk::{files_below, portable_file_name};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ssis::FolderStore;
 use callboard_sim::record::{Record, RecordKind};
@@ -17,7 +17,8 @@ use crate::workspace;
 /// The paths of the shipped scenarios, from the project's root.
 pub fn shipped_scenarios() -> Vec<String> {
     let paths = files_below(&workspace().join("scenarios"), &["toml"]).into_iter();
-    let names = paths.map(|path| name_of(path.strip_prefix(workspace()).expect("it lies in the project")));
+    let names =
+        paths.map(|path| portable_file_name(path.strip_prefix(workspace()).expect("it lies in the project")));
     names.filter(|name| is_scenario_text(&read(name))).collect()
 }
 

@@ -7,7 +7,7 @@
 //!
 //! * [`check::check`] validates an estate, a scenario, an SSIS configuration file or a registry export, and
 //!   returns a [`finding::Report`].
-//! * [`check::scenario`] loads a scenario. [`check::Rehearsal::simulate`] runs it, as `callboard run`
+//! * [`check::scenario`] loads a scenario. [`check::LoadedScenario::simulate`] runs it, as `callboard run`
 //!   does.
 //! * [`check::try_load_scenario`] also loads scenarios whose estate Windows would reject.
 //! * [`import::import`] builds an estate from the exports of a real cluster.

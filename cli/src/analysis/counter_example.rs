@@ -1,21 +1,22 @@
-//! Saves a sweep's counter-example as a scenario file, which breaks the same promise when it is run.
+//! Saves a counter-example (a fault sequence that violates an availability promise of the estate) as a
+//! scenario file that reproduces it.
 
 use std::path::{Component, Path, PathBuf};
 
 use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_validator::check;
-use callboard_validator::files::{Files, SHIPPED};
+use callboard_validator::files::{BUILT_IN_FILE_PREFIX, Files};
 use callboard_validator::finding::Severity;
 use callboard_validator::written;
 
-use crate::disk::name_of;
+use crate::disk::portable_file_name;
 use crate::disk::write::{PendingWrite, WriteError, read_file_to_replace, write_atomically};
 use crate::error::Error;
 
 /// Returns the TOML text of a scenario that reproduces a counter-example (a fault sequence that breaks an
 /// availability promise). The scenario will be stored at `path`, and refers to the estate file `estate`.
 pub fn text(files: &dyn Files, example: &CounterExample, estate: &str, path: &Path) -> String {
-    let estate_path = match estate.starts_with(SHIPPED) {
+    let estate_path = match estate.starts_with(BUILT_IN_FILE_PREFIX) {
         true => estate.to_owned(),
         false => relative_path(path.parent().unwrap_or(Path::new("")), Path::new(estate)),
     };
@@ -25,7 +26,7 @@ pub fn text(files: &dyn Files, example: &CounterExample, estate: &str, path: &Pa
     ];
     let render =
         |expected: &[String]| written::render_scenario(&example.scenario, &estate_path, &comments, expected);
-    let name = name_of(path);
+    let name = portable_file_name(path);
     let text = render(&[]);
     let with_example = FilesWithOverlay { base_files: files, overlay_name: &name, overlay_text: &text };
     let (report, _) = check::try_load_scenario(&with_example, &name);
@@ -68,12 +69,12 @@ fn relative_path(folder: &Path, file: &Path) -> String {
     let climbs = folder_parts.iter().any(|part| matches!(part, Component::ParentDir));
     if folder.is_absolute() != file.is_absolute() || climbs {
         let whole = std::path::absolute(file).unwrap_or_else(|_| file.to_owned());
-        return name_of(&whole);
+        return portable_file_name(&whole);
     }
     let shared = folder_parts.iter().zip(&file_parts).take_while(|(one, other)| one == other).count();
     let up = folder_parts[shared..].iter().map(|_| Component::ParentDir);
     let path: PathBuf = up.chain(file_parts[shared..].iter().copied()).collect();
-    name_of(&path)
+    portable_file_name(&path)
 }
 
 /// Former name of [`numbered_path`].

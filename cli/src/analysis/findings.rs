@@ -6,14 +6,14 @@ use callboard_sim::model::ids::GroupId;
 use callboard_validator::finding::{Finding, Severity};
 
 const MISSING_DISK_DEPENDENCY_RULE: &str = "CLU027";
-const SQL_SERVER_WITHOUT_DISK: &str = "CLU035";
-const REGISTRY_DIFFERS_RULE: &str = "CLU029";
+const SQL_WITHOUT_DISK_RULE: &str = "CLU035";
+const NODE_REGISTRY_MISMATCH_RULE: &str = "CLU029";
 
 /// Returns the findings about a role that fails over successfully in the simulation but may not work on a
 /// real cluster.
 pub(crate) fn unsimulated_problems(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
     findings.iter().filter(|finding| {
-        [MISSING_DISK_DEPENDENCY_RULE, REGISTRY_DIFFERS_RULE].contains(&finding.code)
+        [MISSING_DISK_DEPENDENCY_RULE, NODE_REGISTRY_MISMATCH_RULE].contains(&finding.code)
             && finding.severity > Severity::Info
     })
 }
@@ -23,7 +23,7 @@ pub(crate) fn unsimulated_problems(findings: &[Finding]) -> impl Iterator<Item =
 /// That includes the warning about SQL Server without a disk. An estate may keep its databases on a share,
 /// but an instance that loses its last disk loses its system databases.
 pub(crate) fn is_blocking_finding(finding: &Finding) -> bool {
-    (finding.severity == Severity::Error || finding.code == SQL_SERVER_WITHOUT_DISK)
+    (finding.severity == Severity::Error || finding.code == SQL_WITHOUT_DISK_RULE)
         && finding.acknowledged.is_none()
 }
 
@@ -45,7 +45,11 @@ pub(crate) fn role_of_finding(estate: &Estate, finding: &Finding) -> Option<Grou
 
 /// Returns true if a finding concerns a role that `is_about` accepts. A finding about a file or a node
 /// concerns the SSIS roles, and one about the cluster concerns every role.
-pub(crate) fn concerns_roles(estate: &Estate, finding: &Finding, is_about: &dyn Fn(GroupId) -> bool) -> bool {
+pub(crate) fn finding_concerns_roles(
+    estate: &Estate,
+    finding: &Finding,
+    is_about: &dyn Fn(GroupId) -> bool,
+) -> bool {
     match role_of_finding(estate, finding) {
         Some(role) => is_about(role),
         None => {
@@ -55,7 +59,8 @@ pub(crate) fn concerns_roles(estate: &Estate, finding: &Finding, is_about: &dyn 
     }
 }
 
-/// The findings that only one of two estates has, and that a comparison of simulations would miss.
+/// The validation findings that only one of two compared estates has, and that simulating both would not
+/// reveal.
 #[derive(Default)]
 pub(crate) struct FindingChanges {
     /// The first validation finding about failover that the first estate has and the second one does not.
@@ -64,8 +69,8 @@ pub(crate) struct FindingChanges {
     pub(crate) first_new_finding: Option<Finding>,
     /// The validation errors that only the second of two compared estates has.
     pub(crate) new_errors: Vec<Finding>,
-    /// The resources to exclude from the comparison. An instance that does not depend on its disks would
-    /// appear to survive their loss.
+    /// The resources to leave out when two estates are compared: those of a SQL Server role that lacks a
+    /// dependency on its disks, because it would wrongly appear to survive their loss.
     pub(crate) excluded_resources: Vec<String>,
 }
 

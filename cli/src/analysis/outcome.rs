@@ -7,7 +7,9 @@ use callboard_sim::run::{self, Run, RunVerdict};
 use callboard_sim::verdict::Assessment;
 use callboard_validator::finding::Finding;
 
-use callboard_validator::check::{Refusal, Rehearsal, ScenarioLoadResult, judge_findings, try_load_scenario};
+use callboard_validator::check::{
+    LoadedScenario, Refusal, ScenarioLoadResult, judge_findings, try_load_scenario,
+};
 use callboard_validator::files::Files;
 use callboard_validator::finding::{Report, Severity};
 
@@ -49,7 +51,7 @@ pub enum SimulationResult {
 #[derive(Debug)]
 pub struct SimulatedScenario {
     /// The parsed scenario with its expectations.
-    pub rehearsal: Rehearsal,
+    pub rehearsal: LoadedScenario,
     /// The trace and final state of the simulation.
     pub run: Run,
 }
@@ -164,7 +166,7 @@ impl Outcome {
     }
 }
 
-fn simulate_scenario(rehearsal: Rehearsal, seed: Option<u64>) -> SimulatedScenario {
+fn simulate_scenario(rehearsal: LoadedScenario, seed: Option<u64>) -> SimulatedScenario {
     let run = match seed {
         None => rehearsal.simulate(),
         Some(seed) => run::run(&rehearsal.scenario, &mut Seeded::new(seed)),

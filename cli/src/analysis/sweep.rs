@@ -25,13 +25,13 @@ pub struct SweepResult {
     pub classes: Vec<FaultClass>,
     /// The maximum length of the sweep's fault sequences, and its other search limits.
     pub settings: Settings,
-    /// A scenario whose script lists every fault that the sweep can inject.
+    /// The catalog of all faults that the search may inject, stored as the steps of a scenario.
     pub vocabulary: Scenario,
-    /// The number of faults on unused disk paths that the sweep skipped, because it tests an equivalent
-    /// fault.
+    /// The number of faults that were not simulated because an equivalent one was: losses of a node's path to
+    /// a disk that the node does not own.
     pub skipped_path_faults: usize,
-    /// The additional harm if the witness share, whose site the estate does not state, were in a site that is
-    /// lost.
+    /// The additional harm that the loss of a site would do if the file share witness, whose site the estate
+    /// does not state, were in that site.
     pub witness_site_risk: WitnessSiteRisk,
     /// The faults that interrupt a role, and the broken availability promises, that the sweep found.
     pub found: Exploration,
@@ -50,13 +50,15 @@ pub struct SweepResult {
     pub varied: Option<AssumptionSensitivity>,
 }
 
-/// The additional harm if a witness share of unknown location were in the site that is lost.
+/// The additional harm that the loss of a site would do if the file share witness, whose site the estate does
+/// not state, were in that site.
 #[derive(Debug, Clone, Default)]
 pub struct WitnessSiteRisk {
     /// Whether more resources would stay offline, or more promises would be broken, if the witness share were
     /// in the lost site.
     pub worsens_result: bool,
-    /// The indexes of the promises that break only if the witness share is in the lost site.
+    /// The indexes of the estate's availability promises that are violated only if the file share witness is
+    /// in the lost site.
     pub broken_promises: BTreeSet<usize>,
 }
 
@@ -81,7 +83,9 @@ impl WitnessSiteRisk {
             let points = found.weak_points.iter().filter(|point| point.outage.is_none());
             let of_sites =
                 points.filter_map(|point| match scenario.script[usize::from(point.fault)].action {
-                    Action::SiteLoss(site) if impact::is_used(&scenario.estate, point.resource) => {
+                    Action::SiteLoss(site)
+                        if impact::is_needed_by_clients(&scenario.estate, point.resource) =>
+                    {
                         Some((site, point.resource))
                     }
                     _ => None,
@@ -97,8 +101,8 @@ impl WitnessSiteRisk {
     }
 }
 
-/// Repeats the sweep for every combination of values of the assumptions that influenced it. `first` has the
-/// faults and the result of the original sweep.
+/// Repeats the search of fault sequences for every combination of values of the assumptions (undocumented
+/// values, such as timeouts) that influenced it. `first` holds the original search's faults and result.
 pub(crate) fn sweep_with_other_assumptions(
     files: &dyn Files,
     path: &str,
@@ -124,7 +128,7 @@ pub(crate) fn sweep_with_other_assumptions(
             overlay_name: ASSUMPTION_OVERRIDES_FILE,
             overlay_text: &text,
         };
-        let estate = check::check_patched(&files, path, ASSUMPTION_OVERRIDES_FILE).estate?;
+        let estate = check::check_with_overrides(&files, path, ASSUMPTION_OVERRIDES_FILE).estate?;
         let (fault_scenario, _) = vocabulary::scenario_for_sweep(&estate, classes, settings.faults).ok()?;
         let found = explore(&fault_scenario, settings, stop);
         let knobs = found.knobs.iter().collect();
@@ -132,10 +136,12 @@ pub(crate) fn sweep_with_other_assumptions(
     })
 }
 
-/// The name of the in-memory file that overrides the assumptions.
+/// The name of the in-memory TOML file that sets other values for the assumptions (values that Microsoft does
+/// not document).
 const ASSUMPTION_OVERRIDES_FILE: &str = "assumptions of this sweep";
 
-/// Formats a combination of assumption values as an `[assumptions]` TOML table.
+/// Formats one set of values for the simulator's assumptions (such as undocumented timeouts) as an
+/// `[assumptions]` TOML table.
 fn assumption_overrides_toml(changed: &Combination) -> String {
     let lines = changed.iter().map(|(assumption, value)| match value.parse::<u64>() {
         Ok(number) => format!("{} = {number}\n", assumption.name()),

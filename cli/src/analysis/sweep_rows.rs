@@ -1,5 +1,5 @@
-//! Condenses the weak points of a sweep into a short table. Similar faults share a row, and node and site
-//! faults come first.
+//! Condenses the harmful single faults that `callboard sweep` found into a short table. Similar faults share
+//! a row, and node and site faults come first.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,7 +15,8 @@ use callboard_sim::sweep::weak_points::WeakPoint;
 
 use super::sweep::SweepResult;
 
-/// Minimum number of rows, differing only in roles and outage times, that are merged into one.
+/// The minimum number of similar rows in the table of faults that get merged into one. Rows are similar if
+/// they differ only in roles and outage times.
 const MIN_ROWS_TO_MERGE: usize = 3;
 
 /// The kind of component that a fault affects. The table of a sweep is sorted in this order.
@@ -40,18 +41,20 @@ pub(crate) enum FaultEffect {
 
 /// A table row: a group of faults with the same effect.
 #[derive(Debug, Clone)]
-pub(crate) struct FaultRow<'a> {
-    /// The representative fault of a table row, whose description labels the row.
+pub(crate) struct FaultTableRow<'a> {
+    /// The one fault whose description labels a table row that groups similar faults.
     pub(crate) representative_fault: &'a Action,
     pub(crate) fault_count: usize,
     pub(crate) effect: FaultEffect,
     /// The longest outage that the faults of a row cause, among those that end without a repair.
     pub(crate) longest_outage: Millis,
     /// The roles that at least one fault of the table row interrupts.
-    pub(crate) roles: BTreeSet<GroupId>,
-    /// The most roles that a single fault interrupts; `None` if all faults interrupt the same roles.
+    pub(crate) interrupted_roles: BTreeSet<GroupId>,
+    /// The largest number of roles that any one fault in this table row interrupts; `None` if all its faults
+    /// interrupt the same roles.
     pub(crate) max_roles_per_fault: Option<usize>,
-    /// The only interrupted resource, if the role has another database resource that stays online.
+    /// The only resource that the faults interrupt, if its role has another database resource that stays
+    /// online.
     pub(crate) sole_interrupted_resource: Option<ResourceId>,
     /// Whether only auxiliary services of a database are interrupted, such as its telemetry service.
     pub(crate) affects_only_auxiliary_services: bool,
@@ -59,7 +62,7 @@ pub(crate) struct FaultRow<'a> {
 
 /// The effects of all single faults of a sweep, as table rows.
 pub(crate) struct SingleFaultTable<'a> {
-    pub(crate) rows: Vec<FaultRow<'a>>,
+    pub(crate) rows: Vec<FaultTableRow<'a>>,
 }
 
 impl<'a> SingleFaultTable<'a> {
@@ -71,25 +74,25 @@ impl<'a> SingleFaultTable<'a> {
             let is_loss = matches!(row.representative_fault, Action::NodePowerOff(_) | Action::SiteLoss(_));
             (
                 row.affects_only_auxiliary_services,
-                fault_layer(row.representative_fault),
+                faulted_component_kind(row.representative_fault),
                 row.effect,
                 Reverse(row.longest_outage),
                 !is_loss,
-                Reverse(row.roles.len()),
+                Reverse(row.interrupted_roles.len()),
             )
         });
-        let kind = |row: &FaultRow<'_>| {
+        let kind = |row: &FaultTableRow<'_>| {
             let is_site = matches!(row.representative_fault, Action::SiteLoss(_));
             (
                 row.affects_only_auxiliary_services,
-                fault_layer(row.representative_fault),
+                faulted_component_kind(row.representative_fault),
                 row.effect,
                 is_site,
                 affects_only_other_nodes(estate, row),
             )
         };
         let rows = merge_rows(rows, 2, |row| {
-            (kind(row), row.longest_outage, row.roles.clone(), row.sole_interrupted_resource)
+            (kind(row), row.longest_outage, row.interrupted_roles.clone(), row.sole_interrupted_resource)
         });
         let rows = merge_rows(rows, MIN_ROWS_TO_MERGE, |row| {
             (kind(row), fault_grouping_key(row.representative_fault))
@@ -117,28 +120,30 @@ impl<'a> SingleFaultTable<'a> {
             .map(|row| row.representative_fault)
     }
 
-    fn non_auxiliary_rows(&self) -> impl Iterator<Item = &FaultRow<'a>> {
+    fn non_auxiliary_rows(&self) -> impl Iterator<Item = &FaultTableRow<'a>> {
         self.rows.iter().filter(|row| !row.affects_only_auxiliary_services)
     }
 }
 
 /// Builds one row for each fault and kind of effect.
-fn rows_per_fault(sweep: &SweepResult) -> Vec<FaultRow<'_>> {
+fn rows_per_fault(sweep: &SweepResult) -> Vec<FaultTableRow<'_>> {
     let estate = &sweep.vocabulary.estate;
-    let mut rows: BTreeMap<(u16, FaultEffect), FaultRow<'_>> = BTreeMap::new();
-    for point in sweep.found.weak_points.iter().filter(|point| impact::is_used(estate, point.resource)) {
+    let mut rows: BTreeMap<(u16, FaultEffect), FaultTableRow<'_>> = BTreeMap::new();
+    for point in
+        sweep.found.weak_points.iter().filter(|point| impact::is_needed_by_clients(estate, point.resource))
+    {
         let only = Some(point.resource).filter(|one| shares_role_with_database(estate, *one));
         let is_helper = only.is_some_and(|one| {
             !estate.resources[one].is_sql_instance_or_availability_group()
                 && estate.intended_config(one).is_none()
         });
-        for (harm, longest) in weak_point_effects(point) {
-            let row = rows.entry((point.fault, harm)).or_insert_with(|| FaultRow {
+        for (harm, longest) in fault_effects_with_durations(point) {
+            let row = rows.entry((point.fault, harm)).or_insert_with(|| FaultTableRow {
                 representative_fault: &sweep.vocabulary.script[usize::from(point.fault)].action,
                 fault_count: point.alike,
                 effect: harm,
                 longest_outage: longest,
-                roles: BTreeSet::new(),
+                interrupted_roles: BTreeSet::new(),
                 max_roles_per_fault: None,
                 sole_interrupted_resource: only,
                 affects_only_auxiliary_services: true,
@@ -147,14 +152,14 @@ fn rows_per_fault(sweep: &SweepResult) -> Vec<FaultRow<'_>> {
             row.sole_interrupted_resource =
                 row.sole_interrupted_resource.filter(|one| *one == point.resource);
             row.affects_only_auxiliary_services &= is_helper;
-            row.roles.insert(estate.resources[point.resource].group);
+            row.interrupted_roles.insert(estate.resources[point.resource].group);
         }
     }
     rows.into_values().collect()
 }
 
-fn weak_point_effects(point: &WeakPoint) -> impl Iterator<Item = (FaultEffect, Millis)> {
-    let interruption = match (point.outage, point.until_retry) {
+fn fault_effects_with_durations(point: &WeakPoint) -> impl Iterator<Item = (FaultEffect, Millis)> {
+    let interruption = match (point.outage, point.outage_until_retry) {
         (Some(outage), _) => (FaultEffect::Outage, outage),
         (None, Some(outage)) => (FaultEffect::OfflineUntilRetry, outage),
         (None, None) => (FaultEffect::OfflineUntilRepaired, Millis::ZERO),
@@ -162,15 +167,16 @@ fn weak_point_effects(point: &WeakPoint) -> impl Iterator<Item = (FaultEffect, M
     point.wrong.map(|_| (FaultEffect::WrongConfiguration, Millis::ZERO)).into_iter().chain([interruption])
 }
 
-/// Merges rows with equal keys into the first of them, if at least `least` rows have that key.
+/// Merges the table rows that have the same key into the first of them, but only in groups of `least` or more
+/// rows.
 fn merge_rows<'a, K: Ord>(
-    rows: Vec<FaultRow<'a>>,
+    rows: Vec<FaultTableRow<'a>>,
     least: usize,
-    key: impl Fn(&FaultRow<'a>) -> K,
-) -> Vec<FaultRow<'a>> {
+    key: impl Fn(&FaultTableRow<'a>) -> K,
+) -> Vec<FaultTableRow<'a>> {
     let mut counts: BTreeMap<K, usize> = BTreeMap::new();
     rows.iter().for_each(|row| *counts.entry(key(row)).or_default() += 1);
-    let (mut firsts, mut kept): (BTreeMap<K, usize>, Vec<FaultRow<'a>>) = (BTreeMap::new(), Vec::new());
+    let (mut firsts, mut kept): (BTreeMap<K, usize>, Vec<FaultTableRow<'a>>) = (BTreeMap::new(), Vec::new());
     for row in rows {
         let key = key(&row);
         match firsts.get(&key) {
@@ -186,21 +192,24 @@ fn merge_rows<'a, K: Ord>(
     kept
 }
 
-impl FaultRow<'_> {
-    fn merge(&mut self, other: FaultRow<'_>) {
-        if self.max_roles_per_fault.is_some() || self.roles != other.roles {
-            self.max_roles_per_fault =
-                Some(self.max_roles_per_fault.unwrap_or(self.roles.len()).max(other.roles.len()));
+impl FaultTableRow<'_> {
+    fn merge(&mut self, other: FaultTableRow<'_>) {
+        if self.max_roles_per_fault.is_some() || self.interrupted_roles != other.interrupted_roles {
+            self.max_roles_per_fault = Some(
+                self.max_roles_per_fault
+                    .unwrap_or(self.interrupted_roles.len())
+                    .max(other.interrupted_roles.len()),
+            );
         }
         self.fault_count += other.fault_count;
         self.longest_outage = self.longest_outage.max(other.longest_outage);
         self.sole_interrupted_resource =
             self.sole_interrupted_resource.filter(|one| Some(*one) == other.sole_interrupted_resource);
-        self.roles.extend(other.roles);
+        self.interrupted_roles.extend(other.interrupted_roles);
     }
 }
 
-fn fault_layer(fault: &Action) -> FaultedComponentKind {
+fn faulted_component_kind(fault: &Action) -> FaultedComponentKind {
     match (FaultClass::of(fault), fault.target().0) {
         (
             Some(
@@ -235,12 +244,12 @@ fn shares_role_with_database(estate: &Estate, service: ResourceId) -> bool {
         .any(|other| *other != service && estate.resources[*other].is_sql_instance_or_availability_group())
 }
 
-/// Returns true if a short interruption of a node affects only roles on other nodes. That is surprising, so
-/// it gets its own row.
-fn affects_only_other_nodes(estate: &Estate, row: &FaultRow<'_>) -> bool {
+/// Returns true if a short outage of one node interrupts only roles that run on other nodes. That is
+/// surprising, so such a fault gets its own table row.
+fn affects_only_other_nodes(estate: &Estate, row: &FaultTableRow<'_>) -> bool {
     matches!(
         (row.representative_fault, row.representative_fault.target().0),
         (Action::Interruption { .. }, Object::Node(node))
-            if row.roles.iter().all(|role| estate.groups[*role].owner_node != node)
+            if row.interrupted_roles.iter().all(|role| estate.groups[*role].owner_node != node)
     )
 }

@@ -115,7 +115,7 @@ pub(super) fn merge_faults_with_repairs(mut steps: &[(SimTime, &Action)]) -> Vec
     while let [(from, first), rest @ ..] = steps {
         steps = rest;
         actions.push(match rest {
-            [(to, second), rest @ ..] if first.end().as_ref() == Some(second) => {
+            [(to, second), rest @ ..] if first.action_ending_fault().as_ref() == Some(second) => {
                 steps = rest;
                 Action::Interruption { fault: Box::new((*first).clone()), lasts: to.since(*from) }
             }
@@ -139,7 +139,7 @@ pub(super) fn describe_power_loss_timing(steps: &[(SimTime, &Action)]) -> &'stat
 /// Describes consecutive actions. The drain, restart and resume of one node are shortened to "you patch
 /// NODE".
 pub(super) fn describe_action_sequence(estate: &Estate, mut actions: &[&Action]) -> String {
-    const MAX_PHRASES: usize = 4;
+    const MAX_DESCRIBED_ACTIONS: usize = 4;
     let mut phrases = Vec::new();
     while let [first, rest @ ..] = actions {
         let mut patched = Vec::new();
@@ -163,8 +163,8 @@ pub(super) fn describe_action_sequence(estate: &Estate, mut actions: &[&Action])
             _ => format!("you patch {} in turn", join_list(patched, "and")),
         });
     }
-    if phrases.len() > MAX_PHRASES {
-        let more = phrases.split_off(MAX_PHRASES - 1).len();
+    if phrases.len() > MAX_DESCRIBED_ACTIONS {
+        let more = phrases.split_off(MAX_DESCRIBED_ACTIONS - 1).len();
         phrases.push(format!("{more} more steps follow"));
     }
     if phrases.is_empty() { "nothing happens".to_owned() } else { join_list(phrases, "and") }

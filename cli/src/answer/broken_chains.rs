@@ -10,14 +10,19 @@ use super::wording::simulation_disclaimer;
 use crate::json::answer::AnswerV1;
 use crate::json::chains::ChainV1;
 use crate::json::chains::wording::format_chain_path;
-use crate::json::diff::{ChainDifferenceV1, DiffV1};
+use crate::json::diff::{CallChainDifferenceV1, DiffV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{join_list, quote_argument, quoted_name, singular_or_plural};
 
 const MAX_LISTED_CHAINS: usize = 2;
 
 fn chain_to_json(estate: &Estate, change: &ChainRegression) -> ChainV1 {
-    ChainV1::from_outcome(estate, &change.route, &change.placement, &change.outcome)
+    ChainV1::from_outcome(
+        estate,
+        &change.route,
+        &change.owners_after_failover,
+        &change.outcome_after_failover,
+    )
 }
 
 /// Describes a chain's result after a failover as a clause, such as `with "Sales" on N2, Anna cannot log on
@@ -32,7 +37,11 @@ pub(crate) fn describe_chain_change(estate: &Estate, change: &ChainRegression) -
 }
 
 fn broken_chain_clause(change: &ChainRegression) -> &'static str {
-    if change.outcome.verdict.is_broken() { "a chain of calls breaks" } else { "a chain of calls may break" }
+    if change.outcome_after_failover.verdict.is_broken() {
+        "a chain of calls breaks"
+    } else {
+        "a chain of calls may break"
+    }
 }
 
 fn fix_chain_advice(file: &str) -> String {
@@ -51,7 +60,10 @@ pub(super) fn report_chain_changes(
         vec![format!("{}: {}", broken_chain_clause(first), describe_chain_change(estate, first))];
     clauses.extend(chain_to_json(estate, first).causes.into_iter().take(1));
     if let others @ [_, ..] = &changes[1..] {
-        let paths = join_list(others.iter().map(|change| format_chain_path(change.route.path())), "and");
+        let paths = join_list(
+            others.iter().map(|change| format_chain_path(change.route.client_and_service_names())),
+            "and",
+        );
         clauses.push(format!("the failover also affects {paths}"));
     }
     answer.to_do.push(fix_chain_advice(file));
@@ -92,7 +104,7 @@ pub(super) fn add_chains_to_sweep(
 }
 
 /// Builds the answer of `diff` for two estates of which at least one has no cluster.
-pub(crate) fn diff_without_cluster(diff: &DiffV1) -> AnswerV1 {
+pub(crate) fn unclustered_diff_answer(diff: &DiffV1) -> AnswerV1 {
     let (a, b) = (&diff.a, &diff.b);
     let mut answer = AnswerV1::new(match diff.settings.is_empty() {
         true => format!("No difference between {a} and {b}."),
@@ -108,7 +120,7 @@ pub(crate) fn diff_without_cluster(diff: &DiffV1) -> AnswerV1 {
 
 /// Prepends to the answer of `diff` the chains of service calls whose result differs.
 pub(crate) fn add_chains_to_diff(answer: &mut AnswerV1, diff: &DiffV1) {
-    const MAX_CHAINS: usize = 5;
+    const MAX_LISTED_DIFFERING_CHAINS: usize = 5;
     if diff.chains.is_empty() {
         return;
     }
@@ -121,8 +133,11 @@ pub(crate) fn add_chains_to_diff(answer: &mut AnswerV1, diff: &DiffV1) {
         count_with_noun(count, "case"),
         singular_or_plural(worse, "is", "are")
     );
-    let lines =
-        diff.chains.iter().take(MAX_CHAINS).map(|chain| format!("- {}", describe_chain_difference(chain)));
+    let lines = diff
+        .chains
+        .iter()
+        .take(MAX_LISTED_DIFFERING_CHAINS)
+        .map(|chain| format!("- {}", describe_chain_difference(chain)));
     // The first sentence would otherwise say that all results are the same.
     let replaced = usize::from(diff.differences.is_empty());
     answer.sentences.splice(..replaced, std::iter::once(lead).chain(lines));
@@ -134,7 +149,7 @@ pub(crate) fn add_chains_to_diff(answer: &mut AnswerV1, diff: &DiffV1) {
     }
 }
 
-fn describe_chain_difference(chain: &ChainDifferenceV1) -> String {
+fn describe_chain_difference(chain: &CallChainDifferenceV1) -> String {
     let owners =
         chain.placement.iter().flatten().map(|(role, node)| format!("{} on {node}", quoted_name(role)));
     let place =

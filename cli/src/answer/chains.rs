@@ -3,15 +3,15 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::call_chain::{ChainVerdict, MAX_FIX_SEARCHES};
-use callboard_validator::files::SHIPPED;
+use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::chains::wording::{format_chain_path, truncate_identifier};
 use crate::json::chains::{ChainFixV1, ChainHopV1, ChainV1};
 use crate::text::phrases::{display_host, join_list, quote_argument, quoted_name, singular_or_plural};
 
-const MAX_ROWS: usize = 10;
-const MAX_CAUSES: usize = 3;
+const MAX_TABLE_ROWS: usize = 10;
+const MAX_LISTED_FAILURE_CAUSES: usize = 3;
 const MAX_ALTERNATIVE_FIXES: usize = 2;
 
 /// Returns the chains of service calls, sorted with the worst result first. If a change to the domain is
@@ -40,17 +40,17 @@ pub(crate) fn chains_answer(file: &str, chains: &[ChainV1], change: Option<&str>
         .map_or_else(|| overview_sentence(chains), |change| Some(describe_domain_change(change, chains)));
     let mut answer = AnswerV1 { sentences: Vec::from_iter(lead), ..AnswerV1::new(String::new()) };
     answer.basis = format!("Simulated from {file}; nothing was changed.");
-    if let Some(name) = file.strip_prefix(SHIPPED) {
+    if let Some(name) = file.strip_prefix(BUILT_IN_FILE_PREFIX) {
         let short = name.rsplit('/').next().unwrap_or(name).trim_end_matches(".toml");
         answer.basis = format!(
             "This is an example. To put in your own names: callboard explain {} --output my.toml",
-            quote_argument(&format!("{SHIPPED}{short}"))
+            quote_argument(&format!("{BUILT_IN_FILE_PREFIX}{short}"))
         );
     }
     let Some(worst) = ranked.first() else { return answer };
     if !worst.causes.is_empty() || ranked.len() == 1 {
         answer.sentences.push(chain_summary(worst));
-        answer.sentences.extend(worst.causes.iter().take(MAX_CAUSES).cloned());
+        answer.sentences.extend(worst.causes.iter().take(MAX_LISTED_FAILURE_CAUSES).cloned());
     }
     answer.sentences.extend(ntlm_note(&ranked).filter(|_| change.is_none()));
     answer.to_do = fix_advice(worst);
@@ -165,13 +165,13 @@ fn fix_advice(chain: &ChainV1) -> Vec<String> {
 
 /// Returns the advice that points to the list of fixes printed below the answer; `None` if the worst chain
 /// has no fix.
-pub(crate) fn pointer_to_fix_list(chains: &[ChainV1]) -> Option<String> {
+pub(crate) fn see_fix_list_advice(chains: &[ChainV1]) -> Option<String> {
     let worst = *rank_worst_first(chains).first().filter(|worst| !worst.fixes.is_empty())?;
     Some(format!("Apply Fix 1 for {}, below.", format_chain_path(worst.path.iter().map(String::as_str))))
 }
 
-/// Describes an alternative fix in one line. If it replaces only the last step of the first fix, the shared
-/// steps are omitted.
+/// Describes in one line another way to fix a broken chain of service calls. If it differs from the
+/// recommended fix only in the last step, the shared steps are omitted.
 fn describe_alternative_fix(chain: &ChainV1, first: &ChainFixV1, fix: &ChainFixV1) -> String {
     let shared =
         first.steps.iter().zip(&fix.steps).take_while(|(one, other)| one.change == other.change).count();
@@ -267,7 +267,7 @@ fn chain_table(ranked: &[&ChainV1]) -> TableV1 {
     };
     let columns: &[&str] =
         if has_roles { &["CHAIN", "WITH", "ARRIVES AS"] } else { &["CHAIN", "ARRIVES AS"] };
-    TableV1::of(columns, ranked.iter().map(row).collect(), MAX_ROWS)
+    TableV1::of(columns, ranked.iter().map(row).collect(), MAX_TABLE_ROWS)
 }
 
 fn short_account_name(account: &str) -> String {

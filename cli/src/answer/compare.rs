@@ -6,12 +6,12 @@ use callboard_sim::trade_off::TradeOffMeasurements;
 use super::wording::{format_access_verdict, simulation_disclaimer};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::comparison::table::Column;
-use crate::json::comparison::{CellV1, ColumnsV1, ComparisonV1, ValueV1};
+use crate::json::comparison::{CellV1, ComparisonV1, ValuePerEstateV1, ValueV1};
 use crate::text::phrases::{display_duration, join_list, quoted_name};
 
-/// The heading of each row of the `compare` table, and the phrase for the way of hosting SSIS that does best
-/// in that row. The last row is not in the JSON result.
-const COMPARISON_ROWS: [(&str, &str); 6] = [
+/// The labels for each row of the `compare` table: its heading, and a phrase that states the advantage of the
+/// best way of hosting SSIS in that row. The last row is not in the JSON result.
+const COMPARISON_ROW_LABELS: [(&str, &str); 6] = [
     ("Clients can manage packages in msdb", "clients can manage packages in msdb"),
     ("Load above a node's capacity, with all nodes up", "nodes are less overloaded"),
     ("Network traffic per package", "there is less network traffic"),
@@ -24,22 +24,25 @@ const COMPARISON_ROWS: [(&str, &str); 6] = [
 ];
 
 /// The text of a table cell, and its score if it can be ranked. A lower score is better.
-type RankedCell = (String, Option<u64>);
+type TableCellWithScore = (String, Option<u64>);
 
-pub(crate) fn comparison_answer(columns: &ColumnsV1<Column>, result: &ComparisonV1) -> AnswerV1 {
-    let mut rows: Vec<Vec<RankedCell>> =
-        result.rows.iter().map(|row| row.cells.named().map(|(_, one)| ranked_cell(one)).collect()).collect();
+pub(crate) fn comparison_answer(columns: &ValuePerEstateV1<Column>, result: &ComparisonV1) -> AnswerV1 {
+    let mut rows: Vec<Vec<TableCellWithScore>> = result
+        .rows
+        .iter()
+        .map(|row| row.cells.named().map(|(_, one)| table_cell_with_score(one)).collect())
+        .collect();
     rows.push(columns.named().map(|(_, column)| sql_outage_cell(&column.measured)).collect());
     let mut answer = AnswerV1::new(String::new());
     answer.table = TableV1::of(
         &[""],
         rows.iter()
-            .zip(COMPARISON_ROWS)
+            .zip(COMPARISON_ROW_LABELS)
             .map(|(cells, (heading, _))| {
                 [heading.to_owned()].into_iter().chain(cells.iter().map(|(text, _)| text.clone())).collect()
             })
             .collect(),
-        COMPARISON_ROWS.len(),
+        COMPARISON_ROW_LABELS.len(),
     );
     answer.sentences.clear();
     for (at, (_, estate)) in result.estates.named().enumerate() {
@@ -48,13 +51,13 @@ pub(crate) fn comparison_answer(columns: &ColumnsV1<Column>, result: &Comparison
             "different-group" => ("OWN ROLE", "in a role of its own"),
             _ => ("NOT CLUSTERED", "outside the cluster"),
         };
-        let is_best = |cells: &[RankedCell]| {
+        let is_best = |cells: &[TableCellWithScore]| {
             let ranks = || cells.iter().filter_map(|(_, rank)| *rank);
             cells[at].1 == ranks().min() && ranks().min() != ranks().max()
         };
         let strengths = join_list(
             rows.iter()
-                .zip(COMPARISON_ROWS)
+                .zip(COMPARISON_ROW_LABELS)
                 .filter(|(cells, _)| is_best(cells))
                 .map(|(_, (_, strength))| strength.to_owned()),
             "and",
@@ -86,7 +89,7 @@ pub(crate) fn comparison_answer(columns: &ColumnsV1<Column>, result: &Comparison
     answer
 }
 
-fn ranked_cell(cell: &CellV1) -> RankedCell {
+fn table_cell_with_score(cell: &CellV1) -> TableCellWithScore {
     let (text, rank) = match (&cell.value, cell.unit) {
         (ValueV1::Word(verdict), "verdict") => {
             (format_access_verdict(verdict), Some(u64::from(verdict != "allowed")))
@@ -107,7 +110,7 @@ fn ranked_cell(cell: &CellV1) -> RankedCell {
     if cell.assumed && cell.unit != "ms" { (text + " (assumed)", None) } else { (text, rank) }
 }
 
-fn sql_outage_cell(measured: &TradeOffMeasurements) -> RankedCell {
+fn sql_outage_cell(measured: &TradeOffMeasurements) -> TableCellWithScore {
     let moves = measured.moves.iter().flatten().filter(|one| one.refused.is_none());
     moves
         .map(|assessed_move| assessed_move.sql_down)

@@ -7,12 +7,12 @@ use super::wording::{format_access_verdict, simulation_disclaimer, spell_out_sta
 use crate::analysis::difference::comparison::UnmatchedItemKind;
 use crate::analysis::difference::summary::{ChangeDirection, ChangeRow, ComparedValue, ComparisonSummary};
 use crate::json::answer::{AnswerV1, TableV1};
-use crate::json::diff::{DiffV1, SettingV1};
+use crate::json::diff::{DiffV1, SettingDifferenceV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_duration, join_list, quoted_name, singular_or_plural, truncate_chars};
 
-const MAX_ROWS: usize = 14;
-const MAX_SETTINGS: usize = 5;
+const MAX_TABLE_ROWS: usize = 14;
+const MAX_LISTED_CHANGED_SETTINGS: usize = 5;
 
 pub(crate) fn diff_answer(diff: &DiffV1, summary: &ComparisonSummary) -> AnswerV1 {
     let compared =
@@ -60,8 +60,8 @@ pub(crate) fn diff_answer(diff: &DiffV1, summary: &ComparisonSummary) -> AnswerV
     answer.sentences.extend(describe_changed_settings(&diff.settings));
     answer.table = TableV1::of(
         &["", "WHAT", "BEFORE", "AFTER", "WHEN"],
-        summary.rows.iter().map(table_row).collect(),
-        MAX_ROWS,
+        summary.rows.iter().map(change_table_row).collect(),
+        MAX_TABLE_ROWS,
     );
     if summary.worse_case_count > 0 {
         answer.to_do.push("Check the rows marked worse before you make this change.".to_owned());
@@ -71,11 +71,11 @@ pub(crate) fn diff_answer(diff: &DiffV1, summary: &ComparisonSummary) -> AnswerV
 }
 
 /// Returns a heading with the number of changed settings, followed by the first few of them.
-pub(super) fn describe_changed_settings(changed: &[SettingV1]) -> Vec<String> {
+pub(super) fn describe_changed_settings(changed: &[SettingDifferenceV1]) -> Vec<String> {
     let count = changed.len();
     let heading = match count {
         0 => return Vec::new(),
-        1..=MAX_SETTINGS => format!(
+        1..=MAX_LISTED_CHANGED_SETTINGS => format!(
             "{} {}:",
             count_with_noun(count, "setting"),
             singular_or_plural(count, "differs", "differ")
@@ -84,14 +84,14 @@ pub(super) fn describe_changed_settings(changed: &[SettingV1]) -> Vec<String> {
     };
     let lines = changed
         .iter()
-        .take(MAX_SETTINGS)
+        .take(MAX_LISTED_CHANGED_SETTINGS)
         .map(|setting| format!("- {}", describe_changed_setting(setting, 60)));
     std::iter::once(heading).chain(lines).collect()
 }
 
 /// Formats a changed setting on one line, with names and values truncated to `max_chars` characters.
 pub(crate) fn describe_changed_setting(
-    SettingV1 { object, key, a, b }: &SettingV1,
+    SettingDifferenceV1 { object, key, a, b }: &SettingDifferenceV1,
     max_chars: usize,
 ) -> String {
     let object = truncate_chars(object, max_chars);
@@ -103,7 +103,7 @@ pub(crate) fn describe_changed_setting(
     }
 }
 
-fn table_row(row: &ChangeRow) -> Vec<String> {
+fn change_table_row(row: &ChangeRow) -> Vec<String> {
     let direction = match row.direction() {
         ChangeDirection::Worse => "worse",
         ChangeDirection::Better => "better",

@@ -33,8 +33,8 @@ pub(crate) fn add_problems_of_estate(answer: &mut AnswerV1, path: &str, estate: 
     add_problems_and_missing_facts(answer, path, estate, report, &list_unknown_settings(estate));
 }
 
-/// Adds an estate's validation errors, the missing facts in `unread`, and the services that do not work in
-/// its initial state.
+/// Adds to an answer an estate's validation errors, the settings that it does not state (`unread`), and the
+/// services that do not work even without a fault.
 pub(crate) fn add_problems_and_missing_facts(
     answer: &mut AnswerV1,
     path: &str,
@@ -65,8 +65,8 @@ pub(crate) fn add_errors_of_estate(answer: &mut AnswerV1, path: &str, estate: &E
     validation::advise_validate(answer, path, &report.findings);
 }
 
-/// Returns the estate's existing problems as sentences without file paths, for results that are merged on
-/// another computer.
+/// Describes the problems that the estate has even without a fault. The sentences omit file paths, because
+/// `callboard merge` may print them on another computer.
 pub(crate) fn existing_problems_without_paths(estate: &Estate, report: &Report) -> Vec<String> {
     const MAX_UNKNOWN_FACTS: usize = 3;
     let mut answer = AnswerV1::default();
@@ -85,8 +85,8 @@ pub(crate) fn existing_problems_without_paths(estate: &Estate, report: &Report) 
         .collect()
 }
 
-/// Adds the services that are offline or wrongly configured in `world`, limited to those that `is_unreported`
-/// accepts.
+/// Adds to an answer the services that are offline or wrongly configured in the cluster state `world`. Skips
+/// those for which `is_unreported` is false.
 pub(super) fn add_service_problems(
     answer: &mut AnswerV1,
     estate: &Estate,

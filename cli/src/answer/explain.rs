@@ -18,7 +18,7 @@ use crate::json::reasons::VerdictReasonV1;
 use crate::json::state::StatesV1;
 use crate::text::phrases::{display_duration, display_host, quoted_name};
 
-const MAX_ROWS: usize = 16;
+const MAX_TABLE_ROWS: usize = 16;
 
 /// Builds the answer of `explain placement`, and adds the outcome of a simulated move to each candidate node.
 pub(crate) fn placement_answer(
@@ -75,7 +75,8 @@ pub(crate) fn placement_answer(
             node.why.join("; "),
         ]
     };
-    answer.table = TableV1::of(&["NODE", "CHOICE", "WHY"], result.nodes.iter().map(row).collect(), MAX_ROWS);
+    answer.table =
+        TableV1::of(&["NODE", "CHOICE", "WHY"], result.nodes.iter().map(row).collect(), MAX_TABLE_ROWS);
     if let Some((assessment, _)) = &takeover.assessment_and_new_owner {
         unknown::list_missing_facts(
             &mut answer,
@@ -87,7 +88,8 @@ pub(crate) fn placement_answer(
     AnswerV1 { basis: simulation_disclaimer(path), ..answer }
 }
 
-/// Describes the first problem among the effects on one role, as a clause; `None` if there is none.
+/// Describes, as a clause, the first problem that a simulated run causes for a role, such as a failed
+/// resource; `None` if there is none.
 fn describe_first_problem(estate: &Estate, role_effects: &RunEffects) -> Option<String> {
     let failure = role_effects.failed_commands.iter().find_map(|order| match &order.cause {
         Some(CommandFailureCause::ResourceFailed(failure)) => Some(failure),
@@ -180,7 +182,10 @@ pub(crate) fn explain_state_answer(
             .extend(state.due.first().map(|due| format!("Next, at {}: {}.", time(due.at_ms), due.text)));
     }
     let facts = result.states.iter().take(1).flat_map(|state| state.facts.iter().zip(&state.told));
-    answer.table =
-        TableV1::of(&[], facts.map(|(fact, text)| vec![time(fact.t_ms), text.clone()]).collect(), MAX_ROWS);
+    answer.table = TableV1::of(
+        &[],
+        facts.map(|(fact, text)| vec![time(fact.t_ms), text.clone()]).collect(),
+        MAX_TABLE_ROWS,
+    );
     answer
 }

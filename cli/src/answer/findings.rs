@@ -10,7 +10,7 @@ use crate::text::count_with_noun;
 use crate::text::phrases::join_list;
 use crate::text::phrases::singular_or_plural;
 
-const MAX_ROWS: usize = 12;
+const MAX_TABLE_ROWS: usize = 12;
 /// Maximum number of warnings or notes per rule that are listed individually.
 const MAX_LISTED_PER_RULE: usize = 3;
 const MAX_LISTED_ERRORS: usize = 10;
@@ -44,8 +44,8 @@ pub(crate) struct ListedFinding<'a> {
     pub(crate) omitted_findings_summary: Option<String>,
 }
 
-/// Selects the findings for the text output. If a rule has many, only those of the first object per distinct
-/// fix are shown, and the rest are counted.
+/// Selects the validation findings to print. If a rule has many, one object's findings are shown for each
+/// distinct suggested fix, and the rest are only counted.
 pub(crate) fn listed_findings(reports: &[Report]) -> Vec<ListedFinding<'_>> {
     let findings = sorted_findings(reports);
     let mut by_rule: BTreeMap<(Severity, &str), Vec<usize>> = BTreeMap::new();
@@ -127,7 +127,7 @@ pub(crate) fn validation_answer(names: &[String], reports: &[Report]) -> AnswerV
             finding.message.clone(),
         ]
     });
-    answer.table = TableV1::of(&["FINDING", "PLACE", "PROBLEM"], rows.collect(), MAX_ROWS);
+    answer.table = TableV1::of(&["FINDING", "PLACE", "PROBLEM"], rows.collect(), MAX_TABLE_ROWS);
     if let fixes @ 1.. = findings.iter().filter(|(_, finding, _)| !finding.suggestion.is_empty()).count() {
         answer.to_do.push(format!(
             "{} {} an automatic fix: add --suggest to see it.",

@@ -7,15 +7,15 @@ use callboard_sim::model::service::ServiceKind;
 
 use super::wording::{describe_refusal, format_access_verdict, simulation_disclaimer};
 use crate::json::answer::{AnswerV1, TableV1};
-use crate::json::hops::{HopV1, HopsV1};
+use crate::json::hops::{HopsV1, PackageStoreRequestV1};
 use crate::text::phrases::{display_host, join_list, to_sentence, truncate_chars};
 
-const MAX_ROWS: usize = 10;
+const MAX_TABLE_ROWS: usize = 10;
 const MAX_LISTED_ITEMS: usize = 3;
 
 /// The results of one client's access to one package store: first with the roles on their stated nodes, then
 /// on other nodes.
-type PackageStoreAccessResults<'a> = &'a [HopV1];
+type PackageStoreAccessResults<'a> = &'a [PackageStoreRequestV1];
 
 pub(crate) fn package_store_access_answer(path: &str, estate: &Estate, result: &HopsV1) -> AnswerV1 {
     if !estate.services.iter().any(|service| matches!(service.kind, ServiceKind::Ssis { .. })) {
@@ -28,14 +28,15 @@ pub(crate) fn package_store_access_answer(path: &str, estate: &Estate, result: &
     let pairs: Vec<PackageStoreAccessResults<'_>> =
         result.hops.chunk_by(|a, b| (&a.client, &a.target) == (&b.client, &b.target)).collect();
     // The nodes stand in as clients, for somebody who logs on there. The estate's own clients matter more.
-    let is_node = |hop: &HopV1| estate.cluster.nodes.iter().any(|node| node.name == hop.client);
+    let is_node =
+        |hop: &PackageStoreRequestV1| estate.cluster.nodes.iter().any(|node| node.name == hop.client);
     let only_nodes = result.hops.iter().all(is_node);
-    let who = |hop: &HopV1| {
+    let who = |hop: &PackageStoreRequestV1| {
         format!("{} {}", if is_node(hop) { "a user on" } else { "client" }, display_host(&hop.client))
     };
     let asked: Vec<PackageStoreAccessResults<'_>> =
         pairs.iter().copied().filter(|pair| only_nodes || !is_node(&pair[0])).collect();
-    let mut blocked: Vec<(bool, &HopV1)> = asked
+    let mut blocked: Vec<(bool, &PackageStoreRequestV1)> = asked
         .iter()
         .filter_map(|pair| {
             Some((is_access_allowed(&pair[0]), pair.iter().find(|hop| !is_access_allowed(hop))?))
@@ -48,7 +49,7 @@ pub(crate) fn package_store_access_answer(path: &str, estate: &Estate, result: &
         join_list(clients, "and")
     )));
     if let Some((_, first)) = blocked.first() {
-        let problem = |(today, hop): &(bool, &HopV1)| {
+        let problem = |(today, hop): &(bool, &PackageStoreRequestV1)| {
             to_sentence(&match today {
                 false => {
                     format!("{} can't manage packages in {} ({})", who(hop), hop.target, denial_reason(hop))
@@ -106,10 +107,13 @@ fn add_unknown_settings(answer: &mut AnswerV1, estate: &Estate, result: &HopsV1)
 }
 
 /// Builds a table with one row per client and one column per package store.
-fn access_table(pairs: &[PackageStoreAccessResults<'_>], is_node: impl Fn(&HopV1) -> bool) -> TableV1 {
+fn access_table(
+    pairs: &[PackageStoreAccessResults<'_>],
+    is_node: impl Fn(&PackageStoreRequestV1) -> bool,
+) -> TableV1 {
     let rows: Vec<&[PackageStoreAccessResults<'_>]> =
         pairs.chunk_by(|a, b| a[0].client == b[0].client).collect();
-    let from = |hop: &HopV1| {
+    let from = |hop: &PackageStoreRequestV1| {
         if is_node(hop) {
             format!("node {}", display_host(&hop.client))
         } else {
@@ -117,9 +121,9 @@ fn access_table(pairs: &[PackageStoreAccessResults<'_>], is_node: impl Fn(&HopV1
         }
     };
     let row = |row: &&[PackageStoreAccessResults<'_>]| {
-        [from(&row[0][0])].into_iter().chain(row.iter().map(|pair| access_cell(pair))).collect()
+        [from(&row[0][0])].into_iter().chain(row.iter().map(|pair| format_access_cell(pair))).collect()
     };
-    let mut table = TableV1::of(&["FROM"], rows.iter().map(row).collect(), MAX_ROWS);
+    let mut table = TableV1::of(&["FROM"], rows.iter().map(row).collect(), MAX_TABLE_ROWS);
     table.columns.extend(
         rows.iter().take(1).flat_map(|row| row.iter()).map(|pair| truncate_chars(&pair[0].target, 60)),
     );
@@ -143,15 +147,15 @@ pub(crate) fn describe_lost_access(change: &str, before: &HopsV1, after: &HopsV1
 
 /// Returns true if a client can use a package store: Microsoft's documented rule allows it, and the last
 /// authentication step succeeds.
-pub(crate) fn is_access_allowed(hop: &HopV1) -> bool {
+pub(crate) fn is_access_allowed(hop: &PackageStoreRequestV1) -> bool {
     hop.verdict == "allowed" && hop.steps.last().is_none_or(|step| step.allowed)
 }
 
-pub(crate) fn denial_reason(hop: &HopV1) -> &str {
+pub(crate) fn denial_reason(hop: &PackageStoreRequestV1) -> &str {
     if hop.verdict == "allowed" { "Kerberos refuses it" } else { describe_refusal(hop.verdict) }
 }
 
-fn access_cell(pair: PackageStoreAccessResults<'_>) -> String {
+fn format_access_cell(pair: PackageStoreAccessResults<'_>) -> String {
     match (is_access_allowed(&pair[0]), pair[0].verdict) {
         (true, _) if !pair.iter().all(is_access_allowed) => "yes, until a failover".to_owned(),
         (false, "allowed") => "expect no (Kerberos)".to_owned(),

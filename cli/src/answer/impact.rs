@@ -21,14 +21,14 @@ use callboard_validator::finding::Finding;
 use super::availability::{data_loss, notes, upgrade};
 use super::wording::{self, format_node, format_resource, format_role};
 use super::{actions, existing_problems, failure_causes, membership, risks, timeline, uncertainty};
-use crate::json::answer::{AnswerV1, RoleV1, TableV1};
+use crate::json::answer::{AnswerV1, InterruptedRoleV1, TableV1};
 use crate::json::reasons::VerdictReasonV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::{
     display_duration, display_host, join_list, quote_argument, quoted_name, singular_or_plural, to_sentence,
 };
 
-const MAX_ROWS: usize = 10;
+const MAX_TABLE_ROWS: usize = 10;
 /// Maximum number of outage causes, failed actions, client requests or overloads that an answer lists, per
 /// kind.
 const MAX_EFFECTS_PER_KIND: usize = 2;
@@ -54,8 +54,8 @@ impl AssessedRun<'_> {
         self.initial_state.working_members().difference(self.run.last.working_members())
     }
 
-    /// Returns the lost nodes if all steps are simultaneous node losses in a cluster with replicas, where
-    /// timing changes the result.
+    /// Returns the lost nodes if the run only powers off several nodes at once, in a cluster with
+    /// availability groups. There, losing them one by one could end differently.
     fn simultaneous_node_losses(&self) -> Option<NodeSet> {
         let lost = self.injected_actions.iter().map(|(at, action)| match action {
             Action::NodePowerOff(node) if *at == self.injected_actions[0].0 => Some(*node),
@@ -81,38 +81,42 @@ impl AssessedRun<'_> {
             run_effects: run,
             role_impacts: &run.interrupted_roles,
             answer: AnswerV1::new(String::new()),
-            effect_clauses: Vec::new(),
+            consequence_phrases: Vec::new(),
         };
         // The order is worst first, because the first effect becomes part of the headline.
         builder.add_temporary_cluster_stop();
         let lead = uncertainty::multiple_outcomes_caveat(estate, assessment);
-        let before_effects = builder.effect_clauses.len() + usize::from(lead.is_some());
-        builder.effect_clauses.extend(lead);
+        let before_effects = builder.consequence_phrases.len() + usize::from(lead.is_some());
+        builder.consequence_phrases.extend(lead);
         uncertainty::add_random_outcomes(&mut builder.answer, estate, assessment);
-        builder.effect_clauses.extend(data_loss::describe_data_losses(estate, &self.run.last, run));
+        builder.consequence_phrases.extend(data_loss::describe_data_losses(estate, &self.run.last, run));
         builder.add_offline_roles();
-        builder.effect_clauses.extend(data_loss::describe_pending_failovers(estate, &self.run.last, run));
-        builder.add_wrong_configurations();
+        builder.consequence_phrases.extend(data_loss::describe_pending_failovers(
+            estate,
+            &self.run.last,
+            run,
+        ));
+        builder.add_misconfigured_services();
         builder.add_failed_actions();
         builder.add_lost_access();
-        builder.effect_clauses.extend(super::broken_chains::report_chain_changes(
+        builder.consequence_phrases.extend(super::broken_chains::report_chain_changes(
             &mut builder.answer,
             self.path,
             estate,
             &run.regressed_call_chains,
         ));
-        builder.effect_clauses.extend(uncertainty::add_undetermined_results(self, &mut builder.answer));
+        builder.consequence_phrases.extend(uncertainty::add_undetermined_results(self, &mut builder.answer));
         builder.add_interruptions();
-        if builder.effect_clauses.len() == before_effects
+        if builder.consequence_phrases.len() == before_effects
             && run.cluster_stop.is_none()
             && run.client_request_answers.is_empty()
         {
-            builder.effect_clauses.push("no role is interrupted".to_owned());
+            builder.consequence_phrases.push("no role is interrupted".to_owned());
         }
-        builder.add_no_data_loss();
+        builder.add_no_data_loss_note();
         builder.add_offline_cluster_name();
         builder.add_failed_resource_starts();
-        builder.add_overloads();
+        builder.add_node_overloads();
         builder.add_client_requests();
         builder.add_further_failure_risks();
         builder.add_rolling_upgrade();
@@ -129,14 +133,14 @@ impl AssessedRun<'_> {
     }
 }
 
-/// An answer about one simulated run, under construction.
+/// A builder for the short summary (verdict, explanation and advice) of one simulated run.
 struct AnswerBuilder<'a> {
     assessed_run: &'a AssessedRun<'a>,
     run_effects: &'a RunEffects,
     role_impacts: &'a [RoleImpact],
     answer: AnswerV1,
     /// The consequences of the run as clauses, worst first. They become the first sentences of the answer.
-    effect_clauses: Vec<String>,
+    consequence_phrases: Vec<String>,
 }
 
 impl AnswerBuilder<'_> {
@@ -203,8 +207,9 @@ impl AnswerBuilder<'_> {
     fn add_temporary_cluster_stop(&mut self) {
         let Some(ClusterStop::DownUntil(at)) = self.run_effects.cluster_stop else { return };
         let assessment = self.assessed_run.assessment;
-        let is_certain = !assessment.effects.aftermath.by_coin_toss && !assessment.is_harm_uncertain;
-        self.effect_clauses.push(format!(
+        let is_certain =
+            !assessment.effects.lasting_consequences.by_coin_toss && !assessment.is_harm_uncertain;
+        self.consequence_phrases.push(format!(
             "the whole cluster {} for lack of quorum, and runs again {} after the start",
             if is_certain { "stops" } else { "can stop" },
             display_duration(Millis(at.0))
@@ -223,21 +228,22 @@ impl AnswerBuilder<'_> {
         let (later, permanent) = (lost(true), lost(false));
         let stops = self.run_effects.cluster_stop == Some(ClusterStop::StillDownAtEnd);
         if self.assessed_run.run.given_up {
-            self.effect_clauses.push("the cluster keeps changing state and never becomes stable".to_owned());
+            self.consequence_phrases
+                .push("the cluster keeps changing state and never becomes stable".to_owned());
         }
         if !permanent.is_empty() {
             let (subject, count) = self.sentence_subject(&permanent);
             let cluster = if stops { "the whole cluster stops: " } else { "" };
-            self.effect_clauses.push(format!(
+            self.consequence_phrases.push(format!(
                 "{cluster}{subject} {} offline until somebody acts",
                 singular_or_plural(count, "stays", "stay")
             ));
         } else if stops {
-            self.effect_clauses.push("the whole cluster stops".to_owned());
+            self.consequence_phrases.push("the whole cluster stops".to_owned());
         }
         if let Some(latest) = later.iter().filter_map(|hit| self.recovery_time(hit)).max() {
             let (subject, count) = self.sentence_subject(&later);
-            self.effect_clauses.push(format!(
+            self.consequence_phrases.push(format!(
                 "{subject} {} offline until the cluster brings {} back, {} after the start",
                 singular_or_plural(count, "stays", "stay"),
                 singular_or_plural(count, "it", "them"),
@@ -256,17 +262,17 @@ impl AnswerBuilder<'_> {
                 OfflineCause::AvailabilityGroupDown(outage)
                     if outage.cause == GroupOutageCause::NoQuorum
             );
-            if !is_reported && self.effect_clauses.last() != Some(&reason) {
-                self.effect_clauses.push(reason);
+            if !is_reported && self.consequence_phrases.last() != Some(&reason) {
+                self.consequence_phrases.push(reason);
             }
             self.answer.to_do.push(to_do);
         }
     }
 
-    fn add_wrong_configurations(&mut self) {
+    fn add_misconfigured_services(&mut self) {
         let estate = self.assessed_run.estate();
-        for (service, (on, effective)) in &self.run_effects.aftermath.wrong_starts {
-            self.effect_clauses
+        for (service, (on, effective)) in &self.run_effects.lasting_consequences.wrong_starts {
+            self.consequence_phrases
                 .push(wording::describe_misconfigured_start(estate, *service, *on, *effective));
         }
         if self.run_effects.has_wrong_configuration() {
@@ -296,7 +302,7 @@ impl AnswerBuilder<'_> {
             .collect();
         orders.dedup();
         for (clause, to_do) in orders.into_iter().take(MAX_EFFECTS_PER_KIND) {
-            self.effect_clauses.push(clause);
+            self.consequence_phrases.push(clause);
             self.answer.to_do.extend(to_do);
         }
     }
@@ -325,7 +331,7 @@ impl AnswerBuilder<'_> {
                 self.run_effects.new_client_refusals.iter().map(|reply| self.describe_client_verdict(reply)),
                 "and",
             );
-            self.effect_clauses.push(format!("afterwards {clients}"));
+            self.consequence_phrases.push(format!("afterwards {clients}"));
             self.answer
                 .to_do
                 .push("To see what would give the client access, run `callboard hop`.".to_owned());
@@ -364,20 +370,20 @@ impl AnswerBuilder<'_> {
             [one] => effect += &format!(". Role {} stays online", format_role(estate, one)),
             ref several => effect += &format!(". {} roles stay online", several.len()),
         }
-        self.effect_clauses.push(effect);
+        self.consequence_phrases.push(effect);
     }
 
-    fn add_no_data_loss(&mut self) {
+    fn add_no_data_loss_note(&mut self) {
         let Some(kept) = data_loss::no_loss_sentence(self.assessed_run.estate(), self.run_effects) else {
             return;
         };
         match self
-            .effect_clauses
+            .consequence_phrases
             .last_mut()
             .filter(|_| self.run_effects.availability_group_effects.rolling_upgrade.is_some())
         {
             Some(last) => *last += &format!(". {kept}"),
-            None => self.effect_clauses.push(kept),
+            None => self.consequence_phrases.push(kept),
         }
     }
 
@@ -401,9 +407,9 @@ impl AnswerBuilder<'_> {
             return;
         };
         let clause = format!("the cluster can't be reached by its name: {cluster_name} is offline");
-        match self.effect_clauses.last_mut().filter(|_| self.role_impacts.is_empty()) {
+        match self.consequence_phrases.last_mut().filter(|_| self.role_impacts.is_empty()) {
             Some(last) => *last += &format!(", but {clause}"),
-            None => self.effect_clauses.push(clause),
+            None => self.consequence_phrases.push(clause),
         }
         self.answer
             .to_do
@@ -422,7 +428,7 @@ impl AnswerBuilder<'_> {
         }
     }
 
-    fn add_overloads(&mut self) {
+    fn add_node_overloads(&mut self) {
         let estate = self.assessed_run.estate();
         let load = |overload: &Overload| {
             format!(
@@ -437,8 +443,12 @@ impl AnswerBuilder<'_> {
                 overload.capacity
             )
         };
-        let certain =
-            self.run_effects.aftermath.overloads.iter().map(|(_, overload)| (overload, "is overloaded"));
+        let certain = self
+            .run_effects
+            .lasting_consequences
+            .overloads
+            .iter()
+            .map(|(_, overload)| (overload, "is overloaded"));
         let possible = self.assessed_run.assessment.possible_overloads.iter().take(1);
         let possible = possible.map(|overload| (overload, "is overloaded if Windows picks it at random"));
         for (overload, is) in certain.chain(possible).take(MAX_EFFECTS_PER_KIND) {
@@ -458,11 +468,11 @@ impl AnswerBuilder<'_> {
             .take(MAX_EFFECTS_PER_KIND)
             .map(|reply| self.describe_client_verdict(reply))
             .collect();
-        self.effect_clauses.extend(clauses);
+        self.consequence_phrases.extend(clauses);
     }
 
     fn add_further_failure_risks(&mut self) {
-        let (estate, found) = (self.assessed_run.estate(), &self.run_effects.aftermath.risks);
+        let (estate, found) = (self.assessed_run.estate(), &self.run_effects.lasting_consequences.risks);
         let needs_repair = |(_, action): &(_, &Action)| {
             !matches!(FaultClass::of(action), None | Some(FaultClass::Resources | FaultClass::Services))
         };
@@ -547,7 +557,7 @@ impl AnswerBuilder<'_> {
         let (estate, run) = (self.assessed_run.estate(), self.assessed_run.run);
         let stated = &self.assessed_run.scenario.estate;
         let lists = [
-            (&self.run_effects.aftermath.broken, ""),
+            (&self.run_effects.lasting_consequences.broken_promise_indexes, ""),
             (&self.assessed_run.assessment.promises_at_risk, " after another random choice"),
         ];
         for (broken, when) in lists.into_iter().filter(|(broken, _)| !broken.is_empty()) {
@@ -556,8 +566,10 @@ impl AnswerBuilder<'_> {
             let noun = singular_or_plural(promises.len(), "promise", "promises");
             self.answer.sentences.push(format!("Broken {noun}{when}: {}.", promises.join("; ")));
         }
-        let packages: BTreeSet<String> =
-            run.lost_work().map(|(_, package, _)| quoted_name(&estate.packages[package])).collect();
+        let packages: BTreeSet<String> = run
+            .interrupted_packages()
+            .map(|(_, package, _)| quoted_name(&estate.packages[package]))
+            .collect();
         if !packages.is_empty() {
             self.answer.sentences.push(format!(
                 "Running packages are aborted, and nothing restarts them: {}.",
@@ -567,13 +579,13 @@ impl AnswerBuilder<'_> {
         let ended: BTreeSet<_> =
             run.outages.iter().filter(|outage| outage.to.is_none()).map(|outage| outage.resource).collect();
         existing_problems::add_service_problems(&mut self.answer, estate, &run.last, &|one| {
-            !ended.contains(&one) && !self.run_effects.aftermath.wrong_starts.contains_key(&one)
+            !ended.contains(&one) && !self.run_effects.lasting_consequences.wrong_starts.contains_key(&one)
         });
     }
 
     fn add_role_table(&mut self) {
         let (estate, world) = (self.assessed_run.estate(), &self.assessed_run.run.last);
-        let data = |hit: &RoleImpact| RoleV1 {
+        let data = |hit: &RoleImpact| InterruptedRoleV1 {
             role: estate.groups[hit.role].name.clone(),
             resources: hit
                 .resources
@@ -599,13 +611,13 @@ impl AnswerBuilder<'_> {
         };
         let timeline = (self.role_impacts.len() <= 1)
             .then(|| timeline::timeline_rows(self.assessed_run, self.role_impacts))
-            .filter(|rows| (2..=MAX_ROWS).contains(&rows.len()));
+            .filter(|rows| (2..=MAX_TABLE_ROWS).contains(&rows.len()));
         let table = match timeline {
-            Some(rows) => TableV1::of(&[], rows, MAX_ROWS),
+            Some(rows) => TableV1::of(&[], rows, MAX_TABLE_ROWS),
             None => TableV1::of(
                 &["ROLE", "OFFLINE", "BEFORE", "AFTER"],
                 self.role_impacts.iter().map(row).collect(),
-                MAX_ROWS,
+                MAX_TABLE_ROWS,
             ),
         };
         (self.answer.roles, self.answer.table) = (self.role_impacts.iter().map(data).collect(), table);
@@ -635,7 +647,7 @@ impl AnswerBuilder<'_> {
     }
 
     fn finish(self) -> AnswerV1 {
-        let AnswerBuilder { assessed_run: assessed, mut answer, effect_clauses: effects, .. } = self;
+        let AnswerBuilder { assessed_run: assessed, mut answer, consequence_phrases: effects, .. } = self;
         // The "if" clause omits the steps that callboard added for an upgrade, and client requests, which
         // change nothing.
         let supporting = assessed

@@ -10,7 +10,7 @@ use crate::text::phrases::{
 };
 
 const MAX_LISTED_FINDINGS: usize = 4;
-const MAX_ROWS: usize = 8;
+const MAX_TABLE_ROWS: usize = 8;
 const COLLECTOR_COMMAND: &str = "callboard import --collector -o collect.ps1";
 
 pub(crate) fn import_answer(imported: &Imported, result: &ImportV1) -> AnswerV1 {
@@ -64,7 +64,7 @@ pub(crate) fn import_answer(imported: &Imported, result: &ImportV1) -> AnswerV1 
     answer.table = TableV1::of(
         &["FILE", "READ AS"],
         result.files.iter().map(|file| vec![file.place.clone(), file.text.clone()]).collect(),
-        MAX_ROWS,
+        MAX_TABLE_ROWS,
     );
     "Only files were read; your cluster was not touched.".clone_into(&mut answer.basis);
     answer

@@ -6,9 +6,9 @@ use callboard_sim::verdict::{SettingInfluence, UnknownSetting};
 use callboard_validator::change::Setting;
 
 use super::{risks, unknown};
-use crate::json::answer::{AnswerV1, RoleV1, TableV1};
+use crate::json::answer::{AnswerV1, InterruptedRoleV1, TableV1};
 use crate::json::availability::DataLossV1;
-use crate::json::plan::{PlanV1, RehearsedStepV1};
+use crate::json::plan::{PlanV1, SimulatedPlanStepV1};
 use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
 use crate::plan::planner::Plan;
 use crate::plan::planner::step::{ASSUMED_COMMAND_DURATION, SERVICE_START_STOP_TIME};
@@ -18,8 +18,8 @@ use crate::text::phrases::{
 };
 
 /// Maximum number of lines for a list of reasons or warnings. The rest are only counted.
-const MAX_LINES: usize = 3;
-const MAX_STEPS: usize = 50;
+const MAX_REASON_LINES: usize = 3;
+const MAX_LISTED_PLAN_STEPS: usize = 50;
 
 /// Builds the answer for a plan. `next` is the advice to show if the plan is ready.
 pub(crate) fn plan_answer(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV1 {
@@ -63,17 +63,17 @@ pub(crate) fn plan_answer(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV
     }
     answer.table = TableV1::of(
         &["STEP", "WHO", "INTERRUPTS", "UNDO"],
-        document.steps.iter().map(table_row).collect(),
-        MAX_STEPS,
+        document.steps.iter().map(step_table_row).collect(),
+        MAX_LISTED_PLAN_STEPS,
     );
     answer.roles = interrupted_roles(plan, document);
     add_assumptions(&mut answer, plan);
-    add_move_risks(&mut answer, plan);
+    add_role_move_risks(&mut answer, plan);
     for step in document.steps.iter().filter(|step| !step.simulated) {
         let reason = VerdictReasonV1::new(VerdictReasonKind::NotSimulated, "step");
         answer.reasons.push(VerdictReasonV1 { object: Some(step.title.clone()), ..reason });
     }
-    let has_manual_steps = document.steps.iter().any(RehearsedStepV1::is_manual);
+    let has_manual_steps = document.steps.iter().any(SimulatedPlanStepV1::is_manual);
     answer.verdict = Some(plan.verdict(document.gate.overridden.is_some(), has_manual_steps).into());
     if document.gate.open && !document.steps.is_empty() {
         answer.sentences.push(format!("Hash to approve: {}", document.hash));
@@ -97,13 +97,13 @@ pub(crate) fn apply_command_advice(file: &str) -> String {
     format!("Write the script and the check list: callboard apply {} --backend script", quote_argument(file))
 }
 
-/// Returns a sentence for each further failure that would take a role offline during the plan's moves, but
-/// not before the plan.
+/// Returns a sentence for each failure that would take a role offline while a change plan moves roles, but
+/// that the cluster survives before the plan.
 pub(crate) fn risk_sentences(plan: &Plan) -> Vec<String> {
     let of_moves = plan.assessed_moves.iter().flat_map(|assessed_move| {
         risks::describe_risks(
             &assessed_move.estate,
-            &assessed_move.assessment.effects.aftermath.risks,
+            &assessed_move.assessment.effects.lasting_consequences.risks,
             "Afterwards",
         )
     });
@@ -111,7 +111,8 @@ pub(crate) fn risk_sentences(plan: &Plan) -> Vec<String> {
     of_moves.filter(|sentence| seen.insert(sentence.clone())).collect()
 }
 
-/// Adds the irreversible steps, the temporarily broken promises, the warnings and the remaining errors.
+/// Adds a change plan's caveats to its summary: irreversible steps, temporarily violated availability
+/// promises, warnings, and remaining validation errors.
 fn add_warnings(answer: &mut AnswerV1, plan: &Plan, document: &PlanV1) {
     answer.sentences.extend(
         format_step_numbers(document, |step| step.no_way_back.is_some())
@@ -146,14 +147,14 @@ fn add_warnings(answer: &mut AnswerV1, plan: &Plan, document: &PlanV1) {
 }
 
 fn truncate_lines(mut lines: Vec<String>) -> Vec<String> {
-    if lines.len() > MAX_LINES {
-        let more = lines.split_off(MAX_LINES - 1).len();
+    if lines.len() > MAX_REASON_LINES {
+        let more = lines.split_off(MAX_REASON_LINES - 1).len();
         lines.push(format!("... and {more} more (--show gate)."));
     }
     lines
 }
 
-fn format_step_numbers(document: &PlanV1, filter: impl Fn(&RehearsedStepV1) -> bool) -> Option<String> {
+fn format_step_numbers(document: &PlanV1, filter: impl Fn(&SimulatedPlanStepV1) -> bool) -> Option<String> {
     let numbers: Vec<String> =
         document.steps.iter().filter(|step| filter(step)).map(|step| step.id.to_string()).collect();
     (!numbers.is_empty()).then(|| {
@@ -165,7 +166,7 @@ fn describe_interruptions(plan: &Plan, document: &PlanV1) -> String {
     let shown: Vec<String> = document
         .interruptions
         .iter()
-        .take(MAX_LINES)
+        .take(MAX_REASON_LINES)
         .map(|interruption| {
             format!("{} is {}", quoted_name(&interruption.of), interruption.describe_duration())
         })
@@ -189,7 +190,7 @@ fn describe_interruptions(plan: &Plan, document: &PlanV1) -> String {
     [known].into_iter().chain(not_simulated).collect::<Vec<_>>().join(" ")
 }
 
-fn table_row(step: &RehearsedStepV1) -> Vec<String> {
+fn step_table_row(step: &SimulatedPlanStepV1) -> Vec<String> {
     let interrupts = match &step.interrupts[..] {
         _ if !step.simulated => "not simulated".to_owned(),
         [] => "-".to_owned(),
@@ -204,8 +205,8 @@ fn table_row(step: &RehearsedStepV1) -> Vec<String> {
     ]
 }
 
-fn interrupted_roles(plan: &Plan, document: &PlanV1) -> Vec<RoleV1> {
-    let mut roles: Vec<RoleV1> = Vec::new();
+fn interrupted_roles(plan: &Plan, document: &PlanV1) -> Vec<InterruptedRoleV1> {
+    let mut roles: Vec<InterruptedRoleV1> = Vec::new();
     for one in &document.interruptions {
         let Some(role) = [&plan.final_cluster, &plan.initial_cluster]
             .into_iter()
@@ -217,7 +218,7 @@ fn interrupted_roles(plan: &Plan, document: &PlanV1) -> Vec<RoleV1> {
         // Interruptions are sorted longest first, so the first one of a role supplies its outage time.
         match roles.iter_mut().find(|known| known.role == role) {
             Some(known) => known.resources.push(one.of.clone()),
-            None => roles.push(RoleV1 {
+            None => roles.push(InterruptedRoleV1 {
                 role: role.to_owned(),
                 resources: vec![one.of.clone()],
                 offline_ms: (!one.for_good).then_some(one.seconds * 1000),
@@ -280,14 +281,19 @@ fn add_assumptions(answer: &mut AnswerV1, plan: &Plan) {
 }
 
 /// Adds the risks and missing facts that `what-if` would report for the plan's role moves.
-fn add_move_risks(answer: &mut AnswerV1, plan: &Plan) {
+fn add_role_move_risks(answer: &mut AnswerV1, plan: &Plan) {
     for one in &plan.assessed_moves {
         answer.risks.extend(
-            one.assessment.effects.aftermath.risks.iter().map(|risk| risks::risk_to_json(&one.estate, risk)),
+            one.assessment
+                .effects
+                .lasting_consequences
+                .risks
+                .iter()
+                .map(|risk| risks::risk_to_json(&one.estate, risk)),
         );
         let reasons = VerdictReasonV1::from_assessment(&one.estate, &one.assessment).into_iter();
         answer.reasons.extend(reasons.filter(|reason| reason.kind != VerdictReasonKind::Assumption));
-        answer.by_coin_toss |= one.assessment.effects.aftermath.by_coin_toss;
+        answer.by_coin_toss |= one.assessment.effects.lasting_consequences.by_coin_toss;
         let deciding: Vec<UnknownSetting> = one
             .assessment
             .unknown_settings

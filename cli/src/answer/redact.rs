@@ -1,12 +1,12 @@
 //! The answer of `redact`: which files are safe to share, and which must stay private.
 
 use crate::json::answer::AnswerV1;
-use crate::json::redact::RedactV1;
+use crate::json::redact::RedactionSummaryV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::{join_list, quote_argument};
 
-pub(crate) fn redaction_answer(result: &RedactV1) -> AnswerV1 {
-    let RedactV1 { folder, private_list, .. } = result;
+pub(crate) fn redaction_answer(result: &RedactionSummaryV1) -> AnswerV1 {
+    let RedactionSummaryV1 { folder, private_list, .. } = result;
     let mut answer = AnswerV1::new(format!(
         "The folder {folder} has the copy to hand on: {} with {} replaced.",
         count_with_noun(result.files.len(), "file"),

@@ -14,9 +14,9 @@ use crate::json::answer::RiskV1;
 use crate::text::phrases::{join_list, singular_or_plural};
 
 /// Describes the further failures that the cluster would not survive, in one sentence per set of unavailable
-/// nodes. `until` opens the sentence for lasting risks that exist with all nodes up.
+/// nodes. `until` is the opening phrase of the sentence about risks that remain although all nodes are up.
 pub(super) fn describe_risks(estate: &Estate, risks: &[Risk], until: &str) -> Vec<String> {
-    const MAX_SENTENCES: usize = 3;
+    const MAX_RISK_SENTENCES: usize = 3;
     let mut node_sets: Vec<NodeSet> = Vec::new();
     for risk in risks.iter().rev() {
         if !node_sets.contains(&risk.away) {
@@ -57,8 +57,8 @@ pub(super) fn describe_risks(estate: &Estate, risks: &[Risk], until: &str) -> Ve
             describe_consequences(estate, &risks)
         )
     };
-    let mut sentences: Vec<String> = node_sets.iter().take(MAX_SENTENCES).map(sentence).collect();
-    if let more @ 1.. = node_sets.len().saturating_sub(MAX_SENTENCES) {
+    let mut sentences: Vec<String> = node_sets.iter().take(MAX_RISK_SENTENCES).map(sentence).collect();
+    if let more @ 1.. = node_sets.len().saturating_sub(MAX_RISK_SENTENCES) {
         sentences.push(format!("There are such risks at {more} more of the steps (--show risks)."));
     }
     sentences

@@ -14,7 +14,7 @@ use crate::text::count_with_noun;
 use crate::text::phrases::{singular_or_plural, truncate_chars};
 
 const MAX_FAILED_EXPECTATIONS: usize = 5;
-const MAX_SCENARIOS: usize = 18;
+const MAX_LISTED_SCENARIOS: usize = 18;
 
 /// Builds the answer of `callboard run`, for a single scenario or for a suite.
 pub(crate) fn scenarios_answer(
@@ -24,7 +24,7 @@ pub(crate) fn scenarios_answer(
 ) -> AnswerV1 {
     match (outcomes, unreadable) {
         ([one], []) => scenario_answer(one, seed),
-        _ => suite_answer(outcomes, unreadable),
+        _ => scenario_suite_answer(outcomes, unreadable),
     }
 }
 
@@ -121,7 +121,7 @@ fn failed_expectations(outcome: &Outcome) -> Vec<String> {
     outcome.judgements().iter().enumerate().filter(|(_, judgement)| !judgement.held).map(failure).collect()
 }
 
-fn suite_answer(outcomes: &[Outcome], unreadable: &[(String, Report)]) -> AnswerV1 {
+fn scenario_suite_answer(outcomes: &[Outcome], unreadable: &[(String, Report)]) -> AnswerV1 {
     let (passed, failed): (Vec<&Outcome>, Vec<&Outcome>) = outcomes.iter().partition(|one| one.passed());
     let total = outcomes.len() + unreadable.len();
     let verdict = if passed.len() == total { "PASS" } else { "FAIL" };
@@ -144,11 +144,12 @@ fn suite_answer(outcomes: &[Outcome], unreadable: &[(String, Report)]) -> Answer
                 .unwrap_or_else(|| format!("{}: the cluster keeps changing state", one.path)),
         )
     });
-    let fine = passed.iter().filter(|_| total <= MAX_SCENARIOS).map(|one| ("pass", one.title().to_owned()));
+    let fine =
+        passed.iter().filter(|_| total <= MAX_LISTED_SCENARIOS).map(|one| ("pass", one.title().to_owned()));
     answer.table = TableV1::of(
         &["RESULT", "SCENARIO"],
         broken.chain(wrong).chain(fine).map(|(result, text)| vec![result.to_owned(), text]).collect(),
-        MAX_SCENARIOS,
+        MAX_LISTED_SCENARIOS,
     );
     if !failed.is_empty() {
         answer.to_do.push(format!(

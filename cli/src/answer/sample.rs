@@ -2,14 +2,14 @@
 
 use callboard_sim::model::time::Millis;
 
-use crate::analysis::sampling::subject::ParsedAvailabilityTarget;
+use crate::analysis::sampling::subject::ParsedAvailabilitySubject;
 use crate::json::answer::{AnswerV1, TableV1};
-use crate::json::sample::{CauseV1, IntervalV1, RareV1, SampleV1, SingleRunV1};
+use crate::json::sample::{CauseV1, IntervalV1, RareOutageEstimateV1, SampleV1, SingleRunV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_duration, join_list, quoted_name};
 
 const YEAR_MS: f64 = 365.0 * 86_400_000.0;
-const MAX_ROWS: usize = 8;
+const MAX_TABLE_ROWS: usize = 8;
 
 pub(crate) fn sample_answer(sample: &SampleV1) -> AnswerV1 {
     let years = sample.runs as f64 * sample.length_ms as f64 / YEAR_MS;
@@ -49,7 +49,7 @@ pub(crate) fn sample_answer(sample: &SampleV1) -> AnswerV1 {
     }
     let row = |cause: &CauseV1| {
         vec![
-            failure_name(cause.failure.as_deref()),
+            outage_cause_label(cause.failure.as_deref()),
             format!("{:.0} %", cause.share * 100.0),
             format_number(cause.outages as f64 / years),
             display_duration(Millis(cause.mean_ms)),
@@ -58,7 +58,7 @@ pub(crate) fn sample_answer(sample: &SampleV1) -> AnswerV1 {
     answer.table = TableV1::of(
         &["WHAT FAILS", "SHARE OF DOWNTIME", "OUTAGES A YEAR", "AVERAGE LENGTH"],
         sample.causes.iter().map(row).collect(),
-        MAX_ROWS,
+        MAX_TABLE_ROWS,
     );
     if let Some(cause) = sample.causes.first().and_then(|cause| cause.failure.as_deref()) {
         answer.to_do.push(format!(
@@ -69,7 +69,7 @@ pub(crate) fn sample_answer(sample: &SampleV1) -> AnswerV1 {
     answer
 }
 
-pub(crate) fn rare_outage_answer(rare: &RareV1) -> AnswerV1 {
+pub(crate) fn rare_outage_answer(rare: &RareOutageEstimateV1) -> AnswerV1 {
     let mut answer = yearly_downtime_answer(&rare.of, &rare.unavailability, rare.complete, &rare.path);
     answer.sentences.push(match rare.hits {
         0 => format!(
@@ -108,10 +108,13 @@ pub(crate) fn single_run_answer(run: &SingleRunV1, parts: u16) -> AnswerV1 {
         outages
             .iter()
             .map(|outage| {
-                vec![failure_name(outage.failure.as_deref()), display_duration(Millis(outage.length_ms))]
+                vec![
+                    outage_cause_label(outage.failure.as_deref()),
+                    display_duration(Millis(outage.length_ms)),
+                ]
             })
             .collect(),
-        MAX_ROWS,
+        MAX_TABLE_ROWS,
     );
     answer.basis = failure_rate_disclaimer(&run.path);
     answer
@@ -123,16 +126,16 @@ fn yearly_downtime_answer(
     complete: bool,
     path: &str,
 ) -> AnswerV1 {
-    let what = match ParsedAvailabilityTarget::parse(subject) {
-        ParsedAvailabilityTarget::Quorum => "for the cluster".to_owned(),
-        ParsedAvailabilityTarget::Nodes => "for a node".to_owned(),
-        ParsedAvailabilityTarget::AnyOnline(names) => {
+    let what = match ParsedAvailabilitySubject::parse(subject) {
+        ParsedAvailabilitySubject::Quorum => "for the cluster".to_owned(),
+        ParsedAvailabilitySubject::Nodes => "for a node".to_owned(),
+        ParsedAvailabilitySubject::AnyOnline(names) => {
             format!("for {} at once", join_list(names.into_iter().map(quoted_name), "and"))
         }
-        ParsedAvailabilityTarget::AllOnline(names) if names.len() > 3 => {
+        ParsedAvailabilitySubject::AllOnline(names) if names.len() > 3 => {
             "in which at least one role is offline".to_owned()
         }
-        ParsedAvailabilityTarget::AllOnline(names) => {
+        ParsedAvailabilitySubject::AllOnline(names) => {
             format!("for {}", join_list(names.into_iter().map(quoted_name), "or"))
         }
     };
@@ -157,7 +160,7 @@ fn failure_rate_disclaimer(path: &str) -> String {
     )
 }
 
-fn failure_name(failure: Option<&str>) -> String {
+fn outage_cause_label(failure: Option<&str>) -> String {
     failure.map_or("not working from the start".to_owned(), quoted_name)
 }
 

@@ -5,7 +5,9 @@ use std::collections::BTreeSet;
 use crate::text::phrases::quoted_name;
 
 /// Names the behavior of these Cluster Shared Volumes that is not simulated; `None` if there is no volume.
-pub(crate) fn unsimulated_behavior<'a>(volumes: impl IntoIterator<Item = &'a String>) -> Option<String> {
+pub(crate) fn describe_unsimulated_volume_behavior<'a>(
+    volumes: impl IntoIterator<Item = &'a String>,
+) -> Option<String> {
     let volumes: BTreeSet<&String> = volumes.into_iter().collect();
     let (first, more) = (quoted_name(volumes.first()?), volumes.len() - 1);
     let others = if more == 0 { String::new() } else { format!(" and {more} more") };
@@ -14,6 +16,6 @@ pub(crate) fn unsimulated_behavior<'a>(volumes: impl IntoIterator<Item = &'a Str
 
 /// Returns a sentence that says which behavior of these Cluster Shared Volumes is not simulated; `None` if
 /// there is no volume.
-pub(crate) fn unsimulated_note<'a>(volumes: impl IntoIterator<Item = &'a String>) -> Option<String> {
-    unsimulated_behavior(volumes).map(|behavior| format!("Not simulated: {behavior}."))
+pub(crate) fn unsimulated_volume_note<'a>(volumes: impl IntoIterator<Item = &'a String>) -> Option<String> {
+    describe_unsimulated_volume_behavior(volumes).map(|behavior| format!("Not simulated: {behavior}."))
 }

@@ -14,13 +14,13 @@ use callboard_validator::written;
 use super::actions::{describe_action, describe_action_sequence};
 use super::wording::{self, format_role};
 use crate::analysis::sweep::SweepResult;
-use crate::analysis::sweep_rows::{FaultEffect, FaultRow, SingleFaultTable};
+use crate::analysis::sweep_rows::{FaultEffect, FaultTableRow, SingleFaultTable};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::sweep::SweepV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_duration, join_list, quote_argument, singular_or_plural};
 
-const MAX_ROWS: usize = 12;
+const MAX_TABLE_ROWS: usize = 12;
 
 pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1) -> AnswerV1 {
     let estate = &sweep.vocabulary.estate;
@@ -35,9 +35,11 @@ pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1) -> AnswerV1 {
     if !result.complete {
         answer.sentences[0].insert_str(0, "INCOMPLETE: so far, ");
         answer.sentences.push(format!("Not tried: {}.", result.not_visited.join("; ")));
-        if !sweep.found.coupled.is_empty() {
-            let roles =
-                join_list(sweep.found.coupled.iter().map(|role_id| format_role(estate, *role_id)), "and");
+        if !sweep.found.partly_explored_roles.is_empty() {
+            let roles = join_list(
+                sweep.found.partly_explored_roles.iter().map(|role_id| format_role(estate, *role_id)),
+                "and",
+            );
             answer.sentences.push(format!(
                 "The roles {roles} depend on each other, and their random outcomes have too many \
                  combinations."
@@ -66,8 +68,8 @@ pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1) -> AnswerV1 {
     let all_roles = estate.groups.ids().filter(|group| !impact::services(estate, *group).is_empty()).count();
     answer.table = TableV1::of(
         &["IF", "ROLES", "RESULT"],
-        single_faults.rows.iter().map(|row| table_row(estate, row, all_roles)).collect(),
-        MAX_ROWS,
+        single_faults.rows.iter().map(|row| fault_table_row(estate, row, all_roles)).collect(),
+        MAX_TABLE_ROWS,
     );
     let promise_command = first_broken_promise_command(sweep);
     if let Some(command) = &promise_command {
@@ -89,8 +91,8 @@ pub(crate) fn what_if_command(sweep: &SweepResult, fault: &Action) -> String {
     format!("callboard what-if {} {}", quote_argument(&sweep.path), fault_arguments(sweep, fault))
 }
 
-/// Returns the `callboard what-if` command line that shows the first broken promise. There is none if the
-/// promise is broken without a fault, or only by random choices that `what-if` does not make.
+/// Returns the `callboard what-if` command line that reproduces the first violated availability promise of
+/// the estate; `None` if that needs no fault, or needs random choices that `what-if` does not make.
 fn first_broken_promise_command(sweep: &SweepResult) -> Option<String> {
     let (broken, example) = (sweep.found.broken.first()?, sweep.examples.first()?);
     let estate = &sweep.vocabulary.estate;
@@ -147,22 +149,25 @@ fn single_fault_headline(sweep: &SweepResult, single_faults: &SingleFaultTable<'
     }
 }
 
-fn table_row(estate: &Estate, row: &FaultRow<'_>, all_roles: usize) -> Vec<String> {
+fn fault_table_row(estate: &Estate, row: &FaultTableRow<'_>, all_roles: usize) -> Vec<String> {
     let others = match row.fault_count - 1 {
         0 => String::new(),
         more => format!(", or {}", count_with_noun(more, "other fault")),
     };
-    let roles = match (row.max_roles_per_fault, row.roles.len()) {
+    let roles = match (row.max_roles_per_fault, row.interrupted_roles.len()) {
         (Some(1), count) => format!("one of {count}"),
         (Some(most), count) => format!("up to {most} of {count}"),
         (None, count @ 3..) if count == all_roles => format!("all {count}"),
-        (None, _) => join_list(row.roles.iter().map(|role_id| format_role(estate, *role_id)), "and"),
+        (None, _) => {
+            join_list(row.interrupted_roles.iter().map(|role_id| format_role(estate, *role_id)), "and")
+        }
     };
     let roles = match row.sole_interrupted_resource {
         Some(one) => format!("{} in {roles}", wording::format_resource(estate, one)),
         None => roles,
     };
-    let up_to = if row.roles.len() > 1 || row.max_roles_per_fault.is_some() { "up to " } else { "" };
+    let up_to =
+        if row.interrupted_roles.len() > 1 || row.max_roles_per_fault.is_some() { "up to " } else { "" };
     let length = format!("{up_to}{}", display_duration(row.longest_outage));
     let result = match row.effect {
         FaultEffect::WrongConfiguration => "online, wrong configuration".to_owned(),
@@ -204,7 +209,8 @@ fn add_promise_results(answer: &mut AnswerV1, sweep: &SweepResult, result: &Swee
     }
 }
 
-/// Returns the index of each broken promise in the estate, and a clause with the faults that break it.
+/// Returns, for each availability promise of the estate that is violated, its index and a clause that names
+/// the faults that violate it.
 pub(crate) fn describe_broken_promises(sweep: &SweepResult) -> impl Iterator<Item = (usize, String)> {
     let estate = &sweep.vocabulary.estate;
     sweep.found.broken.iter().zip(&sweep.examples).map(move |(broken, example)| {

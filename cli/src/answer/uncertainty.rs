@@ -18,7 +18,7 @@ use crate::analysis::findings;
 use crate::json::answer::AnswerV1;
 use crate::text::phrases::{join_list, singular_or_plural, to_sentence};
 
-const MAX_LISTED_SUSPECT_ROLES: usize = 2;
+const MAX_UNSIMULATED_PROBLEMS_SHOWN: usize = 2;
 
 /// Returns the opening clause that warns that the described effects are only one of several possible
 /// outcomes.
@@ -81,7 +81,7 @@ pub(super) fn describe_worst_problem(estate: &Estate, effects: &RunEffects) -> O
         Some(format!("role {} stays offline, because {why}", format_role(estate, lost.impact.role)))
     });
     let wrong = || {
-        let (service, (on, effective)) = effects.aftermath.wrong_starts.first_key_value()?;
+        let (service, (on, effective)) = effects.lasting_consequences.wrong_starts.first_key_value()?;
         Some(wording::describe_misconfigured_start(estate, *service, *on, *effective))
     };
     let chain = || {
@@ -127,8 +127,8 @@ pub(super) fn add_random_outcomes(answer: &mut AnswerV1, estate: &Estate, assess
     });
 }
 
-/// Adds to an answer the effects of a run that the simulation cannot determine. Returns the clauses that
-/// belong in the answer's list of effects.
+/// Adds to an answer the results that the simulation cannot determine, such as how an unfinished run ends.
+/// Returns the clauses to include in the answer's list of consequences.
 pub(super) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut AnswerV1) -> Vec<String> {
     let estate = assessed.estate();
     let (mut clauses, mut restarted, mut unregistered) = (Vec::new(), Vec::new(), Vec::new());
@@ -182,7 +182,7 @@ pub(super) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut 
             MissingEvidence::RoleMayFailOnNode(one, on) => {
                 let about = findings::unsimulated_problems(assessed.findings)
                     .filter(|it| findings::role_of_finding(estate, it) == Some(one));
-                for finding in about.take(MAX_LISTED_SUSPECT_ROLES.saturating_sub(clauses.len())) {
+                for finding in about.take(MAX_UNSIMULATED_PROBLEMS_SHOWN.saturating_sub(clauses.len())) {
                     let help = finding.help.as_ref().map(|help| help.replace('`', "\""));
                     answer.to_do.extend(help.map(|help| to_sentence(&format!("first {help}"))));
                     let (role, node) = (format_role(estate, one), format_node(estate, on));
@@ -225,7 +225,7 @@ pub(super) fn add_missing_facts(answer: &mut AnswerV1, estate: &Estate, assessme
         .unknown_settings
         .iter()
         .filter(|missing| missing.influence == SettingInfluence::DecidesFurtherFailureRisk);
-    if !assessment.effects.aftermath.risks.is_empty() {
+    if !assessment.effects.lasting_consequences.risks.is_empty() {
         let facts = unknown::summarize_missing_facts(estate, of_risks.map(|one| one.object_and_key));
         answer
             .sentences

@@ -12,7 +12,7 @@ use callboard_sim::verdict::availability::SYNCHRONIZATION_STATE_KEY;
 use callboard_sim::verdict::{SettingInfluence, UnknownSetting};
 use callboard_validator::keys::command_for_unknown_fact;
 
-use super::availability::READ_REPLICAS_ADVICE;
+use super::availability::QUERY_REPLICA_STATES_ADVICE;
 use super::wording::{format_node, format_resource};
 use crate::json::answer::AnswerV1;
 use crate::text::phrases::{join_list, quoted_name};
@@ -51,7 +51,7 @@ pub(crate) fn list_missing_facts(answer: &mut AnswerV1, estate: &Estate, facts: 
     }
     answer.unknown.extend(by_key.into_iter().map(|((_, key, command), objects)| {
         let to_do = match command {
-            _ if key == SYNCHRONIZATION_STATE_KEY => READ_REPLICAS_ADVICE.to_owned(),
+            _ if key == SYNCHRONIZATION_STATE_KEY => QUERY_REPLICA_STATES_ADVICE.to_owned(),
             Some(command) => format!("import the output of: {command}"),
             None => "state it in the estate".to_owned(),
         };

@@ -34,7 +34,7 @@ pub(super) fn add_first_error(
     all: &[Finding],
     is_about: &dyn Fn(GroupId) -> bool,
 ) {
-    let first = error_findings(all).find(|one| findings::concerns_roles(estate, one, is_about));
+    let first = error_findings(all).find(|one| findings::finding_concerns_roles(estate, one, is_about));
     answer.sentences.extend(
         first.map(|one| format!("This answer includes an error of the estate: {}.", finding_clause(one))),
     );

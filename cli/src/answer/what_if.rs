@@ -68,7 +68,9 @@ pub(crate) fn what_if_answer(
 /// Says what is not simulated about the Cluster Shared Volumes that the run interrupts.
 fn shared_volume_caveat(estate: &Estate, outcome: &WhatIfSequenceOutcome, report: &Report) -> Option<String> {
     let interrupted = outcome.run.outages.iter().map(|outage| &estate.resources[outage.resource].name);
-    super::shared_volumes::unsimulated_note(interrupted.filter(|disk| report.shared_volumes.contains(disk)))
+    super::shared_volumes::unsimulated_volume_note(
+        interrupted.filter(|disk| report.shared_volumes.contains(disk)),
+    )
 }
 
 /// Explains that the value of a `set` action takes effect only at the resource's next start, if that is so.

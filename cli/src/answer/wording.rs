@@ -148,7 +148,8 @@ pub(crate) fn format_assumption(estate: &Estate, assumption: Assumption) -> Stri
     format!("{} = {value}", assumption.name())
 }
 
-/// Returns the last line of an answer, which keeps readers from taking it for live status.
+/// Returns the closing line that says that a result is simulated, so that nobody takes it for the live status
+/// of a cluster.
 pub(crate) fn simulation_disclaimer(files: &str) -> String {
     format!("Simulated from {files}; your cluster was not touched.")
 }

@@ -13,7 +13,7 @@ use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
 use crate::json::answer::AnswerV1;
-use crate::json::comparison::ColumnsV1;
+use crate::json::comparison::ValuePerEstateV1;
 use crate::json::comparison::table::{Column, table};
 use crate::render;
 
@@ -22,7 +22,7 @@ use crate::render;
 /// Each estate is simulated in normal operation, after the loss of each node, after a failure of SQL Server,
 /// and while SSIS moves.
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", set_show_values(render::comparison::SECTIONS)))]
+#[command(mut_arg("show", set_show_values(render::comparison::SECTION_NAMES)))]
 pub struct Args {
     /// The estate with SSIS in the SQL Server role
     same: PathBuf,
@@ -44,7 +44,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let different = measure_estate(&args.different, &mut problems, io)?;
     let standalone =
         args.standalone.as_ref().map(|path| measure_estate(path, &mut problems, io)).transpose()?;
-    let columns = ColumnsV1 { same, different, standalone };
+    let columns = ValuePerEstateV1 { same, different, standalone };
     let table = table(&columns);
     let mut answer = answer::compare::comparison_answer(&columns, &table);
     problems.sentences.dedup();
@@ -54,7 +54,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         args.format,
         &answer,
         || &table,
-        (render::comparison::SECTIONS, &|name, out| render::comparison::print_section(&table, name, out)),
+        (render::comparison::SECTION_NAMES, &|name, out| {
+            render::comparison::print_section(&table, name, out)
+        }),
         io,
     )?;
     Ok(Exit::Ok)

@@ -13,7 +13,7 @@ use callboard_sim::history::record::RecordKind;
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::sweep::vocabulary::{MAX_FAULTS, TooManyFaults};
-use callboard_validator::files::Origin;
+use callboard_validator::files::FileNameOrigin;
 use callboard_validator::finding::Finding;
 use callboard_validator::source::input::FileFormat;
 use callboard_validator::{check, settings};
@@ -26,7 +26,7 @@ use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
 use crate::json::answer::AnswerV1;
-use crate::json::diff::{ChainDifferenceV1, DiffV1};
+use crate::json::diff::{CallChainDifferenceV1, DiffV1};
 use crate::json::runs::RunsV1;
 use crate::render;
 
@@ -62,7 +62,7 @@ enum DiffInput {
 
 /// Runs `callboard diff`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    io.keep_input();
+    io.cache_standard_input();
     let (a, b) = (inputs::resolve_estate(&args.a, io)?, inputs::resolve_estate(&args.b, io)?);
     let mut services = BTreeSet::new();
     let mut changed = Vec::new();
@@ -96,7 +96,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         (
             DiffInput::Estate(input_a, _) | DiffInput::EstateWithoutCluster(input_a),
             DiffInput::Estate(input_b, _) | DiffInput::EstateWithoutCluster(input_b),
-        ) => return compare_without_cluster(args, (a, &input_a), (b, &input_b), io),
+        ) => return compare_unclustered_estates(args, (a, &input_a), (b, &input_b), io),
     };
     if comparison.compared == 0 {
         return Err(Error::NothingInCommon { a, b });
@@ -104,7 +104,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let summary = ComparisonSummary::from_comparison(&comparison, &|name| services.contains(name));
     let result = DiffV1 {
         settings: changed.into_iter().map(Into::into).collect(),
-        chains: chain_differences.into_iter().map(ChainDifferenceV1::from_difference).collect(),
+        chains: chain_differences.into_iter().map(CallChainDifferenceV1::from_difference).collect(),
         ..DiffV1::of(a, b, comparison)
     };
     let mut answer = answer::diff::diff_answer(&result, &summary);
@@ -117,7 +117,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 
 /// Compares the settings and the chains of calls of two estates. No faults are simulated, because at least
 /// one estate has no cluster.
-fn compare_without_cluster(
+fn compare_unclustered_estates(
     args: &Args,
     a: (String, &Estate),
     b: (String, &Estate),
@@ -131,12 +131,12 @@ fn compare_without_cluster(
         compared,
         same: compared - in_both.map(|one| &one.call_path).collect::<BTreeSet<_>>().len(),
         settings: settings::differences(io.files.as_ref(), &a.0, &b.0).into_iter().map(Into::into).collect(),
-        chains: differences.into_iter().map(ChainDifferenceV1::from_difference).collect(),
+        chains: differences.into_iter().map(CallChainDifferenceV1::from_difference).collect(),
         a: a.0,
         b: b.0,
         ..DiffV1::default()
     };
-    write_diff(args, answer::broken_chains::diff_without_cluster(&result), &result, io)
+    write_diff(args, answer::broken_chains::unclustered_diff_answer(&result), &result, io)
 }
 
 fn write_diff(args: &Args, mut answer: AnswerV1, result: &DiffV1, io: &mut Io<'_>) -> Result<Exit, Error> {
@@ -157,7 +157,7 @@ fn write_diff(args: &Args, mut answer: AnswerV1, result: &DiffV1, io: &mut Io<'_
 }
 
 fn read_diff_input(name: &str, io: &mut Io<'_>) -> Result<DiffInput, Error> {
-    let text = inputs::read_text(name, Origin::Typed, io)?;
+    let text = inputs::read_text(name, FileNameOrigin::Typed, io)?;
     if FileFormat::of(name, &text) == FileFormat::Json {
         return runs::end_states(&text)
             .map(DiffInput::RunEndStates)

@@ -5,12 +5,14 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use callboard_validator::files::Origin;
-use callboard_validator::import::{COLLECTOR, ESTATE, LAST_IMPORT, Options, REPLICA_QUERY, import};
+use callboard_validator::files::FileNameOrigin;
+use callboard_validator::import::{
+    ESTATE_FILE_NAME, EXPORT_SCRIPT_TEXT, Options, REPLICA_QUERY, STATE_FILE_NAME, import,
+};
 
 use super::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::disk::write::{self, PendingWrite};
-use crate::disk::{name_of, path_from_portable_name};
+use crate::disk::{path_from_portable_name, portable_file_name};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
@@ -25,7 +27,7 @@ use crate::{answer, cluster_exports, inputs, render};
 /// cluster.log; the result of --query. `-o FOLDER` says where the estate goes (default: imported). Importing
 /// into it again adds to it, and keeps your changes.
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", set_show_values(render::import::SECTIONS)))]
+#[command(mut_arg("show", set_show_values(render::import::SECTION_NAMES)))]
 #[command(after_help = "Examples:
   callboard import --collector -o collect.ps1
   callboard import callboard-N1.json N1_cluster.log -o prod
@@ -67,17 +69,18 @@ impl Args {
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if args.collector {
         // Notepad of Windows Server 2016 needs these line ends.
-        COLLECTOR.lines().try_for_each(|line| write!(io.out, "{line}\r\n"))?;
+        EXPORT_SCRIPT_TEXT.lines().try_for_each(|line| write!(io.out, "{line}\r\n"))?;
         return Ok(Exit::Ok);
     }
     if args.query {
         write!(io.out, "{REPLICA_QUERY}")?;
         return Ok(Exit::Ok);
     }
-    io.keep_input();
-    let folder = path_from_portable_name(&name_of(args.output.as_deref().unwrap_or(Path::new("imported"))));
-    inputs::ensure_not_built_in(&name_of(&folder))?;
-    for name in [ESTATE, LAST_IMPORT] {
+    io.cache_standard_input();
+    let folder =
+        path_from_portable_name(&portable_file_name(args.output.as_deref().unwrap_or(Path::new("imported"))));
+    inputs::ensure_not_built_in(&portable_file_name(&folder))?;
+    for name in [ESTATE_FILE_NAME, STATE_FILE_NAME] {
         inputs::confined_output_path(&folder, name, io)?;
     }
     let names = list_input_files(&args.paths, &folder)?;
@@ -88,7 +91,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             .entry(name.to_owned())
             .or_insert_with(|| {
                 write::read_file_to_replace(&folder.join(name), false)
-                    .map_err(|why| format!("`{}`: {why}", name_of(&folder.join(name))))
+                    .map_err(|why| format!("`{}`: {why}", portable_file_name(&folder.join(name))))
             })
             .clone()
     };
@@ -100,7 +103,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         &existing_content,
     )?;
     drop(progress);
-    let unwritable = |why: String| Error::Unwritable { name: name_of(&folder), why };
+    let unwritable = |why: String| Error::Unwritable { name: portable_file_name(&folder), why };
     let mut changed = Vec::new();
     for (name, bytes) in &imported.files.0 {
         let (path, replaces) =
@@ -117,19 +120,19 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         }
     }
     write::write_atomically(&changed)?;
-    let result = ImportV1::from_import(&imported, &|name| name_of(&folder.join(name)));
+    let result = ImportV1::from_import(&imported, &|name| portable_file_name(&folder.join(name)));
     args.view.write_answer(
         args.format,
         &answer::import::import_answer(&imported, &result),
         || &result,
-        (render::import::SECTIONS, &|name, out| render::import::print_section(&result, name, out)),
+        (render::import::SECTION_NAMES, &|name, out| render::import::print_section(&result, name, out)),
         io,
     )?;
     Ok(if result.estate.is_some() && imported.is_recognized { Exit::Ok } else { Exit::CouldNot })
 }
 
 /// Lists the input files, without those that an earlier import wrote into the output folder.
-fn list_input_files(paths: &[PathBuf], folder: &Path) -> Result<Vec<(String, Origin)>, Error> {
+fn list_input_files(paths: &[PathBuf], folder: &Path) -> Result<Vec<(String, FileNameOrigin)>, Error> {
     let written = folder.join("files").canonicalize().ok();
     let is_written = |name: &str| {
         written
@@ -137,13 +140,13 @@ fn list_input_files(paths: &[PathBuf], folder: &Path) -> Result<Vec<(String, Ori
             .zip(path_from_portable_name(name).canonicalize().ok())
             .is_some_and(|(written, file)| file.starts_with(written))
     };
-    let mut all: Vec<(String, Origin)> = inputs::expand_path_arguments(paths)
+    let mut all: Vec<(String, FileNameOrigin)> = inputs::expand_path_arguments(paths)
         .iter()
         .flat_map(|path| cluster_exports::list_possible_export_files(path))
         .collect();
-    all.retain(|(name, origin)| *origin == Origin::Typed || !is_written(name));
+    all.retain(|(name, origin)| *origin == FileNameOrigin::Typed || !is_written(name));
     if all.is_empty() {
-        Err(Error::NothingFound { name: name_of(&paths[0]), what: "export" })
+        Err(Error::NothingFound { name: portable_file_name(&paths[0]), what: "export" })
     } else {
         Ok(all)
     }

@@ -16,7 +16,7 @@ use crate::inputs;
 use crate::io::Io;
 use crate::json::lesson::LessonV1;
 use crate::json::write_json;
-use crate::library::Library;
+use crate::library::BuiltInFileReader;
 use crate::render;
 use crate::render::lesson::LessonWriter;
 use crate::report::lab;
@@ -62,7 +62,7 @@ impl Args {
         let has_lab = self
             .name
             .as_deref()
-            .is_some_and(|name| lessons::parse_lesson_name(name.trim()) == lab::LESSON_WITH_LAB);
+            .is_some_and(|name| lessons::parse_lesson_name(name.trim()) == lab::LAB_LESSON_NAME);
         self.format.unwrap_or(if is_page && has_lab { LessonFormat::Html } else { LessonFormat::Text })
     }
 }
@@ -108,7 +108,7 @@ fn print_lesson_list(format: LessonFormat, io: &mut Io<'_>) -> Result<Exit, Erro
 }
 
 fn write_interactive_page(name: &str, lesson: &Lesson, io: &mut Io<'_>) -> Result<(), Error> {
-    if name != lab::LESSON_WITH_LAB {
+    if name != lab::LAB_LESSON_NAME {
         return Err(no_interactive_page_error());
     }
     let bytes =
@@ -139,7 +139,8 @@ fn load_lesson(name: &str) -> Result<Lesson, Error> {
 /// `None`.
 fn simulate_lesson_answers(name: &str, lesson: &Lesson) -> Result<Vec<Option<Answer>>, Error> {
     let answer = |question| {
-        lessons::answer(&Library, question).map_err(|why| defective_lesson_error(name, &why.to_string()))
+        lessons::answer(&BuiltInFileReader, question)
+            .map_err(|why| defective_lesson_error(name, &why.to_string()))
     };
     lesson.steps.iter().map(|step| step.question.as_ref().map(answer).transpose()).collect()
 }

@@ -5,13 +5,13 @@ use std::io::{BufRead, Read};
 use std::path::PathBuf;
 
 use callboard_sim::sample::tally::Tally;
-use callboard_validator::files::Origin;
+use callboard_validator::files::FileNameOrigin;
 use callboard_validator::source::input::{self, FileFormat, ReadError};
 use serde::Deserialize;
 
 use crate::answer;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
-use crate::disk::name_of;
+use crate::disk::portable_file_name;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
@@ -22,7 +22,7 @@ use crate::render;
 
 /// Combine the parts of a sample that ran on several computers
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", set_show_values(render::sample::SECTIONS)))]
+#[command(mut_arg("show", set_show_values(render::sample::SECTION_NAMES)))]
 pub struct Args {
     /// Files with the lines that `sample --shard` has written; `-` for standard input
     #[arg(required = true)]
@@ -55,7 +55,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         shards.extend(read_shards(&name, io)?);
     }
     let Some(first) = shards.first() else {
-        return Err(Error::NothingFound { name: name_of(&args.shards[0]), what: "shard" });
+        return Err(Error::NothingFound { name: portable_file_name(&args.shards[0]), what: "shard" });
     };
     let study = first.shard.study.clone();
     let confidence =
@@ -68,7 +68,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         args.format,
         &answer::sample::sample_answer(&sample).with_sentences(&study.caveats),
         || &sample,
-        (render::sample::SECTIONS, &|name, out| render::sample::print_section(&sample, name, out)),
+        (render::sample::SECTION_NAMES, &|name, out| render::sample::print_section(&sample, name, out)),
         io,
     )?;
     Ok(Exit::Ok)
@@ -78,7 +78,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 /// values.
 fn read_shards(name: &str, io: &Io<'_>) -> Result<Vec<LoadedShard>, Error> {
     let unreadable = |why: String| Error::Unreadable { name: name.to_owned(), why };
-    let text = input::stream_utf8(io.files.as_ref(), name, Origin::Typed)
+    let text = input::stream_utf8(io.files.as_ref(), name, FileNameOrigin::Typed)
         .map_err(|why| unreadable(why.to_string()))?;
     let mut text = text.take(FileFormat::Json.limit() as u64);
     let mut shards = Vec::new();

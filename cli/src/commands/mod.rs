@@ -31,7 +31,7 @@ use callboard_validator::check;
 use callboard_validator::finding::{Report, Severity};
 use callboard_validator::survey::ResourceType;
 
-use crate::disk::name_of;
+use crate::disk::portable_file_name;
 use crate::disk::write::{self, PendingWrite};
 use crate::error::Error;
 use crate::inputs;
@@ -54,7 +54,7 @@ fn read_estate(name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {
 /// cluster, and must then not be given to the cluster simulator.
 fn read_estate_cluster_optional(name: &str, io: &mut Io<'_>) -> Result<(Estate, Report), Error> {
     let mut report = check::estate(io.files.as_ref(), name);
-    report.estate = report.estate.or(report.without_cluster.take());
+    report.estate = report.estate.or(report.model_without_cluster.take());
     take_estate_from_report(report, name, io)
 }
 
@@ -65,7 +65,7 @@ fn take_estate_from_report(
 ) -> Result<(Estate, Report), Error> {
     match report.estate.take() {
         Some(estate) if Error::unreadable(&report, name).is_none() => {
-            warn_about_doubtful_input(&report, &estate, io)?;
+            warn_about_unrecognized_input(&report, &estate, io)?;
             Ok((*estate, report))
         }
         _ => Err(report_cannot_simulate(&report, name, io)),
@@ -78,7 +78,7 @@ fn report_cannot_simulate(report: &Report, name: &str, io: &mut Io<'_>) -> Error
     if let Some(error) = Error::unreadable(report, name) {
         return error;
     }
-    if report.without_cluster.is_some() {
+    if report.model_without_cluster.is_some() {
         return Error::NoCluster { name: name.to_owned() };
     }
     match render::findings::diagnostics(report, Severity::Error, io.colour, io.err) {
@@ -89,7 +89,7 @@ fn report_cannot_simulate(report: &Report, name: &str, io: &mut Io<'_>) -> Error
 
 /// Warns about input that may have been misread, such as unknown keys or resource types, because the answer
 /// depends on it.
-fn warn_about_doubtful_input(report: &Report, estate: &Estate, io: &mut Io<'_>) -> Result<(), Error> {
+fn warn_about_unrecognized_input(report: &Report, estate: &Estate, io: &mut Io<'_>) -> Result<(), Error> {
     const MAX_WARNINGS: usize = 5;
     let types: BTreeSet<&str> = estate.resources.iter().map(|resource| resource.type_name.as_str()).collect();
     let unknown =
@@ -131,11 +131,11 @@ fn write_files_to_folder(
     replaces: fn(&[u8], &[u8]) -> Result<bool, &'static str>,
     io: &mut Io<'_>,
 ) -> Result<(), Error> {
-    inputs::ensure_not_built_in(&name_of(folder))?;
+    inputs::ensure_not_built_in(&portable_file_name(folder))?;
     let mut changed = Vec::new();
     for (name, bytes) in files {
         let path = inputs::confined_output_path(folder, &name, io)?;
-        let unwritable = |why: String| Error::Unwritable { name: name_of(&path), why };
+        let unwritable = |why: String| Error::Unwritable { name: portable_file_name(&path), why };
         std::fs::create_dir_all(path.parent().unwrap_or(folder))
             .map_err(|why| unwritable(why.to_string()))?;
         inputs::remove_stale_temp_files([path.as_path()].into_iter(), io)?;

@@ -4,14 +4,14 @@ use std::path::{Path, PathBuf};
 
 use callboard_validator::change::{ClusterDescription, ESTATE_FILE};
 use callboard_validator::check;
-use callboard_validator::files::{Origin, SHIPPED};
+use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin};
 use clap::ValueEnum;
 
 use super::change::stored::LoadedPlan;
 use super::options::files::prepare_output_file;
 use super::{read_estate_cluster_optional, sweep};
 use crate::disk::write::{self, PendingWrite};
-use crate::disk::{STANDARD_INPUT, name_of};
+use crate::disk::{STANDARD_INPUT, portable_file_name};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
@@ -28,7 +28,7 @@ use crate::report::{ReportV1, html};
 use crate::text::printable;
 
 /// The maximum number of estates on one report page. Each can take up to 1 MB.
-const MAX_ESTATES: usize = 20;
+const MAX_ESTATES_PER_REPORT: usize = 20;
 
 /// Write one HTML page: would we survive, what is wrong, what if each thing fails
 ///
@@ -56,8 +56,10 @@ enum ReportFormat {
 
 impl Args {
     fn effective_format(&self) -> ReportFormat {
-        let is_json =
-            self.output.as_ref().is_some_and(|path| inputs::has_extension(&name_of(path), &["json"]));
+        let is_json = self
+            .output
+            .as_ref()
+            .is_some_and(|path| inputs::has_extension(&portable_file_name(path), &["json"]));
         self.format.unwrap_or(if is_json { ReportFormat::Json } else { ReportFormat::Html })
     }
 
@@ -71,11 +73,11 @@ impl Args {
 }
 
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    io.keep_input();
+    io.cache_standard_input();
     let paths = inputs::expand_path_arguments(&args.paths);
-    if paths.len() > MAX_ESTATES {
+    if paths.len() > MAX_ESTATES_PER_REPORT {
         let help = format!(
-            "one page takes at most {MAX_ESTATES} estates; for the exports of one cluster, name their folder"
+            "one page takes at most {MAX_ESTATES_PER_REPORT} estates; for the exports of one cluster, name their folder"
         );
         return Err(Error::Usage { what: "report", help });
     }
@@ -103,7 +105,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         io.out.write_all(&bytes)?;
         return Ok(Exit::Ok);
     };
-    let name = name_of(&file.path);
+    let name = portable_file_name(&file.path);
     write::write_atomically(&[PendingWrite { bytes, ..file }])?;
     render::answer::print_answer(&answer, &[], &mut LayoutWriter::for_standard_output(io))?;
     let hint = if args.effective_format() == ReportFormat::Html { "; open it in a browser" } else { "" };
@@ -113,8 +115,8 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 
 /// Names the page after its input: `prod.html` for `prod.toml`, `shipped:prod` or the folder `prod`.
 fn default_html_path(input: &Path) -> PathBuf {
-    let name = name_of(input);
-    let path = Path::new(name.strip_prefix(SHIPPED).unwrap_or(&name));
+    let name = portable_file_name(input);
+    let path = Path::new(name.strip_prefix(BUILT_IN_FILE_PREFIX).unwrap_or(&name));
     let stem = if path.is_dir() { path.file_name() } else { path.file_stem() };
     let mut file = stem.filter(|stem| *stem != STANDARD_INPUT).unwrap_or("report".as_ref()).to_owned();
     file.push(".html");
@@ -124,7 +126,7 @@ fn default_html_path(input: &Path) -> PathBuf {
 /// Prepares the HTML report's file before any work is done. An existing file is replaced only if it is an
 /// earlier report, or an HTML file that the user named.
 pub(super) fn prepare_html_file(path: &Path, is_named: bool, io: &mut Io<'_>) -> Result<PendingWrite, Error> {
-    let (file, name) = (prepare_output_file(path, io)?, name_of(path));
+    let (file, name) = (prepare_output_file(path, io)?, portable_file_name(path));
     let is_report = |old: &[u8]| {
         html::is_generated_by_callboard(old)
             || serde_json::from_slice::<serde_json::Value>(old).is_ok_and(|json| json["schema"] == "report/1")
@@ -144,7 +146,8 @@ pub(super) fn prepare_html_file(path: &Path, is_named: bool, io: &mut Io<'_>) ->
 
 fn is_plan_file(path: &Path, io: &Io<'_>) -> bool {
     let is_json_plan = |text: String| text.trim_start().starts_with('{') && text.contains("\"plan/1\"");
-    !path.is_dir() && inputs::read_text(&name_of(path), Origin::Typed, io).is_ok_and(is_json_plan)
+    !path.is_dir()
+        && inputs::read_text(&portable_file_name(path), FileNameOrigin::Typed, io).is_ok_and(is_json_plan)
 }
 
 fn add_estate_report(page: &mut ReportV1, path: &Path, io: &mut Io<'_>) -> Result<(), Error> {

@@ -37,12 +37,13 @@ pub struct RulesV1 {
     /// The format identifier, always `rules/1`.
     schema: &'static str,
     /// Every validation rule, sorted by code prefix and number.
-    rules: Vec<RuleV1>,
+    rules: Vec<ValidationRuleV1>,
 }
 
 /// A validation rule.
 #[derive(Debug, Serialize, JsonSchema)]
-struct RuleV1 {
+#[schemars(rename = "RuleV1")]
+struct ValidationRuleV1 {
     /// The rule's code, such as `SSIS001`.
     code: &'static str,
     /// The rule's name, which describes the mistake that it detects.
@@ -85,8 +86,8 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     Ok(Exit::Ok)
 }
 
-fn rule_to_json(rule: &'static Rule) -> RuleV1 {
-    RuleV1 {
+fn rule_to_json(rule: &'static Rule) -> ValidationRuleV1 {
+    ValidationRuleV1 {
         code: rule.code,
         name: rule.name,
         severity: rule.severity.name(),

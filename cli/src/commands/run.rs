@@ -8,13 +8,13 @@ use crate::answer;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::progress::ProgressLine;
 use callboard_validator::check;
-use callboard_validator::files::{Files, Origin};
+use callboard_validator::files::{FileNameOrigin, Files};
 use callboard_validator::finding::Report;
 use callboard_validator::finding::Severity;
 use clap::ValueEnum;
 
 use super::FailOn;
-use crate::disk::name_of;
+use crate::disk::portable_file_name;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::formats::junit_of_runs;
@@ -25,7 +25,7 @@ use crate::render;
 
 /// Simulate scenarios and check their expected results
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", set_show_values(render::run::SECTIONS)))]
+#[command(mut_arg("show", set_show_values(render::run::SECTION_NAMES)))]
 pub struct Args {
     /// Scenario files, `-` for standard input; a folder is a suite
     #[arg(required = true)]
@@ -112,7 +112,7 @@ pub(super) fn write_outcomes(
             format,
             &answer,
             result,
-            (render::run::SECTIONS, &|name, out| render::run::print_section(one, name, out)),
+            (render::run::SECTION_NAMES, &|name, out| render::run::print_section(one, name, out)),
             io,
         ),
         _ => view.write_answer(
@@ -141,14 +141,14 @@ fn scenario_files(args: &Args, io: &mut Io<'_>) -> Result<(Vec<String>, BTreeSet
         files.retain(|name| inputs::has_extension(name, &["toml"]));
         let before = names.len();
         for name in inputs::keep_supported_files(files, io)? {
-            let text = inputs::read_text(&name, Origin::Named, io);
+            let text = inputs::read_text(&name, FileNameOrigin::Named, io);
             if text.map_or(true, |text| check::is_scenario_text(&text)) {
                 scanned.insert(name.clone());
                 names.push(name);
             }
         }
         if names.len() == before {
-            return Err(Error::NothingFound { name: name_of(path), what: "scenario" });
+            return Err(Error::NothingFound { name: portable_file_name(path), what: "scenario" });
         }
     }
     Ok((names, scanned))

@@ -16,7 +16,7 @@ use clap::ValueEnum;
 
 use super::read_estate;
 use crate::analysis::sampling::simulate::{self, SamplingOptions};
-use crate::analysis::sampling::subject::subject;
+use crate::analysis::sampling::subject::resolve_availability_subject;
 use crate::analysis::sampling::{fingerprint, shard_range};
 use crate::answer;
 use crate::commands::options::view::{AnswerOrLinesFormat, VerbosityOptions, set_show_values};
@@ -25,7 +25,7 @@ use crate::exit::Exit;
 use crate::formats::lines;
 use crate::inputs;
 use crate::io::Io;
-use crate::json::sample::{RareV1, SampleV1, SingleRunV1};
+use crate::json::sample::{RareOutageEstimateV1, SampleV1, SingleRunV1};
 use crate::json::shard::{SampleParametersV1, ShardV1, per_mille};
 use crate::json::write_json_line;
 use crate::render;
@@ -38,7 +38,7 @@ const MAX_TRACE_RECORDS: usize = 200_000;
 /// Failure and repair times come from `[rates]` in the estate. Each run starts with every component working.
 /// The same seed gives the same result on any number of threads.
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", set_show_values(render::sample::SECTIONS)))]
+#[command(mut_arg("show", set_show_values(render::sample::SECTION_NAMES)))]
 pub struct Args {
     /// The estate file
     estate: PathBuf,
@@ -114,7 +114,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let path = inputs::resolve_estate(&args.estate, io)?;
     let shard = args.shard.as_deref().map(shard_range::parse).transpose()?;
     let (estate, report) = read_estate(&path, io)?;
-    let subject = subject(&estate, &args.names, args.any)?;
+    let subject = resolve_availability_subject(&estate, &args.names, args.any)?;
     let length = if args.rare { rare::RUN_TIME_LIMIT } else { years_to_run_length(args.years)? };
     let study = SampledEstate::of(&estate, subject.watch, length)
         .map_err(|reason| cannot_sample_error(&path, reason))?;
@@ -140,9 +140,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         if args.runs < 2 {
             return Err(Error::Usage { what: "--runs", help: "`--rare` needs 2 or more".to_owned() });
         }
-        let sampled =
-            simulate::cycles(&options, &study, io).map_err(|reason| cannot_sample_error(&path, reason))??;
-        let rare = RareV1::of(&parameters, options.confidence, &sampled.sum, sampled.complete)
+        let sampled = simulate::sample_rare_outages(&options, &study, io)
+            .map_err(|reason| cannot_sample_error(&path, reason))??;
+        let rare = RareOutageEstimateV1::of(&parameters, options.confidence, &sampled.sum, sampled.complete)
             .ok_or_else(|| no_runs_error(path, io))?;
         args.view.write_answer(
             format,
@@ -170,7 +170,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         format,
         &answer::sample::sample_answer(&sample).with_sentences(&parameters.caveats),
         || &sample,
-        (render::sample::SECTIONS, &|name, out| render::sample::print_section(&sample, name, out)),
+        (render::sample::SECTION_NAMES, &|name, out| render::sample::print_section(&sample, name, out)),
         io,
     )?;
     Ok(Exit::Ok)
@@ -282,7 +282,7 @@ fn sample_parameters(
         seed: args.seed,
         confidence: per_mille(args.confidence.into()),
         parts: study.watch.parts(estate),
-        failures: study.causes().map(str::to_owned).collect(),
+        failures: study.failure_names().map(str::to_owned).collect(),
         packages: estate
             .rates
             .package_runs

@@ -11,7 +11,7 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::answer::{AnswerV1, WithAnswer};
-use crate::json::apply::ApplyV1;
+use crate::json::apply::ApplyResultV1;
 use crate::json::comparison::ComparisonV1;
 use crate::json::diff::DiffV1;
 use crate::json::explain::ExplainV1;
@@ -21,13 +21,13 @@ use crate::json::import::ImportV1;
 use crate::json::lesson::LessonV1;
 use crate::json::placement::PlacementV1;
 use crate::json::plan::PlanV1;
-use crate::json::redact::RedactV1;
+use crate::json::redact::RedactionSummaryV1;
 use crate::json::runs::RunsV1;
-use crate::json::sample::{RareV1, SampleV1, SingleRunV1};
+use crate::json::sample::{RareOutageEstimateV1, SampleV1, SingleRunV1};
 use crate::json::shard::ShardV1;
 use crate::json::state::StatesV1;
 use crate::json::sweep::SweepV1;
-use crate::json::verify::VerifyV1;
+use crate::json::verify::DelegationVerificationV1;
 use crate::json::what_if::WhatIfV1;
 use crate::json::write_json;
 use crate::report::ReportV1;
@@ -56,23 +56,24 @@ pub const SCHEMAS: [NamedSchema; 19] = [
     ("explain", generate_schema::<ExplainV1>),
     ("placement", generate_schema::<WithAnswer<'static, PlacementV1>>),
     ("state", generate_schema::<WithAnswer<'static, StatesV1>>),
-    ("verify", generate_schema::<VerifyV1>),
+    ("verify", generate_schema::<DelegationVerificationV1>),
     ("comparison", generate_schema::<WithAnswer<'static, ComparisonV1>>),
     ("diff", generate_schema::<WithAnswer<'static, DiffV1>>),
     ("lesson", generate_schema::<LessonV1>),
     ("sample", generate_schema::<WithAnswer<'static, SampleV1>>),
-    ("rare", generate_schema::<WithAnswer<'static, RareV1>>),
+    ("rare", generate_schema::<WithAnswer<'static, RareOutageEstimateV1>>),
     ("life", generate_schema::<WithAnswer<'static, SingleRunV1>>),
     ("shard", generate_schema::<ShardV1>),
 ];
 
-/// The JSON Schemas that cannot go into [`SCHEMAS`], because that array's length is part of its public type.
+/// The JSON Schemas that were added after [`SCHEMAS`] was published. Extending that array would change its
+/// public type.
 const ADDITIONAL_SCHEMAS: &[NamedSchema] = &[
     ("answer", generate_schema::<AnswerV1>),
-    ("apply", generate_schema::<ApplyV1>),
+    ("apply", generate_schema::<ApplyResultV1>),
     ("plan", generate_schema::<WithAnswer<'static, PlanV1>>),
     ("import", generate_schema::<WithAnswer<'static, ImportV1>>),
-    ("redact", generate_schema::<WithAnswer<'static, RedactV1>>),
+    ("redact", generate_schema::<WithAnswer<'static, RedactionSummaryV1>>),
     ("report", generate_schema::<WithAnswer<'static, ReportV1>>),
 ];
 

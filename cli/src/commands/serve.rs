@@ -6,12 +6,12 @@ use std::path::PathBuf;
 use callboard_validator::change::{ESTATE_FILE, LiveCluster};
 
 use super::{read_editable_estate, write_files_to_folder};
-use crate::disk::name_of;
+use crate::disk::portable_file_name;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::write_json_line;
-use crate::server::{Server, module};
+use crate::server::{CmdletServer, module};
 use crate::text::phrases::quote_argument;
 use crate::text::printable;
 
@@ -49,8 +49,9 @@ pub(crate) struct Args {
 
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let Some(folder) = &args.module {
-        write_files_to_folder(folder, module::module_files(), module::may_overwrite, io)?;
-        let path = quote_argument(&name_of(&std::path::absolute(folder.join("FailoverClusters"))?));
+        write_files_to_folder(folder, module::module_files(), module::may_overwrite_module_file, io)?;
+        let path =
+            quote_argument(&portable_file_name(&std::path::absolute(folder.join("FailoverClusters"))?));
         writeln!(
             io.out,
             "Wrote the modules. In PowerShell 7: $env:CALLBOARD_CLUSTER = 'estate.toml'; Import-Module {}",
@@ -61,10 +62,15 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let spare =
         args.spare.as_ref().map(|path| read_editable_estate(path, io)).transpose()?.unwrap_or_default();
     if let Some(state) = args.state.as_ref().filter(|state| args.export.is_some() && !state.exists()) {
-        return Err(Error::Unreadable { name: name_of(state), why: "there is no such file".to_owned() });
+        return Err(Error::Unreadable {
+            name: portable_file_name(state),
+            why: "there is no such file".to_owned(),
+        });
     }
-    let mut server =
-        Server::new(LiveCluster::new(read_editable_estate(estate, io)?, spare)?, args.state.as_deref())?;
+    let mut server = CmdletServer::new(
+        LiveCluster::new(read_editable_estate(estate, io)?, spare)?,
+        args.state.as_deref(),
+    )?;
     if let Some(folder) = &args.export {
         write_files_to_folder(
             folder,
@@ -72,7 +78,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             |_, _| Err("an export never replaces an estate: name an empty folder"),
             io,
         )?;
-        writeln!(io.out, "Wrote {}.", printable(&name_of(&folder.join(ESTATE_FILE))))?;
+        writeln!(io.out, "Wrote {}.", printable(&portable_file_name(&folder.join(ESTATE_FILE))))?;
         return Ok(Exit::Ok);
     }
     if io.asked.is_some() {

@@ -18,7 +18,7 @@ use crate::analysis::findings::roles_with_unsimulated_problems;
 use crate::analysis::sweep::{SweepResult, WitnessSiteRisk, sweep_with_other_assumptions};
 use crate::answer;
 use crate::commands::options::view::{AnswerOrLinesFormat, VerbosityOptions, set_show_values};
-use crate::disk::{STANDARD_INPUT, name_of, write};
+use crate::disk::{STANDARD_INPUT, portable_file_name, write};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
@@ -41,7 +41,7 @@ pub use crate::analysis::sweep::SweepResult as Swept;
 /// Each next fault is tried at every step of the recovery, and again after it, with every random outcome. A
 /// broken promise comes with the shortest sequence that breaks it.
 #[derive(Debug, Default, clap::Args)]
-#[command(mut_arg("show", set_show_values(render::sweep::SECTIONS)))]
+#[command(mut_arg("show", set_show_values(render::sweep::SECTION_NAMES)))]
 pub struct Args {
     /// The estate; `-` for standard input
     estate: PathBuf,
@@ -138,7 +138,7 @@ impl From<NextFaultTiming> for Mode {
 /// Runs `callboard sweep`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let Some(file) = &args.counterexample {
-        inputs::ensure_not_built_in(&name_of(file))?;
+        inputs::ensure_not_built_in(&portable_file_name(file))?;
     }
     let path = inputs::resolve_estate(&args.estate, io)?;
     let (estate, report) = read_estate(&path, io)?;
@@ -148,7 +148,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             (0..max_files).map(|number| counter_example::numbered_path(file, number)).collect();
         inputs::remove_stale_temp_files(files.iter().map(PathBuf::as_path), io)?;
         write::check_writable(file, args.force)
-            .map_err(|why| Error::Unwritable { name: name_of(file), why })?;
+            .map_err(|why| Error::Unwritable { name: portable_file_name(file), why })?;
     }
     let sweep = run_sweep(args, path, &estate, &report, io)?;
     let saved = match &args.counterexample {
@@ -203,7 +203,7 @@ pub(super) fn sweep_with_defaults(
     Ok(EstateAnalysis {
         sweep_summary: answer_with_caveats(&sweep, &result, &report),
         validation_report: report,
-        sweep,
+        fault_sweep_result: sweep,
         sweep_json: result,
     })
 }
@@ -287,7 +287,7 @@ fn answer_with_caveats(sweep: &SweepResult, result: &SweepV1, report: &Report) -
         report,
         &sweep.evidence.unknown_settings,
     );
-    answer.sentences.extend(answer::shared_volumes::unsimulated_note(&report.shared_volumes));
+    answer.sentences.extend(answer::shared_volumes::unsimulated_volume_note(&report.shared_volumes));
     answer
 }
 
@@ -311,8 +311,8 @@ fn search_settings(args: &Args, estate: &Estate) -> Settings {
     }
 }
 
-/// Returns the largest number of faults that any recovery promise of the estate covers. A promise without a
-/// limit counts as two.
+/// Returns the largest number of faults that any `[[promise]]` (a recovery guarantee) of the estate claims to
+/// survive. A promise without a limit counts as two.
 fn max_faults_in_promises(estate: &Estate) -> usize {
     const DEFAULT_FAULTS_PER_PROMISE: usize = 2;
     estate

@@ -10,12 +10,12 @@ use callboard_sim::model::verb::{TargetKind, VERBS, VerbInfo};
 use callboard_sim::verdict::{Assessment, AssessmentOptions, CiFailureConditions, MissingEvidence};
 use callboard_validator::asked::RequestedAction;
 use callboard_validator::finding::Report;
-use callboard_validator::what_if::Question;
+use callboard_validator::what_if::ValidatedWhatIf;
 use callboard_validator::what_if::{self, EndTimeOption, InvalidArgument, WhatIfError};
 use clap::ValueEnum;
 
-use super::options::verbs::Verbs;
-use super::{report_cannot_simulate, warn_about_doubtful_input};
+use super::options::verbs::ActionArgs;
+use super::{report_cannot_simulate, warn_about_unrecognized_input};
 use crate::analysis::difference::lasting_changes;
 use crate::answer;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
@@ -36,12 +36,12 @@ use crate::text::quoted_words;
 /// `callboard validate`.
 #[derive(Debug, clap::Args)]
 #[command(after_long_help = action_verbs_help())]
-#[command(mut_arg("show", set_show_values(render::what_if::SECTIONS)))]
+#[command(mut_arg("show", set_show_values(render::what_if::SECTION_NAMES)))]
 pub struct Args {
     /// Estate file, `-` for standard input
     estate: PathBuf,
     #[command(flatten)]
-    verbs: Verbs,
+    verbs: ActionArgs,
     /// Simulate until this time, such as 6h (default: until the cluster is stable, at most a day)
     #[arg(long, value_name = "T")]
     horizon: Option<String>,
@@ -127,10 +127,10 @@ fn action_verbs_help() -> String {
 
 /// Runs `callboard what-if`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    io.keep_input();
+    io.cache_standard_input();
     check_argument_order(args)?;
     let name = inputs::resolve_estate(&args.estate, io)?;
-    let Question { mut chain, asked: verbs, report, new_findings } = read_what_if_request(
+    let ValidatedWhatIf { mut chain, asked: verbs, report, new_findings } = read_what_if_request(
         &name,
         &args.verbs.0,
         end_time_option("--horizon", args.horizon.as_deref()),
@@ -159,7 +159,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             format,
             &answer,
             || WhatIfV1::of(&name, &verbs, &chain, &outcome, args.diff),
-            (render::what_if::SECTIONS, &section),
+            (render::what_if::SECTION_NAMES, &section),
             io,
         )?;
     }
@@ -246,8 +246,8 @@ fn check_argument_order(args: &Args) -> Result<(), Error> {
     })
 }
 
-/// Pairs the value of an option that sets the simulation's end time with the option's name, for error
-/// messages.
+/// Bundles the simulation's end time, as typed, with the name of the option that gave it, so that errors can
+/// name the option.
 pub(super) fn end_time_option<'a>(option: &'static str, text: Option<&'a str>) -> Option<EndTimeOption<'a>> {
     text.map(|text| EndTimeOption { option, text })
 }
@@ -258,13 +258,15 @@ pub(super) fn read_what_if_request(
     asked: &[RequestedAction],
     until: Option<EndTimeOption<'_>>,
     io: &mut Io<'_>,
-) -> Result<Question, Error> {
+) -> Result<ValidatedWhatIf, Error> {
     let question =
-        what_if::question(io.files.as_ref(), name, asked, until).map_err(|refusal| match refusal {
-            WhatIfError::Words(said) => Error::Misspoken { said },
-            WhatIfError::Estate(report) => report_cannot_simulate(&report, name, io),
-        })?;
-    warn_about_doubtful_input(&question.report, &question.chain.scenario.estate, io)?;
+        what_if::read_and_validate(io.files.as_ref(), name, asked, until).map_err(
+            |refusal| match refusal {
+                WhatIfError::Words(said) => Error::Misspoken { said },
+                WhatIfError::Estate(report) => report_cannot_simulate(&report, name, io),
+            },
+        )?;
+    warn_about_unrecognized_input(&question.report, &question.chain.scenario.estate, io)?;
     Ok(question)
 }
 

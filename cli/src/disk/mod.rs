@@ -11,10 +11,15 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use callboard_validator::files::{Files, OpenFile, Origin};
+use callboard_validator::files::{FileNameOrigin, Files, OpenFile};
 use callboard_validator::source::input;
 
-pub use names::name_of;
+pub use names::portable_file_name;
+
+/// Former name of [`portable_file_name`].
+#[deprecated(note = "renamed: `portable_file_name`")]
+#[doc(hidden)]
+pub use self::portable_file_name as name_of;
 pub(crate) use names::{canonical_path, path_from_portable_name};
 
 /// The file name that stands for standard input.
@@ -27,25 +32,25 @@ pub struct DiskFiles;
 
 impl Files for DiskFiles {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
-        read_to_end(self, name, Origin::Typed)
+        read_to_end(self, name, FileNameOrigin::Typed)
     }
 
     fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
-        read_to_end(self, name, Origin::Named)
+        read_to_end(self, name, FileNameOrigin::Named)
     }
 
-    fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
+    fn open(&self, name: &str, origin: FileNameOrigin) -> Result<OpenFile<'_>, String> {
         let mut options = fs::OpenOptions::new();
         match origin {
-            Origin::Typed if name == STANDARD_INPUT => {
+            FileNameOrigin::Typed if name == STANDARD_INPUT => {
                 return Ok(OpenFile { bytes: Box::new(std::io::stdin().lock()), size: None });
             }
-            Origin::Named if cfg!(windows) && is_windows_device(name) => {
+            FileNameOrigin::Named if cfg!(windows) && is_windows_device(name) => {
                 return Err("it is a device or a pipe".to_owned());
             }
             // Opening a pipe blocks until it has a writer, and some system files block every reader.
             #[cfg(unix)]
-            Origin::Named => {
+            FileNameOrigin::Named => {
                 std::os::unix::fs::OpenOptionsExt::custom_flags(
                     &mut options,
                     rustix::fs::OFlags::NONBLOCK.bits().cast_signed(),
@@ -57,10 +62,10 @@ impl Files for DiskFiles {
         let file = options.read(true).open(&path).map_err(|error| describe_io_error(&path, &error))?;
         let size = match file.metadata() {
             Ok(about) if about.is_file() => Some(about.len()),
-            Ok(about) if about.is_dir() || origin == Origin::Named => {
+            Ok(about) if about.is_dir() || origin == FileNameOrigin::Named => {
                 return Err(describe_non_regular_file(&about).to_owned());
             }
-            Err(error) if origin == Origin::Named => return Err(describe_io_error(&path, &error)),
+            Err(error) if origin == FileNameOrigin::Named => return Err(describe_io_error(&path, &error)),
             _ => None,
         };
         Ok(OpenFile { bytes: Box::new(file), size })
@@ -68,8 +73,8 @@ impl Files for DiskFiles {
 }
 
 /// Reads a whole file through [`Files::open`]. Implements [`Files::read`] for readers that override `open`.
-pub(crate) fn read_to_end(files: &dyn Files, name: &str, origin: Origin) -> Result<Vec<u8>, String> {
-    input::bytes(files, name, origin).map_err(|error| error.to_string())
+pub(crate) fn read_to_end(files: &dyn Files, name: &str, origin: FileNameOrigin) -> Result<Vec<u8>, String> {
+    input::read_whole_file(files, name, origin).map_err(|error| error.to_string())
 }
 
 /// Former name of [`CachedInput`].
@@ -92,19 +97,19 @@ impl<'a> CachedInput<'a> {
 
 impl Files for CachedInput<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
-        read_to_end(self, name, Origin::Typed)
+        read_to_end(self, name, FileNameOrigin::Typed)
     }
 
     fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
-        read_to_end(self, name, Origin::Named)
+        read_to_end(self, name, FileNameOrigin::Named)
     }
 
-    fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
+    fn open(&self, name: &str, origin: FileNameOrigin) -> Result<OpenFile<'_>, String> {
         let is_pipe = || {
             name == STANDARD_INPUT
                 || fs::metadata(path_from_portable_name(name)).is_ok_and(|about| !about.is_file())
         };
-        if origin == Origin::Named || !is_pipe() {
+        if origin == FileNameOrigin::Named || !is_pipe() {
             return self.inner_reader.open(name, origin);
         }
         let mut pipes = self.cached_pipes.borrow_mut();

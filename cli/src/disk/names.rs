@@ -11,7 +11,7 @@ const NON_UTF8_BYTE_CODE_POINT_BASE: u32 = 0x10_fe00;
 
 /// Converts an operating system path to the portable file name that callboard uses in all output. Backslashes
 /// become slashes, unless they are part of a Unix file name.
-pub fn name_of(path: &Path) -> String {
+pub fn portable_file_name(path: &Path) -> String {
     let mut name = String::new();
     for chunk in path.as_os_str().as_encoded_bytes().utf8_chunks() {
         name.push_str(chunk.valid());

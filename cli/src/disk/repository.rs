@@ -3,7 +3,7 @@
 use std::env;
 use std::path::{Path, PathBuf};
 
-use super::{name_of, path_from_portable_name};
+use super::{path_from_portable_name, portable_file_name};
 
 /// Returns a file's path relative to the root of the current repository; `None` if the file is outside it.
 pub(crate) fn path_in_repository(name: &str) -> Option<String> {
@@ -16,5 +16,5 @@ pub(crate) fn path_in_repository(name: &str) -> Option<String> {
 /// Returns a file's path relative to `folder`, after resolving links; `None` if the file is outside it.
 pub(crate) fn path_relative_to(folder: &Path, name: &str) -> Option<String> {
     let file = path_from_portable_name(name).canonicalize().ok()?;
-    file.strip_prefix(folder.canonicalize().ok()?).ok().map(name_of)
+    file.strip_prefix(folder.canonicalize().ok()?).ok().map(portable_file_name)
 }

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use callboard_validator::files::{Files, OpenFile, Origin};
+use callboard_validator::files::{FileNameOrigin, Files, OpenFile};
 
 use super::{path_from_portable_name, read_to_end};
 
@@ -21,24 +21,24 @@ pub(crate) struct RestrictedFiles<'a> {
 
 impl Files for RestrictedFiles<'_> {
     fn read(&self, name: &str) -> Result<Vec<u8>, String> {
-        read_to_end(self, name, Origin::Typed)
+        read_to_end(self, name, FileNameOrigin::Typed)
     }
 
     fn read_named(&self, name: &str) -> Result<Vec<u8>, String> {
-        read_to_end(self, name, Origin::Named)
+        read_to_end(self, name, FileNameOrigin::Named)
     }
 
-    fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
+    fn open(&self, name: &str, origin: FileNameOrigin) -> Result<OpenFile<'_>, String> {
         let real = || path_from_portable_name(name).canonicalize().ok();
         let is_output = self.output_file.is_some() && real() == self.output_file;
         self.output_was_read.fetch_or(is_output, Ordering::Relaxed);
         match (origin, &self.allowed_folder) {
             // Missing and forbidden files get the same error, so that it does not reveal which files exist
             // outside.
-            (Origin::Named, Some(folder)) if !real().is_some_and(|path| path.starts_with(folder)) => {
+            (FileNameOrigin::Named, Some(folder)) if !real().is_some_and(|path| path.starts_with(folder)) => {
                 Err("there is no such file within the folder of `--confine-to`".to_owned())
             }
-            (Origin::Typed, _) if is_output => {
+            (FileNameOrigin::Typed, _) if is_output => {
                 Err("`--output` would overwrite it: name another file for the result".to_owned())
             }
             _ => self.inner_reader.open(name, origin),

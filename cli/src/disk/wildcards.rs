@@ -5,11 +5,11 @@ use std::path::{Path, PathBuf};
 
 use globset::{Glob, GlobBuilder, GlobSet, GlobSetBuilder};
 
-use super::{name_of, path_from_portable_name};
+use super::{path_from_portable_name, portable_file_name};
 
 /// Expands an argument to paths. Returns it unchanged if a file has that exact name or nothing matches.
 pub(crate) fn expand_argument(typed: &Path) -> Vec<PathBuf> {
-    let name = name_of(typed);
+    let name = portable_file_name(typed);
     if path_from_portable_name(&name).exists() {
         return vec![typed.to_owned()];
     }

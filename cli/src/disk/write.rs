@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 
 use tempfile::{Builder, NamedTempFile};
 
-use super::{describe_io_error, name_of};
+use super::{describe_io_error, portable_file_name};
 use crate::error::Error;
 
 /// A pending write of one file.
@@ -37,7 +37,7 @@ pub(crate) struct WriteError {
 
 impl From<WriteError> for Error {
     fn from(WriteError { path, reason: why }: WriteError) -> Self {
-        Error::Unwritable { name: name_of(&path), why }
+        Error::Unwritable { name: portable_file_name(&path), why }
     }
 }
 
@@ -407,8 +407,8 @@ mod locks {
 
     use rustix::fs::{FlockOperation, flock};
 
-    /// Locks a file. If the file system has no locks, no other process can lock it either, so it is never
-    /// treated as stale.
+    /// Locks a temporary file to mark it as in use. Failure is ignored: on a file system without locks,
+    /// cleanup cannot lock the file either, and so leaves it alone.
     pub(super) fn lock(file: &File) {
         let _ = flock(file, FlockOperation::LockExclusive);
     }

@@ -11,7 +11,7 @@ use callboard_validator::finding::{Finding, NotChecked, Report, Severity};
 use super::{SourcePosition, ValidationResults, rule_heading};
 use crate::text::printable_lines;
 
-const COLUMNS: [&str; 7] =
+const CSV_COLUMN_HEADERS: [&str; 7] =
     ["ComputerName", "InstanceName", "Check", "Category", "Status", "Details", "Remediation"];
 
 /// Writes one row for each finding, and for each rule that was not checked.
@@ -19,7 +19,7 @@ pub(super) fn write_csv(checked: ValidationResults<'_>, out: &mut dyn Write) -> 
     // The library would not quote a semicolon, which separates cells in Excel in many countries.
     let mut table =
         WriterBuilder::new().quote_style(QuoteStyle::Never).terminator(Terminator::CRLF).from_writer(out);
-    table.write_record(COLUMNS)?;
+    table.write_record(CSV_COLUMN_HEADERS)?;
     for (_, report) in checked.reports_by_file() {
         for finding in &report.findings {
             table.write_record(finding_row(finding, report).each_ref().map(|text| escape_cell(text)))?;

@@ -91,9 +91,9 @@ fn git_blob_id(bytes: &[u8]) -> sha1_smol::Digest {
 /// Encodes a delta as in gitformat-pack(5): both sizes, then copy and insert instructions. Unchanged lines
 /// are not included, so secrets in an export do not leak.
 fn git_delta(before: &[u8], after: &[u8]) -> Vec<u8> {
-    const COPY_OPCODE: u8 = 0xff;
-    const MAX_COPY_BYTES: usize = 0xff_ffff;
-    const MAX_INSERT_BYTES: usize = 0x7f;
+    const DELTA_COPY_OPCODE: u8 = 0xff;
+    const MAX_DELTA_COPY_BYTES: usize = 0xff_ffff;
+    const MAX_DELTA_INSERT_BYTES: usize = 0x7f;
     let mut delta = Vec::new();
     for mut size in [before.len(), after.len()] {
         while size >= 0x80 {
@@ -108,13 +108,13 @@ fn git_delta(before: &[u8], after: &[u8]) -> Vec<u8> {
     for change in similar::capture_diff_slices(Algorithm::Myers, &old, &new) {
         let end = start + old[change.old_range()].iter().map(|line| line.len()).sum::<usize>();
         if change.tag() == DiffTag::Equal {
-            for offset in (start..end).step_by(MAX_COPY_BYTES) {
-                delta.push(COPY_OPCODE);
+            for offset in (start..end).step_by(MAX_DELTA_COPY_BYTES) {
+                delta.push(DELTA_COPY_OPCODE);
                 delta.extend(&offset.to_le_bytes()[..4]);
-                delta.extend(&(end - offset).min(MAX_COPY_BYTES).to_le_bytes()[..3]);
+                delta.extend(&(end - offset).min(MAX_DELTA_COPY_BYTES).to_le_bytes()[..3]);
             }
         } else {
-            for piece in new[change.new_range()].concat().chunks(MAX_INSERT_BYTES) {
+            for piece in new[change.new_range()].concat().chunks(MAX_DELTA_INSERT_BYTES) {
                 delta.push(piece.len() as u8);
                 delta.extend(piece);
             }

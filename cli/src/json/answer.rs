@@ -22,7 +22,7 @@ pub struct AnswerV1 {
     pub reasons: Vec<VerdictReasonV1>,
     /// The roles that are interrupted, the worst first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub roles: Vec<RoleV1>,
+    pub roles: Vec<InterruptedRoleV1>,
     /// The availability groups that fail over or wait for a failover, with the data that each can lose.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub data_loss: Vec<DataLossV1>,
@@ -88,9 +88,15 @@ impl Verdict {
     }
 }
 
+/// Former name of [`InterruptedRoleV1`].
+#[deprecated(note = "renamed: `InterruptedRoleV1`")]
+#[doc(hidden)]
+pub use self::InterruptedRoleV1 as RoleV1;
+
 /// A role (resource group) whose service to clients is interrupted.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct RoleV1 {
+#[schemars(rename = "RoleV1")]
+pub struct InterruptedRoleV1 {
     /// The name of the role.
     pub role: String,
     /// The interrupted resources that clients use.

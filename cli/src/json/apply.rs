@@ -8,7 +8,8 @@ use crate::text::printable;
 
 /// The result of running the change script.
 #[derive(Serialize, Deserialize, JsonSchema)]
-pub(crate) struct ApplyV1 {
+#[schemars(rename = "ApplyV1")]
+pub(crate) struct ApplyResultV1 {
     /// The format identifier, always `apply/1`.
     pub(crate) schema: String,
     /// The hash of the plan.
@@ -50,11 +51,11 @@ pub(crate) struct AppliedStepV1 {
     predicted_seconds: u64,
 }
 
-impl ApplyV1 {
+impl ApplyResultV1 {
     /// Creates the result of a call that changed nothing. `done` is the number of steps that were already
     /// complete.
-    pub(crate) fn without_changes(plan: &PlanV1, done: usize, exit: u32, lines: &[String]) -> ApplyV1 {
-        ApplyV1 {
+    pub(crate) fn without_changes(plan: &PlanV1, done: usize, exit: u32, lines: &[String]) -> ApplyResultV1 {
+        ApplyResultV1 {
             schema: "apply/1".to_owned(),
             plan: plan.hash.clone(),
             lineage: ClusterIdentityV1 { cluster: plan.lineage.cluster.clone(), id: plan.lineage.id.clone() },

@@ -1,6 +1,6 @@
 //! The JSON types for availability groups: data loss, downtime, and delays for listener clients.
 
-use callboard_sim::decisions::availability::listener::{ClientDelay, OFFLINE_ADDRESS_TIMEOUT};
+use callboard_sim::decisions::availability::listener::{ListenerConnectionDelay, OFFLINE_ADDRESS_TIMEOUT};
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ResourceId;
@@ -79,11 +79,11 @@ pub struct ClientDelayV1 {
 impl ListenerV1 {
     pub(crate) fn from_change(estate: &Estate, change: &ListenerChange) -> ListenerV1 {
         let delay = |multi_subnet_failover| match change.reconnect_delay(multi_subnet_failover) {
-            ClientDelay::None => ClientDelayV1 { delay: "none", up_to_ms: 0 },
-            ClientDelay::TriesOfflineAddress => {
+            ListenerConnectionDelay::None => ClientDelayV1 { delay: "none", up_to_ms: 0 },
+            ListenerConnectionDelay::TriesOfflineAddress => {
                 ClientDelayV1 { delay: "tries-offline-address", up_to_ms: OFFLINE_ADDRESS_TIMEOUT.0 }
             }
-            ClientDelay::CachesOldAddress { max_cache_time: up_to } => {
+            ListenerConnectionDelay::CachesOldAddress { max_cache_time: up_to } => {
                 ClientDelayV1 { delay: "keeps-old-address", up_to_ms: up_to.0 }
             }
         };

@@ -28,13 +28,14 @@ pub struct DiffV1 {
     pub b: String,
     /// The kind of input: `estates`, which are compared after each single fault, or `runs`.
     pub kind: &'static str,
-    /// The number of cases that both inputs have: faults, or runs with the same title.
+    /// The number of cases that both compared files have: injected faults, or simulated runs with the same
+    /// title.
     pub compared: usize,
     /// The number of compared faults or runs whose result is the same in both inputs.
     pub same: usize,
-    /// The faults, runs, resources and clients that only the first input has.
+    /// The faults, runs, resources and clients that only the first of the two compared files has.
     pub only_in_a: Vec<String>,
-    /// The faults, runs, resources and clients that only the second input has.
+    /// The faults, runs, resources and clients that only the second of the two compared files has.
     pub only_in_b: Vec<String>,
     /// The differences between the two inputs. Faults or runs that differ in the same way share one entry.
     pub differences: Vec<DifferenceV1>,
@@ -43,28 +44,34 @@ pub struct DiffV1 {
     pub incomplete: Vec<String>,
     /// The settings that two estates state differently.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub settings: Vec<SettingV1>,
-    /// The chains of calls whose result differs, the worse ones first.
+    pub settings: Vec<SettingDifferenceV1>,
+    /// The chains of calls (client to service to service) whose result differs between the two estates, the
+    /// worse ones first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub chains: Vec<ChainDifferenceV1>,
+    pub chains: Vec<CallChainDifferenceV1>,
 }
 
-/// A chain of calls whose result differs.
+/// A chain of calls (client to service to service) whose result differs between two estates.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct ChainDifferenceV1 {
-    /// The names of the chain's client and services, in call order.
+#[schemars(rename = "ChainDifferenceV1")]
+pub struct CallChainDifferenceV1 {
+    /// The names of the client and the services in the chain of calls, in call order.
     pub path: Vec<String>,
-    /// The owner node of each role; null if the roles are where each estate states them.
+    /// The owner node of each role for this chain of service calls; null if each role is on the owner node
+    /// that its estate states.
     pub placement: Option<BTreeMap<String, String>>,
-    /// The chain's verdict in the first estate, as `hop` gives it; null if that estate has no such chain.
+    /// The result of the chain of service calls in the first estate, as `callboard hop` reports it; null if
+    /// that estate has no such chain.
     pub a: Option<&'static str>,
-    /// The chain's verdict in the second estate, as `hop` gives it; null if that estate has no such chain.
+    /// The result of the chain of service calls in the second estate, as `callboard hop` reports it; null if
+    /// that estate has no such chain.
     pub b: Option<&'static str>,
-    /// How the second verdict compares with the first: `worse`, `better` or `differs`.
+    /// How the result of the chain of service calls in the second estate compares with that in the first:
+    /// `worse`, `better` or `differs`.
     pub direction: &'static str,
 }
 
-impl ChainDifferenceV1 {
+impl CallChainDifferenceV1 {
     pub(crate) fn from_difference(difference: CallChainDifference) -> Self {
         let direction = match difference.severity_change() {
             Ordering::Greater => "worse",
@@ -72,13 +79,25 @@ impl ChainDifferenceV1 {
             Ordering::Equal => "differs",
         };
         let [a, b] = difference.verdicts.map(|verdict| verdict.map(ChainVerdict::name));
-        ChainDifferenceV1 { path: difference.call_path, placement: difference.owners, a, b, direction }
+        CallChainDifferenceV1 {
+            path: difference.call_path,
+            placement: difference.role_owners,
+            a,
+            b,
+            direction,
+        }
     }
 }
 
+/// Former name of [`SettingDifferenceV1`].
+#[deprecated(note = "renamed: `SettingDifferenceV1`")]
+#[doc(hidden)]
+pub use self::SettingDifferenceV1 as SettingV1;
+
 /// A setting that differs between two estates.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct SettingV1 {
+#[schemars(rename = "SettingV1")]
+pub struct SettingDifferenceV1 {
     /// The object that has the setting, such as `cluster` or `resource SSIS`.
     pub object: String,
     /// The setting's key; null if only one estate has the object.
@@ -89,16 +108,16 @@ pub struct SettingV1 {
     pub b: Option<String>,
 }
 
-impl From<ChangedSetting> for SettingV1 {
+impl From<ChangedSetting> for SettingDifferenceV1 {
     fn from(ChangedSetting { object, key, a, b }: ChangedSetting) -> Self {
-        SettingV1 { object, key, a, b }
+        SettingDifferenceV1 { object, key, a, b }
     }
 }
 
 /// The differences between the two compared inputs after one fault, or in one run.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct DifferenceV1 {
-    /// The faults or runs that have these differences.
+    /// The injected faults, or the simulated runs, for which the two compared files differ in this way.
     pub when: Vec<String>,
     /// Resources that are online and correctly configured in the second input, but not in the first.
     pub starts_working: Vec<ChangeV1>,
@@ -121,9 +140,9 @@ pub struct DifferenceV1 {
 pub struct ChangeV1 {
     /// The name of the resource, role or client request.
     pub object: String,
-    /// The result in the first input.
+    /// The result in the first of the two compared files.
     pub a: String,
-    /// The result in the second input.
+    /// The result in the second of the two compared files.
     pub b: String,
 }
 

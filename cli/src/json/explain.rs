@@ -14,7 +14,8 @@ use crate::reference::messages::{Code, Entry};
 pub struct ExplainV1 {
     /// The format identifier, always `explain/1`.
     schema: &'static str,
-    /// The text that was searched for; for a log, the arguments. Empty with `--list`.
+    /// The text that was searched for; when logs are explained, the command-line arguments. Empty with
+    /// `--list`.
     query: String,
     /// The validation rule that the query names, if any.
     rule: Option<RulePageV1>,
@@ -22,7 +23,7 @@ pub struct ExplainV1 {
     matches: Vec<KnownMessageV1>,
     /// If nothing matches, the known messages that resemble the query. They may be unrelated.
     guesses: Vec<SimilarMessageV1>,
-    /// The source statement that the query names by its id, if any.
+    /// The documented or observed statement that the query names by its id, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     source: Option<SourceStatementV1>,
     /// The incidents in the input, if it has log records.
@@ -36,7 +37,7 @@ pub struct ExplainV1 {
 struct SourceStatementV1 {
     /// The id of the source statement, such as `wsfc:W-FO-02`.
     id: &'static str,
-    /// The text of the source statement.
+    /// The text of the documented or observed statement on which rules are based.
     says: &'static str,
     /// The behavior that callboard simulates, if its sources contradict each other on this statement.
     decided: Option<&'static str>,
@@ -133,7 +134,7 @@ impl ExplainV1 {
         ExplainV1 { rule: Some(rule_page_to_json(rule)), ..ExplainV1::matches(query, []) }
     }
 
-    /// Creates the output for a query that names a source statement.
+    /// Creates the output for a query that names a documented or observed statement by its id.
     pub fn source(query: &str, source: &Source) -> ExplainV1 {
         let rules = source
             .citing_rules()
@@ -170,7 +171,7 @@ impl ExplainV1 {
         ExplainV1 { guesses, ..self }
     }
 
-    /// Adds the incidents of a log.
+    /// Adds the failures (incidents) that were found in logs to the output of `explain`.
     pub(crate) fn with_logs(self, logs: Option<LogAnalysisV1>) -> ExplainV1 {
         ExplainV1 { logs, ..self }
     }
@@ -207,5 +208,5 @@ fn message_to_json(entry: &'static Entry) -> KnownMessageV1 {
 }
 
 fn code_to_json(code: Code) -> MessageCodeV1 {
-    MessageCodeV1 { kind: code.kind(), value: code.value(), source: code.source() }
+    MessageCodeV1 { kind: code.kind(), value: code.value(), source: code.event_source() }
 }

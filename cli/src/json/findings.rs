@@ -13,7 +13,7 @@ pub struct FindingsV1 {
     /// The findings, sorted by file and position.
     pub findings: Vec<FindingV1>,
     /// Rules that were not checked, and why.
-    pub not_checked: Vec<NotCheckedV1>,
+    pub not_checked: Vec<SkippedRuleV1>,
     /// The number of findings of each severity.
     pub summary: SummaryV1,
 }
@@ -42,16 +42,22 @@ pub struct FindingV1 {
     /// The ids of the sources that the finding is based on.
     pub sources: Vec<&'static str>,
     /// Other source locations that are relevant to the finding.
-    pub related: Vec<RelatedV1>,
+    pub related: Vec<RelatedLocationV1>,
     /// The reason from the estate's `[[acknowledge]]` entry, if that downgraded this warning to `info`.
     pub acknowledged: Option<String>,
     /// Whether `validate --suggest` has an automatic fix.
     pub has_suggestion: bool,
 }
 
+/// Former name of [`RelatedLocationV1`].
+#[deprecated(note = "renamed: `RelatedLocationV1`")]
+#[doc(hidden)]
+pub use self::RelatedLocationV1 as RelatedV1;
+
 /// A further place in a file that is relevant to a finding.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct RelatedV1 {
+#[schemars(rename = "RelatedV1")]
+pub struct RelatedLocationV1 {
     /// The path of the file.
     pub path: String,
     /// The line number, from 1.
@@ -62,9 +68,15 @@ pub struct RelatedV1 {
     pub label: String,
 }
 
+/// Former name of [`SkippedRuleV1`].
+#[deprecated(note = "renamed: `SkippedRuleV1`")]
+#[doc(hidden)]
+pub use self::SkippedRuleV1 as NotCheckedV1;
+
 /// A rule that was not checked.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct NotCheckedV1 {
+#[schemars(rename = "NotCheckedV1")]
+pub struct SkippedRuleV1 {
     /// The code of the rule, such as `SSIS001`.
     pub rule: &'static str,
     /// The object that the rule would have checked.
@@ -134,9 +146,9 @@ fn finding_to_json(finding: &Finding, sources: &Sources) -> FindingV1 {
     }
 }
 
-fn related_location_to_json(place: Place, label: &str, sources: &Sources) -> RelatedV1 {
+fn related_location_to_json(place: Place, label: &str, sources: &Sources) -> RelatedLocationV1 {
     let position = sources.position(place);
-    RelatedV1 {
+    RelatedLocationV1 {
         path: sources.get(place.source).name.clone(),
         line: position.line,
         column: position.column,
@@ -144,8 +156,8 @@ fn related_location_to_json(place: Place, label: &str, sources: &Sources) -> Rel
     }
 }
 
-fn skipped_rule_to_json(not_checked: &NotChecked) -> NotCheckedV1 {
-    NotCheckedV1 {
+fn skipped_rule_to_json(not_checked: &NotChecked) -> SkippedRuleV1 {
+    SkippedRuleV1 {
         rule: not_checked.code,
         object: not_checked.object.clone(),
         why: not_checked.why.name(),

@@ -20,7 +20,8 @@ use serde::Serialize;
 
 use super::chains::ChainV1;
 
-/// The results of all simulated double hops: SSIS requests and chains of calls.
+/// The results of all simulated double hops: SSIS requests and chains of calls from a client through several
+/// services.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct HopsV1 {
     /// The format identifier, always `hops/1`.
@@ -28,39 +29,46 @@ pub struct HopsV1 {
     /// The kind of domain controller (KDC) that was simulated: `windows`, `samba-4.17` or `samba-4.22`.
     pub mode: &'static str,
     /// The result for each client and SSIS package store, with the roles on each possible owner node.
-    pub hops: Vec<HopV1>,
+    pub hops: Vec<PackageStoreRequestV1>,
     /// The remote DCOM access of each client to the SSIS service on each node.
     pub dcom: Vec<DcomV1>,
     /// The verdicts for each SQL Server instance of the cluster, by whether SSIS is a separate server and
     /// whether the client runs on neither server (Microsoft's two conditions for a double hop).
-    pub conditions: Vec<ConditionsV1>,
+    pub conditions: Vec<DoubleHopConditionsV1>,
     /// The facts about the domain that callboard assumed, because the estate does not state them.
     pub assumed: Vec<String>,
-    /// Each chain of calls, once for each placement of its roles that gives a different result.
+    /// Each chain of calls (client to service to service), once for each assignment of its roles to nodes
+    /// that gives a different result.
     pub chains: Vec<ChainV1>,
 }
+
+/// Former name of [`DoubleHopConditionsV1`].
+#[deprecated(note = "renamed: `DoubleHopConditionsV1`")]
+#[doc(hidden)]
+pub use self::DoubleHopConditionsV1 as ConditionsV1;
 
 /// The verdicts for one package store under Microsoft's two conditions for a double hop: SSIS and SQL Server
 /// are separate (virtual) servers, and the client is on neither of them.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct ConditionsV1 {
+#[schemars(rename = "ConditionsV1")]
+pub struct DoubleHopConditionsV1 {
     /// The name of the SSIS package store.
     pub target: String,
     /// The verdict for each of the four combinations of: SSIS and SQL Server are separate servers or not, and
     /// the client runs on one of them or on neither.
-    pub cells: Vec<ConditionVerdictV1>,
+    pub cells: Vec<DoubleHopVerdictV1>,
 }
 
-/// Former name of [`ConditionVerdictV1`].
-#[deprecated(note = "renamed: `ConditionVerdictV1`")]
+/// Former name of [`DoubleHopVerdictV1`].
+#[deprecated(note = "renamed: `DoubleHopVerdictV1`")]
 #[doc(hidden)]
-pub use self::ConditionVerdictV1 as CellV1;
+pub use self::DoubleHopVerdictV1 as CellV1;
 
 /// The verdict for one combination of Microsoft's two conditions for a double hop: separate servers for SSIS
 /// and SQL Server, and a client that runs on neither.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "CellV1")]
-pub struct ConditionVerdictV1 {
+pub struct DoubleHopVerdictV1 {
     /// Whether SSIS and SQL Server are separate (virtual) servers.
     pub separate: bool,
     /// Whether the user is at a computer that runs neither SSIS nor SQL Server.
@@ -71,9 +79,15 @@ pub struct ConditionVerdictV1 {
     pub rules: Vec<&'static str>,
 }
 
+/// Former name of [`PackageStoreRequestV1`].
+#[deprecated(note = "renamed: `PackageStoreRequestV1`")]
+#[doc(hidden)]
+pub use self::PackageStoreRequestV1 as HopV1;
+
 /// The result of one client's request to one SSIS package store.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
-pub struct HopV1 {
+#[schemars(rename = "HopV1")]
+pub struct PackageStoreRequestV1 {
     /// The name of the client, or of the node where the user logs on.
     pub client: String,
     /// The computer from which the client connects.
@@ -85,7 +99,7 @@ pub struct HopV1 {
     /// The owner nodes of the roles for this request, as text.
     pub placement: String,
     /// The protocol exchanges of the request, in order.
-    pub steps: Vec<StepV1>,
+    pub steps: Vec<ProtocolExchangeV1>,
     /// The result according to Microsoft's documented rules, such as `allowed` or `denied-double-hop`.
     pub verdict: &'static str,
     /// The reason for the verdict, in words.
@@ -99,22 +113,28 @@ pub struct HopV1 {
     /// A description of how the user's token is passed on if SSIS and SQL Server are on one computer. This is
     /// inferred; Microsoft does not document it.
     pub token_path: Option<String>,
-    /// The error messages that would appear if the service tried the request.
+    /// The error messages that would appear if the SSIS service tried the client's request.
     pub seen: Vec<ErrorMessageV1>,
     /// The configuration changes that make the request's verdict `allowed`. Each was simulated.
     pub remedies: Vec<RemedyV1>,
-    /// The changes that make the domain controller issue the ticket, although Microsoft still does not
-    /// support the request. Each was simulated.
+    /// The configuration changes that make the domain controller issue the Kerberos ticket for delegation,
+    /// although Microsoft still does not support the SSIS request. Each was simulated.
     pub kdc_only: Vec<RemedyV1>,
 }
 
+/// Former name of [`ProtocolExchangeV1`].
+#[deprecated(note = "renamed: `ProtocolExchangeV1`")]
+#[doc(hidden)]
+pub use self::ProtocolExchangeV1 as StepV1;
+
 /// One protocol exchange in a double hop, such as a Kerberos ticket request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
-pub struct StepV1 {
+#[schemars(rename = "StepV1")]
+pub struct ProtocolExchangeV1 {
     /// The keyword of the protocol exchange: `dcom-permission`, `open`, or a step name of the recorded
     /// delegation cases (`hop verify`), such as `client-tgs`.
     pub step: &'static str,
-    /// The name that the protocol has for the exchange, such as `TGS-REQ, S4U2Proxy`.
+    /// The name of the authentication message exchange in its protocol's terms, such as `TGS-REQ, S4U2Proxy`.
     pub exchange: &'static str,
     /// The account or service that sends the request.
     pub from: String,
@@ -125,11 +145,11 @@ pub struct StepV1 {
     pub acting_as: String,
     /// The protocol of the exchange: `kerberos`, `ntlm`, `dcom` or `local`.
     pub protocol: &'static str,
-    /// Whether the exchange succeeded.
+    /// Whether the protocol exchange, such as a Kerberos ticket request, succeeded.
     pub allowed: bool,
-    /// The error with which the exchange failed; null if it succeeded.
+    /// The error with which the protocol exchange failed; null if it succeeded.
     pub error: Option<String>,
-    /// The ids of the rules that decided the exchange.
+    /// The ids of the authentication rules that decided whether this protocol exchange succeeds.
     pub rules: Vec<&'static str>,
 }
 
@@ -153,7 +173,7 @@ pub struct ErrorMessageV1 {
 pub struct RemedyV1 {
     /// A description of the configuration change.
     pub change: String,
-    /// The result of the change, with its side effects.
+    /// The result of the suggested configuration change, with its side effects.
     pub effect: String,
 }
 
@@ -171,7 +191,8 @@ pub struct DcomV1 {
 }
 
 impl HopsV1 {
-    /// Converts the simulated SSIS requests to JSON. `chains` is left empty for the caller to fill in.
+    /// Converts the simulated SSIS requests to JSON. The field `chains` (calls through several services) is
+    /// left empty for the caller to fill in.
     pub fn of(estate: &Estate, mode: KdcMode, rows: &[Row]) -> Self {
         HopsV1 {
             schema: "hops/1",
@@ -199,14 +220,14 @@ fn credential_guard_note(rows: &[Row]) -> Option<String> {
 
 /// Evaluates Microsoft's two conditions for a double hop (separate servers, a client on neither) for
 /// each requested SQL Server instance, with the owner nodes of the first request to it.
-fn double_hop_conditions(estate: &Estate, mode: KdcMode, rows: &[Row]) -> Vec<ConditionsV1> {
+fn double_hop_conditions(estate: &Estate, mode: KdcMode, rows: &[Row]) -> Vec<DoubleHopConditionsV1> {
     let mut first_rows: Vec<&Row> = Vec::new();
     for row in rows {
         if !first_rows.iter().any(|known| known.target == row.target) {
             first_rows.push(row);
         }
     }
-    let cell = |cell: DoubleHopCase| ConditionVerdictV1 {
+    let cell = |cell: DoubleHopCase| DoubleHopVerdictV1 {
         separate: cell.separate,
         third_computer: cell.third_computer,
         verdict: cell.answer.verdict.name(),
@@ -214,7 +235,10 @@ fn double_hop_conditions(estate: &Estate, mode: KdcMode, rows: &[Row]) -> Vec<Co
     };
     let row_conditions = |row: &&Row| {
         let cells = conditions::simulate_double_hop_cases(estate, &row.placement, mode, row.target)?;
-        Some(ConditionsV1 { target: row.target.name(estate), cells: cells.into_iter().map(cell).collect() })
+        Some(DoubleHopConditionsV1 {
+            target: row.target.name(estate),
+            cells: cells.into_iter().map(cell).collect(),
+        })
     };
     first_rows.iter().filter_map(row_conditions).collect()
 }
@@ -241,13 +265,13 @@ fn dcom_access_to_json(estate: &Estate, rows: &[Row]) -> Vec<DcomV1> {
     entries
 }
 
-fn request_to_json(estate: &Estate, row: &Row) -> HopV1 {
+fn request_to_json(estate: &Estate, row: &Row) -> PackageStoreRequestV1 {
     let client = &estate.clients[row.client];
     let StoreAccess { answer, way } = &row.followed;
     let is_double_hop = way.as_ref().is_some_and(|way| way.kind == CredentialPathKind::SecondHop);
     let is_denied_by_dcom = answer.connect == ConnectOutcome::DeniedDcom;
     let is_denied = answer.verdict == RequestVerdict::DeniedDoubleHop;
-    HopV1 {
+    PackageStoreRequestV1 {
         client: client.name.clone(),
         computer: client.computer.clone(),
         user: client.user.clone(),
@@ -265,14 +289,14 @@ fn request_to_json(estate: &Estate, row: &Row) -> HopV1 {
                 words::describe_kdc_result(way)
             }
         }),
-        token_path: way.as_ref().and_then(words::token_path),
+        token_path: way.as_ref().and_then(words::explain_local_connection),
         seen: error_messages(estate, &row.followed),
         remedies: row.remedies.iter().map(remedy_to_json).collect(),
         kdc_only: row.kdc_only.iter().map(remedy_to_json).collect(),
     }
 }
 
-fn request_protocol_exchanges(estate: &Estate, row: &Row) -> Vec<StepV1> {
+fn request_protocol_exchanges(estate: &Estate, row: &Row) -> Vec<ProtocolExchangeV1> {
     let StoreAccess { answer, way } = &row.followed;
     let client = &estate.clients[row.client];
     let Some(node) = answer.node else { return Vec::new() };
@@ -281,7 +305,7 @@ fn request_protocol_exchanges(estate: &Estate, row: &Row) -> Vec<StepV1> {
     let mut steps = Vec::new();
     if answer.connect != ConnectOutcome::Unavailable {
         let denied = answer.connect == ConnectOutcome::DeniedDcom;
-        steps.push(StepV1 {
+        steps.push(ProtocolExchangeV1 {
             step: "dcom-permission",
             exchange: if is_local { "local call" } else { "DCOM activation" },
             from: client.credentials.user.clone(),
@@ -297,7 +321,7 @@ fn request_protocol_exchanges(estate: &Estate, row: &Row) -> Vec<StepV1> {
     steps.extend(onward_path.flat_map(|way| way.played.steps.iter().map(protocol_exchange_to_json)));
     let is_refused = answer.connect == ConnectOutcome::Ok && answer.verdict != RequestVerdict::Allowed;
     if matches!(row.target, StoreTarget::Folder(_)) && is_refused {
-        steps.push(StepV1 {
+        steps.push(ProtocolExchangeV1 {
             step: "open",
             exchange: "opening the folder",
             from: format!("SSIS service on {host}"),
@@ -312,8 +336,8 @@ fn request_protocol_exchanges(estate: &Estate, row: &Row) -> Vec<StepV1> {
     steps
 }
 
-pub(super) fn protocol_exchange_to_json(step: &HopStep) -> StepV1 {
-    StepV1 {
+pub(super) fn protocol_exchange_to_json(step: &HopStep) -> ProtocolExchangeV1 {
+    ProtocolExchangeV1 {
         step: step.kind.name(),
         exchange: step.kind.exchange(),
         from: step.from.clone(),

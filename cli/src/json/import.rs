@@ -1,6 +1,6 @@
 //! The JSON output of `import`, schema `import/1`.
 
-use callboard_validator::import::{ESTATE, Imported, Note};
+use callboard_validator::import::{ESTATE_FILE_NAME, Imported, Note};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -19,7 +19,7 @@ pub(crate) struct ImportV1 {
     pub(crate) findings: Vec<ImportNoteV1>,
     /// The estate keys whose value the exports do not give for at least one object.
     pub(crate) unknown: Vec<String>,
-    /// The items of the input files that could not be taken into the estate.
+    /// The items of the input files that could not be converted into the estate file.
     pub(crate) not_understood: Vec<ImportNoteV1>,
 }
 
@@ -45,7 +45,7 @@ impl ImportV1 {
         };
         ImportV1 {
             schema: "import/1",
-            estate: imported.files.0.contains_key(ESTATE).then(|| path(ESTATE)),
+            estate: imported.files.0.contains_key(ESTATE_FILE_NAME).then(|| path(ESTATE_FILE_NAME)),
             scenarios: imported.scenarios.iter().map(|name| path(name)).collect(),
             files: imported
                 .formats

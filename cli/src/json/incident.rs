@@ -32,7 +32,7 @@ pub(crate) struct IncidentV1 {
     pub(crate) first: LogPositionV1,
     /// The time zone of `time`: `utc`, `local`, or null if the log does not say.
     pub(crate) clock: Option<&'static str>,
-    /// The node that the cause affected.
+    /// The node that the incident's first cause affected.
     pub(crate) node: Option<String>,
     /// The role that the incident affected.
     pub(crate) role: Option<String>,
@@ -63,7 +63,7 @@ pub(crate) struct LogRecordV1 {
     pub(crate) place: LogPositionV1,
     /// The meaning of the log record, in words.
     pub(crate) text: String,
-    /// Whether the record shows a cause or a failure, rather than the circumstances.
+    /// Whether the log record is evidence of a failure or of its cause, rather than background information.
     #[serde(skip)]
     pub(crate) is_sign: bool,
 }

@@ -5,7 +5,7 @@ use callboard_validator::lesson::{Lesson, Question};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::analysis::lessons::{Answer, Situation, TimelineEntry, find_citation, letter};
+use crate::analysis::lessons::{Answer, QuestionSetup, TimelineEntry, find_citation, letter};
 
 /// The list of built-in lessons, or the content of one lesson.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -80,10 +80,11 @@ pub struct StepV1 {
 pub struct QuestionV1 {
     /// The text of the question.
     pub text: String,
-    /// The starting situation: computers with what runs on them, or accounts with their rights.
+    /// The starting situation of the lesson's question: computers with what runs on them, or accounts with
+    /// their rights.
     pub stage: Vec<String>,
     /// The faults and actions whose result the learner must predict.
-    pub done: Vec<FactV1>,
+    pub done: Vec<LessonEventV1>,
     /// The predictions that the learner can choose from.
     pub choices: Vec<ChoiceV1>,
     /// The simulated answer to the question; null without `--answers`.
@@ -95,32 +96,39 @@ pub struct QuestionV1 {
 pub struct ChoiceV1 {
     /// The letter that the learner types to choose this prediction.
     pub letter: char,
-    /// The text of the prediction.
+    /// The text of the multiple-choice answer.
     pub text: String,
 }
 
 /// The answer to a lesson's question, as the simulation found it.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct AnswerV1 {
-    /// The letter of the prediction that came true.
+    /// The letter of the multiple-choice answer that the simulation confirmed.
     pub letter: char,
-    /// The simulated result, as the keywords that the JSON output of `run` uses for it.
+    /// The simulated answer to the lesson's question, in the keywords of the JSON output of `callboard run`.
     pub result: String,
     /// The file that was simulated to answer the question.
     pub played: String,
     /// The title of the simulated scenario or case.
     pub title: String,
     /// The simulated events of the objects that the question is about.
-    pub timeline: Vec<FactV1>,
+    pub timeline: Vec<LessonEventV1>,
     /// The explanation of the simulated result.
     pub because: String,
-    /// The rules and source statements that explain the result.
+    /// The rules of cluster behavior and the documented statements that explain the answer to the lesson's
+    /// question.
     pub rules: Vec<CitedRuleV1>,
 }
 
+/// Former name of [`LessonEventV1`].
+#[deprecated(note = "renamed: `LessonEventV1`")]
+#[doc(hidden)]
+pub use self::LessonEventV1 as FactV1;
+
 /// One simulated event in the timeline of a lesson.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct FactV1 {
+#[schemars(rename = "FactV1")]
+pub struct LessonEventV1 {
     /// The simulated time of the event.
     pub t_ms: u64,
     /// The time of the event as text; in a lesson on Kerberos delegation, the name of the protocol exchange
@@ -139,7 +147,7 @@ pub struct FactV1 {
 #[doc(hidden)]
 pub use self::CitedRuleV1 as CitedV1;
 
-/// A rule or source statement that a lesson's answer cites.
+/// A rule of cluster behavior, or a statement from documentation, that a lesson's answer cites.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "CitedV1")]
 pub struct CitedRuleV1 {
@@ -199,7 +207,7 @@ impl LessonV1 {
     }
 }
 
-fn question_to_json(asked: &Question, stage: Situation, answer: Option<AnswerV1>) -> QuestionV1 {
+fn question_to_json(asked: &Question, stage: QuestionSetup, answer: Option<AnswerV1>) -> QuestionV1 {
     let choices = asked.choices.iter().enumerate();
     QuestionV1 {
         text: asked.text.clone(),
@@ -224,8 +232,8 @@ fn answer_to_json(asked: &Question, simulated: &Answer) -> AnswerV1 {
     }
 }
 
-fn event_to_json(fact: &TimelineEntry) -> FactV1 {
-    FactV1 {
+fn event_to_json(fact: &TimelineEntry) -> LessonEventV1 {
+    LessonEventV1 {
         t_ms: fact.at_ms,
         at: fact.at.clone(),
         node: (!fact.node.is_empty()).then(|| fact.node.clone()),

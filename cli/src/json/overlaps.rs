@@ -1,13 +1,19 @@
 //! Split-brain periods, in which two nodes ran the same role.
 
 use callboard_sim::model::estate::Estate;
-use callboard_sim::run::Overlap;
+use callboard_sim::run::SplitBrainPeriod;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+/// Former name of [`OwnershipOverlapV1`].
+#[deprecated(note = "renamed: `OwnershipOverlapV1`")]
+#[doc(hidden)]
+pub use self::OwnershipOverlapV1 as OverlapV1;
+
 /// A period in which an isolated node kept running a role that the cluster had moved to another node.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct OverlapV1 {
+#[schemars(rename = "OverlapV1")]
+pub struct OwnershipOverlapV1 {
     /// The name of the role.
     pub role: String,
     /// The isolated node that kept running the role outside the cluster.
@@ -21,9 +27,9 @@ pub struct OverlapV1 {
     pub to_ms: Option<u64>,
 }
 
-impl OverlapV1 {
-    pub(super) fn from_overlap(estate: &Estate, overlap: &Overlap) -> Self {
-        OverlapV1 {
+impl OwnershipOverlapV1 {
+    pub(super) fn from_overlap(estate: &Estate, overlap: &SplitBrainPeriod) -> Self {
+        OwnershipOverlapV1 {
             role: estate.groups[overlap.role].name.clone(),
             node: estate.cluster.nodes[overlap.node].name.clone(),
             from_ms: overlap.from.0,

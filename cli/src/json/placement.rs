@@ -12,7 +12,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::graded::{GradedRuleV1, grade_rules};
-use super::runs::{RecordV1, record};
+use super::runs::{RecordV1, trace_record_to_json};
 
 /// The node that would take over a role, with the reasons for and against each node.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -83,8 +83,8 @@ pub struct AlternativeMoveV1 {
     pub order: Vec<GradedRuleV1>,
 }
 
-/// The causes of a move for which the placement rules alone choose the node. A failback goes to a preferred
-/// owner, and placement in a newly formed cluster depends on which nodes are up in time.
+/// The causes of a role's move for which the cluster's node selection rules alone choose the node. A failback
+/// goes to a preferred owner, and placement in a newly formed cluster depends on which nodes are up in time.
 const EXPLAINABLE_MOVE_CAUSES: [MoveCause; 4] =
     [MoveCause::NodeDown, MoveCause::ResourceFailure, MoveCause::Operator, MoveCause::Drain];
 
@@ -106,7 +106,8 @@ impl PlacementV1 {
         let world = &run.last;
         let explained = placement::explain(estate, world, group, cause);
         let moved = |what: &RecordKind| matches!(what, RecordKind::GroupMoved { group: moved, .. } if *moved == group);
-        let moves = run.trace.iter().filter(|fact| moved(&fact.what)).map(|fact| record(estate, fact));
+        let moves =
+            run.trace.iter().filter(|fact| moved(&fact.what)).map(|fact| trace_record_to_json(estate, fact));
         let others = EXPLAINABLE_MOVE_CAUSES.into_iter().filter(|other| *other != cause);
         PlacementV1 {
             schema: "placement/1",
@@ -125,7 +126,7 @@ impl PlacementV1 {
 
     /// Marks every candidate node as skipped, because the event that would move the role also makes the
     /// cluster lose quorum.
-    pub(crate) fn skip_all_without_quorum(&mut self) {
+    pub(crate) fn skip_nodes_for_quorum_loss(&mut self) {
         self.drawn_from = 0;
         for node in self.nodes.iter_mut().filter(|node| node.place.is_some()) {
             (node.verdict, node.place) = ("skipped", None);

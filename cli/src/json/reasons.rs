@@ -17,7 +17,7 @@ use serde::Serialize;
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 #[schemars(rename = "ReasonV1")]
 pub struct VerdictReasonV1 {
-    /// The kind of reason.
+    /// The category of this reason for the verdict, such as a stopped cluster or an offline role.
     pub kind: VerdictReasonKind,
     /// A keyword for the cause, such as `failover-threshold`, or the name of an assumption, or the key of a
     /// missing fact.
@@ -40,7 +40,7 @@ pub struct VerdictReasonV1 {
     pub sql_error: Option<u16>,
 }
 
-/// The category of a reason for a verdict.
+/// The category of a reason for the verdict on whether a cluster survives a fault or change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 #[schemars(rename = "ReasonKind")]
@@ -51,7 +51,7 @@ pub enum VerdictReasonKind {
     ClusterNameOffline,
     /// A forced failover has happened and may have lost committed data.
     DataLoss,
-    /// A role is offline at the end.
+    /// A role is offline at the end of the simulation.
     RoleOffline,
     /// A service comes online with a wrong configuration.
     WrongConfiguration,
@@ -70,8 +70,8 @@ pub enum VerdictReasonKind {
     NotSimulated,
     /// An assumed value influenced the result.
     Assumption,
-    /// A chain of calls that worked before is `anonymous` or `refused` afterwards. `object` names the chain's
-    /// client and services.
+    /// A chain of calls (client to service to service) that worked before the fault or change is `anonymous`
+    /// or `refused` afterwards. `object` names the chain's client and services.
     ChainBroken,
 }
 
@@ -103,7 +103,7 @@ impl VerdictReasonV1 {
         self
     }
 
-    /// Lists the reasons for an assessment's verdict, the worst first.
+    /// Lists the reasons for the verdict on whether the cluster survives a fault or change, the worst first.
     pub(crate) fn from_assessment(estate: &Estate, assessment: &Assessment) -> Vec<VerdictReasonV1> {
         use VerdictReasonKind::*;
         let effects = &assessment.effects;
@@ -123,18 +123,22 @@ impl VerdictReasonV1 {
             add(
                 DataLoss,
                 Some(loss.data_loss.name()),
-                &[resource_object(loss.availability_group), node_object(loss.new_primary_node)],
+                &[resource_id_to_object(loss.availability_group), node_id_to_object(loss.new_primary_node)],
             );
         }
         for lost in &effects.roles_left_offline {
             add(
                 RoleOffline,
                 lost.cause.as_ref().map(offline_cause_keyword),
-                &[role_object(lost.impact.role)],
+                &[role_id_to_object(lost.impact.role)],
             );
         }
-        for (service, (on, effective)) in &effects.aftermath.wrong_starts {
-            add(WrongConfiguration, Some(effective.name()), &[resource_object(*service), node_object(*on)]);
+        for (service, (on, effective)) in &effects.lasting_consequences.wrong_starts {
+            add(
+                WrongConfiguration,
+                Some(effective.name()),
+                &[resource_id_to_object(*service), node_id_to_object(*on)],
+            );
         }
         for (detail, objects) in effects.failed_commands.iter().map(describe_failed_command) {
             add(OrderFailed, Some(detail), &objects);
@@ -148,25 +152,25 @@ impl VerdictReasonV1 {
             add(AccessLost, Some(answer.verdict.name()), &[Object::Client(answer.client)]);
         }
         for change in effects.broken_call_chains() {
-            let owner = change.placement.owner(change.moved_roles[0]).map(node_object);
+            let owner = change.owners_after_failover.owner(change.moved_roles[0]).map(node_id_to_object);
             add(
                 ChainBroken,
-                Some(change.outcome.verdict.name()),
-                &Vec::from_iter([role_object(change.moved_roles[0])].into_iter().chain(owner)),
+                Some(change.outcome_after_failover.verdict.name()),
+                &Vec::from_iter([role_id_to_object(change.moved_roles[0])].into_iter().chain(owner)),
             );
         }
         if let Some(name) = effects.offline_cluster_name {
-            add(ClusterNameOffline, None, &[resource_object(name)]);
+            add(ClusterNameOffline, None, &[resource_id_to_object(name)]);
         }
-        for (_, overload) in &effects.aftermath.overloads {
-            add(Overload, Some(overload.unit), &[node_object(overload.node)]);
+        for (_, overload) in &effects.lasting_consequences.overloads {
+            add(Overload, Some(overload.unit), &[node_id_to_object(overload.node)]);
         }
         match &assessment.deciding_random_choice {
             Some(chance)
                 if chance.choice_point == ChoicePoint::Placement && !chance.affected_roles.is_empty() =>
             {
                 chance.affected_roles.iter().for_each(|one| {
-                    add(RandomChoice, Some(chance.choice_point.name()), &[role_object(*one)]);
+                    add(RandomChoice, Some(chance.choice_point.name()), &[role_id_to_object(*one)]);
                 });
             }
             Some(chance) => add(RandomChoice, Some(chance.choice_point.name()), &[]),
@@ -179,13 +183,13 @@ impl VerdictReasonV1 {
         {
             add(MissingFact, Some(fact.key), &[fact.of]);
         }
-        for (detail, objects) in effects.missing_evidence.iter().map(describe_missing_evidence) {
+        for (detail, objects) in effects.missing_evidence.iter().map(describe_missing_information) {
             add(NotSimulated, Some(detail), &objects);
         }
         assessment.assumptions.iter().for_each(|one| add(Assumption, Some(one.name()), &[]));
         let chains = all.iter_mut().filter(|reason| reason.kind == ChainBroken);
         for (reason, change) in chains.zip(effects.broken_call_chains()) {
-            reason.object = Some(change.route.path().collect::<Vec<_>>().join(" > "));
+            reason.object = Some(change.route.client_and_service_names().collect::<Vec<_>>().join(" > "));
         }
         let orders = all.iter_mut().filter(|reason| reason.kind == OrderFailed);
         orders.zip(&effects.failed_commands).for_each(|(reason, order)| reason.sql_error = order.sql_error());
@@ -193,15 +197,15 @@ impl VerdictReasonV1 {
     }
 }
 
-fn role_object(id: GroupId) -> Object {
+fn role_id_to_object(id: GroupId) -> Object {
     Object::Group(id)
 }
 
-fn resource_object(id: ResourceId) -> Object {
+fn resource_id_to_object(id: ResourceId) -> Object {
     Object::Resource(id)
 }
 
-fn node_object(id: NodeId) -> Object {
+fn node_id_to_object(id: NodeId) -> Object {
     Object::Node(id)
 }
 
@@ -224,32 +228,36 @@ pub(super) fn offline_cause_keyword(cause: &OfflineCause) -> &'static str {
 fn describe_failed_command(order: &FailedCommand) -> (&'static str, Vec<Object>) {
     match order.failure {
         CommandFailure::Refused(_, object) => ("refused", vec![object]),
-        CommandFailure::DrainFailed(one) => ("drain-failed", vec![role_object(one)]),
+        CommandFailure::DrainFailed(one) => ("drain-failed", vec![role_id_to_object(one)]),
         CommandFailure::NotOnlineOnTarget(one, on) | CommandFailure::RoleLeavesTarget(one, on) => {
-            ("move-failed", vec![role_object(one), node_object(on)])
+            ("move-failed", vec![role_id_to_object(one), node_id_to_object(on)])
         }
-        CommandFailure::RoleNotOnline(one) => ("not-online", vec![role_object(one)]),
-        CommandFailure::ResourceNotOnline(one) => ("not-online", vec![resource_object(one)]),
-        CommandFailure::NodeDoesNotJoin(one) => ("does-not-join", vec![node_object(one)]),
+        CommandFailure::RoleNotOnline(one) => ("not-online", vec![role_id_to_object(one)]),
+        CommandFailure::ResourceNotOnline(one) => ("not-online", vec![resource_id_to_object(one)]),
+        CommandFailure::NodeDoesNotJoin(one) => ("does-not-join", vec![node_id_to_object(one)]),
     }
 }
 
-fn describe_missing_evidence(missing: &MissingEvidence) -> (&'static str, Vec<Object>) {
+fn describe_missing_information(missing: &MissingEvidence) -> (&'static str, Vec<Object>) {
     match *missing {
         MissingEvidence::RunUnfinished => ("unfinished", vec![]),
         MissingEvidence::UnknownWitnessShareSite => ("share-site", vec![]),
         MissingEvidence::TooManyRandomOutcomes => ("too-many-outcomes", vec![]),
         MissingEvidence::UnknownSsisConfiguration(service, _) => {
-            ("configuration", vec![resource_object(service)])
+            ("configuration", vec![resource_id_to_object(service)])
         }
         MissingEvidence::UnknownRequestResult(client) => ("request", vec![Object::Client(client)]),
-        MissingEvidence::UnknownDcomAccess(on) => ("dcom-access", vec![node_object(on)]),
-        MissingEvidence::RoleResourcesNotImported(one) => ("resources", vec![role_object(one)]),
-        MissingEvidence::AddressNotRegisteredInDns(name) => ("dns-registration", vec![resource_object(name)]),
+        MissingEvidence::UnknownDcomAccess(on) => ("dcom-access", vec![node_id_to_object(on)]),
+        MissingEvidence::RoleResourcesNotImported(one) => ("resources", vec![role_id_to_object(one)]),
+        MissingEvidence::AddressNotRegisteredInDns(name) => {
+            ("dns-registration", vec![resource_id_to_object(name)])
+        }
         MissingEvidence::SettingChangeNotSimulated(of) => ("setting-not-simulated", vec![of]),
         MissingEvidence::NewValidationError => ("new-error", vec![]),
-        MissingEvidence::UnknownCallChainResult(one) => ("chain", vec![role_object(one)]),
-        MissingEvidence::UnknownReplicaNodes(group) => ("replicas", vec![resource_object(group)]),
-        MissingEvidence::RoleMayFailOnNode(one, on) => ("finding", vec![role_object(one), node_object(on)]),
+        MissingEvidence::UnknownCallChainResult(one) => ("chain", vec![role_id_to_object(one)]),
+        MissingEvidence::UnknownReplicaNodes(group) => ("replicas", vec![resource_id_to_object(group)]),
+        MissingEvidence::RoleMayFailOnNode(one, on) => {
+            ("finding", vec![role_id_to_object(one), node_id_to_object(on)])
+        }
     }
 }

@@ -6,7 +6,8 @@ use serde::Serialize;
 
 /// A summary of the redacted copy. It contains no names from the estate.
 #[derive(Debug, Serialize, JsonSchema)]
-pub(crate) struct RedactV1 {
+#[schemars(rename = "RedactV1")]
+pub(crate) struct RedactionSummaryV1 {
     /// The format identifier, always `redact/1`.
     pub(crate) schema: &'static str,
     /// The folder of the redacted copy.
@@ -21,13 +22,17 @@ pub(crate) struct RedactV1 {
     pub(crate) findings: usize,
     /// The validation rules whose findings differ between the original estate and the redacted copy.
     pub(crate) rules_that_differ: Vec<&'static str>,
-    /// Whether the new names sort like the original ones. That order breaks ties in a simulation.
+    /// Whether the anonymized names sort like the original ones. That order breaks ties in a simulation.
     pub(crate) same_order: bool,
 }
 
-impl RedactV1 {
-    pub(crate) fn from_redaction(redaction: &Redaction, folder: String, private_list: String) -> RedactV1 {
-        RedactV1 {
+impl RedactionSummaryV1 {
+    pub(crate) fn from_redaction(
+        redaction: &Redaction,
+        folder: String,
+        private_list: String,
+    ) -> RedactionSummaryV1 {
+        RedactionSummaryV1 {
             schema: "redact/1",
             folder,
             files: redaction.files.0.keys().cloned().collect(),

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::availability::DataLossV1;
-use super::overlaps::OverlapV1;
+use super::overlaps::OwnershipOverlapV1;
 use crate::analysis::outcome::{Outcome, SimulationResult};
 use callboard_sim::clients::Answer;
 use callboard_sim::impact;
@@ -34,7 +34,8 @@ pub struct RunsV1<'a> {
     pub passed: usize,
     /// The number of scenarios that failed or could not be simulated.
     pub failed: usize,
-    /// The explanation if `--show-harm` has no scenario for a rule.
+    /// A note for the user if `--show-harm` has no scenario that demonstrates the harm behind a validation
+    /// rule.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub note: Option<String>,
 }
@@ -59,15 +60,15 @@ pub struct RunV1<'a> {
     #[serde(rename = "final")]
     pub last: StatusV1<'a>,
     /// The requests that clients made, with their results.
-    pub clients: Vec<ClientV1>,
+    pub clients: Vec<ClientRequestV1>,
     /// The periods in which resources were offline.
     pub outages: Vec<OutageV1>,
     /// The periods in which clients could not use a role, or one of its services.
     #[serde(default)]
     pub role_outages: Vec<RoleOutageV1>,
     /// The SSIS packages that were aborted while they ran.
-    pub lost_work: Vec<LostWorkV1>,
-    /// The assumptions that influenced this run.
+    pub lost_work: Vec<AbortedPackageV1>,
+    /// The values that Microsoft does not document, and that were assumed in this run.
     pub assumptions: Vec<AssumptionV1>,
     /// Every event of the simulation, in order.
     pub trace: Vec<RecordV1>,
@@ -83,7 +84,7 @@ pub struct RunV1<'a> {
     pub lesson: Option<&'a str>,
     /// The periods in which both sides of a split cluster ran the same role.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub overlaps: Vec<OverlapV1>,
+    pub overlaps: Vec<OwnershipOverlapV1>,
     /// The availability groups that fail over or wait for a failover, with the data that each can lose.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub data_loss: Vec<DataLossV1>,
@@ -102,20 +103,26 @@ pub struct ExpectationV1 {
     pub held: bool,
     /// The simulated time at which the result was decided.
     pub at_ms: Option<u64>,
-    /// A description of the observed state.
+    /// A description of the simulated state that the scenario's expectation was checked against.
     pub detail: String,
 }
 
+/// Former name of [`ClientRequestV1`].
+#[deprecated(note = "renamed: `ClientRequestV1`")]
+#[doc(hidden)]
+pub use self::ClientRequestV1 as ClientV1;
+
 /// A client's request to an SSIS package store, with its result.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct ClientV1 {
+#[schemars(rename = "ClientV1")]
+pub struct ClientRequestV1 {
     /// The simulated time of the request.
     pub at_ms: u64,
     /// The name of the client.
     pub client: String,
     /// The kind of request: `list`, `load` or `save`.
     pub action: &'static str,
-    /// The package store, and the location that it resolved to.
+    /// The SSIS package store that the client asked for, and the location that its name resolved to.
     pub target: String,
     /// The result of connecting to SSIS: `ok`, `denied-dcom` or `unavailable`.
     pub connect: &'static str,
@@ -123,7 +130,7 @@ pub struct ClientV1 {
     pub verdict: &'static str,
     /// The expected answer of a Windows domain controller (Kerberos KDC); null if none is involved.
     pub kdc: Option<String>,
-    /// Microsoft's statement about delegation by this service, if it is relevant.
+    /// Microsoft's statement about delegation by SSIS, if it is relevant to the client's request.
     pub vendor: Option<&'static str>,
     /// The authentication protocol of the last hop: `kerberos`, `ntlm` or `local`.
     pub protocol: Option<&'static str>,
@@ -159,9 +166,15 @@ pub struct RoleOutageV1 {
     pub to_ms: Option<u64>,
 }
 
+/// Former name of [`AbortedPackageV1`].
+#[deprecated(note = "renamed: `AbortedPackageV1`")]
+#[doc(hidden)]
+pub use self::AbortedPackageV1 as LostWorkV1;
+
 /// An SSIS package that was aborted while it ran.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct LostWorkV1 {
+#[schemars(rename = "LostWorkV1")]
+pub struct AbortedPackageV1 {
     /// The name of the package.
     pub package: String,
     /// The node that ran the package.
@@ -289,7 +302,11 @@ impl<'a> RunV1<'a> {
                 .iter()
                 .map(|failover| DataLossV1::from_failover(estate, failover))
                 .collect(),
-            overlaps: run.overlaps.iter().map(|overlap| OverlapV1::from_overlap(estate, overlap)).collect(),
+            overlaps: run
+                .overlaps
+                .iter()
+                .map(|overlap| OwnershipOverlapV1::from_overlap(estate, overlap))
+                .collect(),
             outages: run
                 .outages
                 .iter()
@@ -313,7 +330,7 @@ impl<'a> RunV1<'a> {
                 })
                 .collect(),
             lost_work: run
-                .lost_work()
+                .interrupted_packages()
                 .map(|(record, package, since)| aborted_package_to_json(estate, record, package, since.0))
                 .collect(),
             assumptions: run
@@ -324,7 +341,7 @@ impl<'a> RunV1<'a> {
                     value: estate.assumptions.text(*assumption),
                 })
                 .collect(),
-            trace: run.trace.iter().map(|one| record(estate, one)).collect(),
+            trace: run.trace.iter().map(|one| trace_record_to_json(estate, one)).collect(),
             not_modelled: not_modelled(estate, run),
             intended: estate
                 .intended
@@ -366,9 +383,9 @@ fn expectation_to_json(judgement: &Judgement) -> ExpectationV1 {
     }
 }
 
-fn client_request_to_json(estate: &Estate, record: &Record) -> Option<ClientV1> {
+fn client_request_to_json(estate: &Estate, record: &Record) -> Option<ClientRequestV1> {
     let RecordKind::ClientAnswered { answer, way } = &record.what else { return None };
-    Some(ClientV1 {
+    Some(ClientRequestV1 {
         at_ms: record.at.0,
         client: estate.clients[answer.client].name.clone(),
         action: match answer.request.action {
@@ -382,13 +399,13 @@ fn client_request_to_json(estate: &Estate, record: &Record) -> Option<ClientV1> 
         kdc: way.as_deref().map(words::describe_kdc_result),
         vendor: answer.anonymous.then_some(NOT_SUPPORTED),
         protocol: way.as_deref().and_then(|way| Some(way.played.steps.last()?.kind.protocol().name())),
-        seen_as: account_seen_by_store(estate, answer),
+        seen_as: account_seen_by_package_store(estate, answer),
         rules: answer.rules.to_vec(),
         detail: answer.detail,
     })
 }
 
-fn account_seen_by_store(estate: &Estate, answer: &Answer) -> Option<String> {
+fn account_seen_by_package_store(estate: &Estate, answer: &Answer) -> Option<String> {
     answer.store?;
     Some(match answer.anonymous {
         true => r"NT AUTHORITY\ANONYMOUS LOGON".to_owned(),
@@ -401,8 +418,8 @@ fn aborted_package_to_json(
     record: &Record,
     package: PackageId,
     started_ms: u64,
-) -> LostWorkV1 {
-    LostWorkV1 {
+) -> AbortedPackageV1 {
+    AbortedPackageV1 {
         package: estate.packages[package].clone(),
         node: record.node.map(|node| estate.cluster.nodes[node].name.clone()),
         started_ms,
@@ -410,8 +427,13 @@ fn aborted_package_to_json(
     }
 }
 
+/// Former name of [`trace_record_to_json`].
+#[deprecated(note = "renamed: `trace_record_to_json`")]
+#[doc(hidden)]
+pub use self::trace_record_to_json as record;
+
 /// Converts a trace record to JSON, with ids resolved to names.
-pub fn record(estate: &Estate, record: &Record) -> RecordV1 {
+pub fn trace_record_to_json(estate: &Estate, record: &Record) -> RecordV1 {
     let node_name = |node: NodeId| estate.cluster.nodes[node].name.clone();
     let text = record_text::describe(estate, record);
     RecordV1 {

@@ -5,11 +5,11 @@ use callboard_sim::model::time::Millis;
 use callboard_sim::record::Record;
 use callboard_sim::sample::estimate::{self, Confidence, Interval};
 use callboard_sim::sample::rare::RareTally;
-use callboard_sim::sample::tally::{PackageCounts, RunTally, Tally, WorkTally};
+use callboard_sim::sample::tally::{PackageCounts, PackageExecutionTotals, RunTally, Tally};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::json::runs::{NOT_MODELLED, RecordV1, record};
+use crate::json::runs::{NOT_MODELLED, RecordV1, trace_record_to_json};
 use crate::json::shard::SampleParametersV1;
 
 #[deprecated(note = "renamed to `SingleRunV1`")]
@@ -20,9 +20,9 @@ pub use SingleRunV1 as LifeV1;
 #[doc(hidden)]
 pub use SingleRunPackageV1 as LifePackageV1;
 
-const YEAR: Millis = Millis::hours(24 * 365);
+const ONE_YEAR: Millis = Millis::hours(24 * 365);
 
-/// Availability statistics over all runs of a sample.
+/// Availability statistics over all runs of a Monte Carlo simulation.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct SampleV1 {
     /// The format identifier, always `sample/1`.
@@ -56,16 +56,22 @@ pub struct SampleV1 {
     /// The causes of outages, sorted by their share of the downtime.
     pub causes: Vec<CauseV1>,
     /// Statistics for each recurring SSIS package, in the order of the estate file.
-    pub packages: Vec<PackageV1>,
+    pub packages: Vec<PackageStatisticsV1>,
     /// The total number of simulation steps, as a decimal string.
     pub steps: String,
     /// The topics that the simulation does not cover.
     pub not_modelled: Vec<&'static str>,
 }
 
+/// Former name of [`RareOutageEstimateV1`].
+#[deprecated(note = "renamed: `RareOutageEstimateV1`")]
+#[doc(hidden)]
+pub use self::RareOutageEstimateV1 as RareV1;
+
 /// The result of `sample --rare`, which estimates rare outages by simulating with raised failure rates.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct RareV1 {
+#[schemars(rename = "RareV1")]
+pub struct RareOutageEstimateV1 {
     /// The format identifier, always `rare/1`.
     pub schema: &'static str,
     /// The path of the estate file.
@@ -82,7 +88,8 @@ pub struct RareV1 {
     pub seed: u64,
     /// The total number of failure-and-repair cycles.
     pub cycles: u64,
-    /// The number of failure-and-repair cycles with raised failure rates that had an outage.
+    /// The number of failure-and-repair cycles that had an outage, when simulated with raised failure rates
+    /// (importance sampling).
     pub hits: u64,
     /// The number of failure-and-repair cycles that were aborted because they did not end. Unless it is 0,
     /// the estimates are unreliable.
@@ -95,14 +102,15 @@ pub struct RareV1 {
     pub not_modelled: Vec<&'static str>,
 }
 
-impl RareV1 {
-    /// Computes the estimates from the totals. Returns `None` for fewer than two runs.
+impl RareOutageEstimateV1 {
+    /// Computes the availability estimates from the totals of the simulated runs. Returns `None` for fewer
+    /// than two runs.
     pub fn of(
         study: &SampleParametersV1,
         confidence: Confidence,
         tally: &RareTally,
         complete: bool,
-    ) -> Option<RareV1> {
+    ) -> Option<RareOutageEstimateV1> {
         let (mean, error) = tally.unavailability(study.parts)?;
         // Seeing no outage does not prove that there is none, so the interval is unbounded.
         let half = if tally.hits == 0 {
@@ -111,7 +119,7 @@ impl RareV1 {
             confidence.student_critical_value(tally.runs as f64 - 1.0) * error
         };
         let down = Interval { mean, low: (mean - half).max(0.0), high: (mean + half).min(1.0) };
-        Some(RareV1 {
+        Some(RareOutageEstimateV1 {
             schema: "rare/1",
             path: study.path.clone(),
             estate: study.estate.clone(),
@@ -129,7 +137,7 @@ impl RareV1 {
     }
 }
 
-/// A single run of a sample, as `sample --run` shows it.
+/// A single run of a Monte Carlo simulation, as `sample --run` shows it.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "LifeV1")]
 pub struct SingleRunV1 {
@@ -141,7 +149,7 @@ pub struct SingleRunV1 {
     pub of: String,
     /// The seed for random times and choices.
     pub seed: u64,
-    /// The number of the run within the sample.
+    /// The number of the run within the Monte Carlo simulation.
     pub run: u64,
     /// The simulated duration of the run.
     pub length_ms: u64,
@@ -175,13 +183,13 @@ pub struct SingleRunPackageV1 {
     pub package: String,
     /// The resource or service that runs the package.
     pub through: String,
-    /// The number of executions that started.
+    /// The number of SSIS package executions that started.
     pub started: u64,
-    /// The number of executions that could not start because the service was offline.
+    /// The number of SSIS package executions that could not start because the service was offline.
     pub refused: u64,
-    /// The number of executions that were aborted when the service stopped.
+    /// The number of SSIS package executions that were aborted when the service stopped.
     pub lost: u64,
-    /// The total time that the aborted executions had run.
+    /// The total time that the aborted executions of the SSIS package had run.
     pub lost_ms: u64,
 }
 
@@ -222,7 +230,7 @@ impl SingleRunV1 {
             down_ms: tally.down,
             outages: tally.outages.iter().map(interruption).collect(),
             packages: study.packages.iter().zip(&tally.work).map(SingleRunPackageV1::from_counts).collect(),
-            trace: trace.iter().map(|fact| record(estate, fact)).collect(),
+            trace: trace.iter().map(|fact| trace_record_to_json(estate, fact)).collect(),
         }
     }
 }
@@ -272,25 +280,34 @@ pub struct CauseV1 {
     pub mean_ms: u64,
 }
 
+/// Former name of [`PackageStatisticsV1`].
+#[deprecated(note = "renamed: `PackageStatisticsV1`")]
+#[doc(hidden)]
+pub use self::PackageStatisticsV1 as PackageV1;
+
 /// Yearly statistics for a recurring SSIS package.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct PackageV1 {
+#[schemars(rename = "PackageV1")]
+pub struct PackageStatisticsV1 {
     /// The name of the package.
     pub package: String,
     /// The resource or service that runs the package.
     pub through: String,
-    /// The mean number of executions per year that started.
+    /// The mean number of SSIS package executions per year that started.
     pub started_per_year: f64,
-    /// The mean number of executions per year that could not start because the service was offline.
+    /// The mean number of SSIS package executions per year that could not start because the service was
+    /// offline.
     pub refused_per_year: f64,
-    /// The executions per year that were aborted when the service stopped. Nothing restarts them.
+    /// The SSIS package executions per year that were aborted when the service stopped. Nothing restarts
+    /// them.
     pub lost_per_year: IntervalV1,
-    /// The mean time per year that the aborted executions had run.
+    /// The mean time per year that the aborted executions of the SSIS package had run.
     pub lost_ms_per_year: f64,
 }
 
 impl SampleV1 {
-    /// Computes the statistics from the totals. Returns `None` if there are no runs.
+    /// Computes the availability statistics from the totals of the simulated runs. Returns `None` if there
+    /// are no runs.
     pub fn of(
         study: &SampleParametersV1,
         confidence: Confidence,
@@ -315,7 +332,7 @@ impl SampleV1 {
                 estimate::share_with_outage(tally, confidence)?,
                 confidence,
             ),
-            outages_per_year: tally.outages.total() as f64 / simulated_ms * YEAR.0 as f64,
+            outages_per_year: tally.outages.total() as f64 / simulated_ms * ONE_YEAR.0 as f64,
             looks_well: tally.looked_well as f64 / simulated_ms,
             outage_ms: outage_percentiles(tally),
             causes: outage_causes(study, tally),
@@ -348,11 +365,16 @@ fn outage_percentiles(tally: &Tally) -> Option<OutagePercentilesV1> {
     })
 }
 
-fn package_statistics(study: &SampleParametersV1, tally: &Tally, confidence: Confidence) -> Vec<PackageV1> {
-    let years = tally.lives as f64 * study.length_ms as f64 / YEAR.0 as f64;
-    let package = |([package, through], work): (&[String; 2], &WorkTally)| {
-        let lost = estimate::lost_runs(tally, work, (Millis(study.length_ms), YEAR), confidence);
-        PackageV1 {
+fn package_statistics(
+    study: &SampleParametersV1,
+    tally: &Tally,
+    confidence: Confidence,
+) -> Vec<PackageStatisticsV1> {
+    let years = tally.lives as f64 * study.length_ms as f64 / ONE_YEAR.0 as f64;
+    let package = |([package, through], work): (&[String; 2], &PackageExecutionTotals)| {
+        let lost =
+            estimate::package_interruption_rate(tally, work, (Millis(study.length_ms), ONE_YEAR), confidence);
+        PackageStatisticsV1 {
             package: package.clone(),
             through: through.clone(),
             started_per_year: work.started as f64 / years,

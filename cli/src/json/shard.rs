@@ -1,28 +1,29 @@
-//! `shard/1`: the totals of one process, as one line of JSON for `merge`. Sums that may overflow a JSON
-//! number are decimal strings.
+//! `shard/1`: the totals of one process's part of a Monte Carlo sample, as one line of JSON for `merge`. Sums
+//! that may overflow a JSON number are decimal strings.
 
 use callboard_sim::model::time::Millis;
 use callboard_sim::sample::estimate::Confidence;
 use callboard_sim::sample::histogram::Histogram;
 use callboard_sim::sample::moments::Moments;
-use callboard_sim::sample::tally::{Tally, WorkTally};
+use callboard_sim::sample::tally::{PackageExecutionTotals, Tally};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-/// The format identifier in the `schema` field of a shard, which is one process's part of a sample.
+/// The format identifier in the `schema` field of a shard, which is one process's part of a Monte Carlo
+/// sample.
 pub const SCHEMA: &str = "shard/1";
 
-/// The totals of one part of a sample that is split over several processes.
+/// The totals of one part of a Monte Carlo sample that is split over several processes.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct ShardV1 {
     /// The format identifier, always `shard/1`.
     pub schema: String,
-    /// The parameters of the sample. Only shards with equal parameters can be merged.
+    /// The parameters of the Monte Carlo sample. Only parts (shards) with equal parameters can be merged.
     pub study: SampleParametersV1,
-    /// The shard's index, from 0, and the number of shards.
+    /// The index, from 0, of this part (shard) of the Monte Carlo sample, and the number of parts.
     pub shard: [u64; 2],
-    /// Whether every run of the shard was simulated.
+    /// Whether every run of this part (shard) of the Monte Carlo sample was simulated.
     pub complete: bool,
     /// The number of simulated runs.
     pub lives: u64,
@@ -30,7 +31,7 @@ pub struct ShardV1 {
     pub flawless: u64,
     /// The total downtime in milliseconds.
     pub down: String,
-    /// The sum of the squared downtime of each run.
+    /// The sum of the squared downtime of each simulated run, for computing the variance.
     pub down_squares: String,
     /// The milliseconds in which everything was online, but SSIS had a wrong configuration.
     pub looked_well: String,
@@ -56,20 +57,21 @@ pub use self::PackageTotalsV1 as WorkLineV1;
 #[serde(deny_unknown_fields)]
 #[schemars(rename = "WorkLineV1")]
 pub struct PackageTotalsV1 {
-    /// The number of executions that started.
+    /// The number of SSIS package executions that started.
     pub started: String,
-    /// The number of executions that could not start because the service was offline.
+    /// The number of SSIS package executions that could not start because the service was offline.
     pub refused: String,
-    /// The number of executions that were aborted.
+    /// The number of SSIS package executions that were aborted.
     pub lost: String,
-    /// The sum of the squared number of aborted executions in each run.
+    /// The sum of the squared number of aborted SSIS package executions in each simulated run, for computing
+    /// the variance.
     pub lost_squares: String,
-    /// The total milliseconds that the aborted executions had run.
+    /// The total milliseconds that the aborted executions of the SSIS package had run.
     pub lost_time: String,
 }
 
 impl PackageTotalsV1 {
-    fn from_tally(work: &WorkTally) -> PackageTotalsV1 {
+    fn from_tally(work: &PackageExecutionTotals) -> PackageTotalsV1 {
         PackageTotalsV1 {
             started: work.started.to_string(),
             refused: work.refused.to_string(),
@@ -79,8 +81,8 @@ impl PackageTotalsV1 {
         }
     }
 
-    fn parse_tally(&self) -> Option<WorkTally> {
-        Some(WorkTally {
+    fn parse_tally(&self) -> Option<PackageExecutionTotals> {
+        Some(PackageExecutionTotals {
             started: self.started.parse().ok()?,
             refused: self.refused.parse().ok()?,
             lost: parse_sum_and_squares(&self.lost, &self.lost_squares)?,
@@ -121,7 +123,7 @@ pub struct SampleParametersV1 {
     pub confidence: u32,
     /// The number of components that downtime is summed over: the node count with `--of nodes`, otherwise 1.
     pub parts: u16,
-    /// The names of the possible failures, in the order in which a shard's `causes` lists their outages.
+    /// The names of the possible failures, in the order of the outage counts in `causes`.
     pub failures: Vec<String>,
     /// Each recurring SSIS package, with the resource or service that runs it.
     pub packages: Vec<[String; 2]>,
@@ -144,7 +146,7 @@ pub fn per_mille(confidence: Confidence) -> u32 {
 }
 
 impl ShardV1 {
-    /// Converts the totals of one process to JSON.
+    /// Converts the totals of one process's part of a Monte Carlo sample to JSON.
     pub fn of(study: SampleParametersV1, shard: [u64; 2], complete: bool, tally: &Tally) -> ShardV1 {
         ShardV1 {
             schema: SCHEMA.to_owned(),
@@ -164,8 +166,8 @@ impl ShardV1 {
         }
     }
 
-    /// Parses the shard's counts and sums for merging. Returns `None` if its fields are malformed or
-    /// inconsistent.
+    /// Parses the counts and sums of this part (shard) of a Monte Carlo sample, for merging. Returns `None`
+    /// if its fields are malformed or inconsistent.
     pub fn tally(&self) -> Option<Tally> {
         let causes = self.causes.iter().map(|(count, together)| Some((*count, together.parse().ok()?)));
         let fits = self.schema == SCHEMA

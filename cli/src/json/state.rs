@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use super::due::PendingEventV1;
 use super::graded::{GradedRuleV1, grade_rules};
-use super::runs::{RecordV1, record};
+use super::runs::{RecordV1, trace_record_to_json};
 
 /// The states of all nodes, roles and resources that have the requested name, and the reasons for them.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -82,7 +82,7 @@ fn explain_state(estate: &Estate, run: &Run, subject: Subject) -> StateV1 {
     let facts: Vec<&Record> =
         run.trace.iter().filter(|fact| concerns(&record_text::describe(estate, fact).about)).collect();
     let facts = &facts[facts.len().saturating_sub(MAX_EVENTS_SHOWN)..];
-    let because = why::of(estate, &run.last, subject).into_iter();
+    let because = why::reasons_for_state(estate, &run.last, subject).into_iter();
     let due = due::all(estate, &run.last).into_iter().filter(|due| concerns(&due.object));
     StateV1 {
         kind,
@@ -90,7 +90,7 @@ fn explain_state(estate: &Estate, run: &Run, subject: Subject) -> StateV1 {
         state: state_text(estate, &run.last, subject),
         because: because.map(|one| StateReasonV1 { text: one.text, rules: grade_rules(one.rules) }).collect(),
         due: due.map(|due| PendingEventV1::of(estate, &due)).collect(),
-        facts: facts.iter().map(|fact| record(estate, fact)).collect(),
+        facts: facts.iter().map(|fact| trace_record_to_json(estate, fact)).collect(),
         told: facts.iter().map(|fact| record_text::sentence(estate, fact)).collect(),
     }
 }

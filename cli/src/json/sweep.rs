@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use super::availability::AvailabilityGroupDowntimeV1;
 use super::chains::BrokenChainV1;
-use super::runs::{NOT_MODELLED, RecordV1, record};
+use super::runs::{NOT_MODELLED, RecordV1, trace_record_to_json};
 use crate::analysis::sweep::SweepResult;
 
 /// The result of `sweep`: the faults that cause outages, and the recovery promises that fault sequences
@@ -25,7 +25,8 @@ pub struct SweepV1 {
     pub path: String,
     /// The maximum number of faults in a sequence.
     pub faults: usize,
-    /// When further faults were injected: `settled` (after recovery), `stormy` (during recovery) or `both`.
+    /// The timing of each fault after the first: `settled` (after recovery), `stormy` (during recovery) or
+    /// `both`.
     pub mode: &'static str,
     /// Whether only typical durations and choices were simulated, instead of every random outcome.
     pub textbook: bool,
@@ -36,7 +37,7 @@ pub struct SweepV1 {
     /// The number of simulated fault sequences. Sequences that reach an already visited state are not
     /// continued.
     pub sequences: u64,
-    /// The number of simulated runs: one for each random outcome of each sequence.
+    /// The number of simulated runs: one for each random outcome of each fault sequence.
     pub courses: u64,
     /// The number of distinct states in which faults were injected.
     pub states: usize,
@@ -46,15 +47,15 @@ pub struct SweepV1 {
     pub folded: u64,
     /// The bytes of memory used to store the visited states.
     pub memory_bytes: usize,
-    /// Whether the sweep tried every fault sequence within its limit on faults.
+    /// Whether the search (`sweep`) tried every fault sequence within its limit on faults.
     pub complete: bool,
-    /// Descriptions of the parts of the search that were skipped.
+    /// Descriptions of the parts of the search of fault sequences that were skipped.
     pub not_visited: Vec<String>,
     /// The roles that affect each other, and had too many combinations of random outcomes to simulate them
     /// all.
     pub coupled_roles: Vec<String>,
     /// The test result for each recovery promise that the estate states.
-    pub promises: Vec<PromiseV1>,
+    pub promises: Vec<RecoveryPromiseResultV1>,
     /// The outages that single faults cause, the worst first.
     pub points_of_failure: Vec<PointOfFailureV1>,
     /// The cases in which availability groups with replicas stay down, those with a single fault first.
@@ -64,27 +65,35 @@ pub struct SweepV1 {
     /// have an unknown result after a failover.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub broken_chains: Vec<BrokenChainV1>,
-    /// The assumptions that influenced the sweep.
+    /// The values that Microsoft does not document, and that were assumed in this search of fault sequences.
     pub assumptions: Vec<&'static str>,
     /// The assumed values for which another value changes whether a recovery promise is kept; null without
     /// `--assumptions`.
     pub assumptions_that_matter: Option<Vec<&'static str>>,
-    /// How many combinations of assumptions were simulated and skipped; null without `--assumptions`.
-    pub combinations: Option<CombinationsV1>,
+    /// How many combinations of values for undocumented behavior (assumptions) were simulated and skipped;
+    /// null without `--assumptions`.
+    pub combinations: Option<AssumptionCombinationsV1>,
     /// The topics that the simulation does not cover.
     pub not_modelled: Vec<String>,
 }
 
+/// Former name of [`RecoveryPromiseResultV1`].
+#[deprecated(note = "renamed: `RecoveryPromiseResultV1`")]
+#[doc(hidden)]
+pub use self::RecoveryPromiseResultV1 as PromiseV1;
+
 /// A recovery promise of the estate (what must work again, and how soon, after faults), with its test result.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct PromiseV1 {
-    /// The text of the promise.
+#[schemars(rename = "PromiseV1")]
+pub struct RecoveryPromiseResultV1 {
+    /// The text of the recovery guarantee (promise): what must work again after faults, and how soon.
     pub promise: String,
-    /// Whether the promise was kept; null if it was not broken, but could not be fully tested.
+    /// Whether the estate's recovery guarantee (promise) was met; null if it was not broken, but could not be
+    /// fully tested.
     pub held: Option<bool>,
-    /// The length of the longest fault sequences that the promise was tested with.
+    /// The length of the longest fault sequences that the recovery guarantee (promise) was tested with.
     pub tried: usize,
-    /// The shortest fault sequence that breaks the promise.
+    /// The shortest fault sequence that breaks the recovery guarantee (promise).
     pub counterexample: Option<CounterExampleV1>,
 }
 
@@ -93,13 +102,13 @@ pub struct PromiseV1 {
 pub struct CounterExampleV1 {
     /// The injected faults, in order.
     pub faults: Vec<FaultV1>,
-    /// The simulated time at which the promise is broken.
+    /// The simulated time at which the fault sequence breaks the estate's recovery guarantee (promise).
     pub broken_at_ms: u64,
-    /// A description of the state found instead of the promised one.
+    /// A description of the simulated cluster state that violates the estate's recovery guarantee.
     pub instead: String,
-    /// The events from the first fault until the promise is broken.
+    /// The simulated events from the first fault until the estate's recovery guarantee (promise) is broken.
     pub facts: Vec<RecordV1>,
-    /// The text of a scenario file that reproduces the sequence.
+    /// The text of a scenario file that reproduces the fault sequence.
     pub scenario: String,
 }
 
@@ -110,7 +119,7 @@ pub struct FaultV1 {
     pub at_ms: u64,
     /// The fault, written as a line of a scenario script.
     pub fault: String,
-    /// The ids of the rules that define the fault.
+    /// The ids of the rules of cluster behavior by which the fault is simulated.
     pub rules: Vec<&'static str>,
 }
 
@@ -137,13 +146,20 @@ pub struct PointOfFailureV1 {
     pub wrong: Option<&'static str>,
     /// The number of equivalent faults that this one represents, including itself.
     pub alike: usize,
-    /// The ids of the rules that define the fault.
+    /// The ids of the rules of cluster behavior by which the fault is simulated.
     pub rules: Vec<&'static str>,
 }
 
-/// The numbers of simulated and skipped combinations of assumption values in a sweep.
+/// Former name of [`AssumptionCombinationsV1`].
+#[deprecated(note = "renamed: `AssumptionCombinationsV1`")]
+#[doc(hidden)]
+pub use self::AssumptionCombinationsV1 as CombinationsV1;
+
+/// The numbers of simulated and skipped combinations of assumption values in a search of fault sequences
+/// (`sweep`).
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct CombinationsV1 {
+#[schemars(rename = "CombinationsV1")]
+pub struct AssumptionCombinationsV1 {
     /// The number of combinations of assumed values that were simulated.
     pub played: usize,
     /// The number of combinations of assumed values that were skipped.
@@ -151,7 +167,7 @@ pub struct CombinationsV1 {
 }
 
 impl SweepV1 {
-    /// Converts the result of a sweep to JSON.
+    /// Converts the result of a search of fault sequences (`sweep`) to JSON.
     pub fn of(sweep: &SweepResult) -> Self {
         let found = &sweep.found;
         SweepV1 {
@@ -171,7 +187,7 @@ impl SweepV1 {
             complete: found.is_complete(),
             not_visited: describe_skipped_search(sweep),
             coupled_roles: found
-                .coupled
+                .partly_explored_roles
                 .iter()
                 .map(|role| sweep.vocabulary.estate.groups[*role].name.clone())
                 .collect(),
@@ -196,10 +212,10 @@ impl SweepV1 {
                 .varied
                 .as_ref()
                 .map(|varied| varied.that_matter.iter().map(|assumption| assumption.name()).collect()),
-            combinations: sweep
-                .varied
-                .as_ref()
-                .map(|varied| CombinationsV1 { played: varied.played.len(), left_out: varied.left_out }),
+            combinations: sweep.varied.as_ref().map(|varied| AssumptionCombinationsV1 {
+                played: varied.played.len(),
+                left_out: varied.left_out,
+            }),
             not_modelled: NOT_MODELLED.iter().map(|line| (*line).to_owned()).collect(),
         }
     }
@@ -237,13 +253,13 @@ fn max_faults_tried(sweep: &SweepResult, promise: &Promise) -> usize {
     if covered { most.min(sweep.settings.faults) } else { 0 }
 }
 
-fn promise_to_json(sweep: &SweepResult, index: usize) -> PromiseV1 {
+fn promise_to_json(sweep: &SweepResult, index: usize) -> RecoveryPromiseResultV1 {
     let stated = &sweep.vocabulary.estate.promises[index];
     let tried = max_faults_tried(sweep, stated);
     let is_fully_tested =
         tried > 0 && stated.after.most.is_none_or(|most| tried == most) && sweep.found.is_complete();
     let broken = sweep.found.broken.iter().position(|broken| broken.breach.promise == index);
-    PromiseV1 {
+    RecoveryPromiseResultV1 {
         promise: stated.text.clone(),
         held: match broken {
             Some(_) => Some(false),
@@ -272,7 +288,7 @@ fn counter_example_to_json(example: &CounterExample, scenario: &str) -> CounterE
             .collect(),
         broken_at_ms: example.broken_at.0,
         instead: example.instead.clone(),
-        facts: counter_example_events(example).map(|fact| record(estate, fact)).collect(),
+        facts: counter_example_events(example).map(|fact| trace_record_to_json(estate, fact)).collect(),
         scenario: scenario.to_owned(),
     }
 }
@@ -303,7 +319,7 @@ fn points_of_failure_to_json(sweep: &SweepResult) -> Vec<PointOfFailureV1> {
             fault: written::describe_fault(estate, action),
             resource: estate.resources[point.resource].name.clone(),
             outage_ms: point.outage.map(|outage| outage.0),
-            until_retry_ms: point.until_retry.map(|outage| outage.0),
+            until_retry_ms: point.outage_until_retry.map(|outage| outage.0),
             wrong: point.wrong.map(EffectiveConfig::name),
             alike: point.alike,
             rules: FaultClass::rules(action).to_vec(),

@@ -6,75 +6,89 @@ use callboard_validator::recorded::{CaseTable, Difference, Mismatch, Tally, Veri
 use schemars::JsonSchema;
 use serde::Serialize;
 
+/// Former name of [`DelegationVerificationV1`].
+#[deprecated(note = "renamed: `DelegationVerificationV1`")]
+#[doc(hidden)]
+pub use self::DelegationVerificationV1 as VerifyV1;
+
 /// The result of comparing simulated delegation with a table of recorded cases.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct VerifyV1 {
+#[schemars(rename = "VerifyV1")]
+pub struct DelegationVerificationV1 {
     /// The format identifier, always `verify/1`.
     schema: &'static str,
     /// The result counts for each simulated kind of domain controller (KDC): `samba-4.17`, `samba-4.22` or
     /// `windows`.
-    modes: BTreeMap<&'static str, CaseCountsV1>,
-    /// The cases whose simulated result differs from the record.
-    mismatches: Vec<CaseMismatchV1>,
+    modes: BTreeMap<&'static str, VerifiedCaseCountsV1>,
+    /// The delegation test cases whose simulated result differs from the recorded one.
+    mismatches: Vec<DelegationCaseMismatchV1>,
 }
 
-/// The numbers of recorded cases that passed, failed or could not be compared.
+/// The numbers of recorded delegation test cases that passed, failed or could not be compared.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "TallyV1")]
-struct CaseCountsV1 {
-    /// The number of simulated results that match the record.
+struct VerifiedCaseCountsV1 {
+    /// The number of delegation test cases whose simulated result matches the recorded one.
     passed: usize,
-    /// The number of simulated results that differ from the record.
+    /// The number of delegation test cases whose simulated result differs from the recorded one.
     failed: usize,
-    /// The number of cases whose expected result is not known.
+    /// The number of delegation test cases whose expected result is not known.
     unknown: usize,
 }
 
 /// A recorded delegation case whose simulated result differs from the record.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "MismatchV1")]
-struct CaseMismatchV1 {
-    /// The name of the recorded case.
+struct DelegationCaseMismatchV1 {
+    /// The name of the delegation test case, whose expected result is on record.
     case: String,
     /// The kind of domain controller (KDC) that was simulated.
     mode: &'static str,
-    /// The recorded result, in one line.
+    /// The recorded result of the delegation test case, in one line.
     expected: String,
     /// The simulated result, in one line.
     came: String,
-    /// Each detail in which the simulated result differs from the record.
+    /// Each detail in which the simulated result of the delegation test case differs from the recorded
+    /// result.
     differences: Vec<CaseDifferenceV1>,
-    /// The protocol exchange that decided the simulated result.
+    /// The protocol exchange, such as a Kerberos ticket request, that decided the simulated result of the
+    /// delegation test case.
     step: &'static str,
-    /// The reason why the deciding exchange was refused, if it was.
+    /// The reason why the protocol exchange that decided the delegation test case was refused, if it was.
     why: Option<&'static str>,
-    /// The ids of the rules behind the protocol exchange that decided the simulated result.
+    /// The ids of the delegation rules that governed the decisive protocol exchange of the simulated test
+    /// case.
     rules: Vec<&'static str>,
-    /// The path of the file that contains the case.
+    /// The path of the file that contains the delegation test case.
     path: String,
-    /// The line number of the case in its file, from 1.
+    /// The line number of the delegation test case in its file, from 1.
     line: usize,
 }
 
-/// One detail in which a simulated result differs from the record.
+/// One detail in which the simulated result of a delegation test case differs from the recorded one.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "DifferenceV1")]
 struct CaseDifferenceV1 {
-    /// The name of the detail in which simulation and record differ: `outcome`, `mechanism`, `failed step`,
-    /// `error`, `ntstatus`, `sql_sees`, `steps`, or one field of a protocol step.
+    /// The name of the detail in which the simulated and the recorded result of a delegation test case
+    /// differ: `outcome`, `mechanism`, `failed step`, `error`, `ntstatus`, `sql_sees`, `steps`, or one field
+    /// of a protocol step.
     what: String,
-    /// The value in the recorded case.
+    /// The expected value, as the delegation test case records it.
     expected: String,
     /// The value that the simulation produced.
     came: String,
 }
 
-impl VerifyV1 {
-    /// Converts the result of verifying a table of recorded cases to JSON.
-    pub fn of(table: &CaseTable, verified: &VerificationReport) -> VerifyV1 {
-        VerifyV1 {
+impl DelegationVerificationV1 {
+    /// Converts the result of checking the simulation against recorded delegation test cases to JSON.
+    pub fn of(table: &CaseTable, verified: &VerificationReport) -> DelegationVerificationV1 {
+        DelegationVerificationV1 {
             schema: "verify/1",
-            modes: verified.modes.iter().map(|(mode, tally)| (mode.name(), tally_to_json(*tally))).collect(),
+            modes: verified
+                .modes
+                .iter()
+                .map(|(mode, tally)| (mode.name(), case_counts_to_json(*tally)))
+                .collect(),
             mismatches: verified
                 .mismatches
                 .iter()
@@ -84,12 +98,12 @@ impl VerifyV1 {
     }
 }
 
-fn tally_to_json(Tally { passed, failed, unknown }: Tally) -> CaseCountsV1 {
-    CaseCountsV1 { passed, failed, unknown }
+fn case_counts_to_json(Tally { passed, failed, unknown }: Tally) -> VerifiedCaseCountsV1 {
+    VerifiedCaseCountsV1 { passed, failed, unknown }
 }
 
-fn mismatch_to_json(table: &CaseTable, mismatch: &Mismatch) -> CaseMismatchV1 {
-    CaseMismatchV1 {
+fn mismatch_to_json(table: &CaseTable, mismatch: &Mismatch) -> DelegationCaseMismatchV1 {
+    DelegationCaseMismatchV1 {
         case: mismatch.case.clone(),
         mode: mismatch.mode.name(),
         expected: mismatch.expected.clone(),

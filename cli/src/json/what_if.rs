@@ -35,7 +35,7 @@ pub struct WhatIfV1<'a> {
     /// The state at the end. With `--diff`, only the entries that differ from `before`.
     pub after: StatusV1<'a>,
     /// The end time, and whether the cluster was stable by then.
-    pub end: EndV1,
+    pub end: SimulationEndV1,
 }
 
 /// A requested fault or action.
@@ -44,15 +44,22 @@ pub struct WhatIfV1<'a> {
 pub struct RequestedActionV1 {
     /// The verb with its targets and arguments, as given on the command line.
     pub text: String,
-    /// The simulated start time; null if it was skipped because the cluster did not become stable in time.
+    /// The simulated time at which the requested action started; null if the action was skipped because the
+    /// cluster did not become stable in time.
     pub at_ms: Option<u64>,
     /// Whether the action waited until the cluster was stable.
     pub once_settled: bool,
 }
 
+/// Former name of [`SimulationEndV1`].
+#[deprecated(note = "renamed: `SimulationEndV1`")]
+#[doc(hidden)]
+pub use self::SimulationEndV1 as EndV1;
+
 /// The time at which a `what-if` simulation ended, and what was still pending then.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct EndV1 {
+#[schemars(rename = "EndV1")]
+pub struct SimulationEndV1 {
     /// The time of the last event.
     pub at_ms: u64,
     /// The cluster's activity: `settled` (nothing is pending), `waiting` (only timers are pending) or
@@ -87,7 +94,14 @@ impl<'a> WhatIfV1<'a> {
             false => (before, after),
         };
         let run = run.with_simulation(scenario, &outcome.run);
-        WhatIfV1 { schema: "what-if/1", asked, before, run, after, end: end_summary(chain, outcome) }
+        WhatIfV1 {
+            schema: "what-if/1",
+            asked,
+            before,
+            run,
+            after,
+            end: simulation_end_to_json(chain, outcome),
+        }
     }
 }
 
@@ -111,10 +125,10 @@ pub fn requested_actions(
     actions.collect()
 }
 
-fn end_summary(chain: &WhatIfSequence, outcome: &WhatIfSequenceOutcome) -> EndV1 {
+fn simulation_end_to_json(chain: &WhatIfSequence, outcome: &WhatIfSequenceOutcome) -> SimulationEndV1 {
     let estate = chain.scenario.estate_version(outcome.run.last.estate);
     let due = due::all(estate, &outcome.run.last);
-    EndV1 {
+    SimulationEndV1 {
         at_ms: outcome.run.last.now.0,
         rest: match outcome.rest {
             Quiescence::Settled => "settled",

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::json::plan::{
-    ManualInstructionsV1, PlanChangeV1, PlanV1, PlanWarningV1, RehearsedStepV1, ScriptConditionV1,
+    ManualInstructionsV1, PlanChangeV1, PlanV1, PlanWarningV1, ScriptConditionV1, SimulatedPlanStepV1,
 };
 use crate::text::phrases::singular_or_plural;
 use crate::text::printable;
@@ -162,7 +162,7 @@ fn condition_lines(label: &str, facts: &[ScriptConditionV1]) -> Vec<String> {
     facts.iter().map(|fact| format!("{label}{}: {}", fact.what, fact.is)).collect()
 }
 
-fn step_section(step: &RehearsedStepV1) -> Vec<String> {
+fn step_section(step: &SimulatedPlanStepV1) -> Vec<String> {
     let changes =
         step.changes.iter().filter(|change| change.to.is_some()).map(PlanChangeV1::to_line).collect();
     let mut blocks = vec![
@@ -199,7 +199,7 @@ fn step_section(step: &RehearsedStepV1) -> Vec<String> {
     blocks
 }
 
-fn undo_section(step: &RehearsedStepV1) -> Vec<String> {
+fn undo_section(step: &SimulatedPlanStepV1) -> Vec<String> {
     let changes = step.changes.iter().rev().filter(|_| step.no_way_back.is_none());
     [
         vec![format!("### Undo step {}: {}", step.id, escape_markdown(&step.undo))],

@@ -1,11 +1,11 @@
 //! Generates `apply.ps1`, by inserting a plan into the script template, and the Ansible task that runs it.
 
-use super::commands::SET_SHARE_WITNESS;
-use crate::json::plan::{PlanChangeV1, PlanV1, RehearsedStepV1, ScriptConditionV1};
+use super::commands::SET_SHARE_WITNESS_COMMAND;
+use crate::json::plan::{PlanChangeV1, PlanV1, ScriptConditionV1, SimulatedPlanStepV1};
 use crate::text::powershell::{escape_comment, string_literal_for_script};
 
 const APPLY_SCRIPT_TEMPLATE: &str = include_str!("../../powershell/apply/runner.ps1");
-const SETTINGS_FUNCTIONS: &str = include_str!("../../powershell/apply/settings.ps1");
+const POWERSHELL_SETTING_FUNCTIONS: &str = include_str!("../../powershell/apply/settings.ps1");
 const ANSIBLE_TASK: &str = include_str!("../../powershell/apply/ansible.yml");
 
 pub(crate) fn render_script(plan: &PlanV1) -> String {
@@ -13,7 +13,7 @@ pub(crate) fn render_script(plan: &PlanV1) -> String {
     for line in APPLY_SCRIPT_TEMPLATE.lines() {
         match line {
             "#PLAN#" => lines.extend(plan_to_powershell(plan)),
-            "#SETTINGS#" => lines.push(SETTINGS_FUNCTIONS.to_owned()),
+            "#SETTINGS#" => lines.push(POWERSHELL_SETTING_FUNCTIONS.to_owned()),
             _ => lines.push(line.to_owned()),
         }
     }
@@ -112,7 +112,7 @@ fn condition_to_powershell(fact: &ScriptConditionV1) -> String {
     )
 }
 
-fn step_to_powershell(step: &RehearsedStepV1) -> Vec<String> {
+fn step_to_powershell(step: &SimulatedPlanStepV1) -> Vec<String> {
     let mut lines = vec![format!("    @{{  Id = {}; Seconds = {}", step.id, step.seconds)];
     let texts = [("Title", step.title.as_str()), ("Now", &step.now), ("Risk", step.risk)];
     lines.extend(
@@ -146,7 +146,7 @@ fn change_to_powershell(change: &PlanChangeV1) -> String {
     ];
     let calls = [("Read", Some(&change.read)), ("Do", change.make.as_ref()), ("Undo", change.undo.as_ref())];
     lines.extend(calls.into_iter().filter_map(|(key, call)| Some(format!("{key:4} = {{ {} }}", call?))));
-    if change.make.as_ref().is_some_and(|call| call.command == SET_SHARE_WITNESS) {
+    if change.make.as_ref().is_some_and(|call| call.command == SET_SHARE_WITNESS_COMMAND) {
         lines.push("Resumable = $true".to_owned());
     }
     let also: Vec<String> = change

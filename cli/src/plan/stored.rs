@@ -1,8 +1,8 @@
 //! Verifies a stored plan: its hash, and whether this version would run the same commands.
 //!
 //! The hash proves that the file is unchanged since its approval. Its commands are then compared with those
-//! of a new rehearsal of the embedded estates. Everything else, such as texts, times and checks, comes from
-//! that rehearsal.
+//! of a plan that is built and simulated again from the embedded estates. Everything else, such as texts,
+//! times and checks, comes from that new plan.
 
 use std::fmt;
 
@@ -73,7 +73,7 @@ pub(crate) struct PlanCommand<'a> {
 
 /// The first command that differs between a stored plan and the plan that is built again from its estates.
 /// `None` means that this plan has no further command.
-pub(crate) struct CommandMismatch<'a> {
+pub(crate) struct PlanCommandMismatch<'a> {
     pub(crate) stored_command: Option<PlanCommand<'a>>,
     pub(crate) replanned_command: Option<PlanCommand<'a>>,
 }
@@ -90,7 +90,7 @@ impl StoredPlan {
         let is_answer_intact = file["answer"].is_null()
             || file["answer_hash"]
                 .as_str()
-                .is_none_or(|hash| hash == hash_answer(&file["answer"], &stored.hash));
+                .is_none_or(|hash| hash == hash_plan_summary(&file["answer"], &stored.hash));
         let is_content_intact =
             stored.hash == hash_plan(file) || Some(&stored.hash) == hash_in_file_order(text).as_ref();
         if is_answer_intact && is_content_intact {
@@ -102,7 +102,7 @@ impl StoredPlan {
 
     /// Returns the first command in which the stored plan and a newly built plan differ. Titles and the
     /// grouping into steps are ignored.
-    pub(crate) fn first_mismatch<'a>(&'a self, planned: &'a PlanV1) -> Option<CommandMismatch<'a>> {
+    pub(crate) fn first_mismatch<'a>(&'a self, planned: &'a PlanV1) -> Option<PlanCommandMismatch<'a>> {
         let of_stored = (1..).zip(&self.steps).flat_map(|(id, step)| {
             step.changes.iter().flat_map(move |one| {
                 change_commands(id, &step.title, one.sensitive, &one.read, [&one.make, &one.undo])
@@ -125,7 +125,7 @@ impl StoredPlan {
                 (None, None) => return None,
                 (Some(one), Some(other)) if one.comparison_key() == other.comparison_key() => {}
                 (stored, planned) => {
-                    return Some(CommandMismatch { stored_command: stored, replanned_command: planned });
+                    return Some(PlanCommandMismatch { stored_command: stored, replanned_command: planned });
                 }
             }
         }
@@ -152,12 +152,12 @@ fn change_commands<'a>(
 }
 
 impl PlanCommand<'_> {
-    /// Returns the key for comparing commands. A manual task is identified by the object that is verified
-    /// afterwards, because its text may be reworded.
+    /// Returns the key for comparing commands. A manual task is identified by the node, object or service
+    /// that the script checks afterwards, because a later version may reword its text.
     fn comparison_key(&self) -> (bool, Json) {
-        let mut call = to_json(self.call);
+        let mut call = to_json_value(self.call);
         if self.call.manual_instruction().is_some() {
-            let read = &to_json(self.read_back_call)["parameters"];
+            let read = &to_json_value(self.read_back_call)["parameters"];
             call["parameters"]["Task"] =
                 ["Node", "Name", "Service"].iter().map(|key| read[key].clone()).collect();
         }
@@ -169,12 +169,12 @@ impl PlanV1 {
     /// Computes the hash of the plan and that of its summary `answer`, which must have been built while the
     /// plan's `hash` was still empty.
     pub(crate) fn compute_hashes(&mut self, answer: &AnswerV1) {
-        self.answer_hash = hash_answer(&to_json(answer), "");
-        self.hash = hash_plan(to_json(self));
+        self.answer_hash = hash_plan_summary(&to_json_value(answer), "");
+        self.hash = hash_plan(to_json_value(self));
     }
 }
 
-fn to_json(value: &impl Serialize) -> Json {
+fn to_json_value(value: &impl Serialize) -> Json {
     serde_json::to_value(value).expect("a plan is JSON")
 }
 
@@ -191,7 +191,7 @@ fn hash_plan(mut plan: Json) -> String {
 
 /// Hashes a plan's summary (`answer`) without the plan hash, which it quotes, and without `to_do`, which
 /// contains the file name.
-fn hash_answer(answer: &Json, plan_hash: &str) -> String {
+fn hash_plan_summary(answer: &Json, plan_hash: &str) -> String {
     let mut answer = answer.clone();
     if let Some(fields) = answer.as_object_mut() {
         fields.remove("to_do");
@@ -202,7 +202,7 @@ fn hash_answer(answer: &Json, plan_hash: &str) -> String {
 
 /// Hashes a plan as versions before 0.1.2 did, with the keys in file order.
 fn hash_in_file_order(text: &str) -> Option<String> {
-    let mut plan: OrderedObject = serde_json::from_str(text).ok()?;
+    let mut plan: OrderedJsonObject = serde_json::from_str(text).ok()?;
     plan.0.retain(|(key, _)| key != "answer");
     plan.0.iter_mut().find(|(key, _)| key == "hash")?.1 = OrderedJson::Scalar("".into());
     Some(sha256(&serde_json::to_vec(&plan).ok()?))
@@ -211,28 +211,28 @@ fn hash_in_file_order(text: &str) -> Option<String> {
 #[derive(Serialize, Deserialize)]
 #[serde(untagged)]
 enum OrderedJson {
-    Object(OrderedObject),
+    Object(OrderedJsonObject),
     Array(Vec<OrderedJson>),
     Scalar(Json),
 }
 
 #[derive(Default)]
-struct OrderedObject(Vec<(String, OrderedJson)>);
+struct OrderedJsonObject(Vec<(String, OrderedJson)>);
 
-impl Serialize for OrderedObject {
+impl Serialize for OrderedJsonObject {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_map(self.0.iter().map(|(key, value)| (key, value)))
     }
 }
 
-impl<'de> Deserialize<'de> for OrderedObject {
+impl<'de> Deserialize<'de> for OrderedJsonObject {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_map(OrderedObject::default())
+        deserializer.deserialize_map(OrderedJsonObject::default())
     }
 }
 
-impl<'de> Visitor<'de> for OrderedObject {
-    type Value = OrderedObject;
+impl<'de> Visitor<'de> for OrderedJsonObject {
+    type Value = OrderedJsonObject;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("an object")

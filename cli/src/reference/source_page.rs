@@ -4,13 +4,33 @@
 pub const TITLE: &str = "Configure the Integration Services Service as a Cluster Resource";
 
 /// The asset id of Microsoft's page on clustering SSIS (`seed:004`).
-pub const ASSET: &str = "367835aa-9855-4791-a989-b3d08402ad4c";
+pub const PAGE_ASSET_ID: &str = "367835aa-9855-4791-a989-b3d08402ad4c";
 
 /// The technology tag of Microsoft's page on clustering SSIS (`seed:003`).
-pub const TECHNOLOGY: &str = "integration-services";
+pub const PAGE_TECHNOLOGY_TAG: &str = "integration-services";
 
 /// The topic type of Microsoft's page on clustering SSIS (`seed:003`).
-pub const TOPIC: &str = "article";
+pub const PAGE_TOPIC_TYPE: &str = "article";
 /// The product tag of Microsoft's page on clustering SSIS, although the page gives the paths of an older
 /// release (`seed:002`).
-pub const PRODUCT: &str = "SQL Server 2016";
+pub const PAGE_PRODUCT_TAG: &str = "SQL Server 2016";
+
+/// Former name of [`PAGE_ASSET_ID`].
+#[deprecated(note = "renamed: `PAGE_ASSET_ID`")]
+#[doc(hidden)]
+pub use self::PAGE_ASSET_ID as ASSET;
+
+/// Former name of [`PAGE_TECHNOLOGY_TAG`].
+#[deprecated(note = "renamed: `PAGE_TECHNOLOGY_TAG`")]
+#[doc(hidden)]
+pub use self::PAGE_TECHNOLOGY_TAG as TECHNOLOGY;
+
+/// Former name of [`PAGE_TOPIC_TYPE`].
+#[deprecated(note = "renamed: `PAGE_TOPIC_TYPE`")]
+#[doc(hidden)]
+pub use self::PAGE_TOPIC_TYPE as TOPIC;
+
+/// Former name of [`PAGE_PRODUCT_TAG`].
+#[deprecated(note = "renamed: `PAGE_PRODUCT_TAG`")]
+#[doc(hidden)]
+pub use self::PAGE_PRODUCT_TAG as PRODUCT;

@@ -20,16 +20,21 @@ const SOURCE_ID_PREFIXES: [(&str, &str); 7] = [
     ("chains", "rules of the programs in a double hop, and of encryption types"),
 ];
 
-/// Prints the metadata of Microsoft's page on clustering SSIS, the prefixes of source ids, and the number of
-/// validation rules per evidence grade.
+/// Prints where the validation rules come from: the metadata of Microsoft's page on clustering SSIS, the
+/// prefixes of citation ids, and the number of rules for each strength of evidence.
 pub fn render(out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "rules derived from   {}", source_page::TITLE)?;
-    writeln!(out, "asset id             {}", source_page::ASSET)?;
-    writeln!(out, "technology           {} ({})", source_page::TECHNOLOGY, source_page::TOPIC)?;
+    writeln!(out, "asset id             {}", source_page::PAGE_ASSET_ID)?;
+    writeln!(
+        out,
+        "technology           {} ({})",
+        source_page::PAGE_TECHNOLOGY_TAG,
+        source_page::PAGE_TOPIC_TYPE
+    )?;
     writeln!(
         out,
         "product tag          {}, but its paths and keys are those of SQL Server 2008 (100)",
-        source_page::PRODUCT
+        source_page::PAGE_PRODUCT_TAG
     )?;
     writeln!(
         out,

@@ -10,7 +10,8 @@ use crate::text::count_with_noun;
 use crate::text::phrases::truncate_chars;
 
 const MAX_LISTED_MISSING_FACTS: usize = 3;
-/// The number of lines that a command's short answer should fit into. Table rows are dropped to get there.
+/// The number of lines that a command's summary should fit into. Rows of its table are dropped to make it
+/// fit.
 const MAX_ANSWER_LINES: usize = 25;
 const MIN_TABLE_ROWS: usize = 6;
 const MAX_BRIEF_FORMAT_LINES: usize = 30;

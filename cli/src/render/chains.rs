@@ -15,7 +15,8 @@ use crate::text::printable;
 
 const INDENT: &str = "       ";
 
-/// Prints the answer of `hop`, with the hops, the error message and the assumptions of the worst call chain.
+/// Prints the summary of `callboard hop`, with the calls, the error message and the assumptions of the call
+/// chain that has the worst result.
 pub(crate) fn print_answer(
     answer: &AnswerV1,
     chains: &[ChainV1],
@@ -127,7 +128,7 @@ fn print_error_and_assumptions(
 ) -> io::Result<()> {
     const MAX_LISTED_ASSUMPTIONS: usize = 8;
     if let Some(message) = &chain.message {
-        let is_conditional = chain.arrival == ChainVerdict::AsService;
+        let is_conditional = chain.arrival == ChainVerdict::AsServiceAccount;
         let label = if is_conditional { "If it has no access: " } else { "You would see: " };
         layout.print_paragraph(label, Style::new().bold(), message)?;
     }

@@ -4,19 +4,20 @@ use std::io::{self, Write};
 
 use callboard_sim::model::time::Millis;
 
-use crate::json::comparison::{CellV1, ComparisonV1, InputV1, PartV1, ValueV1};
+use crate::json::comparison::{CellV1, ComparisonV1, MeasurementDetailV1, MeasurementInputV1, ValueV1};
 use crate::text::phrases::display_duration;
 use crate::text::printable;
 
-/// Maximum number of measurements printed per run. The rest are only in the JSON.
+/// Maximum measurements that `callboard compare` prints for one simulated situation in a table cell. The rest
+/// are only in the JSON.
 const MAX_PRINTED_MEASUREMENTS: usize = 16;
 
 /// The section names that `--show` accepts.
-pub(crate) const SECTIONS: &[&str] = &["measurements", "limits"];
+pub(crate) const SECTION_NAMES: &[&str] = &["measurements", "limits"];
 
 /// Prints all detailed sections of `callboard compare`.
 pub fn render(table: &ComparisonV1, out: &mut dyn Write) -> io::Result<()> {
-    super::print_sections(SECTIONS, &|name, out| print_section(table, name, out), out)
+    super::print_sections(SECTION_NAMES, &|name, out| print_section(table, name, out), out)
 }
 
 pub(crate) fn print_section(table: &ComparisonV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
@@ -68,8 +69,9 @@ fn print_cell(column: &str, cell: &CellV1, out: &mut dyn Write) -> io::Result<()
     Ok(())
 }
 
-/// Formats the values measured for one object. Its explanation is added unless it is already in `printed`.
-fn format_measurement<'a>(parts: &'a [PartV1], printed: &mut Vec<&'a str>) -> String {
+/// Formats the values that `callboard compare` measured for one object, followed by their explanation unless
+/// that is already in `printed`.
+fn format_measurement<'a>(parts: &'a [MeasurementDetailV1], printed: &mut Vec<&'a str>) -> String {
     let values: Vec<String> =
         parts.iter().map(|part| format_value(&part.value, part.of, part.unit)).collect();
     let detail = parts[0].detail.as_str();
@@ -79,7 +81,7 @@ fn format_measurement<'a>(parts: &'a [PartV1], printed: &mut Vec<&'a str>) -> St
     format!("{} {}{detail}", parts[0].what, values.join(", "))
 }
 
-fn format_input_parameter(input: &InputV1) -> String {
+fn format_input_parameter(input: &MeasurementInputV1) -> String {
     let assumed = if input.assumed { " (assumed)" } else { "" };
     format!("{} = {}{assumed}", input.name, input.value)
 }

@@ -19,7 +19,7 @@ const MAX_SNIPPET_LINE_BYTES: usize = 2000;
 const DIAGNOSTIC_WIDTH: usize = 140;
 
 /// The section names that `--show` accepts.
-pub(crate) const SECTIONS: &[&str] = &["sources", "skipped"];
+pub(crate) const SECTION_NAMES: &[&str] = &["sources", "skipped"];
 
 /// Prints the result of validation: the totals, then each finding with its fix, the most severe first.
 pub fn render(names: &[String], reports: &[Report], io: &mut Io<'_>) -> io::Result<()> {

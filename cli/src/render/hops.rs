@@ -4,23 +4,25 @@
 use std::io::{self, Write};
 
 use crate::answer::wording::format_access_verdict;
-use crate::json::hops::{ConditionVerdictV1, ConditionsV1, HopV1, HopsV1, RemedyV1, StepV1};
+use crate::json::hops::{
+    DoubleHopConditionsV1, DoubleHopVerdictV1, HopsV1, PackageStoreRequestV1, ProtocolExchangeV1, RemedyV1,
+};
 use crate::text::printable;
 
 /// The section names that `hop --show` accepts.
-pub(crate) const SECTIONS: &[&str] = &["chains", "fixes", "exchanges", "conditions", "dcom", "limits"];
+pub(crate) const SECTION_NAMES: &[&str] = &["chains", "fixes", "exchanges", "conditions", "dcom", "limits"];
 
 /// The `--show` sections that have content for an estate without call chains.
-pub(crate) const SSIS_SECTIONS: &[&str] = SECTIONS.split_at(2).1;
+pub(crate) const SSIS_SECTIONS: &[&str] = SECTION_NAMES.split_at(2).1;
 /// The `--show` sections that have content for an estate without SSIS.
-pub(crate) const CALL_CHAIN_SECTIONS: &[&str] = SECTIONS.split_at(3).0;
+pub(crate) const CALL_CHAIN_SECTIONS: &[&str] = SECTION_NAMES.split_at(3).0;
 
 const NOT_SIMULATED_NOTE: &str =
     "not simulated: forest trusts (delegation:D-09), Kerberos ticket lifetimes (delegation:D-66)";
 
 /// Prints all detailed sections of `callboard hop`.
 pub fn render(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {
-    super::print_sections(SECTIONS, &|name, out| print_section(hops, name, out), out)
+    super::print_sections(SECTION_NAMES, &|name, out| print_section(hops, name, out), out)
 }
 
 pub(crate) fn print_section(hops: &HopsV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
@@ -64,14 +66,14 @@ fn print_simulation_limits(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()>
     writeln!(out, "{NOT_SIMULATED_NOTE}")
 }
 
-fn has_same_client_and_store(one: &HopV1, other: &HopV1) -> bool {
+fn has_same_client_and_store(one: &PackageStoreRequestV1, other: &PackageStoreRequestV1) -> bool {
     (&one.client, &one.target) == (&other.client, &other.target)
 }
 
 /// Prints one client's access to one package store: the result for each assignment of roles to nodes, then
 /// the fixes.
 fn print_package_store_access(
-    results: &[(HopV1, Vec<&str>)],
+    results: &[(PackageStoreRequestV1, Vec<&str>)],
     mode: &str,
     out: &mut dyn Write,
 ) -> io::Result<()> {
@@ -85,7 +87,7 @@ fn print_package_store_access(
         }
         print_hop(hop, mode, out)?;
     }
-    let all = |remedies_of: fn(&HopV1) -> &Vec<RemedyV1>| {
+    let all = |remedies_of: fn(&PackageStoreRequestV1) -> &Vec<RemedyV1>| {
         let mut all: Vec<&RemedyV1> = Vec::new();
         for remedy in results.iter().flat_map(|(hop, _)| remedies_of(hop)) {
             if !all.iter().any(|known| known.change == remedy.change) {
@@ -103,10 +105,10 @@ fn print_package_store_access(
     writeln!(out)
 }
 
-fn print_double_hop_conditions(conditions: &ConditionsV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_double_hop_conditions(conditions: &DoubleHopConditionsV1, out: &mut dyn Write) -> io::Result<()> {
     let verdict = |separate: bool, third_computer: bool| {
         let is_wanted =
-            |cell: &&ConditionVerdictV1| (cell.separate, cell.third_computer) == (separate, third_computer);
+            |cell: &&DoubleHopVerdictV1| (cell.separate, cell.third_computer) == (separate, third_computer);
         conditions
             .cells
             .iter()
@@ -127,10 +129,10 @@ fn print_double_hop_conditions(conditions: &ConditionsV1, out: &mut dyn Write) -
 
 /// Merges the double-hop results that differ only in which nodes own the roles. Returns each with the
 /// assignments of roles to nodes that lead to it.
-fn merge_equal_hops(hops: &[HopV1]) -> Vec<(HopV1, Vec<&str>)> {
-    let mut merged: Vec<(HopV1, Vec<&str>)> = Vec::new();
+fn merge_equal_hops(hops: &[PackageStoreRequestV1]) -> Vec<(PackageStoreRequestV1, Vec<&str>)> {
+    let mut merged: Vec<(PackageStoreRequestV1, Vec<&str>)> = Vec::new();
     for hop in hops {
-        let without_placement = HopV1 { placement: String::new(), ..hop.clone() };
+        let without_placement = PackageStoreRequestV1 { placement: String::new(), ..hop.clone() };
         let mut same_route =
             merged.iter_mut().rev().take_while(|(known, _)| has_same_client_and_store(known, hop));
         match same_route.find(|(known, _)| *known == without_placement) {
@@ -141,7 +143,7 @@ fn merge_equal_hops(hops: &[HopV1]) -> Vec<(HopV1, Vec<&str>)> {
     merged
 }
 
-fn print_hop(hop: &HopV1, mode: &str, out: &mut dyn Write) -> io::Result<()> {
+fn print_hop(hop: &PackageStoreRequestV1, mode: &str, out: &mut dyn Write) -> io::Result<()> {
     let rules = if hop.rules.is_empty() { String::new() } else { format!(" ({})", hop.rules.join(", ")) };
     writeln!(out, "    Microsoft's rule: {}; {}{rules}", format_access_verdict(hop.verdict), hop.detail)?;
     if let Some(kdc) = &hop.kdc {
@@ -162,7 +164,11 @@ fn print_hop(hop: &HopV1, mode: &str, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-fn print_authentication_step(number: usize, step: &StepV1, out: &mut dyn Write) -> io::Result<()> {
+fn print_authentication_step(
+    number: usize,
+    step: &ProtocolExchangeV1,
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let (from, to, acting_as) = (printable(&step.from), printable(&step.to), printable(&step.acting_as));
     let end = match &step.error {
         Some(error) => format!("refused: {}", printable(error)),

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use crate::json::import::ImportV1;
 use crate::text::printable;
 
-pub(crate) const SECTIONS: &[&str] = &["files", "findings", "not-understood"];
+pub(crate) const SECTION_NAMES: &[&str] = &["files", "findings", "not-understood"];
 
 pub(crate) fn print_section(result: &ImportV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
     let notes = match name {

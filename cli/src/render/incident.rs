@@ -25,7 +25,11 @@ pub(crate) struct IncidentPrinter {
 
 impl IncidentPrinter {
     /// Prints the incidents found in the logs, or a sentence that there are none.
-    pub(crate) fn render(self, logs: &LogAnalysisV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+    pub(crate) fn print_log_analysis(
+        self,
+        logs: &LogAnalysisV1,
+        layout: &mut LayoutWriter<'_>,
+    ) -> io::Result<()> {
         let mut shown: Vec<&IncidentV1> = logs.incidents.iter().collect();
         // The first line must name a cause if any log shows one.
         shown.sort_by_key(|incident| incident.cause == Cause::Unknown.name());
@@ -77,8 +81,8 @@ impl IncidentPrinter {
         Ok(())
     }
 
-    /// Prints log records as a timeline. If it is too long, the records that are only context are dropped
-    /// first.
+    /// Prints the cluster log records of an incident as a timeline. If it is too long, the records that are
+    /// only background to the incident are dropped first.
     fn print_timeline(
         self,
         records: &[LogRecordV1],

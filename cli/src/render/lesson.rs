@@ -4,16 +4,16 @@ use std::io::{self, Write};
 
 use callboard_validator::lesson::{Lesson, LessonStep, Question};
 
-use crate::analysis::lessons::{Answer, Situation, TimelineEntry, find_citation, letter};
-use crate::library::shipped_name;
+use crate::analysis::lessons::{Answer, QuestionSetup, TimelineEntry, find_citation, letter};
+use crate::library::shortest_built_in_name;
 use crate::reference::citations::{self, Citation};
 use crate::text::printable;
 use crate::text::prose::{paragraphs, wrapped};
 
 /// The line width of a lesson in a file or pipe, and its maximum width on a terminal.
-const MAX_WIDTH: usize = 100;
+const MAX_LINE_WIDTH: usize = 100;
 /// Minimum line width of a lesson, which leaves room for text beside the labels.
-const MIN_WIDTH: usize = 40;
+const MIN_LINE_WIDTH: usize = 40;
 /// The indentation of the text below a lesson's headings, in columns.
 const INDENT_WIDTH: usize = 3;
 
@@ -42,7 +42,7 @@ pub fn step(number: usize, step: &LessonStep, out: &mut dyn Write) -> io::Result
 }
 
 /// Writes a lesson's question with the cluster setup that it is about, and its choices.
-pub fn question(question: &Question, situation: &Situation, out: &mut dyn Write) -> io::Result<()> {
+pub fn question(question: &Question, situation: &QuestionSetup, out: &mut dyn Write) -> io::Result<()> {
     LessonWriter::new(out, None).write_question(question, situation)
 }
 
@@ -70,7 +70,10 @@ pub(crate) struct LessonWriter<'a> {
 impl<'a> LessonWriter<'a> {
     /// Creates a writer for a terminal that is `columns` wide; `None` stands for a pipe or a file.
     pub(crate) fn new(out: &'a mut dyn Write, columns: Option<usize>) -> Self {
-        LessonWriter { out, width: columns.map_or(MAX_WIDTH, |columns| columns.clamp(MIN_WIDTH, MAX_WIDTH)) }
+        LessonWriter {
+            out,
+            width: columns.map_or(MAX_LINE_WIDTH, |columns| columns.clamp(MIN_LINE_WIDTH, MAX_LINE_WIDTH)),
+        }
     }
 
     pub(crate) fn write_introduction(&mut self, lesson: &Lesson) -> io::Result<()> {
@@ -96,7 +99,11 @@ impl<'a> LessonWriter<'a> {
         Ok(())
     }
 
-    pub(crate) fn write_question(&mut self, question: &Question, situation: &Situation) -> io::Result<()> {
+    pub(crate) fn write_question(
+        &mut self,
+        question: &Question,
+        situation: &QuestionSetup,
+    ) -> io::Result<()> {
         writeln!(self.out, "\n{:INDENT_WIDTH$}Setup:", "")?;
         for part in &situation.parts {
             self.write_labeled_paragraph("  ", &printable(part))?;
@@ -123,7 +130,7 @@ impl<'a> LessonWriter<'a> {
         writeln!(self.out)?;
         self.write_labeled_paragraph(
             "file    ",
-            &printable(&format!("{} ({})", shipped_name(&answer.played), answer.title)),
+            &printable(&format!("{} ({})", shortest_built_in_name(&answer.played), answer.title)),
         )?;
         self.write_labeled_paragraph("result  ", &printable(&answer.result))?;
         writeln!(self.out)?;
@@ -140,9 +147,9 @@ impl<'a> LessonWriter<'a> {
             let code = if id.contains(':') { String::new() } else { format!("{id}: ") };
             self.write_labeled_paragraph("rule    ", &format!("{code}{statement}"))?;
         }
-        for page in citations::for_sources(question.rules.iter().map(String::as_str)) {
-            let address = page.address;
-            self.write_labeled_paragraph("source  ", &Citation { address: None, ..page }.to_string())?;
+        for page in citations::pages_for_sources(question.rules.iter().map(String::as_str)) {
+            let address = page.url;
+            self.write_labeled_paragraph("source  ", &Citation { url: None, ..page }.to_string())?;
             // An address is not wrapped, so that a terminal can open it.
             if let Some(address) = address {
                 writeln!(self.out, "{:INDENT_WIDTH$}        {address}", "")?;

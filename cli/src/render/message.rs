@@ -60,10 +60,11 @@ fn print_titles(heading: &str, entries: &[&Entry], layout: &mut LayoutWriter<'_>
     entries.iter().try_for_each(|entry| writeln!(layout.out, "{}", format_title(entry, "")))
 }
 
-/// Formats an entry's title after its code or name. A source id such as `ssis:D-01` is left out.
+/// Formats the title of a known message, preceded by its error code or symbolic name. An id that only cites a
+/// source, such as `ssis:D-01`, is left out.
 fn format_title(entry: &Entry, query: &str) -> String {
     let heading = choose_heading(entry, query);
-    if citations::for_source_id(&heading).is_some() {
+    if citations::pages_for_source_id(&heading).is_some() {
         entry.title.to_owned()
     } else {
         format!("{heading} · {}", entry.title)
@@ -121,7 +122,7 @@ fn print_known_message(query: &str, entry: &Entry, layout: &mut LayoutWriter<'_>
     let rules = entry.rules.iter().filter_map(|code| by_code(code));
     print_labeled_paragraphs("rules", rules.map(|rule| format!("{} {}", rule.code, rule.summary)), layout)?;
     let pages: Vec<String> =
-        citations::for_sources(entry.sources.iter().copied()).iter().map(ToString::to_string).collect();
+        citations::pages_for_sources(entry.sources.iter().copied()).iter().map(ToString::to_string).collect();
     let pages = if pages.is_empty() { "none published".to_owned() } else { pages.join("\n") };
     print_labeled_paragraphs("sources", [format!("{pages} ({})", entry.grade.name())], layout)
 }
@@ -196,7 +197,7 @@ pub fn list(out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-/// Prints the source ids of known messages, for `-v`.
+/// Prints the sources (web addresses or citation ids) that the explanations of known messages cite, for `-v`.
 pub(crate) fn print_source_ids(entries: &[&Entry], out: &mut dyn Write) -> io::Result<()> {
     for entry in entries {
         let ids: Vec<&str> =

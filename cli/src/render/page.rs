@@ -6,7 +6,7 @@ use callboard_validator::rule::{HarmDemonstration, Rule};
 
 use crate::reference::{EXAMPLE_COMMANDS_NOTE, source_page};
 
-/// The heading that follows the fix and its commands on a rule's page.
+/// The Markdown heading that ends the section about the fix on a validation rule's documentation page.
 const HEADING_AFTER_FIX_SECTION: &str = "**What people see.**";
 
 /// Prints the documentation page of a validation rule, followed by its summary and severity.
@@ -25,16 +25,22 @@ pub fn render(rule: &Rule, out: &mut dyn Write) -> io::Result<()> {
     Ok(())
 }
 
-/// Prints the source ids of a validation rule, for `-v`.
+/// Prints the ids of the documented statements that a validation rule cites, for `-v`.
 pub(crate) fn print_source_ids(rule: &Rule, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "\nids       {}", rule.sources.join(", "))?;
     if rule.sources.iter().any(|source| source.starts_with("seed:")) {
-        writeln!(out, "seed      Microsoft's page \"{}\" ({})", source_page::TITLE, source_page::ASSET)?;
+        writeln!(
+            out,
+            "seed      Microsoft's page \"{}\" ({})",
+            source_page::TITLE,
+            source_page::PAGE_ASSET_ID
+        )?;
     }
     Ok(())
 }
 
-/// Strips the test directives from the opening line of a code fence, and keeps the language.
+/// Reduces the opening line of a Markdown code fence to its language, dropping the words after it that tell
+/// the tests how to check the example.
 fn strip_test_directives(line: &str) -> &str {
     if line.starts_with("```") { line.split(' ').next().unwrap_or(line) } else { line }
 }

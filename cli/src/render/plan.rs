@@ -3,10 +3,10 @@
 use std::io::{self, Write};
 
 use crate::json::answer::AnswerV1;
-use crate::json::plan::{PlanChangeV1, PlanV1, RehearsedStepV1};
+use crate::json::plan::{PlanChangeV1, PlanV1, SimulatedPlanStepV1};
 use crate::text::printable;
 
-pub(crate) const SECTIONS: &[&str] = &["steps", "failures", "order", "gate", "limits"];
+pub(crate) const SECTION_NAMES: &[&str] = &["steps", "failures", "order", "gate", "limits"];
 
 pub(crate) fn print_section(
     plan: &PlanV1,
@@ -14,7 +14,7 @@ pub(crate) fn print_section(
     name: &str,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    let by_step = |lines: fn(&RehearsedStepV1) -> Vec<String>| -> Vec<String> {
+    let by_step = |lines: fn(&SimulatedPlanStepV1) -> Vec<String>| -> Vec<String> {
         plan.steps
             .iter()
             .flat_map(|step| {
@@ -55,7 +55,7 @@ pub(crate) fn print_section(
     lines.iter().try_for_each(|line| writeln!(out, "  {}", printable(line)))
 }
 
-fn describe_step_changes(step: &RehearsedStepV1) -> Vec<String> {
+fn describe_step_changes(step: &SimulatedPlanStepV1) -> Vec<String> {
     let tasks = step.changes.iter().filter_map(|change| change.by_hand.as_ref()?.task.clone());
     step.changes
         .iter()
@@ -70,7 +70,7 @@ fn describe_step_changes(step: &RehearsedStepV1) -> Vec<String> {
         .collect()
 }
 
-fn describe_step_failures(step: &RehearsedStepV1) -> Vec<String> {
+fn describe_step_failures(step: &SimulatedPlanStepV1) -> Vec<String> {
     [format!("Usual cause of a failure: {}", step.risk)]
         .into_iter()
         .chain(step.failures.iter().cloned())

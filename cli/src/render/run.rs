@@ -1,5 +1,5 @@
-//! Renders the detailed sections of one run: findings, states before and after, timeline, expectations and
-//! limits.
+//! Renders the detailed sections of one simulated scenario: validation findings, states before and after,
+//! timeline, expectations, and limits of the simulation.
 
 use std::io::{self, Write};
 
@@ -22,12 +22,13 @@ use crate::json::runs::not_modelled;
 use crate::text::printable;
 
 /// The section names that `--show` accepts.
-pub(crate) const SECTIONS: &[&str] = &["findings", "before", "timeline", "after", "expectations", "limits"];
+pub(crate) const SECTION_NAMES: &[&str] =
+    &["findings", "before", "timeline", "after", "expectations", "limits"];
 
 /// Prints the verdict and all detailed sections of one scenario run.
 pub fn render(outcome: &Outcome, io: &mut Io<'_>) -> io::Result<()> {
     writeln!(io.out, "{}: {}\n", outcome.verdict(), printable(outcome.title()))?;
-    super::print_sections(SECTIONS, &|name, out| print_section(outcome, name, out), io.out)
+    super::print_sections(SECTION_NAMES, &|name, out| print_section(outcome, name, out), io.out)
 }
 
 pub(crate) fn print_section(outcome: &Outcome, name: &str, out: &mut dyn Write) -> io::Result<()> {
@@ -59,7 +60,7 @@ pub(super) fn print_simulation_section(
         }
         "timeline" => {
             writeln!(out, "\ntimeline, with [rules] and {{events}}")?;
-            trace::render(estate, &run.trace, out)
+            trace::print_trace(estate, &run.trace, out)
         }
         "after" => {
             writeln!(out, "after")?;
@@ -73,7 +74,8 @@ pub(super) fn print_simulation_section(
     }
 }
 
-/// Prints the scenario's findings. Notes are only counted, unless they are expected or acknowledged.
+/// Prints the validation findings of a scenario. Those of severity note are only counted, unless the scenario
+/// expects or acknowledges them.
 fn print_findings(outcome: &Outcome, out: &mut dyn Write) -> io::Result<()> {
     let is_shown = |finding: &&Finding| {
         finding.severity > Severity::Info || finding.acknowledged.is_some() || outcome.expects(finding.code)
@@ -128,7 +130,7 @@ pub(super) fn print_outages(estate: &Estate, run: &Run, out: &mut dyn Write) -> 
             overlap.to.map_or("the end".to_owned(), |to| to.human_readable())
         )?;
     }
-    for (record, package, since) in run.lost_work() {
+    for (record, package, since) in run.interrupted_packages() {
         let package = printable(&estate.packages[package]);
         writeln!(
             out,

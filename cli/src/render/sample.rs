@@ -7,7 +7,7 @@ use callboard_sim::model::time::Millis;
 use callboard_sim::record::Record;
 use callboard_sim::sample::tally::RunTally;
 
-use crate::json::sample::{IntervalV1, RareV1, SampleV1};
+use crate::json::sample::{IntervalV1, RareOutageEstimateV1, SampleV1};
 use crate::json::shard::SampleParametersV1;
 use crate::text::phrases::display_duration;
 use crate::text::{count_with_noun, printable};
@@ -17,11 +17,11 @@ use crate::text::{count_with_noun, printable};
 pub use print_single_run as life;
 
 /// The section names that `--show` accepts.
-pub(crate) const SECTIONS: &[&str] = &["statistics", "causes", "packages", "timeline", "limits"];
+pub(crate) const SECTION_NAMES: &[&str] = &["statistics", "causes", "packages", "timeline", "limits"];
 
 /// Prints all detailed sections of `callboard sample`.
 pub fn render(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
-    super::print_sections(SECTIONS, &|name, out| print_section(sample, name, out), out)
+    super::print_sections(SECTION_NAMES, &|name, out| print_section(sample, name, out), out)
 }
 
 pub(crate) fn print_section(sample: &SampleV1, name: &str, out: &mut dyn Write) -> io::Result<()> {
@@ -71,7 +71,7 @@ fn print_statistics(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
 pub use self::print_rare_outage_statistics as rare;
 
 /// Prints the availability that `sample --rare` estimates for a cluster whose outages are rare.
-pub fn print_rare_outage_statistics(rare: &RareV1, out: &mut dyn Write) -> io::Result<()> {
+pub fn print_rare_outage_statistics(rare: &RareOutageEstimateV1, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{} ({}): {}", printable(&rare.estate), printable(&rare.path), printable(&rare.of))?;
     writeln!(
         out,
@@ -101,7 +101,7 @@ pub fn print_single_run(
 ) -> io::Result<()> {
     writeln!(out, "{} ({}): {}", printable(&study.estate), printable(&study.path), printable(&study.of))?;
     writeln!(out, "run {number} of seed {}, {}\n", study.seed, display_duration(Millis(study.length_ms)))?;
-    super::trace::render(estate, trace, out)?;
+    super::trace::print_trace(estate, trace, out)?;
     writeln!(
         out,
         "\ndowntime {} in {}",

@@ -3,11 +3,11 @@
 use std::io::{self, Write};
 
 use crate::json::chains::ChainV1;
-use crate::json::hops::{HopV1, StepV1};
+use crate::json::hops::{PackageStoreRequestV1, ProtocolExchangeV1};
 use crate::text::is_unprintable;
 
 /// Writes the authentication exchanges between one client and one package store as a Mermaid diagram.
-pub fn render(hop: &HopV1, out: &mut dyn Write) -> io::Result<()> {
+pub fn render(hop: &PackageStoreRequestV1, out: &mut dyn Write) -> io::Result<()> {
     let vendor = hop.vendor.map(|vendor| format!("delegation is {vendor}"));
     let notes: Vec<String> =
         [format!("documented rule - {}", hop.verdict)].into_iter().chain(vendor).collect();
@@ -16,11 +16,12 @@ pub fn render(hop: &HopV1, out: &mut dyn Write) -> io::Result<()> {
 
 /// Writes the authentication exchanges of a call chain as a Mermaid diagram.
 pub(crate) fn render_call_chain(chain: &ChainV1, out: &mut dyn Write) -> io::Result<()> {
-    let steps: Vec<StepV1> = chain.hops.iter().flat_map(|hop| hop.steps.iter().cloned()).collect();
+    let steps: Vec<ProtocolExchangeV1> =
+        chain.hops.iter().flat_map(|hop| hop.steps.iter().cloned()).collect();
     write_diagram(&steps, std::slice::from_ref(&chain.summary), out)
 }
 
-fn write_diagram(steps: &[StepV1], notes: &[String], out: &mut dyn Write) -> io::Result<()> {
+fn write_diagram(steps: &[ProtocolExchangeV1], notes: &[String], out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "sequenceDiagram")?;
     let mut names: Vec<&str> = Vec::new();
     for name in steps.iter().flat_map(|step| [step.from.as_str(), message_recipient(step)]) {
@@ -48,13 +49,13 @@ const KDC_PRINCIPAL: &str = "krbtgt";
 
 /// Returns the diagram participant that receives an authentication step's message. Ticket requests go to the
 /// KDC, not to the target service.
-fn message_recipient(step: &StepV1) -> &str {
+fn message_recipient(step: &ProtocolExchangeV1) -> &str {
     const TICKET_REQUEST_STEPS: [&str; 6] =
         ["client-tgs", "client-forward", "forwarded-tgs", "front-tgs", "s4u2self", "s4u2proxy"];
     if TICKET_REQUEST_STEPS.contains(&step.step) { KDC_PRINCIPAL } else { &step.to }
 }
 
-fn format_arrow_label(step: &StepV1) -> String {
+fn format_arrow_label(step: &ProtocolExchangeV1) -> String {
     let target = if message_recipient(step) == step.to { String::new() } else { format!(" for {}", step.to) };
     let end = step.error.as_ref().map(|error| format!(" - {error}")).unwrap_or_default();
     format!("{}{target}, {} as {}{end}", step.exchange, step.protocol, step.acting_as)

@@ -7,8 +7,8 @@ use super::message::print_cause_and_fix;
 use crate::reference::coverage::Source;
 use crate::reference::messages::entries;
 
-/// Prints a documented statement that findings cite, any advice on it, its published sources, and the
-/// validation rules that cite it.
+/// Prints a statement from the documentation that validation rules rest on, with any advice about it, where
+/// it is published, and the rules that cite it.
 pub fn render(source: &Source, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{}\n\n{}.", source.id, source.says.trim_end_matches('.'))?;
     if let Some(entry) = entries().find(|entry| entry.id == source.id) {

@@ -89,7 +89,7 @@ fn print_ssis_service(
     };
     let in_force =
         ssis::running_service_and_config(estate, world, resource).map_or(String::new(), |(_, loaded)| {
-            let values = record_text::values_text(estate.configuration(loaded.content));
+            let values = record_text::ssis_configuration_text(estate.configuration(loaded.content));
             format!(", {}: {values}", record_text::source_text(estate, loaded))
         });
     writeln!(out, "  service {name} {state}{}{stale}", printable(&in_force))

@@ -9,16 +9,19 @@ use callboard_sim::sweep::counter_example::CounterExample;
 
 use crate::analysis::sweep::SweepResult;
 use crate::answer::{availability, wording};
-use crate::json::sweep::{CounterExampleV1, PointOfFailureV1, PromiseV1, SweepV1, counter_example_events};
+use crate::json::sweep::{
+    CounterExampleV1, PointOfFailureV1, RecoveryPromiseResultV1, SweepV1, counter_example_events,
+};
 use crate::text::phrases::display_duration;
 use crate::text::{count_with_noun, printable};
 
 /// The section names that `--show` accepts.
-pub(crate) const SECTIONS: &[&str] = &["promises", "outages", "search", "limits", "groups"];
+pub(crate) const SECTION_NAMES: &[&str] = &["promises", "outages", "search", "limits", "groups"];
 
-/// Returns the `--show` sections that apply to a sweep. `groups` is omitted if the estate has no replicas.
+/// Returns the `--show` sections that apply to a result of `callboard sweep`. `groups` is omitted if the
+/// estate has no availability replicas.
 pub(crate) fn available_sections(sweep: &SweepResult) -> &'static [&'static str] {
-    &SECTIONS[..SECTIONS.len() - usize::from(sweep.vocabulary.estate.replicas.is_empty())]
+    &SECTION_NAMES[..SECTION_NAMES.len() - usize::from(sweep.vocabulary.estate.replicas.is_empty())]
 }
 
 /// Prints all detailed sections of `callboard sweep`.
@@ -96,7 +99,7 @@ fn print_search_statistics(sweep: &SweepResult, answer: &SweepV1, out: &mut dyn 
     }
 }
 
-fn promise_verdict_label(promise: &PromiseV1) -> String {
+fn promise_verdict_label(promise: &RecoveryPromiseResultV1) -> String {
     match (promise.held, promise.tried) {
         (Some(true), _) => "kept  ".to_owned(),
         (Some(false), _) => "BROKEN".to_owned(),

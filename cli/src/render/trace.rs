@@ -10,12 +10,13 @@ use super::format_rule_ids;
 use crate::text::printable;
 
 /// Prints the trace of a simulation run in order, with related records merged into one line.
-pub(super) fn render(estate: &Estate, trace: &[Record], out: &mut dyn Write) -> io::Result<()> {
+pub(super) fn print_trace(estate: &Estate, trace: &[Record], out: &mut dyn Write) -> io::Result<()> {
     group_records_by_line(trace).into_iter().try_for_each(|facts| print_timeline_line(estate, facts, out))
 }
 
-/// Groups the trace records that share a timeline line: the same change of several resources for the same
-/// reason. A service start is dropped if the next record says that it read its configuration.
+/// Groups the trace records that are printed as one timeline line, because several resources made the same
+/// change for the same reason. The record of a service's start is dropped if the next record says that the
+/// service read its configuration.
 fn group_records_by_line(trace: &[Record]) -> Vec<&[Record]> {
     let mut lines: Vec<&[Record]> = trace.chunk_by(is_same_state_change).collect();
     let starts = |facts: &[Record]| matches!(facts, [Record { what: RecordKind::ServiceStarted { .. }, .. }]);

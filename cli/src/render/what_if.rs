@@ -22,7 +22,7 @@ use crate::json::what_if::RequestedActionV1;
 use crate::text::printable;
 
 /// The section names that `--show` accepts.
-pub(crate) const SECTIONS: &[&str] = &["before", "timeline", "after", "risks", "limits"];
+pub(crate) const SECTION_NAMES: &[&str] = &["before", "timeline", "after", "risks", "limits"];
 
 /// Prints all detailed sections of `callboard what-if`.
 pub fn render(
@@ -31,7 +31,11 @@ pub fn render(
     outcome: &WhatIfSequenceOutcome,
     out: &mut dyn Write,
 ) -> io::Result<()> {
-    super::print_sections(SECTIONS, &|name, out| print_section((chain, asked, outcome), &[], name, out), out)
+    super::print_sections(
+        SECTION_NAMES,
+        &|name, out| print_section((chain, asked, outcome), &[], name, out),
+        out,
+    )
 }
 
 pub(crate) fn print_section(

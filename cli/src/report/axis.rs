@@ -8,8 +8,8 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 /// The longest gap between two events that the time axis draws to scale, in milliseconds.
-const MAX_GAP_TO_SCALE_MS: u64 = 45_000;
-/// The length at which the time axis draws a long gap between two events, in milliseconds.
+const MAX_UNCOMPRESSED_GAP_MS: u64 = 45_000;
+/// The length to which the time axis shortens a long gap between two events, in milliseconds.
 const COMPRESSED_GAP_MS: u64 = 15_000;
 /// The axis position of the first event. The margin before it shows the state before the run.
 const FIRST_EVENT_POSITION: u64 = 60;
@@ -44,7 +44,7 @@ impl TimeAxisV1 {
     pub(super) fn from_times(moments: &BTreeSet<SimTime>) -> TimeAxisV1 {
         let times: Vec<u64> = moments.iter().map(|at| at.0).collect();
         let waits = || times.windows(2).map(|pair| pair[1] - pair[0]);
-        let drawn = |wait: u64| if wait > MAX_GAP_TO_SCALE_MS { COMPRESSED_GAP_MS } else { wait };
+        let drawn = |wait: u64| if wait > MAX_UNCOMPRESSED_GAP_MS { COMPRESSED_GAP_MS } else { wait };
         let total = waits().map(drawn).sum::<u64>().max(1);
         let (mut offset, mut next_label, mut points) = (0, 0, Vec::new());
         for (at_ms, wait) in times.iter().copied().zip([0].into_iter().chain(waits())) {
@@ -58,7 +58,7 @@ impl TimeAxisV1 {
             }
             points.push(TimeAxisPointV1 { at_ms, position, has_label });
         }
-        TimeAxisV1 { points, is_shortened: waits().any(|wait| wait > MAX_GAP_TO_SCALE_MS) }
+        TimeAxisV1 { points, is_shortened: waits().any(|wait| wait > MAX_UNCOMPRESSED_GAP_MS) }
     }
 
     /// Returns the axis position of a time, which must be one of those that the axis was built from.

@@ -1,4 +1,5 @@
-//! The availability promises of an estate, and the facts and assumptions that a report rests on.
+//! The report sections on the availability promises (requirements that the estate states), and on the facts
+//! and assumptions that the results rest on.
 
 use std::collections::BTreeMap;
 
@@ -28,7 +29,8 @@ pub(super) struct PromiseResultV1 {
 }
 
 impl PromiseResultV1 {
-    /// Returns the verdict on each availability promise, in the order in which the estate lists them.
+    /// Returns whether the cluster meets each availability promise (a requirement that the estate states), in
+    /// the estate's order.
     pub(super) fn from_sweep(swept: &SweepResult, result: &SweepV1) -> Vec<PromiseResultV1> {
         let estate = &swept.vocabulary.estate;
         let mut breaches: BTreeMap<usize, String> = answer::sweep::describe_broken_promises(swept).collect();
@@ -83,7 +85,7 @@ impl ReportLimitsV1 {
         let untimed = estate.resources.iter().filter(|one| one.times_are_assumed);
         let times: BTreeMap<&String, u64> =
             untimed.map(|one| (&one.type_name, one.online_time.nominal().0)).collect();
-        let volumes = answer::shared_volumes::unsimulated_behavior(&report.shared_volumes);
+        let volumes = answer::shared_volumes::describe_unsimulated_volume_behavior(&report.shared_volumes);
         ReportLimitsV1 {
             not_checked: truncate_with_count(checked.unknown),
             not_simulated: truncate_with_count(

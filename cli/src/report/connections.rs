@@ -14,11 +14,11 @@ use super::paths::ConnectionPathV1;
 use crate::answer::{chains, hops};
 use crate::json::answer::TableV1;
 use crate::json::chains::ChainV1;
-use crate::json::hops::{HopV1, HopsV1};
+use crate::json::hops::{HopsV1, PackageStoreRequestV1};
 
 const MAX_LISTED_CONNECTION_PATHS: usize = 12;
 const MAX_LISTED_ASSUMPTIONS: usize = 40;
-/// Maximum cluster size at which the report also tries a user who is logged on to each node.
+/// Maximum number of nodes up to which the report also checks connections that start on each cluster node.
 const MAX_NODES_AS_CLIENTS: usize = 8;
 
 const TOO_MANY_COMBINATIONS_HINT: &str =
@@ -96,7 +96,9 @@ impl ConnectionsV1 {
         self.unknown.extend(answer.unknown);
         self.assumed.extend(answer.assumed);
         let pairs = result.hops.chunk_by(|a, b| (&a.client, &a.target) == (&b.client, &b.target));
-        let is_stated = |pair: &&[HopV1]| original.clients.iter().any(|client| client.name == pair[0].client);
+        let is_stated = |pair: &&[PackageStoreRequestV1]| {
+            original.clients.iter().any(|client| client.name == pair[0].client)
+        };
         self.paths.extend(pairs.filter(is_stated).map(ConnectionPathV1::from_package_store_access));
     }
 }

@@ -1,4 +1,5 @@
-//! Describes in words the worst effect that a sweep found when certain components fail.
+//! Describes in words the worst simulated effect that the failure of given components has on the cluster's
+//! roles.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -51,7 +52,7 @@ fn leaves_role_unresponsive(estate: &Estate, part: &FailingComponent<'_>) -> boo
     })
 }
 
-/// Names the roles on which the failures have the effect `damage`, or a role's service if no other is
+/// Returns a sentence subject that names the roles which suffer `damage`, or a role's service if only that is
 /// affected. Also returns a count, to choose a singular or plural verb.
 fn describe_affected_roles(
     estate: &Estate,

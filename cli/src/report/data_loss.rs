@@ -77,7 +77,7 @@ impl DataLossRiskV1 {
             has_shared_disks: estate
                 .resources
                 .pairs()
-                .any(|(id, one)| one.is_disk() && impact::is_used(estate, id)),
+                .any(|(id, one)| one.is_disk() && impact::is_needed_by_clients(estate, id)),
         }
     }
 }

@@ -33,15 +33,15 @@ use crate::json::answer::AnswerV1;
 use crate::json::sweep::SweepV1;
 use crate::text::phrases::quoted_name;
 
-/// Maximum faults for which interchangeable components are simulated one by one, so that each gets its own
-/// table row.
+/// Maximum number of faults up to which a report simulates each of several interchangeable components, rather
+/// than one for all, so that each gets its own table row.
 const MAX_SEPARATELY_SIMULATED_FAULTS: usize = 1_500;
 const MAX_LISTED_ROLES: usize = 40;
 
 /// The results of `validate` and `sweep` for one estate.
 pub(crate) struct EstateAnalysis {
     pub(crate) validation_report: Report,
-    pub(crate) sweep: SweepResult,
+    pub(crate) fault_sweep_result: SweepResult,
     pub(crate) sweep_json: SweepV1,
     pub(crate) sweep_summary: AnswerV1,
 }
@@ -77,7 +77,7 @@ impl EstateReportV1 {
     pub(crate) fn from_analysis(examined: &EstateAnalysis, stop: &AtomicBool) -> EstateReportV1 {
         let EstateAnalysis {
             validation_report: report,
-            sweep: swept,
+            fault_sweep_result: swept,
             sweep_json: result,
             sweep_summary: answer,
         } = examined;
@@ -144,8 +144,8 @@ impl EstateReportV1 {
     }
 }
 
-/// Returns the sweep's results for single faults. The sweep is repeated if it simulated only one of several
-/// interchangeable components, or if longer fault sequences made it incomplete.
+/// Returns the results of simulating each single fault. The given sweep is run again if it simulated only one
+/// of several interchangeable components, or if sequences of several faults made it incomplete.
 fn sweep_single_faults<'a>(swept: &'a SweepResult, stop: &AtomicBool) -> Cow<'a, Exploration> {
     let unfolds = swept.found.folded > 0 && swept.vocabulary.script.len() <= MAX_SEPARATELY_SIMULATED_FAULTS;
     if !unfolds && (swept.settings.faults == 1 || swept.found.is_complete()) {
@@ -159,7 +159,7 @@ fn sweep_single_faults<'a>(swept: &'a SweepResult, stop: &AtomicBool) -> Cow<'a,
 }
 
 fn find_sweep_uncertainty(
-    EstateAnalysis { validation_report: report, sweep: swept, .. }: &EstateAnalysis,
+    EstateAnalysis { validation_report: report, fault_sweep_result: swept, .. }: &EstateAnalysis,
     found: &Exploration,
     world: &World,
 ) -> SweepUncertainty {
@@ -213,8 +213,8 @@ fn describe_caveats(swept: &SweepResult, found: &Exploration, world: &World) -> 
     all
 }
 
-/// Lists the facts that are missing from the estate: first those that the fault sweep needs, then those that
-/// leave the `what-if` verdict on a fault unknown.
+/// Lists the facts that are missing from the estate: first those needed to simulate all single faults, then
+/// those without which the detailed simulation of one fault has no verdict.
 fn collect_unknown_facts(sweep_answer: &AnswerV1, parts: &[FailingComponent<'_>]) -> Vec<String> {
     let replays =
         parts.iter().flat_map(|part| &part.faults_by_effect).filter_map(|case| case.what_if_result.as_ref());

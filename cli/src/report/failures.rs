@@ -1,4 +1,4 @@
-//! Groups the single faults of a sweep by the component that fails.
+//! Groups the faults that `callboard sweep` simulated one at a time by the component that fails.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -57,7 +57,7 @@ pub(super) enum RoleDamageKind {
     Offline,
 }
 
-/// The worst effect that a sweep found for one fault on one role.
+/// The worst effect of one fault on one role, over all outcomes that `callboard sweep` simulated.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct RoleDamage {
     pub(super) kind: RoleDamageKind,
@@ -80,7 +80,7 @@ pub(super) struct SameEffectFaults<'a> {
 /// The result of simulating one fault with `what-if`.
 pub(super) struct WhatIfResult {
     /// The number by which the report refers to this simulation's timeline, counted from 1 in each estate.
-    pub(super) replay_number: usize,
+    pub(super) timeline_number: usize,
     pub(super) assessment: Assessment,
     pub(super) timeline: FailureTimelineV1,
 }
@@ -88,13 +88,14 @@ pub(super) struct WhatIfResult {
 /// A component that can fail, or several of one kind whose faults have the same worst effect.
 pub(super) struct FailingComponent<'a> {
     pub(super) kind: ComponentKind,
-    pub(super) names: Vec<String>,
-    /// The component's faults that interrupt a role, each with the number of interchangeable faults that it
-    /// stands for.
+    pub(super) component_names: Vec<String>,
+    /// The component's faults that interrupt a role. Each comes with the number of equivalent faults that it
+    /// represents.
     pub(super) interrupting_faults: Vec<(&'a Action, usize)>,
     /// The worst effect of any of the component's faults on each role.
     pub(super) role_damage: DamageByRole,
-    /// The faults of the first component in `names`, grouped by effect, the worst first. Never empty.
+    /// The faults of the first of the merged components, grouped by their effect on the roles, the worst
+    /// first. Never empty.
     pub(super) faults_by_effect: Vec<SameEffectFaults<'a>>,
 }
 
@@ -102,7 +103,7 @@ impl<'a> FailingComponent<'a> {
     fn new(kind: ComponentKind, name: &str) -> Self {
         FailingComponent {
             kind,
-            names: vec![name.to_owned()],
+            component_names: vec![name.to_owned()],
             interrupting_faults: Vec::new(),
             role_damage: DamageByRole::new(),
             faults_by_effect: Vec::new(),
@@ -129,13 +130,13 @@ impl<'a> FailingComponent<'a> {
 
 impl RoleDamage {
     fn from_sweep_outcome(point: &WeakPoint) -> RoleDamage {
-        let damage = match (point.outage, point.until_retry, point.wrong) {
+        let damage = match (point.outage, point.outage_until_retry, point.wrong) {
             (None, None, _) => RoleDamageKind::Offline,
             (.., Some(_)) => RoleDamageKind::Wrong,
             (None, ..) => RoleDamageKind::UntilRetry,
             _ => RoleDamageKind::Outage,
         };
-        let longest = point.outage.or(point.until_retry).unwrap_or(Millis::ZERO);
+        let longest = point.outage.or(point.outage_until_retry).unwrap_or(Millis::ZERO);
         RoleDamage { kind: damage, longest_outage: longest, affected_resources: [point.resource].into() }
     }
 
@@ -171,15 +172,16 @@ pub(super) fn is_power_loss(fault: &Action) -> bool {
     matches!(fault, Action::NodePowerOff(_) | Action::SiteLoss(_))
 }
 
-/// Groups by component the faults that interrupt a role, and the loss of each node and site. The worst
-/// component of each kind comes first.
+/// Groups simulated faults by the component that fails: those that interrupt a role, and every loss of a node
+/// or site. Within each kind, the component with the worst effect comes first.
 pub(super) fn group_by_component<'a>(
     vocabulary: &'a Scenario,
     found: &Exploration,
 ) -> Vec<FailingComponent<'a>> {
     let estate = &vocabulary.estate;
     let mut by_fault: BTreeMap<usize, (usize, DamageByRole)> = BTreeMap::new();
-    for point in found.weak_points.iter().filter(|point| impact::is_used(estate, point.resource)) {
+    for point in found.weak_points.iter().filter(|point| impact::is_needed_by_clients(estate, point.resource))
+    {
         let (_, hits) =
             by_fault.entry(usize::from(point.fault)).or_insert((point.alike, DamageByRole::new()));
         RoleDamage::from_sweep_outcome(point)
@@ -221,7 +223,7 @@ fn merge_equivalent_components<'a>(
         let first = *positions.entry((part.kind, part.role_damage.clone())).or_insert(parts.len());
         match parts.get_mut(first).filter(|_| !part.kind.is_server_or_site()) {
             Some(known) => {
-                known.names.append(&mut part.names);
+                known.component_names.append(&mut part.component_names);
                 known.interrupting_faults.append(&mut part.interrupting_faults);
             }
             None => parts.push(part),

@@ -10,7 +10,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::failures::{FailingComponent, SameEffectFaults};
-use crate::analysis::findings::{concerns_roles, role_of_finding};
+use crate::analysis::findings::{finding_concerns_roles, role_of_finding};
 use crate::answer::actions;
 use crate::answer::findings::{severity_label, sorted_findings};
 use crate::text::phrases::{quoted_name, to_sentence};
@@ -150,16 +150,17 @@ fn find_failure_for_finding(
             (is_error || NO_FAILOVER_TARGET_RULES.contains(&finding.code))
                 && role_of_finding(estate, finding) == Some(*role)
         });
-        let mut wrong = effects.aftermath.wrong_starts.keys().map(|one| &estate.resources[*one]);
-        let wrong =
-            wrong.find(|service| is_error && concerns_roles(estate, finding, &|role| role == service.group));
+        let mut wrong = effects.lasting_consequences.wrong_starts.keys().map(|one| &estate.resources[*one]);
+        let wrong = wrong.find(|service| {
+            is_error && finding_concerns_roles(estate, finding, &|role| role == service.group)
+        });
         lost.map(|role| quoted_name(&estate.groups[role].name))
             .or_else(|| wrong.map(|service| quoted_name(&service.name)))
     };
     Some(FailureForFindingV1 {
         victim: victim?,
         fault: actions::describe_action(estate, case.representative_fault),
-        replay: replayed.replay_number,
+        replay: replayed.timeline_number,
     })
 }
 

@@ -77,7 +77,7 @@ impl ReportV1 {
         ReportV1 { schema: "report/1", estates: Vec::new(), without_cluster: Vec::new(), plan: None }
     }
 
-    /// Returns the summaries of all reports on the page as one short answer.
+    /// Returns the text summary of all estate and plan reports on the HTML page.
     pub(crate) fn short_answer(&self) -> AnswerV1 {
         if let Some(plan) = &self.plan {
             return plan.short_answer();

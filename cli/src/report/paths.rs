@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use crate::answer::{chains, hops};
 use crate::json::chains::{ChainFixV1, ChainHopV1, ChainV1};
-use crate::json::hops::HopV1;
+use crate::json::hops::PackageStoreRequestV1;
 use crate::reference::citations;
 use crate::text::phrases::{display_host, to_sentence};
 
@@ -119,9 +119,9 @@ impl ConnectionPathV1 {
         }
     }
 
-    /// Builds a client's path to a package store, for the first assignment of roles to nodes in which it
-    /// fails, or else for the one that the estate states.
-    pub(super) fn from_package_store_access(placements: &[HopV1]) -> ConnectionPathV1 {
+    /// Builds the diagram of a client's connection to an SSIS package store. It shows the first assignment of
+    /// roles to owner nodes in which the connection fails, or else the one that the estate states.
+    pub(super) fn from_package_store_access(placements: &[PackageStoreRequestV1]) -> ConnectionPathV1 {
         let hop = placements.iter().find(|hop| !hops::is_access_allowed(hop)).unwrap_or(&placements[0]);
         let (client, store) = (format!("client {}", display_host(&hop.client)), &hop.target);
         let (outcome, title) = match (hops::is_access_allowed(hop), hops::is_access_allowed(&placements[0])) {

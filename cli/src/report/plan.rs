@@ -8,7 +8,7 @@ use super::estate::EstateReportV1;
 use super::statements::VerdictStatementV1;
 use crate::answer;
 use crate::json::answer::{AnswerV1, TableV1};
-use crate::json::plan::{PlanChangeV1, PlanV1, PlanWarningV1, RehearsedStepV1};
+use crate::json::plan::{PlanChangeV1, PlanV1, PlanWarningV1, SimulatedPlanStepV1};
 use crate::plan::checklist;
 use crate::plan::planner::Plan;
 use crate::text::phrases::{join_list, singular_or_plural};
@@ -151,7 +151,7 @@ fn describe_risks(plan: &Plan, document: &PlanV1) -> Vec<String> {
 }
 
 impl PlanStepV1 {
-    fn from_simulated_step(step: &RehearsedStepV1) -> PlanStepV1 {
+    fn from_simulated_step(step: &SimulatedPlanStepV1) -> PlanStepV1 {
         let change = |change: &PlanChangeV1| {
             let value =
                 |value: &String| if change.sensitive { "not shown".to_owned() } else { value.clone() };

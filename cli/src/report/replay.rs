@@ -1,4 +1,5 @@
-//! The replay of one simulation run: lanes of states on a time axis, and a list of events.
+//! The report's timeline of one simulated failure: a row of states over time for each node, role and witness,
+//! and a list of events.
 
 use std::collections::BTreeSet;
 
@@ -201,8 +202,8 @@ impl WhatIfSimulation<'_> {
         lanes
     }
 
-    /// Lists the events of a simulated failure in order: the scripted actions, the timeline of `what-if`, and
-    /// the moments from which the cluster shows a broken role as Online.
+    /// Lists the events of a simulated failure in order: the injected faults and commands, the cluster's
+    /// reactions, and the moments from which the cluster shows a broken role as Online.
     fn collect_events(
         &self,
         nodes: NodeSet,

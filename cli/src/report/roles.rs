@@ -104,7 +104,7 @@ impl RoleSummaryV1 {
 }
 
 fn format_component_names<'a>(part: &'a FailingComponent<'_>) -> impl Iterator<Item = String> + 'a {
-    part.names.iter().map(|one| match part.kind {
+    part.component_names.iter().map(|one| match part.kind {
         ComponentKind::Server => format!("server {}", display_host(one)),
         ComponentKind::Site => format!("site {}", quoted_name(one)),
         _ => quoted_name(one),

@@ -14,7 +14,7 @@ use super::survival::{SurvivalVerdict, SweepUncertainty};
 use crate::answer::{actions, uncertainty};
 use crate::text::phrases::{display_host, join_list, quoted_name, to_sentence};
 
-/// Maximum servers that a heading names. Of more servers it gives only the count.
+/// Maximum number of servers that a verdict's heading lists by name. With more, it gives only their count.
 const MAX_SERVER_NAMES_IN_HEADING: usize = 4;
 
 /// One statement of the report's verdict on whether the cluster survives a failure.
@@ -38,14 +38,15 @@ impl VerdictStatementV1 {
     }
 }
 
-/// The groups of components that share a verdict statement, in the order of the page.
+/// The groups of components whose failure gets one common verdict, in the order of the report's page.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum VerdictComponentGroup {
-    /// All servers, and each site whose loss the cluster survives or might survive.
+    /// The components that the verdict on losing a server covers: all servers, and each site whose loss the
+    /// cluster survives or might survive.
     Servers,
     Sites,
-    /// Networks, disks, programs and addresses. They are mentioned only if the cluster does not recover by
-    /// itself.
+    /// Networks, disks, programs and addresses. The report's verdict mentions their failure only if the
+    /// cluster does not recover by itself.
     OtherComponents,
 }
 
@@ -117,7 +118,7 @@ fn build_verdict_statement(
         replay: parts
             .iter()
             .find_map(|part| part.worst_what_if_result())
-            .map(|replayed| replayed.replay_number),
+            .map(|replayed| replayed.timeline_number),
     }
 }
 
@@ -179,7 +180,8 @@ fn explain_unknown_verdict(
 
 /// Describes the failure of servers or sites as a clause that can follow "if".
 fn describe_node_loss(parts: &[&FailingComponent<'_>], all_servers: usize) -> String {
-    let names = |kind| parts.iter().filter(move |part| part.kind == kind).map(|part| &part.names[0]);
+    let names =
+        |kind| parts.iter().filter(move |part| part.kind == kind).map(|part| &part.component_names[0]);
     let mut servers: Vec<String> = names(ComponentKind::Server).map(|one| display_host(one)).collect();
     servers.sort();
     let servers = match servers.len() {
@@ -199,7 +201,7 @@ fn describe_node_loss(parts: &[&FailingComponent<'_>], all_servers: usize) -> St
 /// Describes the failure of components of one kind, other than servers and sites, as a clause that can follow
 /// "if".
 fn describe_component_failure(estate: &Estate, parts: &[&FailingComponent<'_>]) -> String {
-    match parts.iter().map(|part| part.names.len()).sum::<usize>() {
+    match parts.iter().map(|part| part.component_names.len()).sum::<usize>() {
         count @ ..=2 if count == parts.len() => join_list(
             parts
                 .iter()

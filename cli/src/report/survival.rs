@@ -13,8 +13,8 @@ use super::failures::{
     worst_damage_and_outage,
 };
 
-/// Maximum length of advice in a summary, in bytes. Longer advice holds commands, and is shown only with the
-/// failure's timeline.
+/// Maximum length of the recovery advice in a report's summary, in bytes. Longer advice contains commands,
+/// and is shown only with the failure's timeline.
 const MAX_ADVICE_LENGTH: usize = 160;
 
 /// Whether the cluster survives every fault of a component, from the best result to the worst.
@@ -30,18 +30,20 @@ pub(super) enum SurvivalVerdict {
     No,
 }
 
-/// The reasons why a sweep that finds no lasting damage does not prove that the cluster survives.
+/// The reasons why the cluster may not survive a failure, although the sweep (the simulation of every single
+/// fault) found no lasting damage.
 pub(super) struct SweepUncertainty {
     /// Whether every result is uncertain, because it depends on missing facts, the search is incomplete, or
     /// the cluster has no quorum from the start.
     pub(super) affects_all_roles: bool,
-    /// The roles whose failover can go wrong in a way that only `what-if` detects.
+    /// The roles whose failover can go wrong in a way that only the detailed `what-if` simulation of a fault
+    /// detects.
     pub(super) roles_needing_what_if: BTreeSet<GroupId>,
 }
 
 impl SweepUncertainty {
-    /// Decides whether the cluster survives a component's failure, from the sweep and from the verdicts on
-    /// the faults that were also simulated with `what-if`.
+    /// Decides whether the cluster survives a component's failure, from the sweep (the simulation of every
+    /// single fault) and from the detailed `what-if` simulations of some of those faults.
     pub(super) fn judge_survival(&self, part: &FailingComponent<'_>) -> SurvivalVerdict {
         let verdict = |case: &SameEffectFaults<'_>| {
             case.what_if_result.as_ref().map(|replayed| replayed.assessment.verdict)
@@ -78,8 +80,8 @@ impl FailingComponent<'_> {
         replays.rev().max_by_key(|replayed| replayed.assessment.verdict.max(Verdict::YesUnlessAnotherFailure))
     }
 
-    /// Returns the first advice of `what-if` if the component's failure leaves a role offline, unless that
-    /// advice is long.
+    /// Returns the first recovery advice from the `what-if` simulation if the component's failure leaves a
+    /// role offline; `None` if that advice is too long for a summary.
     pub(super) fn first_recovery_advice(&self) -> Option<String> {
         let ends_badly = |replayed: &&WhatIfResult| replayed.assessment.effects.is_anything_offline();
         let first = self.worst_what_if_result().filter(ends_badly)?.timeline.answer.to_do.first()?;

@@ -22,7 +22,8 @@ use crate::analysis::sweep::SweepResult;
 use crate::answer::{self, actions};
 use crate::text::phrases::to_sentence;
 
-/// Maximum roles that each get a column in the failure table. With more roles, each row lists this many.
+/// Maximum number of roles for which the failure table has one column per role. With more roles, each row
+/// lists at most this many affected roles instead.
 const MAX_ROLE_COLUMNS: usize = 6;
 /// Maximum rows per kind of component that the failure table shows at first. Further rows are shown on
 /// request.
@@ -167,7 +168,7 @@ impl FailureRowV1 {
         let fault_count = part.fault_count();
         let FailingComponent {
             kind,
-            mut names,
+            component_names: mut names,
             interrupting_faults: faults,
             role_damage: hits,
             faults_by_effect: cases,
@@ -236,7 +237,7 @@ impl RepresentativeFaultV1 {
                 .trim_end_matches('.')
                 .to_owned(),
             command: answer::sweep::what_if_command(swept, case.representative_fault),
-            number: case.what_if_result.as_ref().map(|one| one.replay_number),
+            number: case.what_if_result.as_ref().map(|one| one.timeline_number),
             replay: case.what_if_result.map(|one| one.timeline),
         }
     }

@@ -1,5 +1,5 @@
-//! Simulates the most important faults of a sweep with `what-if`. Their number is bounded, so a report costs
-//! about one sweep.
+//! Repeats the most important faults that `callboard sweep` found as detailed `what-if` simulations. Their
+//! number is bounded, so that a report takes about as long as one sweep.
 
 use callboard_sim::chain::{BatchStartTime, ScriptStepBatch, StopCondition, WhatIfSequence};
 use callboard_sim::model::scenario::{Scenario, ScriptStep};
@@ -22,8 +22,8 @@ const MAX_WHAT_IF_RUNS: usize = 28;
 /// The simulated time that the cluster gets to become stable after a fault, as in `what-if`.
 const STABILIZATION_TIMEOUT: Millis = Millis::hours(24);
 
-/// Simulates as many of the components' faults with `what-if` as the work budget allows. The worst components
-/// of every kind come first, and servers get the largest share.
+/// Runs a detailed `what-if` simulation for as many faults as the work budget allows. Of each kind of
+/// component, those with the worst effect come first, and servers get the largest share of the budget.
 pub(super) fn simulate_worst_faults(
     parts: &mut [FailingComponent<'_>],
     swept: &SweepResult,
@@ -73,17 +73,17 @@ pub(super) fn simulate_worst_faults(
             },
             answer,
         );
-        case.what_if_result = Some(WhatIfResult { replay_number: number, assessment, timeline: replay });
+        case.what_if_result = Some(WhatIfResult { timeline_number: number, assessment, timeline: replay });
     }
 }
 
-/// Sets the script of a what-if to one fault. A temporary interruption takes two steps: its start and its
-/// end.
+/// Makes one fault the only content of a `what-if` simulation's script. A temporary fault takes two steps:
+/// its start and its end.
 fn set_single_fault_script(chain: &mut WhatIfSequence, fault: &Action) {
     let step = |after: Millis, action: Action| ScriptStep { at: SimTime::START + after, action };
     let (lasts, script) = match fault {
         Action::Interruption { fault, lasts } => {
-            let end = fault.end().map(|end| step(*lasts, end));
+            let end = fault.action_ending_fault().map(|end| step(*lasts, end));
             (*lasts, [step(Millis::ZERO, Action::clone(fault))].into_iter().chain(end).collect())
         }
         _ => (Millis::ZERO, vec![step(Millis::ZERO, fault.clone())]),

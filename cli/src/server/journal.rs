@@ -11,20 +11,20 @@ use std::path::Path;
 use callboard_validator::change::LiveCluster;
 use serde_json::{Value as Json, json};
 
-use crate::disk::name_of;
+use crate::disk::portable_file_name;
 use crate::error::Error;
 use crate::text::sha256;
 
 /// The open journal file of `serve`, with one request per line, and the position up to which it has been
 /// replayed.
-pub(super) struct Journal {
+pub(super) struct RequestJournal {
     file: File,
     file_name: String,
     replayed_length: u64,
 }
 
-impl Journal {
-    pub(super) fn open(path: &Path, cluster: &LiveCluster) -> Result<Journal, Error> {
+impl RequestJournal {
+    pub(super) fn open(path: &Path, cluster: &LiveCluster) -> Result<RequestJournal, Error> {
         let estates: Vec<u8> = [cluster.description(), cluster.addable_objects()]
             .iter()
             .flat_map(|estate| estate.files().0.into_values())
@@ -46,12 +46,17 @@ impl Journal {
             }
             Ok(file)
         };
-        let file = open().map_err(|why| Error::Unreadable { name: name_of(path), why: why.to_string() })?;
-        Ok(Journal { file, file_name: name_of(path), replayed_length: heading.len() as u64 })
+        let file = open()
+            .map_err(|why| Error::Unreadable { name: portable_file_name(path), why: why.to_string() })?;
+        Ok(RequestJournal {
+            file,
+            file_name: portable_file_name(path),
+            replayed_length: heading.len() as u64,
+        })
     }
 
-    /// Appends a request, and returns the unseen requests of other processes that precede it. With `None`,
-    /// returns all unseen requests.
+    /// Appends a request to the journal file, and returns the requests that other processes appended before
+    /// it and that were not replayed yet. With `None`, appends nothing and returns all such requests.
     pub(super) fn append_and_catch_up(&mut self, request: Option<&Json>) -> Result<Vec<Json>, Error> {
         // The leading line break ends any partial line that a killed process has left.
         let line = request.map(|request| format!("\n{request}\n")).unwrap_or_default();

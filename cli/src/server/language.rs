@@ -1,5 +1,5 @@
-//! Localized Windows names. An estate uses the English ones, and the `real-name` of its core role identifies
-//! the language.
+//! The localized names that Windows uses for built-in roles and accounts. An estate uses the English names,
+//! and the key `real-name` of its core cluster group identifies the language.
 
 use callboard_validator::change::{AVAILABLE_STORAGE, CORE_ROLE, Key, LiveCluster};
 use callboard_validator::words::accounts::built_in_sid;
@@ -8,10 +8,10 @@ use serde_json::{Value as Json, json};
 
 /// The role and account names in one installation language of Windows.
 pub(super) struct WindowsLanguage {
-    core_role: &'static str,
-    available_storage: &'static str,
+    core_group_name: &'static str,
+    available_storage_name: &'static str,
     /// The name of the resource that `Set-ClusterQuorum` creates for a file share witness.
-    pub(super) share_witness: &'static str,
+    pub(super) share_witness_name: &'static str,
     /// The localized names of the built-in accounts, in the order of `BUILT_IN_SIDS`.
     built_in_account_names: [&'static str; BUILT_IN_SIDS.len()],
 }
@@ -31,12 +31,12 @@ const BUILT_IN_SIDS: [&str; 8] = [
 #[rustfmt::skip]
 static LANGUAGES: [WindowsLanguage; 2] = [
     WindowsLanguage {
-        core_role: CORE_ROLE, available_storage: AVAILABLE_STORAGE, share_witness: "File Share Witness",
+        core_group_name: CORE_ROLE, available_storage_name: AVAILABLE_STORAGE, share_witness_name: "File Share Witness",
         built_in_account_names: ["Everyone", r"NT AUTHORITY\Authenticated Users", r"NT AUTHORITY\SYSTEM", r"NT AUTHORITY\LOCAL SERVICE",
             r"NT AUTHORITY\NETWORK SERVICE", r"BUILTIN\Administrators", r"BUILTIN\Users", r"BUILTIN\Distributed COM Users"],
     },
     WindowsLanguage {
-        core_role: "Clustergruppe", available_storage: "Verfügbarer Speicher", share_witness: "Dateifreigabenzeuge",
+        core_group_name: "Clustergruppe", available_storage_name: "Verfügbarer Speicher", share_witness_name: "Dateifreigabenzeuge",
         built_in_account_names: ["Jeder", r"NT-AUTORITÄT\Authentifizierte Benutzer", r"NT-AUTORITÄT\SYSTEM", r"NT-AUTORITÄT\Lokaler Dienst",
             r"NT-AUTORITÄT\Netzwerkdienst", r"VORDEFINIERT\Administratoren", r"VORDEFINIERT\Benutzer",
             r"VORDEFINIERT\Distributed COM-Benutzer"],
@@ -50,7 +50,7 @@ fn role_name_in_windows<'a>(cluster: &'a LiveCluster, role: &str) -> Option<&'a 
 impl WindowsLanguage {
     pub(super) fn detect(cluster: &LiveCluster) -> &'static WindowsLanguage {
         let core = role_name_in_windows(cluster, CORE_ROLE).unwrap_or(CORE_ROLE);
-        LANGUAGES.iter().find(|language| same_name(language.core_role, core)).unwrap_or(&LANGUAGES[0])
+        LANGUAGES.iter().find(|language| same_name(language.core_group_name, core)).unwrap_or(&LANGUAGES[0])
     }
 
     /// Returns a JSON object that maps each built-in SID to its localized account name.
@@ -79,7 +79,7 @@ pub(super) fn service_start_name(account: &str) -> &str {
 /// Returns the localized name that Windows shows for a role.
 pub(super) fn localized_role<'a>(cluster: &'a LiveCluster, role: &'a str) -> &'a str {
     let translated =
-        || (role == AVAILABLE_STORAGE).then(|| WindowsLanguage::detect(cluster).available_storage);
+        || (role == AVAILABLE_STORAGE).then(|| WindowsLanguage::detect(cluster).available_storage_name);
     role_name_in_windows(cluster, role).or_else(translated).unwrap_or(role)
 }
 

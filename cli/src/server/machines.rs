@@ -30,7 +30,7 @@ pub(super) fn node_os_to_json(cluster: &LiveCluster, id: NodeId) -> Json {
     let contents = disks
         .map(|disk| Volume::Disk(disk.name.clone()))
         .chain([Volume::Local(name.clone())])
-        .flat_map(|volume| described.contents(&volume));
+        .flat_map(|volume| described.file_and_folder_settings(&volume));
     let drives = ('C'..='Z').filter(|letter| {
         cluster
             .volume_of(name, &format!("{letter}:"))

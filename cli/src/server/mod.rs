@@ -20,29 +20,29 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{LiveCluster, Refusal};
 use serde_json::{Map, Value as Json, json};
 
-use self::journal::Journal;
+use self::journal::RequestJournal;
 use self::requests::CmdletRequest;
 use crate::error::Error;
 
 /// Maximum number of event log entries. The oldest are dropped, as in Windows.
-const MAX_EVENTS: usize = 20_000;
+const MAX_EVENT_LOG_ENTRIES: usize = 20_000;
 
 /// A simulated cluster that answers the requests of the PowerShell module.
-pub(crate) struct Server {
+pub(crate) struct CmdletServer {
     cluster: LiveCluster,
-    journal: Option<Journal>,
-    events: Vec<LoggedEvent>,
+    journal: Option<RequestJournal>,
+    event_log: Vec<LoggedEvent>,
     /// The cluster objects as they were last sent to the PowerShell module.
     sent_objects: Map<String, Json>,
     is_client_up_to_date: bool,
 }
 
-impl Server {
-    pub(crate) fn new(mut cluster: LiveCluster, state: Option<&Path>) -> Result<Server, Error> {
-        let journal = state.map(|path| Journal::open(path, &cluster)).transpose()?;
+impl CmdletServer {
+    pub(crate) fn new(mut cluster: LiveCluster, state: Option<&Path>) -> Result<CmdletServer, Error> {
+        let journal = state.map(|path| RequestJournal::open(path, &cluster)).transpose()?;
         instances::install_on_possible_owners(&mut cluster);
-        let mut server = Server {
-            events: cluster.simulate(Simulation::take_events),
+        let mut server = CmdletServer {
+            event_log: cluster.simulate(Simulation::take_events),
             cluster,
             journal,
             sent_objects: Map::new(),
@@ -95,11 +95,11 @@ impl Server {
             .simulate(|simulation| simulation.wait(request.millis_field("elapsed").unwrap_or(Millis::ZERO)));
         let only_reads = matches!(request.str_field("do"), "sync" | "sleep" | "events" | "accounts");
         let done = if only_reads { Ok(()) } else { requests::execute_cmdlet(&mut self.cluster, request) };
-        self.events.extend(self.cluster.simulate(Simulation::take_events));
-        self.events.drain(..self.events.len().saturating_sub(MAX_EVENTS));
+        self.event_log.extend(self.cluster.simulate(Simulation::take_events));
+        self.event_log.drain(..self.event_log.len().saturating_sub(MAX_EVENT_LOG_ENTRIES));
         self.is_client_up_to_date &= only_reads && self.cluster.simulation().transitions() == before;
         done.map(|()| match request.str_field("do") {
-            "events" => machines::node_events(&self.events, request.str_field("on")),
+            "events" => machines::node_events(&self.event_log, request.str_field("on")),
             "accounts" => directory::accounts_to_json(self.cluster.estate()),
             _ => Json::Null,
         })

@@ -2,14 +2,14 @@
 
 use include_dir::{Dir, include_dir};
 
-static MODULES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/powershell/modules");
+static POWERSHELL_MODULES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/powershell/modules");
 
 /// Returns the path and content of each module file, plus a file that tells the module where this program is.
 pub(crate) fn module_files() -> Vec<(String, Vec<u8>)> {
     let program = std::env::current_exe().ok().map(|path| {
         ("FailoverClusters/callboard.path".to_owned(), path.into_os_string().into_encoded_bytes())
     });
-    MODULES
+    POWERSHELL_MODULES
         .dirs()
         .flat_map(Dir::files)
         .map(|file| (file.path().to_string_lossy().into_owned(), file.contents().to_vec()))
@@ -17,9 +17,10 @@ pub(crate) fn module_files() -> Vec<(String, Vec<u8>)> {
         .collect()
 }
 
-/// Allows overwriting the files of an older callboard module. Returns an error for the manifest of another
-/// module, such as Microsoft's, which has the same name.
-pub(crate) fn may_overwrite(old: &[u8], new: &[u8]) -> Result<bool, &'static str> {
+/// Decides whether an existing file may be overwritten when the PowerShell module is installed. Files of an
+/// older callboard module may. The manifest of another module of the same name, such as Microsoft's, gives an
+/// error.
+pub(crate) fn may_overwrite_module_file(old: &[u8], new: &[u8]) -> Result<bool, &'static str> {
     let is_ours = |manifest: &[u8]| String::from_utf8_lossy(manifest).contains("callboard");
     if new.starts_with(b"@{") && !is_ours(old) {
         Err("it belongs to another module: name an empty folder")

@@ -42,8 +42,8 @@ pub(super) fn guid_from_text(text: &str) -> String {
     [0..8, 8..12, 12..16, 16..20, 20..32].map(|part| &digits[part]).join("-")
 }
 
-/// Returns an object's GUID. An estate states only the cluster's, so the others are derived from each
-/// object's original name.
+/// Returns a cluster object's GUID. An estate states only the GUID of the cluster itself, so the others are
+/// derived from each object's original name.
 pub(super) fn object_guid(cluster: &LiveCluster, kind: Kind, name: &str) -> String {
     let described = cluster.description();
     let stated = || described.text_value("", Key::ClusterId).filter(|_| kind == Kind::Cluster);
@@ -52,7 +52,7 @@ pub(super) fn object_guid(cluster: &LiveCluster, kind: Kind, name: &str) -> Stri
         .id
         .as_deref()
         .or_else(stated)
-        .map_or_else(|| guid_from_text(&format!("{} {name}", kind.word())), str::to_owned)
+        .map_or_else(|| guid_from_text(&format!("{} {name}", kind.display_name())), str::to_owned)
 }
 
 fn windows_build(cluster: &LiveCluster) -> [u32; 4] {

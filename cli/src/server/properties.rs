@@ -1,5 +1,5 @@
-//! Reads and sets common and private cluster properties. Those without an estate key are stored but have no
-//! effect.
+//! Reads and sets common and private cluster properties. A property that the estate file has no key for is
+//! stored, but does not affect the simulation.
 
 use callboard_sim::model::resource::ResourceKind;
 use callboard_validator::change::{Key, Kind, LiveCluster, Refusal, Setting, Value, Witness};
@@ -23,7 +23,8 @@ const READ_ONLY_PROPERTIES: [&str; 10] = [
     "IsCoreGroup",
 ];
 
-/// Returns the common properties of the cluster or a role that a plan changes only by a manual step.
+/// Returns the common properties of the cluster or a role that a change plan leaves to an administrator
+/// instead of a script.
 fn manually_changed_properties(kind: Kind) -> impl Iterator<Item = Key> {
     let rows = kind.keys().filter(move |_| matches!(kind, Kind::Cluster | Kind::Role));
     rows.filter(|key| {
@@ -76,7 +77,7 @@ pub(super) fn set_property(cluster: &mut LiveCluster, request: CmdletRequest<'_>
         (other, _) => return Err(Refusal(format!("the simulated cluster does not change a {other}"))),
     };
     if !cluster.description().has(kind, name) {
-        return Err(Refusal(format!("there is no {} {name}", kind.word())));
+        return Err(Refusal(format!("there is no {} {name}", kind.display_name())));
     }
     if let Some(known) = cluster
         .properties_of(kind, name)
@@ -88,7 +89,7 @@ pub(super) fn set_property(cluster: &mut LiveCluster, request: CmdletRequest<'_>
             _ => Value::Text(request.string_list_field("value").concat()),
         };
         if known.estate_key() == Key::Network {
-            pin_subnet_mask(cluster, name)?;
+            preserve_subnet_mask(cluster, name)?;
         }
         return cluster.write(&Setting::Property(name.to_owned(), known), &to);
     }
@@ -132,8 +133,9 @@ pub(super) fn set_property(cluster: &mut LiveCluster, request: CmdletRequest<'_>
     Ok(())
 }
 
-/// Stores an address's derived subnet mask before its network changes, because Windows keeps the old mask.
-fn pin_subnet_mask(cluster: &mut LiveCluster, address: &str) -> Result<(), Refusal> {
+/// Stores the subnet mask that an IP address resource got from its network, before the resource changes to
+/// another network, because Windows keeps the old mask.
+fn preserve_subnet_mask(cluster: &mut LiveCluster, address: &str) -> Result<(), Refusal> {
     let (described, estate) = (cluster.description(), cluster.estate());
     let ResourceKind::IpAddress { network: Some(network) } =
         estate.resources[cluster.resource(address)?].kind

@@ -35,7 +35,7 @@ impl<'a> CmdletRequest<'a> {
 
 pub(super) fn execute_cmdlet(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> Result<(), Refusal> {
     let name = request.str_field("name");
-    if let Some(action) = to_action(cluster, request)? {
+    if let Some(action) = request_to_cluster_action(cluster, request)? {
         cluster.start_action(&action)?;
         if matches!(request.str_field("do"), "shut-down" | "power-off") {
             machines::record_restart(cluster, request)?;
@@ -57,7 +57,10 @@ pub(super) fn execute_cmdlet(cluster: &mut LiveCluster, request: CmdletRequest<'
     Ok(())
 }
 
-fn to_action(cluster: &LiveCluster, request: CmdletRequest<'_>) -> Result<Option<Action>, Refusal> {
+fn request_to_cluster_action(
+    cluster: &LiveCluster,
+    request: CmdletRequest<'_>,
+) -> Result<Option<Action>, Refusal> {
     let (name, how) = (request.str_field("name"), request.str_field("how"));
     let to = || request.0["to"].as_str().map(|node| cluster.node(node)).transpose();
     Ok(Some(match request.str_field("do") {
@@ -137,7 +140,7 @@ fn to_setting_change(
                 }
                 ("share", _) => Value::Witness(
                     Witness::Share(Some(name)),
-                    WindowsLanguage::detect(cluster).share_witness.to_owned(),
+                    WindowsLanguage::detect(cluster).share_witness_name.to_owned(),
                 ),
                 ("cloud", _) => Value::Witness(Witness::Cloud, "Cloud Witness".to_owned()),
                 _ => Value::None,
@@ -173,7 +176,7 @@ fn add_role_or_resource(
 ) -> Result<(), Refusal> {
     let kind = if request.str_field("do") == "add-role" { Kind::Role } else { Kind::Resource };
     if cluster.description().has(kind, name) {
-        return Err(Refusal(format!("the {} {name} already exists", kind.word())));
+        return Err(Refusal(format!("the {} {name} already exists", kind.display_name())));
     }
     if kind == Kind::Role {
         cluster.write(&Setting::Role(name.to_owned()), &Value::PRESENT)?;

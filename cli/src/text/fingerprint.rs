@@ -1,4 +1,5 @@
-//! Hash functions for fingerprints and plan hashes.
+//! Hash functions: FNV-1a for stable fingerprints of data, and SHA-256 for hashes that must resist forgery,
+//! such as that of a change plan.
 
 /// Hashes the parts with 64-bit FNV-1a, which gives the same result on every machine and in every release.
 pub(crate) fn fingerprint(parts: &[&str]) -> String {

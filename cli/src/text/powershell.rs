@@ -3,8 +3,8 @@
 
 use super::is_ci_log_command_at;
 
-/// Replaces characters by `\uXXXX` if they are not printable ASCII, are in `special`, or would start a build
-/// server command.
+/// Replaces characters by `\uXXXX` if they are not printable ASCII, are in `special`, or would start a
+/// command that a CI server reads from its log, such as `##[error]`.
 fn escape_to_ascii(text: &str, special: &str) -> String {
     let mut escaped = String::new();
     for (at, character) in text.char_indices() {
@@ -28,8 +28,8 @@ fn quote_with_unescape_call(text: &str, before: &str, after: &str) -> String {
     }
 }
 
-/// Returns a PowerShell string literal for the script that applies a change plan, whose `Text` function
-/// decodes the escapes.
+/// Returns a PowerShell string literal for the generated script that applies a change plan. That script's
+/// `Text` function decodes the escapes in the literal.
 pub(crate) fn string_literal_for_script(text: &str) -> String {
     quote_with_unescape_call(text, "Text ", "")
 }

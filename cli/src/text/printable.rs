@@ -4,7 +4,8 @@ use std::borrow::Cow;
 
 use callboard_validator::words::names::is_invisible;
 
-/// Escapes invisible characters, and sequences that a terminal or a build server would execute.
+/// Escapes invisible characters, terminal control sequences, and commands that a CI server reads from its
+/// log, such as `##[error]`.
 pub fn printable(text: &str) -> Cow<'_, str> {
     escape_matching_chars(text, is_unprintable)
 }

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::endpoint::Endpoint;
+use super::endpoint::ServiceEndpoint;
 use super::route::RouteLeg;
 use crate::delegation::account::{Account, AccountKind};
 use crate::delegation::directory::Directory;
@@ -87,7 +87,7 @@ impl AccountIndex {
         add_spns(computer, names::host_spns(short_host_name(&service.host), dns_name));
         add_spns(computer, names::host_spns(&service.host, dns_name));
         for identity in &service.identity_per_node {
-            let endpoint = Endpoint { service, computer: &service.host, identity, dns_name };
+            let endpoint = ServiceEndpoint { service, computer: &service.host, identity, dns_name };
             if let Some(account) = identity.directory_account_on(&service.host) {
                 self.get_or_insert(&account);
             }
@@ -106,8 +106,8 @@ impl AccountIndex {
         }
     }
 
-    /// Overrides the defaults with the stated accounts. An account that lists its SPNs has exactly those, and
-    /// no other account gets one of them by default.
+    /// Replaces the default accounts with those that the estate lists. An account that lists its SPNs has
+    /// exactly those, and no other account gets one of them by default.
     fn override_with_stated_accounts(&mut self, estate: &Estate) {
         let stated = || estate.domain.stated.iter();
         let listed: BTreeSet<String> =

@@ -3,7 +3,7 @@
 
 use super::follow::simulate_chain;
 use super::outcome::CallChainOutcome;
-use super::repair::{Fix, WorkingChain, find_fixes};
+use super::repair::{CallChainFix, WorkingRouteAndPlacement, find_fixes};
 use super::route::{CallRoute, all_routes};
 use crate::delegation::mode::KdcMode;
 use crate::delegation::policy::DomainPolicy;
@@ -12,8 +12,9 @@ use crate::second_hop::placement::RolePlacement;
 
 /// The maximum number of simulations in one query: one for each call chain and assignment of its roles to
 /// owner nodes.
-pub const MAX_SIMULATIONS: usize = 100_000;
-/// The maximum number of failing call chain results, in one query, for which fixes are searched.
+pub const MAX_SIMULATIONS_PER_QUERY: usize = 100_000;
+/// The maximum number of failing call chains for which one query searches for fixes. Each distinct result of
+/// a chain counts once.
 pub const MAX_FIX_SEARCHES: usize = 200;
 /// The maximum number of assignments of roles to nodes in which a fix is checked. Beyond it, one assignment
 /// is checked for each distinct result of the call chain.
@@ -25,7 +26,8 @@ const MAX_PLACEMENTS_PER_FIX: usize = 64;
 pub struct ChainQuery<'a> {
     /// The KDC implementation to simulate.
     pub kdc_mode: KdcMode,
-    /// Whether roles are simulated only on their stated owner nodes.
+    /// Whether call chains are simulated only with each role on the owner node that the estate states, rather
+    /// than on every possible owner.
     pub stated_owners_only: bool,
     /// A predicate that selects the call chains; `None` selects all.
     pub route_filter: Option<&'a dyn Fn(&CallRoute) -> bool>,
@@ -42,28 +44,31 @@ impl std::fmt::Debug for ChainQuery<'_> {
     }
 }
 
-/// One distinct result of a call chain, with its fixes.
+/// One distinct result of simulating a call chain, with the fixes for it. A chain can have several, depending
+/// on which nodes own its roles.
 #[derive(Debug, Clone)]
 pub struct ChainAnswer {
     /// The call chain that was simulated.
     pub route: CallRoute,
-    /// The first assignment of the chain's roles to owner nodes that gives this result; empty if the chain
-    /// uses no role.
+    /// The owner node of each cluster role in the call chain; the first such assignment that gives this
+    /// result. Empty if the chain uses no role.
     pub role_placement: RolePlacement,
     /// Whether `role_placement` has the roles on the owner nodes that the estate states.
-    pub is_stated_placement: bool,
+    pub is_placement_from_estate: bool,
     /// The simulated result of the call chain.
     pub outcome: CallChainOutcome,
-    /// The result under the earlier domain settings in [`ChainQuery::baseline_policy`].
+    /// The call chain's result with the earlier domain controller settings in
+    /// [`ChainQuery::baseline_policy`], for comparison.
     pub baseline_outcome: Option<CallChainOutcome>,
-    /// The fixes, safest first; `None` if [`MAX_FIX_SEARCHES`] was reached before this result.
-    pub fixes: Option<Vec<Fix>>,
+    /// The fixes for the call chain, safest first; `None` if the query had used up its [`MAX_FIX_SEARCHES`]
+    /// searches.
+    pub fixes: Option<Vec<CallChainFix>>,
 }
 
 /// Returns the distinct results of each selected call chain, starting with the result for the owner nodes
-/// that the estate states. Returns `None` if that takes more than [`MAX_SIMULATIONS`].
+/// that the estate states. Returns `None` if that takes more than [`MAX_SIMULATIONS_PER_QUERY`].
 pub fn evaluate_chains(estate: &Estate, query: ChainQuery<'_>) -> Option<Vec<ChainAnswer>> {
-    let mut budget = MAX_SIMULATIONS;
+    let mut budget = MAX_SIMULATIONS_PER_QUERY;
     let mut chains = Vec::new();
     for route in all_routes(estate) {
         // A chain that is not selected still counts when a fix would break it.
@@ -80,7 +85,7 @@ pub fn evaluate_chains(estate: &Estate, query: ChainQuery<'_>) -> Option<Vec<Cha
         .map(|(route, placements, _)| distinct_chain_outcomes(route, placements, query))
         .collect();
     let works = |answer: &&ChainAnswer| answer.outcome.verdict.is_success();
-    let working: Vec<WorkingChain<'_>> = results
+    let working: Vec<WorkingRouteAndPlacement<'_>> = results
         .iter()
         .flatten()
         .filter(works)
@@ -134,7 +139,7 @@ fn distinct_chain_outcomes(
             results.push(ChainAnswer {
                 route,
                 role_placement: placement,
-                is_stated_placement: is_stated,
+                is_placement_from_estate: is_stated,
                 outcome,
                 baseline_outcome: before,
                 fixes: None,
@@ -144,7 +149,8 @@ fn distinct_chain_outcomes(
     results
 }
 
-/// Lists the assignments of roles to nodes in which a fix must work, starting with the one in `answer`.
+/// Lists the assignments of cluster roles to owner nodes under which a fix for a call chain must work,
+/// starting with the assignment in `answer`.
 fn role_placements_for_fix<'a>(
     answer: &'a ChainAnswer,
     placements: &'a [RolePlacement],

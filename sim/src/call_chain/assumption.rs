@@ -22,7 +22,8 @@ pub enum ChainAssumption {
     OnlyDefaultSpns(String),
     /// The estate does not list the account, so it has no delegation rights.
     NoDelegationSettings(String),
-    /// Credential Guard is off on the client, and its program forwards the TGT.
+    /// It is assumed that Credential Guard is off on the client, and that the client program forwards the
+    /// user's ticket-granting ticket (TGT).
     ForwardsTgt(String),
     /// CredSSP is enabled at both ends of the call to the service.
     CredSspEnabled(String),
@@ -30,20 +31,24 @@ pub enum ChainAssumption {
     InWinRmTrustedHosts(String),
     /// Windows' NTLM loopback check allows this host alias (`delegation:D-61`).
     LoopbackAllowed(String),
-    /// The browser service of a named instance can be reached under this SPN (`chains:C-62`).
+    /// The SQL Server Browser service of a named instance is assumed to be reachable under this SPN
+    /// (`chains:C-62`).
     SqlBrowserReachable(String),
-    /// The domain controllers have the newest update that callboard knows.
+    /// The domain controllers are assumed to have the newest Windows update whose Kerberos changes are
+    /// simulated.
     NewestKdcUpdate,
-    /// Accounts that are written with different domain names are in one domain (`chains:C-06`).
+    /// Accounts that the estate writes with different domain prefixes are assumed to be in one domain
+    /// (`chains:C-06`).
     AccountsInOneDomain,
     /// The estate has no DNS domain, so SPNs have short host names.
     ShortHostNamesInSpns,
     /// This host alias is an A record in DNS. With a CNAME, the client would request another SPN
     /// (`chains:C-11`).
     AliasIsNoCname(String),
-    /// The accounts' domain name, such as `CONTOSO`, stands for a DNS domain that begins differently.
+    /// It is assumed that the NetBIOS domain name in the account names, such as `CONTOSO`, and the estate's
+    /// DNS domain are the same domain, although the DNS name begins differently.
     SameDomain {
-        /// The domain name in the accounts.
+        /// The NetBIOS domain name in the account names, such as `CONTOSO`.
         netbios_name: String,
         /// The estate's DNS domain.
         dns_name: String,

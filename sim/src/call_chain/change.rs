@@ -88,7 +88,8 @@ pub enum CallChange {
 pub enum ClientChange {
     /// Makes the client request forwardable tickets.
     RequestForwardableTickets,
-    /// Changes to which services the client forwards its TGT.
+    /// Changes the client's setting for which services it forwards the user's ticket-granting ticket (TGT)
+    /// to.
     SetTgtForwarding(TgtForwarding),
     /// Makes the client grant this impersonation level to the service.
     AllowImpersonationLevel(ImpersonationLevel),
@@ -152,7 +153,7 @@ impl RouteChange {
         }
     }
 
-    /// Whether the change can alter the result of a route.
+    /// Whether the configuration change can alter the result of the given call chain.
     pub(super) fn affects_route(&self, route: &CallRoute) -> bool {
         match self {
             RouteChange::Account(name, change) => {
@@ -234,7 +235,7 @@ impl CallChange {
     }
 }
 
-/// Returns the account with this name, adding it to the route's directory if it is missing.
+/// Returns the account with this name, adding it to the call chain's copy of the directory if it is missing.
 fn account_mut<'a>(route: &'a mut CallRoute, name: &str) -> &'a mut Account {
     let accounts = &mut route.directory.accounts;
     let at =

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::assumption::ChainAssumption;
-use super::endpoint::Endpoint;
+use super::endpoint::ServiceEndpoint;
 use super::fault::{ChainFault, FailureCause, MissingTicketReason, UnknownOutcomeReason};
-use super::logon::{Credential, Logon, Principal, PrincipalAccount};
+use super::logon::{Logon, Principal, PrincipalAccount, SessionCredential};
 use super::outcome::{ChainVerdict, HopOutcome, HopProtocol};
 use super::route::CallRoute;
 use crate::delegation::account::Account;
@@ -19,7 +19,7 @@ use crate::model::call::{Authentication, Call, CallAccount, short_host_name};
 use crate::model::service_type::{AcceptedProtocols, TicketDecryptionAccount};
 use crate::second_hop::placement::RolePlacement;
 
-/// The verdict and causes of a call chain that fails before its last service accepts a logon.
+/// The failure of a call in a chain: the resulting verdict, and its causes.
 pub(super) struct CallFailure {
     pub(super) verdict: ChainVerdict,
     pub(super) causes: Vec<FailureCause>,
@@ -31,8 +31,8 @@ pub(super) struct Connection<'a> {
     pub(super) hop_index: usize,
     pub(super) call: &'a Call,
     /// The calling service; `None` if the caller is the client.
-    pub(super) caller: Option<Endpoint<'a>>,
-    pub(super) target: Endpoint<'a>,
+    pub(super) caller: Option<ServiceEndpoint<'a>>,
+    pub(super) target: ServiceEndpoint<'a>,
     pub(super) auth_exchanges: ExchangeRecorder<'a>,
     pub(super) outcome: HopOutcome,
     pub(super) assumptions: Vec<ChainAssumption>,
@@ -84,7 +84,7 @@ impl<'a> Connection<'a> {
         Ok(arrived)
     }
 
-    pub(super) fn finish(mut self, assumptions: &mut BTreeSet<ChainAssumption>) -> HopOutcome {
+    pub(super) fn into_hop_outcome(mut self, assumptions: &mut BTreeSet<ChainAssumption>) -> HopOutcome {
         assumptions.extend(self.assumptions);
         let rules = &mut self.outcome.rule_ids;
         rules.extend(self.auth_exchanges.steps.iter().flat_map(|step| &step.rules));
@@ -93,7 +93,8 @@ impl<'a> Connection<'a> {
         HopOutcome { auth_steps: self.auth_exchanges.steps, ..self.outcome }
     }
 
-    /// Chooses the logon session for the outgoing call: the caller's, the service's own, or a stored login.
+    /// Chooses the logon session under which a service makes its call: its caller's, its own, or that of a
+    /// stored login.
     fn choose_outgoing_logon(&mut self, incoming: Logon) -> Result<Logon, CallFailure> {
         let (from, call) = (self.caller, self.call);
         let from = match (&call.calling_account, from) {
@@ -140,13 +141,17 @@ impl<'a> Connection<'a> {
                 ["delegation:D-42"]
             });
             self.outcome.rule_ids.push("chains:C-02");
-            let principal =
-                Principal::from_identity(self.route, from.identity, from.computer, ChainVerdict::AsService);
+            let principal = Principal::from_identity(
+                self.route,
+                from.identity,
+                from.computer,
+                ChainVerdict::AsServiceAccount,
+            );
             return Ok(Logon::with_password(principal));
         }
         if !incoming.may_impersonate {
             return Err(self.fall_back_to_anonymous(vec![FailureCause {
-                hop: self.hop_index - 1,
+                hop_index: self.hop_index - 1,
                 fault: ChainFault::ClientForbidsImpersonation,
             }]));
         }
@@ -158,7 +163,9 @@ impl<'a> Connection<'a> {
         if is_sql_login || self.target.accepted_protocols() == AcceptedProtocols::None {
             self.outcome.spn = None;
             self.outcome.rule_ids.push(if is_sql_login { "chains:C-31" } else { "chains:C-70" });
-            return Ok(logon.at_next_service(Credential::Unusable(MissingTicketReason::NoWindowsLogon)));
+            return Ok(
+                logon.at_next_service(SessionCredential::Unusable(MissingTicketReason::NoWindowsLogon))
+            );
         }
         if self.outcome.is_local && self.offered_protocol() != Authentication::CredSsp {
             return Ok(self.log_on_locally(logon));
@@ -187,7 +194,7 @@ impl<'a> Connection<'a> {
             _ if self.offered_protocol() == Authentication::CredSsp => {
                 self.log_on_with_credssp(account, &logon.credential)?
             }
-            (Credential::Password(client), _) => self.log_on_with_password(account, client)?,
+            (SessionCredential::Password(client), _) => self.log_on_with_password(account, client)?,
             (credential, Some(from)) => self.delegate_to_target(from, account, credential)?,
             (_, None) => unreachable!("a client has its password"),
         };
@@ -217,7 +224,7 @@ impl<'a> Connection<'a> {
         }
     }
 
-    pub(super) fn note_identity_assumption(&mut self, endpoint: Endpoint<'_>) {
+    pub(super) fn note_identity_assumption(&mut self, endpoint: ServiceEndpoint<'_>) {
         if endpoint.service.identity_is_assumed
             && endpoint.type_info().ticket_decryption_account != TicketDecryptionAccount::Computer
         {
@@ -236,7 +243,7 @@ impl<'a> Connection<'a> {
     }
 
     pub(super) fn cause_at_this_hop(&self, fault: ChainFault) -> FailureCause {
-        FailureCause { hop: self.hop_index, fault }
+        FailureCause { hop_index: self.hop_index, fault }
     }
 
     pub(super) fn failure_from_fault(&self, fault: ChainFault) -> CallFailure {
@@ -246,12 +253,12 @@ impl<'a> Connection<'a> {
     pub(super) fn failure_from_uncertainty(&self, uncertainty: UnknownOutcomeReason) -> CallFailure {
         CallFailure {
             verdict: ChainVerdict::Unknown,
-            causes: vec![self.cause_at_this_hop(ChainFault::Uncertain(uncertainty))],
+            causes: vec![self.cause_at_this_hop(ChainFault::OutcomeUnknown(uncertainty))],
         }
     }
 
-    /// Converts a KDC refusal, after which NTLM is not tried, to the failure of the call. `requesters` are
-    /// the accounts involved besides the target.
+    /// Converts a KDC's refusal of a ticket to the failure of the call, for cases without a fallback to NTLM.
+    /// `requesters` are the accounts involved besides the called service's.
     pub(super) fn kdc_refusal_failure(&mut self, refusal: Refusal, requesters: &[&str]) -> CallFailure {
         if refusal.krb_error() != Some(KrbError::KDC_ERR_ETYPE_NOSUPP) {
             return self.failure_from_fault(ChainFault::OtherKdcRefusal(refusal));

@@ -2,9 +2,9 @@
 
 use super::assumption::ChainAssumption;
 use super::connect::{CallFailure, Connection};
-use super::endpoint::Endpoint;
+use super::endpoint::ServiceEndpoint;
 use super::fault::{ChainFault, FailureCause, MissingTicketReason, UnknownOutcomeReason};
-use super::logon::Credential;
+use super::logon::SessionCredential;
 use super::outcome::{ChainVerdict, HopProtocol};
 use crate::delegation::exchanges::ExchangeRecorder;
 use crate::delegation::hop::{self, Mechanism};
@@ -18,12 +18,12 @@ use crate::model::service_type::DelegationLimit;
 
 /// An attempt at constrained delegation.
 pub(super) struct DelegationAttempt<'a> {
-    pub(super) caller: Endpoint<'a>,
+    pub(super) caller: ServiceEndpoint<'a>,
     /// The account that requests the ticket.
     pub(super) requester: String,
     pub(super) user: &'a str,
-    pub(super) credential: &'a Credential,
-    /// The user's ticket to the requesting account, or the reason why there is none.
+    pub(super) credential: &'a SessionCredential,
+    /// The service ticket that the user presented to the delegating account, or the reason why there is none.
     pub(super) user_ticket: Result<&'a Ticket, MissingTicketReason>,
 }
 
@@ -31,10 +31,10 @@ impl Connection<'_> {
     /// Gets a ticket for the target in the name of `user`, and presents it.
     pub(super) fn delegate_to_target(
         &mut self,
-        from: Endpoint<'_>,
+        from: ServiceEndpoint<'_>,
         user: &str,
-        credential: &Credential,
-    ) -> Result<Credential, CallFailure> {
+        credential: &SessionCredential,
+    ) -> Result<SessionCredential, CallFailure> {
         let target = self.target.service.service_type;
         let limit =
             from.type_info().delegation_limits.iter().find(|(to, _)| *to == target).map(|(_, limit)| *limit);
@@ -43,12 +43,12 @@ impl Connection<'_> {
                 self.fall_back_to_anonymous(vec![self.cause_at_this_hop(ChainFault::DelegationUnsupported)])
             );
         }
-        let came_by_kerberos = !matches!(credential, Credential::Unusable(_));
+        let came_by_kerberos = !matches!(credential, SessionCredential::Unusable(_));
         if came_by_kerberos && from.decrypts_in_kernel() && from.has_domain_account() {
             return Err(self.failure_from_uncertainty(UnknownOutcomeReason::KernelModeWithDomainAccount));
         }
         let passed_on = match credential {
-            Credential::ForwardedTgt(tgt) => self.delegate_with_forwarded_tgt(from, tgt)?,
+            SessionCredential::ForwardedTgt(tgt) => self.delegate_with_forwarded_tgt(from, tgt)?,
             _ => {
                 let result = self.delegate_constrained(from, user, credential);
                 match (result, limit == Some(DelegationLimit::ConstrainedUndocumented)) {
@@ -58,12 +58,12 @@ impl Connection<'_> {
                         );
                     }
                     (Err(mut failure), true) if failure.verdict == ChainVerdict::Anonymous => {
-                        failure.causes.push(self.cause_at_this_hop(ChainFault::Uncertain(
+                        failure.causes.push(self.cause_at_this_hop(ChainFault::OutcomeUnknown(
                             UnknownOutcomeReason::UndocumentedDelegation,
                         )));
                         return Err(failure);
                     }
-                    (result, _) => Credential::ServiceTicket(result?, None),
+                    (result, _) => SessionCredential::ServiceTicket(result?, None),
                 }
             }
         };
@@ -73,9 +73,9 @@ impl Connection<'_> {
 
     fn delegate_with_forwarded_tgt(
         &mut self,
-        from: Endpoint<'_>,
+        from: ServiceEndpoint<'_>,
         tgt: &Ticket,
-    ) -> Result<Credential, CallFailure> {
+    ) -> Result<SessionCredential, CallFailure> {
         self.outcome.delegation_mechanism = Some(Mechanism::ForwardedTgt);
         let holder = from.network_account().unwrap_or_else(|| from.service.name.clone());
         let spn = self.kerberos_spn();
@@ -95,9 +95,9 @@ impl Connection<'_> {
 
     fn delegate_constrained(
         &mut self,
-        from: Endpoint<'_>,
+        from: ServiceEndpoint<'_>,
         user: &str,
-        credential: &Credential,
+        credential: &SessionCredential,
     ) -> Result<Ticket, CallFailure> {
         let attempt = self.prepare_delegation(from, user, credential)?;
         let mechanism =
@@ -136,9 +136,9 @@ impl Connection<'_> {
     /// Determines which account requests the delegated ticket, and whether it holds a ticket of the user.
     fn prepare_delegation<'a>(
         &mut self,
-        from: Endpoint<'a>,
+        from: ServiceEndpoint<'a>,
         user: &'a str,
-        credential: &'a Credential,
+        credential: &'a SessionCredential,
     ) -> Result<DelegationAttempt<'a>, CallFailure> {
         self.note_identity_assumption(from);
         let by_system = self.target.type_info().computer_account_requests_tickets;
@@ -157,18 +157,18 @@ impl Connection<'_> {
         };
         self.require_imported_account(Some(requester.clone()))?;
         let evidence = match credential {
-            Credential::ServiceTicket(ticket, _) if ticket.is_issued_for(&requester) || !by_system => {
+            SessionCredential::ServiceTicket(ticket, _) if ticket.is_issued_for(&requester) || !by_system => {
                 Ok(ticket)
             }
-            Credential::Unusable(reason) => Err(reason.clone()),
+            SessionCredential::Unusable(reason) => Err(reason.clone()),
             _ => Err(MissingTicketReason::IssuedForOtherAccount),
         };
         Ok(DelegationAttempt { caller: from, requester, user, credential, user_ticket: evidence })
     }
 
-    /// Whether only the service's own account, not the computer's, may delegate to a share with protocol
-    /// transition. Microsoft's page on SQL Server says that this is enough, and KB2602377 says that it is
-    /// not.
+    /// Whether it is unknown if delegation to a file share works, because the service's account may use
+    /// protocol transition but the computer account may not delegate. Microsoft's page on SQL Server says
+    /// that this is enough, and KB2602377 says that it is not.
     fn is_share_delegation_uncertain(&self, attempt: &DelegationAttempt<'_>, spn: &str) -> bool {
         let own = attempt.caller.network_account().filter(|own| *own != attempt.requester);
         let Some(own) = own.and_then(|own| self.find_account(&own)) else { return false };

@@ -4,7 +4,7 @@
 use super::connect::Connection;
 use super::delegate::DelegationAttempt;
 use super::fault::{ChainFault, FailureCause, MissingTicketReason, NoKerberosReason};
-use super::logon::Credential;
+use super::logon::SessionCredential;
 use crate::delegation::account::Account;
 use crate::delegation::forwarded_tgt::TgtWithheldReason;
 use crate::delegation::refusal::Refusal;
@@ -59,17 +59,17 @@ impl Connection<'_> {
     ) -> Option<FailureCause> {
         let hop = self.hop_index - 1;
         match attempt.credential {
-            Credential::Unusable(MissingTicketReason::CallerUsedNtlm(reason)) => {
+            SessionCredential::Unusable(MissingTicketReason::CallerUsedNtlm(reason)) => {
                 let makes_up_for_it = requester.is_trusted_to_auth()
                     || requester.allowed_to_delegate_to.is_empty() && self.is_delegation_allowed(requester);
                 (!makes_up_for_it)
-                    .then(|| FailureCause { hop, fault: ChainFault::NoKerberos(reason.clone()) })
+                    .then(|| FailureCause { hop_index: hop, fault: ChainFault::NoKerberos(reason.clone()) })
             }
-            Credential::ServiceTicket(_, withheld) if user_is_delegable => {
+            SessionCredential::ServiceTicket(_, withheld) if user_is_delegable => {
                 let is_useless = attempt.user_ticket.as_ref().is_ok_and(|ticket| !ticket.flags.forwardable);
                 (!self.route.client.credentials.asks_forwardable
                     && (is_useless || *withheld == Some(TgtWithheldReason::NotForwardable)))
-                .then_some(FailureCause { hop: 0, fault: ChainFault::TicketNotForwardable })
+                .then_some(FailureCause { hop_index: 0, fault: ChainFault::TicketNotForwardable })
             }
             _ => None,
         }
@@ -88,7 +88,7 @@ impl Connection<'_> {
         let mut causes = Vec::new();
         if own.is_trusted_for_delegation() && !is_allowed {
             match attempt.credential {
-                Credential::ServiceTicket(_, reason)
+                SessionCredential::ServiceTicket(_, reason)
                     if *reason != Some(TgtWithheldReason::NotForwardable) =>
                 {
                     let is_callers_choice = matches!(
@@ -96,7 +96,10 @@ impl Connection<'_> {
                         Some(TgtWithheldReason::NeverForwards | TgtWithheldReason::LevelBelowDelegate)
                     );
                     let fault = ChainFault::TgtWithheld { account: own.name.clone(), reason: *reason };
-                    causes.push(FailureCause { hop: self.hop_index - usize::from(is_callers_choice), fault });
+                    causes.push(FailureCause {
+                        hop_index: self.hop_index - usize::from(is_callers_choice),
+                        fault,
+                    });
                 }
                 // Once the earlier causes are repaired, the TGT arrives, so constrained delegation is not
                 // needed.

@@ -4,13 +4,13 @@ use std::net::IpAddr;
 
 use crate::model::call::{Call, CalledService, ProcessIdentity, computer_account, short_host_name};
 use crate::model::service_type::{
-    AcceptedProtocols, ServiceTypeRow, SpnHost, SpnSuffix, TicketDecryptionAccount,
+    AcceptedProtocols, ServiceTypeProperties, SpnHost, SpnSuffix, TicketDecryptionAccount,
 };
 use crate::second_hop::names::full_name;
 
 /// A service of a call chain, with the computer that it runs on and its account there.
 #[derive(Debug, Clone, Copy)]
-pub struct Endpoint<'a> {
+pub struct ServiceEndpoint<'a> {
     /// The service that is called.
     pub service: &'a CalledService,
     /// The computer that runs the service; for a clustered service, the owner node of its role.
@@ -21,10 +21,10 @@ pub struct Endpoint<'a> {
     pub dns_name: Option<&'a str>,
 }
 
-impl Endpoint<'_> {
+impl ServiceEndpoint<'_> {
     /// Returns the properties that all services of this type share.
-    pub fn type_info(&self) -> &'static ServiceTypeRow {
-        self.service.service_type.row()
+    pub fn type_info(&self) -> &'static ServiceTypeProperties {
+        self.service.service_type.properties()
     }
 
     /// Returns the fully qualified name of the service's computer or network name.
@@ -100,7 +100,7 @@ impl Endpoint<'_> {
         self.format_spn(&self.full_name(), false)
     }
 
-    /// The SPN that a call with CredSSP asks for (`chains:C-46`).
+    /// Returns the SPN that a caller requests for this service when it uses CredSSP (`chains:C-46`).
     pub(super) fn credssp_spn(&self, call: &Call) -> Option<String> {
         match self.type_info().credssp_spn_class {
             Some(class) => Some(format!("{class}/{}", self.spn_host(call)?)),

@@ -1,6 +1,6 @@
-//! Finds the chains that work with their roles on some nodes and not on others.
+//! Finds the call chains that stop working when a cluster role fails over to another node.
 
-use super::answer::MAX_SIMULATIONS;
+use super::answer::MAX_SIMULATIONS_PER_QUERY;
 use super::follow::simulate_chain;
 use super::outcome::CallChainOutcome;
 use super::route::{CallRoute, routes_through_services};
@@ -17,11 +17,12 @@ pub struct ChainRegression {
     /// The call chain that stopped working.
     pub route: CallRoute,
     /// The owner nodes of the chain's roles after the failover.
-    pub placement: RolePlacement,
-    /// The roles whose owner has changed, or all of the chain's roles if only a setting has. Never empty.
+    pub owners_after_failover: RolePlacement,
+    /// The cluster roles whose owner node has changed, or all roles of the call chain if only a setting has
+    /// changed. Never empty.
     pub moved_roles: Vec<GroupId>,
     /// The result of the call chain after the failover.
-    pub outcome: CallChainOutcome,
+    pub outcome_after_failover: CallChainOutcome,
 }
 
 impl ChainRegression {
@@ -37,19 +38,20 @@ impl ChainRegression {
         let moved = if placement == *before { route.roles() } else { moved.map(|(role, _)| *role).collect() };
         (!outcome.verdict.is_success()).then(|| ChainRegression {
             route: route.clone(),
-            placement,
+            owners_after_failover: placement,
             moved_roles: moved,
-            outcome,
+            outcome_after_failover: outcome,
         })
     }
 
-    /// Whether two regressions concern the same call chain and have the same result, ignoring which nodes own
-    /// the roles.
+    /// Whether two call chains that stopped working are the same chain and fail alike, ignoring which nodes
+    /// own the roles.
     pub fn is_same_regression(&self, other: &ChainRegression) -> bool {
         let calls = |change: &ChainRegression| {
             change.route.legs.iter().map(|leg| leg.call.index_in_file).collect::<Vec<_>>()
         };
-        self.outcome.equals_ignoring_nodes(&other.outcome) && calls(self) == calls(other)
+        self.outcome_after_failover.equals_ignoring_nodes(&other.outcome_after_failover)
+            && calls(self) == calls(other)
     }
 }
 
@@ -79,7 +81,7 @@ pub fn regressions_after_change(before: (&Estate, &World), after: (&Estate, &Wor
         let [earlier, later] = [before.1, after.1].map(|world| {
             RolePlacement(route.roles().into_iter().map(|role| (role, world.groups[role].owner)).collect())
         });
-        (is_online && works_in_placement(earlier_route, &earlier))
+        (is_online && chain_works_with_owners(earlier_route, &earlier))
             .then(|| ChainRegression::detect(route, &earlier, later))?
     };
     routes.iter().zip(earlier_routes.as_ref().unwrap_or(&routes)).filter_map(change).collect()
@@ -88,10 +90,10 @@ pub fn regressions_after_change(before: (&Estate, &World), after: (&Estate, &Wor
 /// Lists the distinct failures that working call chains would have if their roles ran on other possible
 /// owners. The returned flag is false if some chain has too many combinations of owners to try.
 pub fn regressions_on_other_owners(estate: &Estate) -> (Vec<ChainRegression>, bool) {
-    let (mut changes, mut is_complete, mut budget) = (Vec::new(), true, MAX_SIMULATIONS);
+    let (mut changes, mut is_complete, mut budget) = (Vec::new(), true, MAX_SIMULATIONS_PER_QUERY);
     for route in routes_through_services(estate, |service| service.role.is_some()) {
         let stated = RolePlacement::from_stated_owners(estate, &route.roles());
-        if !works_in_placement(&route, &stated) {
+        if !chain_works_with_owners(&route, &stated) {
             continue;
         }
         let placements = RolePlacement::all_for_roles(estate, &route.roles(), budget).unwrap_or_default();
@@ -109,6 +111,6 @@ pub fn regressions_on_other_owners(estate: &Estate) -> (Vec<ChainRegression>, bo
     (changes, is_complete)
 }
 
-fn works_in_placement(route: &CallRoute, placement: &RolePlacement) -> bool {
+fn chain_works_with_owners(route: &CallRoute, placement: &RolePlacement) -> bool {
     simulate_chain(route, placement, KdcMode::Windows).verdict.is_success()
 }

@@ -7,9 +7,9 @@ use crate::delegation::refusal::Refusal;
 /// A fault in a call chain, with the hop at which it must be repaired.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FailureCause {
-    /// The index of the hop, from 0.
-    pub hop: usize,
-    /// The problem at that hop.
+    /// The index of the call in the chain at which the fault must be repaired, from 0.
+    pub hop_index: usize,
+    /// The problem at this call of the chain that keeps the user's identity from being passed on.
     pub fault: ChainFault,
 }
 
@@ -46,7 +46,8 @@ pub enum ChainFault {
     InProtectedUsers { account: String },
     /// `account` is disabled.
     AccountDisabled { account: String },
-    /// `account` may not read the groups of `user`.
+    /// `account` may not read the group memberships of `user` in Active Directory, as protocol transition
+    /// requires.
     UserGroupsUnreadable { account: String, user: String },
     /// `account` has no SPN, so it cannot delegate.
     AccountWithoutSpn { account: String },
@@ -54,7 +55,7 @@ pub enum ChainFault {
     NoDomainIdentity,
     /// Kerberos delegation does not work between these two types of service.
     DelegationUnsupported,
-    /// CredSSP needs a password, and the calling service has none of its caller.
+    /// CredSSP needs the user's password, and the calling service did not receive it.
     NoPasswordForCredSsp,
     /// The calling service does not impersonate by default, so the target sees the service's account instead
     /// of the user.
@@ -62,7 +63,7 @@ pub enum ChainFault {
     /// A clustered share is called by the name of a node, under which it does not exist.
     ShareCalledByNodeName,
     /// The result of the call cannot be determined.
-    Uncertain(UnknownOutcomeReason),
+    OutcomeUnknown(UnknownOutcomeReason),
     /// The domain controller refuses the ticket for a reason that no other variant covers.
     OtherKdcRefusal(Refusal),
 }
@@ -80,7 +81,7 @@ pub enum NoKerberosReason {
     CallerOffersOnlyNtlm,
     /// The service accepts only NTLM.
     ServiceAcceptsOnlyNtlm,
-    /// The service runs as LocalService or a local user, and has no key.
+    /// The service runs as LocalService or a local user, so it has no Kerberos key in the domain.
     ServiceHasNoKey,
 }
 
@@ -88,11 +89,11 @@ pub enum NoKerberosReason {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum NtlmBlocker {
     /// The caller offers only Kerberos.
-    Caller,
+    KerberosOnlyCaller,
     /// The service accepts only Kerberos.
-    Service,
+    KerberosOnlyService,
     /// The domain blocks NTLM.
-    Domain,
+    DomainPolicy,
     /// The user is in Protected Users.
     ProtectedUser,
 }
@@ -102,12 +103,12 @@ pub enum NtlmBlocker {
 pub enum MissingTicketReason {
     /// The caller logged on with NTLM.
     CallerUsedNtlm(NoKerberosReason),
-    /// The call came from the same computer.
+    /// The service has no Kerberos ticket of its caller, because the call came from the same computer.
     LocalCall,
     /// The caller logged on with a form, a certificate or a token.
     NoWindowsLogon,
-    /// The caller's ticket was issued for the service's account, but the computer account has to delegate and
-    /// cannot use that ticket.
+    /// The caller's Kerberos ticket was issued for the service's account. But the computer account is the one
+    /// that must delegate, and it cannot use that ticket.
     IssuedForOtherAccount,
 }
 
@@ -132,7 +133,7 @@ pub enum UnknownOutcomeReason {
 }
 
 impl ChainFault {
-    /// Returns the ids of the rules that describe the fault.
+    /// Returns the ids of the documented Windows behaviors behind the fault, such as `chains:C-04`.
     pub fn rules(&self) -> &'static [&'static str] {
         match self {
             ChainFault::NoKerberos(NoKerberosReason::SpnNotRegistered) => &["chains:C-01", "delegation:D-30"],
@@ -164,10 +165,10 @@ impl ChainFault {
             ChainFault::NoPasswordForCredSsp => &["chains:C-45"],
             ChainFault::ShareCalledByNodeName => &["chains:C-23"],
             ChainFault::ServiceDoesNotImpersonate => &["chains:C-03", "chains:C-16"],
-            ChainFault::Uncertain(UnknownOutcomeReason::UndocumentedDelegation) => &["chains:C-44"],
-            ChainFault::Uncertain(UnknownOutcomeReason::KernelModeWithDomainAccount) => &["chains:C-12"],
-            ChainFault::Uncertain(UnknownOutcomeReason::ConflictingFileShareDocs) => &["chains:C-21"],
-            ChainFault::Uncertain(_) => &["chains:C-02"],
+            ChainFault::OutcomeUnknown(UnknownOutcomeReason::UndocumentedDelegation) => &["chains:C-44"],
+            ChainFault::OutcomeUnknown(UnknownOutcomeReason::KernelModeWithDomainAccount) => &["chains:C-12"],
+            ChainFault::OutcomeUnknown(UnknownOutcomeReason::ConflictingFileShareDocs) => &["chains:C-21"],
+            ChainFault::OutcomeUnknown(_) => &["chains:C-02"],
             ChainFault::OtherKdcRefusal(refusal) => refusal.rules,
         }
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::assumption::ChainAssumption;
 use super::connect::{CallFailure, Connection};
 use super::fault::{ChainFault, FailureCause};
-use super::logon::{Credential, Logon, Principal};
+use super::logon::{Logon, Principal, SessionCredential};
 use super::message;
 use super::outcome::{CallChainOutcome, ChainVerdict};
 use super::route::CallRoute;
@@ -21,7 +21,7 @@ pub fn simulate_chain(route: &CallRoute, placement: &RolePlacement, mode: KdcMod
     for index in 0..route.legs.len() {
         let mut connection = Connection::new(route, placement, mode, index);
         state = state.and_then(|logon| connection.open(logon).map_err(|failure| (index, failure)));
-        hops.push(connection.finish(&mut assumptions));
+        hops.push(connection.into_hop_outcome(&mut assumptions));
     }
     let (verdict, ends_at, causes) = match state {
         Ok(logon) => (
@@ -32,7 +32,7 @@ pub fn simulate_chain(route: &CallRoute, placement: &RolePlacement, mode: KdcMod
         Err((index, failure)) => (failure.verdict, Some(index), failure.causes),
     };
     for cause in &causes {
-        let rules = &mut hops[cause.hop].rule_ids;
+        let rules = &mut hops[cause.hop_index].rule_ids;
         rules.extend(cause.fault.rules());
         rules.sort_unstable();
         rules.dedup();
@@ -54,20 +54,23 @@ fn client_logon(route: &CallRoute) -> Logon {
     let client = &route.client;
     Logon {
         principal: Principal::from_identity(route, &client.user, &client.computer, ChainVerdict::AsUser),
-        credential: Credential::Password(client.credentials.clone()),
+        credential: SessionCredential::Password(client.credentials.clone()),
         may_impersonate: true,
     }
 }
 
-/// Reports a service that calls under its own account only because it does not impersonate by default. One
-/// that the estate configures that way is not reported.
+/// Returns a failure cause for a service that calls under its own account only because its type does not
+/// impersonate by default. A service that the estate configures that way is no cause.
 fn missing_impersonation_causes(route: &CallRoute, verdict: ChainVerdict) -> Vec<FailureCause> {
     let drops_by_default = |hop: &usize| {
         route.legs[*hop].call.calling_account.is_none()
-            && !route.legs[hop - 1].service.service_type.row().impersonates_caller
+            && !route.legs[hop - 1].service.service_type.properties().impersonates_caller
     };
-    let hop = (1..route.legs.len()).find(drops_by_default).filter(|_| verdict == ChainVerdict::AsService);
-    Vec::from_iter(hop.map(|hop| FailureCause { hop, fault: ChainFault::ServiceDoesNotImpersonate }))
+    let hop =
+        (1..route.legs.len()).find(drops_by_default).filter(|_| verdict == ChainVerdict::AsServiceAccount);
+    Vec::from_iter(
+        hop.map(|hop| FailureCause { hop_index: hop, fault: ChainFault::ServiceDoesNotImpersonate }),
+    )
 }
 
 fn domain_assumptions(route: &CallRoute) -> BTreeSet<ChainAssumption> {

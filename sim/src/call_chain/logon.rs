@@ -14,7 +14,7 @@ use crate::model::call::{ProcessIdentity, computer_account};
 #[derive(Debug, Clone)]
 pub(super) struct Logon {
     pub(super) principal: Principal,
-    pub(super) credential: Credential,
+    pub(super) credential: SessionCredential,
     /// Whether the service may impersonate the user. It may not if the client allows only identification
     /// (`delegation:D-52`).
     pub(super) may_impersonate: bool,
@@ -23,12 +23,13 @@ pub(super) struct Logon {
 /// The account of a logon session.
 #[derive(Debug, Clone)]
 pub(super) struct Principal {
-    /// The verdict of the call chain if this account reaches its last service.
+    /// The overall result that the call chain has if its last service sees this account, such as "as the
+    /// user".
     pub(super) verdict_at_last_service: ChainVerdict,
     pub(super) account: PrincipalAccount,
     /// The account name that other computers see.
     pub(super) name: String,
-    /// The account name that services on the same computer see, if it differs.
+    /// The account name that services on the same computer see, if it differs from the name on the network.
     pub(super) local_name: Option<String>,
 }
 
@@ -47,14 +48,14 @@ pub(super) enum PrincipalAccount {
 
 /// The credentials that a logon session holds for further calls.
 #[derive(Debug, Clone)]
-pub(super) enum Credential {
+pub(super) enum SessionCredential {
     /// The password or key of the account, with the settings of the program that uses it.
     Password(hop::ClientSettings),
     /// A ticket-granting ticket (TGT) that the caller forwarded.
     ForwardedTgt(Ticket),
     /// The caller's ticket for this service, and the reason why no TGT came with it.
     ServiceTicket(Ticket, Option<TgtWithheldReason>),
-    /// The session has no credentials that a domain controller accepts. The field says why.
+    /// The logon session has no credentials that a domain controller accepts, for the given reason.
     Unusable(MissingTicketReason),
 }
 
@@ -66,16 +67,16 @@ impl Logon {
             _ => "",
         };
         Logon {
-            credential: Credential::Password(hop::ClientSettings::new(account)),
+            credential: SessionCredential::Password(hop::ClientSettings::new(account)),
             principal,
             may_impersonate: true,
         }
     }
 
     /// Creates the logon session of the same account at the next service, which holds `credential`.
-    pub(super) fn at_next_service(&self, credential: Credential) -> Logon {
+    pub(super) fn at_next_service(&self, credential: SessionCredential) -> Logon {
         let may_impersonate = match &self.credential {
-            Credential::Password(client) => client.level >= hop::ImpersonationLevel::Impersonate,
+            SessionCredential::Password(client) => client.level >= hop::ImpersonationLevel::Impersonate,
             _ => true,
         };
         Logon {

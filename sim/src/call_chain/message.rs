@@ -1,4 +1,4 @@
-//! Chooses the error message that people see, from the table of service types.
+//! Chooses the error message that users see for a failing call chain, from the table of service types.
 
 use super::fault::{ChainFault, NoKerberosReason, NtlmBlocker};
 use super::outcome::{CallChainOutcome, ChainVerdict, HopProtocol};
@@ -27,20 +27,22 @@ pub(super) fn error_message(
     );
     let message = match (outcome.verdict, last) {
         (ChainVerdict::Anonymous, _) => messages.anonymous_logon_message,
-        (ChainVerdict::AsService, _) => messages.no_permission_message,
+        (ChainVerdict::AsServiceAccount, _) => messages.no_permission_message,
         (ChainVerdict::Refused, ChainFault::ShareCalledByNodeName) => SHARE_NOT_FOUND_MESSAGE,
         (ChainVerdict::Refused, ChainFault::WrongDecryptionKey { .. }) => messages.wrong_ticket_key_message,
         (ChainVerdict::Refused, _) if has_no_spn && outcome.hops[hop].protocol == HopProtocol::CredSsp => {
             CREDSSP_WITHOUT_SPN_MESSAGE
         }
-        (ChainVerdict::Refused, ChainFault::NtlmBarred(NtlmBlocker::Caller)) if has_no_spn && hop == 0 => {
+        (ChainVerdict::Refused, ChainFault::NtlmBarred(NtlmBlocker::KerberosOnlyCaller))
+            if has_no_spn && hop == 0 =>
+        {
             UNKNOWN_SPN_MESSAGE
         }
         (ChainVerdict::Refused, ChainFault::NtlmBarred(_)) => messages.ntlm_refused_message,
         (ChainVerdict::Refused, _) => messages.other_refusal_message,
         _ => return None,
     };
-    let caller = hop.checked_sub(1).map(|before| route.legs[before].service.service_type.row());
+    let caller = hop.checked_sub(1).map(|before| route.legs[before].service.service_type.properties());
     let reports = caller.filter(|row| outcome.verdict == ChainVerdict::Anonymous || !row.falls_back_to_ntlm);
     let report = reports.and_then(|row| {
         row.delegation_failure_messages

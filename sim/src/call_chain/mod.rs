@@ -1,9 +1,9 @@
 //! Chains of calls: follows a user's credentials from a client through any number of services.
 //!
 //! [`evaluate_chains`] is the entry point. It simulates each [`CallRoute`] of an estate with
-//! [`simulate_chain`], in each placement of its roles. It searches for [`Fix`]es by changing the route and
-//! simulating it again. [`crate::delegation`] performs the Kerberos and NTLM exchanges. The only text that
-//! this module produces is the error messages of other programs.
+//! [`simulate_chain`], in each placement of its roles. It searches for [`CallChainFix`]es by changing the
+//! route and simulating it again. [`crate::delegation`] performs the Kerberos and NTLM exchanges. The only
+//! text that this module produces is the error messages of other programs.
 
 mod accounts;
 mod answer;
@@ -25,10 +25,10 @@ mod repair;
 mod route;
 
 pub use accounts::directory_with_defaults;
-pub use answer::{ChainAnswer, ChainQuery, MAX_FIX_SEARCHES, MAX_SIMULATIONS, evaluate_chains};
+pub use answer::{ChainAnswer, ChainQuery, MAX_FIX_SEARCHES, MAX_SIMULATIONS_PER_QUERY, evaluate_chains};
 pub use assumption::ChainAssumption;
 pub use change::{AccountChange, CallChange, ClientChange, RouteChange, ServiceChange};
-pub use endpoint::Endpoint;
+pub use endpoint::ServiceEndpoint;
 pub use failover::{
     ChainRegression, regressions_after_change, regressions_after_failover, regressions_on_other_owners,
 };
@@ -38,5 +38,5 @@ pub use fault::{
 pub use follow::simulate_chain;
 pub use outcome::{CallChainOutcome, ChainVerdict, HopOutcome, HopProtocol};
 pub use remedies::FixApproach;
-pub use repair::Fix;
+pub use repair::CallChainFix;
 pub use route::{CallRoute, RouteLeg, all_routes};

@@ -8,11 +8,11 @@ use crate::delegation::step::HopStep;
 /// The overall result of a call chain: which kind of account its last service sees, if any.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum ChainVerdict {
-    /// The last service sees the client's user.
+    /// The last service in the call chain sees the user who is logged on at the client.
     AsUser,
     /// The last service sees the service account or computer account of an earlier service.
-    AsService,
-    /// The last service sees a login that is stored somewhere in the chain.
+    AsServiceAccount,
+    /// The last service sees a fixed login that an earlier service has stored, instead of the user.
     AsStoredLogin,
     /// The result is unknown, because no known documentation covers the case or the estate lacks a fact.
     Unknown,
@@ -27,7 +27,7 @@ impl ChainVerdict {
     pub fn name(self) -> &'static str {
         match self {
             ChainVerdict::AsUser => "as-user",
-            ChainVerdict::AsService => "as-service",
+            ChainVerdict::AsServiceAccount => "as-service",
             ChainVerdict::AsStoredLogin => "as-stored-login",
             ChainVerdict::Unknown => "unknown",
             ChainVerdict::Anonymous => "anonymous",
@@ -106,10 +106,11 @@ pub struct CallChainOutcome {
     /// The reasons why the user's identity does not reach the last service, in the order in which to repair
     /// them. Empty if the chain works as the estate intends.
     pub failure_causes: Vec<FailureCause>,
-    /// The error message that users see. If a service's account reaches the end, they see it only if that
-    /// account lacks permission.
+    /// The error message that users see. If the last service sees a service account instead of the user, the
+    /// message appears only if that account lacks permission.
     pub error_message: Option<String>,
-    /// The assumed defaults that decide the result.
+    /// The default values that were assumed for facts missing from the estate, and that decide the call
+    /// chain's result.
     pub assumptions: Vec<ChainAssumption>,
 }
 
@@ -119,9 +120,9 @@ impl CallChainOutcome {
         self.stopped_at_hop.filter(|_| self.verdict.is_broken())
     }
 
-    /// The first hop to repair in a broken chain.
+    /// Returns the index of the first call whose configuration must be repaired in a broken call chain.
     pub fn first_hop_to_repair(&self) -> Option<usize> {
-        self.failure_causes.first().map(|cause| cause.hop).filter(|_| self.verdict.is_broken())
+        self.failure_causes.first().map(|cause| cause.hop_index).filter(|_| self.verdict.is_broken())
     }
 
     /// The account or login that the last service sees.
@@ -129,7 +130,7 @@ impl CallChainOutcome {
         self.hops.last()?.authenticated_account.as_deref()
     }
 
-    /// Whether a service holds a TGT of its caller and uses it.
+    /// Whether any service in the call chain uses a ticket-granting ticket (TGT) that its caller forwarded.
     pub fn uses_forwarded_tgt(&self) -> bool {
         self.hops.iter().any(|hop| hop.delegation_mechanism == Some(Mechanism::ForwardedTgt))
     }

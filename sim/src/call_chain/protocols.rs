@@ -3,7 +3,7 @@
 use super::assumption::ChainAssumption;
 use super::connect::{CallFailure, Connection};
 use super::fault::{ChainFault, MissingTicketReason, NoKerberosReason, NtlmBlocker, UnknownOutcomeReason};
-use super::logon::{Credential, Logon};
+use super::logon::{Logon, SessionCredential};
 use super::outcome::{ChainVerdict, HopProtocol};
 use crate::delegation::directory::SpnOwner;
 use crate::delegation::forwarded_tgt::{TgtForwarding, TgtWithheldReason};
@@ -17,7 +17,7 @@ use crate::model::service_type::{AcceptedProtocols, SpnHost};
 
 impl Connection<'_> {
     /// Returns the host name of the call, if it is neither an IP address nor the target's own name.
-    fn called_alias(&self) -> Option<String> {
+    fn called_host_alias(&self) -> Option<String> {
         let is_own_name = |host: &str| {
             [self.target.computer, &self.target.service.host, "localhost"]
                 .iter()
@@ -30,7 +30,7 @@ impl Connection<'_> {
     /// the caller's service ticket (KB2005838).
     pub(super) fn log_on_locally(&mut self, logon: &Logon) -> Logon {
         let host = self.target.called_host(self.call);
-        self.assumptions.extend(self.called_alias().map(ChainAssumption::LoopbackAllowed));
+        self.assumptions.extend(self.called_host_alias().map(ChainAssumption::LoopbackAllowed));
         let name = logon.principal.name.as_str();
         self.auth_exchanges.record_success(
             StepKind::BackLocal,
@@ -40,14 +40,14 @@ impl Connection<'_> {
         (self.outcome.spn, self.outcome.protocol) = (None, HopProtocol::Ntlm);
         logon.at_next_service(match &logon.credential {
             // From here on the service's own libraries decide about forwarding, not the client program.
-            Credential::Password(client) => Credential::Password(hop::ClientSettings {
+            SessionCredential::Password(client) => SessionCredential::Password(hop::ClientSettings {
                 tgt_forwarding: TgtForwarding::IfTrusted,
                 level: hop::ImpersonationLevel::Delegate,
                 ..client.clone()
             }),
-            Credential::ForwardedTgt(tgt) => Credential::ForwardedTgt(tgt.clone()),
-            Credential::ServiceTicket(..) | Credential::Unusable(_) => {
-                Credential::Unusable(MissingTicketReason::LocalCall)
+            SessionCredential::ForwardedTgt(tgt) => SessionCredential::ForwardedTgt(tgt.clone()),
+            SessionCredential::ServiceTicket(..) | SessionCredential::Unusable(_) => {
+                SessionCredential::Unusable(MissingTicketReason::LocalCall)
             }
         })
     }
@@ -56,7 +56,7 @@ impl Connection<'_> {
         &mut self,
         account: &str,
         client: &hop::ClientSettings,
-    ) -> Result<Credential, CallFailure> {
+    ) -> Result<SessionCredential, CallFailure> {
         let spn = match self.kerberos_spn() {
             Ok(spn) => spn,
             Err(reason) => return self.log_on_with_ntlm(account, reason),
@@ -83,11 +83,11 @@ impl Connection<'_> {
         &mut self,
         account: &str,
         reason: NoKerberosReason,
-    ) -> Result<Credential, CallFailure> {
+    ) -> Result<SessionCredential, CallFailure> {
         let is_protected = self.find_account(account).is_some_and(|account| account.protected);
         let bar = self.ntlm_blocker().or(is_protected.then_some(NtlmBlocker::ProtectedUser));
         let host = self.target.called_host(self.call);
-        if !matches!(bar, Some(NtlmBlocker::Caller | NtlmBlocker::Service)) {
+        if !matches!(bar, Some(NtlmBlocker::KerberosOnlyCaller | NtlmBlocker::KerberosOnlyService)) {
             self.outcome.protocol = HopProtocol::Ntlm;
             // `bar` already tells whether it succeeds; the exchange is recorded for the trace.
             self.auth_exchanges.log_on_with_ntlm(account, &host, &["delegation:D-40"]).ok();
@@ -105,7 +105,7 @@ impl Connection<'_> {
             self.assumptions.push(ChainAssumption::InWinRmTrustedHosts(host));
         }
         self.outcome.rule_ids.extend(ChainFault::NoKerberos(reason.clone()).rules());
-        Ok(Credential::Unusable(MissingTicketReason::CallerUsedNtlm(reason)))
+        Ok(SessionCredential::Unusable(MissingTicketReason::CallerUsedNtlm(reason)))
     }
 
     /// Logs on with CredSSP, which authenticates the server and then sends it the password (`chains:C-45`,
@@ -113,13 +113,13 @@ impl Connection<'_> {
     pub(super) fn log_on_with_credssp(
         &mut self,
         account: &str,
-        credential: &Credential,
-    ) -> Result<Credential, CallFailure> {
+        credential: &SessionCredential,
+    ) -> Result<SessionCredential, CallFailure> {
         self.outcome.protocol = HopProtocol::CredSsp;
         self.outcome.spn = self.target.credssp_spn(self.call);
         self.outcome.rule_ids.extend(["chains:C-45", "chains:C-46"]);
         self.assumptions.push(ChainAssumption::CredSspEnabled(self.target.service.name.clone()));
-        let Credential::Password(client) = credential else {
+        let SessionCredential::Password(client) = credential else {
             return Err(self.failure_from_fault(ChainFault::NoPasswordForCredSsp));
         };
         if self.find_account(account).is_some_and(|account| account.protected) {
@@ -134,7 +134,7 @@ impl Connection<'_> {
         }
         let authenticated = self.log_on_with_password(account, &server_only);
         self.outcome.protocol = HopProtocol::CredSsp;
-        authenticated.map(|_| Credential::Password(hop::ClientSettings::new(account)))
+        authenticated.map(|_| SessionCredential::Password(hop::ClientSettings::new(account)))
     }
 
     /// Presents a service ticket to the target of the call.
@@ -167,9 +167,9 @@ impl Connection<'_> {
         tgt: &Ticket,
         ticket: Ticket,
         client: &hop::ClientSettings,
-    ) -> Credential {
+    ) -> SessionCredential {
         if let Some(reason) = TgtWithheldReason::for_request(client, tgt, &ticket) {
-            return Credential::ServiceTicket(ticket, Some(reason));
+            return SessionCredential::ServiceTicket(ticket, Some(reason));
         }
         if self.caller.is_none() && client.tgt_forwarding == TgtForwarding::IfTrusted {
             self.assumptions.push(ChainAssumption::ForwardsTgt(self.route.client.name.clone()));
@@ -178,8 +178,8 @@ impl Connection<'_> {
             .rule_ids
             .extend((client.tgt_forwarding == TgtForwarding::Always).then_some("chains:C-52"));
         match self.auth_exchanges.request_forwarded_tgt(tgt) {
-            Ok(forwarded) => Credential::ForwardedTgt(forwarded),
-            Err(_) => Credential::ServiceTicket(ticket, Some(TgtWithheldReason::NotForwardable)),
+            Ok(forwarded) => SessionCredential::ForwardedTgt(forwarded),
+            Err(_) => SessionCredential::ServiceTicket(ticket, Some(TgtWithheldReason::NotForwardable)),
         }
     }
 
@@ -199,7 +199,7 @@ impl Connection<'_> {
         let key = self.target.decrypting_account().ok_or(NoKerberosReason::ServiceHasNoKey)?;
         self.outcome.rule_ids.extend(self.call.cname_target.as_ref().map(|_| "chains:C-11"));
         if self.call.cname_target.is_none() && self.target.type_info().spn_host != SpnHost::AsTyped {
-            self.assumptions.extend(self.called_alias().map(ChainAssumption::AliasIsNoCname));
+            self.assumptions.extend(self.called_host_alias().map(ChainAssumption::AliasIsNoCname));
         }
         if self.spn_problem(&spn).is_some() {
             self.assume_for_unlisted_account(&key, ChainAssumption::OnlyDefaultSpns);
@@ -225,11 +225,11 @@ impl Connection<'_> {
 
     pub(super) fn ntlm_blocker(&self) -> Option<NtlmBlocker> {
         if self.offered_protocol() == Authentication::Kerberos {
-            Some(NtlmBlocker::Caller)
+            Some(NtlmBlocker::KerberosOnlyCaller)
         } else if self.target.accepted_protocols() == AcceptedProtocols::Kerberos {
-            Some(NtlmBlocker::Service)
+            Some(NtlmBlocker::KerberosOnlyService)
         } else {
-            (self.route.domain_policy.ntlm == NtlmPolicy::Blocked).then_some(NtlmBlocker::Domain)
+            (self.route.domain_policy.ntlm == NtlmPolicy::Blocked).then_some(NtlmBlocker::DomainPolicy)
         }
     }
 

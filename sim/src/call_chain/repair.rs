@@ -16,30 +16,31 @@ use crate::second_hop::placement::RolePlacement;
 
 /// A set of changes that makes a call chain work, verified by simulation.
 #[derive(Debug, Clone)]
-pub struct Fix {
-    /// The least safe strategy among the fix's changes.
+pub struct CallChainFix {
+    /// The kind of fix, such as moving an SPN. If its changes are of several kinds, the least safe one.
     pub approach: FixApproach,
-    /// The changes, in the order in which to make them.
+    /// The configuration changes that make up the fix, in the order in which to make them.
     pub changes: Vec<RouteChange>,
     /// The call chain with the changes applied.
     pub fixed_route: CallRoute,
-    /// The simulated result after the changes.
-    pub outcome: CallChainOutcome,
-    /// The other call chains that work now but would fail after the changes, each as the names on its path.
+    /// The simulated result of the call chain after the fix.
+    pub outcome_after_fix: CallChainOutcome,
+    /// The other call chains that work now but would fail after the fix, each as the names of its client and
+    /// services.
     pub newly_broken_chains: Vec<Vec<String>>,
 }
 
-/// A call chain that works, with the owner nodes of its roles for which it does.
-pub(super) type WorkingChain<'a> = (&'a CallRoute, &'a RolePlacement);
+/// A working call chain, with the assignment of its cluster roles to owner nodes under which it works.
+pub(super) type WorkingRouteAndPlacement<'a> = (&'a CallRoute, &'a RolePlacement);
 
 /// Finds the fixes for a call chain, safest first. Each works for all `placements` (assignments of roles to
 /// owner nodes), and reports its outcome for the first of them.
 pub(super) fn find_fixes(
     route: &CallRoute,
     placements: &[&RolePlacement],
-    working: &[WorkingChain<'_>],
+    working: &[WorkingRouteAndPlacement<'_>],
     mode: KdcMode,
-) -> Vec<Fix> {
+) -> Vec<CallChainFix> {
     let wants_user = simulate_chain(route, placements[0], mode).verdict.is_success();
     let mut search = FixSearch {
         role_placements: placements,
@@ -51,7 +52,7 @@ pub(super) fn find_fixes(
     for (approach, draft) in std::mem::take(&mut search.drafts_by_skipped_approach) {
         drafts.extend(search.complete_draft(draft, Some(approach)));
     }
-    let mut all: Vec<Fix> = Vec::new();
+    let mut all: Vec<CallChainFix> = Vec::new();
     for draft in drafts {
         let DraftFix { remedies, changes, route } = search.remove_redundant_remedies(route, draft);
         if !all.iter().any(|known| known.changes.iter().all(|change| changes.contains(change))) {
@@ -59,11 +60,18 @@ pub(super) fn find_fixes(
                 remedies.iter().map(|remedy| remedy.approach).max().unwrap_or(FixApproach::CorrectSettings);
             let (outcome, breaks) =
                 (simulate_chain(&route, placements[0], mode), chains_broken_by(&changes, working, mode));
-            all.push(Fix { approach, changes, fixed_route: route, outcome, newly_broken_chains: breaks });
+            all.push(CallChainFix {
+                approach,
+                changes,
+                fixed_route: route,
+                outcome_after_fix: outcome,
+                newly_broken_chains: breaks,
+            });
         }
     }
-    let renames =
-        |fix: &Fix| fix.changes.iter().any(|change| changes_users_host_name(route, placements[0], change));
+    let renames = |fix: &CallChainFix| {
+        fix.changes.iter().any(|change| changes_client_facing_host(route, placements[0], change))
+    };
     all.sort_by_key(|fix| {
         (fix.approach.weakens_security(), !fix.newly_broken_chains.is_empty(), renames(fix), fix.approach)
     });
@@ -72,17 +80,18 @@ pub(super) fn find_fixes(
 
 /// Whether a change makes users connect to another host name. Replacing an IP address does not count, because
 /// an address never gets a ticket.
-fn changes_users_host_name(route: &CallRoute, placement: &RolePlacement, change: &RouteChange) -> bool {
+fn changes_client_facing_host(route: &CallRoute, placement: &RolePlacement, change: &RouteChange) -> bool {
     let call = &route.legs[0].call;
     matches!(change, RouteChange::Call(position, CallChange::UseHost(_)) if *position == call.index_in_file)
         && route.endpoint(0, placement).requested_spn(call).is_some()
 }
 
-/// A partial fix: the remedies applied so far, and the resulting call chain.
+/// A partial fix for a call chain: the remedies (sets of configuration changes) applied so far, and the
+/// changed chain.
 #[derive(Clone)]
 struct DraftFix {
     remedies: Vec<CandidateRemedy>,
-    /// The changes of all remedies, each once.
+    /// The configuration changes of all remedies in the partial fix, without duplicates.
     changes: Vec<RouteChange>,
     route: CallRoute,
 }
@@ -92,8 +101,8 @@ impl DraftFix {
         DraftFix { remedies: Vec::new(), changes: Vec::new(), route: route.clone() }
     }
 
-    /// Applies the new changes of a remedy. Returns `None` if there are none or one undoes an earlier change,
-    /// because the search would then loop.
+    /// Returns the partial fix extended by the new changes of a remedy. Returns `None` if there are none or
+    /// one undoes an earlier change, because the search would then loop.
     fn with_remedy(mut self, remedy: &CandidateRemedy) -> Option<DraftFix> {
         let before = self.changes.len();
         for change in &remedy.changes {
@@ -116,8 +125,8 @@ struct FixSearch<'a> {
     /// Whether the chain already works under a service's account, so that the goal is to pass on the user's
     /// identity.
     requires_user_identity: bool,
-    /// For each fix strategy that the search passed over while it built the safest fix, a partial fix that
-    /// uses this strategy as early as possible.
+    /// The starting points for alternative fixes: for each kind of remedy that the safest fix did not choose,
+    /// a partial fix that uses it as early as possible.
     drafts_by_skipped_approach: BTreeMap<FixApproach, DraftFix>,
 }
 
@@ -158,8 +167,9 @@ impl FixSearch<'_> {
         }
     }
 
-    /// Removes each remedy that does not affect the result. The changes of one remedy stay together, because
-    /// some serve callers that are not on this route.
+    /// Removes from a fix each remedy (a set of changes for one cause) without which the call chain works
+    /// too. A remedy is kept or removed as a whole, because some of its changes serve callers outside this
+    /// chain.
     fn remove_redundant_remedies(&self, original: &CallRoute, mut draft: DraftFix) -> DraftFix {
         loop {
             let outcome = |placement: &&RolePlacement| simulate_chain(&draft.route, placement, self.kdc_mode);
@@ -188,18 +198,21 @@ impl FixSearch<'_> {
 
 fn chains_broken_by(
     changes: &[RouteChange],
-    working: &[WorkingChain<'_>],
+    working: &[WorkingRouteAndPlacement<'_>],
     mode: KdcMode,
 ) -> Vec<Vec<String>> {
-    let breaks = |(route, placement): &&WorkingChain<'_>| {
+    let breaks = |(route, placement): &&WorkingRouteAndPlacement<'_>| {
         changes.iter().any(|change| change.affects_route(route)) && {
             let mut changed = (*route).clone();
             changes.iter().for_each(|change| change.apply(&mut changed));
             !simulate_chain(&changed, placement, mode).verdict.is_success()
         }
     };
-    let mut paths: Vec<Vec<String>> =
-        working.iter().filter(breaks).map(|(route, _)| route.path().map(str::to_owned).collect()).collect();
+    let mut paths: Vec<Vec<String>> = working
+        .iter()
+        .filter(breaks)
+        .map(|(route, _)| route.client_and_service_names().map(str::to_owned).collect())
+        .collect();
     paths.dedup();
     paths
 }

@@ -1,10 +1,11 @@
-//! Lists the paths of calls in an estate, each with all that is needed to simulate it.
+//! Lists an estate's call chains, each from a client through services that call one another, with all data
+//! needed to simulate it.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::accounts::AccountIndex;
-use super::endpoint::Endpoint;
+use super::endpoint::ServiceEndpoint;
 use crate::delegation::account::Account;
 use crate::delegation::directory::Directory;
 use crate::delegation::policy::DomainPolicy;
@@ -33,13 +34,14 @@ pub struct CallRoute {
 /// One call of a chain, with the service that it goes to.
 #[derive(Debug, Clone)]
 pub struct RouteLeg {
-    /// The settings of the call.
+    /// The settings of this call to a service, as the estate states them.
     pub call: Call,
     /// The service that is called.
     pub service: CalledService,
 }
 
-/// The domain and node names, and the account facts, that all call chains of an estate share.
+/// The data that all call chains of an estate share: the names of the domain and the nodes, and which
+/// accounts and SPNs the estate lists.
 #[derive(Debug)]
 pub(super) struct RouteContext {
     pub(super) dns_domain: Option<String>,
@@ -49,7 +51,7 @@ pub(super) struct RouteContext {
     listed_accounts: BTreeSet<String>,
     /// The accounts whose SPNs the estate lists, in lowercase.
     accounts_with_stated_spns: BTreeSet<String>,
-    /// Whether an import could not read some accounts.
+    /// Whether the import from Active Directory could not read some accounts.
     pub(super) directory_is_partial: bool,
 }
 
@@ -84,7 +86,7 @@ impl RouteContext {
 
 impl CallRoute {
     /// Iterates over the names of the client and the services, in call order.
-    pub fn path(&self) -> impl Iterator<Item = &str> {
+    pub fn client_and_service_names(&self) -> impl Iterator<Item = &str> {
         let services = self.legs.iter().map(|leg| leg.service.name.as_str());
         std::iter::once(self.client.name.as_str()).chain(services)
     }
@@ -101,10 +103,10 @@ impl CallRoute {
     }
 
     /// Returns the service that a call goes to, on the node that `placement` assigns to its role.
-    pub fn endpoint(&self, hop: usize, placement: &RolePlacement) -> Endpoint<'_> {
+    pub fn endpoint(&self, hop: usize, placement: &RolePlacement) -> ServiceEndpoint<'_> {
         let service = &self.legs[hop].service;
         let node = service.role.and_then(|role| placement.owner(role));
-        Endpoint {
+        ServiceEndpoint {
             service,
             computer: node.map_or(&service.host, |node| &self.context.node_names[node.index()]),
             identity: service.identity(node),
@@ -112,14 +114,14 @@ impl CallRoute {
         }
     }
 
-    /// Returns the registered SPN that covers `spn` (itself or its `HOST/` form), and the accounts that have
-    /// it.
+    /// Returns the SPN under which `spn` is registered (`spn` itself, or the `HOST/` SPN that covers it), and
+    /// the accounts that have that SPN.
     pub fn spn_owners(&self, spn: &str) -> (String, Vec<String>) {
         let owners = |wanted: &str| -> Vec<String> {
             let has_it = |account: &&Account| account.spns.iter().any(|known| spn::same(known, wanted));
             self.directory.accounts.iter().filter(has_it).map(|account| account.name.clone()).collect()
         };
-        match (owners(spn), spn::host_form(spn)) {
+        match (owners(spn), spn::covering_host_spn(spn)) {
             (direct, Some(host_form)) if direct.is_empty() => (host_form.clone(), owners(&host_form)),
             (direct, _) => (spn.to_owned(), direct),
         }

@@ -80,7 +80,8 @@ impl<I: Id, T> CowIdVec<I, T> {
         chunks.filter(differs).flat_map(ids)
     }
 
-    /// Whether neither vector was written to since one was cloned from the other.
+    /// Whether the two copy-on-write vectors still share all their data: one is a clone of the other, and
+    /// neither was written to since.
     pub fn is_same(&self, other: &Self) -> bool {
         self.changed_since(other).next().is_none()
     }

@@ -5,7 +5,7 @@ use crate::model::group_set::AffinityRule;
 use crate::model::ids::*;
 use crate::world::{GroupState, StartStage, World};
 
-/// Returns the nodes that anti-affinity rules out for a group, because a conflicting group is there.
+/// Returns the nodes that a group should avoid because they have a group with which it has anti-affinity.
 pub fn anti_affinity_conflicts(estate: &Estate, world: &World, group: GroupId) -> NodeSet {
     let by_class = match estate.groups[group].anti_affinity_class_names.is_empty() {
         true => NodeSet::EMPTY,
@@ -18,16 +18,19 @@ pub fn anti_affinity_conflicts(estate: &Estate, world: &World, group: GroupId) -
         }
     };
     affinity_rule_partners(estate, group, true).fold(by_class, |nodes, (rule, other)| {
-        nodes.union(widen_to_sites(estate, rule, current_and_target_nodes(estate, world, other)))
+        nodes.union(expand_nodes_to_sites(estate, rule, current_and_target_nodes(estate, world, other)))
     })
 }
 
-/// Returns the nodes that affinity rules out for a group, because a group that it must stay with is
-/// elsewhere.
+/// Returns the nodes that a group should avoid because an affinity rule ties it to a group on another node.
 pub fn affinity_conflicts(estate: &Estate, world: &World, group: GroupId) -> NodeSet {
     affinity_rule_partners(estate, group, false).fold(NodeSet::EMPTY, |nodes, (rule, other)| {
         let nodes_apart_from = |host: NodeId| {
-            estate.cluster.all_nodes().difference(widen_to_sites(estate, rule, [host].into_iter().collect()))
+            estate.cluster.all_nodes().difference(expand_nodes_to_sites(
+                estate,
+                rule,
+                [host].into_iter().collect(),
+            ))
         };
         current_and_target_nodes(estate, world, other)
             .iter()
@@ -35,8 +38,8 @@ pub fn affinity_conflicts(estate: &Estate, world: &World, group: GroupId) -> Nod
     })
 }
 
-/// Pairs each anti-affinity rule of a group (or affinity rule, if not `separates`) with each other group in
-/// that rule.
+/// Lists the other groups that share a rule with a group, each with that rule: anti-affinity rules if
+/// `separates` is true, else affinity rules.
 fn affinity_rule_partners(
     estate: &Estate,
     group: GroupId,
@@ -56,7 +59,7 @@ fn share_anti_affinity_class(estate: &Estate, a: GroupId, b: GroupId) -> bool {
 
 /// Widens `nodes` to their whole sites if the affinity rule is about fault domains. A node without a site
 /// counts as its own site.
-fn widen_to_sites(estate: &Estate, rule: &AffinityRule, nodes: NodeSet) -> NodeSet {
+fn expand_nodes_to_sites(estate: &Estate, rule: &AffinityRule, nodes: NodeSet) -> NodeSet {
     if !rule.kind.is_about_fault_domains() {
         return nodes;
     }
@@ -69,12 +72,13 @@ fn widen_to_sites(estate: &Estate, rule: &AffinityRule, nodes: NodeSet) -> NodeS
 /// Returns the node that runs a group, and the node that it is moving to.
 fn current_and_target_nodes(estate: &Estate, world: &World, group: GroupId) -> NodeSet {
     let state = &world.groups[group];
-    let runs = world.group_state(estate, group) != GroupState::Offline || is_about_to_start(world, group);
+    let runs =
+        world.group_state(estate, group) != GroupState::Offline || is_group_awaiting_start(world, group);
     runs.then_some(state.owner).into_iter().chain(state.moving.map(|moving| moving.to)).collect()
 }
 
 /// Returns whether a group has been placed on a node and only waits for its turn to come online.
-fn is_about_to_start(world: &World, group: GroupId) -> bool {
+fn is_group_awaiting_start(world: &World, group: GroupId) -> bool {
     world.groups[group].arriving
         || world.waiting.get(group).is_some_and(|wait| wait.stage >= StartStage::Sets)
 }

@@ -113,26 +113,26 @@ pub struct Answer {
     pub connect: ConnectOutcome,
     /// Whether the client's request was allowed, or the kind of its failure.
     pub verdict: RequestVerdict,
-    /// The package store that the request reached, if any.
+    /// The SSIS package store (an msdb database or a folder) that the request reached, if any.
     pub store: Option<StoreId>,
     /// The `ServerName` or `StorePath` of the package store, as written in the configuration that the SSIS
     /// service loaded.
     pub location: Option<String>,
     /// Whether SQL Server sees an anonymous logon instead of the user.
     pub anonymous: bool,
-    /// Whether the node's DCOM permissions are not stated, so that access is assumed.
+    /// Whether the estate omits the node's DCOM permissions, so that the client is assumed to have access.
     pub dcom_not_stated: bool,
     /// The cause of the request's result, as a phrase for users.
     pub detail: &'static str,
     /// The ids of the documented rules behind the request's result.
     pub rules: &'static [&'static str],
-    /// The package store and the package, if the request has saved one.
+    /// The SSIS package that the client's request saved, if any, with the store that it went to.
     pub saved: Option<(StoreId, PackageId)>,
 }
 
 impl Answer {
-    /// Describes the result of a client's request and its cause for people. The kind of a denial is left out,
-    /// because the cause names it.
+    /// Describes the result of a client's request and its cause in words. For a denied request it says only
+    /// that it was denied and why, without the kind of denial.
     pub fn human_readable(&self) -> String {
         let verdict = match self.verdict {
             RequestVerdict::DeniedDoubleHop
@@ -163,14 +163,15 @@ struct ReachedSqlInstance {
     is_same_server_as_ssis: bool,
 }
 
-/// The package store that a request is directed to.
+/// The SSIS package store (an msdb database or a folder) that a client's request is directed to.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum RequestedStore {
     /// The package store that the SSIS service's loaded configuration names.
     AsConfigured,
-    /// The msdb database of this SQL Server instance, whichever store SSIS is configured to use.
+    /// The request goes to the msdb database of this SQL Server instance, whichever store SSIS is configured
+    /// to use.
     Instance(SqlTarget),
-    /// This package folder, whichever store SSIS is configured to use.
+    /// The request goes to this package folder, whichever store SSIS is configured to use.
     Folder(StoreId),
 }
 
@@ -269,8 +270,11 @@ impl RequestEvaluation<'_> {
             }
         }
         self.answer.connect = ConnectOutcome::Ok;
-        let is_unknown = running.loaded.is_some_and(|loaded| ssis::is_content_unknown(self.estate, loaded))
-            || running.by.is_some_and(|by| ssis::missing_information(self.estate, self.world, by).is_some());
+        let is_unknown =
+            running.loaded.is_some_and(|loaded| ssis::is_config_content_unknown(self.estate, loaded))
+                || running.by.is_some_and(|by| {
+                    ssis::missing_config_information(self.estate, self.world, by).is_some()
+                });
         if is_unknown && self.requested_store == RequestedStore::AsConfigured {
             return self.finish_with_verdict(
                 RequestVerdict::Unknown,
@@ -398,8 +402,8 @@ impl RequestEvaluation<'_> {
         }
     }
 
-    /// Returns the SQL Server instance that an SSIS service is meant to use. A service outside the cluster
-    /// inherits a resource's intended instance only if it is that resource's service.
+    /// Returns the SQL Server instance that the estate says an SSIS service should use: the one stated for
+    /// the cluster resource that controls the service, or else the one for stand-alone services.
     fn intended_sql_instance(&self, service: ServiceId, by: Option<ResourceId>) -> Option<SqlTarget> {
         let node = self.estate.services[service].node;
         let controls_service = |resource| {
@@ -412,8 +416,8 @@ impl RequestEvaluation<'_> {
             .map_or(self.estate.stand_alone_sql, |intended_config| intended_config.sql)
     }
 
-    /// Returns the SSIS package folder that the user opens: the one that the service is meant to use, unless
-    /// it lacks the package and another listed folder has it.
+    /// Returns the SSIS package folder that the user opens: the one that the estate intends for the service,
+    /// or another configured folder if only that one has the package.
     fn choose_folder_to_open<T: Copy + PartialEq>(
         &self,
         listed: &[(T, Option<StoreId>)],
@@ -484,7 +488,7 @@ impl RequestEvaluation<'_> {
         let StoreKind::Folder { volume, exists, ref rights, .. } = self.estate.stores[store].kind else {
             unreachable!("lowering makes a folder store of every store path");
         };
-        if !exists || !self.world.reaches(self.estate, node, volume) {
+        if !exists || !self.world.can_read_volume(self.estate, node, volume) {
             return self.finish_with_verdict(
                 RequestVerdict::Unavailable,
                 "that node cannot reach the folder in StorePath",
@@ -515,7 +519,8 @@ impl RequestEvaluation<'_> {
         )
     }
 
-    /// Sets the result of a client's request that has reached an SSIS package store, intended or not.
+    /// Sets the result of a client's request that has reached an SSIS package store, which may be another
+    /// store than the estate intends.
     fn finish_request_at_store(
         mut self,
         store: StoreId,
@@ -569,7 +574,8 @@ pub(crate) fn ssis_service_for_client(
     in_named_role().or_else(|| ssis_service_on_node(estate, world, node))
 }
 
-/// Returns the SSIS service that runs on a node. If several do, the one of the estate's release is preferred.
+/// Returns the SSIS service that runs on a node. If several do, prefers the one of the SQL Server version
+/// that the estate states.
 pub fn ssis_service_on_node(
     estate: &Estate,
     world: &World,

@@ -14,7 +14,7 @@ pub struct Eligibility<'a> {
     world: &'a World,
     current_owner: NodeId,
     /// The cluster members whose heartbeats the group's owner node no longer receives.
-    nodes_unheard_by_owner: NodeSet,
+    nodes_missing_heartbeats: NodeSet,
     is_owner_running: bool,
     possible_owners: NodeSet,
 }
@@ -58,7 +58,7 @@ impl<'a> Eligibility<'a> {
             estate,
             world,
             current_owner: owner,
-            nodes_unheard_by_owner: if world.view.contains(owner) {
+            nodes_missing_heartbeats: if world.view.contains(owner) {
                 world.peers_with_missed_heartbeats(owner)
             } else {
                 NodeSet::EMPTY
@@ -71,7 +71,7 @@ impl<'a> Eligibility<'a> {
     /// Returns the nodes that may become the group's owner.
     pub fn nodes(&self) -> NodeSet {
         let members =
-            self.world.view.intersection(self.possible_owners).difference(self.nodes_unheard_by_owner);
+            self.world.view.intersection(self.possible_owners).difference(self.nodes_missing_heartbeats);
         let connected = match self.is_owner_running && !self.world.links.is_intact() {
             true => self.world.links.reachable_nodes(&self.estate.cluster, self.current_owner, members),
             false => members,
@@ -91,11 +91,11 @@ impl<'a> Eligibility<'a> {
             let in_quarantine = state.quarantined_until.is_some_and(|until| until > self.world.now);
             return Some(if in_quarantine { Exclusion::InQuarantine } else { Exclusion::NotAMember });
         }
-        if self.nodes_unheard_by_owner.contains(node) {
+        if self.nodes_missing_heartbeats.contains(node) {
             return Some(Exclusion::NotHeard);
         }
         let is_connected = !self.is_owner_running
-            || self.world.links.connect(&self.estate.cluster, self.current_owner, node);
+            || self.world.links.can_communicate(&self.estate.cluster, self.current_owner, node);
         exclusion_from_all_groups(state).or((!is_connected).then_some(Exclusion::CutOff))
     }
 
@@ -119,7 +119,7 @@ fn exclusion_from_all_groups(node: &NodeWorld) -> Option<Exclusion> {
     if node.paused {
         return Some(Exclusion::Paused);
     }
-    (!node.status.takes_groups()).then_some(Exclusion::SetAside(node.status))
+    (!node.status.can_own_groups()).then_some(Exclusion::SetAside(node.status))
 }
 
 /// Returns the nodes that are possible owners of every resource of a group.

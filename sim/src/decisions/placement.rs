@@ -19,7 +19,8 @@ pub struct Placement {
     /// The number of leading candidate nodes that are equally good, so that one is picked at random; 0 or 1
     /// if there is no random pick.
     pub draw: usize,
-    /// Whether enforced anti-affinity has ruled out every eligible node (`wsfc:W-PLC-10`).
+    /// Whether the group has no next owner because enforced anti-affinity rules out every otherwise eligible
+    /// node (`wsfc:W-PLC-10`).
     pub blocked: bool,
     /// The ids of the documented rules that determined the order of the candidate nodes.
     pub rules: &'static [&'static str],
@@ -35,7 +36,7 @@ fn sort_by_preference(preferred: &[NodeId], nodes: NodeSet) -> Vec<NodeId> {
     list
 }
 
-/// Returns the nodes that may take a group now (`wsfc:W-PLC-02`).
+/// Returns the nodes that may become a group's owner now (`wsfc:W-PLC-02`).
 pub fn eligible(estate: &Estate, world: &World, group: GroupId) -> NodeSet {
     Eligibility::new(estate, world, group).nodes()
 }
@@ -231,11 +232,12 @@ fn rank_candidates(
 pub struct ExplainedPlacement {
     /// The ranked candidates for the group's next owner, as returned by [`choose`].
     pub placement: Placement,
-    /// Every node with its evaluation, in the order in which the cluster considers them.
+    /// Every node, with its rank as the group's next owner or the reason why it has none, in the order in
+    /// which the cluster considers the nodes.
     pub nodes: Vec<(NodeId, NodeEvaluation)>,
 }
 
-/// The evaluation of one node as the next owner of a group.
+/// The standing of one node as the next owner of a group: its rank, or the reason why it is no candidate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum NodeEvaluation {
     /// The node may own the group.
@@ -249,7 +251,8 @@ pub enum NodeEvaluation {
     Owner,
     /// The node may not own the group, for this reason.
     Excluded(Exclusion),
-    /// Enforced anti-affinity rules the node out (`wsfc:W-PLC-10`).
+    /// The node may not own the group, because it runs a conflicting group and anti-affinity is enforced
+    /// (`wsfc:W-PLC-10`).
     Forbidden,
 }
 
@@ -296,10 +299,11 @@ fn nodes_after_owner(estate: &Estate, owner: NodeId) -> Vec<NodeId> {
 
 /// The node on which a group comes online when the cluster forms (`wsfc:W-START-07`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum ColdPlacement {
+pub enum ColdStartPlacement {
     /// The group comes online on this node.
     At(NodeId),
-    /// The group waits for this node, and comes online there if it is up in time.
+    /// When the cluster forms, the group waits for this node, and comes online there if the node is up in
+    /// time.
     WaitFor(NodeId),
     /// The group comes online on any eligible node.
     Anywhere,
@@ -307,21 +311,21 @@ pub enum ColdPlacement {
 
 /// Chooses a group's node when the cluster forms: its DefaultOwner, else its first preferred owner, else any
 /// node.
-pub fn choose_at_cold_start(estate: &Estate, world: &World, group: GroupId) -> ColdPlacement {
+pub fn choose_at_cold_start(estate: &Estate, world: &World, group: GroupId) -> ColdStartPlacement {
     let first_preferred = estate.groups[group].preferred_owners.first().copied();
     let wanted_node =
         owners::primary_node(estate, world, group).or(world.groups[group].default_owner).or(first_preferred);
     let possible = possible_owners_now(estate, world, group);
     match wanted_node.filter(|node| possible.contains(*node)) {
-        Some(node) if !world.view.contains(node) => ColdPlacement::WaitFor(node),
+        Some(node) if !world.view.contains(node) => ColdStartPlacement::WaitFor(node),
         Some(node)
             if eligible(estate, world, group)
                 .difference(anti_affinity_conflicts(estate, world, group))
                 .contains(node) =>
         {
-            ColdPlacement::At(node)
+            ColdStartPlacement::At(node)
         }
-        _ => ColdPlacement::Anywhere,
+        _ => ColdStartPlacement::Anywhere,
     }
 }
 
@@ -344,3 +348,8 @@ pub use self::choose_at_cold_start as cold;
 #[deprecated(note = "renamed: `is_forbidden_by_anti_affinity`")]
 #[doc(hidden)]
 pub use self::is_forbidden_by_anti_affinity as forbidden;
+
+/// Former name of [`ColdStartPlacement`].
+#[deprecated(note = "renamed: `ColdStartPlacement`")]
+#[doc(hidden)]
+pub use self::ColdStartPlacement as ColdPlacement;

@@ -2,14 +2,14 @@
 //!
 //! LooksAlive, IsAlive, `sp_server_diagnostics` results and disk reservation renewals are all timed from when
 //! the resource came online. A check that detects nothing is not queued as an event: [`next_detection_time`]
-//! computes the first one that will, assuming nothing changes. [`Polls::Every`] simulates every check
-//! instead, and must give the same result.
+//! computes the first one that will, assuming nothing changes. [`HealthCheckMode::Every`] simulates every
+//! check instead, and must give the same result.
 
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::resource::MaintenanceMode;
 use crate::model::time::{Millis, SimTime};
-use crate::world::diagnostics::ServerResult;
+use crate::world::diagnostics::ServerDiagnosticsResult;
 pub use crate::world::diagnostics::{HealthCheckMode, HealthCheckResults};
 use crate::world::reason::Reason;
 use crate::world::{ResourceState, World};
@@ -19,8 +19,8 @@ use crate::world::{ResourceState, World};
 #[doc(hidden)]
 pub use self::HealthCheckMode as Polls;
 
-/// Returns whether a resource gets health checks: it is Online on a running member, and not in maintenance
-/// mode 2 or 3.
+/// Returns whether a resource gets health checks: it is Online on a running cluster member, and not in a
+/// maintenance mode that takes it offline internally (2) or releases it (3).
 fn gets_health_checks(estate: &Estate, world: &World, resource: ResourceId) -> bool {
     let state = &world.resources[resource];
     state.state == ResourceState::Online
@@ -74,7 +74,12 @@ fn reservation_renewal_interval(estate: &Estate, resource: ResourceId) -> Option
 }
 
 /// Returns the start time of a resource's health check that has still not returned at `at` (`wsfc:W-HP-06`).
-pub fn stuck_since(estate: &Estate, world: &World, resource: ResourceId, at: SimTime) -> Option<SimTime> {
+pub fn hung_health_check_start(
+    estate: &Estate,
+    world: &World,
+    resource: ResourceId,
+    at: SimTime,
+) -> Option<SimTime> {
     if let HealthCheckMode::Every(seen) = &world.polls {
         return seen[resource].stuck_since;
     }
@@ -92,8 +97,10 @@ fn last_diagnostics_result(
     world: &World,
     resource: ResourceId,
     at: SimTime,
-) -> ServerResult {
-    let Some(health) = estate.resources[resource].sql_health() else { return ServerResult::default() };
+) -> ServerDiagnosticsResult {
+    let Some(health) = estate.resources[resource].sql_health() else {
+        return ServerDiagnosticsResult::default();
+    };
     match &world.polls {
         HealthCheckMode::Every(seen) => seen[resource].result,
         HealthCheckMode::Skipped => {
@@ -124,7 +131,7 @@ pub fn failure_detected_at(
     {
         return Some(Reason::ReservationLost { interval });
     }
-    if let Some(call) = stuck_since(estate, world, resource, at) {
+    if let Some(call) = hung_health_check_start(estate, world, resource, at) {
         let deadlocked = at.since(call) == info.deadlock_timeout;
         return deadlocked.then_some(Reason::Deadlock { limit: info.deadlock_timeout });
     }
@@ -193,12 +200,12 @@ fn is_resource_healthy(estate: &Estate, world: &World, resource: ResourceId) -> 
     !state.broken
         && !state.diagnostics.hung
         && !world.lacks_interface(estate, resource)
-        && state.faults.are_harmless(world.owner_of(estate, resource))
+        && state.faults.would_pass_health_check(world.owner_of(estate, resource))
         && is_sql_server_healthy()
 }
 
-/// Returns the times at which a resource's health checks may detect a failure. For each kind of check, that
-/// is its first run after each moment at which its result can change.
+/// Returns the times at which a resource's health checks may detect a failure: for each kind of check, the
+/// first time that it runs after each moment at which its result can change.
 fn possible_detection_times(estate: &Estate, world: &World, resource: ResourceId) -> Vec<SimTime> {
     let (now, phase) = (world.now, world.resources[resource].since);
     let info = &estate.resources[resource];
@@ -227,8 +234,8 @@ fn possible_detection_times(estate: &Estate, world: &World, resource: ResourceId
     moments
 }
 
-/// Returns the time of a resource's next health check of any kind, for runs that simulate every check
-/// ([`Polls::Every`]).
+/// Returns the time of a resource's next health check of any kind, for runs that also simulate the checks
+/// that detect nothing ([`HealthCheckMode::Every`]).
 pub(crate) fn next_poll_of_any_kind(estate: &Estate, world: &World, resource: ResourceId) -> Option<SimTime> {
     if !gets_health_checks(estate, world, resource) {
         return None;
@@ -239,13 +246,14 @@ pub(crate) fn next_poll_of_any_kind(estate: &Estate, world: &World, resource: Re
     let all_intervals = health_check_intervals(estate, resource)
         .chain(reservation_renewal_interval(estate, resource))
         .chain(results);
-    let stuck = stuck_since(estate, world, resource, world.now).map(|call| call + info.deadlock_timeout);
+    let stuck =
+        hung_health_check_start(estate, world, resource, world.now).map(|call| call + info.deadlock_timeout);
     let stuck = stuck.filter(|end| *end > world.now);
     all_intervals.map(|interval| next_periodic_time(phase, interval, world.now)).chain(stuck).min()
 }
 
-/// Updates a resource's health check results with the checks that run now, for runs that simulate every check
-/// ([`Polls::Every`]).
+/// Updates a resource's health check results with the checks that run now, for runs that also simulate the
+/// checks that detect nothing ([`HealthCheckMode::Every`]).
 pub(crate) fn update_poll_results(
     estate: &Estate,
     world: &World,
@@ -257,7 +265,7 @@ pub(crate) fn update_poll_results(
     let result_due = |interval: Millis| is_poll_time(phase, interval, at) && !state.diagnostics.hung;
     let result = match estate.resources[resource].sql_health() {
         Some(health) if result_due(health.repeat_interval()) => {
-            ServerResult { at, components: health.components }
+            ServerDiagnosticsResult { at, components: health.components }
         }
         _ => seen.result,
     };
@@ -280,3 +288,8 @@ pub use self::failure_detected_at as found_at;
 #[deprecated(note = "renamed: `next_detection_time`")]
 #[doc(hidden)]
 pub use self::next_detection_time as next_finding;
+
+/// Former name of [`hung_health_check_start`].
+#[deprecated(note = "renamed: `hung_health_check_start`")]
+#[doc(hidden)]
+pub use self::hung_health_check_start as stuck_since;

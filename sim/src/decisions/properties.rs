@@ -90,7 +90,8 @@ fn find_membership_without_quorum(_: &Estate, world: &World) -> Vec<String> {
 fn find_cluster_running_without_majority(estate: &Estate, world: &World) -> Vec<String> {
     let held = world.votes.held_by(world.view, quorum::holds_witness(estate, world, world.view));
     let runs = !world.forced && !world.working_members().difference(world.links.frozen_nodes).is_empty();
-    match runs && held < world.votes.needed() && quiescence::of(world) < Quiescence::UnderWay {
+    match runs && held < world.votes.needed() && quiescence::remaining_activity(world) < Quiescence::UnderWay
+    {
         true => vec![format!("{held} of {} votes", world.votes.total())],
         false => Vec::new(),
     }
@@ -149,8 +150,8 @@ pub(crate) fn assert_resource_may_run(estate: &Estate, world: &World, resource: 
     let is_possible = estate.resources[resource].possible_owners.contains(owner);
     assert!(is_possible, "`{}` runs on a node that is not a possible owner", name());
     assert!(world.view.contains(owner), "`{}` runs on a node that is not a cluster member", name());
-    let has_dependencies =
-        world.resources[resource].state != ResourceState::Online || world.providers_online(estate, resource);
+    let has_dependencies = world.resources[resource].state != ResourceState::Online
+        || world.are_dependencies_online(estate, resource);
     assert!(has_dependencies, "`{}` came online before its dependencies", name());
 }
 

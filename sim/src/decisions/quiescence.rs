@@ -1,4 +1,4 @@
-//! Decides whether the cluster has settled.
+//! Decides whether the simulated cluster has settled, or is still starting, stopping or moving something.
 
 use crate::world::World;
 use crate::world::event::Event;
@@ -9,14 +9,14 @@ pub enum Quiescence {
     /// No event is scheduled. Nothing changes without another fault or command.
     Settled,
     /// Only long timers are scheduled: a retry of a resource or the witness, a failback window, or the end of
-    /// a quarantine or package.
+    /// a node's quarantine or of an SSIS package's run.
     Waiting,
     /// A node, group or resource is still recovering, stopping, starting or moving.
     UnderWay,
 }
 
 /// Returns the level of activity that remains in the simulated cluster. Future script steps do not count.
-pub fn of(world: &World) -> Quiescence {
+pub fn remaining_activity(world: &World) -> Quiescence {
     let mut due = world.queue.events().map(activity_level_of_event);
     // Thousands of events may be scheduled, so stop at the first that means `UnderWay`.
     due.try_fold(Quiescence::Settled, |highest, level| {
@@ -25,7 +25,8 @@ pub fn of(world: &World) -> Quiescence {
     .unwrap_or(Quiescence::UnderWay)
 }
 
-/// Returns the activity level that one scheduled event implies.
+/// Returns how active the cluster counts as while this event is scheduled: still changing, only waiting for a
+/// long timer, or settled.
 pub(crate) fn activity_level_of_event(event: Event) -> Quiescence {
     match event {
         Event::ScriptStepDue(_) => Quiescence::Settled,
@@ -37,3 +38,8 @@ pub(crate) fn activity_level_of_event(event: Event) -> Quiescence {
         _ => Quiescence::UnderWay,
     }
 }
+
+/// Former name of [`remaining_activity`].
+#[deprecated(note = "renamed: `remaining_activity`")]
+#[doc(hidden)]
+pub use self::remaining_activity as of;

@@ -15,12 +15,12 @@ pub fn witness_usable(estate: &Estate, world: &World) -> bool {
         .cluster
         .witness
         .is_some_and(|witness| world.resources[witness.resource].state != ResourceState::Failed)
-        && is_witness_winnable(estate, world)
+        && can_arbitrate_for_witness(estate, world)
 }
 
 /// Returns whether another node could win arbitration for the witness: it is not kept offline, and some node
 /// reaches it.
-fn is_witness_winnable(estate: &Estate, world: &World) -> bool {
+fn can_arbitrate_for_witness(estate: &Estate, world: &World) -> bool {
     estate.cluster.witness.is_some_and(|witness| {
         let resource = &world.resources[witness.resource];
         let is_left_offline = resource.state == ResourceState::Offline
@@ -73,7 +73,7 @@ pub(crate) fn can_reach_witness(estate: &Estate, world: &World, nodes: NodeSet) 
             let host = witness_share_node(estate, world);
             nodes.iter().any(|node| {
                 !world.nodes[node].cut_off
-                    && host.is_none_or(|host| world.links.connect(&estate.cluster, node, host))
+                    && host.is_none_or(|host| world.links.can_communicate(&estate.cluster, node, host))
             })
         }
     }
@@ -110,7 +110,8 @@ pub fn static_votes(estate: &Estate) -> Votes {
 pub struct VoteAssignment {
     /// The quorum votes of the nodes and the witness, before any random tie break.
     pub votes: Votes,
-    /// The nodes of which one loses its vote at random, in ascending order; empty if there is no tie break.
+    /// The nodes of which one, picked at random, loses its quorum vote to make the total odd, in ascending
+    /// order; empty if there is no such tie break.
     pub tie_breakers: Vec<NodeId>,
     /// The assumption about undocumented Windows behavior, if any, that decided whether a node loses its vote
     /// to make the total odd.
@@ -139,7 +140,8 @@ pub fn assign_votes(estate: &Estate, world: &World, members: NodeSet) -> VoteAss
     assign_votes_without_witness(estate, world, voters)
 }
 
-/// Keeps the total at three votes or more, as Windows does when there is a witness (`wsfc:W-Q-12`).
+/// Keeps the total of quorum votes at three or more by letting departed nodes keep theirs, as Windows does
+/// when there is a witness (`wsfc:W-Q-12`).
 fn keep_at_least_three_votes(estate: &Estate, world: &World, votes: Votes) -> Votes {
     if votes.total() >= 3 || estate.cluster.weighted_nodes().len() < 2 {
         return votes;
@@ -156,8 +158,8 @@ fn keep_at_least_three_votes(estate: &Estate, world: &World, votes: Votes) -> Vo
     if kept.total() >= 3 { kept } else { votes }
 }
 
-/// Assigns the votes without a usable witness. If the number of voters is even, one loses its vote
-/// (`wsfc:W-Q-09`, `W-Q-10`).
+/// Assigns the quorum votes when there is no usable witness. If the number of voting nodes is even, one loses
+/// its vote (`wsfc:W-Q-09`, `W-Q-10`).
 fn assign_votes_without_witness(estate: &Estate, world: &World, voters: NodeSet) -> VoteAssignment {
     let cluster = &estate.cluster;
     let without_tie_break = VoteAssignment {
@@ -249,12 +251,12 @@ impl WitnessState {
         let holder = witness
             .map(|witness| world.owner_of(estate, witness.resource))
             .filter(|owner| can_reach_witness(estate, world, NodeSet::of(*owner)));
-        WitnessState { holder, may_be_won: is_witness_winnable(estate, world) }
+        WitnessState { holder, may_be_won: can_arbitrate_for_witness(estate, world) }
     }
 
     /// Decides whether `members` of a partition have quorum. A partition that was started with forced quorum
     /// always has it (`wsfc:W-Q-21`).
-    pub fn count(self, partition: Partition, members: NodeSet) -> VoteResult {
+    pub fn decide_quorum(self, partition: Partition, members: NodeSet) -> VoteResult {
         let votes = partition.votes;
         let is_enough = |witness| partition.forced || votes.held_by(members, witness) >= votes.needed();
         let holds = self.holder.is_some_and(|holder| members.contains(holder));
@@ -266,11 +268,18 @@ impl WitnessState {
             VoteResult::Lost
         }
     }
+
+    /// Former name of [`Self::decide_quorum`].
+    #[deprecated(note = "renamed: `decide_quorum`")]
+    #[doc(hidden)]
+    pub fn count(self, partition: Partition, members: NodeSet) -> VoteResult {
+        self.decide_quorum(partition, members)
+    }
 }
 
 /// Decides whether `members` of a partition have quorum, given the current state of the witness.
-pub fn count(estate: &Estate, world: &World, partition: Partition, members: NodeSet) -> VoteResult {
-    WitnessState::of(estate, world).count(partition, members)
+pub fn decide_quorum(estate: &Estate, world: &World, partition: Partition, members: NodeSet) -> VoteResult {
+    WitnessState::of(estate, world).decide_quorum(partition, members)
 }
 
 /// Former name of [`VoteAssignment`].
@@ -292,3 +301,8 @@ pub use self::assign_votes as weigh;
 #[deprecated(note = "renamed: `WitnessState`")]
 #[doc(hidden)]
 pub use self::WitnessState as WitnessStanding;
+
+/// Former name of [`decide_quorum`].
+#[deprecated(note = "renamed: `decide_quorum`")]
+#[doc(hidden)]
+pub use self::decide_quorum as count;

@@ -56,7 +56,7 @@ fn read_config_file(
     node: NodeId,
     file: FileId,
 ) -> Result<ContentId, (u16, Reason)> {
-    let reachable = world.reaches(estate, node, estate.files[file].volume);
+    let reachable = world.can_read_volume(estate, node, estate.files[file].volume);
     match world.files[file].filter(|_| reachable) {
         None => Err((FILE_MISSING_EVENT, Reason::ConfigurationFileMissing)),
         Some(content) => match estate.contents[content] {
@@ -86,8 +86,8 @@ pub enum EffectiveConfig {
 }
 
 impl EffectiveConfig {
-    /// Returns the keyword, such as `wrong-file`, that says in output and in scenario expectations how an
-    /// SSIS service's configuration compares with the intended one.
+    /// Returns the keyword for this result of comparing an SSIS service's configuration with the intended
+    /// one, such as `wrong-file`. Output and scenario files use it.
     pub fn name(self) -> &'static str {
         match self {
             EffectiveConfig::AsIntended => "as-intended",
@@ -146,8 +146,8 @@ fn compare_with_intended_config(
     let configuration = estate.configuration(loaded.content);
     let node = estate.services[service].node;
     let has_intended_values =
-        intended.sql.is_none_or(|sql| config_names_instance(estate, configuration, resource, node, sql))
-            && intended.store.is_none_or(|store| config_names_folder(configuration, node, store));
+        intended.sql.is_none_or(|sql| config_refers_to_instance(estate, configuration, resource, node, sql))
+            && intended.store.is_none_or(|store| config_refers_to_folder(configuration, node, store));
     let found = match loaded.source {
         SsisConfigOrigin::BuiltIn { .. } => EffectiveConfig::Defaults,
         SsisConfigOrigin::DefaultFile(_) => EffectiveConfig::DefaultFile,
@@ -156,7 +156,9 @@ fn compare_with_intended_config(
         {
             EffectiveConfig::WrongFile
         }
-        SsisConfigOrigin::Configured(_) if is_content_unknown(estate, loaded) => EffectiveConfig::Unknown,
+        SsisConfigOrigin::Configured(_) if is_config_content_unknown(estate, loaded) => {
+            EffectiveConfig::Unknown
+        }
         SsisConfigOrigin::Configured(_) if has_intended_values => EffectiveConfig::AsIntended,
         SsisConfigOrigin::Configured(_) => EffectiveConfig::WrongValues,
     };
@@ -178,14 +180,14 @@ pub enum MissingInformation {
     Checkpoints,
 }
 
-/// Returns whether the loaded configuration file is in a place for which the estate lists no files, so that
-/// its content is unknown.
-pub(crate) fn is_content_unknown(estate: &Estate, loaded: LoadedSsisConfig) -> bool {
+/// Returns whether the content of the configuration file that an SSIS service loaded is unknown, because the
+/// estate lists no files for its location.
+pub(crate) fn is_config_content_unknown(estate: &Estate, loaded: LoadedSsisConfig) -> bool {
     matches!(estate.contents[loaded.content], ServiceConfig::Unknown)
 }
 
-/// Returns the information, if any, that the estate lacks to tell which configuration file the registry of a
-/// node names.
+/// Returns what the estate lacks, if anything, to tell which SSIS configuration file a node's registry points
+/// to.
 fn missing_registry_information(
     estate: &Estate,
     resource: ResourceId,
@@ -213,7 +215,7 @@ fn missing_registry_information(
 
 /// Returns the information that the estate lacks, if the configuration of a running SSIS service is
 /// [`EffectiveConfig::Unknown`].
-pub fn missing_information(
+pub fn missing_config_information(
     estate: &Estate,
     world: &World,
     resource: ResourceId,
@@ -221,7 +223,7 @@ pub fn missing_information(
     effective_config(estate, world, resource).filter(|found| *found == EffectiveConfig::Unknown)?;
     let (service, loaded) = running_service_and_config(estate, world, resource)?;
     match loaded.source {
-        SsisConfigOrigin::Configured(file) if is_content_unknown(estate, loaded) => {
+        SsisConfigOrigin::Configured(file) if is_config_content_unknown(estate, loaded) => {
             Some(MissingInformation::File(file))
         }
         _ => missing_registry_information(estate, resource, estate.services[service].node, loaded),
@@ -239,7 +241,7 @@ pub fn missing_information_on_any_owner(
         let (loaded, _) = config_if_started_now(estate, world, estate.service_of(resource, node)?);
         missing_registry_information(estate, resource, node, loaded)
     };
-    missing_information(estate, world, resource)
+    missing_config_information(estate, world, resource)
         .or_else(|| estate.resources[resource].possible_owners.iter().find_map(missing_on))
 }
 
@@ -267,7 +269,7 @@ pub fn sql_target(
     Some(seen.map_or(on_node[node], |(_, target)| *target))
 }
 
-fn config_names_instance(
+fn config_refers_to_instance(
     estate: &Estate,
     configuration: &Configuration,
     resource: ResourceId,
@@ -278,7 +280,7 @@ fn config_names_instance(
     configuration.folders.iter().any(|folder| reaches(&folder.store))
 }
 
-fn config_names_folder(configuration: &Configuration, node: NodeId, wanted: StoreId) -> bool {
+fn config_refers_to_folder(configuration: &Configuration, node: NodeId, wanted: StoreId) -> bool {
     configuration.folders.iter().any(|folder| match &folder.store {
         FolderStore::FileSystem { folder: Some(path), .. } => path.on(node) == wanted,
         _ => false,
@@ -295,10 +297,10 @@ pub use self::EffectiveConfig as Effective;
 #[doc(hidden)]
 pub use self::MissingInformation as Gap;
 
-/// Former name of [`missing_information`].
-#[deprecated(note = "renamed: `missing_information`")]
+/// Former name of [`missing_config_information`].
+#[deprecated(note = "renamed: `missing_config_information`")]
 #[doc(hidden)]
-pub use self::missing_information as gap;
+pub use self::missing_config_information as gap;
 
 /// Former name of [`missing_information_on_any_owner`].
 #[deprecated(note = "renamed: `missing_information_on_any_owner`")]

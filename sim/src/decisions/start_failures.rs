@@ -19,8 +19,8 @@ pub(crate) fn misconfiguration_reason(estate: &Estate, resource: ResourceId) -> 
     })
 }
 
-/// Finds another resource that holds the address, DNS name or volume of this one now, with the reason to
-/// fail.
+/// Finds another resource that already holds this resource's IP address, DNS name or volume, and returns it
+/// with the reason why this resource fails to start.
 pub(crate) fn find_address_name_or_volume_conflict(
     estate: &Estate,
     world: &World,

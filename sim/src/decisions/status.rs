@@ -44,7 +44,7 @@ impl GroupStatus {
 }
 
 /// Returns the Cluster service of a node, if the estate lists it.
-pub(crate) fn cluster_service(estate: &Estate, node: NodeId) -> Option<&Service> {
+pub(crate) fn find_cluster_service(estate: &Estate, node: NodeId) -> Option<&Service> {
     estate
         .services_on(node)
         .map(|service| &estate.services[service])
@@ -53,7 +53,7 @@ pub(crate) fn cluster_service(estate: &Estate, node: NodeId) -> Option<&Service>
 
 /// Returns whether the Cluster service of a node has the startup type Manual.
 pub(crate) fn has_manual_cluster_service(estate: &Estate, node: NodeId) -> bool {
-    cluster_service(estate, node).is_some_and(|service| service.start_type == StartType::Manual)
+    find_cluster_service(estate, node).is_some_and(|service| service.start_type == StartType::Manual)
 }
 
 /// Formats a node's state, and its status unless that is `Normal`.

@@ -6,42 +6,43 @@ use crate::world::reason::Reason;
 
 /// The condition under which a change of a resource's state is legal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum TransitionRule {
-    /// The state change is legal for any reason.
-    Always,
-    /// The state change is legal only after the loss of a dependency or of the node, which skips the Offline
-    /// call.
-    OnlyAfterLoss,
+enum ResourceTransitionRule {
+    /// The resource may make this state change for any reason.
+    LegalForAnyReason,
+    /// The resource may make this state change only after it has lost a dependency or its node, in which case
+    /// the cluster skips its Offline call.
+    OnlyAfterDependencyOrNodeLoss,
 }
 
-fn transition_rule(from: ResourceState, to: ResourceState) -> Option<TransitionRule> {
+fn transition_rule(from: ResourceState, to: ResourceState) -> Option<ResourceTransitionRule> {
     match (from, to) {
         // The resource is brought online.
-        (Offline, OnlinePending) => Some(TransitionRule::Always),
+        (Offline, OnlinePending) => Some(ResourceTransitionRule::LegalForAnyReason),
         // The resource is restarted, retried or brought online.
-        (Failed, OnlinePending) => Some(TransitionRule::Always),
+        (Failed, OnlinePending) => Some(ResourceTransitionRule::LegalForAnyReason),
         // The DLL reports success or failure, or the call times out.
-        (OnlinePending, Online | Failed) => Some(TransitionRule::Always),
+        (OnlinePending, Online | Failed) => Some(ResourceTransitionRule::LegalForAnyReason),
         // The resource is taken offline, which terminates the Online call first.
-        (OnlinePending, OfflinePending) => Some(TransitionRule::Always),
+        (OnlinePending, OfflinePending) => Some(ResourceTransitionRule::LegalForAnyReason),
         // A health check fails, the DLL reports a failure, or the monitor process ends.
-        (Online, Failed) => Some(TransitionRule::Always),
-        (Online, OfflinePending) => Some(TransitionRule::Always),
-        (Online | OnlinePending, Offline) => Some(TransitionRule::OnlyAfterLoss),
+        (Online, Failed) => Some(ResourceTransitionRule::LegalForAnyReason),
+        (Online, OfflinePending) => Some(ResourceTransitionRule::LegalForAnyReason),
+        (Online | OnlinePending, Offline) => Some(ResourceTransitionRule::OnlyAfterDependencyOrNodeLoss),
         // The DLL reports offline, the call times out, or the node is lost.
-        (OfflinePending, Offline) => Some(TransitionRule::Always),
+        (OfflinePending, Offline) => Some(ResourceTransitionRule::LegalForAnyReason),
         // The call times out, with `offline-timeout-result = "failed"`.
-        (OfflinePending, Failed) => Some(TransitionRule::Always),
+        (OfflinePending, Failed) => Some(ResourceTransitionRule::LegalForAnyReason),
         // The resource is taken offline or moved, or the node is lost.
-        (Failed, Offline) => Some(TransitionRule::Always),
+        (Failed, Offline) => Some(ResourceTransitionRule::LegalForAnyReason),
         _ => None,
     }
 }
 
 /// Returns whether Windows allows a resource to change from one state to another for the given reason.
 pub fn is_legal_transition(from: ResourceState, to: ResourceState, reason: Reason) -> bool {
-    transition_rule(from, to)
-        .is_some_and(|rule| rule == TransitionRule::Always || is_dependency_or_node_loss(reason))
+    transition_rule(from, to).is_some_and(|rule| {
+        rule == ResourceTransitionRule::LegalForAnyReason || is_dependency_or_node_loss(reason)
+    })
 }
 
 fn is_dependency_or_node_loss(reason: Reason) -> bool {

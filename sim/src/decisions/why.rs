@@ -24,8 +24,8 @@ pub struct StateReason {
 
 /// Lists the reasons why a node, group or resource is in its current state. The list is empty if nothing is
 /// wrong.
-pub fn of(estate: &Estate, world: &World, subject: Subject) -> Vec<StateReason> {
-    let mut collector = ReasonCollector { estate, world, reasons: Vec::new() };
+pub fn reasons_for_state(estate: &Estate, world: &World, subject: Subject) -> Vec<StateReason> {
+    let mut collector = StateReasonCollector { estate, world, reasons: Vec::new() };
     match subject {
         Subject::Node(node) => collector.explain_node(node),
         Subject::Group(group) => collector.explain_group(group),
@@ -34,13 +34,13 @@ pub fn of(estate: &Estate, world: &World, subject: Subject) -> Vec<StateReason> 
     collector.reasons
 }
 
-struct ReasonCollector<'a> {
+struct StateReasonCollector<'a> {
     estate: &'a Estate,
     world: &'a World,
     reasons: Vec<StateReason>,
 }
 
-impl ReasonCollector<'_> {
+impl StateReasonCollector<'_> {
     fn add_reason_if(&mut self, holds: bool, text: impl Into<String>, rules: &'static [&'static str]) {
         if holds {
             self.reasons.push(StateReason { text: text.into(), rules });
@@ -72,7 +72,7 @@ impl ReasonCollector<'_> {
         }
         let restarts = self.world.queue.has(|event| event == Event::ClusterServiceRestartDue(node));
         if runs && state.cluster == ClusterService::Stopped {
-            match status::cluster_service(self.estate, node).map(|service| service.start_type) {
+            match status::find_cluster_service(self.estate, node).map(|service| service.start_type) {
                 Some(StartType::Disabled) => self.add_reason(Reason::ClusterServiceDisabled),
                 Some(StartType::Manual) if !restarts => self.add_reason(Reason::ClusterServiceManual),
                 _ => {}
@@ -139,7 +139,7 @@ impl ReasonCollector<'_> {
     /// Adds the problems of one resource to the explanation of its group's state.
     fn explain_resource_in_group(&mut self, resource: ResourceId) {
         let (name, state) = (&self.estate.resources[resource].name, self.world.resources[resource].state);
-        let mut own = ReasonCollector { estate: self.estate, world: self.world, reasons: Vec::new() };
+        let mut own = StateReasonCollector { estate: self.estate, world: self.world, reasons: Vec::new() };
         let is_online = state == ResourceState::Online;
         if is_online {
             own.explain_problems_while_online(resource);
@@ -197,7 +197,7 @@ impl ReasonCollector<'_> {
         );
     }
 
-    /// Adds a reason if the owner node is running but unreachable.
+    /// Adds to the explanation of a state that the owner node is running but unreachable, if that is so.
     fn explain_unreachable_owner(&mut self, owner: NodeId) {
         let how =
             if self.world.links.frozen_nodes.contains(owner) { "stands still" } else { "has no network" };
@@ -251,7 +251,7 @@ impl ReasonCollector<'_> {
             "its process is running but not responding",
             &["wsfc:W-GS-03", "wsfc:W-SQL-01"],
         );
-        let blocks = self.world.resources[resource].faults.blocks_commits;
+        let blocks = self.world.resources[resource].faults.is_commit_blocked;
         self.add_reason_if(
             blocks,
             "too few secondaries are synchronized, so nothing can be committed (988)",
@@ -280,8 +280,8 @@ impl ReasonCollector<'_> {
         }
     }
 
-    /// Adds the reasons why a resource would fail to start on its owner node. Returns whether it is a standby
-    /// IP address, which is meant to be offline there.
+    /// Adds the reasons why a resource would fail to start on its owner node. Returns true if the resource is
+    /// a standby IP address, which is meant to be offline on that node.
     fn explain_start_failures(&mut self, resource: ResourceId) -> bool {
         let (estate, world) = (self.estate, self.world);
         let info = &estate.resources[resource];
@@ -296,7 +296,7 @@ impl ReasonCollector<'_> {
             );
             let is_standby = estate.is_alternative(resource)
                 && world.resources[resource].state == ResourceState::Offline
-                && info.dependents.iter().all(|name| world.providers_online(estate, *name));
+                && info.dependents.iter().all(|name| world.are_dependencies_online(estate, *name));
             let text = match is_standby {
                 true => format!("this is normal, because {outside} and the role uses its other address"),
                 false => format!("its owner node {outside}"),
@@ -405,3 +405,8 @@ impl ReasonCollector<'_> {
 #[deprecated(note = "renamed: `StateReason`")]
 #[doc(hidden)]
 pub use self::StateReason as Because;
+
+/// Former name of [`reasons_for_state`].
+#[deprecated(note = "renamed: `reasons_for_state`")]
+#[doc(hidden)]
+pub use self::reasons_for_state as of;

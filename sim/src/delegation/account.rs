@@ -145,8 +145,8 @@ impl Account {
         }
     }
 
-    /// Whether the directory holds a key of this type for the account.
-    pub fn has_key(&self, cipher: Cipher) -> bool {
+    /// Whether Active Directory holds a Kerberos key of this encryption type for the account.
+    pub fn has_key_for_cipher(&self, cipher: Cipher) -> bool {
         cipher == Cipher::Rc4 || self.has_aes_keys
     }
 

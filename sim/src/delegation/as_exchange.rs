@@ -62,7 +62,7 @@ impl Kdc<'_> {
             }
             .into();
         }
-        if let Err(refusal) = self.check_logon_key(account) {
+        if let Err(refusal) = self.check_client_has_allowed_key(account) {
             return refusal.into();
         }
         let decision = forwardable(account, asks_forwardable);

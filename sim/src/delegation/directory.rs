@@ -55,7 +55,7 @@ impl Directory {
     /// Returns a directory with only the named accounts and the owners of the given SPNs.
     pub fn with_only_accounts(&self, accounts: &[&str], spns: &[&str]) -> Directory {
         let mut wanted: Vec<String> = spns.iter().map(|spn| (*spn).to_owned()).collect();
-        wanted.extend(spns.iter().filter_map(|spn| spn::host_form(spn)));
+        wanted.extend(spns.iter().filter_map(|spn| spn::covering_host_spn(spn)));
         let owns = |account: &Account, wanted: &str| {
             let is_it = |registered: &String| spn::same(registered, wanted);
             account.spns.iter().any(is_it)
@@ -101,7 +101,7 @@ impl Directory {
     /// Finds the computer whose `HOST/` SPN covers `name` through `sPNMappings`. Windows' behavior for a
     /// `HOST/` SPN on a user account is unknown; it is assumed to cover nothing.
     fn find_host_spn_owner(&self, name: &str, mode: KdcMode) -> SpnOwner<'_> {
-        let Some(host) = spn::host_form(name) else { return SpnOwner::Nobody };
+        let Some(host) = spn::covering_host_spn(name) else { return SpnOwner::Nobody };
         match self.find_exact_owner(&host, mode) {
             SpnOwner::One(account) if mode == KdcMode::Windows && !account.kind.is_computer() => {
                 SpnOwner::Nobody
@@ -112,8 +112,9 @@ impl Directory {
     }
 }
 
-/// Returns the host name in a `HOST/` SPN, up to the first dot. Samba also matches that against the names of
-/// computer accounts, so such an SPN needs no registration, and is ambiguous if another account has it.
+/// Returns the host name in a `HOST/` SPN, up to the first dot. Samba also matches this short name against
+/// the names of computer accounts. So there the SPN works without being registered, and is ambiguous if
+/// another account registers it.
 fn short_name_in_host_spn(name: &str) -> Option<&str> {
     let (class, host) = name.split_once('/')?;
     let is_host = class.eq_ignore_ascii_case("HOST") && !host.contains('/');

@@ -20,7 +20,8 @@ impl EncTypes {
     pub const AES: Self = Self(0x18);
     /// The value 28, which allows AES and RC4. Windows computers and managed service accounts have it.
     pub const AES_AND_RC4: Self = Self(0x1C);
-    /// The bits for DES, RC4 and AES tickets. The higher ones announce other features.
+    /// The bits of `msDS-SupportedEncryptionTypes` for DES, RC4 and AES tickets. The higher bits announce
+    /// other features.
     const TICKET_CIPHER_BITS: u32 = 0x1F;
 
     /// Wraps a raw bit mask of encryption types, from an attribute, a registry value or a policy.
@@ -46,19 +47,20 @@ impl EncTypes {
 
     /// Whether the bit mask includes any encryption type for tickets. Windows treats other values, such as 0,
     /// as not set.
-    pub fn is_set(self) -> bool {
+    pub fn has_ticket_cipher(self) -> bool {
         self.0 & Self::TICKET_CIPHER_BITS != 0
     }
 }
 
-/// An encryption type for tickets, with its bit. DES is left out because no supported Windows enables it.
+/// An encryption type for Kerberos tickets, with its bit in `msDS-SupportedEncryptionTypes`. DES is left out
+/// because no supported Windows enables it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum Cipher {
     /// RC4-HMAC, whose key is the NT hash of the password.
     Rc4 = 0x04,
-    /// AES128-CTS-HMAC-SHA1-96.
+    /// The Kerberos encryption type AES128-CTS-HMAC-SHA1-96.
     Aes128 = 0x08,
-    /// AES256-CTS-HMAC-SHA1-96.
+    /// The Kerberos encryption type AES256-CTS-HMAC-SHA1-96.
     Aes256 = 0x10,
 }
 
@@ -80,7 +82,7 @@ impl Cipher {
 pub enum CipherMismatch {
     /// Only AES may be used, and the account has no AES keys. Setting its password again creates them.
     NoAesKeys,
-    /// The policy of the domain controllers forbids every type of the account.
+    /// The policy of the domain controllers forbids every encryption type that the account supports.
     NoAllowedType,
 }
 
@@ -103,8 +105,10 @@ impl From<CipherMismatch> for Refusal {
 impl Kdc<'_> {
     /// Chooses the encryption type of service tickets for an account.
     pub fn ticket_cipher(self, service: &Account) -> Result<Cipher, CipherMismatch> {
-        let types =
-            service.enc_types.filter(|types| types.is_set()).unwrap_or_else(|| self.default_enc_types());
+        let types = service
+            .enc_types
+            .filter(|types| types.has_ticket_cipher())
+            .unwrap_or_else(|| self.default_enc_types());
         let mut allowed = self.allowed_ciphers().filter(|cipher| types.has(*cipher)).peekable();
         if allowed.peek().is_none() {
             return Err(CipherMismatch::NoAllowedType);
@@ -112,13 +116,16 @@ impl Kdc<'_> {
         // Samba prefers an RC4 ticket to a refusal, even if the account's types exclude RC4.
         let fallback =
             || self.allowed_ciphers().find(|cipher| self.mode.is_samba() && *cipher == Cipher::Rc4);
-        allowed.find(|cipher| service.has_key(*cipher)).or_else(fallback).ok_or(CipherMismatch::NoAesKeys)
+        allowed
+            .find(|cipher| service.has_key_for_cipher(*cipher))
+            .or_else(fallback)
+            .ok_or(CipherMismatch::NoAesKeys)
     }
 
     /// Checks that a client's account has a key of an allowed encryption type to log on with. Only the
     /// domain's policy restricts the types here, not its default encryption types (`chains:C-85`).
-    pub(super) fn check_logon_key(self, client: &Account) -> Result<(), Refusal> {
-        if self.allowed_ciphers().any(|cipher| client.has_key(cipher)) {
+    pub(super) fn check_client_has_allowed_key(self, client: &Account) -> Result<(), Refusal> {
+        if self.allowed_ciphers().any(|cipher| client.has_key_for_cipher(cipher)) {
             return Ok(());
         }
         let why =
@@ -130,7 +137,7 @@ impl Kdc<'_> {
     fn default_enc_types(self) -> EncTypes {
         let has_update = |update| self.policy.effective_kdc_update() >= update;
         let is_configurable = self.mode.is_samba() || has_update(KdcUpdate::CONFIGURABLE_DEFAULT_ENC_TYPES);
-        match self.policy.default_enc_types.filter(|types| is_configurable && types.is_set()) {
+        match self.policy.default_enc_types.filter(|types| is_configurable && types.has_ticket_cipher()) {
             Some(configured) => configured,
             None if !self.mode.is_samba() && has_update(KdcUpdate::AES_BY_DEFAULT) => EncTypes::AES,
             None => EncTypes::RC4,
@@ -138,7 +145,7 @@ impl Kdc<'_> {
     }
 
     fn allowed_ciphers(self) -> impl Iterator<Item = Cipher> {
-        let policy = self.policy.allowed_enc_types.filter(|types| types.is_set());
+        let policy = self.policy.allowed_enc_types.filter(|types| types.has_ticket_cipher());
         Cipher::STRONGEST_FIRST
             .into_iter()
             .filter(move |cipher| policy.is_none_or(|types| types.has(*cipher)))

@@ -11,7 +11,8 @@ use super::ticket::Ticket;
 
 const KRBTGT: &str = "krbtgt";
 
-/// The sender of a step, its recipient, and the account in whose name it is sent.
+/// The accounts in one authentication exchange: the sender, the recipient, and the account in whose name the
+/// message is sent.
 pub(crate) type ExchangeAccounts<'a> = [&'a str; 3];
 
 /// Performs Kerberos and NTLM exchanges against a KDC, and records each as a step.
@@ -132,7 +133,7 @@ impl<'a> ExchangeRecorder<'a> {
         }
     }
 
-    /// Records a step that succeeds without a ticket.
+    /// Records an authentication exchange that succeeds without issuing a Kerberos ticket.
     pub(crate) fn record_success(
         &mut self,
         kind: StepKind,
@@ -142,7 +143,7 @@ impl<'a> ExchangeRecorder<'a> {
         self.push_step(kind, parties, StepResult::Accepted, rules.to_vec());
     }
 
-    /// Records a refused step and returns the refusal.
+    /// Records a Kerberos or NTLM exchange that was refused, and returns the refusal.
     pub(crate) fn record_refusal(
         &mut self,
         kind: StepKind,

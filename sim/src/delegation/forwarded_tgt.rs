@@ -20,14 +20,14 @@ pub enum TgtForwarding {
 }
 
 impl TgtForwarding {
-    /// The keyword of each variant in estate files, in declaration order.
+    /// Each setting for forwarding the client's TGT, with its keyword in estate files, in declaration order.
     pub const NAMED: [(&'static str, TgtForwarding); 3] = [
         ("if-trusted", TgtForwarding::IfTrusted),
         ("never", TgtForwarding::Never),
         ("always", TgtForwarding::Always),
     ];
 
-    /// Returns the keyword for this setting in estate files.
+    /// Returns the keyword in estate files for this setting of TGT forwarding.
     pub fn name(self) -> &'static str {
         Self::NAMED[self as usize].0
     }

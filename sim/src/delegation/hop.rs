@@ -161,7 +161,7 @@ pub enum Mechanism {
     S4u2Proxy,
     /// The service gets a ticket in the user's name by S4U2Self, and exchanges it for a ticket to the target.
     S4u2SelfS4u2Proxy,
-    /// The service only requests a ticket to itself.
+    /// The middle service only requests a Kerberos ticket to itself in the user's name (S4U2Self).
     S4u2Self,
 }
 
@@ -197,20 +197,21 @@ pub struct Hop {
     pub back: TargetService,
     /// The delegation mechanism; `None` chooses the one that Windows would.
     pub method: Option<Mechanism>,
-    /// Whether to simulate NTLM wherever Windows would use it (`delegation:D-41`, `D-64`). Recorded test
-    /// cases turn this off, because they cover only the Kerberos exchanges.
+    /// Whether to simulate NTLM wherever Windows would use it (`delegation:D-41`, `D-64`). Test cases that
+    /// were recorded against a real KDC turn this off, because they cover only the Kerberos exchanges.
     pub negotiates: bool,
     /// The settings of the domain in which the hop is made.
     pub domain_policy: DomainPolicy,
 }
 
 impl Hop {
-    /// Creates a hop with the behavior of Windows and the default domain policy.
+    /// Creates a double hop with the behavior of Windows and the default domain policy.
     pub fn new(client: ClientSettings, front: MiddleService, back: TargetService) -> Self {
         Hop { client, front, back, method: None, negotiates: true, domain_policy: DomainPolicy::default() }
     }
 
-    /// Creates a single hop, in which the client connects directly to `back` with the user's own credentials.
+    /// Creates a single hop, in which the client connects directly to the target service `back` with the
+    /// user's own credentials.
     pub fn single(client: ClientSettings, back: TargetService) -> Self {
         let front = MiddleService::new(back.account.as_str(), back.spn.as_str());
         Hop::new(client, front, back)

@@ -12,9 +12,9 @@ use super::ticket::Ticket;
 pub struct Kdc<'a> {
     /// The accounts of the domain.
     pub directory: &'a Directory,
-    /// The KDC implementation to simulate.
+    /// The KDC implementation to simulate: Windows or a release of Samba.
     pub mode: KdcMode,
-    /// The domain-wide settings.
+    /// The domain-wide Kerberos and NTLM settings.
     pub policy: DomainPolicy,
 }
 
@@ -25,7 +25,7 @@ pub enum Reply {
     Ticket {
         /// The issued ticket.
         ticket: Ticket,
-        /// The ids of the rules that decided the ticket's flags.
+        /// The ids of the documented delegation rules that decided the Kerberos ticket's flags.
         rules: Vec<&'static str>,
     },
     /// The KDC refused the request.
@@ -66,7 +66,14 @@ impl<'a> Kdc<'a> {
 
     /// Whether tickets *to* a service account may be forwardable. Samba withholds the flag if that account is
     /// sensitive. [MS-SFU] mentions only the client, and Windows' behavior is unknown (`delegation:D-65`).
-    pub fn lets_tickets_to_be_forwardable(self, service: &Account) -> bool {
+    pub fn allows_forwardable_tickets_to(self, service: &Account) -> bool {
         !(self.mode.is_samba() && service.is_sensitive())
+    }
+
+    /// Former name of [`Kdc::allows_forwardable_tickets_to`].
+    #[deprecated(note = "renamed: `allows_forwardable_tickets_to`")]
+    #[doc(hidden)]
+    pub fn lets_tickets_to_be_forwardable(self, service: &Account) -> bool {
+        self.allows_forwardable_tickets_to(service)
     }
 }

@@ -10,7 +10,7 @@ use super::refusal::{ErrorCode, Refusal};
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum LocalConnectionResult {
     /// The connection succeeds without delegation, because a logon token is valid on its own computer. The
-    /// field holds the ids of the deciding rules.
+    /// field holds the ids of the documented delegation rules that say so.
     NoSecondHop(&'static [&'static str]),
     /// The loopback check refuses NTLM to a name that is not the computer's own.
     Refused(Refusal),

@@ -1,4 +1,4 @@
-//! The error messages and log entries that a refused hop produces.
+//! The error messages and log entries that a refused double hop produces.
 
 use super::played::{HopTrace, IdentityAtTarget};
 use super::refusal::{ErrorCode, KrbError};
@@ -11,7 +11,7 @@ pub struct Message {
     pub at: &'static str,
     /// The text as Windows or SQL Server prints it.
     pub text: String,
-    /// The ids of the rules that explain the message.
+    /// The ids of the documented delegation rules that explain the error message.
     pub rules: &'static [&'static str],
 }
 
@@ -19,14 +19,15 @@ const SSMS_DISPLAY_NAME: &str = "Management Studio";
 const SSIS_NODE_LOG_NAME: &str = "System log of the SSIS node";
 const DOMAIN_CONTROLLER_LOG_NAME: &str = "System log of the domain controller";
 
-/// Lists the messages of a failed hop: the user's error first, then the log entries.
+/// Lists the messages of a failed double hop: the error that the user sees, then the log entries.
 pub fn messages(trace: &HopTrace) -> Vec<Message> {
     messages_of_release(trace, None)
 }
 
-/// Lists the messages of a failed hop, in the wording of the SQL Server release of the given year.
+/// Lists the error messages of a failed double hop, in the wording of the SQL Server release of the given
+/// year.
 pub fn messages_of_release(trace: &HopTrace, release: Option<u16>) -> Vec<Message> {
-    let Some(step) = trace.failed() else { return Vec::new() };
+    let Some(step) = trace.failed_step() else { return Vec::new() };
     let Some(refusal) = step.refusal() else { return Vec::new() };
     let mut messages = Vec::new();
     messages.extend(user_visible_error(trace, step.kind, refusal.error, release));

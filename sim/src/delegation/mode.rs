@@ -6,9 +6,9 @@ pub enum KdcMode {
     /// A Windows domain controller at functional level 2012 R2, as Microsoft's documents describe it.
     #[default]
     Windows,
-    /// Samba 4.17 with its Heimdal KDC, as observed.
+    /// The Heimdal KDC of Samba 4.17, as it behaved in recorded tests.
     Samba417,
-    /// Samba 4.22 with its Heimdal KDC, as observed.
+    /// The Heimdal KDC of Samba 4.22, as it behaved in recorded tests.
     Samba422,
 }
 
@@ -16,7 +16,7 @@ impl KdcMode {
     /// Every KDC implementation, with the Samba releases first.
     pub const ALL: [KdcMode; 3] = [KdcMode::Samba417, KdcMode::Samba422, KdcMode::Windows];
 
-    /// Returns the implementation's name in files, outputs and options.
+    /// Returns the KDC implementation's name in files, outputs and options.
     pub fn name(self) -> &'static str {
         match self {
             KdcMode::Windows => "windows",

@@ -13,7 +13,7 @@ pub enum IdentityAtTarget {
     TicketToItself,
     /// An anonymous logon reaches the target and is refused.
     Anonymous,
-    /// The hop fails before it reaches the target.
+    /// The double hop fails before it reaches the target service.
     Never,
 }
 
@@ -33,17 +33,24 @@ pub struct HopTrace {
 }
 
 impl HopTrace {
-    /// Whether the hop succeeded.
+    /// Whether every exchange of the double hop succeeded.
     pub fn is_ok(&self) -> bool {
         self.failed_step_index.is_none()
     }
 
-    /// Returns the step at which the hop failed, if it did.
-    pub fn failed(&self) -> Option<&HopStep> {
+    /// Returns the protocol exchange at which the double hop failed, if it did.
+    pub fn failed_step(&self) -> Option<&HopStep> {
         self.failed_step_index.map(|index| &self.steps[index])
     }
 
-    /// Returns the first step of this kind, if the hop has one.
+    /// Former name of [`HopTrace::failed_step`].
+    #[deprecated(note = "renamed: `failed_step`")]
+    #[doc(hidden)]
+    pub fn failed(&self) -> Option<&HopStep> {
+        self.failed_step()
+    }
+
+    /// Returns the first protocol exchange of the given kind, if the double hop has one.
     pub fn step(&self, kind: StepKind) -> Option<&HopStep> {
         self.steps.iter().find(|step| step.kind == kind)
     }

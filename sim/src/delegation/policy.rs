@@ -8,7 +8,7 @@ use super::encryption::EncTypes;
 /// The domain-wide Kerberos and NTLM settings. The default is a fully updated domain with unchanged settings.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct DomainPolicy {
-    /// The newest update on any domain controller. `None` stands for [`KdcUpdate::NEWEST`].
+    /// The newest Windows update on any domain controller. `None` stands for [`KdcUpdate::NEWEST`].
     pub kdc_update: Option<KdcUpdate>,
     /// The registry value `DefaultDomainSupportedEncTypes`, if it is set.
     pub default_enc_types: Option<EncTypes>,
@@ -47,7 +47,7 @@ impl KdcUpdate {
     pub const CONFIGURABLE_DEFAULT_ENC_TYPES: Self = Self { year: 2022, month: 11 };
     /// The update KB5073381, since which an account without its own encryption types gets AES instead of RC4.
     pub const AES_BY_DEFAULT: Self = Self { year: 2026, month: 4 };
-    /// The newest update with a known effect. Later ones are simulated like this one.
+    /// The newest Windows update with a known effect on the KDC. Later updates are simulated like this one.
     pub const NEWEST: Self = Self { year: 2026, month: 7 };
 }
 

@@ -30,7 +30,7 @@ impl KrbError {
         KrbError::KRB_AP_ERR_MODIFIED,
     ];
 
-    /// Iterates over every variant.
+    /// Iterates over every Kerberos error code that the simulation can produce.
     pub fn all() -> impl Iterator<Item = KrbError> {
         Self::ALL.into_iter().chain([KrbError::KDC_ERR_ETYPE_NOSUPP])
     }
@@ -116,7 +116,7 @@ impl fmt::Display for ErrorCode {
     }
 }
 
-/// The error and the reason for which a step was refused.
+/// The error code and the reason with which a Kerberos, NTLM or DCOM exchange was refused.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Refusal {
     /// The error code of the refusal.
@@ -125,7 +125,7 @@ pub struct Refusal {
     pub ntstatus: Option<NtStatus>,
     /// The reason for the refusal, as text for users.
     pub why: &'static str,
-    /// The ids of the rules that decided the refusal; never empty.
+    /// The ids of the documented delegation rules that decided the refusal; never empty.
     pub rules: &'static [&'static str],
 }
 

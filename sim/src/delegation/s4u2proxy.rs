@@ -24,8 +24,8 @@ pub enum DelegationPermission {
     MayNotAct,
 }
 
-/// Decides whether the directory allows `front` to delegate to the SPN `asked` (`delegation:D-20`, `D-22`,
-/// `D-27`).
+/// Decides whether Active Directory allows the middle service's account `front` to delegate to the SPN
+/// `asked` (`delegation:D-20`, `D-22`, `D-27`).
 pub fn delegation_permission(
     mode: KdcMode,
     front: &Account,
@@ -53,7 +53,7 @@ pub fn delegation_permission(
 pub struct S4u2Proxy<'a> {
     /// The service's own TGT.
     pub own: &'a Ticket,
-    /// The user's ticket to the service.
+    /// The user's Kerberos ticket to the requesting service (the evidence ticket).
     pub evidence: &'a Ticket,
     /// The SPN of the target service.
     pub spn: &'a str,
@@ -107,7 +107,7 @@ impl<'a> Kdc<'a> {
         policy: DelegationPermission,
     ) -> Reply {
         let flags = TicketFlags {
-            forwardable: request.own.flags.forwardable && self.lets_tickets_to_be_forwardable(target),
+            forwardable: request.own.flags.forwardable && self.allows_forwardable_tickets_to(target),
             pre_authent: true,
             ok_as_delegate: target.is_trusted_for_delegation(),
             ..TicketFlags::default()
@@ -159,8 +159,8 @@ impl<'a> Kdc<'a> {
     }
 
     /// Returns the S4U2Proxy refusal of a user's ticket that is not forwardable. If the request does not ask
-    /// for resource-based delegation, the specification and the tests that model Windows name different
-    /// status codes (`delegation:D-21`); this follows the tests.
+    /// for resource-based delegation, two sources name different status codes: the specification, and
+    /// protocol tests that model Windows (`delegation:D-21`). The simulation follows the tests.
     fn not_forwardable_refusal(self, resource_based: bool) -> Refusal {
         let rules: &'static [&'static str] =
             if resource_based { &["delegation:D-23"] } else { &["delegation:D-21", "delegation:D-23"] };

@@ -23,16 +23,24 @@ pub enum S4u2SelfForwardability {
     /// The S4U2Self ticket is not forwardable: the service has neither protocol transition nor
     /// `msDS-AllowedToDelegateTo`, and the KDC is Samba.
     NotTrusted,
-    /// The user is sensitive and cannot be delegated.
+    /// The S4U2Self ticket is not forwardable: the user's account is marked "sensitive and cannot be
+    /// delegated".
     Sensitive,
-    /// The user is in Protected Users (`delegation:D-16`).
+    /// The S4U2Self ticket is not forwardable: the user is in the group Protected Users (`delegation:D-16`).
     Protected,
 }
 
 impl S4u2SelfForwardability {
     /// Whether the ticket gets the forwardable flag.
-    pub fn is_set(self) -> bool {
+    pub fn is_forwardable(self) -> bool {
         matches!(self, S4u2SelfForwardability::Trusted | S4u2SelfForwardability::NoList)
+    }
+
+    /// Former name of [`S4u2SelfForwardability::is_forwardable`].
+    #[deprecated(note = "renamed: `is_forwardable`")]
+    #[doc(hidden)]
+    pub fn is_set(self) -> bool {
+        self.is_forwardable()
     }
 
     /// Returns the ids of the rules that decide whether the S4U2Self ticket is forwardable.
@@ -75,7 +83,7 @@ impl<'a> Kdc<'a> {
         };
         let decision = forwardable(self.mode, service, account);
         let flags = TicketFlags {
-            forwardable: decision.is_set() && self.may_grant_forwardable(own, service),
+            forwardable: decision.is_forwardable() && self.may_grant_forwardable(own, service),
             pre_authent: true,
             ok_as_delegate: service.is_trusted_for_delegation(),
             ..TicketFlags::default()
@@ -139,7 +147,7 @@ impl<'a> Kdc<'a> {
     /// requests it if its own TGT is forwardable. Microsoft documents no such condition.
     fn may_grant_forwardable(self, own: &Ticket, service: &Account) -> bool {
         self.mode == KdcMode::Windows
-            || (own.flags.forwardable && self.lets_tickets_to_be_forwardable(service))
+            || (own.flags.forwardable && self.allows_forwardable_tickets_to(service))
     }
 }
 

@@ -64,7 +64,7 @@ pub struct SpnParts<'a> {
     pub class: &'a str,
     /// The short or full host name.
     pub host: &'a str,
-    /// The port or the instance name.
+    /// The TCP port or the SQL Server instance name that follows the host in the SPN.
     pub port_or_instance: Option<&'a str>,
 }
 
@@ -83,7 +83,8 @@ impl<'a> SpnParts<'a> {
         self.host.split('.').next().unwrap_or(self.host)
     }
 
-    /// Whether the SPN's host can be in this DNS domain. That is assumed if either lacks a domain name.
+    /// Whether the SPN's host can be in the given DNS domain. It counts as a match if the host or the domain
+    /// has no DNS domain name.
     pub fn is_in_domain(self, domain: Option<&str>) -> bool {
         let suffix = self.host.split_once('.').map(|(_, suffix)| suffix);
         suffix
@@ -99,7 +100,7 @@ pub fn same(one: &str, other: &str) -> bool {
 
 /// Returns the `HOST/` SPN that would cover `spn`; `None` if `HOST/` does not cover its service class
 /// (`delegation:D-34`).
-pub fn host_form(spn: &str) -> Option<String> {
+pub fn covering_host_spn(spn: &str) -> Option<String> {
     let (class, rest) = spn.split_once('/')?;
     let known = ALIASES_OF_HOST.iter().any(|alias| alias.eq_ignore_ascii_case(class));
     known.then(|| format!("HOST/{rest}"))
@@ -151,16 +152,21 @@ pub use self::file_server_spn as of_file_server;
 #[doc(hidden)]
 pub use self::sql_server_spn as of_sql_server;
 
+/// Former name of [`covering_host_spn`].
+#[deprecated(note = "renamed: `covering_host_spn`")]
+#[doc(hidden)]
+pub use self::covering_host_spn as host_form;
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
     fn d_34_host_stands_in_for_the_classes_of_the_attribute_only() {
-        assert_eq!(host_form("RPCSS/ssisvirt").as_deref(), Some("HOST/ssisvirt"));
-        assert_eq!(host_form("CIFS/a.b:1").as_deref(), Some("HOST/a.b:1"));
+        assert_eq!(covering_host_spn("RPCSS/ssisvirt").as_deref(), Some("HOST/ssisvirt"));
+        assert_eq!(covering_host_spn("CIFS/a.b:1").as_deref(), Some("HOST/a.b:1"));
         for other in ["MSSQLSvc/a", "MsDtsServer/a", "HOST/a", "rpcss", ""] {
-            assert_eq!(host_form(other), None, "{other}");
+            assert_eq!(covering_host_spn(other), None, "{other}");
         }
     }
 

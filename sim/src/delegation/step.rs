@@ -1,9 +1,10 @@
-//! The record of each exchange in a simulated hop.
+//! The record of each Kerberos, NTLM or DCOM exchange in a simulated double hop.
 
 use super::refusal::Refusal;
 use super::ticket::Ticket;
 
-/// The kind of exchange in a double hop. `Front` is the middle service, and `Back` is the target.
+/// The kind of protocol exchange in a double hop (client to middle service to target). In the variant names,
+/// `Front` is the middle service, and `Back` is the target.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub enum StepKind {
     /// DCOM checks whether the client may use the service.
@@ -39,7 +40,7 @@ pub enum StepKind {
 }
 
 impl StepKind {
-    /// Every kind of step, in the order in which they can occur.
+    /// Every kind of protocol exchange in a double hop, in the order in which they can occur.
     pub const ALL: [StepKind; 15] = [
         StepKind::ClientDcom,
         StepKind::ClientAs,
@@ -58,7 +59,7 @@ impl StepKind {
         StepKind::BackNtlm,
     ];
 
-    /// Returns the step's name in files and outputs.
+    /// Returns the name of this kind of protocol exchange in files and outputs.
     pub fn name(self) -> &'static str {
         match self {
             StepKind::ClientDcom => "client-dcom",
@@ -79,7 +80,7 @@ impl StepKind {
         }
     }
 
-    /// Looks up a kind of step by its name in files.
+    /// Looks up a kind of protocol exchange by its name in files.
     pub fn named(name: &str) -> Option<StepKind> {
         StepKind::ALL.into_iter().find(|kind| kind.name() == name)
     }
@@ -100,7 +101,7 @@ impl StepKind {
         }
     }
 
-    /// The protocol that the step uses.
+    /// Returns the protocol, such as Kerberos or NTLM, that this kind of exchange uses.
     pub fn protocol(self) -> Protocol {
         match self {
             StepKind::ClientDcom | StepKind::FrontImpersonate => Protocol::Dcom,
@@ -111,7 +112,7 @@ impl StepKind {
     }
 }
 
-/// The protocol of a step.
+/// The protocol of one exchange in a double hop.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[allow(missing_docs, reason = "the words say it")]
 pub enum Protocol {
@@ -138,36 +139,36 @@ impl Protocol {
 pub enum StepResult {
     /// The KDC issued a ticket.
     Ticket(Ticket),
-    /// The step succeeded without issuing a ticket.
+    /// The exchange succeeded without issuing a Kerberos ticket.
     Accepted,
-    /// The step was refused.
+    /// The Kerberos, NTLM or DCOM exchange was refused.
     Refused(Refusal),
 }
 
 /// One Kerberos, NTLM or DCOM exchange in a simulated hop.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct HopStep {
-    /// The kind of exchange.
+    /// The kind of Kerberos, NTLM or DCOM exchange.
     pub kind: StepKind,
     /// The account that sends the request.
     pub from: String,
-    /// The recipient: `krbtgt` for the KDC, an SPN or an account.
+    /// The recipient of the request: `krbtgt` for the KDC, an SPN or an account.
     pub to: String,
     /// The account in whose name the request is made.
     pub acting_as: String,
     /// The result of the exchange: a ticket, an acceptance or a refusal.
     pub result: StepResult,
-    /// The ids of the rules that decided the step; never empty.
+    /// The ids of the documented delegation rules that decided this exchange; never empty.
     pub rules: Vec<&'static str>,
 }
 
 impl HopStep {
-    /// Whether the step succeeded.
+    /// Whether the Kerberos, NTLM or DCOM exchange succeeded.
     pub fn is_allowed(&self) -> bool {
         self.refusal().is_none()
     }
 
-    /// The refusal, if the step failed.
+    /// Returns the error and its reason, if the exchange was refused.
     pub fn refusal(&self) -> Option<&Refusal> {
         match &self.result {
             StepResult::Refused(refusal) => Some(refusal),
@@ -175,7 +176,7 @@ impl HopStep {
         }
     }
 
-    /// Returns the ticket that the step obtained, if any.
+    /// Returns the Kerberos ticket that the exchange obtained, if any.
     pub fn ticket(&self) -> Option<&Ticket> {
         match &self.result {
             StepResult::Ticket(ticket) => Some(ticket),

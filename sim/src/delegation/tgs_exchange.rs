@@ -22,7 +22,7 @@ impl Kdc<'_> {
             return Refusal::kerberos(KrbError::KDC_ERR_BADOPTION, why, &["delegation:D-06"]).into();
         }
         let flags = TicketFlags {
-            forwardable: asks_forwardable && self.lets_tickets_to_be_forwardable(service),
+            forwardable: asks_forwardable && self.allows_forwardable_tickets_to(service),
             forwarded: tgt.flags.forwarded,
             initial: false,
             pre_authent: true,

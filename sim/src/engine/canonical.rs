@@ -18,8 +18,8 @@ use crate::world::queue::{Queue, Timer};
 use crate::world::restarts::Restarts;
 use crate::world::{DAY, NodeWorld, ResourceWorld, World};
 
-/// The current time of every normalized simulation state: a midnight late enough that all relevant history
-/// fits before it.
+/// The fixed value to which normalizing a simulation state sets its current time: a midnight late enough that
+/// all relevant history fits before it.
 pub const NOW: SimTime = SimTime(DAY.0 << 14);
 
 /// Returns a normalized copy of a simulation state, so that states with the same future compare equal.
@@ -56,11 +56,11 @@ pub(crate) fn normalize_failovers_and_restarts(
     restarts: &mut SparseIdMap<ResourceId, Restarts>,
 ) {
     let rebase_time = |at| rebase_time(now, at);
-    normalize_and_drop_empty(failovers, |group, failovers| {
-        failovers.expire_and_rebase(now, estate.groups[group].failover_period, rebase_time);
+    normalize_failure_histories(failovers, |group, failovers| {
+        failovers.drop_expired_and_map_times(now, estate.groups[group].failover_period, rebase_time);
     });
-    normalize_and_drop_empty(restarts, |resource, restarts| {
-        restarts.expire_and_rebase(now, estate.resources[resource].restart_period, rebase_time);
+    normalize_failure_histories(restarts, |resource, restarts| {
+        restarts.drop_expired_and_map_times(now, estate.resources[resource].restart_period, rebase_time);
     });
 }
 
@@ -86,7 +86,7 @@ pub(crate) fn normalized_witness_loss_time(estate: &Estate, world: &World) -> Op
 }
 
 /// Applies `normalize` to each failover or restart history, and removes those that become empty.
-fn normalize_and_drop_empty<I: Id, T: Default + PartialEq>(
+fn normalize_failure_histories<I: Id, T: Default + PartialEq>(
     histories: &mut SparseIdMap<I, T>,
     normalize: impl Fn(I, &mut T),
 ) {
@@ -163,14 +163,15 @@ fn normalized_event_queue(world: &World, normalized: &mut World) -> Queue {
     invalidate_timers(normalized);
     for (due, event) in world.queue.find(|_| true) {
         let timer = queue.schedule(rebase_time(world.now, due), event);
-        if let Some(owned) = stored_timer_of_event(normalized, event) {
+        if let Some(owned) = timer_field_for_event(normalized, event) {
             *owned = Some(timer);
         }
     }
     queue
 }
 
-/// Replaces every stored timer by one that has already fired, so that canceling it does nothing.
+/// Replaces every timer in a simulation state by one that has already fired, so that canceling it does
+/// nothing.
 pub(crate) fn invalidate_timers(world: &mut World) {
     let fired = Queue::default().schedule(NOW, Event::ScenarioStarted);
     let forget = |timer: &mut Option<Timer>| *timer = timer.map(|_| fired);
@@ -189,7 +190,7 @@ pub(crate) fn invalidate_timers(world: &mut World) {
 }
 
 /// Returns the field of the simulation state that stores an event's timer, if there is one and it is set.
-pub(crate) fn stored_timer_of_event(world: &mut World, event: Event) -> Option<&mut Option<Timer>> {
+pub(crate) fn timer_field_for_event(world: &mut World, event: Event) -> Option<&mut Option<Timer>> {
     let kept = match (event, event.timed_resource()) {
         (_, Some(resource)) => &mut world.resources[resource].timer,
         (Event::GroupWaitOver(group), _) => &mut world.waiting.get_mut(group)?.timer,

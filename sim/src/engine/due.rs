@@ -22,11 +22,15 @@ pub struct UpcomingEvent {
 pub fn all(estate: &Estate, world: &World) -> Vec<UpcomingEvent> {
     let due = world.queue.find(|event| !matches!(event, Event::ScriptStepDue(_) | Event::ScenarioStarted));
     due.into_iter()
-        .map(|(at, event)| UpcomingEvent { at, event, object: event_object(estate, world, event) })
+        .map(|(at, event)| UpcomingEvent {
+            at,
+            event,
+            object: object_affected_by_event(estate, world, event),
+        })
         .collect()
 }
 
-fn event_object(estate: &Estate, world: &World, event: Event) -> Object {
+fn object_affected_by_event(estate: &Estate, world: &World, event: Event) -> Object {
     match event {
         Event::ScenarioStarted
         | Event::ScriptStepDue(_)
@@ -62,7 +66,7 @@ fn event_object(estate: &Estate, world: &World, event: Event) -> Object {
         | Event::TerminateEnded(resource)
         | Event::RestartDue(resource)
         | Event::RetryDue(resource) => Object::Resource(resource),
-        Event::SessionTimedOut(replica) | Event::CaughtUp(replica) => {
+        Event::ReplicaSessionTimedOut(replica) | Event::ReplicaCaughtUp(replica) => {
             Object::Resource(estate.replicas[replica].availability_group)
         }
         Event::ServiceRecoveryDue(service) => Object::Service(service),
@@ -115,10 +119,10 @@ pub fn text(estate: &Estate, due: &UpcomingEvent) -> String {
         Event::VotesDue => "the nodes adjust their votes".to_owned(),
         Event::LeaseExpired(_) => format!("the lease of {name} expires"),
         Event::TerminateEnded(_) => format!("the cluster stops waiting for {name}"),
-        Event::SessionTimedOut(replica) => {
+        Event::ReplicaSessionTimedOut(replica) => {
             format!("the session timeout of replica {} of {name} ends", estate.replicas[replica].server_name)
         }
-        Event::CaughtUp(replica) => {
+        Event::ReplicaCaughtUp(replica) => {
             format!("replica {} of {name} has caught up", estate.replicas[replica].server_name)
         }
         Event::InterruptionEnded(_) => "the interruption ends".to_owned(),
@@ -150,8 +154,8 @@ pub fn rules(event: Event) -> &'static [&'static str] {
         Event::ServiceRecoveryDue(_) => &["wsfc:W-GS-08"],
         Event::CheckpointSaveDue(_) => &["wsfc:W-CHK-02"],
         Event::ClusterServiceRestartDue(_) => &["observed:O-015"],
-        Event::SessionTimedOut(_) => &["ag:AG-06"],
-        Event::CaughtUp(_) => &["ag:AG-08"],
+        Event::ReplicaSessionTimedOut(_) => &["ag:AG-06"],
+        Event::ReplicaCaughtUp(_) => &["ag:AG-08"],
         Event::VotesDue => &["wsfc:W-Q-11"],
         Event::LeaseExpired(_) => &["observed:O-026"],
         Event::TerminateEnded(_) => &["observed:O-036"],

@@ -15,7 +15,7 @@ use crate::model::scenario::{Scenario, StartKind};
 use crate::model::service::StartType;
 use crate::model::states::NodeStatus;
 use crate::model::time::{Millis, SimTime};
-use crate::world::diagnostics::{Diagnostics, ServerResult};
+use crate::world::diagnostics::{Diagnostics, ServerDiagnosticsResult};
 use crate::world::event::Event;
 use crate::world::links::{Links, NetworkState};
 use crate::world::queue::Queue;
@@ -56,9 +56,9 @@ impl World {
         world
     }
 
-    /// Creates the initial state of a scenario like [`World::new`], but with every health check simulated.
-    /// Tests compare it with a run that skips checks.
-    pub fn with_every_poll(scenario: &Scenario) -> World {
+    /// Creates the initial state of a scenario like [`World::new`], but simulates every health check, even
+    /// those that can detect nothing. Tests compare it with a normal run, which skips those.
+    pub fn with_every_health_check(scenario: &Scenario) -> World {
         let mut world = World::without_health_checks(scenario);
         world.schedule_script(scenario);
         let seen = |resource| HealthCheckResults {
@@ -68,6 +68,13 @@ impl World {
         world.polls = HealthCheckMode::Every(world.resources.ids().map(seen).collect());
         schedule_health_checks(&scenario.estate, &mut world);
         world
+    }
+
+    /// Former name of [`World::with_every_health_check`].
+    #[deprecated(note = "renamed: `with_every_health_check`")]
+    #[doc(hidden)]
+    pub fn with_every_poll(scenario: &Scenario) -> World {
+        World::with_every_health_check(scenario)
     }
 
     fn without_health_checks(scenario: &Scenario) -> World {
@@ -266,14 +273,15 @@ fn start_initially_online_resources(estate: &Estate, world: &mut World) {
     let mut next_round = BTreeSet::new();
     for resource in world.resources.ids() {
         if waiting[resource] {
-            start_and_queue_dependents(estate, world, resource, &mut waiting, &mut next_round);
+            start_resource_and_queue_dependents(estate, world, resource, &mut waiting, &mut next_round);
         }
     }
     // A resource that is listed before its dependency waits for the next pass.
     while !next_round.is_empty() {
         let mut this_round = std::mem::take(&mut next_round);
         while let Some(resource) = this_round.pop_first() {
-            let settled = start_and_queue_dependents(estate, world, resource, &mut waiting, &mut next_round);
+            let settled =
+                start_resource_and_queue_dependents(estate, world, resource, &mut waiting, &mut next_round);
             let dependents = estate.resources[resource].dependents.iter().copied();
             let ready_this_round =
                 dependents.filter(|dependent| settled && *dependent > resource && waiting[*dependent]);
@@ -283,9 +291,9 @@ fn start_initially_online_resources(estate: &Estate, world: &mut World) {
 }
 
 /// Sets the initial state of a resource that starts online; returns `false` if it must wait for its
-/// dependencies. Otherwise, waiting dependents that this pass over the resources has already visited are
-/// queued for the next pass.
-fn start_and_queue_dependents(
+/// dependencies. The caller loops over all resources repeatedly: waiting dependents that the current loop has
+/// already passed are queued for the next one.
+fn start_resource_and_queue_dependents(
     estate: &Estate,
     world: &mut World,
     resource: ResourceId,
@@ -320,7 +328,7 @@ fn try_start_initially_online(estate: &Estate, world: &mut World, resource: Reso
     if has_failed || !world.view.contains(node) || !info.possible_owners.contains(node) {
         return true;
     }
-    if !world.providers_online(estate, resource) {
+    if !world.are_dependencies_online(estate, resource) {
         return false;
     }
     if is_unusable_address(estate, resource, node) {
@@ -357,9 +365,9 @@ fn schedule_health_checks(estate: &Estate, world: &mut World) {
     }
 }
 
-fn initial_diagnostics_result(estate: &Estate, resource: ResourceId) -> ServerResult {
+fn initial_diagnostics_result(estate: &Estate, resource: ResourceId) -> ServerDiagnosticsResult {
     let components = estate.resources[resource].sql_health().map(|health| health.components);
-    ServerResult { at: SimTime::START, components: components.unwrap_or_default() }
+    ServerDiagnosticsResult { at: SimTime::START, components: components.unwrap_or_default() }
 }
 
 fn register_checkpoints(estate: &Estate, world: &mut World) {

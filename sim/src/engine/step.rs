@@ -1,4 +1,4 @@
-//! The transition function of the simulation.
+//! The transition function of the simulation, which applies the next scheduled event to the state.
 
 use crate::engine::context::{LayerNotification, StepContext};
 use crate::engine::groups;
@@ -47,9 +47,9 @@ pub fn step_into(
     true
 }
 
-/// Simulates a script step at a given time, as if it were scheduled then. The caller must have simulated the
-/// health checks of that time, and no other event of that time.
-pub fn simulate_line_at(
+/// Simulates one step of a scenario's script at a given time, as if it were scheduled then. Of the events
+/// that are due at that time, the caller must have simulated the health checks, and no others.
+pub fn simulate_script_step_at(
     scenario: &Scenario,
     world: &mut World,
     (line, at): (u16, SimTime),
@@ -60,8 +60,8 @@ pub fn simulate_line_at(
     simulate_event(scenario, world, choices, output, Event::ScriptStepDue(line));
 }
 
-/// Former name of [`simulate_line_at`].
-#[deprecated(note = "renamed: `simulate_line_at`")]
+/// Former name of [`simulate_script_step_at`].
+#[deprecated(note = "renamed: `simulate_script_step_at`")]
 #[doc(hidden)]
 pub fn strike(
     scenario: &Scenario,
@@ -70,7 +70,7 @@ pub fn strike(
     choices: &mut impl Choices,
     output: &mut StepOutput,
 ) {
-    simulate_line_at(scenario, world, line_and_moment, choices, output);
+    simulate_script_step_at(scenario, world, line_and_moment, choices, output);
 }
 
 fn simulate_event(
@@ -92,7 +92,7 @@ pub(crate) fn apply_immediate_consequences(cx: &mut StepContext<'_>) {
     if witness::update_witness_from_share_host(cx) {
         deliver_notifications(cx);
     }
-    forced::stop_unforced_cluster_if_due(cx);
+    forced::stop_cluster_rivaling_forced_quorum(cx);
     regroup::start_missing_regroups(cx);
     deliver_notifications(cx);
     cx.record_settled_groups();
@@ -133,7 +133,7 @@ fn deliver_notification(cx: &mut StepContext<'_>, notification: LayerNotificatio
         LayerNotification::OlderSettingsRestored(before) => {
             settings::on_settings_changed(cx, cx.scenario.estate_version(before));
         }
-        LayerNotification::StoppingNodeEmptied(node) => nodes::finish_clean_stop(cx, node),
+        LayerNotification::StoppingNodeDrained(node) => nodes::finish_clean_stop(cx, node),
     }
 }
 
@@ -162,31 +162,31 @@ fn dispatch_event(cx: &mut StepContext<'_>, event: Event) {
         Event::GroupArrived(group) => moves::on_group_reached_new_owner(cx, group),
         Event::GroupWaitOver(group) => start_order::on_start_wait_expired(cx, group),
         Event::GroupSetReady(set) => group_sets::on_group_set_ready(cx, set),
-        Event::FailbackWindowOpened(group) => failback::on_window_opened(cx, group),
+        Event::FailbackWindowOpened(group) => failback::on_failback_window_opened(cx, group),
         Event::OnlineCompleted(resource) => online::on_online_completed(cx, resource),
         Event::OfflineCompleted(resource) => offline::on_offline_completed(cx, resource),
         Event::PendingExpired(resource) => pending::on_pending_timeout_expired(cx, resource),
         Event::CallDeadlocked(resource) => monitors::on_call_deadlocked(cx, resource),
         Event::HealthCheckDue(resource) => health::on_health_check_due(cx, resource),
-        Event::RestartDue(resource) => restart::on_restart_due(cx, resource),
-        Event::RetryDue(resource) => restart::on_retry_due(cx, resource),
+        Event::RestartDue(resource) => restart::on_resource_restart_due(cx, resource),
+        Event::RetryDue(resource) => restart::on_failed_resource_retry_due(cx, resource),
         Event::ServiceRecoveryDue(service) => services::on_service_recovery_due(cx, service),
         Event::CheckpointSaveDue(checkpoint) => checkpoints::on_checkpoint_save_due(cx, checkpoint),
         Event::HeartbeatsMissedOneWay(observer, node) => {
             heartbeats::mark_silent_peers_unreachable(cx, &[(observer, node)]);
         }
-        Event::ClusterServiceRestartDue(node) => cluster_service::on_restart_due(cx, node),
+        Event::ClusterServiceRestartDue(node) => cluster_service::on_cluster_service_restart_due(cx, node),
         Event::VotesDue => votes::recount_votes(cx, Reason::WitnessChanged),
         Event::LeaseExpired(resource) => lease::on_lease_expired(cx, resource),
         Event::TerminateEnded(resource) => lease::on_terminate_call_completed(cx, resource),
         Event::InterruptionEnded(line) => script::on_temporary_fault_ended(cx, line),
-        Event::SessionTimedOut(replica) => sessions::on_session_timed_out(cx, replica),
-        Event::CaughtUp(replica) => sessions::on_caught_up(cx, replica),
+        Event::ReplicaSessionTimedOut(replica) => sessions::on_session_timed_out(cx, replica),
+        Event::ReplicaCaughtUp(replica) => sessions::on_replica_caught_up(cx, replica),
         Event::PackageFinished(number) => packages::on_package_finished(cx, number),
     }
 }
 
-/// Former name of [`simulate_line_at`].
-#[deprecated(note = "renamed: `simulate_line_at`")]
+/// Former name of [`simulate_script_step_at`].
+#[deprecated(note = "renamed: `simulate_script_step_at`")]
 #[doc(hidden)]
-pub use self::simulate_line_at as play_line_at;
+pub use self::simulate_script_step_at as play_line_at;

@@ -2,7 +2,7 @@
 //! their listeners.
 
 use crate::decisions::availability::AvailabilityGroupView;
-use crate::decisions::availability::listener::{ClientDelay, DnsRegistration};
+use crate::decisions::availability::listener::{DnsRegistration, ListenerConnectionDelay};
 use crate::decisions::availability::recovery::{RecoveryAction, RecoveryProcedure};
 use crate::history::record::{Record, RecordKind};
 use crate::model::availability_group::{DataLoss, FailoverKind};
@@ -35,7 +35,7 @@ pub struct Failover {
 /// Information that the estate lacks, without which the success of a failover is unknown.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MissingFailoverInput {
-    /// The synchronization state of the new primary was not read.
+    /// The synchronization state of the new primary was not read from the real cluster.
     SynchronizationState,
     /// The estate states neither replicas nor possible owners.
     Replicas,
@@ -53,7 +53,7 @@ pub struct ListenerChange {
 impl ListenerChange {
     /// Returns the reconnection delay at the end of the run for a client that was connected at the start,
     /// with or without `MultiSubnetFailover=True`.
-    pub fn reconnect_delay(&self, multi_subnet_failover: bool) -> ClientDelay {
+    pub fn reconnect_delay(&self, multi_subnet_failover: bool) -> ListenerConnectionDelay {
         self.latest_registration.client_delay(&self.initial_registration, multi_subnet_failover)
     }
 }
@@ -63,7 +63,7 @@ impl ListenerChange {
 struct ReplicaLag {
     /// The replica's lag when it last received the log.
     last_connected_lag: Option<Millis>,
-    /// The time that the primary has since run without the replica.
+    /// The time for which the primary has run without the replica, since the replica last received the log.
     time_disconnected: Millis,
     is_disconnected: bool,
     is_failover_ready: bool,
@@ -75,7 +75,8 @@ pub(crate) struct FailoverLog {
     has_availability_groups: bool,
     now: SimTime,
     replica_lags: IdVec<ReplicaId, ReplicaLag>,
-    /// The availability groups without replicas, each with the node on which it was last online.
+    /// The availability groups whose replicas the estate does not list, each with the node on which it was
+    /// last online.
     groups_without_replicas: Vec<(ResourceId, NodeId)>,
     /// The roles whose last move was planned: a command, a drain or a failback.
     roles_moved_as_planned: Vec<GroupId>,

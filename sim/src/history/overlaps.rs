@@ -9,7 +9,7 @@ use crate::world::{GroupState, World};
 
 /// A period in which a removed node keeps running a role that the cluster has given to another node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Overlap {
+pub struct SplitBrainPeriod {
     /// The time since which both nodes believe that they own the role.
     pub from: SimTime,
     /// The role that runs on both sides of the network split.
@@ -25,8 +25,8 @@ pub struct Overlap {
 /// Collects the periods of a run in which two nodes both ran the same role.
 #[derive(Default)]
 pub(crate) struct SplitBrainLog {
-    ongoing_periods: BTreeMap<(NodeId, GroupId), Overlap>,
-    ended_periods: Vec<Overlap>,
+    ongoing_periods: BTreeMap<(NodeId, GroupId), SplitBrainPeriod>,
+    ended_periods: Vec<SplitBrainPeriod>,
 }
 
 impl SplitBrainLog {
@@ -38,7 +38,7 @@ impl SplitBrainLog {
         self.ongoing_periods.retain(|&(node, role), overlap| {
             let goes_on = is_shared(node, role);
             if !goes_on && overlap.from < world.now {
-                self.ended_periods.push(Overlap { to: Some(world.now), ..*overlap });
+                self.ended_periods.push(SplitBrainPeriod { to: Some(world.now), ..*overlap });
             }
             goes_on
         });
@@ -48,7 +48,7 @@ impl SplitBrainLog {
                 .iter()
                 .filter(|role| !estate.groups[**role].core && is_shared(node, **role))
             {
-                let overlap = self.ongoing_periods.entry((node, role)).or_insert(Overlap {
+                let overlap = self.ongoing_periods.entry((node, role)).or_insert(SplitBrainPeriod {
                     from: world.now,
                     role,
                     node,
@@ -62,7 +62,7 @@ impl SplitBrainLog {
         }
     }
 
-    pub(crate) fn into_periods(mut self) -> Vec<Overlap> {
+    pub(crate) fn into_periods(mut self) -> Vec<SplitBrainPeriod> {
         self.ended_periods.extend(self.ongoing_periods.into_values());
         self.ended_periods.sort();
         self.ended_periods

@@ -21,9 +21,10 @@ pub struct Record {
     pub at: SimTime,
     /// The node on which the change happened; `None` if it concerns no single node.
     pub node: Option<NodeId>,
-    /// The change that happened.
+    /// The change in the cluster that this trace record describes.
     pub what: RecordKind,
-    /// The reason for the change, which also gives the rule ids.
+    /// The reason for the recorded change. It also gives the ids of the documented Windows rules behind the
+    /// change.
     pub reason: Reason,
     /// The events that Windows would log for the change.
     pub events: Vec<WindowsEvent>,
@@ -43,7 +44,7 @@ impl Record {
 /// The level of detail that a simulation step records. It does not affect the simulation.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub enum TraceDetailLevel {
-    /// Records no trace, only the assumptions that were used.
+    /// Records no trace, only which assumptions about undocumented behavior were used.
     Nothing,
     /// Records the trace without Windows events.
     Facts,
@@ -57,18 +58,19 @@ pub enum TraceDetailLevel {
 pub struct StepOutput {
     /// The trace records of the step, in order.
     pub records: Vec<Record>,
-    /// The assumptions that affected the step.
+    /// The assumptions about undocumented Windows behavior that affected the simulation step.
     pub assumptions: AssumptionSet,
     /// Whether the simulation step looked at the history of failovers or of nodes losing cluster membership.
-    pub(crate) read_failure_history: bool,
+    pub(crate) depends_on_failure_history: bool,
     /// Whether the simulation step found any earlier failover, or any earlier loss of a node's cluster
     /// membership.
     pub(crate) found_past_failures: bool,
-    /// The level of detail that the step records.
+    /// The level of detail at which the simulation step records its trace.
     pub(crate) trace_detail: TraceDetailLevel,
-    /// Groups whose resources changed, with the state they had before.
+    /// The groups whose resources changed during the simulation step, each with its earlier state.
     pub(crate) changed_groups: Vec<(GroupId, GroupState)>,
-    /// The Windows services that stopped during the step, at any level of detail.
+    /// The Windows services that stopped during the simulation step. They are listed even if no trace is
+    /// recorded.
     pub(crate) stopped_services: Vec<(ServiceId, Reason)>,
 }
 
@@ -90,16 +92,16 @@ impl StepOutput {
         self.records.clear();
         self.stopped_services.clear();
         self.assumptions = AssumptionSet::default();
-        (self.read_failure_history, self.found_past_failures) = (false, false);
+        (self.depends_on_failure_history, self.found_past_failures) = (false, false);
     }
 }
 
 /// An entry of a Windows event log.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct WindowsEvent {
-    /// The event source.
+    /// The source of the Windows event, as the event log shows it.
     pub source: &'static str,
-    /// The event id.
+    /// The id of the Windows event.
     pub id: u16,
     /// The node that logs the event.
     pub node: NodeId,
@@ -108,7 +110,7 @@ pub struct WindowsEvent {
 /// The kinds of change that the trace records.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum RecordKind {
-    /// A script step was executed.
+    /// A command or fault from the scenario's script was executed.
     Injected {
         /// The kind of command or fault that the script step executed.
         verb: Verb,
@@ -122,7 +124,7 @@ pub enum RecordKind {
         /// The object that the refused script step applies to.
         object: Object,
     },
-    /// A persistent fault has ended.
+    /// A lasting fault that the scenario's script had started has ended.
     FaultEnded {
         /// The kind of script step that started the fault.
         verb: Verb,
@@ -138,7 +140,7 @@ pub enum RecordKind {
     },
     /// A node's state changed, as the cluster reports it.
     NodeStateChanged {
-        /// The affected node.
+        /// The node whose state changed.
         node: NodeId,
         /// The node's previous state.
         from: NodeState,
@@ -147,76 +149,76 @@ pub enum RecordKind {
     },
     /// All other nodes have missed a node's heartbeats.
     NodeUnreachable {
-        /// The affected node.
+        /// The node whose heartbeats the others have missed.
         node: NodeId,
     },
     /// A cluster network's state changed.
     NetworkStateChanged {
-        /// The affected network.
+        /// The cluster network whose state changed.
         network: NetworkId,
         /// The network's previous state.
         from: NetworkState,
         /// The network's new state.
         to: NetworkState,
     },
-    /// A node has no working adapter.
+    /// A node has no working network adapter.
     NoNetwork {
-        /// The affected node.
+        /// The node that has no working network adapter.
         node: NodeId,
         /// Whether the lack of adapters was found when the Cluster service started, rather than while it ran.
         at_start: bool,
     },
     /// A member was removed and stopped, because it cannot reach all other members.
     NodePruned {
-        /// The affected node.
+        /// The node that was removed from cluster membership.
         node: NodeId,
     },
     /// An IP address was left offline, because its node is not in its network and no resource needs it.
     AddressLeftOffline {
-        /// The affected resource.
+        /// The IP address resource that was left offline.
         resource: ResourceId,
     },
     /// The kernel detected that a node's Cluster service hangs.
     ClusterServiceHung {
-        /// The affected node.
+        /// The node whose Cluster service hangs.
         node: NodeId,
         /// The recovery action that Windows takes.
         action: HangRecoveryAction,
     },
     /// The virtual machines of a removed node keep running, if they can, without monitoring.
     Unmonitored {
-        /// The group of the virtual machines.
+        /// The group whose virtual machines the cluster no longer monitors.
         group: GroupId,
     },
-    /// Unmonitored virtual machines are monitored again.
+    /// The cluster monitors a group's virtual machines again, because their isolated node has rejoined.
     MonitoredAgain {
-        /// The group of the virtual machines.
+        /// The group whose virtual machines the cluster monitors again.
         group: GroupId,
     },
     /// A node lost its membership too often and may not join for a while.
     NodeQuarantined {
-        /// The affected node.
+        /// The quarantined node.
         node: NodeId,
-        /// The end of the quarantine.
+        /// The time at which the node's quarantine ends.
         until: SimTime,
     },
     /// A quarantined node was not allowed to join.
     JoinRefused {
-        /// The affected node.
+        /// The quarantined node that tried to join the cluster.
         node: NodeId,
-        /// The end of the quarantine.
+        /// The time at which the node's quarantine ends.
         until: SimTime,
     },
     /// A node's quarantine has ended.
     QuarantineEnded {
-        /// The affected node.
+        /// The node whose quarantine has ended.
         node: NodeId,
     },
     /// A node has too few votes to form the cluster.
     FormingRefused {
-        /// The affected node.
+        /// The node that has too few votes to form the cluster.
         node: NodeId,
-        /// The number of votes present.
+        /// The number of quorum votes that are present.
         held: u32,
         /// The votes of the nodes and the witness.
         votes: Votes,
@@ -225,7 +227,7 @@ pub enum RecordKind {
     ForcedQuorumEnded,
     /// A node with quorum reconnected to a partition with forced quorum, and stops.
     ForcedPartitionMet {
-        /// The affected node.
+        /// The node that stops after reconnecting to a partition with forced quorum.
         node: NodeId,
     },
     /// A cluster member has missed several heartbeats of another, but fewer than the threshold.
@@ -235,12 +237,12 @@ pub enum RecordKind {
     },
     /// A node could not form the cluster: its core group does not come online.
     FormingFailed {
-        /// The affected node.
+        /// The node that could not form the cluster.
         node: NodeId,
     },
     /// A registry checkpoint could not be restored on a node.
     CheckpointNotRestored {
-        /// The affected registry checkpoint.
+        /// The registry checkpoint that could not be restored.
         checkpoint: CheckpointId,
     },
     /// Members without a majority started arbitration for the witness.
@@ -250,7 +252,7 @@ pub enum RecordKind {
     },
     /// Arbitration for the witness was won.
     WitnessTaken,
-    /// The members hold no majority; their Cluster services stop.
+    /// The cluster members hold no majority of the quorum votes, so their Cluster services stop.
     QuorumLost {
         /// The number of votes that the remaining members hold.
         held: u32,
@@ -261,19 +263,19 @@ pub enum RecordKind {
     },
     /// A node's Cluster service stopped cleanly.
     ClusterServiceStopped {
-        /// The affected node.
+        /// The node whose Cluster service stopped.
         node: NodeId,
     },
     /// A node may not form the cluster, because other nodes have a newer cluster database.
     StaleDatabase {
-        /// The affected node.
+        /// The node whose cluster database is out of date.
         node: NodeId,
     },
     /// Nodes formed the cluster.
     ClusterFormed,
     /// A resource's state changed.
     ResourceStateChanged {
-        /// The affected resource.
+        /// The resource whose state changed.
         resource: ResourceId,
         /// The resource's previous state.
         from: ResourceState,
@@ -282,7 +284,7 @@ pub enum RecordKind {
     },
     /// A group settled in a new state.
     GroupStateChanged {
-        /// The affected group.
+        /// The group whose state changed.
         group: GroupId,
         /// The group's previous state.
         from: GroupState,
@@ -291,43 +293,43 @@ pub enum RecordKind {
     },
     /// A move began: the group's resources go offline first.
     MoveStarted {
-        /// The affected group.
+        /// The group that begins to move.
         group: GroupId,
         /// The destination node.
         to: NodeId,
-        /// The cause of the move.
+        /// The reason why the group moves, such as a failover or a drain.
         cause: MoveCause,
     },
     /// A group's owner changed.
     GroupMoved {
-        /// The affected group.
+        /// The group whose owner node changed.
         group: GroupId,
         /// The previous owner node.
         from: NodeId,
         /// The new owner node.
         to: NodeId,
-        /// The cause of the move.
+        /// The reason why the group moved, such as a failover or a drain.
         cause: MoveCause,
     },
     /// A group cannot fail over, because no node can own it.
     NowhereToGo {
-        /// The affected group.
+        /// The group that no node can own.
         group: GroupId,
     },
     /// A group did not fail over, because it reached its failover threshold.
     FailoverRefused {
-        /// The affected group.
+        /// The group that reached its failover threshold.
         group: GroupId,
-        /// The number of failovers in the period, including the refused one.
+        /// The number of the group's failovers within its failover period, including the refused one.
         count: u32,
         /// The failover threshold.
         limit: u32,
     },
     /// A resource has reached its restart threshold.
     RestartsExhausted {
-        /// The affected resource.
+        /// The resource that reached its restart threshold.
         resource: ResourceId,
-        /// The time of the next retry, if any.
+        /// The time of the next attempt to restart the failed resource, if any.
         retry_at: Option<SimTime>,
     },
     /// A call into a resource DLL has not returned in time.
@@ -342,19 +344,19 @@ pub enum RecordKind {
     },
     /// A network name came online, although it could not be registered in DNS.
     NameNotRegistered {
-        /// The affected resource.
+        /// The network name resource that could not be registered in DNS.
         resource: ResourceId,
     },
     /// A resource's maintenance mode changed.
     MaintenanceChanged {
-        /// The affected resource.
+        /// The resource that entered or left maintenance mode.
         resource: ResourceId,
         /// Whether the resource is now in maintenance mode.
         on: bool,
     },
     /// A registry checkpoint overwrote a value on a node.
     CheckpointRestored {
-        /// The affected registry checkpoint.
+        /// The registry checkpoint that was restored.
         checkpoint: CheckpointId,
         /// The registry value that changed.
         entry: EntryId,
@@ -365,19 +367,19 @@ pub enum RecordKind {
     },
     /// A node's registry values were saved to a checkpoint.
     CheckpointSaved {
-        /// The affected registry checkpoint.
+        /// The registry checkpoint to which the values were saved.
         checkpoint: CheckpointId,
     },
     /// A registry checkpoint was added or removed.
     CheckpointChanged {
-        /// The affected registry checkpoint.
+        /// The registry checkpoint that was added or removed.
         checkpoint: CheckpointId,
         /// Whether the checkpoint was added, rather than removed.
         added: bool,
     },
     /// A registry value was changed on a node.
     RegistryEdited {
-        /// The affected registry value.
+        /// The registry value that was changed.
         entry: EntryId,
         /// The previous registry data; `None` if the value did not exist.
         from: Option<DataId>,
@@ -386,41 +388,41 @@ pub enum RecordKind {
     },
     /// A file was replaced, created or deleted.
     FileEdited {
-        /// The affected file.
+        /// The file that was replaced, created or deleted.
         file: FileId,
     },
     /// The Service Control Manager started a service.
     ServiceStarted {
-        /// The affected service.
+        /// The Windows service that started.
         service: ServiceId,
     },
     /// A service process ended.
     ServiceStopped {
-        /// The affected service.
+        /// The Windows service whose process ended.
         service: ServiceId,
     },
     /// An SSIS service read its configuration.
     ConfigurationRead {
-        /// The affected service.
+        /// The SSIS service that read its configuration.
         service: ServiceId,
         /// The configuration that the service read.
         loaded: LoadedSsisConfig,
     },
     /// An SSIS package started to run.
     PackageStarted {
-        /// The affected package.
+        /// The SSIS package that started.
         package: PackageId,
         /// The SSIS service that runs the package.
         service: ServiceId,
     },
     /// An SSIS package finished normally.
     PackageFinished {
-        /// The affected package.
+        /// The SSIS package that finished.
         package: PackageId,
     },
     /// A running SSIS package was interrupted, and nothing restarts it.
     PackageLost {
-        /// The affected package.
+        /// The SSIS package that was interrupted.
         package: PackageId,
         /// The time at which the package had started.
         since: SimTime,
@@ -448,17 +450,17 @@ pub enum RecordKind {
     },
     /// The Cluster service begins to bring a group online.
     OnlineAttempted {
-        /// The affected group.
+        /// The group that is being brought online.
         group: GroupId,
     },
     /// The Cluster service begins to take a group offline.
     OfflineAttempted {
-        /// The affected group.
+        /// The group that is being taken offline.
         group: GroupId,
     },
     /// A group is waiting for its turn to come online.
     StartWaits {
-        /// The affected group.
+        /// The group that waits to come online.
         group: GroupId,
         /// The condition that the group waits for.
         stage: StartStage,
@@ -467,38 +469,38 @@ pub enum RecordKind {
     LowerPrioritiesWait,
     /// A group was left offline when the cluster started its groups automatically.
     GroupHeld {
-        /// The affected group.
+        /// The group that was left offline.
         group: GroupId,
     },
     /// Anti-affinity keeps a group offline.
     OnlineBlocked {
-        /// The affected group.
+        /// The group that anti-affinity keeps offline.
         group: GroupId,
     },
     /// A move has failed: the group stays with its owner.
     MoveNotCompleted {
-        /// The affected group.
+        /// The group whose move failed.
         group: GroupId,
-        /// The intended destination.
+        /// The node to which the group should have moved.
         to: NodeId,
     },
     /// A group cannot leave a node that is drained.
     DrainMoveFailed {
-        /// The affected group.
+        /// The group that cannot leave the drained node.
         group: GroupId,
     },
     /// A node's `StatusInformation` changed.
     NodeStatusChanged {
-        /// The affected node.
+        /// The node whose `StatusInformation` changed.
         node: NodeId,
-        /// The previous status.
+        /// The node's previous `StatusInformation`.
         from: NodeStatus,
-        /// The new status.
+        /// The node's new `StatusInformation`.
         to: NodeStatus,
     },
     /// The cluster's local time of day was set.
     ClockSet {
-        /// The time since midnight.
+        /// The new local time of day, as the time since midnight.
         time_of_day: Millis,
     },
     /// Cluster members that have no quorum, or none yet, removed other nodes from membership although those
@@ -511,39 +513,40 @@ pub enum RecordKind {
     },
     /// A node has booted, and Windows has not started its Cluster service.
     ClusterServiceNotStarted {
-        /// The affected node.
+        /// The node whose Cluster service was not started.
         node: NodeId,
     },
     /// An availability group has come online by a failover.
     PrimaryChanged {
         /// The previous primary replica.
         from: ReplicaId,
-        /// The new primary, which is the same replica if that was forced online.
+        /// The new primary replica. It equals the previous one if that replica was forced online.
         to: ReplicaId,
         /// The kind of failover. Anything that the cluster or its tools do counts as automatic.
         kind: FailoverKind,
         /// Whether the new primary lacks committed transactions.
         can_lose_data: bool,
-        /// Whether the new primary's readiness depends on a synchronization state that was not imported.
+        /// Whether the new primary's readiness for failover depends on a synchronization state that was not
+        /// read from the real cluster.
         state_is_unknown: bool,
     },
     /// A secondary replica has lost its session with the primary, or has a new one.
     ReplicaConnected {
-        /// The affected replica.
+        /// The secondary replica that lost or regained its session with the primary.
         replica: ReplicaId,
         /// Whether the replica is connected to the primary now.
         connected: bool,
     },
     /// The primary has updated whether a secondary can take over without data loss.
     ReadinessChanged {
-        /// The affected replica.
+        /// The secondary replica whose readiness for failover changed.
         replica: ReplicaId,
         /// Whether the secondary is now ready for failover.
         ready: bool,
     },
     /// Data movement to a replica was suspended or resumed.
     DataMovementSuspended {
-        /// The affected replica.
+        /// The replica whose data movement was suspended or resumed.
         replica: ReplicaId,
         /// Whether data movement is suspended now.
         suspended: bool,

@@ -22,9 +22,9 @@ pub struct RecordText {
     pub about: Object,
     /// The name of the object that the record concerns.
     pub object: String,
-    /// The previous value, if the record has one.
+    /// The value before the recorded change, if the trace record has one.
     pub from: Option<String>,
-    /// The new value, if the record has one.
+    /// The value after the recorded change, if the trace record has one.
     pub to: Option<String>,
 }
 
@@ -78,8 +78,9 @@ pub fn votes_text(estate: &Estate, votes: Votes) -> String {
     format!("{count} vote{} ({})", if count == 1 { "" } else { "s" }, voters.join(", "))
 }
 
-/// The server names and store paths of a configuration, as written.
-pub fn values_text(configuration: &Configuration) -> String {
+/// Formats the server names and package store paths of an SSIS configuration, as they are written in its
+/// file.
+pub fn ssis_configuration_text(configuration: &Configuration) -> String {
     if configuration.folders.is_empty() {
         return "no known folder".to_owned();
     }
@@ -106,7 +107,7 @@ fn time_of_day_text(time: Millis) -> String {
     if rest == 0 { clock } else { format!("{clock}.{rest:03}") }
 }
 
-/// The verb for a move with this cause, such as "failed over".
+/// Returns the verb that describes a group's move with the given cause, such as "failed over".
 pub fn cause_text(cause: MoveCause) -> &'static str {
     match cause {
         MoveCause::NodeDown | MoveCause::ResourceFailure | MoveCause::WitnessFailure => "failed over",
@@ -452,7 +453,7 @@ fn record_template(estate: &Estate, record: &Record) -> RecordTemplate {
             plain("service-stopped", Object::Service(*service), "service {object} stopped: {reason}")
         }
         RecordKind::ConfigurationRead { service, loaded } => {
-            let values = values_text(estate.configuration(loaded.content));
+            let values = ssis_configuration_text(estate.configuration(loaded.content));
             plain("configuration-read", Object::Service(*service), "{object} reads {to} ({reason})")
                 .with_new_value(format!("{}: {values}", source_text(estate, *loaded)))
         }
@@ -537,7 +538,8 @@ fn request_result_text(answer: &Answer, path: Option<&CredentialPath>) -> String
     format!("{action} {}: {}{kdc}", target_text(answer), answer.human_readable())
 }
 
-/// Formats the target of a request: the kind of store, and its location if the request got that far.
+/// Formats the target of an SSIS client's request: the kind of package store, and its location if the request
+/// got that far.
 pub fn target_text(answer: &Answer) -> String {
     let kind = match answer.request.store {
         StoreName::Msdb => "msdb",
@@ -560,3 +562,8 @@ pub type Telling = RecordText;
 #[deprecated(note = "renamed: `assumption_text`")]
 #[doc(hidden)]
 pub use self::assumption_text as knob_text;
+
+/// Former name of [`ssis_configuration_text`].
+#[deprecated(note = "renamed: `ssis_configuration_text`")]
+#[doc(hidden)]
+pub use self::ssis_configuration_text as values_text;

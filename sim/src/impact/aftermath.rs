@@ -5,13 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::overload::{self, Overload};
 use super::risk::Risk;
-use super::roles::{is_used, wrong_configurations};
+use super::roles::{is_needed_by_clients, wrong_configurations};
 use crate::decisions::ssis::{self, EffectiveConfig, MissingInformation};
 use crate::engine::start::InitialState;
 use crate::engine::step::step_into;
 use crate::history::record::{RecordKind, StepOutput, TraceDetailLevel};
 use crate::judge::Judgement;
-use crate::judge::promise::PromiseWatch;
+use crate::judge::promise::ScenarioPromiseChecker;
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
 use crate::model::scenario::Scenario;
@@ -30,9 +30,9 @@ pub struct RunConsequences {
     /// The results of the availability promises that the run broke.
     pub broken_promises: Vec<Judgement>,
     /// The indexes, in the estate's list, of the availability promises that the run broke.
-    pub broken: BTreeSet<usize>,
-    /// The SSIS services that started with a wrong configuration at any time, each with its node and the kind
-    /// of error.
+    pub broken_promise_indexes: BTreeSet<usize>,
+    /// The SSIS services that started with a wrong configuration at any time in the run, each with its node
+    /// and the way in which the configuration is wrong.
     pub wrong_starts: BTreeMap<ResourceId, (NodeId, EffectiveConfig)>,
     /// The SSIS services that start with a configuration that is unknown, each with the information that the
     /// estate lacks.
@@ -87,7 +87,7 @@ impl RunConsequences {
         choices: &mut impl Choices,
     ) -> Vec<World> {
         let mut output = StepOutput::with_detail(TraceDetailLevel::Nothing);
-        let mut promises = PromiseWatch::all_for_scenario(scenario);
+        let mut promises = ScenarioPromiseChecker::all_for_scenario(scenario);
         let mut wrong = wrong_configurations(&scenario.estate, &world);
         let mut unknown = unknown_ssis_configurations(&scenario.estate, &world);
         let (mut states, mut kept_at) = (Vec::new(), None);
@@ -113,7 +113,7 @@ impl RunConsequences {
         for watch in promises {
             let (position, judgement) = (watch.promise_index, watch.into_judgement(world.now));
             if judgement.at.is_some() {
-                self.broken.insert(position);
+                self.broken_promise_indexes.insert(position);
                 self.broken_promises.push(judgement);
             }
         }
@@ -134,7 +134,7 @@ impl RunConsequences {
         let offline: Vec<ResourceId> = run
             .outages
             .iter()
-            .filter(|outage| outage.to.is_none() && is_used(estate, outage.resource))
+            .filter(|outage| outage.to.is_none() && is_needed_by_clients(estate, outage.resource))
             .map(|outage| outage.resource)
             .collect();
         for _ in 0..step_limit(world.resources.len()) {
@@ -156,6 +156,8 @@ fn unknown_ssis_configurations(estate: &Estate, world: &World) -> Vec<(ResourceI
     estate
         .intended
         .iter()
-        .filter_map(|one| Some((one.resource, ssis::missing_information(estate, world, one.resource)?)))
+        .filter_map(|one| {
+            Some((one.resource, ssis::missing_config_information(estate, world, one.resource)?))
+        })
         .collect()
 }

@@ -1,4 +1,5 @@
-//! Finds nodes whose load exceeds their capacity. The cluster ignores both, so everything stays Online.
+//! Finds nodes whose CPU or memory load exceeds their capacity. The cluster knows neither figure, so the
+//! resources of an overloaded node stay Online.
 
 use crate::engine::step::step_into;
 use crate::history::record::{StepOutput, TraceDetailLevel};
@@ -16,7 +17,7 @@ use crate::world::choices::FixedChoices;
 pub struct Overload {
     /// The overloaded node.
     pub node: NodeId,
-    /// The exceeded unit: `cpu` or `memory`.
+    /// The kind of capacity that is exceeded: `cpu` or `memory`.
     pub unit: &'static str,
     /// The total load of the node's resources.
     pub load: u64,

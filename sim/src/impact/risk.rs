@@ -11,8 +11,8 @@ use crate::model::verb::Action;
 pub struct Risk {
     /// The fault that would do the damage.
     pub fault: Action,
-    /// The nodes that are temporarily down or paused while this failure would do its damage: they are up
-    /// before and after the run.
+    /// The nodes that are temporarily down or paused at the time when the additional failure would do its
+    /// damage. They are up before and after the simulated run.
     pub away: NodeSet,
     /// The roles that would stay offline after the additional failure.
     pub offline: BTreeSet<GroupId>,

@@ -31,7 +31,7 @@ pub struct RoleImpact {
 
 /// Whether clients depend on a resource. They don't depend on the witness, the cluster's own name, or one of
 /// several resources in an OR dependency.
-pub fn is_used(estate: &Estate, resource: ResourceId) -> bool {
+pub fn is_needed_by_clients(estate: &Estate, resource: ResourceId) -> bool {
     let info = &estate.resources[resource];
     match estate.groups[info.group].core {
         true => matches!(info.kind, ResourceKind::SqlServer { .. } | ResourceKind::GenericService { .. }),
@@ -45,7 +45,11 @@ pub fn is_used(estate: &Estate, resource: ResourceId) -> bool {
 /// Returns the resources that provide a role's service, such as SQL Server, without its supporting disks,
 /// names and agents. A role with only supporting resources returns those.
 pub fn services(estate: &Estate, role: GroupId) -> Vec<ResourceId> {
-    let used = estate.groups[role].resources.iter().copied().filter(|resource| is_used(estate, *resource));
+    let used = estate.groups[role]
+        .resources
+        .iter()
+        .copied()
+        .filter(|resource| is_needed_by_clients(estate, *resource));
     let (services, others): (Vec<_>, Vec<_>) = used.partition(|resource| {
         matches!(
             estate.resources[*resource].kind,
@@ -57,7 +61,7 @@ pub fn services(estate: &Estate, role: GroupId) -> Vec<ResourceId> {
 
 /// Returns the downtime of each role that a run interrupts: roles that stay offline first, then the longest
 /// downtime.
-pub fn roles(estate: &Estate, run: &Run) -> Vec<RoleImpact> {
+pub fn downtime_per_role(estate: &Estate, run: &Run) -> Vec<RoleImpact> {
     let mut all: Vec<RoleImpact> = outages_by_role(estate, run)
         .into_iter()
         .map(|(role, outages)| role_impact(estate, role, outages))
@@ -93,7 +97,7 @@ pub fn role_outages(estate: &Estate, run: &Run) -> Vec<RoleOutage> {
 
 fn outages_by_role(estate: &Estate, run: &Run) -> BTreeMap<GroupId, Vec<Outage>> {
     let mut by_role: BTreeMap<GroupId, Vec<Outage>> = BTreeMap::new();
-    for outage in run.outages.iter().filter(|outage| is_used(estate, outage.resource)) {
+    for outage in run.outages.iter().filter(|outage| is_needed_by_clients(estate, outage.resource)) {
         by_role.entry(estate.resources[outage.resource].group).or_default().push(*outage);
     }
     by_role
@@ -141,7 +145,8 @@ pub fn wrong_configurations(estate: &Estate, world: &World) -> Vec<(ResourceId, 
     running.filter(|(_, effective)| effective.is_wrong()).collect()
 }
 
-/// Returns the refusals of the clients that could list a store's packages in `before`, but cannot in `after`.
+/// Returns the refused requests of the clients that could list the SSIS packages of a package store in the
+/// state `before`, but cannot in `after`.
 pub fn lost_access(before: (&Estate, &World), after: (&Estate, &World)) -> Vec<Answer> {
     let requests = before.0.clients.ids().flat_map(|client| {
         [StoreName::Msdb, StoreName::FileSystem]

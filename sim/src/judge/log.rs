@@ -9,14 +9,14 @@ use crate::model::time::SimTime;
 use crate::world::World;
 
 /// Watches for an expected Windows event, and keeps the occurrence closest to the expected time.
-pub(super) struct EventWatch<'a> {
+pub(super) struct ExpectedEventChecker<'a> {
     expected_event: &'a EventExpectation,
     nearest_occurrence: Option<SimTime>,
 }
 
-impl<'a> EventWatch<'a> {
+impl<'a> ExpectedEventChecker<'a> {
     pub(super) fn new(expected: &'a EventExpectation) -> Self {
-        EventWatch { expected_event: expected, nearest_occurrence: None }
+        ExpectedEventChecker { expected_event: expected, nearest_occurrence: None }
     }
 
     pub(super) fn observe(&mut self, records: &[Record]) {

@@ -31,12 +31,14 @@ pub struct Judgement {
 }
 
 impl Judgement {
-    /// Splits `text` into its `[expect]` key and the expectation under that key.
+    /// Splits the expectation's text at the first colon, into its key in the scenario's `[expect]` table and
+    /// the rest.
     pub fn key_and_expectation(&self) -> Option<(&str, &str)> {
         self.text.split_once(": ")
     }
 
-    /// Returns `detail` without its "at the end" prefix, for a sentence that already gives the time.
+    /// Returns the description of what the simulation showed, without its "at the end" prefix, for a sentence
+    /// that already gives the time.
     pub fn observed_state(&self) -> &str {
         self.detail.strip_prefix(FINAL_STATE_PREFIX).unwrap_or(&self.detail)
     }
@@ -52,22 +54,22 @@ impl From<&JudgedFinding> for Judgement {
 }
 
 /// An expected state, and the intervals in which it held.
-struct StateWatch<'a> {
+struct ExpectedStateTracker<'a> {
     expected_state: &'a StateExpectation,
     matching_intervals: Vec<(SimTime, Option<SimTime>)>,
-    holds_now: bool,
+    is_in_state_now: bool,
 }
 
 /// Observes every state of a run, and checks the scenario's expectations at its end.
 pub(crate) struct ExpectationChecker<'a> {
     scenario: &'a Scenario,
-    timed_state_watches: Vec<StateWatch<'a>>,
-    forbidden_states: Vec<StateWatch<'a>>,
+    timed_state_trackers: Vec<ExpectedStateTracker<'a>>,
+    forbidden_states: Vec<ExpectedStateTracker<'a>>,
     client_request_results: Vec<TimedRequestResult>,
     outages: Vec<OutageLog>,
-    event_watches: Vec<log::EventWatch<'a>>,
-    replica_watches: Vec<replicas::ReplicaWatch<'a>>,
-    promise_watches: Vec<promise::PromiseWatch<'a>>,
+    event_checkers: Vec<log::ExpectedEventChecker<'a>>,
+    replica_checkers: Vec<replicas::ReplicaStateChecker<'a>>,
+    promise_checkers: Vec<promise::ScenarioPromiseChecker<'a>>,
 }
 
 struct OutageLog {
@@ -79,18 +81,18 @@ struct OutageLog {
 impl<'a> ExpectationChecker<'a> {
     pub(crate) fn new(scenario: &'a Scenario, world: &World) -> Self {
         let expect = &scenario.expect;
-        let watch = |expected: &'a StateExpectation| StateWatch {
+        let watch = |expected: &'a StateExpectation| ExpectedStateTracker {
             expected_state: expected,
             matching_intervals: Vec::new(),
-            holds_now: false,
+            is_in_state_now: false,
         };
         let mut judge = ExpectationChecker {
             scenario,
-            timed_state_watches: expect.by.iter().map(|timed| watch(&timed.what)).collect(),
+            timed_state_trackers: expect.by.iter().map(|timed| watch(&timed.what)).collect(),
             forbidden_states: expect.never.iter().map(watch).collect(),
             client_request_results: Vec::new(),
-            event_watches: expect.events.iter().map(log::EventWatch::new).collect(),
-            replica_watches: expect.replicas.iter().map(replicas::ReplicaWatch::new).collect(),
+            event_checkers: expect.events.iter().map(log::ExpectedEventChecker::new).collect(),
+            replica_checkers: expect.replicas.iter().map(replicas::ReplicaStateChecker::new).collect(),
             outages: expect
                 .outages
                 .iter()
@@ -100,9 +102,9 @@ impl<'a> ExpectationChecker<'a> {
                     intervals: Vec::new(),
                 })
                 .collect(),
-            promise_watches: expect
+            promise_checkers: expect
                 .promises
-                .map(|_| promise::PromiseWatch::all_for_scenario(scenario))
+                .map(|_| promise::ScenarioPromiseChecker::all_for_scenario(scenario))
                 .unwrap_or_default(),
         };
         judge.observe(world, &[]);
@@ -111,14 +113,14 @@ impl<'a> ExpectationChecker<'a> {
 
     pub(crate) fn observe(&mut self, world: &World, records: &[Record]) {
         let estate = self.scenario.estate_version(world.estate);
-        for watch in self.timed_state_watches.iter_mut().chain(&mut self.forbidden_states) {
+        for watch in self.timed_state_trackers.iter_mut().chain(&mut self.forbidden_states) {
             let seen = is_in_expected_state(estate, world, watch.expected_state);
-            match (watch.holds_now, seen) {
+            match (watch.is_in_state_now, seen) {
                 (false, true) => watch.matching_intervals.push((world.now, None)),
                 (true, false) => close_last_interval(&mut watch.matching_intervals, world.now),
                 _ => {}
             }
-            watch.holds_now = seen;
+            watch.is_in_state_now = seen;
         }
         for log in &mut self.outages {
             let serving = world.serving(estate, log.resource);
@@ -131,18 +133,18 @@ impl<'a> ExpectationChecker<'a> {
             }
             log.is_available = serving;
         }
-        for watch in &mut self.promise_watches {
+        for watch in &mut self.promise_checkers {
             watch.observe(estate, world);
         }
-        self.replica_watches.iter_mut().for_each(|watch| watch.observe(estate, world));
-        self.event_watches.iter_mut().for_each(|watch| watch.observe(records));
+        self.replica_checkers.iter_mut().for_each(|watch| watch.observe(estate, world));
+        self.event_checkers.iter_mut().for_each(|watch| watch.observe(records));
         for record in records {
             if let RecordKind::ClientAnswered { answer, way } = &record.what {
                 let kdc = words::kdc_word(way.as_deref());
                 self.client_request_results.push(TimedRequestResult {
                     at: record.at,
                     answer: (**answer).clone(),
-                    kdc_keyword: kdc,
+                    kdc_answer_keyword: kdc,
                 });
             }
         }
@@ -156,18 +158,18 @@ impl<'a> ExpectationChecker<'a> {
         let by = expect
             .by
             .iter()
-            .zip(&self.timed_state_watches)
+            .zip(&self.timed_state_trackers)
             .map(|(timed, watch)| judge_timed_state(estate, world, timed, watch));
         let never = self.forbidden_states.iter().map(judge_forbidden_state);
         let clients =
             expect.clients.iter().map(|client| judge_client_request(client, &self.client_request_results));
         let outages = expect.outages.iter().zip(&self.outages).map(|(outage, log)| judge_outage(outage, log));
         let logged = self
-            .event_watches
+            .event_checkers
             .iter()
-            .map(log::EventWatch::judgement)
+            .map(log::ExpectedEventChecker::judgement)
             .chain(expect.votes.iter().map(|votes| log::judge_votes(estate, world, votes)));
-        let promises = judge_promises(expect.promises, self.promise_watches, self.scenario.horizon);
+        let promises = judge_promises(expect.promises, self.promise_checkers, self.scenario.horizon);
         findings
             .chain(last)
             .chain(by)
@@ -175,7 +177,7 @@ impl<'a> ExpectationChecker<'a> {
             .chain(clients)
             .chain(outages)
             .chain(logged)
-            .chain(self.replica_watches.iter().map(replicas::ReplicaWatch::judgement))
+            .chain(self.replica_checkers.iter().map(replicas::ReplicaStateChecker::judgement))
             .chain(expect.data_loss.iter().map(|expected| replicas::judge_data_loss(expected, failovers)))
             .chain(promises)
             .collect()
@@ -186,7 +188,7 @@ impl<'a> ExpectationChecker<'a> {
 /// to the scenario's faults.
 fn judge_promises(
     expected: Option<PromisesExpectation>,
-    watches: Vec<promise::PromiseWatch<'_>>,
+    watches: Vec<promise::ScenarioPromiseChecker<'_>>,
     end: SimTime,
 ) -> Vec<Judgement> {
     let Some(expected) = expected else { return Vec::new() };
@@ -214,7 +216,7 @@ struct TimedRequestResult {
     at: SimTime,
     answer: Answer,
     /// The keyword for the Kerberos KDC's answer to the client's request, such as `allowed`.
-    kdc_keyword: &'static str,
+    kdc_answer_keyword: &'static str,
 }
 
 fn close_last_interval(intervals: &mut Vec<(SimTime, Option<SimTime>)>, now: SimTime) {
@@ -288,7 +290,7 @@ fn judge_timed_state(
     estate: &Estate,
     world: &World,
     timed: &TimedExpectation,
-    watch: &StateWatch<'_>,
+    watch: &ExpectedStateTracker<'_>,
 ) -> Judgement {
     let covers = |interval: &&(SimTime, Option<SimTime>), at: SimTime| {
         interval.0 <= at && interval.1.is_none_or(|to| to > at)
@@ -312,7 +314,7 @@ fn judge_timed_state(
     Judgement { text: timed.what.text.clone(), held: decided.is_some(), at, detail }
 }
 
-fn judge_forbidden_state(watch: &StateWatch<'_>) -> Judgement {
+fn judge_forbidden_state(watch: &ExpectedStateTracker<'_>) -> Judgement {
     let seen = watch.matching_intervals.first().map(|interval| interval.0);
     let detail = seen.map_or("never seen".to_owned(), |at| format!("seen at {}", at.human_readable()));
     Judgement { text: watch.expected_state.text.clone(), held: seen.is_none(), at: seen, detail }
@@ -324,7 +326,7 @@ fn judge_client_request(expected: &ClientExpectation, answers: &[TimedRequestRes
             && answer.client == expected.client
             && expected.store.is_none_or(|store| store == answer.request.store)
     };
-    let Some(TimedRequestResult { at, answer, kdc_keyword: kdc }) = answers.iter().find(asked) else {
+    let Some(TimedRequestResult { at, answer, kdc_answer_keyword: kdc }) = answers.iter().find(asked) else {
         let detail = "the script has no such request".to_owned();
         return Judgement { text: expected.text.clone(), held: false, at: None, detail };
     };

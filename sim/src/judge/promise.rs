@@ -40,9 +40,9 @@ fn is_condition_met(estate: &Estate, world: &World, condition: &Condition) -> bo
     }
 }
 
-/// Returns the role that an expectation promises to be Online. In a promise, Online means usable by clients.
-/// The role's own state can differ: it is PartialOnline with an address in each subnet, and Online with a
-/// hung service.
+/// Returns the role that a condition of an availability promise expects to be Online, which there means
+/// usable by clients. The state that Windows reports can differ: a role with an IP address in each subnet is
+/// PartialOnline, and one with a hung service is Online.
 fn role_promised_online(estate: &Estate, expected: &StateExpectation) -> Option<GroupId> {
     let Subject::Group(role) = expected.subject else { return None };
     (expected.pattern.state == GroupState::Online.name() && !estate.groups[role].resources.is_empty())
@@ -95,7 +95,7 @@ pub fn describe_violation(estate: &Estate, world: &World, promise: &Promise) -> 
 /// A summary of the faults in a script, for deciding which availability promises apply to it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ScriptFaults {
-    /// The number of faults.
+    /// The number of faults in the scenario's script.
     pub count: usize,
     /// Whether every fault in the script is the loss of a node.
     pub only_losses: bool,
@@ -132,7 +132,7 @@ impl ScriptFaults {
 
 /// Checks one availability promise of the estate during a run.
 #[derive(Debug, Clone)]
-pub(crate) struct PromiseWatch<'a> {
+pub(crate) struct ScenarioPromiseChecker<'a> {
     promise: &'a Promise,
     /// The index of the availability promise in the estate's list.
     pub(crate) promise_index: usize,
@@ -146,16 +146,16 @@ pub(crate) struct PromiseWatch<'a> {
     first_breach: Option<(SimTime, String)>,
 }
 
-impl<'a> PromiseWatch<'a> {
+impl<'a> ScenarioPromiseChecker<'a> {
     /// Creates a checker for each availability promise that applies to the faults of a scenario.
-    pub(crate) fn all_for_scenario(scenario: &'a Scenario) -> Vec<PromiseWatch<'a>> {
+    pub(crate) fn all_for_scenario(scenario: &'a Scenario) -> Vec<ScenarioPromiseChecker<'a>> {
         let faults = ScriptFaults::of(scenario);
         let covers = |(_, promise): &(usize, &Promise)| faults.are_covered_by_promise(promise);
         let promises = scenario.estate.promises.iter().enumerate().filter(covers);
         promises
             .map(|(position, promise)| {
                 let limit = promise.within.map(|within| faults.last + within);
-                PromiseWatch {
+                ScenarioPromiseChecker {
                     promise,
                     promise_index: position,
                     scenario,
@@ -189,19 +189,20 @@ impl<'a> PromiseWatch<'a> {
     fn has_settled_after_faults(&self, world: &World) -> bool {
         let is_fault = |line: u16| FaultClass::of(&self.scenario.script[usize::from(line)].action).is_some();
         let is_to_come = |event| matches!(event, Event::ScriptStepDue(line) if is_fault(line) || self.ends_temporary_fault(line));
-        quiescence::of(world) <= Quiescence::Waiting
+        quiescence::remaining_activity(world) <= Quiescence::Waiting
             && world.queue.next_due() != Some(world.now)
             && !world.queue.has(is_to_come)
     }
 
-    /// Whether a script step ends a temporary fault. The search over fault sequences (`sweep`) checks a
-    /// promise only after that end, so a scenario that replays one of its findings must too.
+    /// Whether a script step ends a temporary fault. The search over fault sequences (`sweep`) checks an
+    /// availability promise only once such a fault has ended, so a scenario that replays a sequence from that
+    /// search must wait too.
     fn ends_temporary_fault(&self, line: u16) -> bool {
         let (script, cluster) = (&self.scenario.script, &self.scenario.estate.cluster);
         let end = &script[usize::from(line)];
         script.iter().any(|step| {
             step.action.temporary_fault_duration(cluster).is_some_and(|lasts| step.at + lasts == end.at)
-                && step.action.end().as_ref() == Some(&end.action)
+                && step.action.action_ending_fault().as_ref() == Some(&end.action)
         })
     }
 

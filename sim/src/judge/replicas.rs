@@ -9,15 +9,15 @@ use crate::model::expectation::{DataLossExpectation, ReplicaExpectation};
 use crate::world::World;
 
 /// Tracks the state of a replica up to the time of an expectation.
-pub(super) struct ReplicaWatch<'a> {
+pub(super) struct ReplicaStateChecker<'a> {
     expectation: &'a ReplicaExpectation,
     role: Option<ReplicaRole>,
     synchronization_state: SynchronizationState,
 }
 
-impl<'a> ReplicaWatch<'a> {
+impl<'a> ReplicaStateChecker<'a> {
     pub(super) fn new(expected: &'a ReplicaExpectation) -> Self {
-        ReplicaWatch {
+        ReplicaStateChecker {
             expectation: expected,
             role: None,
             synchronization_state: SynchronizationState::NotSynchronizing,

@@ -19,20 +19,20 @@ pub enum Workload {
     Service(String),
     /// A supporting resource of a role: a network name or a SQL Server Agent. The cluster's own name is one
     /// too.
-    Auxiliary(String),
+    SupportingResource(String),
 }
 
 #[derive(Debug)]
-enum WorkloadProvider {
+enum ResourceOrServices {
     Resource(ResourceId),
     AnyService(Vec<ServiceId>),
 }
 
-impl WorkloadProvider {
+impl ResourceOrServices {
     fn is_available(&self, estate: &Estate, world: &World) -> bool {
         match self {
-            WorkloadProvider::Resource(resource) => world.serving(estate, *resource),
-            WorkloadProvider::AnyService(services) => services
+            ResourceOrServices::Resource(resource) => world.serving(estate, *resource),
+            ResourceOrServices::AnyService(services) => services
                 .iter()
                 .filter_map(|service| world.services[*service])
                 .any(|running| running.by.is_none_or(|resource| world.serving(estate, resource))),
@@ -46,16 +46,18 @@ struct WorkloadDowntime {
     offline_since: Option<SimTime>,
 }
 
-/// The outages of every workload that has been available at some time.
+/// The outages of every workload (a resource or service that clients use) that has been available at some
+/// time.
 #[derive(Debug, Clone, Default)]
 pub struct WorkloadAvailability {
-    tracked_workloads: Arc<Vec<(Workload, WorkloadProvider)>>,
+    tracked_workloads: Arc<Vec<(Workload, ResourceOrServices)>>,
     is_available: Vec<bool>,
     outages: BTreeMap<Workload, WorkloadDowntime>,
 }
 
 impl WorkloadAvailability {
-    /// The workloads that were available, still exist, and are unavailable now.
+    /// The workloads (resources and services that clients use) that were available, still exist, and are
+    /// unavailable now.
     pub fn offline(&self) -> impl Iterator<Item = &Workload> {
         self.outages
             .iter()
@@ -63,7 +65,7 @@ impl WorkloadAvailability {
             .map(|(workload, _)| workload)
     }
 
-    /// The workloads that are available now.
+    /// The workloads (resources and services that clients use) that are available now.
     pub fn online(&self) -> impl Iterator<Item = &Workload> {
         self.tracked_workloads
             .iter()
@@ -79,7 +81,7 @@ impl WorkloadAvailability {
         })
     }
 
-    /// Switches to tracking the workloads of this estate.
+    /// Switches to tracking the downtime of the resources and services of the given estate.
     pub(super) fn track_estate(&mut self, estate: &Estate, world: &World) {
         let mut installed: BTreeMap<String, Vec<ServiceId>> = BTreeMap::new();
         for (id, service) in estate.services.pairs() {
@@ -90,20 +92,21 @@ impl WorkloadAvailability {
         let mut watched: Vec<_> = used
             .iter()
             .copied()
-            .map(|id| (Workload::Resource(estate.resources[id].name.clone()), WorkloadProvider::Resource(id)))
+            .map(|id| {
+                (Workload::Resource(estate.resources[id].name.clone()), ResourceOrServices::Resource(id))
+            })
             .collect();
         let auxiliary = estate.resources.pairs().filter(|(id, one)| {
             matches!(one.kind, ResourceKind::NetworkName { .. } | ResourceKind::SqlServerAgent)
                 && !used.contains(id)
         });
-        watched.extend(
-            auxiliary
-                .map(|(id, one)| (Workload::Auxiliary(one.name.clone()), WorkloadProvider::Resource(id))),
-        );
+        watched.extend(auxiliary.map(|(id, one)| {
+            (Workload::SupportingResource(one.name.clone()), ResourceOrServices::Resource(id))
+        }));
         watched.extend(
             installed
                 .into_iter()
-                .map(|(name, all)| (Workload::Service(name), WorkloadProvider::AnyService(all))),
+                .map(|(name, all)| (Workload::Service(name), ResourceOrServices::AnyService(all))),
         );
         self.is_available =
             watched.iter().map(|(_, provider)| provider.is_available(estate, world)).collect();

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use crate::containers::sparse::SparseIdMap;
-use crate::engine::canonical::{invalidate_timers, stored_timer_of_event};
+use crate::engine::canonical::{invalidate_timers, timer_field_for_event};
 use crate::engine::start::is_unusable_address;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
@@ -54,8 +54,8 @@ fn migrate_sparse_map<I: Id, T>(
     new
 }
 
-/// Converts a simulation state of the estate `before` to one of the estate in `after`. Files that a running
-/// service has read but that `after` lacks are added to it.
+/// Converts a simulation state of the estate `before` to one of the estate in `after`. Configuration files
+/// that a running service has read are added to `after` if it lacks them.
 pub(super) fn migrate_world(before: &Estate, old: &World, after: &mut Scenario) -> World {
     let map = IdMapping::between_estates(before, &after.estate);
     let services: Vec<_> = old_and_new_ids(&map.services)
@@ -101,7 +101,7 @@ pub(super) fn migrate_world(before: &Estate, old: &World, after: &mut Scenario) 
     for (due, event) in old.queue.find(|_| true) {
         let Some(event) = map.migrate_event(event) else { continue };
         let timer = new.queue.schedule(due, event);
-        if let Some(owned) = stored_timer_of_event(&mut new, event) {
+        if let Some(owned) = timer_field_for_event(&mut new, event) {
             *owned = Some(timer);
         }
     }
@@ -331,9 +331,9 @@ impl IdMapping {
                 };
             }
         };
-        let same = new
-            .contents
-            .find(|content| store_locations(content) == store_locations(&old.contents[loaded.content]));
+        let same = new.contents.find(|content| {
+            package_store_locations(content) == package_store_locations(&old.contents[loaded.content])
+        });
         LoadedSsisConfig {
             source,
             content: same.unwrap_or_else(|| new.contents.push(ServiceConfig::Unknown)),
@@ -390,8 +390,8 @@ impl IdMapping {
             Event::RetryDue(id) => Event::RetryDue(self.resources[id]?),
             Event::LeaseExpired(id) => Event::LeaseExpired(self.resources[id]?),
             Event::TerminateEnded(id) => Event::TerminateEnded(self.resources[id]?),
-            Event::SessionTimedOut(id) => Event::SessionTimedOut(self.replicas[id]?),
-            Event::CaughtUp(id) => Event::CaughtUp(self.replicas[id]?),
+            Event::ReplicaSessionTimedOut(id) => Event::ReplicaSessionTimedOut(self.replicas[id]?),
+            Event::ReplicaCaughtUp(id) => Event::ReplicaCaughtUp(self.replicas[id]?),
             Event::NetworkNoticed(id) => Event::NetworkNoticed(self.networks[id]?),
             Event::GroupSetReady(id) => Event::GroupSetReady(self.group_sets[id]?),
             Event::ServiceRecoveryDue(id) => Event::ServiceRecoveryDue(self.services[id]?),
@@ -405,9 +405,9 @@ impl IdMapping {
     }
 }
 
-/// The server names and store paths of a configuration, for comparison across estates. The error is `true` if
-/// it is unknown and `false` if it is invalid.
-fn store_locations(content: &ServiceConfig) -> Result<Vec<&str>, bool> {
+/// Returns the server names and package store paths of an SSIS configuration, for comparison across estates.
+/// It returns `Err(true)` for an unknown configuration, and `Err(false)` for an invalid one.
+fn package_store_locations(content: &ServiceConfig) -> Result<Vec<&str>, bool> {
     let ServiceConfig::Valid(configuration) = content else {
         return Err(matches!(content, ServiceConfig::Unknown));
     };

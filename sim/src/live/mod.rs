@@ -42,15 +42,16 @@ pub struct LoggedEvent {
     pub at: SimTime,
     /// The name of the node that logged the event.
     pub node: String,
-    /// The event source.
+    /// The source of the Windows event, as the event log shows it.
     pub source: &'static str,
-    /// The event id.
+    /// The id of the Windows event.
     pub id: u16,
     /// callboard's description of the event, not Windows' message text.
     pub text: String,
 }
 
-/// An interactive simulation of an estate. Every random choice takes its typical outcome.
+/// An interactive simulation of an estate. Nothing is left to chance: every random duration or choice takes
+/// its typical value.
 #[derive(Debug, Clone)]
 pub struct Simulation {
     scenario: Arc<Scenario>,
@@ -82,7 +83,7 @@ impl Simulation {
             transitions: 0,
             quorum_loss_count: 0,
         };
-        simulation.run_handler(&votes::on_scenario_started);
+        simulation.run_engine_command(&votes::on_scenario_started);
         simulation
     }
 
@@ -119,7 +120,7 @@ impl Simulation {
     /// Starts a command or fault, or returns why it is refused. The action must not be a `Set` (a changed
     /// setting) or an `Interruption` (a temporary fault), because those work only in a scenario's script.
     pub fn start_action(&mut self, action: &Action) -> Result<(), Reason> {
-        let step = self.run_handler(&|cx| script::perform_script_action(cx, action));
+        let step = self.run_engine_command(&|cx| script::perform_script_action(cx, action));
         let refused = step
             .records
             .iter()
@@ -143,7 +144,9 @@ impl Simulation {
             if self.estate().services[service].start_type == StartType::Disabled {
                 return Err(Reason::ServiceDisabled);
             }
-            self.run_handler(&|cx| services::start_outside_cluster(cx, service, Reason::Script));
+            self.run_engine_command(&|cx| {
+                services::start_service_outside_cluster(cx, service, Reason::Script)
+            });
         }
         Ok(())
     }
@@ -152,7 +155,7 @@ impl Simulation {
     /// failure.
     pub fn stop_service(&mut self, service: ServiceId) {
         let resource = self.world.services[service].and_then(|running| running.by);
-        self.run_handler(&|cx| {
+        self.run_engine_command(&|cx| {
             services::end_service_process(cx, service, Reason::Script);
             if let Some(resource) = resource {
                 health::mark_crashed(cx, resource);
@@ -162,7 +165,7 @@ impl Simulation {
 
     /// Checks whether a resource may get these dependencies and possible owners now, and returns the reason
     /// if not.
-    pub fn may_change(
+    pub fn check_resource_change(
         &self,
         resource: ResourceId,
         depends_on: &DependencyExpression,
@@ -172,14 +175,27 @@ impl Simulation {
             .map_or(Ok(()), Err)
     }
 
+    /// Former name of [`Simulation::check_resource_change`].
+    #[deprecated(note = "renamed: `check_resource_change`")]
+    #[doc(hidden)]
+    pub fn may_change(
+        &self,
+        resource: ResourceId,
+        depends_on: &DependencyExpression,
+        owners: NodeSet,
+    ) -> Result<(), Reason> {
+        self.check_resource_change(resource, depends_on, owners)
+    }
+
     /// Renames objects in the current estate, so that [`Simulation::reconfigure`] can match them by name.
     /// `rename` must change nothing else.
     pub fn rename(&mut self, rename: impl FnOnce(&mut Estate)) {
         rename(&mut Arc::make_mut(&mut self.scenario).estate);
     }
 
-    /// Continues with another estate. Objects with the same name keep their state, history and scheduled
-    /// events; new ones start as stated. Registries, checkpoints and files come from the new estate.
+    /// Continues the simulation with another estate. Objects with the same name keep their state, history and
+    /// scheduled events; new ones start in the state that the new estate gives. Registries, checkpoints and
+    /// files come from the new estate.
     pub fn reconfigure(&mut self, estate: Estate) {
         let votes_change =
             settings::vote_settings(&self.estate().cluster) != settings::vote_settings(&estate.cluster);
@@ -187,7 +203,7 @@ impl Simulation {
         self.world = migration::migrate_world(self.estate(), &self.world, Arc::make_mut(&mut scenario));
         self.scenario = scenario;
         self.availability.track_estate(&self.scenario.estate, &self.world);
-        self.run_handler(&|cx| {
+        self.run_engine_command(&|cx| {
             if votes_change && !cx.world.view.is_empty() {
                 votes::reassign_votes(cx, cx.world.view, Reason::SettingChanged);
                 votes::recount_votes(cx, Reason::SettingChanged);
@@ -199,7 +215,7 @@ impl Simulation {
     /// Applies the side effects of changing one setting, as a `set` step in a script does. Call it after
     /// [`Simulation::reconfigure`].
     pub fn apply_setting_side_effects(&mut self, of: SettingTarget, consequence: SettingSideEffects) {
-        self.run_handler(&|cx| settings::apply_side_effects(cx, of, consequence));
+        self.run_engine_command(&|cx| settings::apply_side_effects(cx, of, consequence));
     }
 
     /// Advances the simulation by `time`.
@@ -209,7 +225,7 @@ impl Simulation {
 
     /// Advances the simulation until the cluster has settled, but by no more than `timeout`.
     pub fn settle(&mut self, timeout: Millis) {
-        self.advance_until(timeout, &|world| quiescence::of(world) < Quiescence::UnderWay);
+        self.advance_until(timeout, &|world| quiescence::remaining_activity(world) < Quiescence::UnderWay);
     }
 
     fn advance_until(&mut self, timeout: Millis, is_done: &dyn Fn(&World) -> bool) {
@@ -229,7 +245,7 @@ impl Simulation {
         }
     }
 
-    fn run_handler(&mut self, act: &dyn Fn(&mut StepContext<'_>)) -> StepOutput {
+    fn run_engine_command(&mut self, act: &dyn Fn(&mut StepContext<'_>)) -> StepOutput {
         let (mut step, mut choices, was_running) =
             (StepOutput::default(), Nominal, !self.world.view.is_empty());
         let mut cx = StepContext::new(&self.scenario, &mut self.world, &mut choices, &mut step);

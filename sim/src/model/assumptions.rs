@@ -47,7 +47,7 @@ pub enum Assumption {
     SystemPermissions,
 }
 
-/// A set of assumptions.
+/// A set of assumptions about undocumented behavior.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct AssumptionSet(u64);
 
@@ -85,7 +85,7 @@ pub enum AllowedValues {
 /// One row of the assumption table: name, allowed values and meaning.
 #[derive(Debug, Clone, Copy)]
 pub struct AssumptionInfo {
-    /// The assumption that this table row describes.
+    /// The assumption about undocumented behavior that this row of [`ASSUMPTIONS`] describes.
     pub knob: Assumption,
     /// The assumption's name in files and reports.
     pub name: &'static str,
@@ -232,12 +232,12 @@ impl Assumptions {
         Ok(())
     }
 
-    /// Returns the value of an assumption that is a duration.
+    /// Returns the value of an assumption (a setting for undocumented behavior) whose type is a duration.
     pub fn time(&self, assumption: Assumption) -> Millis {
         Millis(self.0[assumption as usize])
     }
 
-    /// Returns whether an assumption with keyword values is set to `word`.
+    /// Returns whether an assumption (a setting for undocumented behavior) is set to the keyword `word`.
     pub fn is(&self, assumption: Assumption, word: &str) -> bool {
         match assumption.info().domain {
             AllowedValues::Words(words) => words[self.0[assumption as usize] as usize] == word,

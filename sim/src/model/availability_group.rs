@@ -220,8 +220,8 @@ pub enum DataLoss {
     Unknown,
     /// The transactions that the new primary had not received are lost.
     Possible {
-        /// The span of lost transactions: the replica's measured lag, plus the simulated time that the
-        /// primary ran without that replica; `None` if unknown.
+        /// The time span of the transactions that the failover loses: the replica's measured lag, plus the
+        /// simulated time that the primary ran without that replica; `None` if unknown.
         estimate: Option<Millis>,
     },
 }
@@ -247,10 +247,10 @@ macro_rules! keywords {
         }
 
         impl $type {
-            /// Every variant, paired with its T-SQL keyword.
+            /// Every value of this availability group setting or state, paired with its T-SQL keyword.
             pub const NAMED: &'static [(&'static str, $type)] = &[$(($name, $type::$variant)),*];
 
-            /// Returns the variant's T-SQL keyword.
+            /// Returns the T-SQL keyword for this value of an availability group setting or state.
             pub fn name(self) -> &'static str {
                 Self::NAMED[self as usize].0
             }

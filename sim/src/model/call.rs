@@ -66,7 +66,7 @@ pub enum ProcessIdentity {
 
 impl ProcessIdentity {
     /// The computer account as an identity, without a local account name.
-    pub const COMPUTER: ProcessIdentity = ProcessIdentity::ComputerAccount { local_name: None };
+    pub const COMPUTER_ACCOUNT: ProcessIdentity = ProcessIdentity::ComputerAccount { local_name: None };
 
     /// Returns the Active Directory account that a process with this identity uses on `computer`; `None` if
     /// it has no such account.

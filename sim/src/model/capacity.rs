@@ -10,10 +10,15 @@ pub struct Units {
 }
 
 /// A function that reads the CPU or the memory amount from [`Units`].
-pub type UnitOf = fn(&Units) -> Option<u32>;
+pub type CpuOrMemoryGetter = fn(&Units) -> Option<u32>;
 
 impl Units {
     /// The estate file keys `cpu` and `memory`, each with the function that reads its amount.
-    pub const NAMED: [(&'static str, UnitOf); 2] =
+    pub const NAMED: [(&'static str, CpuOrMemoryGetter); 2] =
         [("cpu", |units| units.cpu), ("memory", |units| units.memory)];
 }
+
+/// Former name of [`CpuOrMemoryGetter`].
+#[deprecated(note = "renamed: `CpuOrMemoryGetter`")]
+#[doc(hidden)]
+pub use self::CpuOrMemoryGetter as UnitOf;

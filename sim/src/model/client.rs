@@ -8,7 +8,7 @@ use crate::delegation::hop;
 pub enum Access {
     /// The estate grants the permission to this client.
     Granted,
-    /// The estate grants the permission only to other clients.
+    /// The estate grants the permission only to other clients, not to this one.
     Denied,
     /// The estate does not say who has the permission.
     NotStated,

@@ -58,7 +58,7 @@ pub enum Decision {
 /// A random choice whose outcome a scenario file fixes with `[[choice]]`, instead of leaving it at its
 /// default.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Chosen {
+pub struct FixedRandomChoice {
     /// The zero-based position of the choice among all random choices of the run.
     pub number: usize,
     /// The outcome that the random choice is forced to have.
@@ -69,3 +69,8 @@ pub struct Chosen {
 #[deprecated(note = "renamed: `ChoicePoint`")]
 #[doc(hidden)]
 pub use self::ChoicePoint as Site;
+
+/// Former name of [`FixedRandomChoice`].
+#[deprecated(note = "renamed: `FixedRandomChoice`")]
+#[doc(hidden)]
+pub use self::FixedRandomChoice as Chosen;

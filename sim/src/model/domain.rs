@@ -17,7 +17,7 @@ pub struct Domain {
     pub stated: Vec<StatedAccount>,
     /// The settings of the domain controllers.
     pub controller_policy: DomainPolicy,
-    directory_cache: OnceLock<FullDirectory>,
+    directory_cache: OnceLock<DirectoryWithDefaults>,
 }
 
 /// The Active Directory attributes that the estate gives for an account.
@@ -50,7 +50,7 @@ pub struct StatedAccount {
 
 /// All accounts of a domain: those that the estate lists, and those that it implies.
 #[derive(Debug, Clone, Default)]
-pub struct FullDirectory {
+pub struct DirectoryWithDefaults {
     /// The accounts that the estate lists, plus default ones for nodes, network names and users.
     pub directory: Directory,
     /// Sentences that describe what was assumed about accounts where the estate is silent.
@@ -69,14 +69,14 @@ impl Domain {
     }
 
     /// Returns all listed and implied accounts of the domain, calling `make` to build them on first use.
-    pub fn full_directory(&self, make: impl FnOnce() -> FullDirectory) -> &FullDirectory {
+    pub fn full_directory(&self, make: impl FnOnce() -> DirectoryWithDefaults) -> &DirectoryWithDefaults {
         self.directory_cache.get_or_init(make)
     }
 
     /// Former name of [`Self::full_directory`].
     #[deprecated(note = "renamed: `full_directory`")]
     #[doc(hidden)]
-    pub fn known(&self, make: impl FnOnce() -> FullDirectory) -> &FullDirectory {
+    pub fn known(&self, make: impl FnOnce() -> DirectoryWithDefaults) -> &DirectoryWithDefaults {
         self.full_directory(make)
     }
 
@@ -93,7 +93,7 @@ impl Domain {
     }
 }
 
-/// Former name of [`FullDirectory`].
-#[deprecated(note = "renamed: `FullDirectory`")]
+/// Former name of [`DirectoryWithDefaults`].
+#[deprecated(note = "renamed: `DirectoryWithDefaults`")]
 #[doc(hidden)]
-pub use self::FullDirectory as Known;
+pub use self::DirectoryWithDefaults as Known;

@@ -37,7 +37,7 @@ pub enum RuntimeProperty {
 pub struct SettingSideEffects {
     /// The moment at which the new value of the setting takes effect.
     pub when_applied: SettingEffect,
-    /// The property, if any, whose value the cluster maintains at runtime and that the change resets, even if
-    /// the estate already had the new value.
+    /// The property, if any, that the cluster also overwrites at runtime (such as DefaultOwner) and that
+    /// changing the setting resets, even if the estate already had the new value.
     pub overwritten_property: Option<RuntimeProperty>,
 }

@@ -49,10 +49,10 @@ pub struct Estate {
     pub clients: IdVec<ClientId, Client>,
     /// The names of the registry values that the simulation tracks.
     pub entries: IdVec<EntryId, Entry>,
-    /// The interned data strings of all registry values.
+    /// The distinct strings that registry values can hold, each stored once.
     pub data: IdVec<DataId, String>,
-    /// For each string that a registry value can hold, the SSIS configuration file that it names as a path;
-    /// `None` for an empty string.
+    /// Maps each string that a registry value can hold to the SSIS configuration file at that path; `None`
+    /// for an empty string.
     pub configuration_paths: IdVec<DataId, Option<FilePath>>,
     /// The registry checkpoints that exist at the start, followed by those that the script adds.
     pub checkpoints: IdVec<CheckpointId, Checkpoint>,
@@ -75,9 +75,10 @@ pub struct Estate {
     pub default_files: IdVec<ServiceId, Option<FileId>>,
     /// The intended configuration of each clustered SSIS service.
     pub intended: Vec<IntendedConfig>,
-    /// The cost of transferring a package between SSIS and msdb.
+    /// The SSIS package size and network speed, which determine how long a package takes to load from or save
+    /// to msdb.
     pub transfer: Transfer,
-    /// The availability guarantees that the estate claims.
+    /// The recovery guarantees that the estate claims.
     pub promises: Vec<Promise>,
     /// The values that are assumed for undocumented behavior of Windows and SQL Server.
     pub assumptions: Assumptions,
@@ -141,15 +142,15 @@ impl Estate {
         self.intended_config(resource)
     }
 
-    /// Returns whether a resource is only ever one of several OR alternatives for its dependents
-    /// (`wsfc:W-DEP-06`).
+    /// Returns whether a resource appears only in OR dependencies, so that none of its dependents needs this
+    /// particular resource (`wsfc:W-DEP-06`).
     pub fn is_alternative(&self, resource: ResourceId) -> bool {
         let needs_it_alone = |dependent: &ResourceId| {
             self.resources[*dependent].depends_on.parts.iter().any(|part| part.any_of == [resource])
         };
         let dependents = &self.resources[resource].dependents;
         if dependents.is_empty() {
-            self.is_assumed_alternative(resource)
+            self.is_assumed_redundant_address(resource)
         } else {
             !dependents.iter().any(needs_it_alone)
         }
@@ -168,7 +169,7 @@ impl Estate {
 
     /// Returns whether an IP address is assumed to be one of several alternatives for a network name, because
     /// its role's dependencies were not imported and the role has addresses in different networks.
-    fn is_assumed_alternative(&self, resource: ResourceId) -> bool {
+    fn is_assumed_redundant_address(&self, resource: ResourceId) -> bool {
         let (kind, role) = (&self.resources[resource].kind, self.resources[resource].group);
         let is_address = |kind: &ResourceKind| matches!(kind, ResourceKind::IpAddress { .. });
         !self.unknown.is_empty()
@@ -254,14 +255,14 @@ impl Estate {
         matches!(self.services[service].kind, ServiceKind::Ssis(_))
     }
 
-    /// Returns the SSIS configuration that results from a file's content: the content itself if it is valid,
-    /// no folders if it is unknown, and the built-in defaults if it is invalid.
+    /// Returns the configuration that SSIS uses, given the content of its configuration file: that content if
+    /// it is valid, one without package folders if it is unknown, and the built-in defaults if it is invalid.
     pub fn configuration(&self, content: ContentId) -> &Configuration {
-        static NO_FOLDERS: Configuration =
+        static EMPTY_SSIS_CONFIGURATION: Configuration =
             Configuration { stop_executing_packages_on_shutdown: true, folders: Vec::new() };
         match (&self.contents[content], &self.contents[super::ssis::built_in_defaults()]) {
             (ServiceConfig::Valid(own), _) => own,
-            (ServiceConfig::Unknown, _) => &NO_FOLDERS,
+            (ServiceConfig::Unknown, _) => &EMPTY_SSIS_CONFIGURATION,
             (_, ServiceConfig::Valid(defaults)) => defaults,
             _ => unreachable!("lowering puts the valid built-in defaults first"),
         }

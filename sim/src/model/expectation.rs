@@ -45,7 +45,7 @@ pub struct Expectations {
     pub clients: Vec<ClientExpectation>,
     /// The expected outages of resources.
     pub outages: Vec<OutageExpectation>,
-    /// Whether the availability guarantees that the estate claims (its promises) are expected to hold.
+    /// Whether the recovery guarantees that the estate claims (its promises) are expected to hold.
     pub promises: Option<PromisesExpectation>,
     /// The Windows events that nodes are expected to log.
     pub events: Vec<EventExpectation>,
@@ -84,7 +84,7 @@ pub struct DataLossExpectation {
     pub text: String,
 }
 
-/// An expectation about a validator finding, with its result.
+/// A scenario's expectation about a finding (an error, warning or note) of the validator, with its result.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct JudgedFinding {
     /// The expectation as written in the scenario file, for reports.
@@ -95,17 +95,18 @@ pub struct JudgedFinding {
     pub detail: String,
 }
 
-/// The expected result of the estate's promises (availability guarantees) that cover a scenario's faults.
+/// The expected result of the estate's promises (recovery guarantees) that cover a scenario's faults.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PromisesExpectation {
-    /// Every availability guarantee of the estate is expected to hold.
+    /// Every recovery guarantee of the estate is expected to hold.
     Kept,
-    /// At least one availability guarantee of the estate is expected to be broken.
+    /// At least one recovery guarantee of the estate is expected to be broken.
     Broken,
 }
 
 impl PromisesExpectation {
-    /// The expected results `kept` and `broken`, each with its keyword in scenario files.
+    /// The two results that a scenario can expect of the estate's availability promises, `kept` and `broken`,
+    /// each with its keyword.
     pub const NAMED: [(&'static str, PromisesExpectation); 2] =
         [("kept", PromisesExpectation::Kept), ("broken", PromisesExpectation::Broken)];
 }
@@ -197,7 +198,8 @@ pub struct ClientExpectation {
     pub at: SimTime,
     /// The client that makes the request.
     pub client: ClientId,
-    /// The package store of the request, to tell apart several requests at the same time.
+    /// The SSIS package store that the client's request addresses, to tell apart several requests at the same
+    /// time.
     pub store: Option<super::scenario::StoreName>,
     /// The name of the request's expected result, such as `allowed`.
     pub verdict: String,

@@ -28,7 +28,8 @@ pub enum FaultClass {
 }
 
 impl FaultClass {
-    /// Every fault class except [`FaultClass::Sites`]. The length is part of the public API.
+    /// Every fault class except [`FaultClass::Sites`], which is left out because the array's length is part
+    /// of the public API.
     pub const ALL: [FaultClass; 9] = [
         FaultClass::Nodes,
         FaultClass::Resources,
@@ -74,18 +75,18 @@ impl FaultClass {
             Action::Fault(Fault::ClusterServiceHang(_)) | Action::ClusterServiceKill(_) => {
                 &["wsfc:W-NODE-12"]
             }
-            action => Self::from_verb_table(action).map_or(&[], |(_, rules)| rules),
+            action => Self::class_and_rule_ids(action).map_or(&[], |(_, rules)| rules),
         }
     }
 
     /// Returns the class of a fault; `None` for an action of an administrator or client.
     pub fn of(action: &Action) -> Option<FaultClass> {
-        Self::from_verb_table(action).map(|(class, _)| class)
+        Self::class_and_rule_ids(action).map(|(class, _)| class)
     }
 
-    /// Looks up a fault's class and the ids of its documented rules in the table of script verbs. An action
-    /// that ends a fault has neither.
-    fn from_verb_table(action: &Action) -> Option<(FaultClass, &'static [&'static str])> {
+    /// Looks up a fault's class and the ids of its documented rules in the table of script commands. An
+    /// action that ends a fault has neither.
+    fn class_and_rule_ids(action: &Action) -> Option<(FaultClass, &'static [&'static str])> {
         if matches!(action, Action::FaultEnds(_)) { None } else { action.verb().info().fault }
     }
 }

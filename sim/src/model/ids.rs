@@ -61,7 +61,8 @@ ids! {
     StoreId
     /// The id of an SSIS package.
     PackageId
-    /// The id of a version of a scenario's estate: the initial one, or one after a property change.
+    /// The id of a version of a scenario's estate: the initial version, or one that a script's property
+    /// change produces.
     EstateId
     /// The id of a replica of an availability group.
     ReplicaId
@@ -71,7 +72,7 @@ ids! {
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct IdVec<I, T> {
     items: Vec<T>,
-    index: PhantomData<fn(I) -> I>,
+    id_type: PhantomData<fn(I) -> I>,
 }
 
 impl<I: Id, T> IdVec<I, T> {
@@ -82,7 +83,7 @@ impl<I: Id, T> IdVec<I, T> {
 
     /// Wraps a vector; position `i` becomes id `i`.
     pub fn from_vec(items: Vec<T>) -> Self {
-        IdVec { items, index: PhantomData }
+        IdVec { items, id_type: PhantomData }
     }
 
     /// Appends an item and returns its id.

@@ -6,15 +6,22 @@ use super::verb::{Action, Fault, StartKind};
 
 impl Action {
     /// Returns the action that ends this fault; `None` for an action without a duration.
-    pub fn end(&self) -> Option<Action> {
+    pub fn action_ending_fault(&self) -> Option<Action> {
         match self {
             Action::NodePowerOff(node) => Some(Action::NodeStart { node: *node, how: StartKind::Normal }),
             Action::NetworkCut(reach) | Action::OneWayCut(reach) => Some(Action::NetworkHeal(reach.clone())),
             Action::WitnessLoss => Some(Action::WitnessReturn),
             Action::Fault(fault) => Some(Action::FaultEnds(*fault)),
-            Action::Interruption { fault, .. } => fault.end(),
+            Action::Interruption { fault, .. } => fault.action_ending_fault(),
             _ => None,
         }
+    }
+
+    /// Former name of [`Action::action_ending_fault`].
+    #[deprecated(note = "renamed: `action_ending_fault`")]
+    #[doc(hidden)]
+    pub fn end(&self) -> Option<Action> {
+        self.action_ending_fault()
     }
 
     /// Returns how long a fault lasts when the search over all faults (a sweep) tries it as a temporary one.

@@ -30,16 +30,17 @@ pub enum NetworkRole {
 pub struct Route {
     /// The network that both nodes of the route are in; `None` for a routed connection.
     pub via: Option<NetworkId>,
-    /// The end of the route that has the lower node id.
+    /// The node at one end of the heartbeat route: the one with the lower id.
     pub a: NodeId,
-    /// The end of the route that has the higher node id.
+    /// The node at the other end of the heartbeat route: the one with the higher id.
     pub b: NodeId,
 }
 
 /// The network links that `network-cut` disconnects or `network-heal` reconnects.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum LinkSelection {
-    /// Every network link that is cut. Only `network-heal` accepts it.
+    /// Every network link that is currently cut. Only the script command `network-heal` accepts this
+    /// selection.
     Everything,
     /// All links of one network, as when a switch fails.
     Network(NetworkId),
@@ -62,7 +63,7 @@ pub enum LinkSelection {
 }
 
 impl LinkSelection {
-    /// Returns the network, node or pair of node sets that the cut applies to.
+    /// Returns the network, node or pair of node sets whose links are cut or restored.
     pub fn object(&self) -> Object {
         match *self {
             LinkSelection::Network(network) | LinkSelection::Between { on: Some(network), .. } => {

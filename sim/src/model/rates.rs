@@ -85,9 +85,9 @@ pub enum Repair {
     /// then.
     #[default]
     Together,
-    /// Each fault that a recurring failure has caused is repaired separately, and the failure may recur
-    /// meanwhile. It then skips the nodes or resources that are still down, and these cannot fail on their
-    /// own until they are repaired.
+    /// When one failure takes down several nodes or resources, each is repaired separately, and the failure
+    /// may recur meanwhile. It then skips those that are still down, and these cannot fail on their own until
+    /// they are repaired.
     Each,
 }
 

@@ -1,6 +1,6 @@
 //! A scenario: an estate, a script of faults and commands, and the expected results.
 
-use super::decision::Chosen;
+use super::decision::FixedRandomChoice;
 use super::estate::Estate;
 use super::expectation::Expectations;
 use super::ids::*;
@@ -17,13 +17,14 @@ pub struct Scenario {
     pub title: String,
     /// The description of the cluster, with the scenario's changes applied.
     pub estate: Estate,
-    /// The versions of the estate after the script's property changes. They have the same objects and ids.
+    /// The changed copies of the estate that take effect when the scenario's script sets properties. They
+    /// have the same objects and ids.
     pub later: Vec<Estate>,
     /// The scenario's faults and commands, sorted by time.
     pub script: Vec<ScriptStep>,
     /// The random choices, such as a boot time, whose outcome the scenario fixes. All others take a default,
     /// such as the mean.
-    pub choices: Vec<Chosen>,
+    pub choices: Vec<FixedRandomChoice>,
     /// The results that the scenario is expected to have.
     pub expect: Expectations,
     /// The time limit of the scenario. Nothing after it is simulated.

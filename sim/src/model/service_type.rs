@@ -111,7 +111,7 @@ pub struct RefusalMessages {
 /// credentials.
 #[derive(Debug, Clone, Copy)]
 #[allow(clippy::struct_excessive_bools, reason = "the columns of a table are independent")]
-pub struct ServiceTypeRow {
+pub struct ServiceTypeProperties {
     /// The service type that this table row describes.
     pub service_type: ServiceType,
     /// The keyword of the service type in estate files.
@@ -137,7 +137,8 @@ pub struct ServiceTypeRow {
     /// Whether Windows itself connects to this type of service, so that delegated Kerberos tickets for it are
     /// requested by the calling computer's account and not by the calling program's (`chains:C-20`).
     pub computer_account_requests_tickets: bool,
-    /// Whether, in a cluster, the service exists only under the network name of its role (`chains:C-23`).
+    /// Whether a clustered service of this type can be reached only under the network name of its role, and
+    /// not under a node's name (`chains:C-23`).
     pub is_scoped_to_network_name: bool,
     /// The authentication protocols that the service type accepts by default.
     pub accepted_protocols: AcceptedProtocols,
@@ -153,7 +154,7 @@ pub struct ServiceTypeRow {
     /// the logon.
     pub sees_anonymous_logon: bool,
     /// Whether the service can be configured to make a call under its own account.
-    pub can_call_as_itself: bool,
+    pub can_call_with_own_account: bool,
     /// Whether the service can be configured to make a call with a stored login.
     pub can_store_login: bool,
     /// Whether the service accepts SQL Server logins (`chains:C-30`, `C-31`).
@@ -173,7 +174,7 @@ pub struct ServiceTypeRow {
 
 impl ServiceType {
     /// Returns the service type's row of [`SERVICE_TYPES`].
-    pub fn row(self) -> &'static ServiceTypeRow {
+    pub fn properties(self) -> &'static ServiceTypeProperties {
         &SERVICE_TYPES[self as usize]
     }
 }
@@ -181,7 +182,7 @@ impl ServiceType {
 const ACCESS_DENIED_MESSAGE: &str = "Access is denied.";
 const UNAUTHORIZED_MESSAGE: &str = "HTTP Error 401.1 - Unauthorized";
 
-const GENERIC_SERVICE_DEFAULTS: ServiceTypeRow = ServiceTypeRow {
+const GENERIC_SERVICE_DEFAULTS: ServiceTypeProperties = ServiceTypeProperties {
     service_type: ServiceType::Other,
     name: "other",
     spn_class: None,
@@ -198,7 +199,7 @@ const GENERIC_SERVICE_DEFAULTS: ServiceTypeRow = ServiceTypeRow {
     impersonates_caller: true,
     falls_back_to_ntlm: true,
     sees_anonymous_logon: true,
-    can_call_as_itself: true,
+    can_call_with_own_account: true,
     can_store_login: true,
     has_sql_logins: false,
     delegation_limits: &[],
@@ -214,7 +215,7 @@ const GENERIC_SERVICE_DEFAULTS: ServiceTypeRow = ServiceTypeRow {
     rule_ids: &["chains:C-01"],
 };
 
-const WEB_SERVER_DEFAULTS: ServiceTypeRow = ServiceTypeRow {
+const WEB_SERVER_DEFAULTS: ServiceTypeProperties = ServiceTypeProperties {
     spn_class: Some("HTTP"),
     spn_suffix: SpnSuffix::PortOnRequest(80),
     refusal_messages: RefusalMessages {
@@ -228,8 +229,8 @@ const WEB_SERVER_DEFAULTS: ServiceTypeRow = ServiceTypeRow {
 };
 
 /// The table of all service types, in the order of the variants of [`ServiceType`].
-pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
-    ServiceTypeRow {
+pub static SERVICE_TYPES: &[ServiceTypeProperties] = &[
+    ServiceTypeProperties {
         service_type: ServiceType::Iis,
         name: "iis",
         ticket_decryption_account: TicketDecryptionAccount::KernelMode,
@@ -237,7 +238,7 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
         rule_ids: &["chains:C-10", "chains:C-12"],
         ..WEB_SERVER_DEFAULTS
     },
-    ServiceTypeRow {
+    ServiceTypeProperties {
         service_type: ServiceType::AspNetCore,
         name: "aspnet-core",
         ticket_decryption_account: TicketDecryptionAccount::KernelMode,
@@ -246,7 +247,7 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
         rule_ids: &["chains:C-10", "chains:C-12"],
         ..WEB_SERVER_DEFAULTS
     },
-    ServiceTypeRow {
+    ServiceTypeProperties {
         service_type: ServiceType::WinRm,
         name: "winrm",
         spn_class: Some("HTTP"),
@@ -256,7 +257,7 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
         credssp_spn_class: Some("WSMAN"),
         sees_anonymous_logon: false,
         ticket_decryption_account: TicketDecryptionAccount::Computer,
-        can_call_as_itself: false,
+        can_call_with_own_account: false,
         delegation_limits: &[
             (ServiceType::WinRm, DelegationLimit::Unsupported),
             (ServiceType::SqlServer, DelegationLimit::ConstrainedUndocumented),
@@ -279,14 +280,14 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
         rule_ids: &["chains:C-40"],
         ..GENERIC_SERVICE_DEFAULTS
     },
-    ServiceTypeRow {
+    ServiceTypeProperties {
         service_type: ServiceType::SqlServer,
         name: "sql-server",
         spn_class: Some("MSSQLSvc"),
         spn_host: SpnHost::FullyQualified,
         spn_suffix: SpnSuffix::PortOrInstance(Some(1433)),
         self_registered_spn_class: Some("MSSQLSvc"),
-        can_call_as_itself: false,
+        can_call_with_own_account: false,
         has_sql_logins: true,
         refusal_messages: RefusalMessages {
             anonymous_logon_message: r"Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'.",
@@ -302,7 +303,7 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
         rule_ids: &["chains:C-32", "delegation:D-35"],
         ..GENERIC_SERVICE_DEFAULTS
     },
-    ServiceTypeRow {
+    ServiceTypeProperties {
         service_type: ServiceType::FileShare,
         name: "file-share",
         spn_class: Some("cifs"),
@@ -317,11 +318,11 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
         },
         ..GENERIC_SERVICE_DEFAULTS
     },
-    ServiceTypeRow {
+    ServiceTypeProperties {
         service_type: ServiceType::ReportServer,
         name: "report-server",
         protocols_under_domain_account: Some(AcceptedProtocols::Ntlm),
-        can_call_as_itself: false,
+        can_call_with_own_account: false,
         delegation_failure_messages: &[
             (
                 Some(ServiceType::AnalysisServices),
@@ -332,7 +333,7 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
         rule_ids: &["chains:C-61"],
         ..WEB_SERVER_DEFAULTS
     },
-    ServiceTypeRow {
+    ServiceTypeProperties {
         service_type: ServiceType::AnalysisServices,
         name: "analysis-services",
         spn_class: Some("MSOLAPSvc.3"),
@@ -345,18 +346,18 @@ pub static SERVICE_TYPES: &[ServiceTypeRow] = &[
         rule_ids: &["chains:C-62"],
         ..GENERIC_SERVICE_DEFAULTS
     },
-    ServiceTypeRow {
+    ServiceTypeProperties {
         service_type: ServiceType::ReverseProxy,
         name: "reverse-proxy",
         accepted_protocols: AcceptedProtocols::None,
         falls_back_to_ntlm: false,
-        can_call_as_itself: false,
+        can_call_with_own_account: false,
         can_store_login: false,
         delegation_failure_messages: &[(None, "Incorrect Kerberos constrained delegation configuration.")],
         rule_ids: &["chains:C-70"],
         ..WEB_SERVER_DEFAULTS
     },
-    ServiceTypeRow {
+    ServiceTypeProperties {
         service_type: ServiceType::Ldap,
         name: "ldap",
         spn_class: Some("ldap"),
@@ -379,7 +380,7 @@ mod tests {
     #[test]
     fn each_type_finds_its_own_row() {
         for row in SERVICE_TYPES {
-            assert_eq!(row.service_type.row().name, row.name);
+            assert_eq!(row.service_type.properties().name, row.name);
         }
     }
 }

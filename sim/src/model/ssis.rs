@@ -113,7 +113,7 @@ pub const BUILT_IN_SERVER_NAME: &str = ".";
 /// The `StorePath` that the SSIS service uses when it has no readable configuration file.
 pub const BUILT_IN_STORE_PATH: &str = r"..\Packages";
 
-/// Returns the id of the built-in default configuration, which is always first in `Estate::contents`.
+/// Returns the id of the built-in default configuration, which is always first in `Estate::file_and_folder_settings`.
 pub fn built_in_defaults() -> ContentId {
     super::ids::Id::from_index(0)
 }

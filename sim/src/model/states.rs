@@ -134,8 +134,15 @@ impl NodeStatus {
     }
 
     /// Returns whether a node with this status may become the owner of groups (`wsfc:W-PLC-02`).
-    pub fn takes_groups(self) -> bool {
+    pub fn can_own_groups(self) -> bool {
         !matches!(self, NodeStatus::Isolated | NodeStatus::Quarantined)
+    }
+
+    /// Former name of [`Self::can_own_groups`].
+    #[deprecated(note = "renamed: `can_own_groups`")]
+    #[doc(hidden)]
+    pub fn takes_groups(self) -> bool {
+        self.can_own_groups()
     }
 }
 

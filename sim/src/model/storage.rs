@@ -23,8 +23,8 @@ pub struct File {
     pub path: String,
 }
 
-/// A resolved path. On a clustered disk it is one file or folder; a local path is a different one on each
-/// node.
+/// The file or folder that a path refers to. A path on a clustered disk is the same one from every node; a
+/// local path is a different one on each.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ResolvedPath<I> {
     /// A path that refers to the same file or folder from every node.

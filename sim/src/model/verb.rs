@@ -269,7 +269,8 @@ pub struct Setting {
     pub of: SettingTarget,
     /// The key of the changed property in estate files.
     pub property: String,
-    /// The new value of the property, as written in the file.
+    /// The new value of the changed cluster, node, group or resource property, as written in the scenario
+    /// file.
     pub value: String,
     /// The ids of the estate's versions before and after this property change: one pair for each version that
     /// can be current when the change is made.

@@ -2,7 +2,7 @@
 
 use crate::model::time::Millis;
 use crate::sample::moments::Moments;
-use crate::sample::tally::{Tally, WorkTally};
+use crate::sample::tally::{PackageExecutionTotals, Tally};
 
 /// The confidence level of an interval.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
@@ -104,9 +104,9 @@ pub fn unavailability(tally: &Tally, length: Millis, parts: u16, confidence: Con
 /// Estimates how many executions of an SSIS package are interrupted per period `per`, from sampled runs of
 /// `length`. The estimate never exceeds the number that started. If none was interrupted, the upper bound
 /// comes from Wilson's interval.
-pub fn lost_runs(
+pub fn package_interruption_rate(
     tally: &Tally,
-    work: &WorkTally,
+    work: &PackageExecutionTotals,
     (length, per): (Millis, Millis),
     confidence: Confidence,
 ) -> Interval {
@@ -152,6 +152,11 @@ fn wilson_interval(successes: u64, trials: u64, confidence: Confidence) -> Inter
 #[doc(hidden)]
 pub use self::share_with_outage as flawed;
 
+/// Former name of [`package_interruption_rate`].
+#[deprecated(note = "renamed: `package_interruption_rate`")]
+#[doc(hidden)]
+pub use self::package_interruption_rate as lost_runs;
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -193,7 +198,12 @@ mod tests {
                 let work = PackageCounts { started: 10, lost: *lost, ..PackageCounts::default() };
                 tally.add(&RunTally { work: vec![work], ..RunTally::default() });
             }
-            let found = lost_runs(&tally, &tally.work[0], (Millis(1000), Millis(2000)), Confidence::P95);
+            let found = package_interruption_rate(
+                &tally,
+                &tally.work[0],
+                (Millis(1000), Millis(2000)),
+                Confidence::P95,
+            );
             (found.mean, found.low, found.high)
         };
         assert_eq!(runs(&[3, 3, 3]), (6.0, 6.0, 6.0));

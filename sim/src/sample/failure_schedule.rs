@@ -7,7 +7,7 @@ use rand_chacha::ChaCha12Rng;
 use crate::model::rates::{Rates, Repair};
 use crate::model::time::{Millis, SimTime, Timing};
 use crate::sample::durations::draw_duration;
-use crate::sample::sampled_estate::{FailureEffect, SampledEstate};
+use crate::sample::sampled_estate::{InjectableFault, SampledEstate};
 
 /// The pending failures and repairs of one run, and the components that are down.
 #[derive(Clone)]
@@ -17,9 +17,10 @@ pub(crate) struct FailureSchedule<'a> {
     /// The next occurrence or repair of each failure, sorted with the soonest last.
     upcoming_failures_and_repairs: Vec<(SimTime, u32, FailureEventKind)>,
     /// For each fault that failures can cause, the number of unrepaired failures that cause it now.
-    active_failures_per_effect: Vec<u32>,
-    /// For each fault that failures can cause, whether a repair of that fault alone is pending.
-    has_pending_separate_repair: Vec<bool>,
+    active_failures_by_fault: Vec<u32>,
+    /// For each distinct fault, such as one node's power loss, whether it is waiting for a repair of its own
+    /// rather than one shared with other faults.
+    awaits_repair_by_fault: Vec<bool>,
     /// The number of idle repair crews; `None` if crews are unlimited.
     free_repair_crews: Option<u32>,
     /// The repairs that wait for a free crew, oldest first.
@@ -32,9 +33,9 @@ pub(crate) struct FailureSchedule<'a> {
 enum FailureEventKind {
     Failure,
     /// One repair that ends all the faults that a failure caused.
-    RepairOfAllEffects,
+    RepairOfAllFaults,
     /// The separate repair of one of the faults that a failure caused, given by its index.
-    SingleEffectRepair(u16),
+    RepairOfOneFault(u16),
 }
 
 /// One occurrence or repair of a recurring failure.
@@ -54,8 +55,8 @@ impl<'a> FailureSchedule<'a> {
             sampled_estate: sampled,
             failure_rates: rates,
             upcoming_failures_and_repairs: Vec::with_capacity(rates.failures.len()),
-            active_failures_per_effect: vec![0; sampled.failure_effect_count],
-            has_pending_separate_repair: vec![false; sampled.failure_effect_count],
+            active_failures_by_fault: vec![0; sampled.distinct_fault_count],
+            awaits_repair_by_fault: vec![false; sampled.distinct_fault_count],
             free_repair_crews: rates.crews,
             queued_repairs: VecDeque::new(),
             likelihood_ratio: LikelihoodRatio::default(),
@@ -86,19 +87,19 @@ impl<'a> FailureSchedule<'a> {
             self.failure_rates,
         );
         let sampled = self.sampled_estate;
-        let effects = &sampled.failures[failure as usize].effects;
+        let effects = &sampled.failures[failure as usize].faults;
         let happens = match change {
             FailureEventKind::Failure => self.apply_failure(at, failure, random, schedule_step),
-            FailureEventKind::RepairOfAllEffects => {
-                effects.iter().for_each(|effect| self.deactivate_effect(*effect, &mut schedule_step));
+            FailureEventKind::RepairOfAllFaults => {
+                effects.iter().for_each(|effect| self.deactivate_fault(*effect, &mut schedule_step));
                 self.schedule_next_failure(at, failure, random);
                 self.release_repair_crew(at, random);
                 true
             }
-            FailureEventKind::SingleEffectRepair(part) => {
+            FailureEventKind::RepairOfOneFault(part) => {
                 let effect = effects[usize::from(part)];
-                self.has_pending_separate_repair[effect.index] = false;
-                self.deactivate_effect(effect, &mut schedule_step);
+                self.awaits_repair_by_fault[effect.index] = false;
+                self.deactivate_fault(effect, &mut schedule_step);
                 self.release_repair_crew(at, random);
                 true
             }
@@ -119,48 +120,48 @@ impl<'a> FailureSchedule<'a> {
         random: &mut ChaCha12Rng,
         mut schedule_step: impl FnMut(u16),
     ) -> bool {
-        let effects = &self.sampled_estate.failures[failure as usize].effects;
+        let effects = &self.sampled_estate.failures[failure as usize].faults;
         let info = &self.failure_rates.failures[failure as usize];
         let repairs_separately = info.repair == Repair::Each && info.mttr.is_some();
         let mut has_effect = false;
         for (part, effect) in effects.iter().enumerate() {
             let is_down = if repairs_separately {
-                self.active_failures_per_effect[effect.index] > 0
+                self.active_failures_by_fault[effect.index] > 0
             } else {
-                self.has_pending_separate_repair[effect.index]
+                self.awaits_repair_by_fault[effect.index]
             };
             if is_down && (repairs_separately || effects.len() == 1) {
                 continue;
             }
             has_effect = true;
-            self.activate_effect(*effect, &mut schedule_step);
+            self.activate_fault(*effect, &mut schedule_step);
             if repairs_separately {
-                self.has_pending_separate_repair[effect.index] = true;
-                self.queue_repair(at, (failure, FailureEventKind::SingleEffectRepair(part as u16)), random);
+                self.awaits_repair_by_fault[effect.index] = true;
+                self.queue_repair(at, (failure, FailureEventKind::RepairOfOneFault(part as u16)), random);
             }
         }
         if has_effect && info.mttr.is_some() && !repairs_separately {
-            self.queue_repair(at, (failure, FailureEventKind::RepairOfAllEffects), random);
+            self.queue_repair(at, (failure, FailureEventKind::RepairOfAllFaults), random);
         } else {
             self.schedule_next_failure(at, failure, random);
         }
         has_effect
     }
 
-    fn activate_effect(&mut self, effect: FailureEffect, schedule_step: &mut impl FnMut(u16)) {
-        let is_active = self.active_failures_per_effect[effect.index] > 0;
+    fn activate_fault(&mut self, effect: InjectableFault, schedule_step: &mut impl FnMut(u16)) {
+        let is_active = self.active_failures_by_fault[effect.index] > 0;
         if effect.repair_step.is_some() {
-            self.active_failures_per_effect[effect.index] += 1;
+            self.active_failures_by_fault[effect.index] += 1;
         }
         if !is_active {
             schedule_step(effect.fault_step);
         }
     }
 
-    fn deactivate_effect(&mut self, effect: FailureEffect, schedule_step: &mut impl FnMut(u16)) {
-        self.active_failures_per_effect[effect.index] -= 1;
+    fn deactivate_fault(&mut self, effect: InjectableFault, schedule_step: &mut impl FnMut(u16)) {
+        self.active_failures_by_fault[effect.index] -= 1;
         if let Some(repair_step) =
-            effect.repair_step.filter(|_| self.active_failures_per_effect[effect.index] == 0)
+            effect.repair_step.filter(|_| self.active_failures_by_fault[effect.index] == 0)
         {
             schedule_step(repair_step);
         }
@@ -180,7 +181,8 @@ impl<'a> FailureSchedule<'a> {
             && self.queued_repairs.is_empty()
     }
 
-    /// Multiplies the failure rates from now on and redraws the next failure times.
+    /// Sets the failure rates to `factor` times their true values from now on, for importance sampling, and
+    /// draws the next failure times again.
     pub(crate) fn accelerate_failure_rates(&mut self, now: SimTime, factor: f64, random: &mut ChaCha12Rng) {
         self.likelihood_ratio.advance_to(now, false, 0, self.failure_rates);
         // The time up to the last scheduled event is already included in the likelihood ratio.

@@ -1,7 +1,7 @@
 //! Tracks the availability level after each step, without scanning every resource of a large cluster.
 
 use super::sampled_estate::SampledEstate;
-use super::watch::{Availability, Level};
+use super::watch::{Availability, AvailabilityLevel};
 use crate::decisions::ssis::{self, EffectiveConfig};
 use crate::model::estate::Estate;
 use crate::model::ids::{IdVec, ResourceId};
@@ -11,8 +11,8 @@ use crate::world::World;
 /// The number of watched resources up to which scanning all is cheaper than finding the changed ones.
 const MAX_RESOURCES_FOR_FULL_SCAN: usize = 64;
 
-/// Tracks whether the cluster is available, like [`Availability::level`], but looks only at the resources
-/// that may have changed.
+/// Tracks whether the cluster is available after each simulation step. It gives the same result as
+/// [`Availability::level`], but checks only the resources that may have changed.
 #[derive(Clone)]
 pub(super) struct AvailabilityTracker<'a> {
     availability_definition: &'a Availability,
@@ -24,8 +24,8 @@ pub(super) struct AvailabilityTracker<'a> {
     /// The required resources that were down in the last snapshot of the cluster and have not been seen up
     /// since.
     down_resources: Vec<ResourceId>,
-    /// The required resources that were down in the last snapshot of the cluster and have been seen up since.
-    /// If they are down again, a comparison with the snapshot shows no change.
+    /// The watched resources that were down in the last snapshot and have come up since. They must be checked
+    /// again, because a comparison with the snapshot would miss a second outage.
     recovered_resources: Vec<ResourceId>,
 }
 
@@ -48,7 +48,7 @@ impl<'a> AvailabilityTracker<'a> {
         }
     }
 
-    pub(super) fn current_availability(&mut self, estate: &Estate, world: &World) -> Level {
+    pub(super) fn current_availability(&mut self, estate: &Estate, world: &World) -> AvailabilityLevel {
         let Some(is_watched) = &self.is_resource_watched else {
             return self.availability_definition.level(estate, world);
         };
@@ -70,13 +70,13 @@ impl<'a> AvailabilityTracker<'a> {
             self.down_resources.dedup();
         }
         if !self.down_resources.is_empty() {
-            return Level { lacking: 1, looks_well: false };
+            return AvailabilityLevel { lacking: 1, looks_well: false };
         }
         let mut services =
             estate.intended.iter().map(|intended| intended.resource).filter(|service| is_watched[*service]);
         let looks_well = services.any(|service| {
             ssis::effective_config(estate, world, service).is_some_and(EffectiveConfig::is_wrong)
         });
-        Level { lacking: u16::from(looks_well), looks_well }
+        AvailabilityLevel { lacking: u16::from(looks_well), looks_well }
     }
 }

@@ -3,12 +3,12 @@
 use crate::model::time::{Millis, SimTime};
 use crate::sample::failure_schedule::FailureOrRepair;
 use crate::sample::tally::RunTally;
-use crate::sample::watch::Level;
+use crate::sample::watch::AvailabilityLevel;
 
 /// Accumulates the outages and downtime of one run from changes of the availability level.
 #[derive(Clone)]
 pub(crate) struct OutageRecorder {
-    current_availability: Level,
+    current_availability: AvailabilityLevel,
     availability_changed_at: SimTime,
     /// The start of the current outage, and the last failure before it.
     current_outage: Option<(SimTime, Option<u32>)>,
@@ -18,7 +18,7 @@ pub(crate) struct OutageRecorder {
 
 impl OutageRecorder {
     /// Starts recording outages, given how much of the service is available at the start.
-    pub(crate) fn new(level: Level) -> OutageRecorder {
+    pub(crate) fn new(level: AvailabilityLevel) -> OutageRecorder {
         let outage = (level.lacking > 0).then_some((SimTime::START, None));
         OutageRecorder {
             current_availability: level,
@@ -37,7 +37,7 @@ impl OutageRecorder {
     }
 
     /// Records how much of the service is available from `now` on. Returns whether that changed.
-    pub(crate) fn record_availability(&mut self, now: SimTime, level: Level) -> bool {
+    pub(crate) fn record_availability(&mut self, now: SimTime, level: AvailabilityLevel) -> bool {
         if level == self.current_availability {
             return false;
         }
@@ -75,7 +75,7 @@ impl OutageRecorder {
     }
 
     /// Returns whether any part of the watched service is unavailable now.
-    pub(crate) fn is_down(&self) -> bool {
+    pub(crate) fn is_service_down(&self) -> bool {
         self.current_availability.lacking > 0
     }
 

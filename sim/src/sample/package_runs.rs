@@ -25,7 +25,7 @@ use crate::world::reason::Reason;
 /// The base-2 logarithm of the length, in words, of each package's own segment of a run's random stream.
 const RNG_SEGMENT_LEN_LOG2: u32 = 48;
 
-/// A change of a service that affects recurring packages.
+/// A start or stop of an SSIS service that affects the packages that run on a schedule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(in crate::sample) enum PackageServiceChange {
     /// A service has ended for this reason, interrupting its packages.
@@ -101,7 +101,7 @@ impl<'a> PackageSimulation<'a> {
     }
 
     /// Returns the number of trace records that the packages have produced so far.
-    pub(in crate::sample) fn record_count(&self) -> usize {
+    pub(in crate::sample) fn trace_record_count(&self) -> usize {
         self.trace_records.as_ref().map_or(0, Vec::len)
     }
 
@@ -227,7 +227,7 @@ fn first_start_delay(every: Timing, random: &mut ChaCha12Rng) -> Millis {
 
 /// Returns the running SSIS service on which a package would start now, if any.
 fn running_service(estate: &Estate, world: &World, runs: &PackageRuns) -> Option<ServiceId> {
-    world.service_of(estate, runs.service).filter(|service| world.services[*service].is_some())
+    world.resolve_service_target(estate, runs.service).filter(|service| world.services[*service].is_some())
 }
 
 #[cfg(test)]

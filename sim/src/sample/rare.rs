@@ -40,7 +40,8 @@ pub struct RareOutageSimulator<'a> {
     failure_rate_factor: f64,
 }
 
-/// The integer totals of importance-sampled runs.
+/// The totals of runs that estimate rare outages by importance sampling. They are integers, so that they add
+/// up exactly.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct RareTally {
     /// The number of sampled runs, each of at most [`CYCLES`] failure-and-repair cycles.
@@ -115,7 +116,7 @@ impl<'a> RareOutageSimulator<'a> {
             (downtime * FIXED_POINT_SCALE).round() as u128,
             u128::from(run.now.since(begins).0),
         );
-        (!run.is_stopped()).then_some(tally)
+        (!run.is_cancelled()).then_some(tally)
     }
 
     /// Simulates until the cluster is first stable with nothing broken. Returns whether it got there.
@@ -186,10 +187,10 @@ enum FailureAccelerationPhase {
 }
 
 impl FailureAccelerationPhase {
-    /// Returns the next phase, and sets the run's failure rates for it. Acceleration starts after the first
-    /// failure, and ends when the service goes from up to down.
+    /// Moves a failure-and-repair cycle to its next phase of importance sampling, and sets the failure rates
+    /// for it. They are raised after the first failure, and restored when the service goes from up to down.
     fn advance(self, run: &mut SimulatedRun<'_>, factor: f64) -> FailureAccelerationPhase {
-        let is_down = run.outage_recorder.is_down();
+        let is_down = run.outage_recorder.is_service_down();
         match self {
             FailureAccelerationPhase::BeforeFirstFailure => {
                 run.failure_schedule.accelerate_failure_rates(run.now, factor, &mut run.rng);

@@ -15,19 +15,19 @@ pub struct SampledEstate {
     pub scenario: Scenario,
     /// The definition of availability to measure.
     pub watch: Availability,
-    pub(crate) failures: Vec<FailureEffects>,
-    pub(crate) failure_effect_count: usize,
+    pub(crate) failures: Vec<FaultsOfFailure>,
+    pub(crate) distinct_fault_count: usize,
 }
 
 /// The effects of one recurring failure, as script steps.
 #[derive(Debug, Clone)]
-pub(crate) struct FailureEffects {
-    pub(crate) effects: Vec<FailureEffect>,
+pub(crate) struct FaultsOfFailure {
+    pub(crate) faults: Vec<InjectableFault>,
 }
 
 /// One fault that a failure causes, with its repair.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct FailureEffect {
+pub(crate) struct InjectableFault {
     /// The index of this fault among the distinct faults that all failures cause. Two failures may cause the
     /// same fault.
     pub(crate) index: usize,
@@ -63,7 +63,7 @@ impl SampledEstate {
             return Err(CannotSample::TooLong(length));
         }
         let mut script = ScriptBuilder::default();
-        let failures: Vec<FailureEffects> =
+        let failures: Vec<FaultsOfFailure> =
             estate.rates.failures.iter().map(|failure| script.add_failure(failure)).collect();
         if script.steps.len() > usize::from(u16::MAX) {
             return Err(CannotSample::TooMuchFails(script.steps.len()));
@@ -74,7 +74,7 @@ impl SampledEstate {
             horizon: SimTime::START + length,
             ..Scenario::without_script(estate.clone())
         };
-        Ok(SampledEstate { scenario, watch, failures, failure_effect_count: script.effects.len() })
+        Ok(SampledEstate { scenario, watch, failures, distinct_fault_count: script.faults.len() })
     }
 
     /// Returns the simulated length of each run.
@@ -83,43 +83,51 @@ impl SampledEstate {
     }
 
     /// Returns the names of the failures, in the order of `Tally::causes`.
-    pub fn causes(&self) -> impl Iterator<Item = &str> {
+    pub fn failure_names(&self) -> impl Iterator<Item = &str> {
         self.scenario.estate.rates.failures.iter().map(|failure| failure.name.as_str())
+    }
+
+    /// Former name of [`Self::failure_names`].
+    #[deprecated(note = "renamed: `failure_names`")]
+    #[doc(hidden)]
+    pub fn causes(&self) -> impl Iterator<Item = &str> {
+        self.failure_names()
     }
 }
 
 #[derive(Default)]
 struct ScriptBuilder {
     steps: Vec<Action>,
-    effects: Vec<FailureEffect>,
+    faults: Vec<InjectableFault>,
 }
 
 impl ScriptBuilder {
-    fn add_failure(&mut self, failure: &Failure) -> FailureEffects {
+    fn add_failure(&mut self, failure: &Failure) -> FaultsOfFailure {
         let repairs = failure.mends.iter().map(Some).chain(std::iter::repeat(None));
-        FailureEffects {
-            effects: failure
+        FaultsOfFailure {
+            faults: failure
                 .strikes
                 .iter()
                 .zip(repairs)
-                .map(|(fault, repair)| self.intern_effect(fault, repair))
+                .map(|(fault, repair)| self.intern_fault(fault, repair))
                 .collect(),
         }
     }
 
-    fn intern_effect(&mut self, fault: &Action, repair: Option<&Action>) -> FailureEffect {
-        let same = |effect: &&FailureEffect| self.steps[usize::from(effect.fault_step)] == *fault;
-        if let Some(known) = self.effects.iter().find(same) {
+    fn intern_fault(&mut self, fault: &Action, repair: Option<&Action>) -> InjectableFault {
+        let same = |effect: &&InjectableFault| self.steps[usize::from(effect.fault_step)] == *fault;
+        if let Some(known) = self.faults.iter().find(same) {
             return *known;
         }
         let fault = self.push_step(fault);
         let repair = repair.map(|repair| self.push_step(repair));
-        let effect = FailureEffect { index: self.effects.len(), fault_step: fault, repair_step: repair };
-        self.effects.push(effect);
+        let effect = InjectableFault { index: self.faults.len(), fault_step: fault, repair_step: repair };
+        self.faults.push(effect);
         effect
     }
 
-    /// Appends a script step and returns its index. An overflow is reported later, once the total is known.
+    /// Appends a fault or repair to the script and returns its index. If the script grows too long for the
+    /// index, that is reported later, once the total is known.
     fn push_step(&mut self, action: &Action) -> u16 {
         self.steps.push(action.clone());
         u16::try_from(self.steps.len() - 1).unwrap_or(u16::MAX)

@@ -152,14 +152,15 @@ impl<'a> RunSimulator<'a> {
         let mut run = self.start_run(seed, number, stop);
         run.packages.enable_trace(most);
         let mut trace = Vec::new();
-        let is_full =
-            |trace: &[Record], run: &SimulatedRun<'_>| trace.len() + run.packages.record_count() >= most;
+        let is_full = |trace: &[Record], run: &SimulatedRun<'_>| {
+            trace.len() + run.packages.trace_record_count() >= most
+        };
         while !is_full(&trace, &run) && run.advance(&mut None, &mut output) {
             trace.append(&mut output.records);
         }
         let RunState::Simulating(world) = &run.state else { unreachable!("nothing is remembered") };
         let last = World::clone(world);
-        let cut_at = (is_full(&trace, &run) || run.is_stopped()).then_some(run.now);
+        let cut_at = (is_full(&trace, &run) || run.is_cancelled()).then_some(run.now);
         let horizon = self.sampled_estate.scenario.horizon;
         let (tally, mut packages) = run.finish(cut_at.unwrap_or(horizon));
         let cut_at = cut_at.or((packages.len() >= most || stop.load(Ordering::Relaxed)).then_some(horizon));
@@ -169,7 +170,8 @@ impl<'a> RunSimulator<'a> {
     }
 }
 
-/// The current state of a run: a full world for the engine, or the id of a cached settled state.
+/// The current state of a sampled run: either the full simulation state, or the id of a cached one in which
+/// the cluster has settled.
 #[derive(Clone)]
 enum RunState {
     Simulating(Box<World>),
@@ -234,10 +236,10 @@ impl<'a> SimulatedRun<'a> {
     /// run.
     pub(super) fn advance(&mut self, memo: &mut Option<OutcomeMemo>, output: &mut StepOutput) -> bool {
         match (&self.state, memo) {
-            _ if self.is_stopped() => false,
+            _ if self.is_cancelled() => false,
             (RunState::Cached(state), Some(memo)) => {
                 let state = *state;
-                self.handle_trigger(state, memo)
+                self.handle_next_event(state, memo)
             }
             (RunState::Simulating(_), memo) => {
                 let advanced = self.simulate_step(output);
@@ -293,7 +295,8 @@ impl<'a> SimulatedRun<'a> {
         advanced
     }
 
-    /// Switches to a cached state if the cluster has settled, and stores the recorded outcome.
+    /// If the cluster has settled, stores the recorded outcome in the cache and replaces the full simulation
+    /// state with its cached id.
     fn switch_to_cached_state(&mut self, memo: &mut OutcomeMemo) {
         let RunState::Simulating(world) = &mut self.state else { return };
         let opened = self.outcome_recorder.as_ref().map_or(0, |recorder| recorder.pending_events().len());
@@ -315,7 +318,9 @@ impl<'a> SimulatedRun<'a> {
         if !state_key::is_cacheable(estate, world, &pending) {
             return;
         }
-        let Some(state) = memo.intern_state(state_key::from_world(estate, world, &pending)) else { return };
+        let Some(state) = memo.intern_state(state_key::cache_key_of_world(estate, world, &pending)) else {
+            return;
+        };
         if let Some(recorder) = self.outcome_recorder.take() {
             let began = recorder.trigger_time;
             let (from, trigger) = (recorder.start_state, recorder.trigger);
@@ -328,7 +333,7 @@ impl<'a> SimulatedRun<'a> {
             // An outcome that depended on unexpired history is not valid for runs without that history.
             if !was_interrupted
                 && all_open
-                && (!outcome.used_failure_history || self.timestamps.has_expired(began))
+                && (!outcome.used_failure_history || self.timestamps.has_history_expired(began))
             {
                 memo.insert_outcome(from, trigger, &path, outcome);
             }
@@ -340,7 +345,7 @@ impl<'a> SimulatedRun<'a> {
 
     /// Handles the next failure, repair or pending event from the cache if possible, and otherwise hands it
     /// to the engine. Returns `false` at the end of the run.
-    fn handle_trigger(&mut self, state: StateId, memo: &OutcomeMemo) -> bool {
+    fn handle_next_event(&mut self, state: StateId, memo: &OutcomeMemo) -> bool {
         let horizon = self.sampled_estate.scenario.horizon;
         let next = self.pending_events.iter().map(|pending| pending.due_at).min();
         let at = self.failure_schedule.next_event_time().min(next.unwrap_or(SimTime(u64::MAX)));
@@ -395,12 +400,12 @@ impl<'a> SimulatedRun<'a> {
         self.failure_schedule.next_event_time() > last
             && last <= self.sampled_estate.scenario.horizon
             && others.map(|pending| pending.due_at).all(|due| due > last)
-            && self.are_random_events_after_settling(at, last, outcome)
-            && (!outcome.used_failure_history || self.timestamps.has_expired(at))
+            && self.random_events_follow_recovery(at, last, outcome)
+            && (!outcome.used_failure_history || self.timestamps.has_history_expired(at))
     }
 
     /// Returns whether all randomly timed events of an outcome come after the cluster has settled at `last`.
-    fn are_random_events_after_settling(&self, at: SimTime, last: SimTime, outcome: &CachedOutcome) -> bool {
+    fn random_events_follow_recovery(&self, at: SimTime, last: SimTime, outcome: &CachedOutcome) -> bool {
         outcome
             .randomly_timed_events
             .iter()
@@ -459,7 +464,7 @@ impl<'a> SimulatedRun<'a> {
         self.state = RunState::Simulating(Box::new(world));
     }
 
-    pub(super) fn is_stopped(&self) -> bool {
+    pub(super) fn is_cancelled(&self) -> bool {
         self.stop_flag.load(Ordering::Relaxed)
     }
 

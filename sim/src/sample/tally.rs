@@ -52,14 +52,14 @@ pub struct Tally {
     /// without a failure.
     pub causes: Vec<(u64, u128)>,
     /// The execution totals of each recurring SSIS package.
-    pub work: Vec<WorkTally>,
+    pub work: Vec<PackageExecutionTotals>,
     /// The number of engine steps in all runs.
     pub steps: u128,
 }
 
 /// The executions of one recurring package in many runs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub struct WorkTally {
+pub struct PackageExecutionTotals {
     /// The number of package executions that started, in all runs.
     pub started: u128,
     /// The number of package executions that could not start, in all runs.
@@ -70,7 +70,7 @@ pub struct WorkTally {
     pub lost_time: u128,
 }
 
-impl WorkTally {
+impl PackageExecutionTotals {
     fn add_run(&mut self, run: &PackageCounts) {
         self.started += u128::from(run.started);
         self.refused += u128::from(run.refused);
@@ -78,7 +78,7 @@ impl WorkTally {
         self.lost_time += u128::from(run.lost_time);
     }
 
-    fn merge(&mut self, other: &WorkTally) {
+    fn merge(&mut self, other: &PackageExecutionTotals) {
         self.started += other.started;
         self.refused += other.refused;
         self.lost.merge(&other.lost);
@@ -90,7 +90,7 @@ impl Tally {
     /// Creates empty totals for an estate with this many recurring failures and packages.
     pub fn empty(failures: usize, packages: usize) -> Tally {
         let causes = vec![(0, 0); failures + 1];
-        Tally { causes, work: vec![WorkTally::default(); packages], ..Tally::default() }
+        Tally { causes, work: vec![PackageExecutionTotals::default(); packages], ..Tally::default() }
     }
 
     /// Former name of [`Self::empty`].
@@ -125,8 +125,8 @@ impl Tally {
         }
     }
 
-    /// Makes room for at least this many failures, because [`Tally::default`] has none. Returns the index
-    /// for outages without a failure, which stays the last.
+    /// Grows the outage totals per cause to at least `failures` causes, because [`Tally::default`] has none.
+    /// Returns the index of the entry for outages without a known cause, which stays the last.
     fn grow_outage_causes(&mut self, failures: usize) -> usize {
         if self.causes.len() <= failures {
             let without_failure = self.causes.pop().unwrap_or_default();
@@ -137,7 +137,7 @@ impl Tally {
     }
 
     fn grow_package_totals(&mut self, packages: usize) {
-        self.work.resize(self.work.len().max(packages), WorkTally::default());
+        self.work.resize(self.work.len().max(packages), PackageExecutionTotals::default());
     }
 
     /// Adds the totals of other runs of the same estate.
@@ -171,6 +171,11 @@ pub use self::RunTally as LifeTally;
 #[deprecated(note = "renamed: `PackageCounts`")]
 #[doc(hidden)]
 pub use self::PackageCounts as LifeWork;
+
+/// Former name of [`PackageExecutionTotals`].
+#[deprecated(note = "renamed: `PackageExecutionTotals`")]
+#[doc(hidden)]
+pub use self::PackageExecutionTotals as WorkTally;
 
 #[cfg(test)]
 mod tests {

@@ -20,7 +20,7 @@ pub enum Availability {
 
 /// The availability of the cluster in one state.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub struct Level {
+pub struct AvailabilityLevel {
     /// The number of unavailable parts of the service: nodes that are down if availability is measured per
     /// node, otherwise 0 or 1; see [`Availability::parts`].
     pub lacking: u16,
@@ -38,39 +38,48 @@ impl Availability {
         }
     }
 
-    /// Measures the availability in one state.
-    pub fn level(&self, estate: &Estate, world: &World) -> Level {
-        let available = Level { lacking: 0, looks_well: false };
+    /// Returns how much of the service is unavailable in one simulation state, by this definition of
+    /// availability.
+    pub fn level(&self, estate: &Estate, world: &World) -> AvailabilityLevel {
+        let available = AvailabilityLevel { lacking: 0, looks_well: false };
         match self {
             Availability::Every(resources) => availability_of_resources(estate, world, resources),
             Availability::Any(parts) => {
                 let levels = || parts.iter().map(|part| availability_of_resources(estate, world, part));
-                let worst = Level { lacking: 1, looks_well: levels().any(|level| level.looks_well) };
+                let worst =
+                    AvailabilityLevel { lacking: 1, looks_well: levels().any(|level| level.looks_well) };
                 levels().find(|level| level.lacking == 0).unwrap_or(worst)
             }
-            Availability::Quorum if world.working_members().is_empty() => Level { lacking: 1, ..available },
+            Availability::Quorum if world.working_members().is_empty() => {
+                AvailabilityLevel { lacking: 1, ..available }
+            }
             Availability::Quorum => available,
             Availability::Nodes => {
                 let is_off = |node: &NodeId| world.nodes[*node].machine != Machine::On;
                 let off = world.nodes.ids().filter(is_off).count();
-                Level { lacking: u16::try_from(off).expect("at most 64 nodes"), ..available }
+                AvailabilityLevel { lacking: u16::try_from(off).expect("at most 64 nodes"), ..available }
             }
         }
     }
 }
 
-fn availability_of_resources(estate: &Estate, world: &World, resources: &[ResourceId]) -> Level {
+fn availability_of_resources(estate: &Estate, world: &World, resources: &[ResourceId]) -> AvailabilityLevel {
     if !resources.iter().all(|resource| world.serving(estate, *resource)) {
-        return Level { lacking: 1, looks_well: false };
+        return AvailabilityLevel { lacking: 1, looks_well: false };
     }
     let wrong = |resource: &ResourceId| {
         ssis::effective_config(estate, world, *resource).is_some_and(EffectiveConfig::is_wrong)
     };
     let looks_well = resources.iter().any(wrong);
-    Level { lacking: u16::from(looks_well), looks_well }
+    AvailabilityLevel { lacking: u16::from(looks_well), looks_well }
 }
 
 /// Former name of [`Availability`].
 #[deprecated(note = "renamed: `Availability`")]
 #[doc(hidden)]
 pub use self::Availability as Watch;
+
+/// Former name of [`AvailabilityLevel`].
+#[deprecated(note = "renamed: `AvailabilityLevel`")]
+#[doc(hidden)]
+pub use self::AvailabilityLevel as Level;

@@ -69,7 +69,7 @@ pub enum Change {
 }
 
 impl Change {
-    /// Applies the change to a directory and a hop.
+    /// Applies the change to the simulated Active Directory, or to the client and service settings in `hop`.
     pub fn apply(&self, directory: &mut Directory, hop: &mut Hop) {
         match self {
             Change::Register { spn, account } => register_spn(directory, spn, account),

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::names;
 use crate::delegation::account::{Account, AccountKind};
 use crate::delegation::directory::Directory;
-use crate::model::domain::{FullDirectory, StatedAccount};
+use crate::model::domain::{DirectoryWithDefaults, StatedAccount};
 use crate::model::estate::Estate;
 use crate::model::resource::{Resource, ResourceKind};
 use crate::model::service::NetworkIdentity;
@@ -15,7 +15,7 @@ use crate::model::service::ServiceKind;
 use crate::model::storage::{StoreKind, Volume};
 
 /// Returns the estate's domain accounts and the assumptions made about them. The result is cached.
-pub fn directory_with_assumptions(estate: &Estate) -> &FullDirectory {
+pub fn directory_with_assumptions(estate: &Estate) -> &DirectoryWithDefaults {
     estate.domain.full_directory(|| build_directory(estate))
 }
 
@@ -24,7 +24,7 @@ pub fn directory(estate: &Estate) -> &Directory {
     &directory_with_assumptions(estate).directory
 }
 
-fn build_directory(estate: &Estate) -> FullDirectory {
+fn build_directory(estate: &Estate) -> DirectoryWithDefaults {
     let mut expected = default_accounts(estate);
     expected.drop_stated_spns(&estate.domain.stated);
     let mut accounts: Vec<Account> = estate
@@ -51,7 +51,7 @@ fn build_directory(estate: &Estate) -> FullDirectory {
     }
     assumed.extend(estate.resources.iter().filter_map(unregistered_spn_assumption));
     assumed.extend(no_delegation_assumption(&accounts));
-    FullDirectory { directory: Directory { accounts }, assumed }
+    DirectoryWithDefaults { directory: Directory { accounts }, assumed }
 }
 
 fn merge_with_defaults(stated: &StatedAccount, default: Option<&DefaultAccount>) -> Account {

@@ -31,14 +31,15 @@ pub struct StoreAccess {
 /// The simulated path of a user's credentials from the client to a package store.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct CredentialPath {
-    /// The client, middle service and target that were simulated.
+    /// The participants of the simulated authentication: the client, the SSIS service in the middle, and the
+    /// server of the package store.
     pub hop: Hop,
     /// Whether the path is a single hop, a local connection or a double hop.
     pub kind: CredentialPathKind,
-    /// The exchanges and the result of the simulation.
+    /// The simulated Kerberos and NTLM messages, and whether the authentication succeeded.
     pub played: HopTrace,
-    /// The result if the SSIS service used the network name instead of a local protocol. It is set only if
-    /// both services are on one computer (`delegation:D-03`).
+    /// The result of the authentication if the SSIS service connected through the network name instead of a
+    /// local protocol. It is set only if SSIS and the package store are on one computer (`delegation:D-03`).
     pub over_the_name: Option<HopTrace>,
 }
 
@@ -55,8 +56,15 @@ pub enum CredentialPathKind {
 
 impl CredentialPath {
     /// Whether the simulated connection reaches the package store.
-    pub fn arrives(&self) -> bool {
+    pub fn reaches_package_store(&self) -> bool {
         self.played.is_ok()
+    }
+
+    /// Former name of [`Self::reaches_package_store`].
+    #[deprecated(note = "renamed: `reaches_package_store`")]
+    #[doc(hidden)]
+    pub fn arrives(&self) -> bool {
+        self.reaches_package_store()
     }
 }
 

@@ -20,7 +20,7 @@ const MAX_CHANGES_PER_REMEDY: usize = 3;
 /// Finds the minimal sets of changes with which the KDC allows a request, smallest first. The result is empty
 /// if the KDC allows it already.
 pub fn find_kdc_remedies(denied: DeniedRequest<'_>) -> Vec<Remedy> {
-    let Some(path) = denied.followed.way.as_ref().filter(|path| is_refused(path)) else {
+    let Some(path) = denied.followed.way.as_ref().filter(|path| is_connection_refused(path)) else {
         return Vec::new();
     };
     let fronts = ssis_network_accounts(denied);
@@ -39,8 +39,8 @@ pub fn find_kdc_remedies(denied: DeniedRequest<'_>) -> Vec<Remedy> {
     found.iter().map(|set| describe_changes(set.iter().map(|at| &changes[*at]))).collect()
 }
 
-fn is_refused(path: &CredentialPath) -> bool {
-    !path.arrives()
+fn is_connection_refused(path: &CredentialPath) -> bool {
+    !path.reaches_package_store()
 }
 
 /// Lists every combination of `size` indexes below `count`, each in ascending order.
@@ -80,7 +80,8 @@ fn describe_changes<'c>(changes: impl Iterator<Item = &'c Change> + Clone) -> Re
     Remedy { change: change.join("; "), effect: effects.join("; ") }
 }
 
-/// Lists the changes that could fix a refused hop, least intrusive first.
+/// Lists the changes to Active Directory or the client that could make a refused double hop work, least
+/// intrusive first.
 fn candidate_changes(denied: DeniedRequest<'_>, hop: &Hop, fronts: &[String]) -> Vec<Change> {
     let directory = domain::directory(denied.estate);
     let (user, spn) = (&hop.client.user, &hop.back.spn);
@@ -116,8 +117,8 @@ fn candidate_changes(denied: DeniedRequest<'_>, hop: &Hop, fronts: &[String]) ->
     changes
 }
 
-/// Returns a directory with only the accounts that the candidate changes can affect, and the owners of the
-/// SPNs involved.
+/// Returns a copy of Active Directory that is reduced to the accounts that matter for one double hop: those
+/// that a remedy could change, and the owners of the SPNs involved.
 fn directory_subset_for_hop(denied: DeniedRequest<'_>, hop: &Hop, fronts: &[String]) -> Directory {
     let node = denied.followed.answer.node.map(|node| &denied.estate.cluster.nodes[node].name);
     let of_node = node.map(|node| spn::dcom_spn(node)).unwrap_or_default();

@@ -56,7 +56,8 @@ impl StoreTarget {
         }
     }
 
-    /// Returns the kind of store and the exact store that a request for this target names.
+    /// Returns the kind of SSIS package store (msdb or file system) and the exact store that a client's
+    /// request for this target asks for.
     pub fn requested_store(self) -> (StoreName, RequestedStore) {
         match self {
             StoreTarget::Msdb(instance) => (StoreName::Msdb, RequestedStore::Instance(instance)),

@@ -16,9 +16,10 @@ const KDC_NOT_NEEDED: &str = "not needed, because both services run on one node"
 /// Returns the keyword for the KDC's answer: `allowed`, `not-asked`, the name of a Kerberos error, or
 /// `refused` for any other error.
 pub fn kdc_word(path: Option<&CredentialPath>) -> &'static str {
-    let is_asked = |path: &&CredentialPath| path.kind != CredentialPathKind::OneMachine || !path.arrives();
+    let is_asked =
+        |path: &&CredentialPath| path.kind != CredentialPathKind::OneMachine || !path.reaches_package_store();
     let Some(path) = path.filter(is_asked) else { return NOT_ASKED };
-    match path.played.failed() {
+    match path.played.failed_step() {
         None => ALLOWED,
         Some(step) => step.refusal().and_then(Refusal::krb_error).map_or(REFUSED, KrbError::name),
     }
@@ -27,7 +28,7 @@ pub fn kdc_word(path: Option<&CredentialPath>) -> &'static str {
 /// Describes in one sentence how the KDC would answer.
 pub fn describe_kdc_result(path: &CredentialPath) -> String {
     match path.kind {
-        CredentialPathKind::OneMachine if path.arrives() => {
+        CredentialPathKind::OneMachine if path.reaches_package_store() => {
             format!("{KDC_NOT_NEEDED} (delegation:D-01)")
         }
         _ => describe_hop_result(&path.played),
@@ -37,7 +38,7 @@ pub fn describe_kdc_result(path: &CredentialPath) -> String {
 /// Describes the KDC's answer briefly, for the timeline of a run: a refusal has neither the name of the
 /// protocol step nor the ids of its sources.
 pub(crate) fn summarize_kdc_result(path: &CredentialPath) -> String {
-    match path.played.failed().and_then(|step| step.refusal()) {
+    match path.played.failed_step().and_then(|step| step.refusal()) {
         Some(refusal) => format!("Kerberos would refuse it too ({refusal})"),
         None if path.kind == CredentialPathKind::OneMachine => format!("KDC: {KDC_NOT_NEEDED}"),
         None => format!("KDC: {}", describe_hop_result(&path.played)),
@@ -46,7 +47,7 @@ pub(crate) fn summarize_kdc_result(path: &CredentialPath) -> String {
 
 /// Describes in one sentence how a simulated hop ended.
 fn describe_hop_result(trace: &HopTrace) -> String {
-    if let Some(step) = trace.failed() {
+    if let Some(step) = trace.failed_step() {
         let why = step.refusal().map(ToString::to_string).unwrap_or_default();
         return format!("refused at {}: {why} ({})", step.kind.name(), step.rules.join(", "));
     }
@@ -59,9 +60,10 @@ fn describe_hop_result(trace: &HopTrace) -> String {
     }
 }
 
-/// Explains why a connection works while both services share a computer; `None` for any other connection.
-pub fn token_path(path: &CredentialPath) -> Option<String> {
-    if path.kind != CredentialPathKind::OneMachine || !path.arrives() {
+/// Explains to users why a connection to a package store works although the SSIS service can't delegate: both
+/// are on one computer. Returns `None` for any other connection.
+pub fn explain_local_connection(path: &CredentialPath) -> Option<String> {
+    if path.kind != CredentialPathKind::OneMachine || !path.reaches_package_store() {
         return None;
     }
     let caveat =
@@ -79,3 +81,8 @@ pub fn token_path(path: &CredentialPath) -> Option<String> {
 #[deprecated(note = "renamed: `describe_kdc_result`")]
 #[doc(hidden)]
 pub use self::describe_kdc_result as kdc;
+
+/// Former name of [`explain_local_connection`].
+#[deprecated(note = "renamed: `explain_local_connection`")]
+#[doc(hidden)]
+pub use self::explain_local_connection as token_path;

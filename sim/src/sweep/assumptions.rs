@@ -1,4 +1,5 @@
-//! Finds the assumptions that matter, by repeating a sweep for every combination of those that affected it.
+//! Finds out which assumptions about undocumented behavior decide whether a recovery guarantee holds, by
+//! repeating the fault search for every combination of their values.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,10 +11,11 @@ pub const MAX_COMBINATIONS: usize = 256;
 /// A value for each assumption (a behavior that Microsoft does not document) that is varied.
 pub type Combination = BTreeMap<Assumption, String>;
 
-/// The result of one sweep: the broken promises, and the assumptions that it used.
+/// The result of one fault search: the violated recovery guarantees, and the assumptions that affected
+/// it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Verdicts {
-    /// For each promise, whether it is broken.
+    /// For each recovery guarantee of the estate, whether a fault sequence violates it.
     pub broken: Vec<bool>,
     /// The assumptions that affected the sweep.
     pub knobs: BTreeSet<Assumption>,
@@ -22,12 +24,13 @@ pub struct Verdicts {
 /// The results of a sweep under all combinations of assumption values.
 #[derive(Debug, Clone, Default)]
 pub struct AssumptionSensitivity {
-    /// Every simulated combination of assumption values, with whether each of the estate's promises is broken
-    /// under it.
+    /// Every simulated combination of assumption values, with whether each of the estate's availability
+    /// guarantees is violated under it.
     pub played: BTreeMap<Combination, Vec<bool>>,
     /// The assumptions that were varied.
     pub knobs: BTreeSet<Assumption>,
-    /// The assumptions whose value alone decides whether some promise is broken, in some combination.
+    /// The assumptions for which a change of that one value can change whether a recovery guarantee is
+    /// violated.
     pub that_matter: BTreeSet<Assumption>,
     /// The number of combinations of assumption values that were skipped: beyond the limit, or invalid for
     /// the estate.
@@ -120,7 +123,8 @@ fn values_differing_from_estate(stated: &Assumptions, combination: &Combination)
     combination.iter().filter(differs).map(|(assumption, value)| (*assumption, value.clone())).collect()
 }
 
-/// Returns whether two combinations that differ in this assumption alone have different verdicts.
+/// Returns whether changing only this assumption's value ever changes which recovery guarantees are
+/// violated.
 fn changes_verdict(results: &BTreeMap<Combination, Vec<bool>>, assumption: Assumption) -> bool {
     let mut without: BTreeMap<Combination, &Vec<bool>> = BTreeMap::new();
     results.iter().any(|(combination, broken)| {

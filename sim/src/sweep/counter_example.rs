@@ -1,4 +1,4 @@
-//! Turns a fault sequence that breaks a promise into a scenario that can be replayed.
+//! Turns a fault sequence that violates a recovery guarantee into a scenario that users can replay.
 
 use super::path::{Path, SweepInitialState};
 use super::{BrokenPromise, Exploration};
@@ -9,21 +9,23 @@ use crate::model::time::{Millis, SimTime};
 use crate::run::{self, Run};
 use crate::world::choices::FixedChoices;
 
-/// A scenario that reproduces a broken promise, with its run.
+/// A scenario that reproduces a violated recovery guarantee (promise), with its simulated run.
 #[derive(Debug, Clone)]
 pub struct CounterExample {
-    /// The timed faults, the random choices, and the expectation that the promises are kept.
+    /// The scenario that reproduces the violation: the timed faults, the random choices, and the expectation
+    /// that the estate's recovery guarantees hold.
     pub scenario: Scenario,
-    /// The simulated run of the counterexample's scenario, in which the promise is broken.
+    /// The simulated run of the counterexample's scenario, in which the recovery guarantee is violated.
     pub run: Run,
-    /// The time at which the promise is broken.
+    /// The time at which the recovery guarantee is violated.
     pub broken_at: SimTime,
-    /// A description of the state that violates the promise.
+    /// A description of the cluster state that violates the recovery guarantee.
     pub instead: String,
 }
 
 impl CounterExample {
-    /// Builds and runs the scenario for a promise that a sweep found broken.
+    /// Builds and runs the scenario that reproduces a violation of a recovery guarantee, from the fault
+    /// sequence that the search found.
     pub fn of(
         fault_list: &Scenario,
         typical_only: bool,
@@ -43,7 +45,8 @@ impl CounterExample {
         CounterExample { run, scenario, broken_at: broken.breach.at, instead: broken.breach.instead.clone() }
     }
 
-    /// Returns whether the replayed run breaks the promise, as the sweep found.
+    /// Returns whether the replayed scenario violates the recovery guarantee, as the fault search
+    /// predicted.
     pub fn is_confirmed(&self, promise: &Promise) -> bool {
         let text = format!("promise: {}", promise.text);
         self.run.judgements.iter().any(|judgement| judgement.text == text && !judgement.held)

@@ -26,9 +26,9 @@ use crate::model::storage::{StoreKind, Volume};
 /// A partition of an estate's roles into sets whose random outcomes can affect each other.
 #[derive(Debug, Clone)]
 pub struct RoleCoupling {
-    /// For each role, the first role of its set of coupled roles. `None` marks the set that every role
-    /// depends on, which includes the core group.
-    first_coupled_roles: IdVec<GroupId, Option<GroupId>>,
+    /// For each role, the representative (first role) of the set of roles that can affect its outcome. `None`
+    /// marks the set that every role depends on, which includes the core group.
+    set_representative_by_role: IdVec<GroupId, Option<GroupId>>,
     /// The number of roles in each set of coupled roles, indexed by the set's first role.
     coupled_set_sizes: IdVec<GroupId, usize>,
 }
@@ -48,41 +48,42 @@ impl RoleCoupling {
     pub fn from_scenario(scenario: &Scenario) -> RoleCoupling {
         let estate = &scenario.estate;
         let links = std::iter::once(estate).chain(&scenario.later).flat_map(directly_coupled_roles).collect();
-        let hung = scenario.script.iter().filter_map(|step| role_with_hung_monitor(estate, &step.action));
+        let hung = scenario.script.iter().filter_map(|step| role_with_hung_dll(estate, &step.action));
         RoleCoupling::from_linked_roles(estate, links, roles_needed_for_quorum(estate).chain(hung))
     }
 
-    /// Returns which roles can affect each other's outcomes after one more action, which must not change a
-    /// setting.
+    /// Returns which roles can affect each other's outcomes once `action` has happened too: a hung resource
+    /// DLL makes every role depend on its role. The action must not change a setting.
     pub fn after_action(&self, estate: &Estate, action: &Action) -> RoleCoupling {
-        let hung = role_with_hung_monitor(estate, action).and_then(|role| self.first_coupled_roles[role]);
-        let first = self.first_coupled_roles.iter().map(|first| first.filter(|first| Some(*first) != hung));
+        let hung = role_with_hung_dll(estate, action).and_then(|role| self.set_representative_by_role[role]);
+        let first =
+            self.set_representative_by_role.iter().map(|first| first.filter(|first| Some(*first) != hung));
         RoleCoupling {
-            first_coupled_roles: first.collect(),
+            set_representative_by_role: first.collect(),
             coupled_set_sizes: self.coupled_set_sizes.clone(),
         }
     }
 
     /// Returns whether a random outcome of one of two roles can change what happens to the other.
     pub fn are_coupled(&self, one: GroupId, other: GroupId) -> bool {
-        self.first_coupled_roles[one]
-            .zip(self.first_coupled_roles[other])
+        self.set_representative_by_role[one]
+            .zip(self.set_representative_by_role[other])
             .is_none_or(|(one, other)| one == other)
     }
 
     /// Returns whether a role depends on nothing but the cluster itself, and nothing depends on it.
     pub fn is_independent(&self, role: GroupId) -> bool {
-        self.first_coupled_roles[role].is_some_and(|first| self.coupled_set_sizes[first] == 1)
+        self.set_representative_by_role[role].is_some_and(|first| self.coupled_set_sizes[first] == 1)
     }
 
     /// Returns the first of the roles that can affect this role's outcome, itself included, which identifies
     /// their set; `None` if every role depends on that set.
-    pub(super) fn first_coupled_role(&self, role: GroupId) -> Option<GroupId> {
-        self.first_coupled_roles[role]
+    pub(super) fn coupled_set_representative(&self, role: GroupId) -> Option<GroupId> {
+        self.set_representative_by_role[role]
     }
 
-    /// Builds the sets of coupled roles by joining the roles of each link, and marks the sets that contain a
-    /// `shared` role, which all others depend on.
+    /// Partitions the roles into sets that can affect each other, by joining the roles of each list in
+    /// `links`. Sets that contain a `shared` role are marked as affecting all others.
     fn from_linked_roles(
         estate: &Estate,
         links: Vec<Vec<GroupId>>,
@@ -103,7 +104,7 @@ impl RoleCoupling {
             .collect();
         let mut sizes: IdVec<GroupId, usize> = estate.groups.iter().map(|_| 0).collect();
         first.iter().flatten().for_each(|first| sizes[*first] += 1);
-        RoleCoupling { first_coupled_roles: first, coupled_set_sizes: sizes }
+        RoleCoupling { set_representative_by_role: first, coupled_set_sizes: sizes }
     }
 }
 
@@ -125,12 +126,12 @@ fn find_union_root(parents: &mut IdVec<GroupId, GroupId>, mut role: GroupId) -> 
     role
 }
 
-/// Returns the role in which an action makes a resource DLL hang. The deadlock ends the monitor process of
-/// whichever node owns that role then, so every role depends on it.
-pub(super) fn role_with_hung_monitor(estate: &Estate, action: &Action) -> Option<GroupId> {
+/// Returns the role of the resource whose DLL an action makes hang, if it does. The deadlock ends the
+/// resource monitor of whichever node owns that role then, so it can affect every role.
+pub(super) fn role_with_hung_dll(estate: &Estate, action: &Action) -> Option<GroupId> {
     match action {
         Action::Fault(Fault::DllHang(resource)) => Some(estate.resources[*resource].group),
-        Action::Interruption { fault, .. } => role_with_hung_monitor(estate, fault),
+        Action::Interruption { fault, .. } => role_with_hung_dll(estate, fault),
         _ => None,
     }
 }

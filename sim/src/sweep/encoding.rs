@@ -22,9 +22,9 @@ const ITEMS_PER_CHUNK: usize = 8;
 
 /// An encoder that turns the simulation states of one estate into bytes, for deduplication.
 #[derive(Debug, Clone)]
-pub struct Encoding<'a> {
+pub struct StateEncoder<'a> {
     estate: &'a Estate,
-    /// The period after which the health checks of each resource repeat.
+    /// For each resource, the period after which its pattern of LooksAlive and IsAlive checks repeats.
     health_check_periods: IdVec<ResourceId, Option<Millis>>,
     depends_on_time_of_day: bool,
 }
@@ -44,12 +44,12 @@ pub struct Encoded {
     chunk_end_offsets: Vec<u32>,
 }
 
-impl<'a> Encoding<'a> {
+impl<'a> StateEncoder<'a> {
     /// Creates an encoder for an estate.
-    pub fn of(estate: &'a Estate) -> Encoding<'a> {
+    pub fn of(estate: &'a Estate) -> StateEncoder<'a> {
         let poll_periods =
             estate.resources.ids().map(|resource| polls::health_check_cycle_length(estate, resource));
-        Encoding {
+        StateEncoder {
             estate,
             health_check_periods: poll_periods.collect(),
             depends_on_time_of_day: canonical::depends_on_time_of_day(estate),
@@ -66,13 +66,20 @@ impl<'a> Encoding<'a> {
     /// Encodes a simulation state twice: in full, and without its history. The second keeps only which roles
     /// had failovers and which nodes lost membership, and drops the timing of health checks that detect
     /// nothing.
-    pub fn encode_both(&self, world: &World) -> (Encoded, Encoded) {
+    pub fn encode_with_and_without_history(&self, world: &World) -> (Encoded, Encoded) {
         let (mut parts, ages) = self.encode_without_history(world);
         let mut without =
             StateChunkWriter { encoded_state: parts.encoded_state.clone(), collected_times: None };
         self.encode_history(world, HistoryInclusion::Included, &ages, &mut parts);
         self.encode_history(world, HistoryInclusion::Omitted, &ages, &mut without);
         (parts.encoded_state, without.encoded_state)
+    }
+
+    /// Former name of [`Self::encode_with_and_without_history`].
+    #[deprecated(note = "renamed: `encode_with_and_without_history`")]
+    #[doc(hidden)]
+    pub fn encode_both(&self, world: &World) -> (Encoded, Encoded) {
+        self.encode_with_and_without_history(world)
     }
 
     /// Encodes a simulation state without its history, and returns when each resource entered its state.
@@ -191,8 +198,8 @@ impl<'a> Encoding<'a> {
         ages
     }
 
-    /// Encodes the history: membership losses, owner changes and restarts, then which resources entered their
-    /// states at the same time, and those times.
+    /// Serializes the past events of a simulation state: membership losses, owner changes and restarts, then
+    /// which resources entered their states at the same time, and those times.
     fn encode_history(
         &self,
         world: &World,
@@ -260,8 +267,8 @@ impl Encoded {
         self.bytes.capacity() + self.chunk_end_offsets.capacity() * size_of::<u32>()
     }
 
-    /// Appends a chunk of bytes to the serialized simulation state, with further data that tells states
-    /// apart.
+    /// Appends `part` to the serialized simulation state as one more chunk, so that otherwise equal states
+    /// can be told apart by it.
     pub fn add(&mut self, part: &impl Hash) {
         let mut parts = StateChunkWriter { encoded_state: std::mem::take(self), collected_times: None };
         part.hash(&mut parts);
@@ -424,6 +431,11 @@ impl Hasher for StateChunkWriter {
         self.write_varint(number as u64);
     }
 }
+
+/// Former name of [`StateEncoder`].
+#[deprecated(note = "renamed: `StateEncoder`")]
+#[doc(hidden)]
+pub use self::StateEncoder as Encoding;
 
 #[cfg(test)]
 mod tests {

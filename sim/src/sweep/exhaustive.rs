@@ -20,31 +20,31 @@ pub struct Exhaustive {
     /// A filter for the kinds of random choice whose options are enumerated; `None` enumerates all.
     choice_point_filter: Option<fn(ChoicePoint) -> bool>,
     forced_options: Vec<u32>,
-    /// The options to take first, by the role that they concern. Used when roles may make their random
-    /// choices in another order than in the previous run.
+    /// The option indexes that the next random choices must take, queued per role. They are kept per role
+    /// because roles may make their choices in another order than in the previous run.
     forced_options_by_role: BTreeMap<Option<GroupId>, VecDeque<u32>>,
     /// The role that the next random choice concerns.
     role_of_next_choice: Option<GroupId>,
-    taken_options: Vec<TakenOption>,
+    taken_options: Vec<MadeChoice>,
     choice_count: usize,
     non_default_decisions: Vec<(usize, Decision)>,
 }
 
 /// A random choice that had several options, with the one that was taken.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct TakenOption {
+pub(super) struct MadeChoice {
     /// The role that the random choice concerns; `None` for the whole cluster.
     pub(super) role: Option<GroupId>,
-    index: u32,
+    option_index: u32,
     option_count: u32,
 }
 
 /// Advances a list of taken options like an odometer, to the options that the next run must take first. After
 /// the last combination, it empties the list and returns `false`.
-pub(super) fn advance_combination(decisions: &mut Vec<TakenOption>) -> bool {
+pub(super) fn advance_combination(decisions: &mut Vec<MadeChoice>) -> bool {
     while let Some(last) = decisions.pop() {
-        if last.index + 1 < last.option_count {
-            decisions.push(TakenOption { index: last.index + 1, ..last });
+        if last.option_index + 1 < last.option_count {
+            decisions.push(MadeChoice { option_index: last.option_index + 1, ..last });
             return true;
         }
     }
@@ -70,21 +70,23 @@ impl Exhaustive {
         Exhaustive { choice_point_filter: Some(sites), ..Exhaustive::default() }
     }
 
-    /// Creates the enumerator for another run, in which each role first takes its options from `decisions`.
-    pub(super) fn restart_with_options(&self, decisions: impl IntoIterator<Item = TakenOption>) -> Self {
+    /// Creates the source of random choices for another run, in which each role first repeats its options
+    /// from `decisions` and then takes the defaults.
+    pub(super) fn restart_with_options(&self, decisions: impl IntoIterator<Item = MadeChoice>) -> Self {
         let mut again = Exhaustive {
             textbook: self.textbook,
             choice_point_filter: self.choice_point_filter,
             ..Exhaustive::default()
         };
         for decision in decisions {
-            again.forced_options_by_role.entry(decision.role).or_default().push_back(decision.index);
+            again.forced_options_by_role.entry(decision.role).or_default().push_back(decision.option_index);
         }
         again
     }
 
-    /// Returns the random choices so far that had several options.
-    pub(super) fn taken_options(&self) -> &[TakenOption] {
+    /// Returns the random choices of the run so far, each with the option it took. Choices with only one
+    /// option are left out.
+    pub(super) fn taken_options(&self) -> &[MadeChoice] {
         &self.taken_options
     }
 
@@ -103,10 +105,10 @@ impl Exhaustive {
 
     /// Returns the option taken at each random choice that had several.
     pub fn options(&self) -> Vec<u32> {
-        self.taken_options.iter().map(|taken| taken.index).collect()
+        self.taken_options.iter().map(|taken| taken.option_index).collect()
     }
 
-    /// Returns the number of random choices so far that had several options.
+    /// Returns how many random choices the run has made so far, not counting those with only one option.
     pub fn branching_count(&self) -> usize {
         self.taken_options.len()
     }
@@ -131,8 +133,15 @@ impl Exhaustive {
     }
 
     /// Returns the number of random choices made so far, including those with only one option.
-    pub fn calls(&self) -> usize {
+    pub fn choice_count(&self) -> usize {
         self.choice_count
+    }
+
+    /// Former name of [`Self::choice_count`].
+    #[deprecated(note = "renamed: `choice_count`")]
+    #[doc(hidden)]
+    pub fn calls(&self) -> usize {
+        self.choice_count()
     }
 
     /// Returns each random choice of the run that did not take its first option or nominal duration, with its
@@ -145,7 +154,7 @@ impl Exhaustive {
     pub fn next(&self) -> Option<Exhaustive> {
         let mut decisions = self.taken_options.clone();
         advance_combination(&mut decisions).then(|| Exhaustive {
-            forced_options: decisions.iter().map(|taken| taken.index).collect(),
+            forced_options: decisions.iter().map(|taken| taken.option_index).collect(),
             ..self.restart_with_options([])
         })
     }
@@ -163,11 +172,11 @@ impl Exhaustive {
         let given = self.forced_options.get(self.taken_options.len()).copied();
         let given = given.or_else(|| self.forced_options_by_role.get_mut(&role)?.pop_front());
         let option = given.map_or(0, |given| given.min(options - 1));
-        self.taken_options.push(TakenOption { role, index: option, option_count: options });
+        self.taken_options.push(MadeChoice { role, option_index: option, option_count: options });
         option as usize
     }
 
-    fn record_if_non_default(&mut self, is_typical: bool, decision: Decision) {
+    fn record_non_default_choice(&mut self, is_typical: bool, decision: Decision) {
         if !is_typical {
             self.non_default_decisions.push((self.choice_count - 1, decision));
         }
@@ -179,7 +188,7 @@ impl Choices for Exhaustive {
         let possible: Vec<usize> = (0..weights.len()).filter(|option| weights[*option] > 0).collect();
         let taken = self.take_option(site, possible.len());
         let option = possible[taken];
-        self.record_if_non_default(option == 0, Decision::Picked(site, option));
+        self.record_non_default_choice(option == 0, Decision::Picked(site, option));
         option
     }
 
@@ -187,11 +196,11 @@ impl Choices for Exhaustive {
         let durations = durations(site, nominal, &range);
         let taken = self.take_option(site, durations.len());
         let lasted = durations[taken];
-        self.record_if_non_default(lasted == nominal, Decision::Lasted(site, lasted));
+        self.record_non_default_choice(lasted == nominal, Decision::Lasted(site, lasted));
         lasted
     }
 
-    fn next_concerns(&mut self, role: GroupId) {
+    fn limit_next_choice_to_role(&mut self, role: GroupId) {
         self.role_of_next_choice = Some(role);
     }
 }
@@ -250,7 +259,7 @@ mod tests {
             choices.deviations(),
             [(0, picked), (2, Decision::Lasted(ChoicePoint::OnlineTime, Millis(30)))]
         );
-        assert_eq!(choices.calls(), 3);
+        assert_eq!(choices.choice_count(), 3);
     }
 
     #[test]

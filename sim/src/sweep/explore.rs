@@ -1,4 +1,5 @@
-//! The breadth-first search of a sweep. Each level adds one fault, and each state is visited once.
+//! The breadth-first search over fault sequences. Each level adds one fault, and each simulation state is
+//! visited once.
 
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -6,12 +7,12 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use super::exhaustive::Exhaustive;
 use super::fault_injection::keep_earliest_violation;
 use super::fault_injection::{
-    InjectionPoint, JobResult, ReachedState, inject_fault, is_visited, visited_state_tag,
+    FaultInjectionContext, FaultInjectionResults, ReachedState, inject_fault, is_visited, visited_state_tag,
 };
 use super::limits::JobBudget;
 use super::outcome_cache::{HistoryFreeStateId, OutcomeCache};
-use super::path::{Path, Point, initial_states_up_to};
-use super::promise_checker::Breach;
+use super::path::{Path, SearchNode, initial_states_up_to};
+use super::promise_checker::PromiseViolation;
 use super::replayer::PathReplayer;
 use super::sweep_run::SweepRun;
 use super::visited::Visited;
@@ -20,11 +21,11 @@ use super::{BrokenPromise, Exploration, RequestedResults, Sweep, interchangeable
 use crate::model::scenario::Scenario;
 use crate::world::World;
 
-/// The number of jobs per batch. Their results are merged in job order, so that the number of threads changes
-/// nothing.
+/// The number of jobs that the worker threads run before their results are merged. Merging follows job order,
+/// so that the number of threads changes nothing.
 const BATCH_SIZE: usize = 64;
-/// The number of jobs per batch in search levels that find new states. It is small because those states stay
-/// in memory until the batch is merged.
+/// The number of jobs that run between two merges of results, while further faults are still to follow. It is
+/// small because the states that those jobs find stay in memory until the merge.
 const NON_FINAL_LEVEL_BATCH_SIZE: usize = 8;
 
 /// The maximum number of initial states of an estate.
@@ -51,7 +52,7 @@ pub(super) fn run_search(sweep: &mut Sweep<'_>) -> Exploration {
         let next = search.search_nodes.len();
         search.search_level(sweep, &mut workers, level, faults);
         for broken in &search.result.broken {
-            sweep.is_promise_unbroken[broken.breach.promise] = false;
+            sweep.unbroken_promise_flags[broken.breach.promise] = false;
         }
         level = next..search.search_nodes.len();
     }
@@ -61,7 +62,7 @@ pub(super) fn run_search(sweep: &mut Sweep<'_>) -> Exploration {
 #[derive(Default)]
 struct SweepSearch {
     /// The search tree: every state at which a fault may be injected.
-    search_nodes: Vec<Point>,
+    search_nodes: Vec<SearchNode>,
     visited_states: Visited,
     outcome_cache: OutcomeCache,
     result: Exploration,
@@ -86,7 +87,7 @@ impl SweepSearch {
         self.result.unvisited += u64::from(are_more);
         let numbers =
             (0..sweep.initial_states.len()).map(|number| u16::try_from(number).expect("there are few"));
-        self.search_nodes = numbers.map(Point::start).collect();
+        self.search_nodes = numbers.map(SearchNode::start).collect();
         self.search_tree_bytes = size_of_val(self.search_nodes.as_slice());
     }
 
@@ -108,7 +109,7 @@ impl SweepSearch {
         let mut jobs_left = level.len() * sweep.scenario.script.len().div_ceil(FAULTS_PER_JOB);
         let mut faults_left = level.len() * sweep.scenario.script.len();
         let mut jobs = level.flat_map(|point| split_into_jobs(sweep, point));
-        while jobs_left > 0 && self.work_units_used < max_work && !sweep.is_stopped() {
+        while jobs_left > 0 && self.work_units_used < max_work && !sweep.is_cancelled() {
             if sweep.requested_results == RequestedResults::CompleteOrNothing && !self.result.is_complete() {
                 break;
             }
@@ -148,22 +149,23 @@ impl SweepSearch {
         );
     }
 
-    /// Merges the results of one job into the search. Jobs must be merged in order.
+    /// Adds the states, violations and counts that a worker thread found in one job to those of the whole
+    /// search. Jobs must be merged in order.
     fn merge_job_result(
         &mut self,
         sweep: &Sweep<'_>,
         job: &FaultInjectionJob,
-        found: JobResult,
-        broken: &mut Vec<(Breach, Path)>,
+        found: FaultInjectionResults,
+        broken: &mut Vec<(PromiseViolation, Path)>,
     ) {
         self.work_units_used += found.work_units_used;
         let result = &mut self.result;
         result.sequences += found.faults_injected;
         result.courses += found.run_count;
         result.restless += found.unsettled_run_count;
-        result.cut += found.partly_simulated_faults;
-        result.coupled.extend(found.coupled_roles);
-        result.unvisited += found.skipped_at_limit;
+        result.cut += found.partly_simulated_fault_count;
+        result.partly_explored_roles.extend(found.coupled_roles);
+        result.unvisited += found.skipped_at_limit_count;
         result.folded += found.faults_skipped_by_symmetry;
         result.merged += found.duplicate_state_count;
         result.knobs.extend(found.assumptions);
@@ -194,10 +196,10 @@ impl SweepSearch {
             } else if self.is_state_limit_reached(sweep) {
                 self.result.unvisited += 1;
             } else {
-                self.search_tree_bytes += size_of::<Point>() + size_of_val(&*link.options);
+                self.search_tree_bytes += size_of::<SearchNode>() + size_of_val(&*link.options);
                 self.visited_states.insert(&state, visited_state_tag(link.stage, only_losses));
                 let present = present.map(|present| HistoryFreeStateId(self.visited_states.intern(&present)));
-                self.search_nodes.push(Point {
+                self.search_nodes.push(SearchNode {
                     before: Some(job.search_node_index),
                     link,
                     only_losses,
@@ -216,7 +218,7 @@ impl SweepSearch {
         self.result.states = self.search_nodes.len();
         self.result.memory =
             self.visited_states.bytes() + self.outcome_cache.memory_bytes() + self.search_tree_bytes;
-        self.result.interrupted |= sweep.is_stopped();
+        self.result.interrupted |= sweep.is_cancelled();
         self.result.rank_weak_points();
         self.result.starts = std::mem::take(&mut sweep.initial_states);
         self.result
@@ -254,8 +256,8 @@ impl<'a> SweepWorker<'a> {
         job: &FaultInjectionJob,
         faults: usize,
         budget: JobBudget,
-    ) -> JobResult {
-        let mut found = JobResult::default();
+    ) -> FaultInjectionResults {
+        let mut found = FaultInjectionResults::default();
         // Charge for replaying the path to the point, even if this worker is already there.
         found.work_units_used = 16 * sweep.scenario.estate.resources.len() as u64;
         let point = &known.search_nodes[job.search_node_index as usize];
@@ -265,15 +267,15 @@ impl<'a> SweepWorker<'a> {
         {
             for outcome in job.faults.iter().filter_map(outcome) {
                 if found.work_units_used > budget.max_work_units {
-                    found.skipped_at_limit += 1;
+                    found.skipped_at_limit_count += 1;
                 } else {
                     found.count_outcome(outcome);
                 }
             }
             return found;
         }
-        if sweep.is_stopped() {
-            found.skipped_at_limit += job.faults.len() as u64;
+        if sweep.is_cancelled() {
+            found.skipped_at_limit_count += job.faults.len() as u64;
             return found;
         }
         let (world, timing) =
@@ -285,12 +287,12 @@ impl<'a> SweepWorker<'a> {
             if !classes.is_representative(action) {
                 found.faults_skipped_by_symmetry += 1;
             } else if found.work_units_used > budget.max_work_units {
-                found.skipped_at_limit += 1;
+                found.skipped_at_limit_count += 1;
             } else if let Some(outcome) = outcome(fault) {
                 found.count_outcome(outcome);
             } else {
                 let (alike, only_losses) = (classes.represented_count(action), point.only_losses);
-                let place = InjectionPoint {
+                let place = FaultInjectionContext {
                     world,
                     fault_timing: timing,
                     earlier_fault_count: faults,
@@ -307,10 +309,11 @@ impl<'a> SweepWorker<'a> {
     }
 }
 
-/// A read-only view of the states and cached outcomes that earlier batches of jobs have found.
+/// A read-only view for worker threads of what the fault search has found so far: its search tree, visited
+/// states and cached outcomes.
 #[derive(Clone, Copy)]
 struct SearchProgressView<'a> {
-    search_nodes: &'a [Point],
+    search_nodes: &'a [SearchNode],
     visited_states: &'a Visited,
     outcome_cache: &'a OutcomeCache,
 }

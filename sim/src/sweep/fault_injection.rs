@@ -5,8 +5,8 @@ use super::enumeration::OutcomeEnumeration;
 use super::exhaustive::Exhaustive;
 use super::limits::{JobBudget, round_down_work_units};
 use super::outcome_cache::FaultOutcome;
-use super::path::{Link, Stage};
-use super::promise_checker::{Breach, PromiseChecker};
+use super::path::{FaultSequenceStep, RecoveryStage};
+use super::promise_checker::{PromiseChecker, PromiseViolation};
 use super::sweep_run::{EarlyEnd, FaultTiming, SweepRun};
 use super::timing::Timeline;
 use super::visited::Visited;
@@ -22,14 +22,14 @@ use crate::world::World;
 
 /// The results of one job of a sweep: a few faults that one thread tried at one state.
 #[derive(Debug, Clone, Default)]
-pub(super) struct JobResult {
+pub(super) struct FaultInjectionResults {
     /// The new states at which another fault may be injected.
     pub new_states: Vec<ReachedState>,
-    /// The broken promises, each with the fault and random choices that broke it.
-    pub promise_violations: Vec<(Breach, Link)>,
-    /// The outages that each fault caused.
+    /// The violated recovery guarantees, each with the fault and random choices that violated it.
+    pub promise_violations: Vec<(PromiseViolation, FaultSequenceStep)>,
+    /// The outages and wrong configurations that each injected fault caused, per resource.
     pub weak_points: Vec<WeakPoint>,
-    /// The assumptions that affected any run of the job.
+    /// The assumptions about undocumented behavior that affected any run of the injected faults.
     pub assumptions: AssumptionSet,
     /// The number of faults that the job injected.
     pub faults_injected: u64,
@@ -37,40 +37,44 @@ pub(super) struct JobResult {
     pub run_count: u64,
     /// The number of runs aborted because the cluster did not settle.
     pub unsettled_run_count: u64,
-    /// The number of faults for which not every random outcome was simulated.
-    pub partly_simulated_faults: u64,
+    /// The number of faults whose random outcomes were only partly simulated, because a limit was reached or
+    /// the search was stopped.
+    pub partly_simulated_fault_count: u64,
     /// The roles that affect each other, and had too many combinations of random outcomes to simulate all.
     pub coupled_roles: Vec<GroupId>,
-    /// The number of states that had been visited before.
+    /// The number of times that the job reached a simulation state that the search had visited before.
     pub duplicate_state_count: u64,
-    /// The number of faults skipped because an interchangeable one represents them.
+    /// The number of faults that were skipped because the same fault was tried on an interchangeable node or
+    /// group.
     pub faults_skipped_by_symmetry: u64,
-    /// The number of states and faults that were skipped at a work or memory limit.
-    pub skipped_at_limit: u64,
+    /// The number of states and faults that the job left unexplored because it reached its limit on computing
+    /// effort or memory, or was stopped.
+    pub skipped_at_limit_count: u64,
     /// The computing effort that the job has used, in work units (about one per resource or event looked at).
     pub work_units_used: u64,
     /// The memory used by the job's newly found states, in bytes.
     new_states_bytes: usize,
-    /// The number of times that any promise was broken, including repeats that are not kept.
+    /// The number of times that any recovery guarantee was violated, including repeats that are not kept.
     promise_violation_count: u64,
-    /// The outcomes that may be cached, each with the index of its fault.
+    /// The results of simulated faults that can be reused from the cache, each with the index of its fault.
     pub(super) cacheable_outcomes: Vec<(u16, FaultOutcome)>,
 }
 
-/// A newly reached state at which another fault may be injected.
+/// A simulation state that the search has newly reached, and at which it may inject another fault.
 #[derive(Debug, Clone)]
 pub(super) struct ReachedState {
     /// The fault and random choices that led to the state.
-    pub step_from_parent: Link,
+    pub step_from_parent: FaultSequenceStep,
     /// Whether all faults that led to the state were losses of nodes.
     pub are_all_faults_node_losses: bool,
     /// The encoded state, for deduplication.
     pub state: Encoded,
-    /// The encoded state without history, if the outcome cache needs it.
+    /// The serialized simulation state without past failovers and membership losses, if the outcome cache
+    /// needs it as a key.
     pub history_free_state: Option<Encoded>,
 }
 
-impl JobResult {
+impl FaultInjectionResults {
     /// Counts the outcome of a fault, whether it was simulated or cached.
     pub(super) fn count_outcome(&mut self, outcome: FaultOutcome) {
         self.assumptions.extend(outcome.assumptions);
@@ -81,36 +85,37 @@ impl JobResult {
     }
 }
 
-/// A state of the search at which faults are injected, with the faults that led to it and the budget for
-/// trying more.
-pub(super) struct InjectionPoint<'a> {
+/// The situation in which the search injects a fault: the simulation state, facts about the earlier faults,
+/// and the remaining budget.
+pub(super) struct FaultInjectionContext<'a> {
     /// The state before the fault.
     pub world: &'a World,
     /// The timing of the fault, relative to the recovery from the previous one.
     pub fault_timing: FaultTiming,
     /// The number of earlier faults in the sequence.
     pub earlier_fault_count: usize,
-    /// Whether all earlier faults were losses of nodes.
+    /// Whether every earlier fault in the sequence was the loss of a node. Some recovery guarantees cover
+    /// only those.
     pub are_all_faults_node_losses: bool,
     /// The number of interchangeable faults that the injected fault represents, itself included.
     pub equivalent_fault_count: usize,
-    /// The job's budget of work and memory.
+    /// The limits on computing effort and memory for trying faults at this state.
     pub budget: JobBudget,
 }
 
-/// Simulates every random outcome of one fault. Returns the outcome if it can be cached: it is the only one,
-/// breaks no promise, and does not depend on history.
+/// Injects one fault and simulates every random outcome of the recovery. Returns the outcome if it can be
+/// cached: it is the only one, violates no recovery guarantee, and does not depend on past events.
 pub(super) fn inject_fault(
     sweep: &Sweep<'_>,
-    point: &InjectionPoint<'_>,
+    point: &FaultInjectionContext<'_>,
     fault: u16,
     visited: &Visited,
     run: &mut SweepRun<'_>,
-    found: &mut JobResult,
+    found: &mut FaultInjectionResults,
 ) -> Option<FaultOutcome> {
     let injection = FaultInjection {
         sweep,
-        injection_point: point,
+        context: point,
         fault,
         visited_states: visited,
         are_all_faults_node_losses: are_all_node_losses(sweep, point, fault),
@@ -120,25 +125,25 @@ pub(super) fn inject_fault(
     }
     let is_last = injection.is_site_loss() || point.earlier_fault_count + 1 == sweep.settings.faults;
     // A further fault can meet any combination of outcomes, so only the last one is tried side by side.
-    let side_by_side = sweep.settings.side_by_side;
+    let side_by_side = sweep.settings.varies_independent_roles_together;
     let mut runs = 0;
-    let mut tried = injection.try_outcomes(side_by_side && is_last, run, found, &mut runs);
+    let mut tried = injection.simulate_random_outcomes(side_by_side && is_last, run, found, &mut runs);
     match tried {
         OutcomeCoverage::SingleOutcome(outcome) => {
             found.count_outcome(outcome);
-            return (!run.depends_on_history).then_some(outcome);
+            return (!run.depends_on_past_events).then_some(outcome);
         }
         OutcomeCoverage::Partial(_)
-            if side_by_side && !is_last && point.earlier_fault_count == 0 && !sweep.is_stopped() =>
+            if side_by_side && !is_last && point.earlier_fault_count == 0 && !sweep.is_cancelled() =>
         {
             // Some states are missing, but the outages of the single fault can still be determined.
-            injection.try_outcomes(true, run, found, &mut runs);
+            injection.simulate_random_outcomes(true, run, found, &mut runs);
             tried = OutcomeCoverage::Partial(Vec::new());
         }
         OutcomeCoverage::Partial(_) | OutcomeCoverage::Complete => {}
     }
     if let OutcomeCoverage::Partial(coupled) = tried {
-        found.partly_simulated_faults += 1;
+        found.partly_simulated_fault_count += 1;
         found.coupled_roles.extend(coupled.into_iter().filter(|_| is_last));
     }
     found.faults_injected += u64::from(runs > 0);
@@ -148,25 +153,26 @@ pub(super) fn inject_fault(
 
 /// The extent to which the random outcomes of a fault were simulated.
 enum OutcomeCoverage {
-    /// The fault has only one outcome, and it broke no promise.
+    /// The fault led to no random choice and violated no recovery guarantee, so one run covers it.
     SingleOutcome(FaultOutcome),
     Complete,
-    /// Only some outcomes were simulated, perhaps because these roles affect each other.
+    /// Only some random outcomes were simulated. The field lists the roles, if any, that affect each other
+    /// and so had too many combinations.
     Partial(Vec<GroupId>),
 }
 
-/// The number of resources for which encoding a state costs about as much as one run. A fault's states are
-/// merged only once its runs have cost as much as one encoding.
+/// The number of resources at which serializing a state costs about as much as simulating one run. Duplicate
+/// states are looked for only once the runs of a fault have cost as much as one serialization.
 const RESOURCES_ENCODED_PER_RUN_COST: usize = 32;
 
-fn are_all_node_losses(sweep: &Sweep<'_>, point: &InjectionPoint<'_>, fault: u16) -> bool {
+fn are_all_node_losses(sweep: &Sweep<'_>, point: &FaultInjectionContext<'_>, fault: u16) -> bool {
     let action = &sweep.scenario.script[usize::from(fault)].action;
     point.are_all_faults_node_losses && FaultClass::of(action) == Some(FaultClass::Nodes)
 }
 
 struct FaultInjection<'a> {
     sweep: &'a Sweep<'a>,
-    injection_point: &'a InjectionPoint<'a>,
+    context: &'a FaultInjectionContext<'a>,
     fault: u16,
     visited_states: &'a Visited,
     are_all_faults_node_losses: bool,
@@ -175,14 +181,14 @@ struct FaultInjection<'a> {
 impl<'a> FaultInjection<'a> {
     /// Simulates the random outcomes of the fault one after the other, up to the limits, and adds their
     /// number to `total`.
-    fn try_outcomes(
+    fn simulate_random_outcomes(
         &self,
         side_by_side: bool,
         run: &mut SweepRun<'_>,
-        found: &mut JobResult,
+        found: &mut FaultInjectionResults,
         total: &mut u64,
     ) -> OutcomeCoverage {
-        let (sweep, point) = (self.sweep, self.injection_point);
+        let (sweep, point) = (self.sweep, self.context);
         let action = &sweep.scenario.script[usize::from(self.fault)].action;
         let coupling = side_by_side.then_some(&sweep.role_coupling);
         let mut outcomes = OutcomeEnumeration::new(&sweep.scenario.estate, coupling, point.world, action);
@@ -197,7 +203,7 @@ impl<'a> FaultInjection<'a> {
             if side_by_side && point.earlier_fault_count == 0 { 2 * point.world.nodes.len() } else { 1 };
         let mut distinct_points = found.weak_points.len();
         while let Some(choices) = next.take() {
-            if sweep.is_stopped() {
+            if sweep.is_cancelled() {
                 return OutcomeCoverage::Partial(Vec::new());
             }
             let is_over_budget = runs >= min_runs
@@ -239,32 +245,34 @@ impl<'a> FaultInjection<'a> {
         OutcomeCoverage::Complete
     }
 
-    /// Simulates one run to its end, or to a state in `seen`, whose future has been simulated already.
+    /// Injects the fault and simulates the recovery, until it ends or reaches a state in `seen`, from which
+    /// an earlier run has already continued.
     fn simulate_run(
         &self,
         run: &mut SweepRun<'_>,
         mut seen: Option<&mut Visited>,
-        found: &mut JobResult,
+        found: &mut FaultInjectionResults,
     ) -> Result<(), EarlyEnd> {
         let estate = &self.sweep.scenario.estate;
-        let watch = (self.injection_point.earlier_fault_count == 0)
+        let watch = (self.context.earlier_fault_count == 0)
             .then(|| OutageWatch::new(estate, &self.sweep.watched_resources, &run.world));
         let given = run.choices.prefix_len();
-        let at = run.inject(self.fault, self.injection_point.fault_timing)?;
+        let at = run.inject(self.fault, self.context.fault_timing)?;
         let promise_checker = PromiseChecker::after(estate, self.applicable_promises(), at);
         let last_limit = promise_checker.latest_deadline();
-        self.offer_state_for_next_fault(run, Stage::Struck, found);
+        self.queue_state_for_next_fault(run, RecoveryStage::Struck, found);
         let mut observed = RunObserver {
             promise_checker,
-            outage_watch: watch,
+            outage_tracker: watch,
             replayed_choice_count: given,
             observed_instant_count: 0,
             settled_at: None,
         };
-        run.finish_moment()?;
-        while !self.observe_state(run, &mut observed, seen.as_deref_mut(), found) && !self.sweep.is_stopped()
+        run.run_events_due_now()?;
+        while !self.observe_state(run, &mut observed, seen.as_deref_mut(), found)
+            && !self.sweep.is_cancelled()
         {
-            run.next_moment()?;
+            run.run_next_due_events()?;
         }
         if let (Some(timeline), Some(settled)) = (&mut run.timeline, observed.settled_at) {
             timeline.finish(&run.world, settled, last_limit);
@@ -272,64 +280,69 @@ impl<'a> FaultInjection<'a> {
         Ok(())
     }
 
-    /// Checks promises and outages after all events of one point in time. Returns whether the run can end.
+    /// Checks recovery guarantees and tracks outages, after all events of one point in time were
+    /// simulated. Returns whether the run can end.
     fn observe_state(
         &self,
         run: &SweepRun<'_>,
         observed: &mut RunObserver<'_>,
         seen: Option<&mut Visited>,
-        found: &mut JobResult,
+        found: &mut FaultInjectionResults,
     ) -> bool {
         let estate = &self.sweep.scenario.estate;
         (self.sweep.state_observer)(&run.world);
         observed.observed_instant_count += 1;
-        let (at_rest, stage) = (run.is_at_rest(), Stage::Moments(observed.observed_instant_count));
+        let (at_rest, stage) =
+            (run.has_cluster_settled(), RecoveryStage::Moments(observed.observed_instant_count));
         for breach in observed.promise_checker.observe(estate, run, at_rest) {
             found.promise_violation_count += 1;
             keep_earliest_violation(&mut found.promise_violations, breach, || {
-                self.fault_path_step(run, stage)
+                self.to_sequence_step(run, stage)
             });
         }
-        if let Some(watch) = observed.outage_watch.as_mut().filter(|_| observed.settled_at.is_none()) {
+        if let Some(watch) = observed.outage_tracker.as_mut().filter(|_| observed.settled_at.is_none()) {
             watch.observe(estate, &run.world);
             found.work_units_used += watch.observation_cost();
         }
         if seen.is_some_and(|seen| self.is_duplicate_state(run, observed, seen, &mut found.work_units_used)) {
-            found.weak_points.extend(observed.outage_watch.iter().flat_map(|watch| {
-                watch.ended_outages(self.fault, self.injection_point.equivalent_fault_count)
-            }));
+            found.weak_points.extend(
+                observed
+                    .outage_tracker
+                    .iter()
+                    .flat_map(|watch| watch.ended_outages(self.fault, self.context.equivalent_fault_count)),
+            );
             return true;
         }
         match (at_rest, observed.settled_at.is_some()) {
             (_, true) => {}
-            (false, false) => self.offer_state_for_next_fault(run, stage, found),
+            (false, false) => self.queue_state_for_next_fault(run, stage, found),
             (true, false) => {
-                self.offer_state_for_next_fault(run, Stage::Rest, found);
-                let watch = observed.outage_watch.as_ref();
+                self.queue_state_for_next_fault(run, RecoveryStage::Rest, found);
+                let watch = observed.outage_tracker.as_ref();
                 let points = watch.map(|watch| {
-                    watch.weak_points(estate, self.fault, self.injection_point.equivalent_fault_count, run)
+                    watch.weak_points(estate, self.fault, self.context.equivalent_fault_count, run)
                 });
                 found.weak_points.extend(points.into_iter().flatten());
                 observed.settled_at = Some(run.world.now);
             }
         }
-        at_rest && observed.promise_checker.is_over(run.world.queue.next_due())
+        at_rest && observed.promise_checker.is_checking_finished(run.world.queue.next_due())
     }
 
-    /// Returns the indexes of the unbroken promises that cover the faults so far, this one included.
+    /// Returns the indexes of the recovery guarantees to check: those not violated yet that apply after
+    /// the faults so far, this one included.
     fn applicable_promises(&self) -> impl Iterator<Item = usize> {
         let covers = |promise: &usize| {
             let stated = &self.sweep.scenario.estate.promises[*promise];
-            self.sweep.is_promise_unbroken[*promise]
+            self.sweep.unbroken_promise_flags[*promise]
                 && match self.is_site_loss() {
                     true => stated.after.is_site_loss,
-                    false => stated.after.covers(
-                        self.injection_point.earlier_fault_count + 1,
-                        self.are_all_faults_node_losses,
-                    ),
+                    false => stated
+                        .after
+                        .covers(self.context.earlier_fault_count + 1, self.are_all_faults_node_losses),
                 }
         };
-        (0..self.sweep.is_promise_unbroken.len()).filter(covers)
+        (0..self.sweep.unbroken_promise_flags.len()).filter(covers)
     }
 
     /// Returns whether the fault is the loss of a site, which is tried only by itself and not in a sequence.
@@ -337,31 +350,36 @@ impl<'a> FaultInjection<'a> {
         matches!(self.sweep.scenario.script[usize::from(self.fault)].action, Action::SiteLoss(_))
     }
 
-    fn fault_path_step(&self, run: &SweepRun<'_>, stage: Stage) -> Link {
-        Link { fault: self.fault, options: run.choices.options().into(), stage }
+    fn to_sequence_step(&self, run: &SweepRun<'_>, stage: RecoveryStage) -> FaultSequenceStep {
+        FaultSequenceStep { fault: self.fault, options: run.choices.options().into(), stage }
     }
 
     /// Adds the current simulation state to those at which the next fault is injected, if the sweep's
     /// settings allow a fault at this stage of the recovery.
-    fn offer_state_for_next_fault(&self, run: &SweepRun<'_>, stage: Stage, found: &mut JobResult) {
+    fn queue_state_for_next_fault(
+        &self,
+        run: &SweepRun<'_>,
+        stage: RecoveryStage,
+        found: &mut FaultInjectionResults,
+    ) {
         let wanted = match stage {
-            Stage::Rest => self.sweep.settings.mode != Mode::Stormy,
-            Stage::Struck | Stage::Moments(_) => self.sweep.settings.mode != Mode::Settled,
+            RecoveryStage::Rest => self.sweep.settings.mode != Mode::Stormy,
+            RecoveryStage::Struck | RecoveryStage::Moments(_) => self.sweep.settings.mode != Mode::Settled,
         };
         if !wanted
             || self.is_site_loss()
-            || self.injection_point.earlier_fault_count + 1 >= self.sweep.settings.faults
+            || self.context.earlier_fault_count + 1 >= self.sweep.settings.faults
         {
             return;
         }
-        if found.new_states_bytes > self.injection_point.budget.max_bytes {
-            found.skipped_at_limit += 1;
+        if found.new_states_bytes > self.context.budget.max_bytes {
+            found.skipped_at_limit_count += 1;
             return;
         }
-        let is_last = self.injection_point.earlier_fault_count + 2 == self.sweep.settings.faults
+        let is_last = self.context.earlier_fault_count + 2 == self.sweep.settings.faults
             && self.sweep.settings.remember;
         let (state, present) = if is_last {
-            let (state, present) = self.sweep.state_encoder.encode_both(&run.world);
+            let (state, present) = self.sweep.state_encoder.encode_with_and_without_history(&run.world);
             (state, Some(present))
         } else {
             (self.sweep.state_encoder.encode(&run.world), None)
@@ -373,7 +391,7 @@ impl<'a> FaultInjection<'a> {
             found.duplicate_state_count += 1;
             return;
         }
-        let (link, only_losses) = (self.fault_path_step(run, stage), self.are_all_faults_node_losses);
+        let (link, only_losses) = (self.to_sequence_step(run, stage), self.are_all_faults_node_losses);
         // Charge the same with or without the history-free state, so that caching changes no result.
         found.new_states_bytes += 2 * state.memory_bytes();
         found.new_states.push(ReachedState {
@@ -399,18 +417,22 @@ impl<'a> FaultInjection<'a> {
         }
         let now = run.world.now;
         let mut state = self.sweep.state_encoder.encode(&run.world);
-        let watched = observed.outage_watch.as_ref().map(|watch| watch.ongoing_outages(now));
-        state.add(&(observed.promise_checker.remaining(now), watched, observed.settled_at.is_some()));
+        let watched = observed.outage_tracker.as_ref().map(|watch| watch.ongoing_outages(now));
+        state.add(&(
+            observed.promise_checker.time_left_per_promise(now),
+            watched,
+            observed.settled_at.is_some(),
+        ));
         *work += state.memory_bytes() as u64;
         // A single run that never settles could fill the memory.
         seen.bytes() <= self.sweep.limits.max_state_bytes_per_fault && !seen.insert(&state, 0)
     }
 }
 
-/// The promise checks and outage tracking of one run.
+/// The observers of one simulated run, which check recovery guarantees and track outages.
 struct RunObserver<'a> {
     promise_checker: PromiseChecker,
-    outage_watch: Option<OutageWatch<'a>>,
+    outage_tracker: Option<OutageWatch<'a>>,
     /// The number of random choices at the start of this run that repeat those of an earlier run.
     replayed_choice_count: usize,
     observed_instant_count: u32,
@@ -418,21 +440,28 @@ struct RunObserver<'a> {
     settled_at: Option<SimTime>,
 }
 
-/// Returns the tag to store with a visited state. It encodes when the next fault is injected, and which
-/// promises still apply.
-pub(super) fn visited_state_tag(stage: Stage, only_losses: bool) -> u32 {
+/// Packs into one number what distinguishes two visits of the same simulation state: when the next fault is
+/// injected, and whether all faults so far were node losses.
+pub(super) fn visited_state_tag(stage: RecoveryStage, only_losses: bool) -> u32 {
     stage.fault_timing() as u32 * 2 + u32::from(only_losses)
 }
 
-/// Returns whether a state was already visited with at least the same promises applying.
-pub(super) fn is_visited(visited: &Visited, state: &Encoded, stage: Stage, only_losses: bool) -> bool {
+/// Returns whether the search has already reached this simulation state, with the same timing of the next
+/// fault and with at least the same recovery guarantees left to check.
+pub(super) fn is_visited(
+    visited: &Visited,
+    state: &Encoded,
+    stage: RecoveryStage,
+    only_losses: bool,
+) -> bool {
     visited.contains(state, &[visited_state_tag(stage, true), visited_state_tag(stage, only_losses)])
 }
 
-/// Keeps the earliest breach of each promise, with how it came about. Ties go to the first found.
+/// Adds a violation of a recovery guarantee to `kept`, together with its cause from `how`, unless that
+/// guarantee already has one that is at least as early.
 pub(super) fn keep_earliest_violation<T>(
-    kept: &mut Vec<(Breach, T)>,
-    breach: Breach,
+    kept: &mut Vec<(PromiseViolation, T)>,
+    breach: PromiseViolation,
     how: impl FnOnce() -> T,
 ) {
     match kept.iter_mut().find(|(known, _)| known.promise == breach.promise) {

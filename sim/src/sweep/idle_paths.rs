@@ -12,11 +12,12 @@ use crate::model::time::SimTime;
 /// The most initial states that are searched for unused disk paths. With more, no path counts as unused.
 const MAX_INITIAL_STATES: usize = 128;
 
-/// The disk paths of nodes that don't own the disk and don't get it without a fault. Losing one changes
-/// nothing by itself, so one path per disk represents the others.
+/// The connections between a shared disk and the nodes that own it only after a fault. Losing such a path
+/// changes nothing by itself, so a search over single faults needs to try only one per disk.
 #[derive(Debug, Clone)]
 pub struct UnusedDiskPaths {
-    /// For each disk, the nodes whose path to it is unused, except the first, which represents them.
+    /// For each disk, the nodes whose loss of the disk need not be simulated: all that own it only after a
+    /// fault, except the first, which stands in for them.
     skipped_nodes_by_disk: IdVec<ResourceId, NodeSet>,
 }
 
@@ -31,7 +32,8 @@ impl UnusedDiskPaths {
         UnusedDiskPaths { skipped_nodes_by_disk: redundant.collect() }
     }
 
-    /// Returns whether a fault is the loss of an unused disk path that another such path represents.
+    /// Returns whether a fault can be skipped: it cuts a node off from a disk that it doesn't use, and the
+    /// same fault is tried on another such node.
     pub fn is_redundant_path_loss(&self, fault: &Action) -> bool {
         match fault {
             Action::Fault(Fault::DiskPathLoss { disk, node: Some(node) }) => {

@@ -86,8 +86,9 @@ impl<'a> Classes<'a> {
         if representatives.has_no_symmetry() || timing != FaultTiming::AtRest {
             return Classes { estate, node_representatives: Vec::new(), group_representatives: Vec::new() };
         }
-        let nodes = nodes::representatives_in_state(&representatives.node_representatives, world);
-        let groups = groups::representatives_in_state(estate, &representatives.group_representatives, world);
+        let nodes = nodes::node_representatives_in_state(&representatives.node_representatives, world);
+        let groups =
+            groups::group_representatives_in_state(estate, &representatives.group_representatives, world);
         Classes { estate, node_representatives: nodes, group_representatives: groups }
     }
 
@@ -137,7 +138,8 @@ impl<'a> Classes<'a> {
     }
 }
 
-/// Maps each id to the first id that is interchangeable with it. Only ids with the same key are compared.
+/// Maps each node or group id to the first id that is interchangeable with it. To save time, only ids with
+/// the same `key` are compared.
 fn find_representatives<I: Id, K: Ord>(
     count: usize,
     key: impl Fn(I) -> K,

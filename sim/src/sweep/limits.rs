@@ -12,7 +12,7 @@ const MIB: usize = 1 << 20;
 /// one pending event.
 const BASE_WORK_LIMIT: u64 = 8_000_000_000;
 
-/// The factor by which each fault beyond the second raises the work limit.
+/// The factor by which the limit on computing effort grows with each fault in a sequence beyond the second.
 const WORK_FACTOR_PER_FAULT: u64 = 20;
 
 /// The memory limits, in bytes, and the work limit of one sweep.
@@ -22,7 +22,8 @@ pub(super) struct SweepLimits {
     pub(super) max_initial_states_bytes: usize,
     /// The memory limit for the set of visited states.
     pub(super) max_visited_states_bytes: usize,
-    /// The memory limit for the cached outcomes of the last fault of each sequence.
+    /// The memory limit for the cache of fault outcomes, which saves repeated simulations of a sequence's
+    /// last fault.
     pub(super) max_cache_bytes: usize,
     /// The memory limit for the states that one batch of jobs finds, until they are merged.
     pub(super) max_batch_bytes: usize,
@@ -55,21 +56,22 @@ impl SweepLimits {
 pub(super) struct JobBudget {
     /// The computing effort after which a job tries only the default outcome of each fault's random choices.
     pub(super) max_random_outcome_work: u64,
-    /// The work limit after which no further fault is tried.
+    /// The computing effort after which a thread skips the remaining faults of its job.
     pub(super) max_work_units: u64,
     /// The memory limit for the states that the job finds, in bytes.
     pub(super) max_bytes: usize,
 }
 
 impl JobBudget {
-    /// Computes the budget per job of a batch, from the work and the jobs left in the search level.
+    /// Computes the limits for each of the next `batch` jobs, by dividing the remaining computing effort and
+    /// the memory among them and the jobs that follow.
     pub(super) fn for_batch(
         limits: &SweepLimits,
         work_left: u64,
         batch: usize,
         jobs_left: usize,
     ) -> JobBudget {
-        /// The factor by which one job may exceed its even share of the remaining work budget. It can be
+        /// The factor by which one job may exceed an equal share of the remaining computing effort. It can be
         /// large, because most jobs need little.
         const MAX_MULTIPLE_OF_EVEN_SHARE: usize = 16;
         JobBudget {
@@ -80,7 +82,8 @@ impl JobBudget {
     }
 }
 
-/// Rounds a work count down to its three leading bits, so that few cached outcomes differ only by it.
+/// Rounds an amount of computing effort down to its three leading bits, so that few cached outcomes differ
+/// only in their cost.
 pub(super) fn round_down_work_units(work: u64) -> u64 {
     let dropped = work.checked_ilog2().unwrap_or_default().saturating_sub(2);
     work >> dropped << dropped

@@ -1,4 +1,5 @@
-//! Model checking: tries every sequence of up to N faults, and checks the estate's promises after each.
+//! Model checking: a *sweep* tries every sequence of up to N faults, and checks the estate's availability
+//! guarantees (promises) after each.
 //!
 //! It injects each fault at each state that earlier faults lead to, after or during their recovery, tries
 //! every outcome of every random choice, and visits each state once. [`vocabulary`] lists the faults,
@@ -34,24 +35,26 @@ use crate::model::assumptions::AssumptionSet;
 use crate::model::ids::{GroupId, ResourceId};
 use crate::model::scenario::Scenario;
 use crate::world::World;
-use encoding::Encoding;
+use encoding::StateEncoder;
 use path::{Path, SweepInitialState};
-use promise_checker::Breach;
+use promise_checker::PromiseViolation;
 use weak_points::WeakPoint;
 
 /// The timing of a sweep's later faults, relative to the recovery from the earlier one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum Mode {
-    /// Inject a later fault only once the cluster has settled.
+    /// Inject each further fault of a sequence only after the cluster has finished recovering from the
+    /// previous one.
     Settled,
-    /// Inject a later fault only during the recovery, at every time that has an event.
+    /// Inject each further fault of a sequence only while the cluster is still recovering from the previous
+    /// one, trying every point in time at which an event happens.
     Stormy,
     /// Inject a later fault both during and after the recovery.
     #[default]
     Both,
 }
 
-/// The depth, limits and optimizations of a sweep.
+/// The options of a sweep, an exhaustive search over fault sequences: its depth, limits and optimizations.
 #[derive(Debug, Clone)]
 pub struct Settings {
     /// The maximum number of faults in a sequence.
@@ -75,7 +78,7 @@ pub struct Settings {
     pub remember: bool,
     /// Whether, after the last fault, the random outcomes of independent roles are varied in the same runs
     /// instead of in every combination.
-    pub side_by_side: bool,
+    pub varies_independent_roles_together: bool,
 }
 
 impl Default for Settings {
@@ -89,12 +92,12 @@ impl Default for Settings {
             merge: true,
             fold: true,
             remember: true,
-            side_by_side: true,
+            varies_independent_roles_together: true,
         }
     }
 }
 
-/// The results that the caller needs from a sweep, so that the sweep can skip the work for others.
+/// The results that the caller needs from a fault search, which skips the work for all others.
 #[derive(Clone, Copy, PartialEq)]
 enum RequestedResults {
     Everything,
@@ -102,7 +105,7 @@ enum RequestedResults {
     CompleteOrNothing,
 }
 
-/// The inputs and precomputed data of one sweep.
+/// The inputs and precomputed data of one sweep, an exhaustive search over fault sequences.
 pub(crate) struct Sweep<'a> {
     requested_results: RequestedResults,
     scenario: &'a Scenario,
@@ -114,22 +117,22 @@ pub(crate) struct Sweep<'a> {
     watched_resources: Vec<ResourceId>,
     interchangeable_parts: interchangeable::InterchangeableParts,
     role_coupling: coupling::RoleCoupling,
-    state_encoder: Encoding<'a>,
-    /// For each promise, whether it is still unbroken by shorter fault sequences.
-    is_promise_unbroken: Vec<bool>,
+    state_encoder: StateEncoder<'a>,
+    /// For each recovery guarantee of the estate, whether no shorter fault sequence has violated it.
+    unbroken_promise_flags: Vec<bool>,
 }
 
 impl Sweep<'_> {
-    fn is_stopped(&self) -> bool {
+    fn is_cancelled(&self) -> bool {
         self.stop_flag.load(Ordering::Relaxed)
     }
 }
 
-/// A broken promise, with the fault sequence that breaks it.
+/// A violated recovery guarantee (promise), with the fault sequence that violates it.
 #[derive(Debug, Clone)]
 pub struct BrokenPromise {
-    /// The promise of the estate that is broken, and the time of its violation.
-    pub breach: Breach,
+    /// The recovery guarantee that is violated, with the time and a description of the violation.
+    pub breach: PromiseViolation,
     /// The fault sequence that leads to the violation.
     pub path: Path,
 }
@@ -139,12 +142,14 @@ pub struct BrokenPromise {
 #[doc(hidden)]
 pub use self::BrokenPromise as Broken;
 
-/// The results and statistics of a sweep.
+/// The results and statistics of a sweep, an exhaustive search over fault sequences.
 #[derive(Debug, Clone, Default)]
 pub struct Exploration {
-    /// The initial states of the estate.
+    /// The simulation states from which the search starts: one for each random outcome of the cluster's
+    /// startup.
     pub starts: Vec<SweepInitialState>,
-    /// One counterexample for each broken promise: with the fewest faults, and then the earliest violation.
+    /// For each violated recovery guarantee, one fault sequence that violates it: with the fewest faults,
+    /// and then the earliest violation.
     pub broken: Vec<BrokenPromise>,
     /// The outages that single faults cause, the worst first.
     pub weak_points: Vec<WeakPoint>,
@@ -152,20 +157,23 @@ pub struct Exploration {
     pub knobs: AssumptionSet,
     /// The number of fault sequences tried.
     pub sequences: u64,
-    /// The number of runs simulated, one for each random outcome of each sequence.
+    /// The number of simulated runs: one for each random outcome of each fault sequence.
     pub courses: u64,
-    /// The number of states at which faults were injected.
+    /// The number of simulation states at which the search injected faults.
     pub states: usize,
     /// The number of states that the sweep reached again and did not explore twice.
     pub merged: u64,
-    /// The number of faults skipped because an interchangeable one represents them.
+    /// The number of faults that were skipped because the same fault was tried on an interchangeable node or
+    /// group.
     pub folded: u64,
-    /// The number of states and faults skipped at a limit or after an interruption.
+    /// The number of states and faults that the search left unexplored, because it reached a limit or was
+    /// stopped.
     pub unvisited: u64,
     /// The number of faults for which not every random outcome was simulated.
     pub cut: u64,
-    /// The roles that affect each other, and had too many combinations of random outcomes to simulate all.
-    pub coupled: BTreeSet<GroupId>,
+    /// The roles whose random outcomes were only partly simulated, because they affect each other and have
+    /// too many combinations.
+    pub partly_explored_roles: BTreeSet<GroupId>,
     /// The number of runs aborted because the cluster did not settle.
     pub restless: u64,
     /// Whether the sweep was stopped by the caller.
@@ -180,12 +188,14 @@ impl Exploration {
         self.unvisited == 0 && self.cut == 0 && self.restless == 0 && !self.interrupted
     }
 
-    /// Returns the counterexample for the promise with this index, if it is broken.
+    /// Returns the fault sequence that violates the estate's recovery guarantee with this index, if one
+    /// was found.
     pub fn breach_of(&self, promise: usize) -> Option<&BrokenPromise> {
         self.broken.iter().find(|broken| broken.breach.promise == promise)
     }
 
-    /// Adds the promises that one level of the search found broken, and keeps the list in promise order.
+    /// Adds newly found violations of recovery guarantees to the results, keeping them in the estate's
+    /// order.
     fn add_broken_promises(&mut self, found: Vec<BrokenPromise>) {
         self.broken.extend(found);
         self.broken.sort_by_key(|broken| broken.breach.promise);
@@ -203,13 +213,14 @@ pub fn explore(scenario: &Scenario, settings: &Settings, stop: &AtomicBool) -> E
     run_sweep(scenario, settings, RequestedResults::Everything, stop, &|_| {})
 }
 
-/// Runs a sweep that only checks promises, without the weak points or an exact count of what is skipped. In a
-/// large cluster those take half of the time.
+/// Searches all fault sequences only for violations of recovery guarantees. It omits the outages of
+/// single faults and an exact count of what is skipped, which take half of the time in a large cluster.
 pub fn explore_promises(scenario: &Scenario, settings: &Settings) -> Exploration {
     run_sweep(scenario, settings, RequestedResults::PromisesOnly, &AtomicBool::new(false), &|_| {})
 }
 
-/// Runs a sweep like [`explore()`], but returns `None` as soon as it would have to skip anything.
+/// Searches all fault sequences like [`explore()`], but returns `None` as soon as a limit would make it skip
+/// anything.
 pub fn explore_completely(scenario: &Scenario, settings: &Settings) -> Option<Exploration> {
     Some(run_sweep(scenario, settings, RequestedResults::CompleteOrNothing, &AtomicBool::new(false), &|_| {}))
         .filter(Exploration::is_complete)
@@ -223,7 +234,7 @@ pub fn explore_with_observer(
     stop: &AtomicBool,
     observer: &(dyn Fn(&World) + Sync),
 ) -> Exploration {
-    let settings = Settings { remember: false, side_by_side: false, ..settings.clone() };
+    let settings = Settings { remember: false, varies_independent_roles_together: false, ..settings.clone() };
     run_sweep(scenario, &settings, RequestedResults::Everything, stop, observer)
 }
 
@@ -259,8 +270,8 @@ fn run_sweep(
             interchangeable::InterchangeableParts::default()
         },
         role_coupling: coupling::RoleCoupling::from_estate(estate),
-        state_encoder: Encoding::of(estate),
-        is_promise_unbroken: vec![true; estate.promises.len()],
+        state_encoder: StateEncoder::of(estate),
+        unbroken_promise_flags: vec![true; estate.promises.len()],
     };
     explore::run_search(&mut sweep)
 }

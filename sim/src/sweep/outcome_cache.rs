@@ -8,7 +8,7 @@
 use std::collections::BTreeMap;
 
 use super::fault_injection::visited_state_tag;
-use super::path::Point;
+use super::path::SearchNode;
 use super::visited::PairInterner;
 use crate::model::assumptions::AssumptionSet;
 
@@ -26,16 +26,18 @@ pub(super) struct FaultOutcome {
     pub(super) is_aborted: bool,
     /// The assumptions that affected the run.
     pub(super) assumptions: AssumptionSet,
-    /// The work units that the run cost. They are charged on every cache hit too, because hits depend on the
-    /// number of threads.
+    /// The computing effort that simulating the fault took. A cache hit is charged the same, because hits
+    /// depend on the number of threads and must not change where a search stops.
     pub(super) work_units: u64,
 }
 
-/// A cache of fault outcomes, keyed by the fault and by the state without its history.
+/// A cache of the results of simulated faults. Its key is the fault and the simulation state before it,
+/// ignoring past failovers and membership losses.
 #[derive(Debug, Clone, Default)]
 pub(super) struct OutcomeCache {
     keys: PairInterner,
-    /// For each cache entry, its index in `distinct_outcomes`. There are few distinct outcomes.
+    /// For each cache key, the index of its outcome in `distinct_outcomes`. Many keys share an outcome, so
+    /// this saves memory.
     outcome_indexes: Vec<u16>,
     distinct_outcomes: Vec<FaultOutcome>,
     /// The indexes of the distinct cached outcomes, grouped by the computing effort that each took, for fast
@@ -44,15 +46,15 @@ pub(super) struct OutcomeCache {
 }
 
 impl OutcomeCache {
-    /// Returns the cached outcome of a fault at a state of the search, or at one that differs only in
-    /// history.
-    pub(super) fn get(&self, at: &Point, fault: u16) -> Option<FaultOutcome> {
+    /// Returns the cached outcome of injecting a fault at a node of the search tree, or at one whose state
+    /// differs only in past failovers and membership losses.
+    pub(super) fn get(&self, at: &SearchNode, fault: u16) -> Option<FaultOutcome> {
         let number = self.keys.find(at.history_free_state?.0, cache_key(at, fault)).ok()?;
         Some(self.distinct_outcomes[usize::from(self.outcome_indexes[number as usize])])
     }
 
-    /// Caches the outcome of a fault at a state of the search.
-    pub(super) fn insert(&mut self, at: &Point, fault: u16, outcome: FaultOutcome) {
+    /// Caches the outcome of injecting a fault at a node of the search tree.
+    pub(super) fn insert(&mut self, at: &SearchNode, fault: u16, outcome: FaultOutcome) {
         let Some(present) = at.history_free_state else { return };
         let alike = self.outcome_indexes_by_cost.entry(outcome.work_units).or_default();
         let known = alike.iter().copied().find(|known| self.distinct_outcomes[*known] == outcome);
@@ -73,8 +75,8 @@ impl OutcomeCache {
     }
 }
 
-/// Returns the cache key for a fault at a state of the search: the fault, its timing, and which promises
-/// apply after the earlier faults.
-fn cache_key(at: &Point, fault: u16) -> u32 {
+/// Packs into one number the part of the cache key besides the simulation state: the fault's index, its
+/// timing, and whether all earlier faults were node losses.
+fn cache_key(at: &SearchNode, fault: u16) -> u32 {
     u32::from(fault) << 3 | visited_state_tag(at.link.stage, at.only_losses)
 }

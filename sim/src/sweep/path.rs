@@ -4,29 +4,31 @@
 use super::exhaustive::Exhaustive;
 use super::outcome_cache::HistoryFreeStateId;
 use super::sweep_run::{EarlyEnd, FaultTiming, SweepRun};
-use crate::model::decision::Chosen;
+use crate::model::decision::FixedRandomChoice;
 use crate::model::scenario::{Scenario, ScriptStep};
 use crate::model::time::SimTime;
 use crate::world::World;
 
 /// How far the recovery from a fault is simulated before the next fault is injected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Stage {
+pub enum RecoveryStage {
     /// The next fault follows immediately, before any recovery.
     Struck,
-    /// The next fault follows after this many distinct event times of the recovery, counting the fault's own.
+    /// The next fault follows in mid-recovery, after the events of this many points in time, counting the
+    /// time of the previous fault.
     Moments(u32),
     /// The recovery is simulated until the cluster has settled.
     Rest,
 }
 
-impl Stage {
-    /// Returns the timing of the next fault, if it is injected at this stage of the recovery.
+impl RecoveryStage {
+    /// Returns when the next fault is injected if it comes at this stage of the recovery from the previous
+    /// fault: at once, at the next event, or after the cluster has settled.
     pub fn fault_timing(self) -> FaultTiming {
         match self {
-            Stage::Struck => FaultTiming::AtOnce,
-            Stage::Moments(_) => FaultTiming::Next,
-            Stage::Rest => FaultTiming::AtRest,
+            RecoveryStage::Struck => FaultTiming::AtOnce,
+            RecoveryStage::Moments(_) => FaultTiming::Next,
+            RecoveryStage::Rest => FaultTiming::AtRest,
         }
     }
 
@@ -40,23 +42,25 @@ impl Stage {
 
 /// One step of a fault sequence: a fault, the random choices after it, and how far its recovery is simulated.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Link {
-    /// The index of the fault in the sweep's script.
+pub struct FaultSequenceStep {
+    /// The index of the injected fault in the list of all faults that the search tries (the scenario's
+    /// script).
     pub fault: u16,
-    /// The option taken at each random choice that had several.
+    /// The index of the option taken at each random choice after the fault. Choices with only one option are
+    /// left out.
     pub options: Box<[u32]>,
     /// How far the recovery from the fault is simulated before the next fault.
-    pub stage: Stage,
+    pub stage: RecoveryStage,
 }
 
-impl Link {
-    /// Returns whether a run that has followed this step of a fault sequence can be continued to reach
-    /// `other`.
-    pub(super) fn is_prefix_of(&self, other: &Link) -> bool {
+impl FaultSequenceStep {
+    /// Returns whether `other` is the same fault with the same random choices, simulated at least as far, so
+    /// that a run of this step can be continued instead of repeated.
+    pub(super) fn is_prefix_of(&self, other: &FaultSequenceStep) -> bool {
         let is_earlier = match (self.stage, other.stage) {
-            (Stage::Struck, _) | (Stage::Moments(_), Stage::Rest) => true,
-            (Stage::Moments(passed), Stage::Moments(count)) => passed <= count,
-            (Stage::Moments(_) | Stage::Rest, _) => false,
+            (RecoveryStage::Struck, _) | (RecoveryStage::Moments(_), RecoveryStage::Rest) => true,
+            (RecoveryStage::Moments(passed), RecoveryStage::Moments(count)) => passed <= count,
+            (RecoveryStage::Moments(_) | RecoveryStage::Rest, _) => false,
         };
         is_earlier && self.fault == other.fault && other.options.starts_with(&self.options)
     }
@@ -64,24 +68,24 @@ impl Link {
 
 /// A node of the search tree: a state at which the next fault may be injected.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Point {
-    /// The index of the parent node in the search tree; `None` for an initial state, whose index is in
-    /// `link.fault`.
+pub struct SearchNode {
+    /// The index of the parent node in the search tree; `None` for a root. A root keeps the index of its
+    /// initial state in `link.fault`.
     pub before: Option<u32>,
     /// The fault and random choices that lead from the parent state to this one.
-    pub link: Link,
+    pub link: FaultSequenceStep,
     /// Whether all faults that led to this state were losses of nodes.
     pub only_losses: bool,
-    /// The interned id of this state without its past failovers and membership losses; `None` unless the last
-    /// fault of a sequence is injected here and its outcome is cached.
+    /// The id of this simulation state without its past failovers and membership losses, as a key for the
+    /// outcome cache; `None` unless the last fault of a sequence is injected here and caching is on.
     pub(super) history_free_state: Option<HistoryFreeStateId>,
 }
 
-impl Point {
+impl SearchNode {
     /// Creates the root of the search tree for the initial state with this index.
-    pub fn start(number: u16) -> Point {
-        let link = Link { fault: number, options: Box::default(), stage: Stage::Rest };
-        Point { before: None, link, only_losses: true, history_free_state: None }
+    pub fn start(number: u16) -> SearchNode {
+        let link = FaultSequenceStep { fault: number, options: Box::default(), stage: RecoveryStage::Rest };
+        SearchNode { before: None, link, only_losses: true, history_free_state: None }
     }
 }
 
@@ -94,11 +98,11 @@ pub struct SweepInitialState {
     /// The simulation state just before the first fault.
     pub world: World,
     choice_count: usize,
-    non_default_choices: Vec<Chosen>,
+    non_default_choices: Vec<FixedRandomChoice>,
 }
 
-/// Computes up to `max_count` initial states, one for each random outcome, and counts the outcomes that do
-/// not settle.
+/// Simulates the cluster's startup once for each combination of random choices, and returns up to `max_count`
+/// of the resulting states. Also returns how many startups never became stable.
 pub fn starts(scenario: &Scenario, typical_only: bool, max_count: usize) -> (Vec<SweepInitialState>, u64) {
     let (starts, unsettled, _) = initial_states_up_to(scenario, typical_only, max_count);
     (starts, unsettled)
@@ -117,17 +121,18 @@ pub(super) fn initial_states_up_to(
     let mut next = Some(Exhaustive::with_prefix(typical_only, &[]));
     while let Some(choices) = next.take_if(|_| starts.len() < max_count) {
         let mut run = SweepRun::new(&scenario, World::new(&scenario), choices);
-        let result = simulate_start(&mut run);
+        let result = simulate_cluster_startup(&mut run);
         next = run.choices.next();
         if result.is_err() {
             unsettled += 1;
             continue;
         }
         let chosen = run.choices.deviations().iter();
-        let chosen = chosen.map(|(number, decision)| Chosen { number: *number, decision: *decision });
+        let chosen =
+            chosen.map(|(number, decision)| FixedRandomChoice { number: *number, decision: *decision });
         starts.push(SweepInitialState {
             non_default_choices: chosen.collect(),
-            choice_count: run.choices.calls(),
+            choice_count: run.choices.choice_count(),
             world: run.world,
         });
     }
@@ -135,11 +140,11 @@ pub(super) fn initial_states_up_to(
 }
 
 /// Simulates the start of an estate until it has settled and the first fault may be injected.
-fn simulate_start(run: &mut SweepRun<'_>) -> Result<(), EarlyEnd> {
+fn simulate_cluster_startup(run: &mut SweepRun<'_>) -> Result<(), EarlyEnd> {
     let before_first = SimTime(FIRST_FAULT_TIME.0 - 1);
     run.run_until_settled()?;
     while run.world.queue.next_due().is_some_and(|due| due <= before_first) {
-        run.next_moment()?;
+        run.run_next_due_events()?;
         run.run_until_settled()?;
     }
     run.world.now = run.world.now.max(before_first);
@@ -149,15 +154,15 @@ fn simulate_start(run: &mut SweepRun<'_>) -> Result<(), EarlyEnd> {
 /// A fault sequence from an initial state.
 #[derive(Debug, Clone)]
 pub struct Path {
-    /// The index of the initial state.
+    /// The index of the simulation state that the fault sequence starts from, in the list of initial states.
     pub start: u16,
     /// The faults in order, each with its random choices.
-    pub links: Vec<Link>,
+    pub links: Vec<FaultSequenceStep>,
 }
 
 impl Path {
     /// Returns the fault sequence that leads from an initial state to a state of the search tree.
-    pub fn to(points: &[Point], point: u32) -> Path {
+    pub fn to(points: &[SearchNode], point: u32) -> Path {
         let mut links = Vec::new();
         let mut here = &points[point as usize];
         while let Some(before) = here.before {
@@ -185,7 +190,7 @@ impl Path {
             let choices = Exhaustive::with_prefix(typical_only, &link.options);
             let mut run = SweepRun::new(scenario, replayed_path.world.clone(), choices);
             let at = run.inject(link.fault, timing).expect("it was simulated before");
-            continue_to_stage(&mut run, Stage::Struck, link.stage).expect("it was simulated before");
+            continue_to_stage(&mut run, RecoveryStage::Struck, link.stage).expect("it was simulated before");
             replayed_path.strikes.push((at, link.fault));
             calls = replayed_path.record_choices(&run, calls);
             timing = link.stage.fault_timing();
@@ -203,16 +208,20 @@ impl Path {
 }
 
 /// Continues a run from one stage of the recovery to a later one.
-pub(super) fn continue_to_stage(run: &mut SweepRun<'_>, from: Stage, to: Stage) -> Result<(), EarlyEnd> {
+pub(super) fn continue_to_stage(
+    run: &mut SweepRun<'_>,
+    from: RecoveryStage,
+    to: RecoveryStage,
+) -> Result<(), EarlyEnd> {
     match (from, to) {
-        (_, Stage::Struck) => Ok(()),
-        (_, Stage::Rest) => run.run_until_settled(),
-        (Stage::Moments(passed), Stage::Moments(count)) => {
-            (passed..count).try_for_each(|_| run.next_moment())
+        (_, RecoveryStage::Struck) => Ok(()),
+        (_, RecoveryStage::Rest) => run.run_until_settled(),
+        (RecoveryStage::Moments(passed), RecoveryStage::Moments(count)) => {
+            (passed..count).try_for_each(|_| run.run_next_due_events())
         }
-        (_, Stage::Moments(count)) => {
-            run.finish_moment()?;
-            (1..count).try_for_each(|_| run.next_moment())
+        (_, RecoveryStage::Moments(count)) => {
+            run.run_events_due_now()?;
+            (1..count).try_for_each(|_| run.run_next_due_events())
         }
     }
 }
@@ -225,16 +234,17 @@ pub struct ReplayedPath {
     /// The time and script index of each fault.
     pub strikes: Vec<(SimTime, u16)>,
     /// The random choices of the replay that did not take their first option or nominal duration.
-    pub chosen: Vec<Chosen>,
+    pub chosen: Vec<FixedRandomChoice>,
 }
 
 impl ReplayedPath {
     fn record_choices(&mut self, run: &SweepRun<'_>, calls: usize) -> usize {
         let deviations = run.choices.deviations().iter();
         self.chosen.extend(
-            deviations.map(|(number, decision)| Chosen { number: calls + number, decision: *decision }),
+            deviations
+                .map(|(number, decision)| FixedRandomChoice { number: calls + number, decision: *decision }),
         );
-        calls + run.choices.calls()
+        calls + run.choices.choice_count()
     }
 
     /// Returns the replayed faults, with their times, as the script of a scenario.
@@ -261,3 +271,18 @@ pub use self::SweepInitialState as Start;
 #[deprecated(note = "renamed: `ReplayedPath`")]
 #[doc(hidden)]
 pub use self::ReplayedPath as PlayedPath;
+
+/// Former name of [`RecoveryStage`].
+#[deprecated(note = "renamed: `RecoveryStage`")]
+#[doc(hidden)]
+pub use self::RecoveryStage as Stage;
+
+/// Former name of [`FaultSequenceStep`].
+#[deprecated(note = "renamed: `FaultSequenceStep`")]
+#[doc(hidden)]
+pub use self::FaultSequenceStep as Link;
+
+/// Former name of [`SearchNode`].
+#[deprecated(note = "renamed: `SearchNode`")]
+#[doc(hidden)]
+pub use self::SearchNode as Point;

@@ -1,53 +1,65 @@
-//! Checks promises during a run of a sweep: each from its time limit until the cluster has settled.
+//! Checks an estate's recovery guarantees (promises) after a simulated fault: each from its time limit
+//! until the cluster has settled.
 
 use super::sweep_run::SweepRun;
 use crate::judge::promise::{describe_violation, holds};
 use crate::model::estate::Estate;
 use crate::model::time::SimTime;
 
-/// A violation of a promise.
+/// A violation of one of the estate's recovery guarantees (promises).
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Breach {
-    /// The index of the promise in the estate.
+pub struct PromiseViolation {
+    /// The index of the violated recovery guarantee in the estate's list of promises.
     pub promise: usize,
-    /// The time of the violation.
+    /// The time at which the recovery guarantee was violated.
     pub at: SimTime,
-    /// A description of the state that violates the promise.
+    /// A description of the cluster state that violates the recovery guarantee.
     pub instead: String,
 }
 
-/// Checks the promises that cover the faults of one run.
+/// Checks, during one simulated run, the estate's recovery guarantees (promises) that apply after its
+/// faults.
 #[derive(Debug, Clone)]
 pub struct PromiseChecker {
     unbroken_promises: Vec<(usize, Option<SimTime>)>,
-    has_settled: bool,
+    has_cluster_settled: bool,
 }
 
 impl PromiseChecker {
-    /// Starts checking the promises with these indexes, after a fault at the given time.
+    /// Starts checking the estate's recovery guarantees with these indexes. Their time limits count from
+    /// `fault`, the time of the last fault.
     pub fn after(estate: &Estate, promises: impl Iterator<Item = usize>, fault: SimTime) -> Self {
         let limit = |promise: usize| estate.promises[promise].within.map(|within| fault + within);
         PromiseChecker {
             unbroken_promises: promises.map(|promise| (promise, limit(promise))).collect(),
-            has_settled: false,
+            has_cluster_settled: false,
         }
     }
 
-    /// Returns whether a settled cluster needs no further checks, given the time of its next event.
-    pub fn is_over(&self, next: Option<SimTime>) -> bool {
+    /// Returns whether checking can stop in a settled cluster: no recovery guarantee still has a time
+    /// limit at or after `next`, the time of the next scheduled event.
+    pub fn is_checking_finished(&self, next: Option<SimTime>) -> bool {
         self.latest_deadline().is_none_or(|limit| next.is_none_or(|next| next > limit))
     }
 
-    /// Returns the latest time limit of a promise that is not broken yet.
+    /// Former name of [`Self::is_checking_finished`].
+    #[deprecated(note = "renamed: `is_checking_finished`")]
+    #[doc(hidden)]
+    pub fn is_over(&self, next: Option<SimTime>) -> bool {
+        self.is_checking_finished(next)
+    }
+
+    /// Returns the latest deadline among the recovery guarantees that are not violated yet.
     pub(super) fn latest_deadline(&self) -> Option<SimTime> {
         self.unbroken_promises.iter().filter_map(|(_, limit)| *limit).max()
     }
 
-    /// Checks the current state, which lasts until the next event, and returns the new violations.
-    pub fn observe(&mut self, estate: &Estate, run: &SweepRun<'_>, at_rest: bool) -> Vec<Breach> {
+    /// Checks the recovery guarantees that are due against the current simulation state, which lasts
+    /// until the next event. Returns the new violations.
+    pub fn observe(&mut self, estate: &Estate, run: &SweepRun<'_>, at_rest: bool) -> Vec<PromiseViolation> {
         let (world, next) = (&run.world, run.world.queue.next_due());
-        let has_just_settled = at_rest && !self.has_settled;
-        self.has_settled |= at_rest;
+        let has_just_settled = at_rest && !self.has_cluster_settled;
+        self.has_cluster_settled |= at_rest;
         let is_due = |limit: Option<SimTime>| match limit {
             Some(limit) => next.is_none_or(|next| next > limit),
             None => has_just_settled,
@@ -58,7 +70,7 @@ impl PromiseChecker {
             let broken = is_due(*limit) && !holds(estate, world, stated);
             if broken {
                 let at = limit.map_or(world.now, |limit| limit.max(world.now));
-                breaches.push(Breach {
+                breaches.push(PromiseViolation {
                     promise: *promise,
                     at,
                     instead: describe_violation(estate, world, stated),
@@ -69,13 +81,20 @@ impl PromiseChecker {
         breaches
     }
 
-    /// Returns the time left until the limit of each unbroken promise. It is part of the state when runs are
-    /// merged.
-    pub fn remaining(&self, now: SimTime) -> Vec<(usize, Option<u64>)> {
+    /// Returns the index of each recovery guarantee that is not violated yet, with the milliseconds until
+    /// its deadline. Two runs count as duplicates only if they agree in this too.
+    pub fn time_left_per_promise(&self, now: SimTime) -> Vec<(usize, Option<u64>)> {
         self.unbroken_promises
             .iter()
             .map(|(promise, limit)| (*promise, limit.map(|limit| limit.since(now).0)))
             .collect()
+    }
+
+    /// Former name of [`Self::time_left_per_promise`].
+    #[deprecated(note = "renamed: `time_left_per_promise`")]
+    #[doc(hidden)]
+    pub fn remaining(&self, now: SimTime) -> Vec<(usize, Option<u64>)> {
+        self.time_left_per_promise(now)
     }
 }
 
@@ -83,3 +102,8 @@ impl PromiseChecker {
 #[deprecated(note = "renamed: `PromiseChecker`")]
 #[doc(hidden)]
 pub use self::PromiseChecker as Judging;
+
+/// Former name of [`PromiseViolation`].
+#[deprecated(note = "renamed: `PromiseViolation`")]
+#[doc(hidden)]
+pub use self::PromiseViolation as Breach;

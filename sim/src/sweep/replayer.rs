@@ -2,7 +2,7 @@
 //! after each fault. Consecutive nodes share most of their sequence, so only the rest is simulated.
 
 use super::exhaustive::Exhaustive;
-use super::path::{Link, Point, Stage, SweepInitialState, continue_to_stage};
+use super::path::{FaultSequenceStep, RecoveryStage, SearchNode, SweepInitialState, continue_to_stage};
 use super::sweep_run::{FaultTiming, SweepRun};
 use crate::model::scenario::Scenario;
 use crate::world::World;
@@ -12,14 +12,15 @@ pub(super) struct PathReplayer<'a> {
     scenario: &'a Scenario,
     uses_default_choices_only: bool,
     root_node_index: Option<u32>,
-    /// The runs at each step of the last replayed fault sequence. Entries left over from longer ones are
-    /// reused.
+    /// The simulation run after each fault of the last replayed sequence. Entries left over from longer
+    /// sequences are kept to reuse their memory.
     replayed_nodes: Vec<ReplayedSearchNode<'a>>,
 }
 
 struct ReplayedSearchNode<'a> {
-    /// The index of the search tree node, and the step that leads to it; `None` if the entry is stale.
-    node_index_and_step: Option<(u32, Link)>,
+    /// The index of the search tree node that this cached run has reached, and the fault that led to it;
+    /// `None` if the entry is stale.
+    node_index_and_step: Option<(u32, FaultSequenceStep)>,
     run: SweepRun<'a>,
 }
 
@@ -38,7 +39,7 @@ impl<'a> PathReplayer<'a> {
     /// next fault there.
     pub(super) fn replay_to<'t>(
         &'t mut self,
-        points: &[Point],
+        points: &[SearchNode],
         starts: &'t [SweepInitialState],
         point: u32,
     ) -> (&'t World, FaultTiming) {
@@ -67,9 +68,9 @@ impl<'a> PathReplayer<'a> {
         at.is_some_and(|(replayed, _)| *replayed == point)
     }
 
-    /// Simulates one step of a fault sequence, from the parent state or from an earlier stage of the same
-    /// step.
-    fn replay_path_step(&mut self, depth: usize, base: &World, point: u32, link: &Link) {
+    /// Simulates one fault of a sequence and its recovery. If the cached run holds an earlier part of the
+    /// same recovery, it is continued instead of restarted.
+    fn replay_path_step(&mut self, depth: usize, base: &World, point: u32, link: &FaultSequenceStep) {
         if self.replayed_nodes.len() == depth {
             let run = SweepRun::new(self.scenario, base.clone(), Exhaustive::default());
             self.replayed_nodes.push(ReplayedSearchNode { node_index_and_step: None, run });
@@ -95,7 +96,8 @@ impl<'a> PathReplayer<'a> {
                     world,
                     Exhaustive::with_prefix(self.uses_default_choices_only, &link.options),
                 );
-                run.inject(link.fault, timing).and_then(|_| continue_to_stage(run, Stage::Struck, link.stage))
+                run.inject(link.fault, timing)
+                    .and_then(|_| continue_to_stage(run, RecoveryStage::Struck, link.stage))
             }
         };
         result.expect("it was simulated before");
@@ -104,7 +106,7 @@ impl<'a> PathReplayer<'a> {
 }
 
 /// Returns the root of the search tree above `point`, and the nodes from there down to `point`.
-fn path_from_root(points: &[Point], point: u32) -> (u32, Vec<u32>) {
+fn path_from_root(points: &[SearchNode], point: u32) -> (u32, Vec<u32>) {
     let (mut here, mut path) = (point, Vec::new());
     while let Some(before) = points[here as usize].before {
         path.push(here);

@@ -3,7 +3,7 @@
 use super::exhaustive::Exhaustive;
 use super::timing::Timeline;
 use crate::decisions::quiescence::{self, Quiescence};
-use crate::engine::step::{simulate_line_at, step_into};
+use crate::engine::step::{simulate_script_step_at, step_into};
 use crate::history::record::{RecordKind, StepOutput, TraceDetailLevel};
 use crate::model::assumptions::AssumptionSet;
 use crate::model::scenario::Scenario;
@@ -17,20 +17,20 @@ use crate::world::event::Event;
 pub enum FaultTiming {
     /// The fault is injected at the same time as the previous one.
     AtOnce,
-    /// The fault is injected at the time of the next event: after its health checks, and before all other
-    /// events.
+    /// The fault is injected when the next scheduled event is due: after the health checks of that moment,
+    /// and before its other events.
     Next,
     /// The fault is injected one millisecond after the cluster has settled.
     AtRest,
 }
 
-/// The gap between the cluster settling and the next fault.
+/// The simulated time between the end of one recovery and the injection of the next fault.
 const DELAY_AFTER_SETTLING: Millis = Millis(1);
 
 /// The fixed cost of an engine step in work units, besides the part that grows with the cluster.
 const WORK_UNITS_PER_STEP: u64 = 100;
 
-/// The reason why a run of a sweep ended early.
+/// The reason why the simulation of a fault and its recovery ended early.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum EarlyEnd {
     /// The fault was refused, because it cannot happen in this state.
@@ -54,18 +54,19 @@ pub struct SweepRun<'a> {
     pub choices: Exhaustive,
     /// The assumptions that have affected the run.
     pub knobs: AssumptionSet,
-    /// Whether the run depended on history: earlier failovers or losses, or the phase of a health check.
-    pub(super) depends_on_history: bool,
+    /// Whether the run's result depended on earlier failovers or membership losses, or on when the next
+    /// health check was due. Such a result can't be cached.
+    pub(super) depends_on_past_events: bool,
     step_output: StepOutput,
     step_count: usize,
-    /// The cost of the run so far, in the work units of `limits.rs`.
+    /// The computing effort of the run so far, in work units (about one per resource or event looked at).
     pub(super) work_units_used: u64,
     /// The event times of the run so far; `None` unless they are recorded.
     pub(super) timeline: Option<Timeline>,
 }
 
 impl<'a> SweepRun<'a> {
-    /// Starts a run of a sweep from a simulation state.
+    /// Creates a run that simulates a fault and its recovery, starting from the state `world`.
     pub fn new(scenario: &'a Scenario, world: World, choices: Exhaustive) -> Self {
         let output = StepOutput::with_detail(TraceDetailLevel::Nothing);
         SweepRun {
@@ -73,7 +74,7 @@ impl<'a> SweepRun<'a> {
             world,
             choices,
             knobs: AssumptionSet::default(),
-            depends_on_history: false,
+            depends_on_past_events: false,
             step_output: output,
             step_count: 0,
             work_units_used: 0,
@@ -85,26 +86,28 @@ impl<'a> SweepRun<'a> {
     pub fn begin_again(&mut self, world: &World, choices: Exhaustive) {
         self.world.clone_from(world);
         (self.choices, self.knobs, self.step_count) = (choices, AssumptionSet::default(), 0);
-        self.depends_on_history = false;
+        self.depends_on_past_events = false;
         self.timeline = None;
         self.work_units_used = 2 * WORK_UNITS_PER_STEP + world.resources.len() as u64;
     }
 
-    /// Injects the fault with this script index, and returns the time at which it happened.
+    /// Injects the fault with this index in the scenario's script, and returns the simulated time at which it
+    /// happened.
     pub fn inject(&mut self, fault: u16, timing: FaultTiming) -> Result<SimTime, EarlyEnd> {
         let at = match timing {
             FaultTiming::AtOnce => self.world.now,
             FaultTiming::Next => self.world.queue.next_due().unwrap_or(self.world.now + DELAY_AFTER_SETTLING),
             FaultTiming::AtRest => self.world.now + DELAY_AFTER_SETTLING,
         };
-        self.depends_on_history |= self.world.queue.has(|event| matches!(event, Event::HealthCheckDue(_)));
+        self.depends_on_past_events |=
+            self.world.queue.has(|event| matches!(event, Event::HealthCheckDue(_)));
         while self.is_health_check_due_by(at) {
             self.step()?;
         }
         let mut output = StepOutput::with_detail(TraceDetailLevel::Facts);
-        simulate_line_at(self.scenario, &mut self.world, (fault, at), &mut self.choices, &mut output);
+        simulate_script_step_at(self.scenario, &mut self.world, (fault, at), &mut self.choices, &mut output);
         self.knobs.extend(output.assumptions);
-        self.depends_on_history |= output.found_past_failures;
+        self.depends_on_past_events |= output.found_past_failures;
         let refused = output.records.iter().any(|record| matches!(record.what, RecordKind::Refused { .. }));
         if refused { Err(EarlyEnd::Refused) } else { Ok(at) }
     }
@@ -124,30 +127,52 @@ impl<'a> SweepRun<'a> {
     }
 
     /// Simulates the remaining events of the current time.
-    pub fn finish_moment(&mut self) -> Result<(), EarlyEnd> {
+    pub fn run_events_due_now(&mut self) -> Result<(), EarlyEnd> {
         while self.world.queue.next_due() == Some(self.world.now) {
             self.step()?;
         }
-        self.depends_on_history |= self.world.queue.has(|event| matches!(event, Event::HealthCheckDue(_)));
+        self.depends_on_past_events |=
+            self.world.queue.has(|event| matches!(event, Event::HealthCheckDue(_)));
         Ok(())
     }
 
+    /// Former name of [`Self::run_events_due_now`].
+    #[deprecated(note = "renamed: `run_events_due_now`")]
+    #[doc(hidden)]
+    pub fn finish_moment(&mut self) -> Result<(), EarlyEnd> {
+        self.run_events_due_now()
+    }
+
     /// Simulates all events of the next time that has any.
-    pub fn next_moment(&mut self) -> Result<(), EarlyEnd> {
+    pub fn run_next_due_events(&mut self) -> Result<(), EarlyEnd> {
         self.step()?;
-        self.finish_moment()
+        self.run_events_due_now()
+    }
+
+    /// Former name of [`Self::run_next_due_events`].
+    #[deprecated(note = "renamed: `run_next_due_events`")]
+    #[doc(hidden)]
+    pub fn next_moment(&mut self) -> Result<(), EarlyEnd> {
+        self.run_next_due_events()
     }
 
     /// Returns whether the cluster has settled.
+    pub fn has_cluster_settled(&self) -> bool {
+        quiescence::remaining_activity(&self.world) <= Quiescence::Waiting
+    }
+
+    /// Former name of [`Self::has_cluster_settled`].
+    #[deprecated(note = "renamed: `has_cluster_settled`")]
+    #[doc(hidden)]
     pub fn is_at_rest(&self) -> bool {
-        quiescence::of(&self.world) <= Quiescence::Waiting
+        self.has_cluster_settled()
     }
 
     /// Simulates until the cluster has settled.
     pub fn run_until_settled(&mut self) -> Result<(), EarlyEnd> {
-        self.finish_moment()?;
-        while !self.is_at_rest() {
-            self.next_moment()?;
+        self.run_events_due_now()?;
+        while !self.has_cluster_settled() {
+            self.run_next_due_events()?;
         }
         Ok(())
     }
@@ -169,7 +194,7 @@ impl<'a> SweepRun<'a> {
         let due = self.timeline.as_ref().and_then(|_| self.world.queue.peek());
         if step_into(self.scenario, &mut self.world, &mut self.choices, &mut self.step_output) {
             self.knobs.extend(self.step_output.assumptions);
-            self.depends_on_history |= self.step_output.found_past_failures;
+            self.depends_on_past_events |= self.step_output.found_past_failures;
         }
         if let (Some(timeline), Some((_, event))) = (&mut self.timeline, due) {
             timeline.record(&self.scenario.estate, &self.world, event);

@@ -29,14 +29,14 @@ struct TimelineEntry {
 #[derive(Debug, Clone, Default)]
 pub(super) struct Timeline {
     entries: Vec<TimelineEntry>,
-    /// The times of the timers that a run doesn't wait for, such as a retry. They fire only while something
-    /// else keeps the run going.
+    /// The due times of long timers, such as a resource retry, that a run doesn't wait for. They fire only if
+    /// other events keep the simulation going until then.
     background_timer_times: Vec<SimTime>,
     /// The time at which the cluster first settled.
     settled_at: SimTime,
-    /// The latest time limit of a promise, and the time at which the run ended; `None` if no promise has a
-    /// limit.
-    deadline_and_end_time: Option<(SimTime, SimTime)>,
+    /// The latest deadline of a recovery guarantee, and the time at which the run ended; `None` if no
+    /// guarantee has a time limit.
+    promise_deadline_and_run_end: Option<(SimTime, SimTime)>,
 }
 
 impl Timeline {
@@ -56,7 +56,7 @@ impl Timeline {
         self.background_timer_times
             .extend(world.queue.find(is_background_timer).into_iter().map(|(due, _)| due));
         self.settled_at = settled;
-        self.deadline_and_end_time = last_limit.map(|limit| (limit, world.now));
+        self.promise_deadline_and_run_end = last_limit.map(|limit| (limit, world.now));
     }
 }
 
@@ -78,20 +78,22 @@ pub(super) fn role_of_event(estate: &Estate, event: Event) -> Option<GroupId> {
 
 /// Compares the event times of runs that share the same cluster-wide random choices.
 #[derive(Default)]
-pub(super) struct RunTimingComparison {
-    /// The timed events of the first of the compared runs, for each set of roles that affect each other.
+pub(super) struct EventTimeComparison {
+    /// The events of the first run, with which later runs are compared, for each set of roles that affect
+    /// each other.
     first_run_events: Option<BTreeMap<GroupId, Vec<TimelineEntry>>>,
-    /// The roles whose events, or those of roles that affect them, differ between the first compared run and
-    /// a later one.
+    /// The roles whose event times differ between the compared runs, together with the roles that they affect
+    /// or are affected by.
     roles_with_varying_times: BTreeSet<GroupId>,
-    /// The lowest priority of a role that started or stopped a resource.
+    /// The lowest priority among the roles that started or stopped a resource in the compared runs, not
+    /// counting the core group.
     lowest_role_priority: Option<Priority>,
     background_timer_times: BTreeSet<SimTime>,
     latest_settling_time: SimTime,
-    deadline_and_end_time: Option<(SimTime, SimTime)>,
+    promise_deadline_and_run_end: Option<(SimTime, SimTime)>,
 }
 
-impl RunTimingComparison {
+impl EventTimeComparison {
     pub(super) fn add_run(&mut self, estate: &Estate, sets: &IndependentRolesEnumerator<'_>, run: Timeline) {
         let mut by_set: BTreeMap<GroupId, Vec<TimelineEntry>> = BTreeMap::new();
         for entry in run.entries {
@@ -100,7 +102,7 @@ impl RunTimingComparison {
                 self.lowest_role_priority =
                     Some(self.lowest_role_priority.map_or(role.priority, |lowest| lowest.min(role.priority)));
             }
-            if let Some(set) = sets.first_coupled_role(entry.role) {
+            if let Some(set) = sets.coupled_set_representative(entry.role) {
                 by_set.entry(set).or_default().push(entry);
             }
         }
@@ -116,11 +118,12 @@ impl RunTimingComparison {
         }
         self.background_timer_times.extend(run.background_timer_times);
         self.latest_settling_time = self.latest_settling_time.max(run.settled_at);
-        self.deadline_and_end_time = self.deadline_and_end_time.max(run.deadline_and_end_time);
+        self.promise_deadline_and_run_end =
+            self.promise_deadline_and_run_end.max(run.promise_deadline_and_run_end);
     }
 
-    /// Returns the roles whose times vary although another role waits for them. Only those of the highest
-    /// priority are returned, because they may be the reason why the others vary.
+    /// Returns the roles whose recovery time differs between runs while something else waits for them. Only
+    /// those of the highest priority are returned, because they may be the reason why the others vary.
     pub(super) fn awaited_roles_with_varying_times(&self, estate: &Estate, is_drained: bool) -> Vec<GroupId> {
         let priority = |role: &GroupId| estate.groups[*role].priority;
         let Some(highest) = self.roles_with_varying_times.iter().map(priority).max() else {
@@ -136,10 +139,12 @@ impl RunTimingComparison {
             .collect()
     }
 
-    /// Returns whether a timer may or may not fire, depending on how long the slowest role takes.
+    /// Returns whether a long timer, such as a resource retry, fires in some runs and not in others,
+    /// depending on how long the slowest role takes to recover.
     fn is_timer_firing_uncertain(&self) -> bool {
-        let is_judged =
-            |due: SimTime| self.deadline_and_end_time.is_some_and(|(limit, end)| limit < due && due <= end);
+        let is_judged = |due: SimTime| {
+            self.promise_deadline_and_run_end.is_some_and(|(limit, end)| limit < due && due <= end)
+        };
         self.background_timer_times.iter().any(|due| *due <= self.latest_settling_time || is_judged(*due))
     }
 }

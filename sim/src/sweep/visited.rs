@@ -16,8 +16,8 @@ pub struct Visited {
 }
 
 impl Visited {
-    /// Adds a simulation state with a tag, a number that says how it was reached. Returns whether the pair is
-    /// new.
+    /// Marks a simulation state as visited under `tag`, a number with which the caller keeps visits of the
+    /// same state apart. Returns whether this combination of state and tag is new.
     pub fn insert(&mut self, state: &Encoded, tag: u32) -> bool {
         let number = self.intern(state);
         self.tagged_states.intern(number, tag).1
@@ -36,8 +36,8 @@ impl Visited {
         numbers[0]
     }
 
-    /// Returns whether a simulation state was visited with any of the given tags, which say how a state was
-    /// reached.
+    /// Returns whether a simulation state was marked as visited under any of the given tags; see
+    /// [`Self::insert`].
     pub fn contains(&self, state: &Encoded, tag: &[u32]) -> bool {
         let seen = |known| tag.iter().any(|tag| self.tagged_states.find(known, *tag).is_ok());
         self.find_id(state).is_some_and(seen)

@@ -15,7 +15,7 @@ use crate::model::time::SimTime;
 /// The maximum number of faults in a sweep. Each is a step of a script, whose length is limited.
 pub const MAX_FAULTS: usize = 60_000;
 
-/// Error: the estate has this many faults, which is more than a script can hold.
+/// Error: the estate has more possible faults than [`MAX_FAULTS`]. The field is their number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct TooManyFaults(pub usize);
 
@@ -36,13 +36,17 @@ pub fn scenario(estate: &Estate, classes: &[FaultClass]) -> Result<Scenario, Too
 
 /// Builds a scenario whose script lists the permanent faults of an estate, a crash of each Cluster service,
 /// and a temporary version of each fault that can end by itself.
-pub fn with_interruptions(estate: &Estate, classes: &[FaultClass]) -> Result<Scenario, TooManyFaults> {
+pub fn scenario_with_temporary_faults(
+    estate: &Estate,
+    classes: &[FaultClass],
+) -> Result<Scenario, TooManyFaults> {
     scenario_from_faults(estate, permanent_and_temporary_faults(estate, classes))
 }
 
-/// Lists the faults that `callboard sweep` tries in sequences of up to `faults`, and counts those it skips.
+/// Builds a scenario whose script lists the faults that `callboard sweep` tries in sequences of up to
+/// `faults`. Also returns how many redundant faults were left out.
 ///
-/// They are those of [`with_interruptions`]. For single faults, one
+/// They are those of [`scenario_with_temporary_faults`]. For single faults, one
 /// [unused path](UnusedDiskPaths) to each disk represents the others.
 pub fn scenario_for_sweep(
     estate: &Estate,
@@ -102,7 +106,7 @@ fn faults_of_class(estate: &Estate, class: FaultClass) -> Vec<Action> {
         estate
             .resources
             .pairs()
-            .filter(|(_, one)| has_process(&one.kind) || one.lease_timeout.is_some())
+            .filter(|(_, one)| resource_has_process(&one.kind) || one.lease_timeout.is_some())
             .map(|(id, _)| id)
     };
     match class {
@@ -110,7 +114,7 @@ fn faults_of_class(estate: &Estate, class: FaultClass) -> Vec<Action> {
         FaultClass::Resources => estate.resources.ids().map(Action::Fail).collect(),
         FaultClass::Services => processes()
             .map(ServiceTarget::Resource)
-            .chain(secondary_instances(estate))
+            .chain(secondary_replica_instances(estate))
             .map(Action::ServiceKill)
             .collect(),
         FaultClass::Hangs => {
@@ -146,7 +150,7 @@ fn faults_of_class(estate: &Estate, class: FaultClass) -> Vec<Action> {
 
 /// Returns the stand-alone instances of the secondary replicas. A primary's instance is covered by the fault
 /// of its availability group.
-fn secondary_instances(estate: &Estate) -> impl Iterator<Item = ServiceTarget> {
+fn secondary_replica_instances(estate: &Estate) -> impl Iterator<Item = ServiceTarget> {
     let groups = estate.availability_groups.iter();
     let replicas =
         groups.flat_map(|group| group.replicas.iter().filter(|replica| **replica != group.initial_primary));
@@ -160,7 +164,7 @@ fn secondary_instances(estate: &Estate) -> impl Iterator<Item = ServiceTarget> {
 }
 
 /// Returns whether a resource has a process that can crash or hang while the rest of its node keeps running.
-fn has_process(kind: &ResourceKind) -> bool {
+fn resource_has_process(kind: &ResourceKind) -> bool {
     matches!(
         kind,
         ResourceKind::GenericService { .. } | ResourceKind::SqlServer { .. } | ResourceKind::SqlServerAgent
@@ -186,3 +190,8 @@ fn network_cuts(estate: &Estate) -> Vec<Action> {
 #[deprecated(note = "renamed: `MAX_FAULTS`")]
 #[doc(hidden)]
 pub use self::MAX_FAULTS as MOST_FAULTS;
+
+/// Former name of [`scenario_with_temporary_faults`].
+#[deprecated(note = "renamed: `scenario_with_temporary_faults`")]
+#[doc(hidden)]
+pub use self::scenario_with_temporary_faults as with_interruptions;

@@ -13,16 +13,19 @@ use crate::world::World;
 /// The worst effect of one fault on one resource.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct WeakPoint {
-    /// The index of the fault in the sweep's script.
+    /// The index of the injected fault in the list of all faults that the search tries (the scenario's
+    /// script).
     pub fault: u16,
     /// The resource that the fault takes offline or leaves with a wrong configuration.
     pub resource: ResourceId,
-    /// The longest outage; `None` if the resource is still down when the cluster has settled.
+    /// The resource's longest outage after the fault; `None` if it is still down when the cluster has
+    /// settled.
     pub outage: Option<Millis>,
     /// The outage until a timer of the cluster, such as a retry, brings back a resource that was still down
     /// when the cluster settled; `None` if no timer does, or none is needed.
-    pub until_retry: Option<Millis>,
-    /// The number of interchangeable faults that this one represents, itself included.
+    pub outage_until_retry: Option<Millis>,
+    /// The number of faults that this result stands for: the simulated one, and the same fault on
+    /// interchangeable nodes or groups.
     pub alike: usize,
     /// The wrong configuration that the resource ends Online with, if it had the intended one before.
     pub wrong: Option<EffectiveConfig>,
@@ -37,24 +40,31 @@ impl WeakPoint {
     }
 
     /// Combines two results for the same fault and resource, keeping the worse of each value.
-    pub fn or_worse(self, other: WeakPoint) -> WeakPoint {
+    pub fn merge_keeping_worst(self, other: WeakPoint) -> WeakPoint {
         let outage = self.outage.zip(other.outage).map(|(one, other)| one.max(other));
-        let total_outage = |point: &WeakPoint| point.outage.or(point.until_retry);
+        let total_outage = |point: &WeakPoint| point.outage.or(point.outage_until_retry);
         let until_retry = total_outage(&self)
             .zip(total_outage(&other))
             .map(|(one, other)| one.max(other))
             .filter(|_| outage.is_none());
-        WeakPoint { outage, until_retry, wrong: self.wrong.max(other.wrong), ..self }
+        WeakPoint { outage, outage_until_retry: until_retry, wrong: self.wrong.max(other.wrong), ..self }
+    }
+
+    /// Former name of [`Self::merge_keeping_worst`].
+    #[deprecated(note = "renamed: `merge_keeping_worst`")]
+    #[doc(hidden)]
+    pub fn or_worse(self, other: WeakPoint) -> WeakPoint {
+        self.merge_keeping_worst(other)
     }
 }
 
-/// Reduces a list of fault effects to the worst entry for each fault and resource.
+/// Reduces a list of outages and wrong configurations to the worst entry for each pair of fault and resource.
 pub(super) fn keep_worst_weak_points(points: &mut Vec<WeakPoint>) {
     points.sort_by_key(|point| (point.fault, point.resource));
     points.dedup_by(|later, kept| {
         let is_same = (later.fault, later.resource) == (kept.fault, kept.resource);
         if is_same {
-            *kept = kept.or_worse(*later);
+            *kept = kept.merge_keeping_worst(*later);
         }
         is_same
     });
@@ -82,9 +92,9 @@ pub fn resources_to_watch(estate: &Estate) -> Vec<ResourceId> {
 pub struct OutageWatch<'a> {
     resources: &'a [ResourceId],
     outages: Vec<ResourceOutages>,
-    /// The last snapshot of working resources, and each resource's position among the watched ones; `None` if
-    /// so few are watched that all are scanned.
-    snapshot_and_positions: Option<(AvailabilitySnapshot, IdVec<ResourceId, Option<u16>>)>,
+    /// The data for checking only the resources that changed: the last snapshot of the cluster, and each
+    /// resource's index among the watched ones; `None` if so few are watched that all are scanned.
+    change_detection_state: Option<(AvailabilitySnapshot, IdVec<ResourceId, Option<u16>>)>,
 }
 
 /// The number of watched resources up to which scanning all is cheaper than finding the changed ones.
@@ -130,13 +140,13 @@ impl<'a> OutageWatch<'a> {
         OutageWatch {
             resources,
             outages: resources.iter().map(state).collect(),
-            snapshot_and_positions: changes,
+            change_detection_state: changes,
         }
     }
 
     /// Updates the outages with the current state.
     pub fn observe(&mut self, estate: &Estate, world: &World) {
-        let Some((seen, positions)) = &mut self.snapshot_and_positions else {
+        let Some((seen, positions)) = &mut self.change_detection_state else {
             for (resource, state) in self.resources.iter().zip(&mut self.outages) {
                 state.observe(world.now, world.serving(estate, *resource));
             }
@@ -150,7 +160,8 @@ impl<'a> OutageWatch<'a> {
         seen.update(world);
     }
 
-    /// Returns the cost of one observation, in the work units of `limits.rs`.
+    /// Returns the computing effort of one call to [`Self::observe`], in work units (about one per resource
+    /// looked at).
     pub(super) fn observation_cost(&self) -> u64 {
         (2 * self.resources.len().min(MAX_RESOURCES_FOR_FULL_SCAN)
             + self.resources.len() / MAX_RESOURCES_FOR_FULL_SCAN * 8) as u64
@@ -169,16 +180,16 @@ impl<'a> OutageWatch<'a> {
             let wrong =
                 effective.filter(|effective| state.had_intended_configuration && effective.is_wrong());
             let outage = if state.down_since.is_some() { None } else { Some(state.longest_outage) };
-            WeakPoint { fault, resource: *resource, outage, until_retry: None, alike, wrong }
+            WeakPoint { fault, resource: *resource, outage, outage_until_retry: None, alike, wrong }
         });
         let mut points: Vec<WeakPoint> =
             all_points.filter(|point| point.outage != Some(Millis::ZERO) || point.wrong.is_some()).collect();
         if points.iter().any(|point| point.outage.is_none()) && !run.world.queue.is_empty() {
-            let later = self.after_pending_timers(estate, run);
+            let later = self.clone_after_pending_timers(estate, run);
             for point in points.iter_mut().filter(|point| point.outage.is_none()) {
                 let position = later.resources.iter().position(|resource| *resource == point.resource);
                 let state = later.outages[position.expect("a point is about a watched resource")];
-                point.until_retry = state.down_since.is_none().then_some(state.longest_outage);
+                point.outage_until_retry = state.down_since.is_none().then_some(state.longest_outage);
             }
         }
         points
@@ -191,14 +202,14 @@ impl<'a> OutageWatch<'a> {
         self.weak_points(estate, fault, alike, run)
     }
 
-    /// Returns a copy of the outage tracker after all pending timers have fired, with typical random
-    /// outcomes.
-    fn after_pending_timers(&self, estate: &Estate, run: &SweepRun<'_>) -> Self {
+    /// Simulates ahead until all pending timers, such as retries, have fired, with default random choices.
+    /// Returns a copy of this outage tracker as it would be then.
+    fn clone_after_pending_timers(&self, estate: &Estate, run: &SweepRun<'_>) -> Self {
         let (mut watch, mut run) = (self.clone(), run.clone());
         (run.choices, run.timeline) = (Exhaustive::with_prefix(true, &[]), None);
         let last = run.world.queue.find(|_| true).last().map(|(due, _)| *due);
-        while run.world.queue.next_due().is_some_and(|due| Some(due) <= last) || !run.is_at_rest() {
-            if run.next_moment().is_err() {
+        while run.world.queue.next_due().is_some_and(|due| Some(due) <= last) || !run.has_cluster_settled() {
+            if run.run_next_due_events().is_err() {
                 return self.clone();
             }
             watch.observe(estate, &run.world);
@@ -215,14 +226,14 @@ impl<'a> OutageWatch<'a> {
             fault,
             resource: *resource,
             outage: Some(state.longest_outage),
-            until_retry: None,
+            outage_until_retry: None,
             alike,
             wrong: None,
         })
     }
 
-    /// Returns, for each resource, whether it was ever up and how long it has been down. This is part of the
-    /// state that is compared when runs are merged.
+    /// Returns, for each watched resource, whether it was ever up and for how many milliseconds it has been
+    /// down. Two runs count as duplicates only if they agree in this too.
     pub fn ongoing_outages(&self, now: SimTime) -> Vec<(bool, Option<u64>)> {
         self.outages
             .iter()

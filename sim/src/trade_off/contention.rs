@@ -3,7 +3,7 @@
 
 use super::measured_run::MeasuredRun;
 use super::subject::{MeasuredPair, Ssis};
-use crate::model::capacity::{UnitOf, Units};
+use crate::model::capacity::{CpuOrMemoryGetter, Units};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::world::{ResourceState, World};
@@ -58,7 +58,8 @@ pub struct Contention {
 impl Contention {
     /// Sums the load of the online resources at the end of a run.
     pub fn of(estate: &Estate, subject: &MeasuredPair, run: &MeasuredRun) -> Contention {
-        let model = LoadModel { estate, ssis_and_sql: subject, uses_assumed_loads: is_assumed(estate) };
+        let model =
+            LoadModel { estate, ssis_and_sql: subject, uses_assumed_loads: uses_default_loads(estate) };
         let world = &run.last;
         let of_node = |node| Units::NAMED.map(|unit| model.node_load(world, node, unit));
         let wanted = world.view.iter().flat_map(of_node).filter(|wanted| wanted.wanted > 0).collect();
@@ -72,7 +73,7 @@ impl Contention {
 }
 
 /// Whether the estate states no node capacity and no resource load, so that default values are assumed.
-pub fn is_assumed(estate: &Estate) -> bool {
+pub fn uses_default_loads(estate: &Estate) -> bool {
     let nothing = Units::default();
     estate.cluster.nodes.iter().all(|node| node.capacity == nothing)
         && estate.resources.iter().all(|resource| resource.load == nothing)
@@ -85,7 +86,7 @@ struct LoadModel<'a> {
 }
 
 impl LoadModel<'_> {
-    fn resource_load(&self, resource: ResourceId, of: UnitOf) -> u32 {
+    fn resource_load(&self, resource: ResourceId, of: CpuOrMemoryGetter) -> u32 {
         match self.uses_assumed_loads {
             true if resource == self.ssis_and_sql.sql => ASSUMED_SQL_LOAD,
             true if self.ssis_and_sql.ssis == Ssis::Clustered(resource) => ASSUMED_SSIS_LOAD,
@@ -94,7 +95,12 @@ impl LoadModel<'_> {
         }
     }
 
-    fn node_load(&self, world: &World, node: NodeId, (unit, of): (&'static str, UnitOf)) -> NodeLoad {
+    fn node_load(
+        &self,
+        world: &World,
+        node: NodeId,
+        (unit, of): (&'static str, CpuOrMemoryGetter),
+    ) -> NodeLoad {
         let online = |resource: &ResourceId| world.resources[*resource].state == ResourceState::Online;
         let here = world.resources_on(self.estate, node).into_iter().filter(online);
         let who: Vec<ResourceId> = here.filter(|resource| self.resource_load(*resource, of) > 0).collect();
@@ -119,3 +125,8 @@ impl LoadModel<'_> {
 #[deprecated(note = "renamed: `NodeLoad`")]
 #[doc(hidden)]
 pub use self::NodeLoad as Wanted;
+
+/// Former name of [`uses_default_loads`].
+#[deprecated(note = "renamed: `uses_default_loads`")]
+#[doc(hidden)]
+pub use self::uses_default_loads as is_assumed;

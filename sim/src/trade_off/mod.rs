@@ -29,7 +29,7 @@ pub const RUN_LENGTH: Millis = Millis::hours(1);
 /// The measured costs and benefits of one estate's choice to run SSIS inside or outside SQL Server's role.
 #[derive(Debug, Clone)]
 pub struct TradeOffMeasurements {
-    /// The estate, with the clients that were added to test access.
+    /// The measured estate, extended with test clients on every node that try to reach the SSIS packages.
     pub seats: ProbeClients,
     /// The SSIS service and the SQL Server instance that were measured.
     pub subject: MeasuredPair,
@@ -84,7 +84,7 @@ impl TradeOffMeasurements {
     }
 }
 
-/// Builds a scenario with at most one action, at the start.
+/// Builds a scenario whose script has at most one fault or command, which happens at time zero.
 fn single_action_scenario(estate: &Estate, action: Option<Action>) -> Scenario {
     Scenario {
         script: action.into_iter().map(|action| ScriptStep { at: SimTime::START, action }).collect(),

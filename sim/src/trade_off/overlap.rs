@@ -52,15 +52,15 @@ pub fn simulate_failure(
         probe_clients: probes,
         latest_state: None,
         initial_state: None,
-        time_per_up_state: [Millis::ZERO; 4],
-        answers_while_sql_down: None,
+        duration_by_availability: [Millis::ZERO; 4],
+        listing_results_while_sql_down: None,
     };
     let scenario = single_action_scenario(estate, Some(Action::Fail(resource)));
     let run = run::observe(&scenario, &mut Nominal, |world| tracker.observe(world));
     tracker.add_time_until(SimTime::START + RUN_LENGTH);
     let before = World::new(&scenario).owner_of(estate, subject.sql);
     let after = run.last.owner_of(estate, subject.sql);
-    let [_, ssis_alone, sql_alone, neither] = tracker.time_per_up_state;
+    let [_, ssis_alone, sql_alone, neither] = tracker.duration_by_availability;
     FailureImpact {
         both_worked: tracker.initial_state == Some((true, true)),
         ssis_alone,
@@ -68,7 +68,7 @@ pub fn simulate_failure(
         neither,
         both_came_back: tracker.latest_state.is_some_and(|(_, state)| state == (true, true)),
         sql_went_to: (before != after).then_some(after),
-        meanwhile: tracker.answers_while_sql_down,
+        meanwhile: tracker.listing_results_while_sql_down,
         knobs: run.assumptions,
         given_up: run.given_up,
     }
@@ -85,8 +85,8 @@ struct UptimeTracker<'a> {
     initial_state: Option<SsisAndSqlUp>,
     /// The total times in which SSIS and SQL Server both worked, only SSIS did, only SQL Server did, and
     /// neither did.
-    time_per_up_state: [Millis; 4],
-    answers_while_sql_down: Option<[Answer; 2]>,
+    duration_by_availability: [Millis; 4],
+    listing_results_while_sql_down: Option<[Answer; 2]>,
 }
 
 impl UptimeTracker<'_> {
@@ -97,13 +97,19 @@ impl UptimeTracker<'_> {
         self.initial_state.get_or_insert(working);
         self.latest_state = Some((world.now, working));
         if working == (true, false)
-            && self.answers_while_sql_down.is_none()
+            && self.listing_results_while_sql_down.is_none()
             && let Some(node) = ssis.iter().next()
         {
-            self.answers_while_sql_down = Some([StoreName::Msdb, StoreName::FileSystem].map(|store| {
-                let request = Request { action: RequestAction::List, store, package: None };
-                clients::evaluate_client_request(self.estate, world, self.probe_clients.local[node], request)
-            }));
+            self.listing_results_while_sql_down =
+                Some([StoreName::Msdb, StoreName::FileSystem].map(|store| {
+                    let request = Request { action: RequestAction::List, store, package: None };
+                    clients::evaluate_client_request(
+                        self.estate,
+                        world,
+                        self.probe_clients.local[node],
+                        request,
+                    )
+                }));
         }
     }
 
@@ -115,7 +121,7 @@ impl UptimeTracker<'_> {
             (false, true) => 2,
             (false, false) => 3,
         };
-        self.time_per_up_state[total] = self.time_per_up_state[total] + now.since(since);
+        self.duration_by_availability[total] = self.duration_by_availability[total] + now.since(since);
         self.latest_state = Some((now, working));
     }
 }

@@ -67,8 +67,8 @@ impl ProbeClients {
     }
 }
 
-/// The inputs that determine a client's answer about msdb: its computer, the target of its server name, and
-/// its DCOM access on each node.
+/// Everything that decides whether a client can reach the packages in msdb: its computer, what its server
+/// name resolves to, and its DCOM access on each node.
 type MsdbAccessInputs = (Option<NodeId>, Option<(u8, usize)>, Vec<u8>);
 
 fn group_by_msdb_access(estate: &Estate, clients: Vec<ClientId>) -> Vec<Vec<ClientId>> {

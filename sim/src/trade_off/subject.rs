@@ -132,7 +132,8 @@ fn stand_alone_ssis_services(estate: &Estate) -> Vec<ServiceId> {
     estate.services.ids().filter(|service| estate.is_ssis(*service) && !clustered[*service]).collect()
 }
 
-/// The clustered instance that SSIS is meant to use, or that its initial configuration names.
+/// Returns the SQL Server failover cluster instance that SSIS is meant to use, or that its initial
+/// configuration names.
 fn sql_instance_used_by_ssis(estate: &Estate, ssis: &Ssis) -> Option<ResourceId> {
     let clustered = |target: SqlTarget| match target {
         SqlTarget::Clustered { resource, .. } => Some(resource),

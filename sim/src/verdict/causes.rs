@@ -83,7 +83,7 @@ pub(super) fn find_offline_cause(run: &CompletedRun<'_>, impact: &RoleImpact) ->
     let state = || {
         let subjects = [Subject::Resource(impact.resources[0]), Subject::Group(role)];
         OfflineCause::DerivedFromFinalState(
-            subjects.into_iter().flat_map(|subject| why::of(estate, world, subject)).next(),
+            subjects.into_iter().flat_map(|subject| why::reasons_for_state(estate, world, subject)).next(),
         )
     };
     no_eligible_node_cause(run, role)

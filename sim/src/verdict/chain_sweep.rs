@@ -11,9 +11,10 @@ use crate::model::time::{Millis, SimTime};
 use crate::model::verb::Action;
 use crate::sweep::Settings;
 
-/// The work budget of the search for broken call chains, in runs times resources.
-const WORK_BUDGET: usize = 500_000;
-/// The most random outcomes that are tried for one fault.
+/// The limit on simulation runs times cluster resources, in the search for faults that break a chain of
+/// service calls.
+const MAX_RUNS_TIMES_RESOURCES: usize = 500_000;
+/// The maximum number of combinations of random choices that are simulated for one fault.
 const MAX_OUTCOMES_PER_FAULT: usize = 16;
 /// The simulated time that the cluster gets to become stable after a fault.
 const SETTLE_TIMEOUT: Millis = Millis::hours(24);
@@ -23,10 +24,10 @@ const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 pub struct CallChainSweep {
     /// The distinct ways in which a call chain stops working; those that a single fault causes come first.
     pub broken_chains: Vec<CallChainBreak>,
-    /// Whether the lists of faults may be incomplete, because the budget ran out or the search was stopped.
+    /// Whether some faults were not simulated, because the work limit was reached or the search was stopped.
     pub has_untried_faults: bool,
-    /// Whether some call chain has too many placements of its roles to try all, so that only the breaks that
-    /// a fault led to are listed.
+    /// Whether some chain of service calls has too many assignments of its roles to nodes to try them all.
+    /// Then only the failures that a simulated fault led to are listed.
     pub has_untried_placements: bool,
 }
 
@@ -41,8 +42,8 @@ pub struct CallChainBreak {
 }
 
 impl CallChainSweep {
-    /// Tries every placement of the roles of each call chain. If one of them breaks the chain, it tries each
-    /// fault of `fault_list` to find those that lead there.
+    /// Checks each chain of service calls with every assignment of its roles to nodes. If an assignment
+    /// breaks the chain, simulates each fault of `fault_list` to find those that lead to it.
     pub fn run(fault_list: &Scenario, settings: &Settings, stop: &AtomicBool) -> CallChainSweep {
         let estate = &fault_list.estate;
         let (changes, is_complete) = regressions_on_other_owners(estate);
@@ -63,7 +64,7 @@ impl CallChainSweep {
         let turns = vec![ScriptStepBatch { start: BatchStartTime::At(SimTime::START), lines: vec![0] }];
         let mut chain = WhatIfSequence { scenario, turns, ends: StopCondition::AtRest };
         let max_outcomes = if settings.textbook { 1 } else { MAX_OUTCOMES_PER_FAULT };
-        let mut runs_left = WORK_BUDGET / estate.resources.len().max(1);
+        let mut runs_left = MAX_RUNS_TIMES_RESOURCES / estate.resources.len().max(1);
         for fault in faults_affecting_call_chains(fault_list) {
             if runs_left == 0 || stop.load(Ordering::Relaxed) {
                 sweep.has_untried_faults = true;
@@ -78,9 +79,9 @@ impl CallChainSweep {
                 }
             });
         }
-        sweep
-            .broken_chains
-            .sort_by_key(|one| (one.causing_faults.is_empty(), !one.regression.outcome.verdict.is_broken()));
+        sweep.broken_chains.sort_by_key(|one| {
+            (one.causing_faults.is_empty(), !one.regression.outcome_after_failover.verdict.is_broken())
+        });
         sweep
     }
 

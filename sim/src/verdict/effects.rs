@@ -25,7 +25,7 @@ use crate::run::Outage;
 use crate::world::World;
 use crate::world::event::Event;
 
-/// A finished run with its script.
+/// A finished simulation run, with the scenario that it simulated.
 pub(super) struct CompletedRun<'a> {
     /// The scenario, with the actual time of each step in its script.
     pub(super) scenario: &'a Scenario,
@@ -63,7 +63,8 @@ impl CompletedRun<'_> {
     }
 
     pub(super) fn is_unfinished(&self) -> bool {
-        self.simulation_result.run.given_up || quiescence::of(self.final_world()) == Quiescence::UnderWay
+        self.simulation_result.run.given_up
+            || quiescence::remaining_activity(self.final_world()) == Quiescence::UnderWay
     }
 }
 
@@ -95,8 +96,9 @@ pub struct RunEffects {
     pub availability_group_effects: AvailabilityGroupEffects,
     /// The reasons why the simulation cannot tell whether some parts of the cluster work after the run.
     pub missing_evidence: Vec<MissingEvidence>,
-    /// The wrong configurations, overloads, broken promises and risks that the run leaves behind.
-    pub aftermath: RunConsequences,
+    /// The problems that remain after the run: wrong SSIS configurations, overloaded nodes, broken
+    /// availability requirements, and risks from one more failure.
+    pub lasting_consequences: RunConsequences,
     /// The chains of service calls that worked before the run and are broken or unknown at its end, the
     /// broken ones first.
     pub regressed_call_chains: Vec<ChainRegression>,
@@ -127,7 +129,8 @@ pub enum ClusterStop {
 pub enum MissingEvidence {
     /// The cluster is still changing when the simulation stops.
     RunUnfinished,
-    /// The random choices have more outcomes than were tried.
+    /// The simulation's random choices have more possible outcomes than were tried, so an untried one may end
+    /// worse.
     TooManyRandomOutcomes,
     /// The estate does not say in which site the witness share is, and the run ends worse if it is in the
     /// lost site.
@@ -162,7 +165,7 @@ pub enum MissingEvidence {
 pub(super) enum HarmedObject {
     Cluster,
     Role(GroupId),
-    /// The committed data of the availability group in a role.
+    /// The run may lose committed transactions of the availability group in this role.
     CommittedData(GroupId),
     Client(ClientId),
     /// A failed command that concerns no single role.
@@ -170,15 +173,16 @@ pub(super) enum HarmedObject {
 }
 
 impl RunEffects {
-    /// Derives the effects of a run. `states` are the states before the steps. `suspects` are the roles that
-    /// may not work on another node, whatever the simulation shows.
+    /// Derives the effects of a simulation run on roles and clients. `states` are the cluster's states before
+    /// each script step. `suspects` are the roles that may not work on another node, whatever the simulation
+    /// shows.
     pub(super) fn from_run(
         run: &CompletedRun<'_>,
         aftermath: RunConsequences,
         states: &[World],
         suspects: &[GroupId],
     ) -> RunEffects {
-        let mut roles = impact::roles(run.estate(), &run.simulation_result.run);
+        let mut roles = impact::downtime_per_role(run.estate(), &run.simulation_result.run);
         roles.retain(|impact| impact.offline.is_none() || !are_services_offline_throughout(run, impact));
         let lost = |impact: &RoleImpact| OfflineRole {
             impact: impact.clone(),
@@ -210,9 +214,11 @@ impl RunEffects {
             availability_group_effects: AvailabilityGroupEffects::from_run(run),
             missing_evidence: Vec::new(),
             interrupted_roles: roles,
-            aftermath,
+            lasting_consequences: aftermath,
         };
-        effects.regressed_call_chains.sort_by_key(|change| !change.outcome.verdict.is_broken());
+        effects
+            .regressed_call_chains
+            .sort_by_key(|change| !change.outcome_after_failover.verdict.is_broken());
         effects.new_client_refusals = effects.find_new_client_refusals(run);
         effects.missing_evidence = effects.find_missing_evidence(run, suspects);
         effects
@@ -230,12 +236,12 @@ impl RunEffects {
 
     /// Returns the chains of service calls that worked before the run and are certain to fail at its end.
     pub fn broken_call_chains(&self) -> impl Iterator<Item = &ChainRegression> {
-        self.regressed_call_chains.iter().filter(|change| change.outcome.verdict.is_broken())
+        self.regressed_call_chains.iter().filter(|change| change.outcome_after_failover.verdict.is_broken())
     }
 
     /// Returns whether an SSIS service comes online with a wrong configuration at any time.
     pub fn has_wrong_configuration(&self) -> bool {
-        !self.aftermath.wrong_starts.is_empty()
+        !self.lasting_consequences.wrong_starts.is_empty()
     }
 
     /// Returns whether a failover has happened that can have lost committed data.
@@ -259,9 +265,9 @@ impl RunEffects {
             self.regressed_call_chains.iter().filter(|change| change.moved_roles.contains(&role)).cloned(),
         );
         own.failed_starts.extend(self.failed_starts.iter().filter(|one| is_own(one.resource)));
-        own.aftermath
+        own.lasting_consequences
             .wrong_starts
-            .extend(self.aftermath.wrong_starts.iter().filter(|(one, _)| is_own(**one)));
+            .extend(self.lasting_consequences.wrong_starts.iter().filter(|(one, _)| is_own(**one)));
         own.missing_evidence.extend(self.missing_evidence.iter().filter(|one| match **one {
             MissingEvidence::RoleResourcesNotImported(of)
             | MissingEvidence::RoleMayFailOnNode(of, _)
@@ -287,7 +293,7 @@ impl RunEffects {
         harms.extend(
             (self.cluster_stop == Some(ClusterStop::StillDownAtEnd)).then_some(HarmedObject::Cluster),
         );
-        harms.extend(self.aftermath.wrong_starts.keys().copied().map(of_resource));
+        harms.extend(self.lasting_consequences.wrong_starts.keys().copied().map(of_resource));
         harms.extend(self.failed_commands.iter().map(|order| object_harmed_by(estate, order)));
         let losses = self.availability_group_effects.failovers_with_data_loss();
         harms.extend(
@@ -302,7 +308,7 @@ impl RunEffects {
 
     /// Returns the nodes on which a role starts, other than the one that owned it before.
     pub fn new_owners(&self, before: &World, role: GroupId) -> NodeSet {
-        let owners = self.aftermath.owners.get(&role).copied().unwrap_or(NodeSet::EMPTY);
+        let owners = self.lasting_consequences.owners.get(&role).copied().unwrap_or(NodeSet::EMPTY);
         owners.difference(NodeSet::of(before.groups[role].owner))
     }
 
@@ -326,7 +332,7 @@ impl RunEffects {
 
     fn find_missing_evidence(&self, run: &CompletedRun<'_>, suspects: &[GroupId]) -> Vec<MissingEvidence> {
         let estate = run.estate();
-        let starts = self.aftermath.unknown_starts.iter();
+        let starts = self.lasting_consequences.unknown_starts.iter();
         let mut all: Vec<_> =
             starts.map(|(service, gap)| MissingEvidence::UnknownSsisConfiguration(*service, *gap)).collect();
         for answer in self.client_request_answers.iter().filter(|answer| !answer.verdict.is_refusal()) {
@@ -335,7 +341,7 @@ impl RunEffects {
                 all.extend(estate.intended.iter().filter_map(|one| {
                     Some(MissingEvidence::UnknownSsisConfiguration(
                         one.resource,
-                        ssis::missing_information(estate, run.final_world(), one.resource)?,
+                        ssis::missing_config_information(estate, run.final_world(), one.resource)?,
                     ))
                 }));
             } else if answer.dcom_not_stated {
@@ -366,8 +372,10 @@ impl RunEffects {
             }
             _ => None,
         }));
-        let uncertain =
-            self.regressed_call_chains.iter().filter(|change| !change.outcome.verdict.is_broken());
+        let uncertain = self
+            .regressed_call_chains
+            .iter()
+            .filter(|change| !change.outcome_after_failover.verdict.is_broken());
         all.extend(uncertain.map(|change| MissingEvidence::UnknownCallChainResult(change.moved_roles[0])));
         all.extend(
             self.availability_group_effects
@@ -475,7 +483,7 @@ fn has_new_address(run: &CompletedRun<'_>, name: ResourceId) -> bool {
         estate.resources[name].depends_on.providers().filter(|one| world.serving(estate, *one)).collect()
     };
     matches!(estate.resources[name].kind, ResourceKind::NetworkName { .. })
-        && impact::is_used(estate, name)
+        && impact::is_needed_by_clients(estate, name)
         && run.final_world().serving(estate, name)
         && !addresses(run.initial_world()).is_empty()
         && addresses(run.initial_world()).is_disjoint(&addresses(run.final_world()))

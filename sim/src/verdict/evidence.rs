@@ -1,4 +1,5 @@
-//! Finds the unknown settings that the result of a sweep depends on.
+//! Finds the settings that were not imported from the real cluster and that could change the result of a
+//! sweep (a simulation of every fault).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -9,7 +10,7 @@ use super::variants::combinations::{combine_failover_restrictions, list_vote_com
 use super::variants::{
     UnknownSettingVariant, has_alternative_values, is_setting_unknown, list_setting_variants,
 };
-use crate::impact::is_used;
+use crate::impact::is_needed_by_clients;
 use crate::judge::promise::depends_on_unknown_config;
 use crate::model::estate::Estate;
 use crate::model::expectation::Subject;
@@ -22,25 +23,27 @@ use crate::run::run;
 use crate::sweep::{Exploration, Settings, explore};
 use crate::world::choices::Nominal;
 
-/// The work budget for repeating a sweep with other values of unknown settings, in runs times resources.
-const WORK_BUDGET: u64 = 4_000_000;
-/// The most nodes whose unknown settings are varied one by one.
+/// The limit on simulation runs times cluster resources, for repeating the search over all faults with other
+/// values of unknown settings.
+const MAX_RUNS_TIMES_RESOURCES: u64 = 4_000_000;
+/// The maximum number of nodes for which other values of unknown settings are tried one node at a time.
 const MAX_NODES_VARIED: usize = 4;
 
-/// The uncertainty in a sweep's result that comes from unknown settings.
+/// The parts of the result of a sweep (a simulation of every fault) that are uncertain, because some settings
+/// were not imported.
 #[derive(Debug, Clone, Default)]
 pub struct SweepUncertainty {
     /// The unknown settings, the strongest influence first. A setting is decisive if another value changes
     /// which faults leave a role offline or breaks a promise, or if there was no budget left to try that.
     pub unknown_settings: Vec<UnknownSetting>,
-    /// The indexes of the estate's promises that no fault broke, but that unknown settings or doubtful roles
-    /// could still break.
+    /// The indexes of the availability requirements that no simulated fault broke, but that could still break
+    /// because of an unknown setting or a role that may not work on another node.
     pub uncertain_promises: BTreeSet<usize>,
 }
 
 impl SweepUncertainty {
-    /// Repeats a sweep with other values of the unknown settings. `suspects` are the roles that may not work
-    /// on another node, whatever the simulation shows.
+    /// Repeats a sweep (a simulation of every fault) with other values of the unknown settings. `suspects`
+    /// are the roles that may not work on another node, whatever the simulation shows.
     pub fn from_sweep(
         fault_list: &Scenario,
         settings: &Settings,
@@ -62,20 +65,22 @@ impl SweepUncertainty {
         let kept_promises: Vec<usize> =
             (0..estate.promises.len()).filter(|promise| found.breach_of(*promise).is_none()).collect();
         let mut comparison = SweepComparison {
-            fault_list,
+            scenario_with_faults: fault_list,
             settings,
-            stop,
-            sweeps_left: WORK_BUDGET / (found.courses * estate.resources.len() as u64).max(1),
+            cancel_flag: stop,
+            remaining_sweep_budget: MAX_RUNS_TIMES_RESOURCES
+                / (found.courses * estate.resources.len() as u64).max(1),
             outages_by_role: count_permanent_outages(estate, found),
-            decisive_settings: estate.unknown.iter().filter(is_list).copied().collect(),
+            result_changing_settings: estate.unknown.iter().filter(is_list).copied().collect(),
             uncertain_promises: (kept_promises.iter().copied())
                 .filter(|one| is_uncertain(&estate.promises[*one]))
                 .collect(),
             kept_promises,
         };
-        comparison.try_single_keys();
-        comparison.try_combinations();
-        let SweepComparison { decisive_settings, uncertain_promises, .. } = comparison;
+        comparison.vary_each_setting();
+        comparison.vary_setting_combinations();
+        let SweepComparison { result_changing_settings: decisive_settings, uncertain_promises, .. } =
+            comparison;
         let listed =
             unknown_settings_with_replica_states(estate).into_iter().filter(UnknownFact::concerns_clustering);
         let mut unread: Vec<UnknownSetting> = listed
@@ -92,7 +97,7 @@ impl SweepUncertainty {
         SweepUncertainty { unknown_settings: unread, uncertain_promises }
     }
 
-    /// Returns the unknown settings that can change the result of the sweep.
+    /// Returns the settings that were not imported and that can change which faults cause an outage.
     pub fn decisive_unknown_settings(&self) -> impl Iterator<Item = UnknownFact> {
         self.unknown_settings
             .iter()
@@ -101,21 +106,23 @@ impl SweepUncertainty {
     }
 }
 
-/// Accumulates how a sweep differs from sweeps with other values of unknown settings.
+/// Accumulates how the result of simulating every fault changes when unknown settings get other values.
 struct SweepComparison<'a> {
-    fault_list: &'a Scenario,
+    scenario_with_faults: &'a Scenario,
     settings: &'a Settings,
-    stop: &'a AtomicBool,
-    sweeps_left: u64,
-    /// The permanent outages that the sweep of the stated estate found.
+    cancel_flag: &'a AtomicBool,
+    remaining_sweep_budget: u64,
+    /// The number of permanent outages of each role, found by simulating every fault with the settings as
+    /// written.
     outages_by_role: BTreeMap<GroupId, usize>,
-    /// The indexes of the promises that the sweep of the stated estate did not break.
+    /// The indexes of the availability requirements that no fault broke with the settings as written.
     kept_promises: Vec<usize>,
-    decisive_settings: BTreeSet<UnknownFact>,
+    result_changing_settings: BTreeSet<UnknownFact>,
     uncertain_promises: BTreeSet<usize>,
 }
 
-/// What a sweep with other values of unknown settings finds, and the sweep of the stated estate does not.
+/// The broken availability requirements and changed outages that appear only when unknown settings get other
+/// values.
 #[derive(Default, PartialEq)]
 struct SweepDifference {
     broken_promises: Vec<usize>,
@@ -124,60 +131,64 @@ struct SweepDifference {
 
 impl SweepComparison<'_> {
     fn varied_nodes(&self) -> NodeSet {
-        self.fault_list.estate.cluster.nodes.ids().take(MAX_NODES_VARIED).collect()
+        self.scenario_with_faults.estate.cluster.nodes.ids().take(MAX_NODES_VARIED).collect()
     }
 
     fn is_every_promise_uncertain(&self) -> bool {
         self.uncertain_promises.len() == self.kept_promises.len()
     }
 
-    fn try_single_keys(&mut self) {
-        for variant in list_setting_variants(&self.fault_list.estate, self.varied_nodes(), NodeSet::EMPTY) {
+    fn vary_each_setting(&mut self) {
+        for variant in
+            list_setting_variants(&self.scenario_with_faults.estate, self.varied_nodes(), NodeSet::EMPTY)
+        {
             let is_redundant = self.is_every_promise_uncertain()
-                && variant.varied_settings().any(|fact| self.decisive_settings.contains(&fact));
+                && variant.varied_settings().any(|fact| self.result_changing_settings.contains(&fact));
             if !is_redundant {
-                let difference = self.sweep_variant(&variant);
-                self.record(&variant, difference);
+                let difference = self.sweep_with_other_values(&variant);
+                self.record_difference(&variant, difference);
             }
         }
     }
 
-    /// Tries several keys at once, for as long as the result or one of the promises still looks certain.
-    fn try_combinations(&mut self) {
-        let estate = &self.fault_list.estate;
+    /// Tries other values for several unknown settings at once, for as long as the overall result or some
+    /// availability requirement still looks certain.
+    fn vary_setting_combinations(&mut self) {
+        let estate = &self.scenario_with_faults.estate;
         let restrictions = combine_failover_restrictions(estate, NodeSet::EMPTY);
         let votes = list_vote_combinations(estate, self.varied_nodes(), NodeSet::EMPTY);
         for combination in restrictions.into_iter().chain(votes) {
-            if !self.decisive_settings.is_empty() && self.is_every_promise_uncertain() {
+            if !self.result_changing_settings.is_empty() && self.is_every_promise_uncertain() {
                 return;
             }
-            match self.sweep_variant(&combination) {
+            match self.sweep_with_other_values(&combination) {
                 Some(difference) if !self.adds_uncertainty(&difference) => {}
                 Some(difference) => {
                     let needed = combination.minimize(|smaller| {
-                        self.sweep_variant(smaller).is_some_and(|other| other == difference)
+                        self.sweep_with_other_values(smaller).is_some_and(|other| other == difference)
                     });
-                    self.record(&needed, Some(difference));
+                    self.record_difference(&needed, Some(difference));
                 }
-                None => self.record(&combination, None),
+                None => self.record_difference(&combination, None),
             }
         }
     }
 
     fn adds_uncertainty(&self, difference: &SweepDifference) -> bool {
         difference.broken_promises.iter().any(|one| !self.uncertain_promises.contains(one))
-            || self.decisive_settings.is_empty() && *difference != SweepDifference::default()
+            || self.result_changing_settings.is_empty() && *difference != SweepDifference::default()
     }
 
-    /// Sweeps the estate with other values of unknown settings; `None` if the work budget is used up.
-    fn sweep_variant(&mut self, variant: &UnknownSettingVariant) -> Option<SweepDifference> {
-        if self.stop.load(Ordering::Relaxed) {
+    /// Simulates every fault again with other values of unknown settings; `None` if the work budget is used
+    /// up or the search was stopped.
+    fn sweep_with_other_values(&mut self, variant: &UnknownSettingVariant) -> Option<SweepDifference> {
+        if self.cancel_flag.load(Ordering::Relaxed) {
             return None;
         }
-        self.sweeps_left = self.sweeps_left.checked_sub(1)?;
-        let mut varied = self.fault_list.clone();
+        self.remaining_sweep_budget = self.remaining_sweep_budget.checked_sub(1)?;
+        let mut varied = self.scenario_with_faults.clone();
         variant.apply(&mut varied.estate);
-        let other = explore(&varied, self.settings, self.stop);
+        let other = explore(&varied, self.settings, self.cancel_flag);
         if other.starts.iter().all(|start| start.world.working_members().is_empty()) {
             return Some(SweepDifference::default());
         }
@@ -190,17 +201,19 @@ impl SweepComparison<'_> {
         })
     }
 
-    /// Records the result of [`Self::sweep_variant`]. A variant that was not tried may change anything.
-    fn record(&mut self, variant: &UnknownSettingVariant, difference: Option<SweepDifference>) {
+    /// Records which unknown settings and availability requirements `difference` makes uncertain. `None`
+    /// means that the values in `variant` were not simulated, so they may change anything.
+    fn record_difference(&mut self, variant: &UnknownSettingVariant, difference: Option<SweepDifference>) {
         match difference {
             None => {
-                self.decisive_settings.extend(variant.varied_settings());
+                self.result_changing_settings.extend(variant.varied_settings());
                 self.uncertain_promises.extend(&self.kept_promises);
             }
             Some(difference) if difference == SweepDifference::default() => {}
             Some(difference) => {
-                self.decisive_settings
-                    .extend(variant.settings_of_roles(&self.fault_list.estate, &difference.affected_roles));
+                self.result_changing_settings.extend(
+                    variant.settings_of_roles(&self.scenario_with_faults.estate, &difference.affected_roles),
+                );
                 self.uncertain_promises.extend(difference.broken_promises);
             }
         }
@@ -249,16 +262,16 @@ fn promise_concerns_roles(estate: &Estate, promise: &Promise, roles: &[GroupId])
 fn count_permanent_outages(estate: &Estate, found: &Exploration) -> BTreeMap<GroupId, usize> {
     let mut by_role = BTreeMap::new();
     for point in &found.weak_points {
-        if is_used(estate, point.resource) && (point.outage.is_none() || point.wrong.is_some()) {
+        if is_needed_by_clients(estate, point.resource) && (point.outage.is_none() || point.wrong.is_some()) {
             *by_role.entry(estate.resources[point.resource].group).or_default() += point.alike;
         }
     }
     by_role
 }
 
-/// Returns the roles that have more permanent outages under another value of an unknown setting. Fewer
-/// outages count too, but only for settings of quorum votes. For other settings, they come from faults that
-/// the value makes impossible, such as the loss of a node that is down.
+/// Returns the roles that have more permanent outages when an unknown setting gets another value. Fewer
+/// outages count too, but only for quorum vote settings: any other value has fewer only because it makes a
+/// fault impossible, such as the loss of a node that is already down.
 fn roles_affected_by_variant(
     variant: &UnknownSettingVariant,
     stated: &BTreeMap<GroupId, usize>,

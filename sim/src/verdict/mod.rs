@@ -27,10 +27,11 @@ pub use orders::{CommandFailure, CommandFailureCause, FailedCommand};
 pub use takeover::RoleTakeover;
 pub use unread::{SettingInfluence, UnknownSetting, roles_without_resources, unknown_settings_for_state};
 
-/// Whether the cluster survives a what-if, ordered from best to worst.
+/// Whether the cluster survives a simulated fault or command, ordered from best to worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Verdict {
-    /// Everything works after the simulated event, in every random outcome.
+    /// Everything works after the simulated fault or command, however the simulation's random choices turn
+    /// out.
     Yes,
     /// Everything works afterwards, provided that nothing in
     /// [`Aftermath::risks`](crate::impact::Aftermath::risks) fails too.
@@ -38,7 +39,7 @@ pub enum Verdict {
     /// The result depends on a random choice or missing information, or something that matters is not
     /// simulated.
     Unknown,
-    /// In every outcome clients lose something, a wrong configuration comes online, committed data can be
-    /// lost, or a command fails.
+    /// However the simulation's random choices turn out, clients lose a service, a wrong configuration comes
+    /// online, committed data can be lost, or a command fails.
     No,
 }

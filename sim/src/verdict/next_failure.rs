@@ -1,13 +1,14 @@
-//! Finds the further failures that would take a role offline, but would not have before the run.
+//! Finds the additional failures that would take a role offline after a simulated run, but would have been
+//! harmless before it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::availability::groups_with_data_at_risk;
 use super::outcomes::{self, OutcomeEnumerator};
 use crate::decisions::quiescence::{self, Quiescence};
-use crate::engine::step::{simulate_line_at, step_into};
+use crate::engine::step::{simulate_script_step_at, step_into};
 use crate::history::record::{RecordKind, StepOutput, TraceDetailLevel};
-use crate::impact::{Risk, is_used, wrong_configurations};
+use crate::impact::{Risk, is_needed_by_clients, wrong_configurations};
 use crate::model::assumptions::AssumptionSet;
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeSet, ResourceId};
@@ -20,19 +21,20 @@ use crate::world::World;
 use crate::world::choices::{Choices, Nominal};
 use crate::world::event::Event;
 
-/// The most random outcomes that are tried for one further failure.
+/// The maximum number of combinations of random choices that are simulated for one additional failure.
 const MAX_OUTCOMES_PER_FAILURE: usize = 16;
 
-/// The number of runs and the assumptions that a search for harmful further failures has used.
+/// Statistics of a search for harmful additional failures: the number of simulation runs, and the assumed
+/// values that they relied on.
 #[derive(Default)]
-pub(super) struct RiskSearchStats {
+pub(super) struct FailureSearchStats {
     pub(super) run_count: usize,
-    /// The assumptions that affected the runs of the search.
+    /// The assumed values for undocumented Windows behavior that affected the search's simulation runs.
     pub(super) assumptions: AssumptionSet,
 }
 
-/// The resources that one failure takes offline or harms in one state, each with the number of random
-/// outcomes in which it does.
+/// The resources that one failure takes offline or harms, each with the number of runs (one per combination
+/// of random choices) in which that happens.
 #[derive(Default)]
 struct FailureDamage {
     outcome_count: usize,
@@ -67,8 +69,8 @@ pub(super) fn add_further_failure_risks(
     risks: &mut Vec<Risk>,
     scenario: &mut Scenario,
     states: &[World],
-) -> RiskSearchStats {
-    let mut search = RiskSearchStats::default();
+) -> FailureSearchStats {
+    let mut search = FailureSearchStats::default();
     let Some((before, states)) = states.split_first() else { return search };
     scenario.horizon = SimTime(u64::MAX);
     let before = settled_state(scenario, before);
@@ -157,8 +159,8 @@ fn run_until_settled(scenario: &Scenario, world: &mut World, choices: &mut impl 
     let (mut step, mut assumptions) =
         (StepOutput::with_detail(TraceDetailLevel::Nothing), AssumptionSet::default());
     for _ in 0..step_limit(world.resources.len()) {
-        let is_stable =
-            world.queue.next_due() != Some(world.now) && quiescence::of(world) < Quiescence::UnderWay;
+        let is_stable = world.queue.next_due() != Some(world.now)
+            && quiescence::remaining_activity(world) < Quiescence::UnderWay;
         if is_stable || !step_into(scenario, world, choices, &mut step) {
             break;
         }
@@ -167,12 +169,13 @@ fn run_until_settled(scenario: &Scenario, world: &mut World, choices: &mut impl 
     assumptions
 }
 
-/// Simulates the scripted fault and returns its damage, in the typical outcome or in each outcome of `picks`.
+/// Simulates the scenario's fault and returns its damage, with the default random choices or with each
+/// combination of them in `picks`.
 fn simulate_damage(
     scenario: &Scenario,
     state: &World,
     picks: Option<&OutcomeEnumerator>,
-    search: &mut RiskSearchStats,
+    search: &mut FailureSearchStats,
 ) -> FailureDamage {
     let mut damage = FailureDamage::default();
     if let Some(picks) = picks {
@@ -195,7 +198,7 @@ fn add_outcome_damage(
 ) {
     damage.outcome_count += 1;
     let (mut after, mut step) = (state.clone(), StepOutput::with_detail(TraceDetailLevel::Facts));
-    simulate_line_at(scenario, &mut after, (0, state.now + Millis(1)), choices, &mut step);
+    simulate_script_step_at(scenario, &mut after, (0, state.now + Millis(1)), choices, &mut step);
     if step.records.iter().any(|record| matches!(record.what, RecordKind::Refused { .. })) {
         return;
     }
@@ -203,7 +206,7 @@ fn add_outcome_damage(
     damage.assumptions.extend(run_until_settled(scenario, &mut after, choices));
     let estate = scenario.estate_version(state.estate);
     let is_lost = |one: &ResourceId| {
-        !after.serving(estate, *one) && state.serving(estate, *one) && is_used(estate, *one)
+        !after.serving(estate, *one) && state.serving(estate, *one) && is_needed_by_clients(estate, *one)
     };
     let wrong = |world| -> BTreeSet<ResourceId> {
         wrong_configurations(estate, world).into_iter().map(|(resource, _)| resource).collect()

@@ -148,7 +148,7 @@ fn check_command_effect(
     let is_down = |one: &ResourceId| !world.serving(estate, *one);
     let (failure, subject) = match step.action {
         Action::Move { group, to } => (
-            CommandFailure::RoleLeavesTarget(group, abandoned_destination(run, group, to, step.at, next)?),
+            CommandFailure::RoleLeavesTarget(group, missed_move_destination(run, group, to, step.at, next)?),
             Subject::Group(group),
         ),
         Action::Failover { availability_group, to, .. } => (
@@ -177,14 +177,17 @@ fn check_command_effect(
     let of_replicas =
         explain_failed_command(run, states, (failure, step.at), None).map(CommandFailureCause::ReplicaState);
     let cause = of_replicas.or(failed).or_else(|| {
-        why::of(estate, world, subject).into_iter().next().map(CommandFailureCause::DerivedFromFinalState)
+        why::reasons_for_state(estate, world, subject)
+            .into_iter()
+            .next()
+            .map(CommandFailureCause::DerivedFromFinalState)
     });
     Some(FailedCommand { failure, cause })
 }
 
-/// Returns the destination of a move if the role does not stay there. Without a stated destination, staying
-/// on any other node counts as success.
-fn abandoned_destination(
+/// Returns the node that a role was to move to, if the role does not end up there. If the command named no
+/// node, ending on any node but the original one counts as success.
+fn missed_move_destination(
     run: &CompletedRun<'_>,
     role: GroupId,
     to: Option<NodeId>,

@@ -44,15 +44,15 @@ impl Choices for OutcomeChoices {
         }
     }
 
-    fn next_concerns(&mut self, role: GroupId) {
+    fn limit_next_choice_to_role(&mut self, role: GroupId) {
         if let OutcomeChoices::Enumerated(choices) = self {
-            choices.next_concerns(role);
+            choices.limit_next_choice_to_role(role);
         }
     }
 }
 
 /// Returns whether the decisions of a run include a random choice of the given kind.
-pub(super) fn has_random_pick(decisions: &[Decision], at: ChoicePoint) -> bool {
+pub(super) fn includes_random_choice(decisions: &[Decision], at: ChoicePoint) -> bool {
     decisions.iter().any(|decision| matches!(decision, Decision::Picked(site, _) if *site == at))
 }
 
@@ -60,7 +60,7 @@ pub(super) fn has_random_pick(decisions: &[Decision], at: ChoicePoint) -> bool {
 pub(super) struct OutcomeEnumerator {
     role_coupling: RoleCoupling,
     node_count: usize,
-    /// Whether the choice of the node that loses its vote is varied too.
+    /// Whether to also try each choice of the node that dynamic quorum takes a vote from to break a tie.
     varies_quorum_tie_break: bool,
 }
 
@@ -73,8 +73,8 @@ impl OutcomeEnumerator {
         }
     }
 
-    /// Calls `run` for each random outcome, the typical one first. Returns whether `max_runs` was enough for
-    /// all; if not, each role is still tried on each node.
+    /// Calls `run` once for each combination of random choices, the default one first. Returns whether
+    /// `max_runs` was enough for all; if not, each role is still tried on each node.
     pub(super) fn for_each(&self, max_runs: usize, mut run: impl FnMut(&mut OutcomeChoices)) -> bool {
         let sites: fn(ChoicePoint) -> bool = match self.varies_quorum_tie_break {
             true => |site| matches!(site, ChoicePoint::Placement | ChoicePoint::TieBreakerVote),
@@ -104,8 +104,8 @@ pub(super) fn can_quorum_tie_break_matter(simulated: &WhatIfSequenceOutcome) -> 
     simulated.before.votes.nodes.len() <= 2 * (changed.collect::<NodeSet>().len() + 1)
 }
 
-/// Returns whether a role may work on one of its possible owners and not on another. If not, a random choice
-/// among them only decides where it ends.
+/// Returns whether a role may work on one of its possible owner nodes and not on another. If not, the random
+/// choice of a failover target cannot change whether the role comes online.
 pub(super) fn can_placement_matter(estate: &Estate) -> bool {
     let nodes = estate.cluster.all_nodes();
     let differs = |resource: &Resource| match &resource.kind {

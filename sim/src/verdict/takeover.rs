@@ -23,8 +23,8 @@ const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 /// The simulated results of a role leaving its owner node at the end of a run.
 #[derive(Debug, Clone)]
 pub struct RoleTakeover {
-    /// The verdict of the run with one more step that makes the role leave its node, and the role's final
-    /// owner; `None` if no single step can cause that move.
+    /// The verdict and the role's final owner node, if one more step forces the role off its node; `None` if
+    /// no single step can cause that move.
     pub assessment_and_new_owner: Option<(Assessment, NodeId)>,
     /// The effects of moving the role to each node that could take it.
     pub effects_by_candidate_node: Vec<(NodeId, RunEffects)>,
@@ -49,7 +49,7 @@ impl RoleTakeover {
             _ => None,
         };
         let result = step.and_then(|step| {
-            let mut chain = chain_with_extra_step(chain, step)?;
+            let mut chain = with_action_appended(chain, step)?;
             let simulated = chain::simulate(&chain, &mut choices.clone()).ok()?;
             let options =
                 AssessmentOptions { roles_with_doubtful_failover: suspects, skips_further_failures: true };
@@ -60,7 +60,7 @@ impl RoleTakeover {
         let estate = chain.scenario.estate_version(world.estate);
         let initial = InitialState::new(&chain.scenario);
         let move_to = |node: NodeId| {
-            let mut chain = chain_with_extra_step(chain, Action::Move { group: role, to: Some(node) })?;
+            let mut chain = with_action_appended(chain, Action::Move { group: role, to: Some(node) })?;
             let ran_before = !simulated.before.working_members().is_empty();
             let effects =
                 EvaluatedOutcome::simulate(&initial, &mut chain, &mut choices.clone(), suspects, ran_before)?
@@ -87,8 +87,9 @@ impl RoleTakeover {
     }
 }
 
-/// Returns a copy of a what-if with one more step at its end; `None` if its script is full.
-fn chain_with_extra_step(chain: &WhatIfSequence, action: Action) -> Option<WhatIfSequence> {
+/// Returns a copy of a sequence of simulated steps with one more action at its end; `None` if it already has
+/// the maximum number of steps.
+fn with_action_appended(chain: &WhatIfSequence, action: Action) -> Option<WhatIfSequence> {
     let mut chain = chain.clone();
     let (start, at) = match chain.ends {
         StopCondition::AtHorizon => (BatchStartTime::At(chain.scenario.horizon), chain.scenario.horizon),

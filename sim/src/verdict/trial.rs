@@ -1,10 +1,11 @@
-//! One simulated outcome of a what-if, reduced to the data by which outcomes are compared.
+//! One simulation run of a fault or command, reduced to the data needed to compare it with runs that made
+//! other random choices.
 
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
 use super::effects::{CompletedRun, HarmedObject, RunEffects};
-use super::next_failure::{self, RiskSearchStats};
+use super::next_failure::{self, FailureSearchStats};
 use crate::chain::{self, InitialState, WhatIfSequence, WhatIfSequenceOutcome};
 use crate::impact::{Risk, RunConsequences};
 use crate::model::assumptions::AssumptionSet;
@@ -15,11 +16,11 @@ use crate::model::time::Millis;
 use crate::world::World;
 use crate::world::choices::{Choices, Recording};
 
-/// One simulated outcome of a what-if, with its effects.
+/// One simulation run of a fault or command under one set of random choices, with its effects on the cluster.
 #[derive(Debug, Clone)]
 pub(super) struct EvaluatedOutcome {
     pub(super) effects: RunEffects,
-    /// The objects that the run harms; empty if it ends well.
+    /// The roles, clients and other things that the run leaves broken; empty if it ends well.
     pub(super) harmed_objects: BTreeSet<HarmedObject>,
     /// The owner node of each role at the end of the run.
     pub(super) final_owners: IdVec<GroupId, NodeId>,
@@ -27,13 +28,13 @@ pub(super) struct EvaluatedOutcome {
     pub(super) assumptions: AssumptionSet,
     /// The script, with the actual time of each step.
     script: Vec<ScriptStep>,
-    /// The state before each step, and the final state.
+    /// The cluster's state before each script step, and its final state.
     states_between_steps: Vec<World>,
 }
 
 impl EvaluatedOutcome {
-    /// Simulates one outcome of a what-if; `None` if its steps overlap in this outcome, or if the cluster's
-    /// initial up or down state differs from `ran_before`.
+    /// Simulates a sequence of steps under one set of random choices. Returns `None` if the steps overlap in
+    /// time, or if `ran_before` disagrees with whether the cluster is up before them.
     pub(super) fn simulate(
         initial: &InitialState,
         chain: &mut WhatIfSequence,
@@ -101,12 +102,12 @@ impl EvaluatedOutcome {
         self.effects.interrupted_roles.iter().flat_map(|impact| impact.resources.iter().copied()).collect()
     }
 
-    /// Adds the further failures that would cause harm during or after this run to `risks`.
+    /// Adds to `risks` each additional failure that would cause harm if it happened during or after this run.
     pub(super) fn add_further_failure_risks(
         &self,
         risks: &mut Vec<Risk>,
         scenario: &mut Scenario,
-    ) -> RiskSearchStats {
+    ) -> FailureSearchStats {
         let search = with_temporary_script(scenario, Vec::new(), |scenario| {
             next_failure::add_further_failure_risks(risks, scenario, &self.states_between_steps)
         });
@@ -142,8 +143,8 @@ impl<C: Choices> Choices for BorrowedChoices<'_, C> {
         self.0.duration(site, nominal, range)
     }
 
-    fn next_concerns(&mut self, role: GroupId) {
-        self.0.next_concerns(role);
+    fn limit_next_choice_to_role(&mut self, role: GroupId) {
+        self.0.limit_next_choice_to_role(role);
     }
 
     fn is_textbook(&self) -> bool {

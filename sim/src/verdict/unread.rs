@@ -1,4 +1,5 @@
-//! Finds the unknown settings that matter to a run, other than those that `variants` simulates.
+//! Finds the settings that were not imported from the real cluster and that matter to a run, except those for
+//! which the `variants` module simulates other values.
 
 use super::causes::OfflineCause;
 use super::effects::{CompletedRun, RunEffects, leaves_owner_node};
@@ -159,7 +160,7 @@ pub(super) fn find_unsimulated_unknown_settings(
 
 /// Returns whether nodes or a witness that were not imported, and that the simulation can't add, might
 /// prevent the harm of a run.
-pub(super) fn may_unknown_members_prevent_harm(estate: &Estate, effects: &RunEffects) -> bool {
+pub(super) fn could_unimported_voters_prevent_harm(estate: &Estate, effects: &RunEffects) -> bool {
     let lacks_nodes = is_setting_unknown(estate, Object::Cluster, "node");
     let lacks_votes =
         lacks_nodes || estate.unknown.iter().any(|fact| cannot_simulate_unknown_witness(estate, fact));

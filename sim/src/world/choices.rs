@@ -8,7 +8,11 @@ use std::ops::RangeInclusive;
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha12Rng;
 
-pub use crate::model::decision::{ChoicePoint, Chosen, Decision};
+/// Former name of [`FixedRandomChoice`].
+#[deprecated(note = "renamed: `FixedRandomChoice`")]
+#[doc(hidden)]
+pub use self::FixedRandomChoice as Chosen;
+pub use crate::model::decision::{ChoicePoint, Decision, FixedRandomChoice};
 use crate::model::ids::GroupId;
 use crate::model::time::Millis;
 
@@ -20,9 +24,9 @@ pub trait Choices {
     /// Picks a duration within `range`; `nominal` is the typical one.
     fn duration(&mut self, site: ChoicePoint, nominal: Millis, range: RangeInclusive<Millis>) -> Millis;
 
-    /// Announces that the next random choice affects only the given role. Without this call, a choice counts
-    /// as affecting the whole cluster.
-    fn next_concerns(&mut self, _role: GroupId) {}
+    /// Announces that the next random choice affects only the given role (resource group). Without this call,
+    /// a choice counts as affecting the whole cluster.
+    fn limit_next_choice_to_role(&mut self, _role: GroupId) {}
 
     /// Whether this source always returns the default outcome of a random choice. If so, a run uses the
     /// outcomes that its scenario fixes in `[[choice]]` entries instead.
@@ -113,7 +117,7 @@ impl Choices for BorrowedRngChoices<'_> {
     }
 }
 
-/// Wraps a [`Choices`] and records its outcomes.
+/// A wrapper around a source of random choices that records each outcome, so that a run can be replayed.
 #[derive(Debug, Clone)]
 pub struct Recording<C> {
     inner: C,
@@ -141,8 +145,8 @@ impl<C: Choices> Choices for Recording<C> {
         lasted
     }
 
-    fn next_concerns(&mut self, role: GroupId) {
-        self.inner.next_concerns(role);
+    fn limit_next_choice_to_role(&mut self, role: GroupId) {
+        self.inner.limit_next_choice_to_role(role);
     }
 }
 
@@ -192,13 +196,13 @@ impl Choices for Replay {
 /// outcomes. All others have their default outcome.
 #[derive(Debug, Clone)]
 pub struct FixedChoices<'a> {
-    fixed_outcomes: &'a [Chosen],
+    fixed_outcomes: &'a [FixedRandomChoice],
     choices_made: usize,
 }
 
 impl<'a> FixedChoices<'a> {
     /// Creates a source of random choices with these fixed outcomes, which may be listed in any order.
-    pub fn new(chosen: &'a [Chosen]) -> Self {
+    pub fn new(chosen: &'a [FixedRandomChoice]) -> Self {
         FixedChoices { fixed_outcomes: chosen, choices_made: 0 }
     }
 

@@ -14,7 +14,7 @@ pub struct Diagnostics {
     /// Whether the process is running but not responding.
     pub hung: bool,
     /// The time of the last `sp_server_diagnostics` result before the latest hang.
-    silent_since: SimTime,
+    last_result_before_hang: SimTime,
     /// The time at which the latest hang ended.
     recovered_at: SimTime,
     /// The components for which `sp_server_diagnostics` reports an error since `errors_changed_at`.
@@ -25,7 +25,7 @@ pub struct Diagnostics {
 
 /// One result of `sp_server_diagnostics`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
-pub struct ServerResult {
+pub struct ServerDiagnosticsResult {
     /// The time at which SQL Server returned the result.
     pub at: SimTime,
     /// The component errors that SQL Server reported.
@@ -38,7 +38,7 @@ impl Diagnostics {
         let at = now;
         Diagnostics {
             hung: false,
-            silent_since: at,
+            last_result_before_hang: at,
             recovered_at: at,
             component_errors: components,
             previous_component_errors: components,
@@ -48,12 +48,12 @@ impl Diagnostics {
 
     /// Returns the latest `sp_server_diagnostics` result up to `at`, for an instance that came online at
     /// `phase`, assuming no further changes.
-    pub fn last(&self, phase: SimTime, interval: Millis, at: SimTime) -> ServerResult {
+    pub fn last(&self, phase: SimTime, interval: Millis, at: SimTime) -> ServerDiagnosticsResult {
         let due = phase + interval.times(at.since(phase).0 / interval.0.max(1));
-        let at = if self.hung || due <= self.recovered_at { self.silent_since } else { due };
+        let at = if self.hung || due <= self.recovered_at { self.last_result_before_hang } else { due };
         let components =
             if at > self.errors_changed_at { self.component_errors } else { self.previous_component_errors };
-        ServerResult { at, components }
+        ServerDiagnosticsResult { at, components }
     }
 
     /// Whether `sp_server_diagnostics` results arrive on schedule and the latest one is current, so that
@@ -65,16 +65,16 @@ impl Diagnostics {
         !self.hung && now.since(last.at) < interval && is_reported
     }
 
-    /// Maps every stored time through `rebase_time`.
+    /// Replaces every stored timestamp with the result of calling `rebase_time` on it.
     pub(crate) fn map_times(&mut self, rebase_time: impl Fn(SimTime) -> SimTime) {
-        for at in [&mut self.silent_since, &mut self.recovered_at, &mut self.errors_changed_at] {
+        for at in [&mut self.last_result_before_hang, &mut self.recovered_at, &mut self.errors_changed_at] {
             *at = rebase_time(*at);
         }
     }
 
     /// Whether every stored time equals `at`.
     pub(crate) fn all_times_equal(&self, at: SimTime) -> bool {
-        [self.silent_since, self.recovered_at, self.errors_changed_at] == [at; 3]
+        [self.last_result_before_hang, self.recovered_at, self.errors_changed_at] == [at; 3]
     }
 
     /// Returns a copy that keeps only the `hung` flag. The results are reset anyway when the instance comes
@@ -85,12 +85,12 @@ impl Diagnostics {
 
     /// Marks the instance as not responding from `now` on.
     pub fn hang(&mut self, phase: SimTime, interval: Millis, now: SimTime) {
-        self.silent_since = self.last(phase, interval, now).at;
+        self.last_result_before_hang = self.last(phase, interval, now).at;
         self.hung = true;
         // An earlier hang that missed no result has no effect, but would make equivalent states compare
         // unequal.
-        if now.since(self.silent_since) < interval {
-            self.recovered_at = self.silent_since;
+        if now.since(self.last_result_before_hang) < interval {
+            self.recovered_at = self.last_result_before_hang;
         }
     }
 
@@ -150,7 +150,7 @@ pub enum HealthCheckMode {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct HealthCheckResults {
     /// The last result of `sp_server_diagnostics`.
-    pub result: ServerResult,
+    pub result: ServerDiagnosticsResult,
     /// The start time of a health check that has not returned.
     pub stuck_since: Option<SimTime>,
 }
@@ -164,6 +164,11 @@ pub use self::HealthCheckResults as Seen;
 #[deprecated(note = "renamed: `HealthCheckMode`")]
 #[doc(hidden)]
 pub use self::HealthCheckMode as Polls;
+
+/// Former name of [`ServerDiagnosticsResult`].
+#[deprecated(note = "renamed: `ServerDiagnosticsResult`")]
+#[doc(hidden)]
+pub use self::ServerDiagnosticsResult as ServerResult;
 
 #[cfg(test)]
 mod tests {

@@ -17,9 +17,11 @@ pub enum Event {
     /// A cluster member has missed enough heartbeats from another to reach 40 % of the threshold for removing
     /// it.
     HeartbeatsLate(NodeId, NodeId),
-    /// A set of connected nodes agrees on the new cluster membership. The field is the lowest of those nodes.
+    /// A set of connected nodes agrees on the new cluster membership. The field is the lowest id among those
+    /// nodes.
     RegroupSettled(NodeId),
-    /// Arbitration for the witness has ended. The field is the lowest node of the side that started it.
+    /// Arbitration for the quorum witness has ended. The field is the lowest id among the nodes that started
+    /// it.
     WitnessArbitrated(NodeId),
     /// The cluster detects a change in a cluster network.
     NetworkNoticed(NetworkId),
@@ -45,7 +47,8 @@ pub enum Event {
     HelpArrived(GroupId),
     /// A group has a new owner, which now brings it online.
     GroupArrived(GroupId),
-    /// A group's wait before starting has timed out.
+    /// A resource group has waited the maximum time for a precondition of its start, such as its preferred
+    /// owner being up.
     GroupWaitOver(GroupId),
     /// StartupDelay has passed since a group set reached its StartupSetting.
     GroupSetReady(GroupSetId),
@@ -86,9 +89,9 @@ pub enum Event {
     /// The temporary fault started by the script step with this index ends.
     InterruptionEnded(u16),
     /// A secondary replica has been silent for its session timeout.
-    SessionTimedOut(ReplicaId),
+    ReplicaSessionTimedOut(ReplicaId),
     /// A secondary replica has received the log that it missed.
-    CaughtUp(ReplicaId),
+    ReplicaCaughtUp(ReplicaId),
 }
 
 impl Event {

@@ -36,7 +36,7 @@ pub struct Failovers {
 impl Failovers {
     /// Records that the group changed its owner node at `now`.
     pub fn record(&mut self, now: SimTime, cause: MoveCause, period: Millis) {
-        self.forget_before(now, period);
+        self.drop_expired(now, period);
         if cause == MoveCause::ResourceFailure {
             self.consecutive_failures = self.count_consecutive(now, period).saturating_add(1);
             self.last_failure = Some(now);
@@ -45,7 +45,7 @@ impl Failovers {
         self.recent_owner_changes.push_back((now, cause));
     }
 
-    fn forget_before(&mut self, now: SimTime, period: Millis) {
+    fn drop_expired(&mut self, now: SimTime, period: Millis) {
         while let Some((at, cause)) = self.recent_owner_changes.front().copied()
             && now.since(at) >= period
         {
@@ -55,13 +55,13 @@ impl Failovers {
     }
 
     /// Drops the entries that have expired by `now`, and maps the remaining times through `rebase_time`.
-    pub(crate) fn expire_and_rebase(
+    pub(crate) fn drop_expired_and_map_times(
         &mut self,
         now: SimTime,
         period: Millis,
         rebase_time: impl Fn(SimTime) -> SimTime,
     ) {
-        self.forget_before(now, period);
+        self.drop_expired(now, period);
         if self.count_consecutive(now, period) == 0 {
             self.consecutive_failures = 0;
             self.last_failure = None;
@@ -77,9 +77,16 @@ impl Failovers {
 
     /// Counts the owner changes with this cause in the last `period`. One exactly `period` ago no longer
     /// counts.
-    pub fn within(&mut self, now: SimTime, period: Millis, cause: MoveCause) -> u32 {
-        self.forget_before(now, period);
+    pub fn count_in_period(&mut self, now: SimTime, period: Millis, cause: MoveCause) -> u32 {
+        self.drop_expired(now, period);
         self.counts_by_cause[cause as usize]
+    }
+
+    /// Former name of [`Self::count_in_period`].
+    #[deprecated(note = "renamed: `count_in_period`")]
+    #[doc(hidden)]
+    pub fn within(&mut self, now: SimTime, period: Millis, cause: MoveCause) -> u32 {
+        self.count_in_period(now, period, cause)
     }
 
     /// Counts the consecutive failovers after resource failures, up to `now`, that were each less than
@@ -113,7 +120,7 @@ mod tests {
         failovers.record(at(4), MoveCause::ResourceFailure, period);
         let mut count = |now| {
             (
-                failovers.within(now, period, MoveCause::ResourceFailure),
+                failovers.count_in_period(now, period, MoveCause::ResourceFailure),
                 failovers.count_consecutive(now, period),
             )
         };
@@ -129,10 +136,10 @@ mod tests {
         failovers.record(at(0), MoveCause::ResourceFailure, period);
         failovers.record(at(400), MoveCause::ResourceFailure, period);
         let mut past = failovers.clone();
-        past.expire_and_rebase(at(1_000), period, |time| time);
+        past.drop_expired_and_map_times(at(1_000), period, |time| time);
         assert_eq!(past, Failovers::default());
-        failovers.expire_and_rebase(at(599), period, |time| SimTime(time.0 + 10));
-        let counted = failovers.within(at(609), period, MoveCause::ResourceFailure);
+        failovers.drop_expired_and_map_times(at(599), period, |time| SimTime(time.0 + 10));
+        let counted = failovers.count_in_period(at(609), period, MoveCause::ResourceFailure);
         assert_eq!((counted, failovers.count_consecutive(at(609), period)), (2, 2));
     }
 }

@@ -19,12 +19,19 @@ pub struct Faults {
     pub lease_expired: bool,
     /// For an availability group: whether it is online with too few synchronized secondaries to commit
     /// (`ag:AG-09`).
-    pub blocks_commits: bool,
+    pub is_commit_blocked: bool,
 }
 
 impl Faults {
     /// Whether a health check on the node `owner` would detect none of the resource's faults.
-    pub fn are_harmless(&self, owner: NodeId) -> bool {
+    pub fn would_pass_health_check(&self, owner: NodeId) -> bool {
         self.dll_hangs.is_none() && !self.no_path.contains(owner) && !self.corrupt
+    }
+
+    /// Former name of [`Self::would_pass_health_check`].
+    #[deprecated(note = "renamed: `would_pass_health_check`")]
+    #[doc(hidden)]
+    pub fn are_harmless(&self, owner: NodeId) -> bool {
+        self.would_pass_health_check(owner)
     }
 }

@@ -32,7 +32,7 @@ impl Links {
         self.is_intact()
     }
 
-    /// Whether `self` and `other` have the same cuts in a network.
+    /// Whether `self` and `other` have the same disconnected links within one cluster network.
     pub fn has_same_cuts_in(&self, other: &Links, network: NetworkId) -> bool {
         let of = |links: &Links| -> (bool, Vec<NodeId>, Vec<Route>) {
             let adapters = links.cut_adapters.iter().filter(|(of, _)| *of == network).map(|(_, node)| *node);
@@ -64,7 +64,7 @@ impl Links {
     }
 
     /// Reconnects the network links within the scope `reach`, including those that were cut one by one.
-    pub fn heal(&mut self, cluster: &Cluster, reach: &LinkSelection) {
+    pub fn reconnect(&mut self, cluster: &Cluster, reach: &LinkSelection) {
         match *reach {
             LinkSelection::Everything => {
                 *self = Links { frozen_nodes: self.frozen_nodes, ..Links::default() }
@@ -88,6 +88,13 @@ impl Links {
         }
     }
 
+    /// Former name of [`Self::reconnect`].
+    #[deprecated(note = "renamed: `reconnect`")]
+    #[doc(hidden)]
+    pub fn heal(&mut self, cluster: &Cluster, reach: &LinkSelection) {
+        self.reconnect(cluster, reach);
+    }
+
     /// Whether a route carries heartbeats.
     fn carries_heartbeats(&self, cluster: &Cluster, route: Route) -> bool {
         let attached = |node, network| {
@@ -104,7 +111,7 @@ impl Links {
     }
 
     /// Whether two nodes can communicate, because some route between them carries heartbeats.
-    pub fn connect(&self, cluster: &Cluster, a: NodeId, b: NodeId) -> bool {
+    pub fn can_communicate(&self, cluster: &Cluster, a: NodeId, b: NodeId) -> bool {
         if self.is_intact() || a == b {
             return true;
         }
@@ -117,9 +124,16 @@ impl Links {
         if shared.peek().is_none() { carries(None) } else { shared.any(|network| carries(Some(network))) }
     }
 
+    /// Former name of [`Self::can_communicate`].
+    #[deprecated(note = "renamed: `can_communicate`")]
+    #[doc(hidden)]
+    pub fn connect(&self, cluster: &Cluster, a: NodeId, b: NodeId) -> bool {
+        self.can_communicate(cluster, a, b)
+    }
+
     /// Returns the nodes in `among` that `from` can reach over the network, including itself.
     pub fn reachable_nodes(&self, cluster: &Cluster, from: NodeId, among: NodeSet) -> NodeSet {
-        among.iter().filter(|node| self.connect(cluster, from, *node)).collect()
+        among.iter().filter(|node| self.can_communicate(cluster, from, *node)).collect()
     }
 
     /// Former name of [`Self::reachable_nodes`].
@@ -156,19 +170,21 @@ impl Links {
         };
         let nodes = cluster.networks[network].nodes.intersection(members);
         let alone = |node: &NodeId| {
-            let mut peers =
-                nodes.iter().filter(|other| other != node && self.connect(cluster, *node, *other)).peekable();
+            let mut peers = nodes
+                .iter()
+                .filter(|other| other != node && self.can_communicate(cluster, *node, *other))
+                .peekable();
             peers.peek().is_some() && peers.all(|other| is_lost(*node, other))
         };
         let alone: NodeSet = nodes.difference(unplugged).iter().filter(alone).collect();
-        alone.union(unplugged).union(self.isolated_only_node_in_network(cluster, network, members))
+        alone.union(unplugged).union(self.sole_member_without_connectivity(cluster, network, members))
     }
 
     /// Returns the node that is the only cluster member in a client network, if its interface there has no
-    /// connectivity; otherwise the empty set. With no peer in that network, the interface is tested by its
-    /// routes to the client networks of the members that the node reaches over a private network between
-    /// sites (`observed:O-041`).
-    pub(crate) fn isolated_only_node_in_network(
+    /// connectivity; otherwise the empty set. Such a node has no peer in that network, so its interface is
+    /// tested against the client networks of the members that it reaches over a private network between sites
+    /// (`observed:O-041`).
+    pub(crate) fn sole_member_without_connectivity(
         &self,
         cluster: &Cluster,
         network: NetworkId,
@@ -184,7 +200,7 @@ impl Links {
         let is_shared = |network: &NetworkId| cluster.networks[*network].nodes.contains(node);
         let heard = members.difference(inside).iter().filter(|peer| {
             cluster.networks_of(*peer).any(|network| is_shared(&network))
-                && self.connect(cluster, node, *peer)
+                && self.can_communicate(cluster, node, *peer)
         });
         let mut interfaces = heard
             .flat_map(|peer| {

@@ -44,10 +44,10 @@ pub use crate::world::waiting::*;
 /// The length of a day.
 pub const DAY: Millis = Millis::hours(24);
 
-/// The saved values of each registry checkpoint, in one copy of the cluster database.
-pub type SavedCopies = CowIdVec<CheckpointId, Option<Vec<Option<DataId>>>>;
+/// The registry values that each registry checkpoint has saved, in one copy of the cluster database.
+pub type SavedCheckpoints = CowIdVec<CheckpointId, Option<Vec<Option<DataId>>>>;
 
-/// The simulation state of the whole estate at one point in time.
+/// The complete state of the simulated cluster and its machines at one point in time.
 #[derive(Debug, PartialEq, Eq, Hash)]
 pub struct World {
     /// The current simulated time.
@@ -70,10 +70,11 @@ pub struct World {
     pub view: NodeSet,
     /// Whether the cluster runs with forced quorum and does not have a majority yet (`wsfc:W-Q-21`).
     pub forced: bool,
-    /// Whether the cluster has just formed and its core group has not settled yet (`wsfc:W-GRP-05`).
+    /// Whether the cluster has just started, and its core resource group is still coming online
+    /// (`wsfc:W-GRP-05`).
     pub forming: bool,
-    /// The partitions outside the running cluster: those about to lose quorum, and those started with forced
-    /// quorum.
+    /// The groups of nodes that a network split separates from the running cluster: those about to lose
+    /// quorum, and those started with forced quorum.
     pub others: Vec<Partition>,
     /// For each node, the members whose heartbeats it no longer receives.
     pub missed: SparseIdMap<NodeId, NodeSet>,
@@ -83,7 +84,8 @@ pub struct World {
     pub waiting: SparseIdMap<GroupId, StartWait>,
     /// The groups that anti-affinity keeps offline (`wsfc:W-PLC-10`).
     pub blocked: SparseIdMap<GroupId, AntiAffinityBlock>,
-    /// The failbacks that start as soon as their group has settled (`wsfc:W-FB-02`).
+    /// The pending failbacks (moves back to an earlier or preferred node). Each starts as soon as its
+    /// resource group has stopped changing state (`wsfc:W-FB-02`).
     pub failbacks: SparseIdMap<GroupId, Failback>,
     /// The recent owner changes of each group, which count toward FailoverThreshold.
     pub failovers: SparseIdMap<GroupId, Failovers>,
@@ -96,8 +98,8 @@ pub struct World {
     pub networks: CowIdVec<NetworkId, NetworkWorld>,
     /// The members that announced a clean stop and have not been removed yet (`wsfc:W-HB-07`).
     pub leaving: NodeSet,
-    /// The unresponsive cluster members whose heartbeat timeout has already been waited for, so that the
-    /// membership change in progress does not wait for them again.
+    /// The unresponsive nodes whose heartbeat timeout has already elapsed. The cluster does not wait for them
+    /// again while it agrees on its new membership.
     pub waited_for: NodeSet,
     /// The nodes that have the newest cluster database (`wsfc:W-Q-18`, `W-Q-19`).
     pub database: NodeSet,
@@ -116,7 +118,7 @@ pub struct World {
     /// Each file's content; `None` where there is no such file.
     pub files: CowIdVec<FileId, Option<ContentId>>,
     /// The saved values of each registry checkpoint; `None` while the checkpoint does not exist.
-    pub checkpoints: SavedCopies,
+    pub checkpoints: SavedCheckpoints,
     /// The SSIS packages that exist, each paired with a store that holds it.
     pub packages: Arc<BTreeSet<(StoreId, PackageId)>>,
     /// The packages started through the SSIS service, in start order; `None` once ended.
@@ -130,8 +132,8 @@ pub struct World {
     pub clock: Millis,
     /// The scheduled events.
     pub queue: Queue,
-    /// The quorum state from before a start with forced quorum, which the nodes that have not reconnected
-    /// since still go by: the nodes with the newest cluster database, and the votes.
+    /// The quorum state from before an administrator forced quorum, as (nodes with the newest cluster
+    /// database, votes). Nodes that have not reconnected since then still use it.
     pub before_force: Option<(NodeSet, Votes)>,
     /// The state of the availability groups and their replicas.
     pub replication: replicas::Replication,
@@ -148,7 +150,7 @@ pub struct NodeWorld {
     pub registry: CowIdVec<EntryId, Option<DataId>>,
     /// The registry checkpoints in the node's own cluster database, if that copy is out of date
     /// (`wsfc:W-Q-21`).
-    pub old_copies: Option<SavedCopies>,
+    pub old_copies: Option<SavedCheckpoints>,
     /// The option with which the Cluster service starts once the machine has booted.
     pub start: StartKind,
     /// Whether the Cluster service is running but not responding (`wsfc:W-NODE-12`).
@@ -167,7 +169,8 @@ pub struct NodeWorld {
     /// The version of the cluster's settings in the node's own copy of the cluster database, if that copy is
     /// out of date (`wsfc:W-Q-21`).
     pub old_settings: Option<EstateId>,
-    /// Whether the other members have removed the node, but are still arbitrating for the witness.
+    /// Whether the other nodes have decided to remove this node from the cluster, but are still arbitrating
+    /// for the quorum witness.
     pub dropped: bool,
     /// Whether the node is unreachable, because it has no working adapter or is frozen.
     pub cut_off: bool,
@@ -199,24 +202,24 @@ pub enum ClusterService {
     /// The Cluster service runs as a member of the cluster.
     Member,
     /// The Cluster service is still a member, but is stopping cleanly (`wsfc:W-NODE-07`).
-    Stopping(StopClass),
+    Stopping(CleanStopKind),
 }
 
-/// The kind of clean stop that a member is performing.
+/// How a node is leaving the cluster cleanly: by stopping its Cluster service, shutting down or rebooting.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 #[allow(missing_docs, reason = "the variants mirror `StopKind`")]
-pub enum StopClass {
+pub enum CleanStopKind {
     ClusterService,
     Shutdown,
     Reboot,
 }
 
-impl From<StopKind> for StopClass {
+impl From<StopKind> for CleanStopKind {
     fn from(kind: StopKind) -> Self {
         match kind {
-            StopKind::ClusterService => StopClass::ClusterService,
-            StopKind::Shutdown => StopClass::Shutdown,
-            StopKind::Reboot => StopClass::Reboot,
+            StopKind::ClusterService => CleanStopKind::ClusterService,
+            StopKind::Shutdown => CleanStopKind::Shutdown,
+            StopKind::Reboot => CleanStopKind::Reboot,
         }
     }
 }
@@ -241,12 +244,13 @@ pub struct GroupWorld {
     /// Whether the group's virtual machines stay, unmonitored, on a node that lost membership
     /// (`wsfc:W-NODE-09`).
     pub unmonitored: bool,
-    /// Whether the node that hosts the group's unmonitored virtual machines has stopped, unnoticed by the
-    /// cluster.
+    /// Whether the node that runs this group's virtual machines has stopped while it was out of contact with
+    /// the cluster, so that the cluster has not noticed.
     pub stopped_unseen: bool,
 }
 
-/// A move in progress: the resources go offline on the owner before `to` takes over.
+/// A move of a resource group in progress: its resources go offline on the current owner node before the node
+/// `to` takes over.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct GroupMoveInProgress {
     /// The node that becomes the group's owner.
@@ -267,7 +271,7 @@ pub struct ResourceWorld {
     pub since: SimTime,
     /// Whether the resource's process has crashed.
     pub broken: bool,
-    /// Whether the resource's pending call is overdue, because its process is not responding.
+    /// Whether the resource is overdue to come online or go offline, because its process is not responding.
     pub stalled: bool,
     /// Whether the resource's process responds and, for SQL Server, the results of `sp_server_diagnostics`.
     pub diagnostics: Diagnostics,
@@ -275,8 +279,8 @@ pub struct ResourceWorld {
     pub faults: Faults,
     /// The resource's `MaintenanceMode`, as the cluster last saw it.
     pub maintenance: MaintenanceMode,
-    /// Whether the resource has run in a separate monitor process since its last Online call
-    /// (`wsfc:W-HP-07`).
+    /// Whether the resource was last brought online in a Resource Hosting Subsystem (RHS) process of its own,
+    /// rather than the shared one (`wsfc:W-HP-07`).
     pub own_monitor: bool,
     /// Whether a call into the resource's DLL has deadlocked before (`wsfc:W-HP-08`).
     pub deadlocked: bool,
@@ -288,26 +292,34 @@ pub struct ResourceWorld {
     /// Whether the resource stays offline until an administrator brings it online, because its group was
     /// excluded from an automatic start.
     pub held: bool,
-    /// Whether the resource is a disk whose reservation must first be taken from a lost owner
-    /// (`wsfc:W-DISK-04`).
+    /// Whether the resource is a disk that its new node must first win by arbitration, because the lost owner
+    /// node still holds the SCSI reservation (`wsfc:W-DISK-04`).
     pub seized: bool,
-    /// Whether the resource has used its only retry (`retry-mode = "once"`).
+    /// Whether the cluster has already retried this failed resource. Under the assumption
+    /// `retry-mode = "once"`, it does not try again.
     pub retried: bool,
-    /// The resource's scheduled event. It has at most one.
+    /// The timer for the resource's next event, such as a health check or a restart. It has at most one.
     pub timer: Option<Timer>,
 }
 
 impl ResourceWorld {
     /// Clears the faults that end when the resource's process ends.
-    pub fn process_is_gone(&mut self) {
+    pub fn clear_process_faults(&mut self) {
         self.broken = false;
         self.stalled = false;
         self.faults.lease_expired = false;
         self.diagnostics.hung = false;
     }
+
+    /// Former name of [`Self::clear_process_faults`].
+    #[deprecated(note = "renamed: `clear_process_faults`")]
+    #[doc(hidden)]
+    pub fn process_is_gone(&mut self) {
+        self.clear_process_faults();
+    }
 }
 
-/// A cluster network as the members see it.
+/// The state of a cluster network, as the cluster's nodes have detected it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct NetworkWorld {
     /// The network's state, as it was last logged.
@@ -347,7 +359,7 @@ pub enum SsisConfigOrigin {
     BuiltIn {
         /// The event that the service logged: 272 (file missing) or 273 (file invalid).
         event: u16,
-        /// The file that the service tried to read, if any.
+        /// The configuration file that the SSIS service tried to read, if any.
         tried: Option<FileId>,
     },
 }
@@ -433,7 +445,8 @@ impl World {
         self.clear_missed_heartbeats(nodes, others);
     }
 
-    /// The partition of a working member; `None` for a node that is not a member.
+    /// Returns the side of a network split that a running node is on; `None` if the node is not a cluster
+    /// member.
     pub fn partition_of(&self, node: NodeId) -> Option<Partition> {
         let alive = self.alive();
         match self.others.iter().find(|partition| partition.nodes.contains(node)) {
@@ -449,7 +462,7 @@ impl World {
         }
     }
 
-    /// Removes a node from the partitions outside the running cluster.
+    /// Removes a node from every group of nodes that a network split separates from the running cluster.
     pub fn remove_from_other_partitions(&mut self, node: NodeId) {
         for partition in &mut self.others {
             partition.nodes.remove(node);
@@ -467,7 +480,7 @@ impl World {
         self.remove_from_other_partitions(node);
     }
 
-    /// The working members of the running cluster.
+    /// The nodes that are members of the running cluster, and whose Cluster service really runs.
     pub fn working_members(&self) -> NodeSet {
         let elsewhere = |all: NodeSet, partition: &Partition| all.union(partition.nodes);
         let elsewhere = self.others.iter().fold(NodeSet::EMPTY, elsewhere);
@@ -534,7 +547,7 @@ impl World {
 
     /// Returns the Windows service that a script step names, either directly or through a cluster resource.
     /// For a resource, that is its service on the current owner node.
-    pub(crate) fn service_of(&self, estate: &Estate, target: ServiceTarget) -> Option<ServiceId> {
+    pub(crate) fn resolve_service_target(&self, estate: &Estate, target: ServiceTarget) -> Option<ServiceId> {
         match target {
             ServiceTarget::Service(service) => Some(service),
             ServiceTarget::Resource(resource) => estate.service_of(resource, self.owner_of(estate, resource)),
@@ -551,7 +564,7 @@ impl World {
         let is_address = matches!(estate.resources[resource].kind, ResourceKind::IpAddress { .. });
         self.resources[resource].state == ResourceState::Online
             && !self.resources[resource].broken
-            && !self.resources[resource].faults.blocks_commits
+            && !self.resources[resource].faults.is_commit_blocked
             && !self.is_hung(estate, resource)
             && !self.lacks_path(estate, resource)
             && (!is_address || !self.lacks_interface(estate, resource))
@@ -592,14 +605,21 @@ impl World {
     }
 
     /// Whether every part of a resource's dependency expression holds (`wsfc:W-DEP-03`).
-    pub fn providers_online(&self, estate: &Estate, resource: ResourceId) -> bool {
+    pub fn are_dependencies_online(&self, estate: &Estate, resource: ResourceId) -> bool {
         estate.resources[resource]
             .depends_on
             .satisfied(|provider| self.resources[provider].state == ResourceState::Online)
     }
 
+    /// Former name of [`Self::are_dependencies_online`].
+    #[deprecated(note = "renamed: `are_dependencies_online`")]
+    #[doc(hidden)]
+    pub fn providers_online(&self, estate: &Estate, resource: ResourceId) -> bool {
+        self.are_dependencies_online(estate, resource)
+    }
+
     /// Whether a volume can be read on a node (`wsfc:W-DISK-01`).
-    pub fn reaches(&self, estate: &Estate, node: NodeId, volume: Volume) -> bool {
+    pub fn can_read_volume(&self, estate: &Estate, node: NodeId, volume: Volume) -> bool {
         match volume {
             Volume::Local(owner) => owner == node,
             Volume::Disk(disk) => {
@@ -612,12 +632,19 @@ impl World {
         }
     }
 
+    /// Former name of [`Self::can_read_volume`].
+    #[deprecated(note = "renamed: `can_read_volume`")]
+    #[doc(hidden)]
+    pub fn reaches(&self, estate: &Estate, node: NodeId, volume: Volume) -> bool {
+        self.can_read_volume(estate, node, volume)
+    }
+
     /// The cluster's local time of day.
     pub fn time_of_day(&self) -> Millis {
         Millis((self.clock.0 + self.now.0 % DAY.0) % DAY.0)
     }
 
-    /// The approximate memory use in bytes, ignoring data shared with other worlds.
+    /// The approximate memory use of this simulation state in bytes, ignoring data shared with its clones.
     pub fn size(&self) -> usize {
         size_of::<World>()
             + self.nodes.size()
@@ -650,3 +677,13 @@ pub use self::LoadedSsisConfig as Loaded;
 #[deprecated(note = "renamed: `GroupMoveInProgress`")]
 #[doc(hidden)]
 pub use self::GroupMoveInProgress as Moving;
+
+/// Former name of [`SavedCheckpoints`].
+#[deprecated(note = "renamed: `SavedCheckpoints`")]
+#[doc(hidden)]
+pub use self::SavedCheckpoints as SavedCopies;
+
+/// Former name of [`CleanStopKind`].
+#[deprecated(note = "renamed: `CleanStopKind`")]
+#[doc(hidden)]
+pub use self::CleanStopKind as StopClass;

@@ -39,8 +39,8 @@ pub struct Partition {
     pub votes: Votes,
     /// Whether the partition runs with forced quorum, regardless of votes (`wsfc:W-Q-21`).
     pub forced: bool,
-    /// Whether the partition formed a cluster by its own votes, without knowing of a forced start
-    /// (`wsfc:W-Q-23`).
+    /// Whether these nodes formed a cluster by their own votes, unaware that other nodes were started with
+    /// forced quorum (`wsfc:W-Q-23`).
     pub unaware: bool,
 }
 

@@ -19,30 +19,30 @@ pub struct Timer {
 #[derive(Debug, Default)]
 pub struct Queue {
     heap: Vec<HeapEntry>,
-    /// Whether the root of the heap is vacant.
+    /// Whether the heap's first slot is empty, because its event was popped and not replaced yet.
     is_root_vacant: bool,
     next_sequence_number: u64,
 }
 
 #[derive(Debug, Clone, Copy)]
 struct HeapEntry {
-    key: u64,
+    sort_key: u64,
     event: Event,
 }
 
-/// The number of low bits of a key that order events with the same time.
+/// The number of low bits in an event's sort key that order events scheduled for the same time.
 const TIEBREAK_BITS: u32 = 22;
-/// The key bit that sorts all other events after the health checks of the same time, whenever those were
-/// scheduled. So a health check does not see a fault that happens at the same instant.
+/// The bit of an event's sort key that puts all other events after the health checks of the same time,
+/// whenever those were scheduled. So a health check does not see a fault that happens at the same instant.
 const AFTER_HEALTH_CHECKS_BIT: u64 = 1 << (TIEBREAK_BITS - 1);
-/// The key of a vacant root, which sorts before every event.
-const VACANT_ROOT_KEY: u64 = 0;
+/// The sort key that marks the heap's first slot as empty after a pop. It sorts before every event.
+const EMPTY_HEAP_ROOT_KEY: u64 = 0;
 const HEAP_ARITY: usize = 4;
 
 /// The latest time that the queue can represent, which is more than a century.
 pub const MAX_EVENT_TIME: SimTime = SimTime((1 << (u64::BITS - TIEBREAK_BITS)) - 1);
 
-fn time_of_key(key: u64) -> SimTime {
+fn due_time_from_sort_key(key: u64) -> SimTime {
     SimTime(key >> TIEBREAK_BITS)
 }
 
@@ -52,10 +52,10 @@ impl Queue {
         let due = due.min(MAX_EVENT_TIME);
         let key = due.0 << TIEBREAK_BITS | self.next_tiebreak_key(event);
         if std::mem::take(&mut self.is_root_vacant) {
-            self.sift_down(0, HeapEntry { key, event });
+            self.sift_down(0, HeapEntry { sort_key: key, event });
         } else {
-            self.heap.push(HeapEntry { key, event });
-            self.sift_up(self.heap.len() - 1, HeapEntry { key, event });
+            self.heap.push(HeapEntry { sort_key: key, event });
+            self.sift_up(self.heap.len() - 1, HeapEntry { sort_key: key, event });
         }
         Timer { due, event }
     }
@@ -69,20 +69,21 @@ impl Queue {
             return AFTER_HEALTH_CHECKS_BIT - (1 << u16::BITS) + u64::from(line);
         }
         if self.next_sequence_number == AFTER_HEALTH_CHECKS_BIT {
-            self.renumber();
+            self.reset_sequence_numbers();
         }
         let number = self.next_sequence_number;
         self.next_sequence_number += 1;
         AFTER_HEALTH_CHECKS_BIT | number
     }
 
-    /// Restarts the sequence numbers from zero, keeping the order of the events.
-    fn renumber(&mut self) {
+    /// Renumbers the scheduled events from zero, keeping their order, when the sequence counter is about to
+    /// overflow.
+    fn reset_sequence_numbers(&mut self) {
         let mut due = self.sorted_entries();
         self.next_sequence_number = 0;
-        for HeapEntry { key, .. } in &mut due {
+        for HeapEntry { sort_key: key, .. } in &mut due {
             if *key & AFTER_HEALTH_CHECKS_BIT != 0 {
-                *key = time_of_key(*key).0 << TIEBREAK_BITS
+                *key = due_time_from_sort_key(*key).0 << TIEBREAK_BITS
                     | AFTER_HEALTH_CHECKS_BIT
                     | self.next_sequence_number;
                 self.next_sequence_number += 1;
@@ -96,7 +97,8 @@ impl Queue {
 
     /// Cancels an event. It does nothing if the event has already fired.
     pub fn cancel(&mut self, timer: Timer) {
-        let is_it = |due: &HeapEntry| time_of_key(due.key) == timer.due && due.event == timer.event;
+        let is_it =
+            |due: &HeapEntry| due_time_from_sort_key(due.sort_key) == timer.due && due.event == timer.event;
         let first = usize::from(self.is_root_vacant);
         if let Some(index) = self.occupied_entries().iter().position(is_it) {
             self.remove_at(first + index);
@@ -110,10 +112,10 @@ impl Queue {
             self.remove_at(0);
         }
         let top = self.heap.first_mut()?;
-        let HeapEntry { key, event } = *top;
-        top.key = VACANT_ROOT_KEY;
+        let HeapEntry { sort_key: key, event } = *top;
+        top.sort_key = EMPTY_HEAP_ROOT_KEY;
         self.is_root_vacant = true;
-        Some((time_of_key(key), event))
+        Some((due_time_from_sort_key(key), event))
     }
 
     /// Returns the time of the next scheduled event.
@@ -123,7 +125,7 @@ impl Queue {
         } else {
             0..self.heap.len().min(1)
         };
-        self.heap[top].iter().map(|due| due.key).min().map(time_of_key)
+        self.heap[top].iter().map(|due| due.sort_key).min().map(due_time_from_sort_key)
     }
 
     /// Returns the next scheduled event and its time, without removing it.
@@ -131,8 +133,8 @@ impl Queue {
         self.occupied_entries()
             .iter()
             .take(HEAP_ARITY)
-            .min_by_key(|due| due.key)
-            .map(|due| (time_of_key(due.key), due.event))
+            .min_by_key(|due| due.sort_key)
+            .map(|due| (due_time_from_sort_key(due.sort_key), due.event))
     }
 
     /// Cancels every event that satisfies the predicate.
@@ -157,8 +159,8 @@ impl Queue {
     pub fn find(&self, wanted: impl Fn(Event) -> bool) -> Vec<(SimTime, Event)> {
         let mut selected: Vec<&HeapEntry> =
             self.occupied_entries().iter().filter(|due| wanted(due.event)).collect();
-        selected.sort_unstable_by_key(|due| due.key);
-        selected.into_iter().map(|due| (time_of_key(due.key), due.event)).collect()
+        selected.sort_unstable_by_key(|due| due.sort_key);
+        selected.into_iter().map(|due| (due_time_from_sort_key(due.sort_key), due.event)).collect()
     }
 
     /// The number of scheduled events.
@@ -187,7 +189,7 @@ impl Queue {
 
     fn sorted_entries(&self) -> Vec<HeapEntry> {
         let mut due = self.occupied_entries().to_vec();
-        due.sort_unstable_by_key(|due| due.key);
+        due.sort_unstable_by_key(|due| due.sort_key);
         due
     }
 
@@ -203,7 +205,7 @@ impl Queue {
     fn sift_up(&mut self, mut index: usize, due: HeapEntry) {
         while index > 0 {
             let parent = (index - 1) / HEAP_ARITY;
-            if self.heap[parent].key <= due.key {
+            if self.heap[parent].sort_key <= due.sort_key {
                 break;
             }
             self.heap[index] = self.heap[parent];
@@ -215,7 +217,7 @@ impl Queue {
     /// Stores an entry at a heap index, moving it down while a child is earlier.
     fn sift_down(&mut self, mut index: usize, due: HeapEntry) {
         while let Some((child, soonest)) = self.soonest_child(index)
-            && soonest.key < due.key
+            && soonest.sort_key < due.sort_key
         {
             self.heap[index] = soonest;
             index = child;
@@ -227,10 +229,11 @@ impl Queue {
         let first = index * HEAP_ARITY + 1;
         let at = match self.heap.get(first..first + HEAP_ARITY) {
             Some([a, b, c, d]) => {
-                let (left, right) = (usize::from(b.key < a.key), 2 + usize::from(d.key < c.key));
-                first + if c.key.min(d.key) < a.key.min(b.key) { right } else { left }
+                let (left, right) =
+                    (usize::from(b.sort_key < a.sort_key), 2 + usize::from(d.sort_key < c.sort_key));
+                first + if c.sort_key.min(d.sort_key) < a.sort_key.min(b.sort_key) { right } else { left }
             }
-            _ => (first..self.heap.len()).min_by_key(|child| self.heap[*child].key)?,
+            _ => (first..self.heap.len()).min_by_key(|child| self.heap[*child].sort_key)?,
         };
         Some((at, self.heap[at]))
     }
@@ -323,7 +326,7 @@ mod tests {
                     list.retain(|(_, number, _)| !multiple(*number));
                     queue.cancel_all(|event| matches!(event, Event::ScriptStepDue(line) if multiple(line)));
                 }
-                6 if random(20) == 0 => queue.renumber(),
+                6 if random(20) == 0 => queue.reset_sequence_numbers(),
                 _ => {
                     list.sort_by_key(|(due, number, _)| (*due, *number));
                     assert_eq!(queue.next_due(), list.first().map(|(due, ..)| *due));

@@ -28,7 +28,7 @@ pub(crate) enum EventTrigger {
     ServiceStopped,
     /// A service read its built-in defaults.
     DefaultConfigUsed,
-    /// A running package was lost.
+    /// An SSIS package was aborted while it was running.
     PackageLost,
     /// SQL Server reported an error, or wrote a message to its log.
     SqlServerMessage,
@@ -39,7 +39,7 @@ macro_rules! reasons {
     (@events) => { &[] };
     (@events $events:expr) => { $events };
     ($($name:ident $({ $($field:ident: $type:ty),* })? ($($sentence:tt)*) $rules:expr $(, $events:expr)?;)*) => {
-        /// The reason for a recorded change. `Display` gives the message for users.
+        /// The reason for a state change in the simulation's log. `Display` gives the message for users.
         #[derive(Debug, Clone, Copy, PartialEq, Eq)]
         #[allow(missing_docs, reason = "the sentence of each says what it means")]
         pub enum Reason {
@@ -48,14 +48,15 @@ macro_rules! reasons {
 
         #[allow(unused_variables, reason = "a row names every field")]
         impl Reason {
-            /// The ids of the rules behind this reason, such as `wsfc:W-HB-01`.
+            /// The ids of the documented behaviors that cause this state change, such as `wsfc:W-HB-01`.
             pub fn rules(self) -> &'static [&'static str] {
                 match self {
                     $(Reason::$name $({ $($field),* })? => $rules,)*
                 }
             }
 
-            /// The Windows event ids that report this reason, by situation.
+            /// The ids of the Windows events that are logged for this reason, for each situation in which it
+            /// can occur.
             fn events(self) -> &'static [(EventTrigger, &'static [u16])] {
                 use EventTrigger::*;
                 match self {

@@ -43,7 +43,7 @@ pub struct AvailabilityGroupWorld {
     pub(crate) primary_was_available: bool,
     /// Whether the primary replica is available again and the cluster role has yet to move back to its node
     /// (`ag:AG-13`).
-    pub(crate) returns_to_primary: bool,
+    pub(crate) is_move_to_primary_pending: bool,
 }
 
 /// An `ALTER AVAILABILITY GROUP ... FAILOVER` that SQL Server has accepted.
@@ -71,8 +71,8 @@ pub struct ReplicaWorld {
     pub is_suspended: bool,
     /// Whether the estate states that this synchronous replica never catches up.
     pub never_synchronizes: bool,
-    /// Whether the replica's failover readiness still depends on a synchronization state that was not
-    /// imported.
+    /// Whether it is unknown if the replica is ready for failover, because its synchronization state was not
+    /// imported from the real cluster.
     pub sync_state_is_unknown: bool,
     /// Whether the replica was the primary before a forced failover, and can have transactions that the new
     /// primary lacks (`ag:AG-64`).
@@ -82,7 +82,8 @@ pub struct ReplicaWorld {
     pub(crate) is_excluded_from_owners: bool,
     /// Whether the replica's SQL Server instance has stopped since it last had a session.
     pub(crate) stopped_since_last_session: bool,
-    /// Whether a `service-hang` fault of the availability group hit this replica's instance.
+    /// Whether this replica's SQL Server instance hangs because of a `service-hang` fault that was injected
+    /// into the availability group.
     pub(crate) hung_as_primary: bool,
 }
 
@@ -99,24 +100,25 @@ pub enum ReplicaSessionState {
     CatchingUp,
 }
 
-const MISSING_STATE_MESSAGE: &str = "a world starts with a state for each availability group and replica";
+const MISSING_STATE_PANIC_MESSAGE: &str =
+    "a world starts with a state for each availability group and replica";
 
 impl World {
     /// The state of an availability group that has replicas.
     pub fn availability_group(&self, resource: ResourceId) -> &AvailabilityGroupWorld {
-        self.replication.availability_groups.get(resource).expect(MISSING_STATE_MESSAGE)
+        self.replication.availability_groups.get(resource).expect(MISSING_STATE_PANIC_MESSAGE)
     }
 
     pub(crate) fn availability_group_mut(&mut self, resource: ResourceId) -> &mut AvailabilityGroupWorld {
-        self.replication.availability_groups.get_mut(resource).expect(MISSING_STATE_MESSAGE)
+        self.replication.availability_groups.get_mut(resource).expect(MISSING_STATE_PANIC_MESSAGE)
     }
 
     /// The state of a replica.
     pub fn replica(&self, replica: ReplicaId) -> &ReplicaWorld {
-        self.replication.replicas.get(replica).expect(MISSING_STATE_MESSAGE)
+        self.replication.replicas.get(replica).expect(MISSING_STATE_PANIC_MESSAGE)
     }
 
     pub(crate) fn replica_mut(&mut self, replica: ReplicaId) -> &mut ReplicaWorld {
-        self.replication.replicas.get_mut(replica).expect(MISSING_STATE_MESSAGE)
+        self.replication.replicas.get_mut(replica).expect(MISSING_STATE_PANIC_MESSAGE)
     }
 }

@@ -25,7 +25,7 @@ impl Restarts {
     }
 
     /// Drops the restarts that are at least `period` old.
-    pub fn forget_before(&mut self, now: SimTime, period: Millis) {
+    pub fn drop_expired(&mut self, now: SimTime, period: Millis) {
         while self.recent_restart_times.front().is_some_and(|at| now.since(*at) >= period) {
             self.recent_restart_times.pop_front();
         }
@@ -34,7 +34,7 @@ impl Restarts {
     /// Counts the restarts in a sliding window of the last `period`. One exactly `period` ago no longer
     /// counts.
     pub fn count_in_sliding_window(&mut self, now: SimTime, period: Millis) -> u32 {
-        self.forget_before(now, period);
+        self.drop_expired(now, period);
         u32::try_from(self.recent_restart_times.len()).unwrap_or(u32::MAX)
     }
 
@@ -61,13 +61,13 @@ impl Restarts {
     }
 
     /// Drops the entries that have expired by `now`, and maps the remaining times through `rebase_time`.
-    pub(crate) fn expire_and_rebase(
+    pub(crate) fn drop_expired_and_map_times(
         &mut self,
         now: SimTime,
         period: Millis,
         rebase_time: impl Fn(SimTime) -> SimTime,
     ) {
-        self.forget_before(now, period);
+        self.drop_expired(now, period);
         if self.count_in_fixed_window(now, period) == 0 {
             self.window_start = None;
             self.count_in_window = 0;
@@ -120,9 +120,9 @@ mod tests {
         restarts.record(at(0), period);
         restarts.record(at(800), period);
         let mut past = restarts.clone();
-        past.expire_and_rebase(at(1_700), period, |time| time);
+        past.drop_expired_and_map_times(at(1_700), period, |time| time);
         assert_eq!(past, Restarts::default());
-        restarts.expire_and_rebase(at(899), period, |time| SimTime(time.0 + 10));
+        restarts.drop_expired_and_map_times(at(899), period, |time| SimTime(time.0 + 10));
         assert_eq!(
             (
                 restarts.count_in_sliding_window(at(909), period),

@@ -8,16 +8,16 @@ use crate::world::queue::Timer;
 pub struct Drain {
     /// The destination for all groups, if the command named one.
     pub to: Option<NodeId>,
-    /// The treatment of a group that no node can take.
+    /// What happens to a resource group that no other node can take during this drain.
     pub stuck: UndrainableGroup,
     /// Whether some group could not be moved off the node.
     pub failed: bool,
-    /// Whether the trace already has the record that lower-priority groups are waiting to be moved off the
-    /// node.
+    /// Whether the simulation's log already says that lower-priority groups are waiting to be moved off the
+    /// node, so that it is said only once.
     pub told: bool,
 }
 
-/// The treatment of a group that cannot be drained.
+/// What happens to a resource group that cannot be moved off a node that is being drained.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum UndrainableGroup {
     /// The group stays online on its node, and the drain fails (`wsfc:W-DRAIN-02`).
@@ -31,9 +31,11 @@ pub enum UndrainableGroup {
 /// The state of a group that is waiting for its turn to come online (`wsfc:W-START-01`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub struct StartWait {
-    /// The condition that the group waits for. Stages are passed in declaration order.
+    /// The condition that the resource group waits for before it starts. The conditions apply one after
+    /// another, in the order of [`StartStage`]'s variants.
     pub stage: StartStage,
-    /// Whether the trace already has the record that the group is waiting to come online.
+    /// Whether the simulation's log already says that the group is waiting to come online, so that it is said
+    /// only once.
     pub told: bool,
     /// The timer that ends the wait for the current condition.
     pub timer: Option<Timer>,
@@ -44,7 +46,7 @@ pub struct StartWait {
 /// A condition that a group waits for before it comes online.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum StartStage {
-    /// The group waits until the cluster's core group has settled (`wsfc:W-START-05`).
+    /// The resource group waits until the core cluster group has stopped changing state (`wsfc:W-START-05`).
     Core,
     /// The group waits until this node, its default or preferred owner, is up (`wsfc:W-START-07`).
     Owner(NodeId),
@@ -59,9 +61,11 @@ pub enum StartStage {
 /// Why anti-affinity keeps a group offline.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum AntiAffinityBlock {
-    /// Every node that could run the group owns a conflicting group.
+    /// Every node that could run the resource group already owns a group that anti-affinity keeps apart from
+    /// it.
     Everywhere,
-    /// The group reached its restart threshold on its owner, and every other node owns a conflicting group.
+    /// The resource group has reached its restart threshold on its owner node, and every other node owns a
+    /// group that anti-affinity keeps apart from it.
     Elsewhere,
 }
 
@@ -74,7 +78,8 @@ pub enum Failback {
     To(NodeId),
 }
 
-/// The readiness of a group set.
+/// Whether a group set (resource groups that start together) counts as started for the sets that depend on
+/// it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct GroupSetWorld {
     /// Whether enough groups of the group set have reached the state that its StartupSetting requires, such

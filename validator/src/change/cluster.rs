@@ -180,14 +180,14 @@ impl LiveCluster {
         self.description
             .has(kind, name)
             .then_some(())
-            .ok_or_else(|| Refusal(format!("there is no {} {name}", kind.word())))
+            .ok_or_else(|| Refusal(format!("there is no {} {name}", kind.display_name())))
     }
 
     fn find_object_index(&self, kind: Kind, name: &str) -> Result<usize, Refusal> {
         self.index_by_name
             .get(&(kind, folded(name)))
             .copied()
-            .ok_or_else(|| Refusal(format!("there is no {} {name}", kind.word())))
+            .ok_or_else(|| Refusal(format!("there is no {} {name}", kind.display_name())))
     }
 
     /// Finds the id of a node by name.

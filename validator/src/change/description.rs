@@ -18,7 +18,7 @@ use crate::document::spelling::normalize_table;
 use crate::reader::Reader;
 use crate::source::files::{Files, resolve};
 use crate::source::text::{Encoding, decode};
-use crate::survey::{ONLY_NETWORK, ResourceType};
+use crate::survey::{DEFAULT_NETWORK_NAME, ResourceType};
 use crate::survey::{Survey, keys};
 use crate::syntax::tree::{Node, Tree};
 use crate::words::names::{folded, same_name};
@@ -49,11 +49,18 @@ impl Kind {
     pub const NAMED: [Kind; 4] = [Kind::Network, Kind::Node, Kind::Role, Kind::Resource];
 
     /// Returns the noun for this kind in messages, such as "role".
-    pub fn word(self) -> &'static str {
+    pub fn display_name(self) -> &'static str {
         match self {
             Kind::Role => "role",
             _ => self.table_key().map_or("estate", Key::name),
         }
+    }
+
+    /// Former name of [`Self::display_name`].
+    #[deprecated(note = "renamed: `display_name`")]
+    #[doc(hidden)]
+    pub fn word(self) -> &'static str {
+        self.display_name()
     }
 
     /// Returns the top-level estate key that holds objects of this kind, such as `node`.
@@ -132,7 +139,8 @@ pub struct ClusterDescription {
     /// The registry of each node by lowercase name. Nodes whose registry was not read have no entry.
     pub(super) registries: BTreeMap<String, Arc<Registry>>,
     pub(super) checkpoints: Vec<CheckpointDescription>,
-    /// The content of each file on a node or disk, by the generated name in its `from` key.
+    /// The content of each file on a node or disk, by the generated file name that the estate refers to it
+    /// by.
     pub(super) file_contents: BTreeMap<String, Arc<TextFile>>,
 }
 
@@ -141,7 +149,7 @@ impl ClusterDescription {
     /// model.
     pub fn read(files: &dyn Files, name: &str) -> Option<ClusterDescription> {
         let mut reader = Reader::new(files);
-        let (source, mut tree) = (reader.text(name, None)?, reader.toml(name, None)?);
+        let (source, mut tree) = (reader.load_text(name, None)?, reader.load_toml(name, None)?);
         let document = reader.deserialize_document::<EstateDocument>(tree.clone());
         let survey = Survey::build(document, source, &mut reader);
         normalize_table("", &mut tree, &mut Vec::new());
@@ -155,7 +163,7 @@ impl ClusterDescription {
 
         let mut registry = |file: Json| {
             reader
-                .registry(&resolve(name, file.as_str()?), Some(tree.place))
+                .load_registry_export(&resolve(name, file.as_str()?), Some(tree.place))
                 .as_ref()
                 .map(Registry::from_export)
         };
@@ -259,7 +267,7 @@ impl ClusterDescription {
         self.objects.contains_key(&(kind, folded(name)))
     }
 
-    /// Iterates over the tables of all objects of a kind.
+    /// Iterates over the estate tables (as JSON) of all cluster objects of one kind, such as all nodes.
     pub fn all(&self, kind: Kind) -> impl Iterator<Item = &Json> {
         self.objects
             .iter()
@@ -428,7 +436,7 @@ impl ClusterDescription {
         name.into()
     }
 
-    /// Returns the stored content that a `file` table refers to, if any.
+    /// Returns the content of the file that a `file` entry of the estate refers to, if it is stored.
     pub(super) fn stored_file(&self, file: &Json) -> Option<&TextFile> {
         self.file_contents.get(file[Key::FileFrom].as_str()?).map(|file| &**file)
     }
@@ -504,7 +512,7 @@ fn canonicalize_object_names(top: &mut Json, survey: &Survey) {
         replace(&mut network[Key::NetworkNodes], nodes(&facts.nodes));
     }
     if list_items(&top[Key::Networks]).is_empty() {
-        top[Key::Networks] = json!([json_table([(Key::NetworkName, json!(ONLY_NETWORK))])]);
+        top[Key::Networks] = json!([json_table([(Key::NetworkName, json!(DEFAULT_NETWORK_NAME))])]);
     }
     for (role, facts) in list_items_mut(&mut top[Key::Roles]).iter_mut().zip(&survey.groups) {
         role[Key::OwnerNode] = nodes(facts.owner.as_slice())[0].clone();

@@ -15,7 +15,9 @@ impl LiveCluster {
         let Volume::Disk(disk) = self.volume_of(node, old)? else {
             return Err(Refusal(format!("no clustered disk has the drive letter {old}")));
         };
-        if paths::volume(new) == "c:" || matches!(self.volume_of(node, new), Ok(Volume::Disk(_))) {
+        if paths::normalize_volume_path(new) == "c:"
+            || matches!(self.volume_of(node, new), Ok(Volume::Disk(_)))
+        {
             return Err(Refusal(format!("the drive letter {new} is in use on {node}")));
         }
         let relettered = |path: &str| {

@@ -17,7 +17,7 @@ use crate::document::keys::{Key, TableKind};
 use crate::finding::{Report, Severity};
 use crate::source::files::{Files, MemoryFiles};
 use crate::source::text::{Encoding, declared_encoding_span, encode};
-use crate::survey::ONLY_NETWORK;
+use crate::survey::DEFAULT_NETWORK_NAME;
 use crate::survey::paths::canonical;
 use crate::syntax::to_toml_string;
 
@@ -109,7 +109,7 @@ impl EstateWriter<'_> {
                         .all(|resource| description.role_of(resource) != AVAILABLE_STORAGE)
                 };
                 let is_implied = match kind {
-                    Kind::Network => names == [ONLY_NETWORK] && non_null_entries(object).count() == 1,
+                    Kind::Network => names == [DEFAULT_NETWORK_NAME] && non_null_entries(object).count() == 1,
                     _ => notes.is_omitted_while_empty && is_empty(),
                 };
                 if !is_implied {
@@ -148,7 +148,7 @@ impl EstateWriter<'_> {
             let owner = description.text_value(description.role_of(resource), Key::OwnerNode);
             let owner_values =
                 owner.map(|node| description.registry(node).map(|all| all.subtree(key)).unwrap_or_default());
-            let copy = copy.filter(|copy| owner_values.is_none_or(|values| !values.has_values_of(copy)));
+            let copy = copy.filter(|copy| owner_values.is_none_or(|values| !values.has_same_values(copy)));
             let copy =
                 copy.map(|copy| self.add_file("reg", encode(&copy.to_reg_syntax(), Encoding::Utf16Le)));
             let keys = [

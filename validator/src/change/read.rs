@@ -54,7 +54,7 @@ impl LiveCluster {
                     .filter(|(resource, ..)| same_name(resource, name))
                     .map(|(_, key, _)| Setting::Checkpoint { resource: own(), key: key.to_owned() }),
             );
-            all.extend(self.description.contents(&Volume::Disk(own())));
+            all.extend(self.description.file_and_folder_settings(&Volume::Disk(own())));
         } else if kind == Kind::Node {
             for service in list_items(&object[Key::Services]) {
                 let service = || text_or_empty(&service[Key::InstalledService]).to_owned();
@@ -70,7 +70,7 @@ impl LiveCluster {
                 key: key.to_owned(),
                 name: name.to_owned(),
             }));
-            all.extend(self.description.contents(&Volume::Local(own())));
+            all.extend(self.description.file_and_folder_settings(&Volume::Local(own())));
         }
         all
     }
@@ -149,7 +149,7 @@ impl LiveCluster {
             }
             Setting::Folder(volume, _) | Setting::File(volume, _) | Setting::Rights { volume, .. } => {
                 self.mounted_on(volume).ok()?;
-                description.content(setting)?
+                description.file_or_folder_value(setting)?
             }
             Setting::ObjectName { kind, old, new } => {
                 Value::Text([old, new].into_iter().find(|name| description.has(*kind, name))?.clone())
@@ -233,12 +233,12 @@ impl LiveCluster {
             .unwrap_or(&Json::Null)
     }
 
-    /// Whether a property is unknown because the PowerShell output that would show it was not imported. In
-    /// that case `import` marks only some of the output's estate keys as `unknown`.
-    fn is_from_missing_export(&self, name: &str, property: &Property) -> bool {
+    /// Whether a property's value is unknown because the whole PowerShell output that lists it was not
+    /// imported. `import` then marks only a few representative estate keys as `unknown`, not every property.
+    fn is_property_export_missing(&self, name: &str, property: &Property) -> bool {
         let object = self.description.get(property.of, name);
         let mut marker_keys = property.of.keys().filter(|key| {
-            key.row().stands_for_whole_export
+            key.row().unknown_means_export_missing
                 && key.row().export_source == property.key_definition().export_source
         });
         // Some listings of roles have the failover policy, and lack only the lists.
@@ -265,7 +265,7 @@ impl LiveCluster {
             Setting::State(name) => has(name, Key::ResourceState),
             Setting::Property(name, property) => {
                 has(name, property.estate_key())
-                    && !self.is_from_missing_export(name, property)
+                    && !self.is_property_export_missing(name, property)
                     && (property.has_default()
                         || exists()
                         || has(name, Key::Type)
@@ -296,7 +296,7 @@ impl LiveCluster {
             }
             Setting::Folder(volume, _) | Setting::File(volume, _) => {
                 exists()
-                    || was_read(volume.name(), volume.files_key())
+                    || was_read(volume.name(), volume.estate_key_for_files())
                         && (volume.kind() == Kind::Node || has(volume.name(), Key::Volumes))
             }
             Setting::Rights { volume, path, .. } => description.are_folder_rights_known(volume, path),

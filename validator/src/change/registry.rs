@@ -131,11 +131,18 @@ impl Registry {
     }
 
     /// Whether both registries have the same values, ignoring case.
-    pub fn has_values_of(&self, other: &Registry) -> bool {
+    pub fn has_same_values(&self, other: &Registry) -> bool {
         self.values().count() == other.values().count()
             && other.values().all(|(key, name, data)| {
                 self.get(key, name).is_some_and(|own| own.text.eq_ignore_ascii_case(&data.text))
             })
+    }
+
+    /// Former name of [`Self::has_same_values`].
+    #[deprecated(note = "renamed: `has_same_values`")]
+    #[doc(hidden)]
+    pub fn has_values_of(&self, other: &Registry) -> bool {
+        self.has_same_values(other)
     }
 
     pub(super) fn create_key(&mut self, key: &str) {

@@ -16,11 +16,11 @@ impl LiveCluster {
             Kind::Role => StringKind::Role,
             Kind::Resource => StringKind::Resource,
             Kind::Network => StringKind::Network,
-            _ => return Err(Refusal(format!("the {} cannot be renamed here", kind.word()))),
+            _ => return Err(Refusal(format!("the {} cannot be renamed here", kind.display_name()))),
         };
         self.require_object(kind, old)?;
         if self.description.has(kind, new) && !same_name(old, new) {
-            return Err(Refusal(format!("the {} {new} already exists", kind.word())));
+            return Err(Refusal(format!("the {} {new} already exists", kind.display_name())));
         }
         let rename = |name: &mut String| {
             if same_name(name, old) {

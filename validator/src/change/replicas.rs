@@ -37,8 +37,8 @@ pub struct ReplicaTask {
 pub enum ReplicaOperation {
     /// Changes the availability or failover mode (`MODIFY REPLICA`).
     SetMode { from: ModeChange, to: ModeChange },
-    /// Waits until the replica is synchronized, in preparation for a planned failover. The number tells the
-    /// failovers of one plan apart.
+    /// Waits until the replica is synchronized, before a planned failover. The number identifies that
+    /// failover within a change plan.
     Synchronize(usize),
     /// Changes any other key of the replica. Null means that the key is omitted.
     SetEstateKey { key: Key, from: Json, to: Json },

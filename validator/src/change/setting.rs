@@ -78,8 +78,8 @@ pub enum Setting {
 }
 
 impl Setting {
-    /// Returns the setting for a key of the named object. Not for keys that have their own variant, such as
-    /// the owner node.
+    /// Returns the [`Setting`] that stands for an estate key of the named cluster object. Do not use it for
+    /// keys that have their own enum variant, such as the owner node.
     pub fn from_key(name: &str, key: Key) -> Setting {
         match Property::from_key(key) {
             Some(property) => Setting::Property(name.to_owned(), property),
@@ -154,7 +154,7 @@ impl fmt::Display for Setting {
             Setting::Rights { volume, path, account } => {
                 write!(f, "Rights of {account} in {path} on {}", volume.name())
             }
-            Setting::ObjectName { kind, old, .. } => write!(f, "Name of the {} {old}", kind.word()),
+            Setting::ObjectName { kind, old, .. } => write!(f, "Name of the {} {old}", kind.display_name()),
             Setting::InstanceSetupOnNode { node, resource } => {
                 write!(f, "Installation of {resource} on {node}")
             }
@@ -162,10 +162,10 @@ impl fmt::Display for Setting {
             Setting::SqlFilePathsUpdated(resource) => write!(f, "New file paths in {resource}"),
             Setting::ReplicaTaskDone(work) => write!(f, "{work}"),
             Setting::Update(node) => write!(f, "Update of {node}"),
-            Setting::Other { kind, name, key: "" } => write!(f, "The {} {name}", kind.word()),
+            Setting::Other { kind, name, key: "" } => write!(f, "The {} {name}", kind.display_name()),
             Setting::Other { name, key, .. } if name.is_empty() => write!(f, "The setting {key}"),
             Setting::Other { kind, name, key } => {
-                write!(f, "The setting {key} of the {} {name}", kind.word())
+                write!(f, "The setting {key} of the {} {name}", kind.display_name())
             }
         }
     }
@@ -187,12 +187,12 @@ impl Volume {
     }
 
     /// Returns the estate key that lists the volume's files.
-    pub(super) fn files_key(&self) -> Key {
+    pub(super) fn estate_key_for_files(&self) -> Key {
         if self.kind() == Kind::Node { Key::NodeFiles } else { Key::DiskFiles }
     }
 
     /// Returns the estate key that lists the volume's folders.
-    pub(super) fn folders_key(&self) -> Key {
+    pub(super) fn estate_key_for_folders(&self) -> Key {
         if self.kind() == Kind::Node { Key::NodeFolders } else { Key::DiskFolders }
     }
 }

@@ -87,21 +87,21 @@ impl ClusterDescription {
     }
 
     fn add_folder(&mut self, volume: &Volume, path: &str, origin: FolderOrigin) {
-        find_or_insert_path(self.file_or_folder_entries_mut(volume, volume.folders_key()), path);
+        find_or_insert_path(self.file_or_folder_entries_mut(volume, volume.estate_key_for_folders()), path);
         self.metadata_mut(volume.kind(), volume.name()).new_folders.entry(canonical(path)).or_insert(origin);
     }
 
     fn folder_table(&self, volume: &Volume, path: &str) -> &Json {
-        self.file_or_folder_entries(volume, volume.folders_key())
+        self.file_or_folder_entries(volume, volume.estate_key_for_folders())
             .iter()
             .find(|folder| entry_has_path(folder, path))
             .unwrap_or(&Json::Null)
     }
 
     fn has_folder(&self, volume: &Volume, path: &str) -> bool {
-        self.file_or_folder_entries(volume, volume.folders_key())
+        self.file_or_folder_entries(volume, volume.estate_key_for_folders())
             .iter()
-            .chain(self.file_or_folder_entries(volume, volume.files_key()))
+            .chain(self.file_or_folder_entries(volume, volume.estate_key_for_files()))
             .any(|table| is_within_folder(table, path))
     }
 
@@ -112,17 +112,17 @@ impl ClusterDescription {
 
     /// Whether the estate lists the files or folders of a node or disk.
     pub fn lists_files(&self, volume: &Volume) -> bool {
-        self.has_explicit_value(volume.name(), volume.files_key())
-            || self.has_explicit_value(volume.name(), volume.folders_key())
+        self.has_explicit_value(volume.name(), volume.estate_key_for_files())
+            || self.has_explicit_value(volume.name(), volume.estate_key_for_folders())
     }
 
     /// Lists the settings for the folders, folder rights and files of a volume.
-    pub fn contents(&self, volume: &Volume) -> Vec<Setting> {
+    pub fn file_and_folder_settings(&self, volume: &Volume) -> Vec<Setting> {
         let path = |table: &Json| {
             paths::expand(path_of_entry(table)).replace('/', "\\").trim_end_matches('\\').to_owned()
         };
         let mut all = Vec::new();
-        for folder in self.file_or_folder_entries(volume, volume.folders_key()) {
+        for folder in self.file_or_folder_entries(volume, volume.estate_key_for_folders()) {
             all.push(Setting::Folder(volume.clone(), path(folder)));
             all.extend(list_items(&folder[Key::Grants]).iter().map(|grant| Setting::Rights {
                 volume: volume.clone(),
@@ -131,20 +131,27 @@ impl ClusterDescription {
             }));
         }
         all.extend(
-            self.file_or_folder_entries(volume, volume.files_key())
+            self.file_or_folder_entries(volume, volume.estate_key_for_files())
                 .iter()
                 .map(|file| Setting::File(volume.clone(), path(file))),
         );
         all
     }
 
+    /// Former name of [`Self::file_and_folder_settings`].
+    #[deprecated(note = "renamed: `file_and_folder_settings`")]
+    #[doc(hidden)]
+    pub fn contents(&self, volume: &Volume) -> Vec<Setting> {
+        self.file_and_folder_settings(volume)
+    }
+
     /// Returns the value of a folder, file or folder rights setting from
-    /// [`ClusterDescription::contents`], whether or not its disk is online.
-    pub fn content(&self, setting: &Setting) -> Option<Value> {
+    /// [`ClusterDescription::file_and_folder_settings`], whether or not its disk is online.
+    pub fn file_or_folder_value(&self, setting: &Setting) -> Option<Value> {
         match setting {
             Setting::Folder(volume, path) => self.has_folder(volume, path).then_some(Value::PRESENT),
             Setting::File(volume, path) => self
-                .file_or_folder_entries(volume, volume.files_key())
+                .file_or_folder_entries(volume, volume.estate_key_for_files())
                 .iter()
                 .find(|file| entry_has_path(file, path))
                 .map(|file| {
@@ -161,13 +168,20 @@ impl ClusterDescription {
         }
     }
 
+    /// Former name of [`Self::file_or_folder_value`].
+    #[deprecated(note = "renamed: `file_or_folder_value`")]
+    #[doc(hidden)]
+    pub fn content(&self, setting: &Setting) -> Option<Value> {
+        self.file_or_folder_value(setting)
+    }
+
     pub(super) fn are_folder_rights_known(&self, volume: &Volume, path: &str) -> bool {
         !self.has_folder(volume, path) || !self.folder_table(volume, path)[Key::Grants].is_null()
     }
 
     /// Returns the drive letters and mount points of a clustered disk.
     pub fn mount_points(&self, disk: &str) -> Vec<String> {
-        self.text_values(disk, Key::Volumes).iter().map(|root| paths::volume(root)).collect()
+        self.text_values(disk, Key::Volumes).iter().map(|root| paths::normalize_volume_path(root)).collect()
     }
 }
 
@@ -220,7 +234,7 @@ impl LiveCluster {
             if exists {
                 return next.add_folder(volume, path, FolderOrigin::CreatedByCommand);
             }
-            for list in [volume.files_key(), volume.folders_key()] {
+            for list in [volume.estate_key_for_files(), volume.estate_key_for_folders()] {
                 list_items_mut(next.file_or_folder_entries_mut(volume, list))
                     .retain(|table| !is_within_folder(table, path));
             }
@@ -236,10 +250,12 @@ impl LiveCluster {
                     (Key::FilePath, json!(path)),
                     (Key::FileFrom, next.store_file(file.clone())),
                 ]);
-                *find_or_insert_path(next.file_or_folder_entries_mut(volume, volume.files_key()), path) =
-                    file;
+                *find_or_insert_path(
+                    next.file_or_folder_entries_mut(volume, volume.estate_key_for_files()),
+                    path,
+                ) = file;
             }
-            _ => list_items_mut(next.file_or_folder_entries_mut(volume, volume.files_key()))
+            _ => list_items_mut(next.file_or_folder_entries_mut(volume, volume.estate_key_for_files()))
                 .retain(|file| !entry_has_path(file, path)),
         })
     }
@@ -262,8 +278,10 @@ impl LiveCluster {
             .collect();
         self.edit_volume(volume, path, &|next| {
             let grants = list_items_mut(
-                &mut find_or_insert_path(next.file_or_folder_entries_mut(volume, volume.folders_key()), path)
-                    [Key::Grants],
+                &mut find_or_insert_path(
+                    next.file_or_folder_entries_mut(volume, volume.estate_key_for_folders()),
+                    path,
+                )[Key::Grants],
             );
             grants.retain(|grant| !same_account(text_or_empty(&grant[Key::GrantTo]), account));
             grants.extend(

@@ -38,7 +38,8 @@ impl LiveCluster {
         self.start_action(&action)
     }
 
-    /// Adds a node. If no template of that name was given, it is assumed to be set up like the first node.
+    /// Adds a node to the cluster. It is copied from the spare node of that name if there is one, and
+    /// otherwise from the cluster's first node.
     fn add_node(&mut self, name: &str) -> Result<(), Refusal> {
         let mut next = self.snapshot();
         let first = self.estate().cluster.nodes.as_slice()[0].name.as_str();

@@ -67,7 +67,7 @@ impl LiveCluster {
             Setting::Other { kind, name, key: "" } => self.set_object_exists(*kind, name, *to != Value::None),
             Setting::Other { kind, name, key } => match setting.key() {
                 Some(key) => self.set_key(name, key, value_to_json(to)),
-                None => Err(Refusal(format!("a {} has no key `{key}`", kind.word()))),
+                None => Err(Refusal(format!("a {} has no key `{key}`", kind.display_name()))),
             },
         }
     }
@@ -128,7 +128,11 @@ impl LiveCluster {
     fn set_possible_owners(&mut self, name: &str, to: &Value) -> Result<(), Refusal> {
         let resource = self.resource(name)?;
         let owners: NodeSet = to.names().iter().map(|node| self.node(node)).collect::<Result<_, _>>()?;
-        self.simulation.may_change(resource, &self.estate().resources[resource].depends_on, owners)?;
+        self.simulation.check_resource_change(
+            resource,
+            &self.estate().resources[resource].depends_on,
+            owners,
+        )?;
         let value = if owners == self.estate().cluster.all_nodes() { Json::Null } else { value_to_json(to) };
         self.set_key(name, Key::PossibleOwners, value)
     }
@@ -144,7 +148,7 @@ impl LiveCluster {
                     .collect::<Result<_, _>>()?,
             });
         }
-        self.simulation.may_change(
+        self.simulation.check_resource_change(
             resource,
             &expression,
             self.estate().resources[resource].possible_owners,

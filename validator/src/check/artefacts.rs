@@ -10,7 +10,7 @@ use crate::rules::rule::{Check, FilesWithoutEstate};
 use crate::source::input::FileFormat;
 
 pub(super) fn check_configuration_file(name: &str, reader: &mut Reader<'_>) {
-    if let Some(file) = reader.configuration(name, None) {
+    if let Some(file) = reader.load_ssis_configuration(name, None) {
         for rule in RULES {
             for check in rule.checks {
                 if let Check::Configuration(check) | Check::Alone(check) = check {
@@ -30,7 +30,7 @@ pub(super) fn check_configuration_file(name: &str, reader: &mut Reader<'_>) {
 }
 
 pub(super) fn check_registry_export(name: &str, reader: &mut Reader<'_>) {
-    if let Some(export) = reader.registry(name, None) {
+    if let Some(export) = reader.load_registry_export(name, None) {
         for rule in RULES {
             for check in rule.checks {
                 if let Check::Registry(check) = check {
@@ -67,11 +67,11 @@ pub(super) fn cross_check_files(names: &[String], reader: &mut Reader<'_>) {
     let mut configurations: Vec<ConfigurationFile> = Vec::new();
     let mut exports: Vec<(String, RegistryExport)> = Vec::new();
     for name in names {
-        let Some(source) = reader.text(name, None) else { continue };
+        let Some(source) = reader.load_text(name, None) else { continue };
         match FileFormat::of(name, &reader.sources.get(source).text) {
-            FileFormat::Xml => configurations.extend(reader.configuration(name, None)),
+            FileFormat::Xml => configurations.extend(reader.load_ssis_configuration(name, None)),
             FileFormat::Registry => {
-                exports.extend(reader.registry(name, None).map(|export| (name.clone(), export)));
+                exports.extend(reader.load_registry_export(name, None).map(|export| (name.clone(), export)));
             }
             FileFormat::Toml | FileFormat::Json => {}
         }

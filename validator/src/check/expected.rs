@@ -4,10 +4,10 @@ use callboard_sim::choices::Nominal;
 use callboard_sim::model::expectation::JudgedFinding;
 use callboard_sim::run::{self, Run};
 
-use super::{ExpectedFinding, Rehearsal};
+use super::{ExpectedFinding, LoadedScenario};
 use crate::finding::{Finding, Report, Severity};
 
-impl Rehearsal {
+impl LoadedScenario {
     /// Simulates the scenario. Random choices, such as start times, take typical values unless the scenario
     /// fixes them. As with `callboard run`, the verdict also covers the expected validation findings.
     pub fn simulate(&self) -> Run {

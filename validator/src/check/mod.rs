@@ -35,7 +35,7 @@ use crate::syntax::tree::{self, Node, Tree};
 
 /// A loaded scenario that is ready to simulate, with the findings that it expects from validation.
 #[derive(Debug, Clone)]
-pub struct Rehearsal {
+pub struct LoadedScenario {
     /// The scenario's short name, such as `S01`.
     pub id: Option<String>,
     /// The input for the simulator: the cluster, the script and the expectations.
@@ -73,7 +73,7 @@ pub use RejectedScenario as Refusal;
 #[derive(Debug, Clone)]
 pub enum ScenarioLoadResult {
     /// The scenario is valid and can be simulated.
-    Ready(Box<Rehearsal>),
+    Ready(Box<LoadedScenario>),
     /// The scenario file is well-formed, but Windows clustering would reject its estate.
     Refused(RejectedScenario),
     /// The scenario file has errors, which the report lists.
@@ -104,7 +104,7 @@ pub fn check(files: &dyn Files, name: &str) -> Report {
 pub fn check_as_of(files: &dyn Files, name: &str, today: Option<Date>) -> Report {
     let mut reader = Reader::new(files);
     reader.today = today;
-    let Some(source) = reader.text(name, None) else { return build_report(reader, None, None) };
+    let Some(source) = reader.load_text(name, None) else { return build_report(reader, None, None) };
     match FileFormat::of(name, &reader.sources.get(source).text) {
         FileFormat::Xml => {
             artefacts::check_configuration_file(name, &mut reader);
@@ -114,7 +114,7 @@ pub fn check_as_of(files: &dyn Files, name: &str, today: Option<Date>) -> Report
             artefacts::check_registry_export(name, &mut reader);
             build_report(reader, None, None)
         }
-        FileFormat::Toml | FileFormat::Json => match reader.toml(name, None) {
+        FileFormat::Toml | FileFormat::Json => match reader.load_toml(name, None) {
             Some(tree) if lesson::is_lesson(&tree) => {
                 reader.report_complaints(lesson::find_lesson_errors(name, Place::new(source, 0..0), tree));
                 build_report(reader, None, None)
@@ -133,7 +133,7 @@ pub use self::check_as_of as check_on;
 
 /// Compares the configuration files and registry exports among `names`, as if they came from the nodes of one
 /// cluster. Problems within a single file are not reported.
-pub fn check_together(files: &dyn Files, names: &[String]) -> Report {
+pub fn compare_node_files(files: &dyn Files, names: &[String]) -> Report {
     let mut reader = Reader::new(files);
     artefacts::cross_check_files(names, &mut reader);
     build_report(reader, None, None)
@@ -141,7 +141,7 @@ pub fn check_together(files: &dyn Files, names: &[String]) -> Report {
 
 /// Validates and loads a scenario file. Returns the validation report, and the scenario if it can be
 /// simulated.
-pub fn scenario(files: &dyn Files, name: &str) -> (Report, Option<Rehearsal>) {
+pub fn scenario(files: &dyn Files, name: &str) -> (Report, Option<LoadedScenario>) {
     match try_load_scenario(files, name) {
         (report, ScenarioLoadResult::Ready(rehearsal)) => (report, Some(*rehearsal)),
         (report, ScenarioLoadResult::Refused(_) | ScenarioLoadResult::Unreadable) => (report, None),
@@ -152,10 +152,10 @@ pub fn scenario(files: &dyn Files, name: &str) -> (Report, Option<Rehearsal>) {
 /// whose cluster Windows would reject.
 pub fn try_load_scenario(files: &dyn Files, name: &str) -> (Report, ScenarioLoadResult) {
     let mut reader = Reader::new(files);
-    let Some(source) = reader.text(name, None) else {
+    let Some(source) = reader.load_text(name, None) else {
         return (build_report(reader, None, None), ScenarioLoadResult::Unreadable);
     };
-    match reader.toml(name, None) {
+    match reader.load_toml(name, None) {
         Some(tree) if is_scenario(&tree) => load_scenario(reader, source, tree),
         Some(tree) => {
             let place = Place::new(source, 0..0);
@@ -178,8 +178,8 @@ pub use self::try_load_scenario as stage;
 /// Validates a file that must be an estate. The report includes the model if it can be simulated.
 pub fn estate(files: &dyn Files, name: &str) -> Report {
     let mut reader = Reader::new(files);
-    let Some(source) = reader.text(name, None) else { return build_report(reader, None, None) };
-    match reader.toml(name, None) {
+    let Some(source) = reader.load_text(name, None) else { return build_report(reader, None, None) };
+    match reader.load_toml(name, None) {
         Some(tree) if is_scenario(&tree) => {
             let place = Place::new(source, 0..0);
             let message = format!("`{name}` is a scenario, not an estate");
@@ -193,14 +193,14 @@ pub fn estate(files: &dyn Files, name: &str) -> Report {
     }
 }
 
-/// Validates the estate file `base` after merging the overrides in the file `patch` into it, as a scenario's
-/// `[change]` table is merged.
-pub fn check_patched(files: &dyn Files, base: &str, patch: &str) -> Report {
+/// Validates the estate file `base` after merging the overrides in the file `patch` into it, in the same way
+/// as a scenario's `[change]` table.
+pub fn check_with_overrides(files: &dyn Files, base: &str, patch: &str) -> Report {
     let mut reader = Reader::new(files);
-    let (Some(mut tree), Some(change)) = (reader.toml(base, None), reader.toml(patch, None)) else {
+    let (Some(mut tree), Some(change)) = (reader.load_toml(base, None), reader.load_toml(patch, None)) else {
         return build_report(reader, None, None);
     };
-    let source = reader.text(base, None).expect("it has just been read");
+    let source = reader.load_text(base, None).expect("it has just been read");
     let complaints = merge_overrides(&mut tree, change);
     reader.report_complaints(complaints);
     validate_estate(reader, source, tree)
@@ -287,7 +287,7 @@ fn validate_estate(mut reader: Reader<'_>, source: SourceId, tree: Tree) -> Repo
     let model = scenario.as_ref().map(|scenario| &scenario.estate).or(without_cluster.as_deref());
     rehearsal::run_call_rules(&survey, model, &mut reader);
     Report {
-        without_cluster,
+        model_without_cluster: without_cluster,
         ..build_report(reader, Some(&survey), scenario.map(|scenario| scenario.estate))
     }
 }
@@ -310,7 +310,7 @@ fn load_scenario(mut reader: Reader<'_>, source: SourceId, mut tree: Tree) -> (R
     let script = script::read(&document.script, &survey, &mut reader);
     let lowered = lower::lower_estate(&survey, &script, &mut reader);
     let first = lowered.as_ref().map(|(estate, _)| estate);
-    let settings = settings::lower_reconfigurations(&estate_tree, source, &script, first, &mut reader);
+    let settings = settings::lower_property_changes(&estate_tree, source, &script, first, &mut reader);
     let after = settings.survey_after_set_steps.as_ref().unwrap_or(&survey).with_script_applied(&script);
     run_estate_rules(&after, &mut reader);
     run_script_rules(&survey, &script, &mut reader);
@@ -322,7 +322,7 @@ fn load_scenario(mut reader: Reader<'_>, source: SourceId, mut tree: Tree) -> (R
     rehearsal::run_simulation_rules(&survey, &script, scenario.as_ref(), &mut reader);
     let estate = scenario.as_ref().map(|scenario| scenario.estate.clone());
     let mut stage = match scenario {
-        Some(scenario) => ScenarioLoadResult::Ready(Box::new(Rehearsal {
+        Some(scenario) => ScenarioLoadResult::Ready(Box::new(LoadedScenario {
             id: document.id.text().map(str::to_owned),
             scenario,
             expected,
@@ -336,7 +336,7 @@ fn load_scenario(mut reader: Reader<'_>, source: SourceId, mut tree: Tree) -> (R
             id: document.id.text().map(str::to_owned),
             title: document.title.text().unwrap_or_default().trim().to_owned(),
             expected,
-            wants_run: document.wants_run(),
+            wants_run: document.needs_simulation(),
             lesson: document.lesson.text.text().map(str::to_owned),
         }),
     };
@@ -371,7 +371,7 @@ fn load_scenario_estate(
         return None;
     };
     let name = resolve(&reader.sources.get(written.place.source).name, written.value);
-    let mut tree = reader.toml(&name, Some(written.place))?;
+    let mut tree = reader.load_toml(&name, Some(written.place))?;
     match change {
         Some(change) if matches!(change.node, Node::Table(_)) => {
             let complaints = merge_overrides(&mut tree, change);
@@ -509,7 +509,7 @@ fn build_report(
     findings.dedup();
     not_checked.sort_by(|a, b| (a.code, &a.object).cmp(&(b.code, &b.object)));
     not_checked.dedup();
-    let own = survey.and_then(|survey| survey.sql).map(crate::survey::profile_of);
+    let own = survey.and_then(|survey| survey.sql).map(crate::survey::ssis_profile_for_release);
     let profile = survey.and_then(|survey| survey.profile).filter(|profile| Some(*profile) != own);
     Report {
         findings,
@@ -517,7 +517,7 @@ fn build_report(
         sources,
         profile: profile.map(|profile| profile.name),
         estate: estate.map(Box::new),
-        without_cluster: None,
+        model_without_cluster: None,
         shared_volumes: survey.map(Survey::shared_volume_names).unwrap_or_default(),
     }
 }
@@ -526,13 +526,33 @@ fn build_report(
 /// [`estate`].
 pub(crate) fn build_model_without_rules(files: &dyn Files, name: &str) -> Report {
     let mut reader = Reader::new(files);
-    let lowered = reader.text(name, None).zip(reader.toml(name, None)).and_then(|(source, tree)| {
-        let document = size::check_estate_size(&tree, &mut reader)
-            .then(|| reader.deserialize_document::<EstateDocument>(tree))?;
-        lower::lower_estate(&Survey::build(document, source, &mut reader), &Script::default(), &mut reader)
-    });
+    let lowered =
+        reader.load_text(name, None).zip(reader.load_toml(name, None)).and_then(|(source, tree)| {
+            let document = size::check_estate_size(&tree, &mut reader)
+                .then(|| reader.deserialize_document::<EstateDocument>(tree))?;
+            lower::lower_estate(
+                &Survey::build(document, source, &mut reader),
+                &Script::default(),
+                &mut reader,
+            )
+        });
     match lowered {
         Some((model, _)) => build_report(reader, None, Some(model)),
         None => estate(files, name),
     }
 }
+
+/// Former name of [`LoadedScenario`].
+#[deprecated(note = "renamed: `LoadedScenario`")]
+#[doc(hidden)]
+pub use self::LoadedScenario as Rehearsal;
+
+/// Former name of [`compare_node_files`].
+#[deprecated(note = "renamed: `compare_node_files`")]
+#[doc(hidden)]
+pub use self::compare_node_files as check_together;
+
+/// Former name of [`check_with_overrides`].
+#[deprecated(note = "renamed: `check_with_overrides`")]
+#[doc(hidden)]
+pub use self::check_with_overrides as check_patched;

@@ -16,8 +16,8 @@ enum KeyLookupScope {
     WholeEstate,
 }
 
-/// The validation rules that would wrongly assume the default of a key that was not read from the real
-/// cluster, as (keys, objects that have the keys, rule codes).
+/// The estate keys that validation rules rely on, as (keys, where they are looked up, rule codes). If such a
+/// key was not imported from the real cluster, those rules would wrongly assume its default.
 const KEYS_NEEDED_BY_RULES: &[(&[&str], KeyLookupScope, &[&str])] = &[
     (&["depends-on"], KeyLookupScope::SameResource, &["CLU016", "CLU020"]),
     (
@@ -78,16 +78,16 @@ pub(super) fn skip_findings_on_unread_keys(
             detail: format!("`{key}` was not read"),
         });
     };
-    let anywhere: BTreeSet<&str> = survey.keys_not_read.iter().map(|(_, key)| *key).collect();
+    let anywhere: BTreeSet<&str> = survey.keys_listed_as_unknown.iter().map(|(_, key)| *key).collect();
     findings.retain(|finding| {
         let needs = KEYS_NEEDED_BY_RULES.iter().filter(|(.., codes)| codes.contains(&finding.code));
         let mut keys = needs.flat_map(|(keys, scope, _)| keys.iter().map(move |key| (*key, *scope)));
         let lacking = keys.find(|(key, scope)| {
-            anywhere.contains(key) && is_unread_for_object(survey, &finding.object, key, *scope)
+            anywhere.contains(key) && is_key_unknown_in_scope(survey, &finding.object, key, *scope)
         });
         lacking.inspect(|(key, _)| skip(finding.code, &finding.object, key)).is_none()
     });
-    for (table, key) in &survey.keys_not_read {
+    for (table, key) in &survey.keys_listed_as_unknown {
         match (RULES_INCOMPLETE_WITHOUT_KEY.iter().find(|(silent, _)| silent == key), *table) {
             (Some((_, code)), EstateTableRef::Resource(resource)) => {
                 skip(code, survey.group_name(resource), key);
@@ -102,7 +102,7 @@ pub(super) fn skip_findings_on_unread_keys(
 
 /// Whether `key` was not read from the real cluster for the object of a finding, or for another object within
 /// `scope`.
-fn is_unread_for_object(survey: &Survey, object: &str, key: &'static str, scope: KeyLookupScope) -> bool {
+fn is_key_unknown_in_scope(survey: &Survey, object: &str, key: &'static str, scope: KeyLookupScope) -> bool {
     let resource = survey.resource(object);
     let role = survey.group(object).or_else(|| survey.resources[resource?].group);
     let lacks = |resource| survey.is_unknown(EstateTableRef::Resource(resource), key);

@@ -1,5 +1,5 @@
-//! The entry point for `what-if`: turns an estate and command-line actions into a chain of steps to simulate.
-//! Only errors that make a simulation impossible stop it.
+//! The entry point for the `what-if` command: turns an estate and command-line actions into a sequence of
+//! steps to simulate. It fails only on errors that make a simulation impossible.
 
 use callboard_sim::chain::{self, BatchStartTime, ScriptStepBatch, StopCondition, WhatIfSequence};
 use callboard_sim::choices::Nominal;
@@ -15,7 +15,7 @@ use crate::document::estate::EstateDocument;
 use crate::document::values::parse_time;
 use crate::finding::{Finding, Report, Severity};
 use crate::lower::scenario::MAX_SIMULATED_TIME;
-use crate::lower::settings::{self, Reconfigurations};
+use crate::lower::settings::{self, ScriptedPropertyChanges};
 use crate::lower::{self, ModelIdsAndStorage};
 use crate::reader::Reader;
 use crate::reader::size;
@@ -23,7 +23,7 @@ use crate::source::SourceId;
 use crate::source::files::Files;
 use crate::survey::Survey;
 use crate::survey::script::asked::{self, COMMAND_LINE, RequestedAction};
-use crate::survey::script::{self, Line, Script};
+use crate::survey::script::{self, Script, TimedScriptStep};
 use crate::syntax::tree::Tree;
 use crate::words::keywords::same_word;
 
@@ -94,7 +94,7 @@ pub fn read(
 
 /// A `what-if` command that is ready to simulate, with the validation findings for its estate.
 #[derive(Debug)]
-pub struct Question {
+pub struct ValidatedWhatIf {
     /// The estate and the steps to simulate.
     pub chain: WhatIfSequence,
     /// The command-line action behind each simulated step in `chain`, after shorthands such as `patch` were
@@ -108,12 +108,12 @@ pub struct Question {
 }
 
 /// Loads an estate and parses the actions to simulate, as [`read`] does, and also runs the validation rules.
-pub fn question(
+pub fn read_and_validate(
     files: &dyn Files,
     name: &str,
     asked: &[RequestedAction],
     until: Option<EndTimeOption<'_>>,
-) -> Result<Question, WhatIfError> {
+) -> Result<ValidatedWhatIf, WhatIfError> {
     prepare_what_if(files, name, asked, until, true)
 }
 
@@ -123,7 +123,7 @@ fn prepare_what_if(
     asked: &[RequestedAction],
     until: Option<EndTimeOption<'_>>,
     applies_rules: bool,
-) -> Result<Question, WhatIfError> {
+) -> Result<ValidatedWhatIf, WhatIfError> {
     let mut reader = Reader::new(files);
     let Some((source, tree)) = load_estate_tree(&mut reader, name) else {
         return Err(WhatIfError::Estate(Box::new(check::estate(files, name))));
@@ -150,7 +150,7 @@ fn prepare_what_if(
         return Err(refused(&reader));
     };
     let settings = tree_for_set.as_ref().map(|tree| {
-        settings::lower_reconfigurations(tree, source, &parsed.script, Some(&estate), &mut reader)
+        settings::lower_property_changes(tree, source, &parsed.script, Some(&estate), &mut reader)
     });
     if lower::has_blocking_error(&reader) {
         return Err(refused(&reader));
@@ -176,7 +176,7 @@ fn prepare_what_if(
     let is_changed = applies_rules && !chain.scenario.later.is_empty();
     let new_findings =
         if is_changed { report.new_findings_since(&check::estate(files, name)) } else { Vec::new() };
-    Ok(Question { chain, asked, report, new_findings })
+    Ok(ValidatedWhatIf { chain, asked, report, new_findings })
 }
 
 /// Simulates command-line actions such as `move SQLG`, and returns the cluster's resulting configuration and
@@ -188,8 +188,8 @@ fn simulate_actions(files: &dyn Files, name: &str, asked: &[RequestedAction]) ->
 }
 
 fn load_estate_tree(reader: &mut Reader<'_>, name: &str) -> Option<(SourceId, Tree)> {
-    let source = reader.text(name, None)?;
-    let tree = reader.toml(name, None)?;
+    let source = reader.load_text(name, None)?;
+    let tree = reader.load_toml(name, None)?;
     (!check::is_scenario(&tree) && size::check_estate_size(&tree, reader)).then_some((source, tree))
 }
 
@@ -232,7 +232,7 @@ impl ParsedActions {
                 let Some((at, step)) = script::read_from_command_line(line, survey, reader) else { continue };
                 start = at.map_or(start, BatchStartTime::At);
                 let at = if let BatchStartTime::At(at) = start { at } else { SimTime::START };
-                parsed.script.lines.push(Line { at, place: line.place, step });
+                parsed.script.lines.push(TimedScriptStep { at, place: line.place, step });
             }
             parsed.start_times_and_step_counts.push((start, parsed.script.lines.len() - before));
         }
@@ -267,7 +267,7 @@ impl ParsedActions {
     fn into_chain(
         self,
         estate: Estate,
-        settings: Reconfigurations,
+        settings: ScriptedPropertyChanges,
         lowered: &ModelIdsAndStorage,
         until: Option<EndTimeOption<'_>>,
     ) -> Result<WhatIfSequence, InvalidArgument> {
@@ -339,3 +339,13 @@ fn simulation_end_time(
         Some(time) => Ok((SimTime(time.0), StopCondition::AtHorizon)),
     }
 }
+
+/// Former name of [`ValidatedWhatIf`].
+#[deprecated(note = "renamed: `ValidatedWhatIf`")]
+#[doc(hidden)]
+pub use self::ValidatedWhatIf as Question;
+
+/// Former name of [`read_and_validate`].
+#[deprecated(note = "renamed: `read_and_validate`")]
+#[doc(hidden)]
+pub use self::read_and_validate as question;

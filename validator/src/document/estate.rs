@@ -14,12 +14,12 @@ use serde::Deserialize;
 
 pub use self::cluster::{ClusterDocument, NetworkDocument, QuorumDocument};
 pub use self::directory::{AccountDocument, ClientDocument, DirectoryDocument};
-pub use self::nodes::{NodeDocument, NodesDocument, ServiceDocument, UnitsDocument};
+pub use self::nodes::{CpuAndMemoryDocument, NodeDocument, NodesDocument, ServiceDocument};
 pub use self::rates::{FailureDocument, PackageRunDocument, RatesDocument, TimingsDocument};
 pub use self::resources::{CheckpointDocument, ResourceDocument, ResourceTypeDocument};
 pub use self::roles::{AffinityRuleDocument, GroupDocument, GroupSetDocument};
 pub use self::ssis::{
-    FileDocument, FolderDocument, GrantDocument, IntendedDocument, ShareDocument, SsisDocument,
+    FileDocument, FolderDocument, GrantDocument, IntendedSsisConfigDocument, ShareDocument, SsisDocument,
     TransferDocument,
 };
 use super::call::{CallDocument, CalledServiceDocument};
@@ -140,3 +140,13 @@ pub struct PromiseDocument {
     /// else. Required.
     pub after: Field<String>,
 }
+
+/// Former name of [`CpuAndMemoryDocument`].
+#[deprecated(note = "renamed: `CpuAndMemoryDocument`")]
+#[doc(hidden)]
+pub use self::CpuAndMemoryDocument as UnitsDocument;
+
+/// Former name of [`IntendedSsisConfigDocument`].
+#[deprecated(note = "renamed: `IntendedSsisConfigDocument`")]
+#[doc(hidden)]
+pub use self::IntendedSsisConfigDocument as IntendedDocument;

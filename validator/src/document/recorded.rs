@@ -30,7 +30,8 @@ pub struct CaseDocument {
     pub group: Field<AnyValue>,
     /// The accounts whose settings differ from the test domain's defaults.
     pub accounts: Entries<AccountDocument>,
-    /// The settings of the KDC, if they are not the defaults.
+    /// The settings of the Kerberos key distribution center (KDC) in this test case, if they are not the
+    /// defaults.
     pub kdc: Field<KdcDocument>,
     /// The Kerberos double hop that the test case attempts.
     pub hop: Field<HopDocument>,

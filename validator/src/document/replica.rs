@@ -12,7 +12,7 @@ use crate::syntax::field::Field;
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ReplicaDocument {
-    /// The resource of the availability group. Required.
+    /// The name of the cluster resource of the replica's availability group. Required.
     pub availability_group: Field<String>,
     /// The SQL Server instance of the replica: `NODE`, `NODE\INSTANCE`, or the virtual name of a failover
     /// cluster instance. Required.

@@ -80,8 +80,15 @@ impl ExpectDocument {
 }
 
 impl ScenarioDocument {
-    /// Whether the scenario has a script, or an expectation that only a simulation can check.
+    /// Former name of [`Self::needs_simulation`].
+    #[deprecated(note = "renamed: `needs_simulation`")]
+    #[doc(hidden)]
     pub fn wants_run(&self) -> bool {
+        self.needs_simulation()
+    }
+
+    /// Whether the scenario has a script, or an expectation that only a simulation can check.
+    pub fn needs_simulation(&self) -> bool {
         let ExpectDocument {
             validate: _,
             last,
@@ -246,7 +253,7 @@ pub struct ExpectDocument {
 pub struct ReplicaExpectDocument {
     /// The name of the availability group.
     pub object: Field<String>,
-    /// The node or the name of the replica.
+    /// The replica to check, given by its node or by its server name.
     pub node: Field<String>,
     /// The expected role of the replica: "PRIMARY", "SECONDARY" or "RESOLVING".
     pub role: Field<String>,

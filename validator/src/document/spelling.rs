@@ -118,22 +118,30 @@ fn normalize_by_string_kind(meaning: StringKind, value: &mut Tree) {
     match meaning {
         StringKind::ResourceType => normalize_unquoted_keyword(value, &resource_types::display_name),
         StringKind::WindowsRelease => {
-            normalize_unquoted_keyword(value, &|written| Some(releases::windows(written)?.name()));
+            normalize_unquoted_keyword(value, &|written| {
+                Some(releases::parse_windows_release(written)?.name())
+            });
         }
         StringKind::SqlRelease => {
             normalize_unquoted_keyword(value, &|written| {
-                Some(releases::sql_server(written)?.ssis_names().name)
+                Some(releases::parse_sql_release(written)?.ssis_names().name)
             });
         }
         StringKind::ScriptVerb => normalize_unquoted_keyword(value, &|written| {
             VERBS.iter().map(|verb| verb.name).find(|verb| keywords::same_word(verb, written))
         }),
         StringKind::Account => map_string_value(value, &accounts::normalize_account),
-        StringKind::SqlInstance => map_string_value(value, &|written| names::instance(written).to_owned()),
-        StringKind::NetworkName => map_string_value(value, &|written| names::computer(written).to_owned()),
-        StringKind::Package => map_string_value(value, &|written| names::package(written).to_owned()),
+        StringKind::SqlInstance => {
+            map_string_value(value, &|written| names::parse_instance_name(written).to_owned())
+        }
+        StringKind::NetworkName => {
+            map_string_value(value, &|written| names::short_computer_name(written).to_owned())
+        }
+        StringKind::Package => {
+            map_string_value(value, &|written| names::strip_dtsx_extension(written).to_owned())
+        }
         StringKind::Path | StringKind::RegistryFile | StringKind::ConfigurationFile => {
-            map_string_value(value, &|written| names::path(written).to_owned());
+            map_string_value(value, &|written| names::strip_path_quotes(written).to_owned());
         }
         StringKind::Service => map_string_value(value, &|written| written.trim().to_owned()),
         _ => {}
@@ -147,7 +155,7 @@ fn normalize_list(meaning: StringKind, value: &mut Tree) {
         }),
         StringKind::Package => {
             normalize_to_list(value);
-            flat_map_list_items(value, &|written| vec![names::package(written).to_owned()]);
+            flat_map_list_items(value, &|written| vec![names::strip_dtsx_extension(written).to_owned()]);
         }
         StringKind::FolderRight => flat_map_list_items(value, &split_folder_rights),
         StringKind::AccountFlag => flat_map_list_items(value, &parse_account_flags),

@@ -100,14 +100,22 @@ impl TimeDistribution {
 
     /// Interprets the value as a failure or repair time: a plain duration is the mean of an exponential
     /// distribution, and a bare number is hours.
-    pub fn rate(&self) -> Option<Timing> {
+    pub fn to_failure_or_repair_time(&self) -> Option<Timing> {
         match self {
             TimeDistribution::Plain(mean) => mean.time(Unit::Hours).map(Timing::Exponential),
             _ => self.to_timing_with_unit(Unit::Hours),
         }
     }
 
-    /// Interprets the value as a schedule: a plain duration is fixed, and a bare number is hours.
+    /// Former name of [`Self::to_failure_or_repair_time`].
+    #[deprecated(note = "renamed: `to_failure_or_repair_time`")]
+    #[doc(hidden)]
+    pub fn rate(&self) -> Option<Timing> {
+        self.to_failure_or_repair_time()
+    }
+
+    /// Interprets the value as the interval or the length of scheduled SSIS package runs: a plain duration is
+    /// fixed, and a bare number is hours.
     pub fn schedule(&self) -> Option<Timing> {
         self.to_timing_with_unit(Unit::Hours)
     }

@@ -70,8 +70,8 @@ impl FindingCollector {
         last_dropped
     }
 
-    /// Records that `times` findings of the same rule and file as `like` exceeded the limit, and so were
-    /// never built.
+    /// Counts `times` findings as dropped for exceeding the limit per rule and file, without building them.
+    /// `like` is a sample that gives their rule and file.
     pub(crate) fn record_dropped_findings(&mut self, like: Finding, times: usize) {
         let key = (like.code, like.place.map(|place| place.source));
         self.count_last_dropped_finding();
@@ -102,7 +102,7 @@ impl FindingCollector {
 
     /// Whether any finding satisfies `test`. Of those dropped for exceeding the limit per rule and file, the
     /// first is tested too.
-    pub(crate) fn any_finding(&self, test: impl Fn(&Finding) -> bool) -> bool {
+    pub(crate) fn any_finding_matches(&self, test: impl Fn(&Finding) -> bool) -> bool {
         let last_dropped = self.last_dropped_finding.iter().map(|(_, finding)| finding);
         let counted =
             self.counts_by_rule_and_file.values().filter_map(|count| count.first_dropped_finding.as_ref());
@@ -190,7 +190,7 @@ mod tests {
                 assert!(round > 0 || pushed.message == format!("{number}"));
             }
         }
-        assert!(ledger.any_finding(|finding| finding.severity == Severity::Error));
+        assert!(ledger.any_finding_matches(|finding| finding.severity == Severity::Error));
         let findings = ledger.into_findings();
         assert_eq!(findings.len(), MAX_FINDINGS + 1);
         let last = findings.last().unwrap();

@@ -8,7 +8,7 @@ pub mod suggestion;
 use callboard_sim::model::estate::Estate;
 
 use crate::source::{Located, Place, Sources};
-use codes::FindingDefaults;
+use codes::FindingRuleMetadata;
 use ledger::FindingCollector;
 use suggestion::edit::Edit;
 
@@ -100,7 +100,7 @@ pub struct Finding {
 impl Finding {
     /// Creates a finding with the default severity, grade and sources of a rule.
     pub(crate) fn with_defaults(
-        code: FindingDefaults,
+        code: FindingRuleMetadata,
         object: String,
         place: Option<Place>,
         message: String,
@@ -201,21 +201,21 @@ pub struct NotChecked {
     pub detail: String,
 }
 
-/// The sink into which one rule reports its findings.
+/// The collector to which one validation rule reports the problems that it finds.
 #[derive(Debug)]
 pub struct Findings<'a> {
-    rule_defaults: FindingDefaults,
+    current_rule_metadata: FindingRuleMetadata,
     collector: &'a mut FindingCollector,
     skipped_checks: &'a mut Vec<NotChecked>,
 }
 
 impl<'a> Findings<'a> {
     pub(crate) fn new(
-        rule: FindingDefaults,
+        rule: FindingRuleMetadata,
         found: &'a mut FindingCollector,
         not_checked: &'a mut Vec<NotChecked>,
     ) -> Self {
-        Findings { rule_defaults: rule, collector: found, skipped_checks: not_checked }
+        Findings { current_rule_metadata: rule, collector: found, skipped_checks: not_checked }
     }
 
     /// Reports a finding about `object`, and returns it so that help and labels can be added.
@@ -226,7 +226,7 @@ impl<'a> Findings<'a> {
         message: impl Into<String>,
     ) -> &mut Finding {
         self.collector.push(Finding::with_defaults(
-            self.rule_defaults,
+            self.current_rule_metadata,
             object.into(),
             place.into(),
             message.into(),
@@ -239,13 +239,13 @@ impl<'a> Findings<'a> {
         name: &Located<String>,
         known: impl Iterator<Item = &'n str> + Clone,
     ) -> Option<&'n str> {
-        self.collector.suggest_name(self.rule_defaults.rule_code, name.as_ref(), known)
+        self.collector.suggest_name(self.current_rule_metadata.rule_code, name.as_ref(), known)
     }
 
     /// Records that the rule was skipped for `object`, and why.
     pub fn not_checked(&mut self, object: impl Into<String>, why: SkipReason, detail: impl Into<String>) {
         self.skipped_checks.push(NotChecked {
-            code: self.rule_defaults.rule_code,
+            code: self.current_rule_metadata.rule_code,
             object: object.into(),
             why,
             detail: detail.into(),
@@ -267,18 +267,19 @@ pub struct Report {
     pub profile: Option<&'static str>,
     /// The simulator's model of the cluster, if the input could be converted to one.
     pub estate: Option<Box<Estate>>,
-    /// The model of an estate that has no cluster, only accounts, clients, services and calls. It is set
-    /// instead of `estate`. Its chains of calls can be analyzed, but it cannot be simulated.
-    pub without_cluster: Option<Box<Estate>>,
+    /// The simulator's model of an estate that has no cluster, only accounts, clients, services and the calls
+    /// between them. It is set instead of `estate`. Authentication along those calls can be analyzed, but the
+    /// model cannot be simulated.
+    pub model_without_cluster: Option<Box<Estate>>,
     /// The names of the disks that are Cluster Shared Volumes. The simulation treats them as plain disks.
     pub shared_volumes: Vec<String>,
 }
 
 impl Report {
     /// Returns the simulator's model for analyzing calls from clients through services: `estate`, or
-    /// `without_cluster` if the file describes no cluster.
+    /// `model_without_cluster` if the file describes no cluster.
     pub fn model_for_call_analysis(&self) -> Option<&Estate> {
-        self.estate.as_deref().or(self.without_cluster.as_deref())
+        self.estate.as_deref().or(self.model_without_cluster.as_deref())
     }
 
     /// Returns the errors and warnings that are new compared with an earlier report on the same cluster.

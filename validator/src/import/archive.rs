@@ -4,7 +4,7 @@ use std::io::{Cursor, Read};
 
 use zip::ZipArchive;
 
-use crate::source::files::{Files, OpenFile, Origin};
+use crate::source::files::{FileNameOrigin, Files, OpenFile};
 
 /// The extensions of the files that an import reads from a folder or a ZIP archive.
 pub const EXPORT_EXTENSIONS: [&str; 11] =
@@ -29,7 +29,7 @@ fn has_zip_signature(bytes: &[u8]) -> bool {
 }
 
 /// Whether a file begins like a ZIP archive, whatever its name.
-pub(super) fn is_archive(files: &dyn Files, name: &str, origin: Origin) -> bool {
+pub(super) fn is_archive(files: &dyn Files, name: &str, origin: FileNameOrigin) -> bool {
     let mut start = [0; 4];
     files.open(name, origin).is_ok_and(|mut file| file.bytes.read_exact(&mut start).is_ok())
         && has_zip_signature(&start)
@@ -40,7 +40,7 @@ pub(super) fn is_archive(files: &dyn Files, name: &str, origin: Origin) -> bool 
 pub(super) fn visit_entries(
     files: &dyn Files,
     name: &str,
-    origin: Origin,
+    origin: FileNameOrigin,
     visitor: EntryVisitor<'_>,
 ) -> Result<(), String> {
     let (file, mut bytes) = (files.open(name, origin)?, Vec::new());
@@ -174,7 +174,8 @@ fn unpack_entry(archive: &mut ZipArchive<Cursor<&[u8]>>, index: usize) -> Result
     if bytes.len() as u64 == size { Ok(bytes) } else { Err(damaged()) }
 }
 
-/// One unpacked file. As a [`Files`] source it returns the same bytes for every name.
+/// The contents of one file from a ZIP archive, as a file source ([`Files`]) that returns these bytes
+/// whatever name is asked for.
 struct UnpackedFile<'a>(&'a [u8]);
 
 impl Files for UnpackedFile<'_> {
@@ -182,7 +183,7 @@ impl Files for UnpackedFile<'_> {
         Ok(self.0.to_vec())
     }
 
-    fn open(&self, _: &str, _: Origin) -> Result<OpenFile<'_>, String> {
+    fn open(&self, _: &str, _: FileNameOrigin) -> Result<OpenFile<'_>, String> {
         Ok(OpenFile { bytes: Box::new(self.0), size: Some(self.0.len() as u64) })
     }
 }
@@ -211,7 +212,7 @@ mod tests {
     }
 
     fn visit(files: &dyn Files) -> Result<(), String> {
-        visit_entries(files, "a.zip", Origin::Typed, &mut |_, _| {})
+        visit_entries(files, "a.zip", FileNameOrigin::Typed, &mut |_, _| {})
     }
 
     /// A small archive that claims to have the given size.
@@ -222,7 +223,7 @@ mod tests {
             Ok(small_archive())
         }
 
-        fn open(&self, _: &str, _: Origin) -> Result<OpenFile<'_>, String> {
+        fn open(&self, _: &str, _: FileNameOrigin) -> Result<OpenFile<'_>, String> {
             Ok(OpenFile { bytes: Box::new(Cursor::new(small_archive())), size: Some(self.0) })
         }
     }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use petgraph::unionfind::UnionFind;
 
 use super::record::{ExportRecord, ObjectKind, ParsedExport};
-use crate::words::names::{computer, folded, same_name};
+use crate::words::names::{folded, same_name, short_computer_name};
 
 /// Removes the records of all clusters except `wanted`, which is the name of a cluster or of one of its
 /// nodes. Fails with a list of the clusters if the choice is ambiguous or matches none.
@@ -13,9 +13,9 @@ pub(super) fn select_cluster(exports: &mut Vec<ParsedExport>, wanted: Option<&st
     let nodes: BTreeSet<String> = all_records(exports).filter_map(node_name_of).map(folded).collect();
     for record in exports.iter_mut().flat_map(|export| &mut export.records) {
         // `-Cluster` also takes the name of a node.
-        record.cluster_argument.take_if(|name| nodes.contains(&folded(computer(name))));
+        record.cluster_argument.take_if(|name| nodes.contains(&folded(short_computer_name(name))));
     }
-    let wanted = wanted.map(|name| folded(computer(name)));
+    let wanted = wanted.map(|name| folded(short_computer_name(name)));
     let named: BTreeMap<String, String> = all_records(exports)
         .filter_map(ExportRecord::cluster_name)
         .map(|name| (folded(name), name.to_owned()))
@@ -109,7 +109,7 @@ fn node_name_of(record: &ExportRecord) -> Option<&str> {
         }
         _ => None,
     }
-    .map(computer)
+    .map(short_computer_name)
 }
 
 /// Returns the lowercase names of the nodes and of the cluster that one table or list mentions.
@@ -120,8 +120,9 @@ fn node_and_cluster_names(listing: &[ExportRecord]) -> impl Iterator<Item = Stri
 /// A partition of node names into clusters: nodes that appear in the same table or list are in the same set.
 struct NodesByCluster {
     index_by_name: BTreeMap<String, usize>,
-    node_partition: UnionFind<usize>,
-    /// The sets of nodes that are certainly clusters, each with a description that names up to two nodes.
+    same_cluster_sets: UnionFind<usize>,
+    /// A description, naming up to two nodes, of each set of nodes that is known to be a cluster. The key
+    /// identifies the set.
     cluster_descriptions: BTreeMap<usize, String>,
 }
 
@@ -164,11 +165,11 @@ impl NodesByCluster {
         if !has_node_listing {
             clusters.clear();
         }
-        NodesByCluster { index_by_name: index, node_partition: sets, cluster_descriptions: clusters }
+        NodesByCluster { index_by_name: index, same_cluster_sets: sets, cluster_descriptions: clusters }
     }
 
     fn find_cluster_of_node(&self, name: &str) -> Option<usize> {
-        Some(self.node_partition.find(*self.index_by_name.get(name)?))
+        Some(self.same_cluster_sets.find(*self.index_by_name.get(name)?))
             .filter(|set| self.cluster_descriptions.contains_key(set))
     }
 }

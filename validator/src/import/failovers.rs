@@ -7,7 +7,7 @@ use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::record::RecordKind;
 use callboard_sim::world::ResourceState;
 
-use super::estate::ESTATE;
+use super::estate::ESTATE_FILE_NAME;
 use super::inventory::{Fact, FactValue, Inventory};
 use super::notes::Notes;
 use super::read::log::{LoggedTimesAndMoves, RoleMove, TransitionDirection};
@@ -59,7 +59,7 @@ pub(super) fn add_scenarios(
     files: &mut MemoryFiles,
     notes: &mut Notes,
 ) -> BTreeSet<String> {
-    let estate = history.moves.first().and_then(|_| check::estate(files, ESTATE).estate);
+    let estate = history.moves.first().and_then(|_| check::estate(files, ESTATE_FILE_NAME).estate);
     let mut scenarios_by_stem = BTreeMap::<String, BTreeMap<_, String>>::new();
     for role_move in &history.moves {
         let role: String = role_move.role.chars().filter(|c| c.is_alphanumeric()).take(40).collect();
@@ -121,7 +121,7 @@ fn build_move_scenario(
         [&title, &role_move.role, &role_move.from_node, &role_move.to_node, &role_move.file]
             .map(|text| to_toml_string(text));
     let mut text = format!(
-        "# Recorded in {source}, line {}.\ntitle = {title}\nestate = \"{ESTATE}\"\n\n[[change.group]]\nname = {group}\nowner-node = {from}\n",
+        "# Recorded in {source}, line {}.\ntitle = {title}\nestate = \"{ESTATE_FILE_NAME}\"\n\n[[change.group]]\nname = {group}\nowner-node = {from}\n",
         role_move.line
     );
     // The address of the other subnet was the one in use.

@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use super::estate::ESTATE;
-use super::inventory::{COLLECTION_TIME, Inventory, InventoryObject};
+use super::estate::ESTATE_FILE_NAME;
+use super::inventory::{COLLECTION_TIME_PROPERTY, Inventory, InventoryObject};
 use super::names::{NameIndexEntry, ObjectNameIndex};
 use super::notes::Notes;
 use super::record::ObjectKind;
@@ -15,7 +15,7 @@ use crate::source::text::{decode, encode};
 use crate::words::names::same_name;
 
 /// The name of the file that stores the state of the previous import.
-pub const LAST_IMPORT: &str = "last-import.state";
+pub const STATE_FILE_NAME: &str = "last-import.state";
 const STATE_FILE_SCHEMA: &str = "import-state/1";
 
 /// A function that reads a file of the output folder by name, and returns `None` if it does not exist.
@@ -31,7 +31,8 @@ pub(super) struct LastImport {
     pub(super) names: Vec<NameIndexEntry>,
     listed: BTreeSet<ObjectKind>,
     complete: BTreeSet<ObjectKind>,
-    /// The files as generated, before any user edits were merged in. Each character stands for one byte.
+    /// The files that the previous import generated, by name, before the user's edits were merged in. Each
+    /// character of the content encodes one byte.
     files: BTreeMap<String, String>,
 }
 
@@ -39,14 +40,16 @@ impl LastImport {
     /// Loads the saved state of the previous import. The state is ignored if the folder's estate has been
     /// deleted.
     pub(super) fn load(read_output_file: OutputFolderReader<'_>) -> Result<LastImport, String> {
-        let (Some(_), Some(bytes)) = (read_output_file(ESTATE)?, read_output_file(LAST_IMPORT)?) else {
+        let (Some(_), Some(bytes)) =
+            (read_output_file(ESTATE_FILE_NAME)?, read_output_file(STATE_FILE_NAME)?)
+        else {
             return Ok(LastImport::default());
         };
         let last = decode(bytes)
             .ok()
             .and_then(|file| serde_json::from_str::<LastImport>(&file.text).ok())
             .filter(|last| last.schema == STATE_FILE_SCHEMA);
-        last.ok_or_else(|| format!("`{LAST_IMPORT}` is damaged or of a later version; without it, everything in the estate counts as written by hand"))
+        last.ok_or_else(|| format!("`{STATE_FILE_NAME}` is damaged or of a later version; without it, everything in the estate counts as written by hand"))
     }
 
     /// Returns the cluster name of the previous import, or else that of a hand-written estate in the folder.
@@ -58,7 +61,7 @@ impl LastImport {
             .and_then(|object| object.text_fact("name"));
         imported.map(str::to_owned).or_else(|| {
             let estate: toml_edit::DocumentMut =
-                decode(read_output_file(ESTATE).ok()??).ok()?.text.parse().ok()?;
+                decode(read_output_file(ESTATE_FILE_NAME).ok()??).ok()?.text.parse().ok()?;
             Some(estate.get("cluster")?.get("name")?.as_str()?.to_owned())
         })
     }
@@ -98,10 +101,11 @@ impl LastImport {
         let newest = inventory
             .objects_of_kind(ObjectKind::Node)
             .into_iter()
-            .max_by_key(|node| node.number_fact(COLLECTION_TIME));
-        let before = self.things.iter().filter_map(|object| object.number_fact(COLLECTION_TIME)).max();
-        if let Some(node) = newest.filter(|node| node.number_fact(COLLECTION_TIME) < before)
-            && let Some(time) = node.facts.get(COLLECTION_TIME)
+            .max_by_key(|node| node.number_fact(COLLECTION_TIME_PROPERTY));
+        let before =
+            self.things.iter().filter_map(|object| object.number_fact(COLLECTION_TIME_PROPERTY)).max();
+        if let Some(node) = newest.filter(|node| node.number_fact(COLLECTION_TIME_PROPERTY) < before)
+            && let Some(time) = node.facts.get(COLLECTION_TIME_PROPERTY)
         {
             let text = "this file is older than one that was imported before, and replaces its values; import both together";
             notes.push_unreliable_data_finding(&time.at, text.to_owned());
@@ -145,9 +149,9 @@ impl LastImport {
             else {
                 continue;
             };
-            *new = if name == ESTATE {
+            *new = if name == ESTATE_FILE_NAME {
                 merge_estate_file(&String::from_utf8_lossy(&last), edited, &generated, inventory, notes)
-                    .ok_or_else(|| format!("`{ESTATE}` is not valid TOML; correct it first"))?
+                    .ok_or_else(|| format!("`{ESTATE_FILE_NAME}` is not valid TOML; correct it first"))?
             } else {
                 notes.push_finding(
                     name,
@@ -156,7 +160,7 @@ impl LastImport {
                 edited
             };
         }
-        files.0.insert(LAST_IMPORT.to_owned(), serde_json::to_vec(&this).expect("its keys are text"));
+        files.0.insert(STATE_FILE_NAME.to_owned(), serde_json::to_vec(&this).expect("its keys are text"));
         Ok(())
     }
 }
@@ -173,8 +177,8 @@ fn merge_estate_file(
     let file = decode(edited).ok()?;
     let edited = file.text.replace("\r\n", "\n");
     let (mut text, disagreements) =
-        update::merge_three_way(last, &edited, &String::from_utf8_lossy(generated.0.get(ESTATE)?))?;
-    leftovers::restore_comments(last, &edited, &mut text);
+        update::merge_three_way(last, &edited, &String::from_utf8_lossy(generated.0.get(ESTATE_FILE_NAME)?))?;
+    leftovers::append_dropped_user_comments(last, &edited, &mut text);
     let removals = leftovers::comment_out_dangling_references(generated, &edited, &mut text);
     let removed: BTreeSet<&String> =
         removals.iter().filter_map(|removal| removal.table_name.as_ref()).collect();
@@ -198,10 +202,13 @@ fn merge_estate_file(
             .iter()
             .find_map(|object| Some(&object.facts.get(&key)?.at))
             .or(objects.first().map(|object| &object.at));
-        notes.push_finding(at.map_or(ESTATE, String::as_str), format!("in {ESTATE}, {text}"));
+        notes.push_finding(
+            at.map_or(ESTATE_FILE_NAME, String::as_str),
+            format!("in {ESTATE_FILE_NAME}, {text}"),
+        );
     }
-    removals
-        .into_iter()
-        .for_each(|removal| notes.push_finding(&format!("{ESTATE}:{}", removal.line), removal.message));
+    removals.into_iter().for_each(|removal| {
+        notes.push_finding(&format!("{ESTATE_FILE_NAME}:{}", removal.line), removal.message)
+    });
     Some(encode(&if file.text.contains("\r\n") { text.replace('\n', "\r\n") } else { text }, file.encoding))
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use super::inventory::{Inventory, InventoryObject};
 use super::notes::Notes;
 use super::record::ObjectKind;
-use super::states::DOWN_REASON;
+use super::states::NODE_DOWN_REASON_PROPERTY;
 use crate::words::names::folded;
 
 /// The states that an import checks, as (object kind, its noun in messages, property, healthy values).
@@ -31,7 +31,7 @@ fn roles_with_failed_resource(inventory: &Inventory) -> BTreeSet<String> {
 }
 
 /// Whether the generated estate records an object's unhealthy state, or a failed resource that explains it.
-fn is_recorded_in_estate(
+fn estate_records_unhealthy_state(
     explained_roles: &BTreeSet<String>,
     object: &InventoryObject,
     key: &str,
@@ -52,14 +52,14 @@ pub(super) fn report_unhealthy_states(inventory: &Inventory, notes: &mut Notes) 
     for (kind, noun, key, healthy) in HEALTHY_STATES {
         for object in inventory.objects_of_kind(kind) {
             if let Some(state) = object.text_fact(key).filter(|state| !healthy.contains(state)) {
-                let reason = object.text_fact(DOWN_REASON).filter(|_| state == "Down");
+                let reason = object.text_fact(NODE_DOWN_REASON_PROPERTY).filter(|_| state == "Down");
                 let state_text = reason
                     .map_or_else(|| state.to_owned(), |reason| format!("{reason} (Down in the estate)"));
                 notes.push_finding(
                     &object.facts[key].at,
                     format!("{noun} `{}` is {state_text}", object.names.join("` in `")),
                 );
-                if reason.is_none() && is_recorded_in_estate(&explained_roles, object, key, state) {
+                if reason.is_none() && estate_records_unhealthy_state(&explained_roles, object, key, state) {
                     notes.findings_also_in_estate.extend(notes.findings.last().cloned());
                 }
             }

@@ -93,7 +93,7 @@ impl InventoryObject {
     }
 
     pub(super) fn is_shared_volume(&self) -> bool {
-        self.number_fact(IS_SHARED_VOLUME) == Some(1)
+        self.number_fact(SHARED_VOLUME_MARKER_PROPERTY) == Some(1)
     }
 
     pub(super) fn text_fact(&self, key: &str) -> Option<&str> {
@@ -174,8 +174,8 @@ impl Inventory {
             .collect()
     }
 
-    /// Whether the inventory has directory accounts, and nothing about a cluster except perhaps its Windows
-    /// version.
+    /// Whether the import found Active Directory accounts, and nothing about a cluster except perhaps its
+    /// Windows version.
     pub(super) fn has_only_accounts(&self) -> bool {
         let is_release = |object: &InventoryObject| {
             object.kind == ObjectKind::Cluster && object.facts.keys().all(|key| key == "Release")
@@ -201,8 +201,8 @@ impl Inventory {
         };
         ExportCoverage {
             fully_listed_kinds: self.fully_listed_kinds.clone(),
-            nodes_with_all_services: nodes_with(HAS_ALL_SERVICES),
-            nodes_with_all_registry_entries: nodes_with(HAS_ALL_REGISTRY_ENTRIES),
+            nodes_with_all_services: nodes_with(ALL_SERVICES_KNOWN_PROPERTY),
+            nodes_with_all_registry_entries: nodes_with(REGISTRY_FULLY_KNOWN_PROPERTY),
             nodes_with_all_files: (self
                 .objects_of_kind(ObjectKind::File)
                 .iter()
@@ -286,16 +286,16 @@ impl ExportCoverage {
 
 /// The name of the imported node property that holds the time at which `collect.ps1` last ran there, in Unix
 /// seconds.
-pub(super) const COLLECTION_TIME: &str = "Collected";
+pub(super) const COLLECTION_TIME_PROPERTY: &str = "Collected";
 /// The name of the imported property that marks a node whose services are all known.
-pub(super) const HAS_ALL_SERVICES: &str = "AllServices";
+pub(super) const ALL_SERVICES_KNOWN_PROPERTY: &str = "AllServices";
 /// The name of the imported property that marks a node whose SSIS registry entries are all known.
-pub(super) const HAS_ALL_REGISTRY_ENTRIES: &str = "AllEntries";
+pub(super) const REGISTRY_FULLY_KNOWN_PROPERTY: &str = "AllEntries";
 /// The name of the imported account property that lists the SPNs which `setspn -X` also found on another
 /// account.
-pub(super) const DUPLICATE_SPNS: &str = "DuplicateSpns";
+pub(super) const DUPLICATE_SPNS_PROPERTY: &str = "DuplicateSpns";
 /// The name of the imported property that marks a resource as a Cluster Shared Volume.
-pub(super) const IS_SHARED_VOLUME: &str = "IsClusterSharedVolume";
+pub(super) const SHARED_VOLUME_MARKER_PROPERTY: &str = "IsClusterSharedVolume";
 /// The name of the imported property that marks an object whose unlisted properties have their default
 /// values.
-pub(super) const OMITS_DEFAULTS: &str = "Defaults";
+pub(super) const DEFAULTS_OMITTED_PROPERTY: &str = "Defaults";

@@ -1,12 +1,12 @@
 //! Maps Windows properties to estate keys. Only properties that have an estate key or are in
-//! `AUXILIARY_PROPERTIES` are copied, which excludes secrets.
+//! `PROPERTIES_WITHOUT_ESTATE_KEY` are copied, which excludes secrets.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use super::inventory::{DUPLICATE_SPNS, FactValue};
+use super::inventory::{DUPLICATE_SPNS_PROPERTY, FactValue};
 use super::record::{ObjectKind, PropertyValue, lowercase_alphanumerics};
-use super::states::{self, EnumMembers};
+use super::states::{self, EnumNamesAndNumbers};
 use crate::document::keys::{
     self, DefaultValue, ExportSource, Key, KeyInfo, NOT_SET_SENTINEL, StringKind, TableKind,
 };
@@ -19,23 +19,23 @@ pub(super) enum ValueSyntax {
     /// A number or a keyword, in the syntax that the property's estate key accepts.
     NumberOrKeyword(&'static KeyInfo),
     /// A member of a Windows enumeration, which is stored by its name.
-    EnumMember(EnumMembers),
+    EnumMember(EnumNamesAndNumbers),
     Text,
     /// A property value that is text, where an empty value means "none" rather than "not available in this
     /// release of Windows".
-    TextOrNone,
-    /// The name or id of another cluster object.
+    TextOrEmpty,
+    /// A property value that is the name or id of another cluster object.
     ObjectName(ObjectKind),
-    /// A list whose order matters.
-    Sequence,
-    Set,
+    /// A property value that is a list whose order matters.
+    OrderedList,
+    UnorderedList,
 }
 
 use ValueSyntax::*;
 
 /// Windows properties that are not estate keys but are used to derive some. The names are separated by
 /// spaces, and `column=Name` stores a property under another name.
-const AUXILIARY_PROPERTIES: &[(ObjectKind, ValueSyntax, &str)] = &[
+const PROPERTIES_WITHOUT_ESTATE_KEY: &[(ObjectKind, ValueSyntax, &str)] = &[
     (ObjectKind::Cluster, Number, "ClusterFunctionalLevel"),
     (ObjectKind::Cluster, Text, "Domain BuildNumber QuorumType"),
     (ObjectKind::Cluster, ObjectName(ObjectKind::Resource), "QuorumResource ClusterNameResource"),
@@ -47,7 +47,7 @@ const AUXILIARY_PROPERTIES: &[(ObjectKind, ValueSyntax, &str)] = &[
         "StatusInformation",
     ),
     (ObjectKind::Node, Text, "BuildNumber"),
-    (ObjectKind::Node, Set, "RestartPending Networks FaultDomain"),
+    (ObjectKind::Node, UnorderedList, "RestartPending Networks FaultDomain"),
     (ObjectKind::Network, EnumMember(states::NETWORK_STATES), "State"),
     (ObjectKind::Interface, EnumMember(states::INTERFACE_STATES), "State"),
     (ObjectKind::Group, EnumMember(states::ROLE_STATES), "State"),
@@ -60,8 +60,8 @@ const AUXILIARY_PROPERTIES: &[(ObjectKind, ValueSyntax, &str)] = &[
         "Type",
     ),
     (ObjectKind::FaultDomain, ObjectName(ObjectKind::FaultDomain), "ParentName"),
-    (ObjectKind::Volume, Set, "MountPoints"),
-    (ObjectKind::RegistryValue, TextOrNone, "Data"),
+    (ObjectKind::Volume, UnorderedList, "MountPoints"),
+    (ObjectKind::RegistryValue, TextOrEmpty, "Data"),
     (ObjectKind::RegistryValue, Number, "Dword"),
     (ObjectKind::File, Text, "Content Rights"),
     (ObjectKind::File, Number, "Exists"),
@@ -76,11 +76,11 @@ const AUXILIARY_PROPERTIES: &[(ObjectKind, ValueSyntax, &str)] = &[
         "unconstraineddelegation=TrustedForDelegation trustedtoauth=TrustedToAuthForDelegation sensitive=AccountNotDelegated",
     ),
     (ObjectKind::Account, Text, "Sid DistinguishedName SamAccountName"),
-    (ObjectKind::Account, Set, DUPLICATE_SPNS),
+    (ObjectKind::Account, UnorderedList, DUPLICATE_SPNS_PROPERTY),
 ];
 
-/// Returns the kind of cluster object that has an estate key. Quorum keys have none, because they are derived
-/// from several properties.
+/// Returns the kind of cluster object, such as node or role, that an estate key belongs to. Quorum keys have
+/// none, because they are derived from several properties.
 fn object_kind_of_key(row: &KeyInfo) -> Option<ObjectKind> {
     Some(match row.table {
         _ if row.export_source == Some(ExportSource::Volumes) => ObjectKind::Volume,
@@ -106,19 +106,19 @@ fn value_syntax_of_key(row: &'static KeyInfo) -> ValueSyntax {
         keys::ValueType::Text(_) | keys::ValueType::Dependencies
             if matches!(row.default, DefaultValue::Empty) =>
         {
-            TextOrNone
+            TextOrEmpty
         }
         keys::ValueType::Text(_) => Text,
-        keys::ValueType::UnorderedList(_) => Set,
-        keys::ValueType::OrderedList(_) => Sequence,
+        keys::ValueType::UnorderedList(_) => UnorderedList,
+        keys::ValueType::OrderedList(_) => OrderedList,
         _ => NumberOrKeyword(row),
     }
 }
 
 /// Looks up the estate key of a Windows property, and the syntax of its value.
 pub(super) fn lookup_property(kind: ObjectKind, column: &str) -> Option<(&'static str, ValueSyntax)> {
-    type PropertyMap = BTreeMap<(ObjectKind, String), (&'static str, ValueSyntax)>;
-    static PROPERTIES_BY_COLUMN: LazyLock<PropertyMap> = LazyLock::new(|| {
+    type PropertiesByKindAndColumn = BTreeMap<(ObjectKind, String), (&'static str, ValueSyntax)>;
+    static PROPERTIES_BY_COLUMN: LazyLock<PropertiesByKindAndColumn> = LazyLock::new(|| {
         let mut all = BTreeMap::new();
         for row in Key::ALL.iter().map(|key| key.row()).filter(|row| !row.is_secret()) {
             let Some(kind) = object_kind_of_key(row) else { continue };
@@ -129,7 +129,7 @@ pub(super) fn lookup_property(kind: ObjectKind, column: &str) -> Option<(&'stati
                 );
             }
         }
-        for (kind, form, keys) in AUXILIARY_PROPERTIES {
+        for (kind, form, keys) in PROPERTIES_WITHOUT_ESTATE_KEY {
             for (column, key) in keys.split(' ').map(|key| key.split_once('=').unwrap_or((key, key))) {
                 all.insert((*kind, lowercase_alphanumerics(column)), (key, *form));
             }
@@ -140,41 +140,45 @@ pub(super) fn lookup_property(kind: ObjectKind, column: &str) -> Option<(&'stati
 }
 
 /// The error for a value that is not valid for its property.
-pub(super) struct InvalidValue;
+pub(super) struct InvalidPropertyValue;
 
-/// Parses the value of a property, and returns `None` if it carries no information. `resolve_name` maps an
-/// object's id to its name.
+/// Parses the exported value of a cluster object's property, and returns `None` if it carries no information.
+/// `resolve_name` maps an object's id to its name.
 pub(super) fn parse_property_value(
     key: &str,
     form: ValueSyntax,
     value: &PropertyValue,
     resolve_name: &dyn Fn(ObjectKind, &str) -> String,
-) -> Result<Option<FactValue>, InvalidValue> {
+) -> Result<Option<FactValue>, InvalidPropertyValue> {
     let text = match (form, value) {
-        (Sequence | Set, _) => return parse_list_value(key, form, value, resolve_name).map(Some),
+        (OrderedList | UnorderedList, _) => {
+            return parse_list_value(key, form, value, resolve_name).map(Some);
+        }
         (_, PropertyValue::Text(text)) => text.as_str(),
         (_, PropertyValue::List(items)) if items.len() <= 1 => items.first().map_or("", String::as_str),
-        _ => return Err(InvalidValue),
+        _ => return Err(InvalidPropertyValue),
     };
     if text.is_empty() || text == "{}" {
-        return Ok((matches!(form, TextOrNone) || ["QuorumResource", "ParentName"].contains(&key))
+        return Ok((matches!(form, TextOrEmpty) || ["QuorumResource", "ParentName"].contains(&key))
             .then_some(FactValue::LeftOut));
     }
-    let code = |words: EnumMembers| {
+    let code = |words: EnumNamesAndNumbers| {
         let word = states::normalize_state(text);
         words
             .iter()
             .find(|(known, _)| known.eq_ignore_ascii_case(&word))
             .map(|(_, code)| *code)
             .or_else(|| parse_number(text))
-            .ok_or(InvalidValue)
+            .ok_or(InvalidPropertyValue)
     };
     Ok(Some(match form {
         NumberOrKeyword(row) => parse_number_or_keyword(row, text)?,
         Number => FactValue::Number(code(&[])?),
         EnumMember(words) => {
             let code = code(words)?;
-            FactValue::from_text(words.iter().find(|(_, known)| *known == code).ok_or(InvalidValue)?.0)
+            FactValue::from_text(
+                words.iter().find(|(_, known)| *known == code).ok_or(InvalidPropertyValue)?.0,
+            )
         }
         ObjectName(kind) => FactValue::Text(resolve_name(kind, text)),
         _ => match key {
@@ -193,16 +197,17 @@ pub(super) fn parse_property_value(
     }))
 }
 
-fn parse_number_or_keyword(row: &KeyInfo, text: &str) -> Result<FactValue, InvalidValue> {
+fn parse_number_or_keyword(row: &KeyInfo, text: &str) -> Result<FactValue, InvalidPropertyValue> {
     if let keys::ValueType::NamedEnum(synonyms) = row.value_type {
         let by_number = || keywords::canonical_keyword(&parse_number(text)?.to_string(), synonyms);
         return keywords::canonical_keyword(text, synonyms)
             .or_else(by_number)
             .map(FactValue::from_text)
-            .ok_or(InvalidValue);
+            .ok_or(InvalidPropertyValue);
     }
-    let stored =
-        parse_number(text).or_else(|| row.value_type.enum_code(text).map(i64::from)).ok_or(InvalidValue)?;
+    let stored = parse_number(text)
+        .or_else(|| row.value_type.enum_code(text).map(i64::from))
+        .ok_or(InvalidPropertyValue)?;
     Ok(if row.value_omitted_on_import.map(i64::from) == Some(stored) {
         FactValue::LeftOut
     } else {
@@ -215,8 +220,8 @@ fn parse_list_value(
     form: ValueSyntax,
     value: &PropertyValue,
     resolve_name: &dyn Fn(ObjectKind, &str) -> String,
-) -> Result<FactValue, InvalidValue> {
-    let mut items = value.to_list().ok_or(InvalidValue)?;
+) -> Result<FactValue, InvalidPropertyValue> {
+    let mut items = value.to_list().ok_or(InvalidPropertyValue)?;
     if key.ends_with("-owners") {
         // Beyond its depth limit, `ConvertTo-Json` joins a list with blanks. Node names never contain one.
         items = items
@@ -228,7 +233,7 @@ fn parse_list_value(
     } else if key.ends_with("other-identity") || key == "member-of" {
         items = items.iter().map(|account| resolve_name(ObjectKind::Account, account)).collect();
     }
-    if matches!(form, Set) {
+    if matches!(form, UnorderedList) {
         items.sort_by_cached_key(|item| names::folded(item));
         items.dedup();
     }

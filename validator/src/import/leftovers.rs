@@ -6,7 +6,7 @@ use std::ops::Range;
 
 use toml_parser::lexer::TokenKind;
 
-use super::estate::ESTATE;
+use super::estate::ESTATE_FILE_NAME;
 use crate::check;
 use crate::finding::{Finding, Severity};
 use crate::source::files::MemoryFiles;
@@ -28,7 +28,7 @@ fn comment_spans(text: &str) -> impl Iterator<Item = Range<usize>> {
 }
 
 /// Appends the comments of the user's `edited` estate that the merge has dropped with their key or table.
-pub(super) fn restore_comments(last: &str, edited: &str, merged: &mut String) {
+pub(super) fn append_dropped_user_comments(last: &str, edited: &str, merged: &mut String) {
     let mut present: BTreeMap<&str, usize> = BTreeMap::new();
     for comment in comment_spans(merged) {
         *present.entry(merged[comment].trim_end()).or_default() += 1;
@@ -88,7 +88,7 @@ pub(super) fn comment_out_dangling_references(
 ) -> Vec<CommentedOutItem> {
     let mut trial = files.clone();
     let mut errors_of = |text: &str| {
-        trial.0.insert(ESTATE.to_owned(), text.as_bytes().to_vec());
+        trial.0.insert(ESTATE_FILE_NAME.to_owned(), text.as_bytes().to_vec());
         find_dangling_references(&trial)
     };
     let mut found = errors_of(merged);
@@ -129,13 +129,14 @@ pub(super) fn comment_out_dangling_references(
 
 /// Returns the dangling references of an estate, each with the index of its line.
 fn find_dangling_references(files: &MemoryFiles) -> Vec<(usize, Finding)> {
-    let report = check::estate(files, ESTATE);
+    let report = check::estate(files, ESTATE_FILE_NAME);
     let dangling = report.findings.iter().filter(|finding| {
         finding.severity == Severity::Error && DANGLING_REFERENCE_CODES.contains(&finding.code)
     });
     dangling
         .filter_map(|error| {
-            let place = error.place.filter(|place| report.sources.get(place.source).name == ESTATE)?;
+            let place =
+                error.place.filter(|place| report.sources.get(place.source).name == ESTATE_FILE_NAME)?;
             Some((report.sources.position(place).line.checked_sub(1)?, error.clone()))
         })
         .collect()

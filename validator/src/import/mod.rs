@@ -29,8 +29,8 @@ use std::collections::BTreeSet;
 use callboard_sim::model::version::WindowsVersion;
 
 pub use archive::EXPORT_EXTENSIONS;
-pub use estate::ESTATE;
-pub use folder::{LAST_IMPORT, OutputFolderReader};
+pub use estate::ESTATE_FILE_NAME;
+pub use folder::{OutputFolderReader, STATE_FILE_NAME};
 pub use notes::{Note, Notes};
 pub use report::notes_to_report;
 
@@ -39,14 +39,29 @@ pub use report::notes_to_report;
 #[doc(hidden)]
 pub use self::OutputFolderReader as Present;
 
-use crate::source::files::{Files, MemoryFiles, Origin};
+/// Former name of [`ESTATE_FILE_NAME`].
+#[deprecated(note = "renamed: `ESTATE_FILE_NAME`")]
+#[doc(hidden)]
+pub use self::ESTATE_FILE_NAME as ESTATE;
+
+/// Former name of [`STATE_FILE_NAME`].
+#[deprecated(note = "renamed: `STATE_FILE_NAME`")]
+#[doc(hidden)]
+pub use self::STATE_FILE_NAME as LAST_IMPORT;
+
+/// Former name of [`EXPORT_SCRIPT_TEXT`].
+#[deprecated(note = "renamed: `EXPORT_SCRIPT_TEXT`")]
+#[doc(hidden)]
+pub use self::EXPORT_SCRIPT_TEXT as COLLECTOR;
+
+use crate::source::files::{FileNameOrigin, Files, MemoryFiles};
 use crate::source::text::decode;
 use folder::LastImport;
 use inventory::{Fact, FactValue, Inventory, InventoryObject};
 use record::{ObjectKind, ParsedExport};
 
 /// The text of `collect.ps1`, the PowerShell script that exports the settings of a cluster.
-pub const COLLECTOR: &str = include_str!("collect.ps1");
+pub const EXPORT_SCRIPT_TEXT: &str = include_str!("collect.ps1");
 
 /// The T-SQL query that lists the replicas of availability groups.
 pub const REPLICA_QUERY: &str = include_str!("query.sql");
@@ -73,7 +88,8 @@ pub struct Options {
 /// The result of an import.
 #[derive(Debug)]
 pub struct Imported {
-    /// The contents of [`ESTATE`] and the files it refers to; empty if the exports describe no cluster.
+    /// The generated estate file ([`ESTATE_FILE_NAME`]) and the files it refers to. Empty if the exports
+    /// describe no cluster.
     pub files: MemoryFiles,
     /// The names of the generated scenario files, one for each role move in the cluster logs.
     pub scenarios: BTreeSet<String>,
@@ -87,7 +103,7 @@ pub struct Imported {
     pub formats: Vec<(String, &'static str)>,
     /// The keys that the generated estate marks as unknown, because no export has their values.
     pub unknown: BTreeSet<String>,
-    /// Findings, remarks and the lines that were not understood.
+    /// The import's messages to the user: problems found, decisions made, and lines that were not understood.
     pub notes: Notes,
     /// Whether at least one input file is in a known export format.
     pub is_recognized: bool,
@@ -105,23 +121,23 @@ pub enum ImportError {
 }
 
 /// Whether a file is the export of a cluster, judging by its first lines, or a ZIP archive that contains one.
-pub fn is_export(files: &dyn Files, name: &str, origin: Origin) -> bool {
+pub fn is_export(files: &dyn Files, name: &str, origin: FileNameOrigin) -> bool {
     if !archive::is_archive(files, name, origin) {
         return read::read_file_start(files, name, origin).is_ok_and(|start| read::looks_like_export(&start));
     }
     let mut found = false;
     let visited = archive::visit_entries(files, name, origin, &mut |name, entry| {
-        found = found || entry.is_ok_and(|entry| is_export(entry, name, Origin::Named));
+        found = found || entry.is_ok_and(|entry| is_export(entry, name, FileNameOrigin::Named));
     });
     // A damaged archive counts as an export, so that the import reports what is wrong with it.
-    found || visited.is_err() && origin == Origin::Typed
+    found || visited.is_err() && origin == FileNameOrigin::Typed
 }
 
 /// Reads every file, and the files in every ZIP archive. An unreadable file is an error only if the user
 /// named it directly.
 fn read_exports(
     files: &dyn Files,
-    names: &[(String, Origin)],
+    names: &[(String, FileNameOrigin)],
     history: &mut read::log::LoggedTimesAndMoves,
     notes: &mut Notes,
 ) -> Result<Vec<ParsedExport>, ImportError> {
@@ -130,7 +146,7 @@ fn read_exports(
         let count = exports.len();
         let result = if archive::is_archive(files, name, *origin) {
             archive::visit_entries(files, name, *origin, &mut |name, entry| match entry
-                .and_then(|entry| read::read_export(entry, name, Origin::Named, history))
+                .and_then(|entry| read::read_export(entry, name, FileNameOrigin::Named, history))
             {
                 Ok(export) => exports.push(export),
                 Err(why) => notes.push_unreliable_data_finding(name, format!("it was not read: {why}")),
@@ -140,7 +156,9 @@ fn read_exports(
         };
         match result {
             Ok(()) => {}
-            Err(why) if *origin == Origin::Typed => return Err(ImportError::Unreadable(name.clone(), why)),
+            Err(why) if *origin == FileNameOrigin::Typed => {
+                return Err(ImportError::Unreadable(name.clone(), why));
+            }
             Err(why) => {
                 exports.truncate(count);
                 notes.push_unreliable_data_finding(name, format!("it was not read: {why}"));
@@ -154,7 +172,7 @@ fn read_exports(
 /// files.
 pub fn import(
     files: &dyn Files,
-    names: &[(String, Origin)],
+    names: &[(String, FileNameOrigin)],
     options: &Options,
     read_output_file: OutputFolderReader<'_>,
 ) -> Result<Imported, ImportError> {
@@ -191,8 +209,9 @@ pub fn import(
         });
     let has_only_accounts = inventory.has_only_accounts();
     let (mut files, unknown) = if has_only_accounts {
-        let estate =
-            read_output_file(ESTATE).map_err(ImportError::Refused)?.and_then(|bytes| decode(bytes).ok());
+        let estate = read_output_file(ESTATE_FILE_NAME)
+            .map_err(ImportError::Refused)?
+            .and_then(|bytes| decode(bytes).ok());
         let text = estate.map(|estate| estate.text).unwrap_or_default();
         (estate::generate_directory_estate(&inventory, &text, &mut notes), BTreeSet::new())
     } else {
@@ -201,7 +220,7 @@ pub fn import(
     let scenarios = failovers::add_scenarios(&history, &mut files, &mut notes);
     if describes_cluster(&inventory, &exports)
         || has_only_accounts
-        || read_output_file(ESTATE).map_err(ImportError::Refused)?.is_some()
+        || read_output_file(ESTATE_FILE_NAME).map_err(ImportError::Refused)?.is_some()
     {
         last.merge_user_edits(&mut files, &inventory, name_index, read_output_file, &mut notes)
             .map_err(ImportError::Refused)?;
@@ -226,8 +245,8 @@ pub fn import(
     })
 }
 
-/// Whether the exports have enough to generate an estate. A log or a node's own files can only add to an
-/// existing estate.
+/// Whether the exports say enough about a cluster to generate an estate. A log, or a node's registry export
+/// or configuration file, can only add to an existing estate.
 fn describes_cluster(inventory: &Inventory, exports: &[ParsedExport]) -> bool {
     let has_any = |kind| !inventory.objects_of_kind(kind).is_empty();
     let is_described = |kind| {

@@ -1,11 +1,12 @@
-//! An index of the names and ids in all files, which resolves references from one file to another.
+//! An index of the names and ids of cluster objects in all export files, which resolves references from one
+//! file to another.
 
 use std::collections::BTreeMap;
 
 use super::inventory::Inventory;
 use super::read::directory::{common_name, has_dollar_suffix, is_account};
 use super::record::{ExportRecord, ObjectKind, ParsedExport, is_guid};
-use crate::words::names::{computer, folded, same_name};
+use crate::words::names::{folded, same_name, short_computer_name};
 
 /// The name of each cluster object, by its kind and its lowercase name or id.
 #[derive(Default)]
@@ -21,7 +22,7 @@ impl ObjectNameIndex {
             let (kind, name) = match record.infer_kind() {
                 Some(ObjectKind::Account) => (ObjectKind::Account, record.get_text("samaccountname")),
                 Some(ObjectKind::Node | ObjectKind::Computer) => {
-                    (ObjectKind::Node, record.get_text("name").map(computer))
+                    (ObjectKind::Node, record.get_text("name").map(short_computer_name))
                 }
                 Some(ObjectKind::SharedVolume) => (ObjectKind::Resource, record.get_text("name")),
                 Some(ObjectKind::Dependency) => (ObjectKind::Resource, record.get_text("resource")),
@@ -61,7 +62,7 @@ impl ObjectNameIndex {
             |record: &&ExportRecord| record.infer_kind().is_some_and(|kind| kind != ObjectKind::Other);
         for record in exports.iter().flat_map(|export| &export.records).filter(is_owned) {
             names.insert_object(ObjectKind::Group, record.get_text("ownergroup"), &[]);
-            names.insert_object(ObjectKind::Node, record.get_text("ownernode").map(computer), &[]);
+            names.insert_object(ObjectKind::Node, record.get_text("ownernode").map(short_computer_name), &[]);
         }
         names
     }
@@ -82,11 +83,12 @@ impl ObjectNameIndex {
         self.0.get(&(kind, folded(text))).map(String::as_str)
     }
 
-    /// Resolves a name or id to the object's name. An unknown node or account name is only shortened.
+    /// Resolves a name or id from an export to the cluster object's name. An unknown node is reduced to its
+    /// computer name, and an unknown account to the `CN` of its distinguished name.
     pub(super) fn resolve_name(&self, kind: ObjectKind, text: &str) -> String {
         match (self.lookup(kind, text), kind) {
             (Some(known), _) => known.to_owned(),
-            (None, ObjectKind::Node) => computer(text).to_owned(),
+            (None, ObjectKind::Node) => short_computer_name(text).to_owned(),
             (None, ObjectKind::Account) => common_name(text).unwrap_or_else(|| text.to_owned()),
             (None, _) => text.to_owned(),
         }

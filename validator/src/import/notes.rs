@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-/// A message about a place in an export.
+/// A message of the import to the user, with the file and line of the cluster export that it is about.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Note {
     /// The location in an export that the message is about, as `file:line` or `file`.
@@ -18,7 +18,8 @@ pub struct Notes {
     pub findings: Vec<Note>,
     /// The findings that make the estate unreliable: unread files or rows, and files that disagree.
     pub doubts: Vec<Note>,
-    /// The findings about states that the estate also records, so that validating it reports them again.
+    /// The import's findings about unhealthy states that the generated estate also records. Validating that
+    /// estate reports them again.
     pub findings_also_in_estate: Vec<Note>,
     /// Messages that tell the user which decisions and assumptions the import made.
     pub remarks: Vec<String>,

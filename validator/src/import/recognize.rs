@@ -1,12 +1,13 @@
-//! Infers the kind of a record from its properties and from the command that printed it.
+//! Infers the kind of cluster object, such as node or role, that an export's record describes, from its
+//! properties and from the command that printed it.
 
 use super::keys;
 use super::record::{ExportRecord, ObjectKind, lowercase_alphanumerics};
 use super::states::is_valid_state_for;
-use crate::words::names::computer;
+use crate::words::names::short_computer_name;
 
 /// Properties that only the output of `Get-Cluster` has, and not that for nodes, roles or resources.
-const CLUSTER_COLUMNS: [&str; 9] = [
+const COLUMNS_UNIQUE_TO_GET_CLUSTER: [&str; 9] = [
     "quorumresource",
     "quorumtype",
     "samesubnetdelay",
@@ -19,7 +20,7 @@ const CLUSTER_COLUMNS: [&str; 9] = [
 ];
 
 /// Properties of every cluster object, and those that PowerShell remoting adds.
-const COMMON_COLUMNS: [&str; 7] =
+const COLUMNS_OF_EVERY_OBJECT: [&str; 7] =
     ["name", "id", "cluster", "description", "pscomputername", "psshowcomputername", "runspaceid"];
 
 /// Whether cluster objects of the given kind are known to have the given property.
@@ -35,7 +36,7 @@ pub(super) fn kind_has_property(kind: ObjectKind, column: &str) -> bool {
         ObjectKind::PreferredOwners | ObjectKind::PossibleOwners => &["object", "ownernodes"],
         _ => &[],
     };
-    COMMON_COLUMNS.contains(&column)
+    COLUMNS_OF_EVERY_OBJECT.contains(&column)
         || without_key.contains(&column)
         || keys::lookup_property(kind, column).is_some()
 }
@@ -47,7 +48,7 @@ impl ExportRecord {
         self.get_text("cluster")
             .or_else(|| self.get_text("name").filter(|_| kind == ObjectKind::Cluster))
             .or(self.cluster_argument.as_deref())
-            .map(computer)
+            .map(short_computer_name)
     }
 
     /// Returns the kind of object that a record describes: as the export states it, or else as its properties
@@ -55,7 +56,7 @@ impl ExportRecord {
     pub(super) fn infer_kind(&self) -> Option<ObjectKind> {
         self.kind.or_else(|| self.infer_kind_from_columns()).or_else(|| match self.get("name") {
             Some(_) => self.infer_kind_of_named_object(),
-            None => self.command_output_kind_if_in(&[ObjectKind::Cluster]),
+            None => self.command_output_kind_among(&[ObjectKind::Cluster]),
         })
     }
 
@@ -67,7 +68,7 @@ impl ExportRecord {
         columns.iter().all(|column| self.get(column).is_some())
     }
 
-    fn command_output_kind_if_in(&self, kinds: &[ObjectKind]) -> Option<ObjectKind> {
+    fn command_output_kind_among(&self, kinds: &[ObjectKind]) -> Option<ObjectKind> {
         self.command_output_kind.filter(|hint| kinds.contains(hint))
     }
 
@@ -75,7 +76,8 @@ impl ExportRecord {
         self.get_text("state").is_some_and(|state| is_valid_state_for(kind, state))
     }
 
-    /// Recognizes the kinds of object that can be identified without a `Name` property.
+    /// Infers the kind of cluster object in an export's record from telltale columns, such as
+    /// `SamAccountName` for an account. The record needs no `Name` column.
     fn infer_kind_from_columns(&self) -> Option<ObjectKind> {
         Some(match () {
             () if self.has_any_column(&["sharedvolumeinfo"]) => ObjectKind::SharedVolume,
@@ -86,11 +88,11 @@ impl ExportRecord {
                 ObjectKind::Replica
             }
             () if self.has_all_columns(&["object", "ownernodes"]) => self
-                .command_output_kind_if_in(&[ObjectKind::PreferredOwners, ObjectKind::PossibleOwners])
+                .command_output_kind_among(&[ObjectKind::PreferredOwners, ObjectKind::PossibleOwners])
                 .unwrap_or(ObjectKind::Owners),
             () if self.has_all_columns(&["resource", "dependencyexpression"]) => ObjectKind::Dependency,
             () if self.has_all_columns(&["name", "value"]) => ObjectKind::Parameter,
-            () if self.has_any_column(&CLUSTER_COLUMNS) => ObjectKind::Cluster,
+            () if self.has_any_column(&COLUMNS_UNIQUE_TO_GET_CLUSTER) => ObjectKind::Cluster,
             () if self.has_all_columns(&["node", "network"]) => ObjectKind::Interface,
             () if self.has_all_columns(&["resource", "path"]) => ObjectKind::Volume,
             () => return None,
@@ -114,7 +116,7 @@ impl ExportRecord {
                 ObjectKind::Group
             }
             () if self.has_any_column(&["ownernode"]) => self
-                .command_output_kind_if_in(&[ObjectKind::Resource, ObjectKind::Other])
+                .command_output_kind_among(&[ObjectKind::Resource, ObjectKind::Other])
                 .unwrap_or(ObjectKind::Group),
             () if self.has_any_column(&["parentname"]) => ObjectKind::FaultDomain,
             () if self.has_any_column(&["nodeweight", "dynamicweight", "drainstatus"]) => ObjectKind::Node,

@@ -35,7 +35,7 @@ pub(super) enum ObjectKind {
     /// An availability group, as SQL Server describes it.
     AvailabilityGroup,
     Replica,
-    /// The node on which a file was collected.
+    /// The computer (cluster node) on which the export script ran.
     Computer,
     Service,
     RegistryValue,
@@ -151,14 +151,15 @@ pub(super) struct RecordProperty {
 pub(super) struct ExportRecord {
     /// The kind of object, if the export states it explicitly.
     pub(super) kind: Option<ObjectKind>,
-    /// The kind of object that the command above the record prints.
+    /// The kind of cluster object that is printed by the console command whose output contains this record.
     pub(super) command_output_kind: Option<ObjectKind>,
     /// The `-Cluster` argument of the command that printed the record.
     pub(super) cluster_argument: Option<String>,
     /// Whether the record comes from filtered output or is nested in another object, so that others of its
     /// kind may be missing.
     pub(super) is_from_partial_listing: bool,
-    /// The first line of the console table or list that contains the record. 0 in any other format.
+    /// The line number at which the console table or list that contains the record begins. 0 if the export is
+    /// not console text.
     pub(super) listing_start_line: usize,
     pub(super) line: usize,
     pub(super) properties: Vec<RecordProperty>,
@@ -178,12 +179,12 @@ impl ExportRecord {
         });
     }
 
-    pub(super) fn with_text(mut self, name: &str, text: &str) -> ExportRecord {
+    pub(super) fn with_text_property(mut self, name: &str, text: &str) -> ExportRecord {
         self.push_property(name, PropertyValue::Text(text.to_owned()), self.line);
         self
     }
 
-    pub(super) fn with_list(mut self, name: &str, items: Vec<String>) -> ExportRecord {
+    pub(super) fn with_list_property(mut self, name: &str, items: Vec<String>) -> ExportRecord {
         self.push_property(name, PropertyValue::List(items), self.line);
         self
     }
@@ -242,7 +243,7 @@ pub(super) fn normalize_property_name(name: &str) -> String {
 
 /// Whether cells are the heading of a table that a cmdlet prints.
 pub(super) fn is_table_heading(cells: &[&str]) -> bool {
-    const HEADING_COLUMNS: [&str; 29] = [
+    const KNOWN_COLUMN_HEADINGS: [&str; 29] = [
         "name",
         "id",
         "state",
@@ -276,7 +277,7 @@ pub(super) fn is_table_heading(cells: &[&str]) -> bool {
     let known: BTreeSet<String> = cells
         .iter()
         .map(|cell| normalize_property_name(cell))
-        .filter(|cell| HEADING_COLUMNS.contains(&cell.as_str()))
+        .filter(|cell| KNOWN_COLUMN_HEADINGS.contains(&cell.as_str()))
         .collect();
     let is_data = |cell: &&str| {
         cell.trim_matches(['"', ' ']).starts_with(|first: char| first.is_ascii_digit())
@@ -298,7 +299,7 @@ pub(super) struct ParsedExport {
     /// The kinds of object for which the file lists every one in the cluster.
     pub(super) fully_listed_kinds: BTreeSet<ObjectKind>,
     /// Whether a property that is missing from the file has its default value.
-    pub(super) omits_defaults: bool,
+    pub(super) omits_default_values: bool,
     /// The time of the export, if the file states it.
     pub(super) export_time: Option<jiff::Timestamp>,
     /// The findings about the export file, each with its line number.
@@ -360,7 +361,8 @@ impl LineIndex {
         LineIndex::with_first_line(text, 1)
     }
 
-    /// Indexes the lines of an excerpt that starts at line `first` of its file.
+    /// Builds the index from byte offsets to line numbers for an excerpt that starts at line `first` of its
+    /// file.
     pub(super) fn with_first_line(text: &str, first: usize) -> LineIndex {
         LineIndex { first_line: first, line_ends: memchr::memchr_iter(b'\n', text.as_bytes()).collect() }
     }

@@ -16,9 +16,9 @@ use crate::words::names::folded;
 
 /// The names of the imported properties that hold a replica's availability mode and failover mode, as spelled
 /// in the export.
-pub(super) const MODE_FACTS: [&str; 2] = ["Availability", "Failover"];
+pub(super) const REPLICA_MODE_PROPERTIES: [&str; 2] = ["Availability", "Failover"];
 /// The name of the imported property that holds the primary replica of an availability group.
-pub(super) const PRIMARY_FACT: &str = "Primary";
+pub(super) const PRIMARY_REPLICA_PROPERTY: &str = "Primary";
 
 /// The largest number of replicas that any release allows in one group (`ag:AG-02`).
 const MAX_REPLICAS: usize = 9;
@@ -34,7 +34,7 @@ const AVAILABILITY_GROUP_KEYS: [&str; 4] = [
 /// One result row of the T-SQL query for availability replicas, which describes one database on one replica.
 struct ReplicaRow<'a> {
     record: &'a ExportRecord,
-    source_place: String,
+    file_and_line: String,
     replica: &'a str,
 }
 
@@ -53,35 +53,35 @@ pub(super) fn parse_keyword<T: Copy>(text: &str, named: &[(&'static str, T)]) ->
 }
 
 /// Returns the value of the first of these columns that a record has, unless it is NULL.
-fn first_cell_value<'a>(record: &'a ExportRecord, columns: &[&str]) -> Option<&'a str> {
+fn value_of_first_present_column<'a>(record: &'a ExportRecord, columns: &[&str]) -> Option<&'a str> {
     columns.iter().find_map(|column| record.get_text(column)).map(str::trim).filter(|text| *text != "NULL")
 }
 
 impl<'a> ReplicaRow<'a> {
     fn availability_and_failover_mode(&self) -> [Option<&'a str>; 2] {
         [["availabilitymodedesc", "availabilitymode"], ["failovermodedesc", "failovermode"]]
-            .map(|columns| first_cell_value(self.record, &columns))
+            .map(|columns| value_of_first_present_column(self.record, &columns))
     }
 
     fn is_primary(&self) -> bool {
-        first_cell_value(self.record, &["roledesc", "role"])
+        value_of_first_present_column(self.record, &["roledesc", "role"])
             .is_some_and(|role| lowercase_alphanumerics(role) == "primary")
     }
 
     fn database(&self) -> Option<&'a str> {
-        first_cell_value(self.record, &["databasename"])
+        value_of_first_present_column(self.record, &["databasename"])
     }
 
     fn last_commit(&self) -> Option<DateTime> {
         // A spreadsheet rewrites the time, and drops its seconds.
-        first_cell_value(self.record, &["lastcommit"])
+        value_of_first_present_column(self.record, &["lastcommit"])
             .filter(|text| text.len() >= "2000-01-01T00:00:00".len())?
             .parse()
             .ok()
     }
 
     fn reported_synchronization_state(&self) -> Option<SynchronizationState> {
-        match lowercase_alphanumerics(first_cell_value(
+        match lowercase_alphanumerics(value_of_first_present_column(
             self.record,
             &["synchronizationstatedesc", "rollupsynchronizationstate"],
         )?)
@@ -98,7 +98,8 @@ impl<'a> ReplicaRow<'a> {
         self.reported_synchronization_state().or_else(|| {
             let (_, mode) =
                 parse_keyword(self.availability_and_failover_mode()[0]?, AvailabilityMode::NAMED)?;
-            let is_ready = parse_number(first_cell_value(self.record, &["isfailoverready"])?)? != 0;
+            let is_ready =
+                parse_number(value_of_first_present_column(self.record, &["isfailoverready"])?)? != 0;
             let state = if is_ready {
                 SynchronizationState::Synchronized
             } else {
@@ -132,9 +133,9 @@ impl<'a> InstanceQueryResult<'a> {
             availability.and_then(|mode| parse_keyword(mode, AvailabilityMode::NAMED)).is_some()
                 && failover.and_then(|mode| parse_keyword(mode, FailoverMode::NAMED)).is_some()
         };
-        if first_cell_value(first, &["isdistributed"]).and_then(parse_number) == Some(1) {
+        if value_of_first_present_column(first, &["isdistributed"]).and_then(parse_number) == Some(1) {
             Some("it is a distributed availability group, which callboard does not simulate")
-        } else if first_cell_value(first, &["clustertypedesc"])
+        } else if value_of_first_present_column(first, &["clustertypedesc"])
             .is_some_and(|kind| lowercase_alphanumerics(kind) != "wsfc")
         {
             Some("it is not managed by a Windows failover cluster")
@@ -183,13 +184,13 @@ pub(super) fn add_availability_groups(
     inventory: &mut Inventory,
     notes: &mut Notes,
 ) {
-    for mut views in results_by_group(exports, notes).into_values() {
+    for mut views in results_by_availability_group(exports, notes).into_values() {
         views.retain(|view| {
             let finding = |why: &str| {
                 format!("the replicas of `{}` are not imported from here: {why}", view.availability_group)
             };
             view.rejection_reason()
-                .inspect(|why| notes.push_finding(&view.first_row().source_place, finding(why)))
+                .inspect(|why| notes.push_finding(&view.first_row().file_and_line, finding(why)))
                 .is_none()
         });
         views.sort_by_key(|view| view.primary_rows().is_none());
@@ -200,7 +201,7 @@ pub(super) fn add_availability_groups(
     }
 }
 
-fn results_by_group<'a>(
+fn results_by_availability_group<'a>(
     exports: &'a [ParsedExport],
     notes: &mut Notes,
 ) -> BTreeMap<String, Vec<InstanceQueryResult<'a>>> {
@@ -214,7 +215,8 @@ fn results_by_group<'a>(
                 Some(_) => ["name", "replicaservername"],
                 None => ["availabilitygroup", "name"],
             };
-            let [Some(group), Some(replica)] = columns.map(|column| first_cell_value(record, &[column]))
+            let [Some(group), Some(replica)] =
+                columns.map(|column| value_of_first_present_column(record, &[column]))
             else {
                 let is_cut =
                     columns.iter().any(|column| record.get(column) == Some(&PropertyValue::Unreadable));
@@ -229,7 +231,7 @@ fn results_by_group<'a>(
                 }
                 continue;
             };
-            let row = ReplicaRow { record, source_place: at, replica };
+            let row = ReplicaRow { record, file_and_line: at, replica };
             let key = (folded(replica), row.database().map(folded).unwrap_or_default());
             let views = all.entry(folded(group)).or_default();
             // A row that comes again begins the result of another instance.
@@ -259,11 +261,11 @@ fn add_availability_group(views: &[InstanceQueryResult<'_>], inventory: &mut Inv
         inventory.get_or_insert(kind, names, at).facts.entry(key.to_owned()).or_insert(fact);
     };
     for view in views {
-        let ReplicaRow { record, source_place: at, .. } = view.first_row();
+        let ReplicaRow { record, file_and_line: at, .. } = view.first_row();
         let mut set_group_fact =
             |key: &str, value| put(ObjectKind::AvailabilityGroup, &[group], key, value, at);
         for key in AVAILABILITY_GROUP_KEYS {
-            first_cell_value(record, &[&lowercase_alphanumerics(key)])
+            value_of_first_present_column(record, &[&lowercase_alphanumerics(key)])
                 .and_then(parse_number)
                 .into_iter()
                 .for_each(|value| set_group_fact(key, FactValue::Number(value)));
@@ -277,7 +279,7 @@ fn add_availability_group(views: &[InstanceQueryResult<'_>], inventory: &mut Inv
             );
         }
         set_group_fact(
-            PRIMARY_FACT,
+            PRIMARY_REPLICA_PROPERTY,
             view.primary_rows().map_or(FactValue::LeftOut, |rows| FactValue::from_text(rows[0].replica)),
         );
     }
@@ -289,13 +291,17 @@ fn add_availability_group(views: &[InstanceQueryResult<'_>], inventory: &mut Inv
             .collect();
         let name = results_with_replica[0].1[0].replica;
         let mut set_replica_fact = |key: &str, value, row: &ReplicaRow<'_>| {
-            put(ObjectKind::Replica, &[group, name], key, value, &row.source_place);
+            put(ObjectKind::Replica, &[group, name], key, value, &row.file_and_line);
         };
         for row in results_with_replica.iter().map(|(_, rows)| &rows[0]) {
-            MODE_FACTS.into_iter().zip(row.availability_and_failover_mode()).for_each(|(key, mode)| {
-                set_replica_fact(key, FactValue::from_text(mode.unwrap_or_default()), row);
-            });
-            if let Some(timeout) = first_cell_value(row.record, &["sessiontimeout"]).and_then(parse_number) {
+            REPLICA_MODE_PROPERTIES.into_iter().zip(row.availability_and_failover_mode()).for_each(
+                |(key, mode)| {
+                    set_replica_fact(key, FactValue::from_text(mode.unwrap_or_default()), row);
+                },
+            );
+            if let Some(timeout) =
+                value_of_first_present_column(row.record, &["sessiontimeout"]).and_then(parse_number)
+            {
                 set_replica_fact("session-timeout", FactValue::Number(timeout), row);
             }
         }
@@ -335,9 +341,9 @@ fn report_conflicting_results(views: &[InstanceQueryResult<'_>], notes: &mut Not
                 Some(other) if row.is_primary() && !other.is_primary() => "is not the primary",
                 Some(_) => continue,
             };
-            let at = &other.unwrap_or(best.first_row()).source_place;
+            let at = &other.unwrap_or(best.first_row()).file_and_line;
             notes.push_unreliable_data_finding(
-                &row.source_place,
+                &row.file_and_line,
                 format!("replica `{}` of `{group}` {difference} at {at}", row.replica),
             );
         }

@@ -10,13 +10,13 @@ use crate::source::Place;
 /// Converts the notes of an import to a validation report. Each finding has the name and line of the export
 /// but not its text, which can hold secrets.
 pub fn notes_to_report(notes: &[Note]) -> Report {
-    fn split_place(note: &Note) -> (&str, usize) {
+    fn split_file_and_line(note: &Note) -> (&str, usize) {
         let with_line =
             note.place.rsplit_once(':').and_then(|(file, line)| Some((file, line.parse::<u32>().ok()?)));
         with_line.map_or((&note.place, 0), |(file, line)| (file, line.saturating_sub(1) as usize))
     }
     let mut lengths: BTreeMap<&str, usize> = BTreeMap::new();
-    for (file, line) in notes.iter().map(split_place) {
+    for (file, line) in notes.iter().map(split_file_and_line) {
         lengths.entry(file).and_modify(|length| *length = line.max(*length)).or_insert(line);
     }
     let mut report = Report::default();
@@ -25,7 +25,7 @@ pub fn notes_to_report(notes: &[Note]) -> Report {
         .map(|(file, lines)| (file, report.sources.add(file, "\n".repeat(lines))))
         .collect();
     for note in notes {
-        let (file, line) = split_place(note);
+        let (file, line) = split_file_and_line(note);
         let mut finding = Finding::new(
             &RULE,
             file.to_owned(),

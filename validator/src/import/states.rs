@@ -4,13 +4,13 @@ use super::record::{ObjectKind, lowercase_alphanumerics};
 
 /// The member names of a Windows enumeration, with their numbers. An estate uses the first name of each
 /// number.
-pub(super) type EnumMembers = &'static [(&'static str, i64)];
+pub(super) type EnumNamesAndNumbers = &'static [(&'static str, i64)];
 
 // `State: 2` is Paused for a node, Failed for a role and Online for a resource.
 // Quarantined, Running and Stopped are the words of Failover Cluster Manager.
-pub(super) const NODE_STATES: EnumMembers =
+pub(super) const NODE_STATES: EnumNamesAndNumbers =
     &[("Up", 0), ("Down", 1), ("Quarantined", 1), ("Paused", 2), ("Joining", 3)];
-pub(super) const ROLE_STATES: EnumMembers = &[
+pub(super) const ROLE_STATES: EnumNamesAndNumbers = &[
     ("Online", 0),
     ("Offline", 1),
     ("Failed", 2),
@@ -19,7 +19,7 @@ pub(super) const ROLE_STATES: EnumMembers = &[
     ("Running", 0),
     ("Stopped", 1),
 ];
-pub(super) const RESOURCE_STATES: EnumMembers = &[
+pub(super) const RESOURCE_STATES: EnumNamesAndNumbers = &[
     ("Initializing", 1),
     ("Online", 2),
     ("Offline", 3),
@@ -28,16 +28,16 @@ pub(super) const RESOURCE_STATES: EnumMembers = &[
     ("OnlinePending", 129),
     ("OfflinePending", 130),
 ];
-pub(super) const NETWORK_STATES: EnumMembers =
+pub(super) const NETWORK_STATES: EnumNamesAndNumbers =
     &[("Unavailable", 0), ("Down", 1), ("Partitioned", 2), ("Up", 3)];
-pub(super) const INTERFACE_STATES: EnumMembers =
+pub(super) const INTERFACE_STATES: EnumNamesAndNumbers =
     &[("Unavailable", 0), ("Failed", 1), ("Unreachable", 2), ("Up", 3)];
 
 /// Words that Windows shows in place of Down, and that say why the node is down.
 const NODE_DOWN_REASONS: [&str; 2] = ["Quarantined", "Isolated"];
 
 /// The name of the imported property that records why a node is down: Quarantined or Isolated.
-pub(super) const DOWN_REASON: &str = "DownReason";
+pub(super) const NODE_DOWN_REASON_PROPERTY: &str = "DownReason";
 
 /// Other spellings and translations of each state, in the form that [`lowercase_alphanumerics`] gives them.
 const STATE_TRANSLATIONS: [(&str, &[&str]); 7] = [
@@ -60,11 +60,11 @@ pub(super) fn normalize_state(text: &str) -> String {
 }
 
 /// Returns Quarantined or Isolated if that is the state of a node. Both mean that it is down.
-pub(super) fn down_reason(state: &str) -> Option<&'static str> {
+pub(super) fn parse_node_down_reason(state: &str) -> Option<&'static str> {
     NODE_DOWN_REASONS.into_iter().find(|reason| reason.eq_ignore_ascii_case(state))
 }
 
-fn is_enum_member(words: EnumMembers, word: &str) -> bool {
+fn is_enum_member(words: EnumNamesAndNumbers, word: &str) -> bool {
     words.iter().any(|(known, _)| known.eq_ignore_ascii_case(word))
 }
 

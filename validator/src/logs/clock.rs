@@ -67,7 +67,8 @@ pub(super) struct Timeline {
     pub(super) is_short_excerpt: bool,
 }
 
-/// Merges logs into one timeline for each group whose times can be compared.
+/// Merges the records of several logs into time order. Logs whose clocks can't be compared go into separate
+/// timelines.
 pub(super) fn build_timelines(files: Vec<LogFile>) -> Vec<Timeline> {
     let mut offsets = files.iter().filter_map(|file| file.time_zone_hints.utc_offset_minutes);
     let offset = offsets.next().filter(|first| offsets.all(|other| other == *first));

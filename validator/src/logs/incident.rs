@@ -7,7 +7,7 @@ use super::LogDiagnosis;
 use super::cause::Cause;
 use super::clock::Timeline;
 use super::observation::Observation;
-use super::signs::Evidence;
+use super::signs::CauseEvidence;
 
 /// The longest time between two log records of causes or failures that still belong to the same incident.
 const MAX_RECORD_GAP_MS: i64 = 120_000;
@@ -23,7 +23,7 @@ pub struct Incident {
     pub cause: Cause,
     /// Whether the log records rule out any other root cause.
     pub is_cause_certain: bool,
-    /// The other causes that the incident's log records show, in order of time.
+    /// The causes other than the root cause that the incident's log records show, in order of time.
     pub consequences: Vec<Cause>,
     /// The earliest log record that points to the root cause, including early warnings.
     pub first_cause_observation: Observation,
@@ -37,7 +37,8 @@ pub struct Incident {
     pub timeline: Vec<Observation>,
 }
 
-/// Adds the incidents and warnings of a timeline to a diagnosis.
+/// Finds the incidents (failures and failovers) and warnings in a time-ordered list of log records, and adds
+/// them to `diagnosis`.
 pub(super) fn add_incidents(timeline: &Timeline, diagnosis: &mut LogDiagnosis) {
     let all = timeline.observations.as_slice();
     let mut is_used = vec![false; all.len()];
@@ -48,7 +49,7 @@ pub(super) fn add_incidents(timeline: &Timeline, diagnosis: &mut LogDiagnosis) {
         }
     }
     let is_warning = |observation: &Observation| {
-        !matches!(observation.evidence, Evidence::TimelineContext | Evidence::ErrorCode(_))
+        !matches!(observation.cause_evidence, CauseEvidence::TimelineContext | CauseEvidence::ErrorCode(_))
     };
     let unused = all.iter().zip(is_used).filter(|(observation, is_used)| !is_used && is_warning(observation));
     diagnosis.warnings.extend(unused.map(|(observation, _)| observation.clone()));
@@ -64,10 +65,10 @@ fn find_incident_ranges(timeline: &Timeline) -> Vec<Range<usize>> {
     let all = &timeline.observations;
     let mut spans: Vec<(i64, i64)> = Vec::new();
     for observation in all {
-        let is_suspect =
-            timeline.is_short_excerpt && matches!(observation.evidence, Evidence::PossibleCause(_));
+        let is_suspect = timeline.is_short_excerpt
+            && matches!(observation.cause_evidence, CauseEvidence::PossibleCause(_));
         match spans.last_mut() {
-            _ if !observation.evidence.begins_incident() && !is_suspect => {}
+            _ if !observation.cause_evidence.begins_incident() && !is_suspect => {}
             Some((_, end)) if timeline_millis(observation) - *end <= MAX_RECORD_GAP_MS => {
                 *end = timeline_millis(observation);
             }
@@ -92,11 +93,12 @@ struct IncidentCandidate<'a> {
 
 impl<'a> IncidentCandidate<'a> {
     fn new(all: &'a [Observation]) -> IncidentCandidate<'a> {
-        let proven = all.iter().filter_map(|observation| match observation.evidence {
-            Evidence::ProvenCause(cause) => Some(cause),
+        let proven = all.iter().filter_map(|observation| match observation.cause_evidence {
+            CauseEvidence::ProvenCause(cause) => Some(cause),
             _ => None,
         });
-        let failures = all.iter().filter(|observation| observation.evidence == Evidence::UnexplainedFailure);
+        let failures =
+            all.iter().filter(|observation| observation.cause_evidence == CauseEvidence::UnexplainedFailure);
         let failed = failures.filter_map(|observation| {
             Some((
                 observation.mentioned_names.resource.as_ref()?.to_lowercase(),
@@ -128,10 +130,10 @@ impl<'a> IncidentCandidate<'a> {
     /// Returns the cause that a log record indicates, given the other records of the incident.
     fn indicated_cause(&self, observation: &Observation) -> Option<Cause> {
         let has_failed = self.has_resource_failed(observation);
-        match observation.evidence {
-            Evidence::ProvenCause(cause) => Some(cause),
+        match observation.cause_evidence {
+            CauseEvidence::ProvenCause(cause) => Some(cause),
             // SQL Server reports a lost quorum at every orderly shutdown of its node.
-            Evidence::LikelyCause(cause) => {
+            CauseEvidence::LikelyCause(cause) => {
                 let is_orderly = [Cause::SqlStopped, Cause::NodeStopped]
                     .iter()
                     .any(|stop| self.proven_causes.contains(stop));
@@ -139,11 +141,13 @@ impl<'a> IncidentCandidate<'a> {
             }
             // A warning that points to no cause must not hide a later sign, or be reported as a certain
             // cause.
-            Evidence::EarlyWarning(Cause::Unknown) => None,
-            Evidence::PossibleCause(cause) | Evidence::EarlyWarning(cause) if has_failed == Some(true) => {
+            CauseEvidence::EarlyWarning(Cause::Unknown) => None,
+            CauseEvidence::PossibleCause(cause) | CauseEvidence::EarlyWarning(cause)
+                if has_failed == Some(true) =>
+            {
                 Some(cause)
             }
-            Evidence::PossibleCause(cause) => {
+            CauseEvidence::PossibleCause(cause) => {
                 let mut faults =
                     self.proven_causes.iter().filter(|proven| !proven.prevents_failover()).peekable();
                 let fits = match faults.peek() {
@@ -152,11 +156,11 @@ impl<'a> IncidentCandidate<'a> {
                 };
                 fits.then_some(cause)
             }
-            Evidence::EarlyWarning(_)
-            | Evidence::UnexplainedFailure
-            | Evidence::ErrorCode(_)
-            | Evidence::TimelineContext
-            | Evidence::HarmlessMessage => None,
+            CauseEvidence::EarlyWarning(_)
+            | CauseEvidence::UnexplainedFailure
+            | CauseEvidence::ErrorCode(_)
+            | CauseEvidence::TimelineContext
+            | CauseEvidence::HarmlessMessage => None,
         }
     }
 
@@ -166,8 +170,10 @@ impl<'a> IncidentCandidate<'a> {
             .iter()
             .filter_map(|observation| Some((self.indicated_cause(observation)?, observation)))
             .collect();
-        let failure =
-            self.observations.iter().find(|observation| observation.evidence == Evidence::UnexplainedFailure);
+        let failure = self
+            .observations
+            .iter()
+            .find(|observation| observation.cause_evidence == CauseEvidence::UnexplainedFailure);
         let failed_before = |sign: &Observation| {
             failure.is_some_and(|observation| {
                 timeline_millis(sign) - timeline_millis(observation) > MAX_CAUSE_DELAY_MS
@@ -190,7 +196,9 @@ impl<'a> IncidentCandidate<'a> {
             _ => (Cause::Unknown, failure?, false),
         };
         let observations_of_cause = || {
-            self.observations.iter().filter(move |observation| observation.evidence.cause() == Some(cause))
+            self.observations
+                .iter()
+                .filter(move |observation| observation.cause_evidence.cause() == Some(cause))
         };
         let mut seen = BTreeSet::from([cause]);
         let logged_by =
@@ -221,11 +229,12 @@ impl<'a> IncidentCandidate<'a> {
     /// part in it.
     fn relevant_observations(&self, cause: Cause) -> Vec<Observation> {
         let mut seen = BTreeSet::new();
-        let is_relevant = |observation: &&Observation| match observation.evidence {
-            Evidence::PossibleCause(other) | Evidence::EarlyWarning(other @ Cause::NetworkNameFailed) => {
+        let is_relevant = |observation: &&Observation| match observation.cause_evidence {
+            CauseEvidence::PossibleCause(other)
+            | CauseEvidence::EarlyWarning(other @ Cause::NetworkNameFailed) => {
                 other == cause || self.indicated_cause(observation).is_some()
             }
-            Evidence::ErrorCode(_) => self.precedes_resource_failure(observation),
+            CauseEvidence::ErrorCode(_) => self.precedes_resource_failure(observation),
             _ => true,
         };
         let is_new = |observation: &&'a Observation| {

@@ -45,7 +45,8 @@ pub struct LogSummary {
 }
 
 impl LogSummary {
-    /// Whether the text is a log, or a piece of one.
+    /// Whether the file is a log or a piece of one: it has log records, or the section headings of
+    /// cluster.log.
     pub fn is_log(self) -> bool {
         self.record_count > 0 || self.has_section_headings
     }

@@ -7,7 +7,7 @@ use super::clock::{LogTimeZone, TimeZoneHints};
 use super::lines::for_each_line;
 use super::pattern::{MentionedNames, clean_name, leading_quoted_text};
 use super::read::{LogKind, LogRecord, RecordReader};
-use super::signs::{self, Evidence, resource_error};
+use super::signs::{self, CauseEvidence, resource_error};
 use super::timestamp::{DateFormat, Timestamp};
 
 /// The limit on the records that are kept from one log. It applies separately to those that can begin an
@@ -34,7 +34,7 @@ pub struct Observation {
     pub mentioned_names: MentionedNames,
     /// The node that wrote the record.
     pub logging_node: Option<String>,
-    pub(super) evidence: Evidence,
+    pub(super) cause_evidence: CauseEvidence,
     /// The time by which the record is sorted, in milliseconds. A record without a timestamp has that of its
     /// neighbor.
     pub(super) sort_time_ms: Option<i64>,
@@ -43,15 +43,15 @@ pub struct Observation {
 impl Observation {
     /// Whether the record shows a cause or a failure, rather than an early warning or context.
     pub fn shows_cause_or_failure(&self) -> bool {
-        self.evidence.begins_incident()
-            || matches!(self.evidence, Evidence::PossibleCause(_) | Evidence::ErrorCode(_))
+        self.cause_evidence.begins_incident()
+            || matches!(self.cause_evidence, CauseEvidence::PossibleCause(_) | CauseEvidence::ErrorCode(_))
     }
 
     /// Returns the Windows error code that a resource reported in this record, unless the record already
     /// shows a cause.
     pub fn error_code(&self) -> Option<u32> {
-        match self.evidence {
-            Evidence::ErrorCode(code) => Some(code),
+        match self.cause_evidence {
+            CauseEvidence::ErrorCode(code) => Some(code),
             _ => None,
         }
     }
@@ -102,10 +102,10 @@ impl LogFile {
         }
         if matches!(record.kind, None | Some(LogKind::SqlErrorLog)) {
             self.time_zone_hints.scan_text(&record.text);
-            self.local_node = self.local_node.take().or_else(|| parse_local_node(&record.text));
+            self.local_node = self.local_node.take().or_else(|| parse_logging_node_name(&record.text));
         }
-        let by_table =
-            signs::find_signature(record).map(|(sign, names)| (sign.evidence, sign.summary_template, names));
+        let by_table = signs::find_signature(record)
+            .map(|(sign, names)| (sign.cause_evidence, sign.summary_template, names));
         let Some((evidence, description, names)) =
             by_table.or_else(|| resource_error::recognize_resource_error(record))
         else {
@@ -126,7 +126,7 @@ impl LogFile {
                 summary_template: description,
                 mentioned_names: names,
                 logging_node: record.computer.clone(),
-                evidence,
+                cause_evidence: evidence,
                 sort_time_ms: None,
             });
         }
@@ -147,7 +147,7 @@ impl LogFile {
 
 /// Extracts the name of the node that wrote a log from the heading of cluster.log or of SQL Server's error
 /// log.
-fn parse_local_node(text: &str) -> Option<String> {
+fn parse_logging_node_name(text: &str) -> Option<String> {
     let in_cluster_log = || text.split_once("Current node: name (")?.1.split(')').next();
     let in_error_log =
         || leading_quoted_text(text.split_once("name of the local node that is running the server is")?.1);

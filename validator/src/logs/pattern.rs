@@ -110,8 +110,8 @@ impl MessagePattern {
         Some(names)
     }
 
-    /// Assigns the first quoted text of a log message to the pattern's first placeholder. That name also
-    /// comes first in translated and shortened events.
+    /// Extracts the first quoted name of a log message, as the value of the pattern's first placeholder (such
+    /// as `{node}`). This also works for translated and shortened events, where that name still comes first.
     pub(super) fn extract_first_quoted_name(&self, text: &NormalizedText<'_>) -> MentionedNames {
         let mut names = MentionedNames::default();
         let name = text
@@ -150,12 +150,12 @@ pub(super) fn clean_name(text: &str) -> Option<String> {
 
 /// Returns the text inside the quotes or angle brackets with which `text` begins.
 pub(super) fn leading_quoted_text(text: &str) -> Option<&str> {
-    const QUOTES: [char; 8] =
+    const QUOTE_CHARS: [char; 8] =
         ['\'', '"', '\u{2018}', '\u{2019}', '\u{201c}', '\u{201d}', '\u{201e}', '\u{2032}'];
     let text = text.trim_start_matches([' ', ':']);
     match text.strip_prefix('<') {
         Some(rest) => rest.split_once('>'),
-        None => text.strip_prefix(QUOTES)?.split_once(QUOTES),
+        None => text.strip_prefix(QUOTE_CHARS)?.split_once(QUOTE_CHARS),
     }
     .map(|(name, _)| name)
 }

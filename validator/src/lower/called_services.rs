@@ -1,4 +1,5 @@
-//! Lowers `[[service]]`: its type, where it runs, and under which account.
+//! Converts each `[[service]]` of an estate to the simulator's model: its type, where it runs, and under
+//! which account.
 
 use callboard_sim::model::call::{CalledService, ProcessIdentity, short_host_name};
 use callboard_sim::model::estate::Estate;
@@ -19,7 +20,8 @@ use crate::words::accounts::Account;
 use crate::words::names::DEFAULT_INSTANCE;
 
 impl Lowering<'_, '_> {
-    /// Lowers one `[[service]]` table to the model, or reports an error and returns `None`.
+    /// Converts one `[[service]]` table of an estate to the simulator's model, or reports an error and
+    /// returns `None`.
     pub(super) fn lower_called_service(
         &mut self,
         service: &Located<CalledServiceDocument>,
@@ -33,7 +35,7 @@ impl Lowering<'_, '_> {
         };
         let service_type = self.parse_service_type(document, name, service.place)?;
         let stated_class = document.service_class.text().map(str::trim).filter(|class| !class.is_empty());
-        let Some(service_class) = stated_class.or(service_type.row().spn_class) else {
+        let Some(service_class) = stated_class.or(service_type.properties().spn_class) else {
             self.report_missing_service_key(
                 name,
                 service.place,
@@ -49,7 +51,7 @@ impl Lowering<'_, '_> {
             role: None,
             resource: None,
             is_listener: false,
-            identity_per_node: vec![ProcessIdentity::COMPUTER],
+            identity_per_node: vec![ProcessIdentity::COMPUTER_ACCOUNT],
             identity_is_assumed: true,
             accepted_protocols: self
                 .parse_optional_keyword(&document.authentication, &AcceptedProtocols::NAMED),
@@ -94,11 +96,13 @@ impl Lowering<'_, '_> {
         }
         let service_type = self.parse_optional_keyword(&document.kind, &words)?;
         let iis_key_place = document.use_kernel_mode.place().or(document.use_app_pool_credentials.place());
-        if let Some(place) = iis_key_place
-            .filter(|_| service_type.row().ticket_decryption_account != TicketDecryptionAccount::KernelMode)
-        {
-            let message =
-                format!("this key has no effect on a service of the kind `{}`", service_type.row().name);
+        if let Some(place) = iis_key_place.filter(|_| {
+            service_type.properties().ticket_decryption_account != TicketDecryptionAccount::KernelMode
+        }) {
+            let message = format!(
+                "this key has no effect on a service of the kind `{}`",
+                service_type.properties().name
+            );
             let finding = self.reader.report("SYN003", name, place, message);
             finding.severity(Severity::Warning).help("remove it; only IIS has a kernel mode");
         }
@@ -117,7 +121,7 @@ impl Lowering<'_, '_> {
         name: Located<&String>,
         estate: &Estate,
     ) -> Option<()> {
-        let survey = self.survey;
+        let survey = self.resolved_estate;
         let Some(index) = survey.resource(name.value) else {
             report_unknown_name(
                 self.reader,
@@ -161,7 +165,7 @@ impl Lowering<'_, '_> {
                     None if is_sql_server => {
                         ProcessIdentity::UnknownSqlAccount(format!("account of {}", resource.name))
                     }
-                    None => ProcessIdentity::COMPUTER,
+                    None => ProcessIdentity::COMPUTER_ACCOUNT,
                 }
             });
         service.identity_per_node = identities.collect();
@@ -172,7 +176,7 @@ impl Lowering<'_, '_> {
 
     /// Returns the network name that a resource is or depends on, or else any network name in its role.
     fn role_host_name(&self, resource: usize) -> Option<String> {
-        let survey = self.survey;
+        let survey = self.resolved_estate;
         let is_name = |candidate: &usize| {
             matches!(
                 survey.resources[*candidate].kind,
@@ -205,14 +209,14 @@ impl Lowering<'_, '_> {
                     ResourceKind::SqlServer { instance_name, .. },
                 ) => same_name(installed, instance_name),
                 (ServiceKind::SqlServer { instance: installed }, _) => {
-                    self.survey.resources[index].kind == ResourceType::AvailabilityGroup
+                    self.resolved_estate.resources[index].kind == ResourceType::AvailabilityGroup
                         && instance.is_none_or(|wanted| same_name(wanted, installed))
                 }
                 _ => false,
             };
         let service =
             estate.service_of(id, node).or_else(|| estate.services_on(node).find(is_matching_instance));
-        let resource_account = self.survey.document.resource[index].value.service_account.text();
+        let resource_account = self.resolved_estate.document.resource[index].value.service_account.text();
         resource_account.or_else(|| self.explicit_service_account(node, service?))
     }
 
@@ -220,7 +224,8 @@ impl Lowering<'_, '_> {
     /// SQL Server on a cluster node.
     fn stand_alone_sql_account(&self, service: &CalledService, estate: &Estate) -> Option<&str> {
         let is_stand_alone = service.service_type == ServiceType::SqlServer && service.role.is_none();
-        let node = self.model_ids.nodes[self.survey.node(&service.host).filter(|_| is_stand_alone)?];
+        let node =
+            self.model_ids.nodes[self.resolved_estate.node(&service.host).filter(|_| is_stand_alone)?];
         let wanted = service.instance_name.as_deref().unwrap_or(DEFAULT_INSTANCE);
         let installed = estate.stand_alone_instances_on(node).find(|candidate| {
             matches!(&estate.services[*candidate].kind, ServiceKind::SqlServer { instance } if same_name(instance, wanted))
@@ -233,7 +238,7 @@ impl Lowering<'_, '_> {
     fn explicit_service_account(&self, node: NodeId, service: ServiceId) -> Option<&str> {
         let node = indexes_in_id_order(&self.model_ids.nodes)[node.index()];
         let position = self.model_ids.services[node].iter().position(|known| *known == service)?;
-        self.survey.document.node[node].value.service[position].value.account.text()
+        self.resolved_estate.document.node[node].value.service[position].value.account.text()
     }
 }
 

@@ -1,4 +1,5 @@
-//! Lowers `[[call]]` and the clients that make calls.
+//! Converts the estate's calls to services (`[[call]]`), and the clients that make them, to the simulator's
+//! model.
 
 use std::collections::HashMap;
 use std::net::IpAddr;
@@ -33,14 +34,15 @@ const CALL_IDENTITY_KEYWORDS: [(&str, CallIdentityKeyword); 3] = [
     ("stored-login", CallIdentityKeyword::StoredLogin),
 ];
 
-/// The clients and services of a call graph, by lowercase name. `None` marks a service whose error has been
-/// reported.
+/// The clients and services that can make a call, by lowercase name. `None` marks an invalid service, whose
+/// error has been reported already.
 type CallersByName = HashMap<String, Option<CallOrigin>>;
 
 impl Lowering<'_, '_> {
-    /// Lowers the clients, services and calls between them. The rest of `estate` must be complete.
+    /// Converts the estate's clients, services and the calls between them to the simulator's model. The rest
+    /// of `estate` must be complete.
     pub(super) fn lower_call_graph(&mut self, estate: &Estate) -> CallGraph {
-        let survey = self.survey;
+        let survey = self.resolved_estate;
         let mut graph = CallGraph {
             clients: survey
                 .calling_clients
@@ -84,7 +86,7 @@ impl Lowering<'_, '_> {
 
     /// Indexes clients and services by name, and reports duplicates, because a call's `from` can name either.
     fn index_clients_and_services(&mut self, graph: &CallGraph) -> CallersByName {
-        let survey = self.survey;
+        let survey = self.resolved_estate;
         let mut origins = CallersByName::new();
         let clients = survey.calling_clients.iter().map(|client| &client.value.name);
         let names = clients.chain(survey.document.service.iter().map(|service| &service.value.name));
@@ -134,7 +136,7 @@ impl Lowering<'_, '_> {
     }
 
     fn resolve_call_origin(&mut self, name: Located<&String>, origins: &CallersByName) -> Option<CallOrigin> {
-        let survey = self.survey;
+        let survey = self.resolved_estate;
         let found = origins.get(&folded(name.value));
         if found.is_none() {
             let clients =
@@ -150,8 +152,12 @@ impl Lowering<'_, '_> {
             Some(Some(CallOrigin::Service(service))) => Some(*service),
             Some(None) => None,
             Some(Some(CallOrigin::Client(_))) | None => {
-                let names =
-                    self.survey.document.service.iter().filter_map(|service| service.value.name.text());
+                let names = self
+                    .resolved_estate
+                    .document
+                    .service
+                    .iter()
+                    .filter_map(|service| service.value.name.text());
                 report_unknown_name(self.reader, "service", name, names);
                 None
             }
@@ -209,8 +215,8 @@ impl Lowering<'_, '_> {
         Some(host.to_owned())
     }
 
-    /// Maps a keyword to its value in `words`. Returns `None` if the key is left out, or is invalid and
-    /// reported.
+    /// Looks up the text of an optional estate key in `words`, a list of (keyword, value). Returns `None` if
+    /// the key is absent, or after reporting an unknown keyword.
     pub(super) fn parse_optional_keyword<T: Copy>(
         &mut self,
         field: &Field<String>,

@@ -1,7 +1,7 @@
-//! Lowers a scenario's `[[choice]]` entries, which force the outcomes of the simulation's random choices,
-//! such as start times.
+//! Converts a scenario's `[[choice]]` entries to the simulator's model. They force the outcomes of the
+//! simulation's random choices, such as start times.
 
-use callboard_sim::model::decision::{ChoicePoint, Chosen, Decision};
+use callboard_sim::model::decision::{ChoicePoint, Decision, FixedRandomChoice};
 use callboard_sim::model::time::Millis;
 
 use crate::document::scenario::ChoiceDocument;
@@ -12,11 +12,14 @@ use crate::syntax::nearest::nearest;
 pub(super) fn lower_fixed_random_choices(
     choices: &[Located<ChoiceDocument>],
     reader: &mut Reader<'_>,
-) -> Vec<Chosen> {
+) -> Vec<FixedRandomChoice> {
     choices.iter().filter_map(|choice| lower_fixed_random_choice(choice, reader)).collect()
 }
 
-fn lower_fixed_random_choice(choice: &Located<ChoiceDocument>, reader: &mut Reader<'_>) -> Option<Chosen> {
+fn lower_fixed_random_choice(
+    choice: &Located<ChoiceDocument>,
+    reader: &mut Reader<'_>,
+) -> Option<FixedRandomChoice> {
     let document = &choice.value;
     let (Some(number), Some(what), Some(takes)) =
         (document.number.value(), document.what.located(), document.takes.value())
@@ -46,5 +49,5 @@ fn lower_fixed_random_choice(choice: &Located<ChoiceDocument>, reader: &mut Read
         | ChoicePoint::NodeBoot
         | ChoicePoint::ManualRestart => Decision::Lasted(*site, Millis(u64::from(*takes))),
     };
-    Some(Chosen { number: *number as usize, decision })
+    Some(FixedRandomChoice { number: *number as usize, decision })
 }

@@ -1,4 +1,4 @@
-//! Lowers the cluster properties, quorum, networks and nodes.
+//! Converts the estate's cluster properties, quorum, networks and nodes to the simulator's model.
 
 use callboard_sim::model::assumptions::{Assumption, Assumptions};
 use callboard_sim::model::client::Access;
@@ -32,20 +32,20 @@ impl Lowering<'_, '_> {
         registry: &InternedRegistry,
         assumptions: &Assumptions,
     ) -> Cluster {
-        let document = self.survey.document.cluster.clone();
-        let windows = self.survey.windows.unwrap_or(WindowsVersion::Ws2019);
+        let document = self.resolved_estate.document.cluster.clone();
+        let windows = self.resolved_estate.windows.unwrap_or(WindowsVersion::Ws2019);
         let (defaults, limits) =
-            (self.survey.release_for_heartbeat_defaults(windows), windows.most_missed_heartbeats());
+            (self.resolved_estate.release_for_heartbeat_defaults(windows), windows.most_missed_heartbeats());
         let same_subnet = Heartbeat {
             delay: self.duration_or_default(Key::SameSubnetDelay, &document.same_subnet_delay),
             threshold: self
-                .explicit_number(Key::SameSubnetThreshold, &document.same_subnet_threshold, limits.0)
+                .number_if_set(Key::SameSubnetThreshold, &document.same_subnet_threshold, limits.0)
                 .map_or(defaults.same_subnet_threshold(), u64::from),
         };
         let cross_subnet = Heartbeat {
             delay: self.duration_or_default(Key::CrossSubnetDelay, &document.cross_subnet_delay),
             threshold: self
-                .explicit_number(Key::CrossSubnetThreshold, &document.cross_subnet_threshold, limits.1)
+                .number_if_set(Key::CrossSubnetThreshold, &document.cross_subnet_threshold, limits.1)
                 .map_or(defaults.cross_subnet_threshold(), u64::from),
         };
         let cross_site = Heartbeat {
@@ -75,8 +75,8 @@ impl Lowering<'_, '_> {
         let quarantine_threshold =
             self.number_or_default(Key::QuarantineThreshold, &document.quarantine_threshold);
         let arbitration =
-            self.explicit_duration(Key::QuorumArbitrationTimeMax, &document.quorum_arbitration_time_max);
-        let boot = self.parse_timing(self.survey.document.timings.node_boot.located());
+            self.duration_if_set(Key::QuorumArbitrationTimeMax, &document.quorum_arbitration_time_max);
+        let boot = self.parse_timing(self.resolved_estate.document.timings.node_boot.located());
         let witness = self.lower_witness(assumptions);
         let disk_only = self.is_disk_only_quorum();
         Cluster {
@@ -84,7 +84,7 @@ impl Lowering<'_, '_> {
             windows,
             nodes: self.lower_nodes(registry),
             thresholds_are_assumed: windows == WindowsVersion::Ws2012R2
-                && self.survey.has_heartbeat_update().is_none()
+                && self.resolved_estate.has_heartbeat_update().is_none()
                 && (document.same_subnet_threshold.0.is_none()
                     || document.cross_subnet_threshold.0.is_none()),
             same_subnet,
@@ -139,9 +139,9 @@ impl Lowering<'_, '_> {
     }
 
     fn lower_hang_recovery_action(&mut self, windows: WindowsVersion) -> HangRecoveryAction {
-        let written = self.survey.document.cluster.hang_recovery_action.clone();
+        let written = self.resolved_estate.document.cluster.hang_recovery_action.clone();
         let default = if windows.ends_hung_service() { 6 } else { 3 };
-        let stated = self.explicit_number(Key::HangRecoveryAction, &written, u32::MAX).filter(|value| {
+        let stated = self.number_if_set(Key::HangRecoveryAction, &written, u32::MAX).filter(|value| {
             let first = match value {
                 0..=3 => WindowsVersion::Ws2008,
                 4 | 5 => WindowsVersion::Ws2012,
@@ -161,8 +161,8 @@ impl Lowering<'_, '_> {
     fn lower_networks(&mut self) -> IdVec<NetworkId, Network> {
         let mut networks = Vec::new();
         for index in indexes_in_id_order(&self.model_ids.networks) {
-            let facts = &self.survey.networks[index];
-            let stated = self.survey.document.network.get(index);
+            let facts = &self.resolved_estate.networks[index];
+            let stated = self.resolved_estate.document.network.get(index);
             let written = stated.map(|network| network.value.role.clone()).unwrap_or_default();
             networks.push(Network {
                 name: facts.name.value.clone(),
@@ -175,14 +175,14 @@ impl Lowering<'_, '_> {
 
     /// Returns `DiskArbInterval`, the time between renewals of a disk reservation (`wsfc:W-DISK-02`).
     pub(super) fn disk_arb_interval(&mut self) -> Millis {
-        let written = self.survey.document.cluster.disk_arb_interval.clone();
+        let written = self.resolved_estate.document.cluster.disk_arb_interval.clone();
         self.duration_or_default(Key::DiskArbInterval, &written)
     }
 
     fn lower_quorum_priority_node(&mut self) -> Option<NodeId> {
-        let written = self.survey.document.cluster.lower_quorum_priority_node_id.located()?;
+        let written = self.resolved_estate.document.cluster.lower_quorum_priority_node_id.located()?;
         self.check_key_supported(Key::LowerQuorumPriorityNodeId, Some(written.place));
-        let node = self.survey.nodes.iter().position(|node| node.number == *written.value);
+        let node = self.resolved_estate.nodes.iter().position(|node| node.number == *written.value);
         // Windows shows 0 where no node is chosen.
         if node.is_none() && *written.value != 0 {
             let message = format!("no node has the NodeID {}", written.value);
@@ -201,9 +201,9 @@ impl Lowering<'_, '_> {
             ("Majority", false),
             ("DiskOnly", true),
         ];
-        let written = self.survey.document.quorum.quorum_type.clone();
+        let written = self.resolved_estate.document.quorum.quorum_type.clone();
         let disk_only = self.keyword_or_default(&written, &kinds, false);
-        let has_witness = self.survey.document.quorum.quorum_resource.0.is_some();
+        let has_witness = self.resolved_estate.document.quorum.quorum_resource.0.is_some();
         let needs_witness = written
             .text()
             .is_some_and(|kind| !same_name(kind, "NodeMajority") && !same_name(kind, "Majority"));
@@ -219,18 +219,18 @@ impl Lowering<'_, '_> {
     fn lower_witness(&mut self, assumptions: &Assumptions) -> Option<Witness> {
         // Older releases cannot set the delay, so a stated one gets a warning. It is still applied, to model
         // a slow witness.
-        let stated = self.survey.document.quorum.arbitration_delay.clone();
+        let stated = self.resolved_estate.document.quorum.arbitration_delay.clone();
         self.check_key_supported(Key::ArbitrationDelay, stated.place());
         let delay = self
-            .duration_ignoring_release(Key::ArbitrationDelay, &stated)
+            .duration_even_if_unsupported(Key::ArbitrationDelay, &stated)
             .unwrap_or(default_duration(Key::ArbitrationDelay));
-        let written = self.survey.document.quorum.quorum_resource.located()?;
-        let Some(resource) = self.survey.resource(written.value) else {
-            let names = self.survey.resources.iter().map(|resource| resource.name.value.as_str());
+        let written = self.resolved_estate.document.quorum.quorum_resource.located()?;
+        let Some(resource) = self.resolved_estate.resource(written.value) else {
+            let names = self.resolved_estate.resources.iter().map(|resource| resource.name.value.as_str());
             crate::reader::names::report_unknown_name(self.reader, "resource", written, names);
             return None;
         };
-        let kind = match self.survey.resources[resource].kind {
+        let kind = match self.resolved_estate.resources[resource].kind {
             ResourceType::FileShareWitness => WitnessKind::FileShare,
             ResourceType::CloudWitness => WitnessKind::Cloud,
             ResourceType::PhysicalDisk => WitnessKind::Disk,
@@ -250,7 +250,7 @@ impl Lowering<'_, '_> {
     }
 
     fn lower_witness_share(&self) -> Option<WitnessShare> {
-        let survey = self.survey;
+        let survey = self.resolved_estate;
         let witness = survey.resource(survey.document.quorum.quorum_resource.text()?)?;
         let path = survey.document.resource[witness].value.share_path.text();
         let path = path.filter(|_| survey.resources[witness].kind == ResourceType::FileShareWitness)?;
@@ -271,7 +271,7 @@ impl Lowering<'_, '_> {
     }
 
     fn lower_sites(&self, witness: Option<Witness>) -> IdVec<SiteId, FaultDomain> {
-        let survey = self.survey;
+        let survey = self.resolved_estate;
         let is_on_a_file_server = witness.is_some_and(|witness| witness.kind == WitnessKind::FileShare)
             && self.lower_witness_share().is_none_or(|share| share.host.is_none());
         let site = |name: &str| FaultDomain {
@@ -289,10 +289,10 @@ impl Lowering<'_, '_> {
     /// witness.
     fn check_quorum_type(&mut self, kind: WitnessKind) {
         if matches!(kind, WitnessKind::Cloud) {
-            let place = self.survey.document.quorum.quorum_resource.place();
+            let place = self.resolved_estate.document.quorum.quorum_resource.place();
             self.check_min_windows_release(WindowsVersion::Ws2016, place, "a cloud witness");
         }
-        let Some(written) = self.survey.document.quorum.quorum_type.located() else { return };
+        let Some(written) = self.resolved_estate.document.quorum.quorum_type.located() else { return };
         let is = |name: &str| same_name(name, written.value);
         let fits = match kind {
             WitnessKind::Disk => is("NodeAndDiskMajority") || is("DiskOnly") || is("Majority"),
@@ -316,7 +316,7 @@ impl Lowering<'_, '_> {
     fn lower_nodes(&mut self, registry: &InternedRegistry) -> IdVec<NodeId, Node> {
         let (mut nodes, mut subnets) = (Vec::new(), Vec::new());
         for index in indexes_in_id_order(&self.model_ids.nodes) {
-            let survey = self.survey;
+            let survey = self.resolved_estate;
             let document = &survey.document.node[index].value;
             let facts = &survey.nodes[index];
             let states = [("Up", (true, false)), ("Paused", (true, true)), ("Down", (false, false))];
@@ -332,7 +332,11 @@ impl Lowering<'_, '_> {
                 starts_paused,
                 registry: registry.values_by_node[index].clone(),
                 registry_known: facts.registry_known,
-                open_keys: document.open_keys.iter().map(|key| registry::key(&key.value)).collect(),
+                open_keys: document
+                    .open_keys
+                    .iter()
+                    .map(|key| registry::key_relative_to_hklm(&key.value))
+                    .collect(),
                 dcom: self.lower_dcom_access(index),
             });
         }
@@ -341,7 +345,7 @@ impl Lowering<'_, '_> {
 
     /// Returns each client's access to a node's SSIS DCOM application, in the order of client ids.
     fn lower_dcom_access(&self, node: usize) -> Vec<Access> {
-        let access = |client: usize| match &self.survey.nodes[node].dcom {
+        let access = |client: usize| match &self.resolved_estate.nodes[node].dcom {
             None => Access::NotStated,
             Some(allowed) if allowed.iter().any(|name| self.matches_client_principal(client, name)) => {
                 Access::Granted
@@ -353,7 +357,7 @@ impl Lowering<'_, '_> {
 
     /// Whether an access list entry matches a client's user or one of its groups.
     pub(super) fn matches_client_principal(&self, client: usize, name: &str) -> bool {
-        self.survey.clients[client].matches_principal(name)
+        self.resolved_estate.clients[client].matches_principal(name)
     }
 }
 

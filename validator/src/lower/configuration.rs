@@ -1,4 +1,5 @@
-//! Lowers SSIS configuration files, resolving their server names and folders for each node.
+//! Converts SSIS configuration files to the simulator's model, resolving their server names and folders for
+//! each node.
 
 use std::collections::HashMap;
 
@@ -66,8 +67,8 @@ impl<'a> SqlInstanceLookup<'a> {
 }
 
 impl Lowering<'_, '_> {
-    /// Lowers the content of every SSIS configuration file. The first entry holds the built-in defaults of
-    /// SSIS.
+    /// Converts the content of every SSIS configuration file to the simulator's model. The first entry of the
+    /// result holds the built-in defaults of SSIS.
     pub(super) fn lower_configuration_files(
         &mut self,
         services: &IdVec<ServiceId, Service>,
@@ -152,7 +153,7 @@ impl Lowering<'_, '_> {
         let instance = instance.unwrap_or_else(|| DEFAULT_INSTANCE.to_owned());
         let local =
             [".", "(local)", "localhost", "127.0.0.1", "::1"].iter().any(|here| same_name(here, &host));
-        let fixed_target = match (local, self.survey.node(&host)) {
+        let fixed_target = match (local, self.resolved_estate.node(&host)) {
             (true, _) => None,
             (false, Some(named)) => {
                 Some(find_local_instance(instances, self.model_ids.nodes[named], &instance))
@@ -178,7 +179,7 @@ impl Lowering<'_, '_> {
             .collect();
         FolderStore::SqlServer {
             server_name: server_name.to_owned(),
-            on_node: (0..self.survey.nodes.len()).map(NodeId::from_index).map(on_node).collect(),
+            on_node: (0..self.resolved_estate.nodes.len()).map(NodeId::from_index).map(on_node).collect(),
             on_network_name,
         }
     }

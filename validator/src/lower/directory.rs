@@ -1,4 +1,5 @@
-//! Lowers the Active Directory domain: its accounts, the account of SQL Server, and how clients authenticate.
+//! Converts the Active Directory domain to the simulator's model: its accounts, the account of SQL Server,
+//! and how clients authenticate.
 
 use std::collections::HashSet;
 
@@ -39,10 +40,11 @@ const ACCOUNT_KINDS: [(&str, Option<AccountKind>); 4] = [
 const NTLM_POLICIES: [(&str, NtlmPolicy); 2] =
     [("allowed", NtlmPolicy::Allowed), ("blocked", NtlmPolicy::Blocked)];
 
-const PROTECTED_USERS: &str = "Protected Users";
+const PROTECTED_USERS_GROUP: &str = "Protected Users";
 
 impl Lowering<'_, '_> {
-    /// Lowers a client's user account and its settings for authentication and Kerberos delegation.
+    /// Converts a client's user account, with its authentication and Kerberos delegation settings, to the
+    /// simulator's model.
     pub(super) fn lower_credentials(&mut self, user: &str, document: &ClientDocument) -> hop::ClientSettings {
         hop::ClientSettings {
             first_hop: self.keyword_or_default(
@@ -69,35 +71,37 @@ impl Lowering<'_, '_> {
     /// Returns the service account of a SQL Server failover cluster instance. If the estate states none, it
     /// is the account that has the instance's service principal name.
     pub(super) fn sql_service_identity(&self, index: usize, host: &str, instance: &str) -> NetworkIdentity {
-        if let Some(account) = self.survey.clustered_sql_account(index, instance) {
+        if let Some(account) = self.resolved_estate.clustered_sql_account(index, instance) {
             return NetworkIdentity::of(account);
         }
         let is_own =
             |parts: SpnParts<'_>| same_name(parts.class, "MSSQLSvc") && same_name(parts.short_host(), host);
-        let mut stated = self.survey.declared_spns().into_iter();
+        let mut stated = self.resolved_estate.declared_spns().into_iter();
         let owner = stated
             .find(|spn| SpnParts::parse(spn.spn.value).is_some_and(is_own))
             .map(|spn| spn.owner_account);
         NetworkIdentity::Account(
-            owner.unwrap_or_else(|| format!("account of {}", self.survey.resources[index].name.value)),
+            owner.unwrap_or_else(|| {
+                format!("account of {}", self.resolved_estate.resources[index].name.value)
+            }),
         )
     }
 
-    /// Lowers `[directory]` to the model of the Active Directory domain.
+    /// Converts the estate's `[directory]` table to the simulator's model of the Active Directory domain.
     pub(super) fn lower_domain(&mut self) -> Domain {
-        let document = &self.survey.document.directory;
+        let document = &self.resolved_estate.document.directory;
         let dns_name = document.domain.text().map(|name| name.trim().trim_matches('.').to_owned());
         let mut stated: Vec<StatedAccount> = Vec::new();
         let mut names = HashSet::new();
         if !document.account.is_empty() {
-            let known = self.survey.account_names();
+            let known = self.resolved_estate.account_names();
             stated.extend(
                 document.account.iter().filter_map(|account| self.lower_account(account, &known, &mut names)),
             );
         }
-        let is_protected = |group: &String| same_name(&strip_domain(group), PROTECTED_USERS);
+        let is_protected = |group: &String| same_name(&strip_domain(group), PROTECTED_USERS_GROUP);
         let protected =
-            self.survey.clients.iter().filter(|client| client.principals.iter().any(is_protected));
+            self.resolved_estate.clients.iter().filter(|client| client.principals.iter().any(is_protected));
         let mut users = HashSet::new();
         for name in protected.map(|client| strip_domain(&client.user)) {
             users.insert(folded(&name));
@@ -156,7 +160,7 @@ impl Lowering<'_, '_> {
         let document = &document.value;
         let kind = self.keyword_or_default(&document.kind, &ACCOUNT_KINDS, None);
         let may_act = trimmed_strings_of_field(&document.ms_ds_allowed_to_act_on_behalf_of_other_identity);
-        let is_protected = |group: &String| same_name(group, PROTECTED_USERS);
+        let is_protected = |group: &String| same_name(group, PROTECTED_USERS_GROUP);
         let (protected, groups): (Vec<_>, Vec<_>) = trimmed_strings_of_field(&document.member_of)
             .iter()
             .map(|group| strip_domain(group))

@@ -1,4 +1,4 @@
-//! Lowers the `[expect]` table of a scenario: resolves names and validates states.
+//! Converts the `[expect]` table of a scenario to the simulator's model: resolves names and validates states.
 
 use callboard_sim::clients::RequestVerdict;
 use callboard_sim::delegation::refusal::KrbError;
@@ -21,12 +21,12 @@ use crate::words::keywords::{self, same_word};
 /// The `[expect]` table of a scenario in the simulator's model, and the simulated times that it mentions.
 pub(super) struct LoweredExpectations {
     pub(super) expectations: Expectations,
-    mentioned_times: Vec<SimTime>,
+    expectation_times: Vec<SimTime>,
 }
 
 impl LoweredExpectations {
-    pub(super) fn mentioned_times(&self) -> impl Iterator<Item = SimTime> + '_ {
-        self.mentioned_times.iter().copied()
+    pub(super) fn expectation_times(&self) -> impl Iterator<Item = SimTime> + '_ {
+        self.expectation_times.iter().copied()
     }
 }
 
@@ -37,10 +37,10 @@ const SSIS_CONNECT_RESULTS: [&str; 3] = ["ok", "denied-dcom", "unavailable"];
 
 /// The context for converting the `[expect]` table of a scenario to the simulator's model.
 struct ExpectationLowering<'a, 'r> {
-    survey: &'a Survey,
+    resolved_estate: &'a Survey,
     model_ids: &'a ModelIds,
     reader: &'a mut Reader<'r>,
-    mentioned_times: Vec<SimTime>,
+    expectation_times: Vec<SimTime>,
 }
 
 pub(super) fn lower_expectations(
@@ -49,7 +49,12 @@ pub(super) fn lower_expectations(
     ids: &ModelIds,
     reader: &mut Reader<'_>,
 ) -> LoweredExpectations {
-    let mut lowering = ExpectationLowering { survey, model_ids: ids, reader, mentioned_times: Vec::new() };
+    let mut lowering = ExpectationLowering {
+        resolved_estate: survey,
+        model_ids: ids,
+        reader,
+        expectation_times: Vec::new(),
+    };
     let last = document
         .last
         .0
@@ -83,7 +88,7 @@ pub(super) fn lower_expectations(
                 event,
                 survey,
                 ids,
-                &mut lowering.mentioned_times,
+                &mut lowering.expectation_times,
                 lowering.reader,
             )
         })
@@ -97,7 +102,7 @@ pub(super) fn lower_expectations(
                 replica,
                 survey,
                 ids,
-                &mut lowering.mentioned_times,
+                &mut lowering.expectation_times,
                 lowering.reader,
             )
         })
@@ -115,7 +120,7 @@ pub(super) fn lower_expectations(
         votes,
         ..Expectations::default()
     };
-    LoweredExpectations { expectations, mentioned_times: lowering.mentioned_times }
+    LoweredExpectations { expectations, expectation_times: lowering.expectation_times }
 }
 
 /// Parses the expected state of a node, role or resource, such as `Online@N2`.
@@ -126,7 +131,7 @@ pub(super) fn parse_state_pattern(
     subject: Subject,
     written: Located<&String>,
 ) -> Option<StatePattern> {
-    ExpectationLowering { survey, model_ids: ids, reader, mentioned_times: Vec::new() }
+    ExpectationLowering { resolved_estate: survey, model_ids: ids, reader, expectation_times: Vec::new() }
         .parse_state_pattern(subject, written)
 }
 
@@ -149,7 +154,7 @@ impl ExpectationLowering<'_, '_> {
         what: &str,
     ) -> Option<StateExpectation> {
         let (Some(name), Some(state)) = (name, state) else {
-            let place = name.or(state).map_or(self.survey.place, |written| written.place);
+            let place = name.or(state).map_or(self.resolved_estate.place, |written| written.place);
             self.report_missing_keys(what, place, "an `object` and a `state`");
             return None;
         };
@@ -161,13 +166,17 @@ impl ExpectationLowering<'_, '_> {
 
     /// Finds a resource, role or node by name, in that order of preference.
     fn resolve_node_role_or_resource(&mut self, name: Located<&String>) -> Option<Subject> {
-        let resource =
-            self.survey.resource(name.value).map(|index| Subject::Resource(self.model_ids.resources[index]));
-        let group = self.survey.group(name.value).map(|index| Subject::Group(self.model_ids.groups[index]));
-        let node = self.survey.node(name.value).map(|index| Subject::Node(self.model_ids.nodes[index]));
+        let resource = self
+            .resolved_estate
+            .resource(name.value)
+            .map(|index| Subject::Resource(self.model_ids.resources[index]));
+        let group =
+            self.resolved_estate.group(name.value).map(|index| Subject::Group(self.model_ids.groups[index]));
+        let node =
+            self.resolved_estate.node(name.value).map(|index| Subject::Node(self.model_ids.nodes[index]));
         let found = resource.or(group).or(node);
         if found.is_none() {
-            let survey = self.survey;
+            let survey = self.resolved_estate;
             let names = survey
                 .groups
                 .iter()
@@ -232,9 +241,9 @@ impl ExpectationLowering<'_, '_> {
         let node = match node {
             None => None,
             Some(name) => {
-                let index = self.survey.node(&name);
+                let index = self.resolved_estate.node(&name);
                 if index.is_none() {
-                    let names = self.survey.nodes.iter().map(|node| node.name.value.as_str());
+                    let names = self.resolved_estate.nodes.iter().map(|node| node.name.value.as_str());
                     report_unknown_name(self.reader, "node", Located::new(&name, written.place), names);
                 }
                 Some(self.model_ids.nodes[index?])
@@ -263,7 +272,7 @@ impl ExpectationLowering<'_, '_> {
     }
 
     fn is_ssis(&self, subject: Subject) -> bool {
-        let ssis = self.survey.ssis_resources();
+        let ssis = self.resolved_estate.ssis_resources();
         ssis.into_iter().any(|resource| subject == Subject::Resource(self.model_ids.resources[resource]))
     }
 
@@ -317,7 +326,7 @@ impl ExpectationLowering<'_, '_> {
             }
         };
         what.text = format!("{} {words}", what.text);
-        self.mentioned_times.push(last);
+        self.expectation_times.push(last);
         Some(TimedExpectation { what, when })
     }
 
@@ -333,13 +342,13 @@ impl ExpectationLowering<'_, '_> {
             self.report_missing_keys("client", client.place, "`at`, `client` and `verdict`");
             return None;
         };
-        let index = self.survey.client(name.value);
+        let index = self.resolved_estate.client(name.value);
         if index.is_none() {
             report_unknown_name(
                 self.reader,
                 "client",
                 name,
-                self.survey.clients.iter().map(|client| client.name.value.as_str()),
+                self.resolved_estate.clients.iter().map(|client| client.name.value.as_str()),
             );
         }
         let store = match document.store.located() {
@@ -362,7 +371,7 @@ impl ExpectationLowering<'_, '_> {
             Some(kdc) => Some(self.parse_keyword(kdc, &answers)?),
             None => None,
         };
-        self.mentioned_times.push(at);
+        self.expectation_times.push(at);
         let connect_text = connect.as_ref().map_or(String::new(), |connect| format!(", connect {connect}"));
         let kdc_text = kdc.as_ref().map_or(String::new(), |kdc| format!(", KDC {kdc}"));
         Some(ClientExpectation {
@@ -398,9 +407,9 @@ impl ExpectationLowering<'_, '_> {
             self.report_missing_keys("outage", outage.place, "an `object`");
             return None;
         };
-        let index = self.survey.resource(name.value);
+        let index = self.resolved_estate.resource(name.value);
         if index.is_none() {
-            let names = self.survey.resources.iter().map(|resource| resource.name.value.as_str());
+            let names = self.resolved_estate.resources.iter().map(|resource| resource.name.value.as_str());
             report_unknown_name(self.reader, "resource", name, names);
         }
         let from = parse_sim_time(self.reader, &document.from);
@@ -409,7 +418,7 @@ impl ExpectationLowering<'_, '_> {
             self.report_missing_keys("outage", outage.place, "a `from` with its `to`");
             return None;
         }
-        self.mentioned_times.extend(from.into_iter().chain(to));
+        self.expectation_times.extend(from.into_iter().chain(to));
         let text = match (from, to) {
             (None, _) => format!("outage: {} has none", name.value),
             (Some(from), Some(to)) => format!("outage: {} from {from} to {to}", name.value),

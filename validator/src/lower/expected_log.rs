@@ -1,4 +1,5 @@
-//! Lowers the keys `event` and `votes` of `[expect]`.
+//! Converts the Windows events and quorum votes that a scenario expects (`event` and `votes` in `[expect]`)
+//! to the simulator's model.
 
 use callboard_sim::model::expectation::{EventExpectation, VotesExpectation};
 use callboard_sim::model::ids::NodeId;
@@ -12,8 +13,8 @@ use crate::source::Located;
 use crate::survey::script::parse_sim_time;
 use crate::survey::{Survey, same_name};
 
-/// Converts a Windows event that a scenario expects to the simulator's model, and adds the times that bound
-/// it to `moments`.
+/// Converts a Windows event that a scenario expects to the simulator's model, and appends the event's
+/// earliest and latest time to `moments`.
 pub(super) fn lower_event_expectation(
     written: &Located<EventDocument>,
     survey: &Survey,

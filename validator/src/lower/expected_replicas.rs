@@ -1,4 +1,5 @@
-//! Lowers the keys `replica`, `data-loss` and `estimated-data-loss` of `[expect]`.
+//! Converts a scenario's expectations about availability groups to the simulator's model: the keys `replica`,
+//! `data-loss` and `estimated-data-loss` of `[expect]`.
 
 use callboard_sim::model::availability_group::{DataLoss, ReplicaRole, SynchronizationState};
 use callboard_sim::model::expectation::{DataLossExpectation, ReplicaExpectation};
@@ -15,7 +16,8 @@ use crate::survey::replicas::{ReplicaFacts, parse_sql_keyword};
 use crate::survey::script::parse_sim_time;
 use crate::survey::{Survey, same_name};
 
-/// Lowers an expected replica state, and adds its time to `moments`.
+/// Converts a replica state that a scenario expects to the simulator's model, and appends the time at which
+/// it is checked to `moments`.
 pub(super) fn lower_replica_expectation(
     written: &Located<ReplicaExpectDocument>,
     survey: &Survey,

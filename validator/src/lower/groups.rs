@@ -1,4 +1,5 @@
-//! Lowers roles (resource groups) with their failover and failback policies.
+//! Converts the estate's roles (resource groups), with their failover and failback policies, to the
+//! simulator's model.
 
 use std::collections::HashMap;
 
@@ -70,7 +71,7 @@ impl Lowering<'_, '_> {
         resources: &IdVec<ResourceId, Resource>,
         set_of: &HashMap<GroupId, GroupSetId>,
     ) -> Group {
-        let survey = self.survey;
+        let survey = self.resolved_estate;
         let document = &survey.document.group[index].value;
         let facts = &survey.groups[index];
         let first_up = cluster.nodes.find(|node| node.starts_up).unwrap_or(NodeId::from_index(0));
@@ -131,13 +132,13 @@ impl Lowering<'_, '_> {
         let node = match written.value {
             Quantity::Number(number) if *number == u64::from(u32::MAX) => return None,
             Quantity::Number(number) => {
-                self.survey.nodes.iter().position(|node| u64::from(node.number) == *number)
+                self.resolved_estate.nodes.iter().position(|node| u64::from(node.number) == *number)
             }
-            Quantity::Text(name) => self.survey.node(name),
+            Quantity::Text(name) => self.resolved_estate.node(name),
         };
         if node.is_none() {
             let name = written.value.to_string();
-            let names = self.survey.nodes.iter().map(|node| node.name.value.as_str());
+            let names = self.resolved_estate.nodes.iter().map(|node| node.name.value.as_str());
             report_unknown_name(
                 self.reader,
                 "node",
@@ -183,7 +184,7 @@ impl Lowering<'_, '_> {
         stated: Option<Place>,
         what: &str,
     ) -> bool {
-        let Some(windows) = self.survey.windows else { return true };
+        let Some(windows) = self.resolved_estate.windows else { return true };
         if let (false, Some(place)) = (windows >= first, stated) {
             let message = format!("`{what}` has no effect on Windows Server {windows}");
             let help =
@@ -195,7 +196,7 @@ impl Lowering<'_, '_> {
 
     /// Reports a role whose owner node is down, unless the whole cluster is down.
     fn check_owner_is_up(&mut self, group: usize, cluster: &Cluster) {
-        let facts = &self.survey.groups[group];
+        let facts = &self.resolved_estate.groups[group];
         let any_up = cluster.nodes.iter().any(|node| node.starts_up);
         if let Some(owner) = facts.owner
             && any_up
@@ -203,10 +204,13 @@ impl Lowering<'_, '_> {
         {
             let message = format!(
                 "`{}` is owned by `{}`, which is down",
-                facts.name.value, self.survey.nodes[owner].name.value
+                facts.name.value, self.resolved_estate.nodes[owner].name.value
             );
-            let place =
-                self.survey.document.group[group].value.owner_node.place().unwrap_or(facts.name.place);
+            let place = self.resolved_estate.document.group[group]
+                .value
+                .owner_node
+                .place()
+                .unwrap_or(facts.name.place);
             self.reader
                 .report("SYN003", &facts.name.value, place, message)
                 .help("set `owner-node` to a node that is up");

@@ -1,4 +1,5 @@
-//! Lowers the health checks of resources: intervals, timeouts and `sp_server_diagnostics` results.
+//! Converts the health check settings of resources to the simulator's model: intervals, timeouts and
+//! `sp_server_diagnostics` results.
 
 use callboard_sim::model::resource::{DiagnosticsComponentErrors, SqlHealth};
 use callboard_sim::model::time::Millis;
@@ -50,14 +51,14 @@ impl<'a> Lowering<'a, '_> {
                 is_alive,
             ),
             deadlock_timeout: self
-                .explicit_duration(Key::DeadlockTimeout, &document.deadlock_timeout)
+                .duration_if_set(Key::DeadlockTimeout, &document.deadlock_timeout)
                 .unwrap_or(deadlock_timeout),
         }
     }
 
     fn find_resource_type_table(&self, document: &ResourceDocument) -> Option<&'a ResourceTypeDocument> {
         let kind = document.kind.text().unwrap_or_default();
-        let types = &self.survey.document.resource_type;
+        let types = &self.resolved_estate.document.resource_type;
         let own =
             types.iter().find(|of_type| of_type.value.name.text().is_some_and(|name| same_name(name, kind)));
         own.map(|of_type| &of_type.value)
@@ -65,20 +66,18 @@ impl<'a> Lowering<'a, '_> {
 
     fn poll_interval_or_default(&mut self, key: Key, field: &Field<Quantity>, of_type: Millis) -> Millis {
         match field.value() {
-            Some(value) if *value != INFINITE_DURATION => {
-                self.explicit_duration(key, field).unwrap_or(of_type)
-            }
+            Some(value) if *value != INFINITE_DURATION => self.duration_if_set(key, field).unwrap_or(of_type),
             _ => of_type,
         }
     }
 
     pub(super) fn lower_sql_health(&mut self, document: &ResourceDocument) -> SqlHealth {
-        let old = self.survey.sql.is_some_and(|version| version <= SqlVersion::Sql2014);
+        let old = self.resolved_estate.sql.is_some_and(|version| version <= SqlVersion::Sql2014);
         let default = if old { Millis(60_000) } else { Millis(30_000) };
         let highest_level = if self.has_server_diagnostics(document) { 5 } else { 1 };
         SqlHealth {
             health_check_timeout: self
-                .explicit_duration(Key::HealthCheckTimeout, &document.health_check_timeout)
+                .duration_if_set(Key::HealthCheckTimeout, &document.health_check_timeout)
                 .unwrap_or(default),
             failure_condition_level: self
                 .u8_or_default(Key::FailureConditionLevel, &document.failure_condition_level)
@@ -106,7 +105,7 @@ impl<'a> Lowering<'a, '_> {
     /// Whether the SQL Server release has `sp_server_diagnostics` (2012 and later). On older releases only a
     /// stopped service is known to be detected.
     fn has_server_diagnostics(&mut self, document: &ResourceDocument) -> bool {
-        let Some(release) = self.survey.sql.filter(|release| *release < SqlVersion::Sql2012) else {
+        let Some(release) = self.resolved_estate.sql.filter(|release| *release < SqlVersion::Sql2012) else {
             return true;
         };
         for (place, key) in [
@@ -129,7 +128,7 @@ impl<'a> Lowering<'a, '_> {
     /// Reports names in `[timings]` and `[[resource-type]]` that are neither a known type nor used by a
     /// resource.
     pub(super) fn check_resource_type_names(&mut self) {
-        let document = &self.survey.document;
+        let document = &self.resolved_estate.document;
         let used = document.resource.iter().filter_map(|resource| resource.value.kind.text());
         let known: Vec<&str> = ResourceType::NAMED.iter().map(|(_, name)| *name).chain(used).collect();
         let timed = document.timings.online.0.iter().chain(&document.timings.offline.0);

@@ -12,7 +12,7 @@ use crate::survey::identifiers::{AddressError, ComputerNameOwner, UniqueIdentifi
 impl Lowering<'_, '_> {
     /// Marks the resources that have invalid or duplicate addresses, DNS names or volumes.
     pub(super) fn add_identifier_problems(&self, resources: &mut IdVec<ResourceId, Resource>) {
-        let problems = self.survey.identifier_problems();
+        let problems = self.resolved_estate.identifier_problems();
         for (address, flaw) in &problems.invalid_addresses {
             resources[self.model_ids.resources[*address]].configuration_defect = Some(match flaw {
                 AddressError::Malformed | AddressError::ReservedAddress => {

@@ -87,7 +87,7 @@ pub enum QuestionKind {
     },
     /// A question about whether a client's call, passed on from service to service, succeeds. The estate must
     /// describe exactly one such chain of calls.
-    Chain {
+    CallChainSuccess {
         /// The path of the estate file that describes the chain of calls.
         estate: String,
         /// TOML text whose keys override those of the estate file. It may be empty.
@@ -225,7 +225,7 @@ impl LessonReader<'_> {
         let QuestionDocument { scenario, table, case, client, state_of, .. } = question;
         if let (Some(estate), None, None) = (question.estate.text(), scenario.text(), table.text()) {
             let change = question.change.text().unwrap_or_default().to_owned();
-            return QuestionKind::Chain { estate: relative_to_lesson(estate), change };
+            return QuestionKind::CallChainSuccess { estate: relative_to_lesson(estate), change };
         }
         match (scenario.text(), table.text(), case.text(), client.text(), state_of.text()) {
             (Some(scenario), None, None, Some(client), None) if question.at.value().is_none() => {

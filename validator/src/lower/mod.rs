@@ -1,5 +1,6 @@
-//! Lowers a [`Survey`] to the simulator's model: assigns ids, fills in defaults and checks ranges. Nodes are
-//! sorted by NodeID and other objects by name, so that their order in the file has no effect.
+//! Converts ("lowers") a name-resolved estate ([`Survey`]) to the simulator's model: assigns ids, fills in
+//! defaults and checks ranges. Nodes are sorted by NodeID and other objects by name, so that their order in
+//! the file has no effect.
 
 mod call_limits;
 mod called_services;
@@ -111,7 +112,8 @@ impl ModelIds {
     }
 }
 
-/// The maximum size of a lookup table over two kinds of object, such as clients by folders.
+/// The maximum number of entries in a table of the simulator's model that has one for each pair of objects,
+/// such as each client and folder.
 const MAX_LOOKUP_TABLE_SIZE: usize = 2_000_000;
 /// The maximum number of objects of one kind, so that each can have an id.
 const MAX_IDS_PER_KIND: usize = 60_000;
@@ -128,31 +130,32 @@ fn push_within_id_limit<I: Id, T>(items: &mut IdVec<I, T>, item: T, is_over_limi
 
 /// The context for converting a name-resolved estate ([`Survey`]) to the simulator's model.
 pub(crate) struct Lowering<'a, 'r> {
-    survey: &'a Survey,
+    resolved_estate: &'a Survey,
     reader: &'a mut Reader<'r>,
     model_ids: ModelIds,
     interned_storage: InternedStorage,
 }
 
-/// Lowers an estate to the model, including the files, values and packages that `script` will create. Returns
-/// `None` if reported errors prevent that.
+/// Converts an estate to the simulator's model, including the files, registry values and SSIS packages that
+/// the scenario's `script` will create. Returns `None` if reported errors prevent that.
 pub(crate) fn lower_estate(
     survey: &Survey,
     script: &Script,
     reader: &mut Reader<'_>,
 ) -> Option<(Estate, ModelIdsAndStorage)> {
-    if survey.nodes.is_empty() { None } else { lower_survey(survey, script, reader) }
+    if survey.nodes.is_empty() { None } else { lower_resolved_estate(survey, script, reader) }
 }
 
-/// Lowers an estate that describes no cluster. The model has no nodes, so the engine must never run it.
+/// Converts an estate that describes no cluster to the simulator's model. The model has no nodes, so it must
+/// never be simulated.
 pub(crate) fn lower_estate_without_cluster(survey: &Survey, reader: &mut Reader<'_>) -> Option<Estate> {
     if survey.has_cluster() {
         return None;
     }
-    lower_survey(survey, &Script::default(), reader).map(|(estate, _)| estate)
+    lower_resolved_estate(survey, &Script::default(), reader).map(|(estate, _)| estate)
 }
 
-fn lower_survey(
+fn lower_resolved_estate(
     survey: &Survey,
     script: &Script,
     reader: &mut Reader<'_>,
@@ -162,7 +165,7 @@ fn lower_survey(
         return None;
     }
     let mut lowering = Lowering {
-        survey,
+        resolved_estate: survey,
         model_ids: ModelIds::new(survey),
         interned_storage: InternedStorage::default(),
         reader,
@@ -196,7 +199,7 @@ impl ModelIdsAndStorage {
 pub(crate) fn has_blocking_error(reader: &Reader<'_>) -> bool {
     reader
         .findings
-        .any_finding(|finding| finding.severity == Severity::Error && finding.code.starts_with("SYN"))
+        .any_finding_matches(|finding| finding.severity == Severity::Error && finding.code.starts_with("SYN"))
 }
 
 /// Whether the simulator's model would be too large, because some lookup tables have an entry per pair of
@@ -231,7 +234,7 @@ fn report_estate_too_large(survey: &Survey, reader: &mut Reader<'_>) {
 
 impl Lowering<'_, '_> {
     fn build_estate(&mut self, script: &Script) -> Option<Estate> {
-        let document = &self.survey.document;
+        let document = &self.resolved_estate.document;
         let assumptions = self.lower_assumptions();
         let services = self.lower_services();
         let resources = self.lower_resources(&assumptions);
@@ -272,7 +275,7 @@ impl Lowering<'_, '_> {
         }
         let mut estate = Estate {
             name: document.name.text().unwrap_or("estate").to_owned(),
-            sql_server: self.survey.sql,
+            sql_server: self.resolved_estate.sql,
             cluster,
             by_priority: in_priority_order(&groups),
             virtual_machines: virtual_machines(&groups),
@@ -313,13 +316,13 @@ impl Lowering<'_, '_> {
         Some(estate)
     }
 
-    /// Lowers the Windows services of all nodes, in id order.
+    /// Converts the Windows services of all nodes to the simulator's model, in id order.
     fn lower_services(&mut self) -> IdVec<ServiceId, Service> {
         let mut services = IdVec::default();
         for node in indexes_in_id_order(&self.model_ids.nodes) {
             for index in indexes_in_id_order(&self.model_ids.services[node]) {
-                let service = &self.survey.nodes[node].services[index];
-                let document = &self.survey.document.node[node].value.service[index].value;
+                let service = &self.resolved_estate.nodes[node].services[index];
+                let document = &self.resolved_estate.document.node[node].value.service[index].value;
                 let start_type = self.keyword_or_default(
                     &document.start_type,
                     &[
@@ -330,7 +333,7 @@ impl Lowering<'_, '_> {
                     StartType::Automatic,
                 );
                 let recovery =
-                    self.explicit_duration(Key::RestartServiceAfter, &document.restart_service_after);
+                    self.duration_if_set(Key::RestartServiceAfter, &document.restart_service_after);
                 services.push(Service {
                     node: self.model_ids.nodes[node],
                     name: service.name.value.clone(),
@@ -339,7 +342,7 @@ impl Lowering<'_, '_> {
                     account: document.account.text().unwrap_or("NT AUTHORITY\\NETWORK SERVICE").to_owned(),
                     recovery,
                     is_assumed: self
-                        .survey
+                        .resolved_estate
                         .services_assumed_installed
                         .contains(&(node, service.name.value.clone())),
                 });
@@ -352,7 +355,7 @@ impl Lowering<'_, '_> {
     /// preferred.
     fn classify_service(&self, name: &str) -> ServiceKind {
         let versions: Vec<_> = ssis_versions_of_service(name).collect();
-        let own = versions.iter().find(|version| Some(**version) == self.survey.sql);
+        let own = versions.iter().find(|version| Some(**version) == self.resolved_estate.sql);
         if let Some(version) = own.or(versions.first()) {
             return ServiceKind::Ssis(*version);
         }

@@ -1,4 +1,5 @@
-//! Lowers `[[promise]]` entries: conditions that must hold within a time limit after faults.
+//! Converts the estate's availability requirements (`[[promise]]`) to the simulator's model. Each is a
+//! condition that must hold within a time limit after faults.
 
 use callboard_sim::model::expectation::{ConfigurationPattern, StateExpectation, StatePattern, Subject};
 use callboard_sim::model::promise::{Condition, CoveredFaults, Promise};
@@ -24,14 +25,20 @@ const CLIENT_REQUESTS: [(&str, RequestAction, StoreName); 6] = [
     ("save-file-system", RequestAction::Save, StoreName::FileSystem),
 ];
 /// The state keyword for an SSIS resource that is Online with its intended configuration.
-const AS_INTENDED_KEYWORD: &str = "as-intended";
+const SSIS_INTENDED_CONFIG_KEYWORD: &str = "as-intended";
 /// The longest time limit (`within`) that a `[[promise]]` can have, in hours.
 const MAX_TIME_LIMIT_HOURS: u64 = 24 * 366;
 
 impl Lowering<'_, '_> {
-    /// Lowers the `[[promise]]` tables in file order. Invalid ones are reported and skipped.
+    /// Converts the availability requirements (`[[promise]]`) to the simulator's model, in file order.
+    /// Invalid ones are reported and skipped.
     pub(super) fn lower_promises(&mut self) -> Vec<Promise> {
-        self.survey.document.promise.iter().filter_map(|promise| self.lower_promise(promise)).collect()
+        self.resolved_estate
+            .document
+            .promise
+            .iter()
+            .filter_map(|promise| self.lower_promise(promise))
+            .collect()
     }
 
     fn lower_promise(&mut self, written: &Located<PromiseDocument>) -> Option<Promise> {
@@ -81,11 +88,11 @@ impl Lowering<'_, '_> {
         let (subject, name) = match (resource, group, document.is.located()) {
             (None, None, None) => return Some(None),
             (Some(name), None, Some(_)) => {
-                let index = self.survey.resource(name.value)?;
+                let index = self.resolved_estate.resource(name.value)?;
                 (Subject::Resource(self.model_ids.resources[index]), name)
             }
             (None, Some(name), Some(_)) => {
-                (Subject::Group(self.model_ids.groups[self.survey.group(name.value)?]), name)
+                (Subject::Group(self.model_ids.groups[self.resolved_estate.group(name.value)?]), name)
             }
             _ => {
                 self.report_missing_promise_keys("`is` with either `resource` or `group`", place);
@@ -94,12 +101,16 @@ impl Lowering<'_, '_> {
         };
         let state = document.is.located()?;
         let pattern = match state.value.trim() {
-            word if same_word(word, AS_INTENDED_KEYWORD) => {
+            word if same_word(word, SSIS_INTENDED_CONFIG_KEYWORD) => {
                 self.intended_ssis_state_pattern(subject, state)?
             }
-            _ => {
-                expectations::parse_state_pattern(self.survey, &self.model_ids, self.reader, subject, state)?
-            }
+            _ => expectations::parse_state_pattern(
+                self.resolved_estate,
+                &self.model_ids,
+                self.reader,
+                subject,
+                state,
+            )?,
         };
         let text = format!("{} is {}", name.value, state.value.trim());
         let expected = StateExpectation { subject, pattern, text: text.clone() };
@@ -111,13 +122,13 @@ impl Lowering<'_, '_> {
         subject: Subject,
         written: Located<&String>,
     ) -> Option<StatePattern> {
-        let ssis = self.survey.ssis_resources();
+        let ssis = self.resolved_estate.ssis_resources();
         let is_ssis =
             ssis.into_iter().any(|index| subject == Subject::Resource(self.model_ids.resources[index]));
         if !is_ssis {
             let message = "only a clustered SSIS service has an intended configuration";
             self.reader
-                .report("SYN003", AS_INTENDED_KEYWORD, written.place, message)
+                .report("SYN003", SSIS_INTENDED_CONFIG_KEYWORD, written.place, message)
                 .help("write `is = \"Online\"`");
             return None;
         }
@@ -141,14 +152,14 @@ impl Lowering<'_, '_> {
             }
         };
         let words = CLIENT_REQUESTS.map(|(word, ..)| word);
-        let known = self.keyword_index(can, &words)?;
+        let known = self.parse_keyword_to_index(can, &words)?;
         let (word, action, store) = CLIENT_REQUESTS[known];
         let package = document.package.text();
         if package.is_none() && action != RequestAction::List {
             self.report_missing_promise_keys(&format!("a `package` to {word}"), place);
             return None;
         }
-        let index = self.survey.client(client.value)?;
+        let index = self.resolved_estate.client(client.value)?;
         let request = Request {
             action,
             store,
@@ -165,10 +176,10 @@ impl Lowering<'_, '_> {
             return None;
         };
         let words = CoveredFaults::ALL_WITH_SITES.map(|after| after.word);
-        self.keyword_index(written, &words).map(|index| CoveredFaults::ALL_WITH_SITES[index])
+        self.parse_keyword_to_index(written, &words).map(|index| CoveredFaults::ALL_WITH_SITES[index])
     }
 
-    fn keyword_index(&mut self, written: Located<&String>, words: &[&str]) -> Option<usize> {
+    fn parse_keyword_to_index(&mut self, written: Located<&String>, words: &[&str]) -> Option<usize> {
         let known = words.iter().position(|word| same_word(word, written.value));
         if known.is_none() {
             let help = match nearest(written.value, words.iter().copied()) {

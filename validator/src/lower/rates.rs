@@ -1,4 +1,5 @@
-//! Lowers `[rates]`: recurring failures and their repairs.
+//! Converts the estate's `[rates]` table, which describes recurring failures and their repairs, to the
+//! simulator's model.
 
 mod package_runs;
 
@@ -26,8 +27,8 @@ const MAX_RECURRING_FAILURES: usize = 10_000;
 /// The maximum mean time to failure or repair.
 const MAX_MTTF_OR_MTTR: Millis = Millis::hours(24 * 366 * 10_000);
 
-/// The script verbs that can be used as recurring failures.
-const FAILURE_VERBS: [Verb; 12] = [
+/// The scenario actions, such as `node-power-off`, that `[rates]` can use as recurring failures.
+const RECURRING_FAILURE_ACTIONS: [Verb; 12] = [
     Verb::NodePowerOff,
     Verb::NetworkCut,
     Verb::WitnessLoss,
@@ -42,7 +43,8 @@ const FAILURE_VERBS: [Verb; 12] = [
     Verb::Fail,
 ];
 
-/// Lowers `[rates]`, the failure and repair rates. The rest of the estate must be lowered already.
+/// Converts `[rates]`, the estate's failure and repair rates, to the simulator's model. The rest of the
+/// estate must be converted already.
 pub(super) fn lower_rates(
     survey: &Survey,
     estate: &Estate,
@@ -50,7 +52,7 @@ pub(super) fn lower_rates(
     reader: &mut Reader<'_>,
 ) -> Rates {
     let document = &survey.document.rates;
-    let mut lowering = RatesLowering { survey, estate, ids_and_storage: lowered, reader };
+    let mut lowering = RatesLowering { resolved_estate: survey, estate, ids_and_storage: lowered, reader };
     let mut failures = lowering.node_power_failures(document);
     if document.failure.len() > MAX_RECURRING_FAILURES {
         let message = format!(
@@ -66,19 +68,19 @@ pub(super) fn lower_rates(
     Rates {
         failures,
         crews: lowering.parse_repair_crew_count(&document.crews),
-        coverage: probability_or_one(&document.coverage),
+        coverage: probability_or_certain(&document.coverage),
         manual_restart: lowering.parse_mean_time(&document.manual_restart).unwrap_or(defaults.manual_restart),
-        restart_success: probability_or_one(&document.restart_success),
+        restart_success: probability_or_certain(&document.restart_success),
         package_runs: lowering.lower_package_runs(&document.package_run),
     }
 }
 
-fn probability_or_one(field: &Field<Probability>) -> Chance {
+fn probability_or_certain(field: &Field<Probability>) -> Chance {
     field.value().and_then(|share| Chance::of_millionths(share.0)).unwrap_or(Chance::CERTAIN)
 }
 
 struct RatesLowering<'a, 'r> {
-    survey: &'a Survey,
+    resolved_estate: &'a Survey,
     estate: &'a Estate,
     ids_and_storage: &'a ModelIdsAndStorage,
     reader: &'a mut Reader<'r>,
@@ -115,10 +117,10 @@ impl RatesLowering<'_, '_> {
 
     fn lower_failure(&mut self, written: &Located<FailureDocument>) -> Option<Failure> {
         let document = &written.value;
-        let faults = self.fault_actions(written)?;
+        let faults = self.build_fault_injection_actions(written)?;
         let verb = faults.first()?.verb();
         let name = document.name.text().map_or_else(|| default_failure_name(document), str::to_owned);
-        let repairs: Vec<Action> = faults.iter().filter_map(Action::end).collect();
+        let repairs: Vec<Action> = faults.iter().filter_map(Action::action_ending_fault).collect();
         if faults.iter().any(|fault| self.manual_restart_action(fault).is_some()) {
             return self.lower_instance_crash(written, name, faults);
         }
@@ -147,7 +149,8 @@ impl RatesLowering<'_, '_> {
         })
     }
 
-    /// Returns the action that restarts SQL Server, if `fault` kills an instance with an availability group.
+    /// Returns the simulated action by which a person restarts SQL Server, if `fault` kills an instance that
+    /// hosts an availability group.
     fn manual_restart_action(&self, fault: &Action) -> Option<Action> {
         let Action::ServiceKill(target) = *fault else { return None };
         let estate = self.estate;
@@ -178,8 +181,13 @@ impl RatesLowering<'_, '_> {
         // Each repair belongs to the fault at the same position.
         faults.sort_by_key(|fault| self.manual_restart_action(fault).is_none());
         let repairs = faults.iter().filter_map(|fault| self.manual_restart_action(fault)).collect();
-        let manual_restart =
-            self.survey.document.rates.manual_restart.value().and_then(TimeDistribution::rate);
+        let manual_restart = self
+            .resolved_estate
+            .document
+            .rates
+            .manual_restart
+            .value()
+            .and_then(TimeDistribution::to_failure_or_repair_time);
         let mttr = self
             .parse_mean_time(&document.mttr)
             .or(manual_restart)
@@ -196,7 +204,7 @@ impl RatesLowering<'_, '_> {
 
     /// Builds the simulator action that injects a recurring failure, one for each object that the failure
     /// hits, using the parser for script steps.
-    fn fault_actions(&mut self, written: &Located<FailureDocument>) -> Option<Vec<Action>> {
+    fn build_fault_injection_actions(&mut self, written: &Located<FailureDocument>) -> Option<Vec<Action>> {
         let document = &written.value;
         if let Some(target) = document.target.located().filter(|_| !document.targets.is_empty()) {
             let message = "`target` is ignored, because the failure has `targets`".to_owned();
@@ -219,9 +227,9 @@ impl RatesLowering<'_, '_> {
         let lines = targets.into_iter().map(|target| Located { value: line(target), place: written.place });
         let mut faults = Vec::new();
         for line in lines {
-            let step = script::parse_step(&line, self.survey, self.reader)?;
+            let step = script::parse_step(&line, self.resolved_estate, self.reader)?;
             let action = scenario::lower_action(&step, self.estate, self.ids_and_storage);
-            if !FAILURE_VERBS.contains(&action.verb()) {
+            if !RECURRING_FAILURE_ACTIONS.contains(&action.verb()) {
                 return self.report_non_failure_verb(document);
             }
             faults.push(action);
@@ -246,8 +254,11 @@ impl RatesLowering<'_, '_> {
 
     fn report_non_failure_verb<T>(&mut self, document: &FailureDocument) -> Option<T> {
         let written = document.verb.located()?;
-        let names: Vec<&str> =
-            VERBS.iter().filter(|info| FAILURE_VERBS.contains(&info.verb)).map(|info| info.name).collect();
+        let names: Vec<&str> = VERBS
+            .iter()
+            .filter(|info| RECURRING_FAILURE_ACTIONS.contains(&info.verb))
+            .map(|info| info.name)
+            .collect();
         let message = format!("`{}` is not a fault", written.value);
         let help = format!("one of: {}", names.join(", "));
         self.reader.report("SYN003", written.value, written.place, message).help(help);
@@ -266,7 +277,7 @@ impl RatesLowering<'_, '_> {
     fn parse_mean_time(&mut self, field: &Field<TimeDistribution>) -> Option<Timing> {
         let written = field.located()?;
         let fits = |timing: &Timing| (Millis(1)..=MAX_MTTF_OR_MTTR).contains(&timing.nominal());
-        let rate = written.value.rate().filter(fits);
+        let rate = written.value.to_failure_or_repair_time().filter(fits);
         if rate.is_none() {
             let help = "a mean such as \"1000h\", or { fixed = \"4h\" }, { uniform = [\"3h\", \"8h\"] }, { exponential = \"4h\" }, \
                         from a millisecond to ten thousand years";
@@ -276,7 +287,8 @@ impl RatesLowering<'_, '_> {
     }
 }
 
-/// Returns the default name of a failure: its verb and targets.
+/// Returns the default name of a recurring failure in `[rates]`: its action and targets, such as
+/// `node-power-off N1`.
 fn default_failure_name(document: &FailureDocument) -> String {
     let verb = document.verb.text().unwrap_or_default();
     let targets: Vec<&str> = match document.targets.is_empty() {

@@ -1,5 +1,5 @@
-//! Interns the registry values that affect a simulation: SSIS configuration paths, checkpointed values, and
-//! values that a script edits.
+//! Assigns ids in the simulator's model to the registry values that affect a simulation: SSIS configuration
+//! paths, checkpointed values, and values that a script edits.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
@@ -79,7 +79,7 @@ impl Lowering<'_, '_> {
             .iter()
             .map(|service| match service.kind {
                 ServiceKind::Ssis(version) => {
-                    let entries = Survey::configuration_entries(version);
+                    let entries = Survey::configuration_path_entries(version);
                     entries.iter().map(|(key, name)| registry.intern_key_and_value_name(key, name)).collect()
                 }
                 _ => Vec::new(),
@@ -88,9 +88,9 @@ impl Lowering<'_, '_> {
         let checkpointed = self.checkpointed_keys(script);
         self.intern_registry_entries(&mut registry, script, &checkpointed);
         self.intern_checkpoints(&mut registry, &checkpointed);
-        let mut values = vec![Interned::new(); self.survey.nodes.len()];
+        let mut values = vec![Interned::new(); self.resolved_estate.nodes.len()];
         for node in indexes_in_id_order(&self.model_ids.nodes) {
-            values[node] = registry.intern_values(&self.survey.nodes[node].registry);
+            values[node] = registry.intern_values(&self.resolved_estate.nodes[node].registry);
         }
         registry.values_by_node = values;
         for line in &script.lines {
@@ -104,7 +104,7 @@ impl Lowering<'_, '_> {
     /// Lists every checkpoint as (resource, key, exists initially), including those that only the script
     /// mentions.
     fn checkpointed_keys(&self, script: &Script) -> Vec<(usize, String, bool)> {
-        let stated = self.survey.checkpoints.iter();
+        let stated = self.resolved_estate.checkpoints.iter();
         let mut keys: Vec<(usize, String, bool)> = stated
             .filter_map(|checkpoint| Some((checkpoint.resource?, checkpoint.key.value.clone(), true)))
             .collect();
@@ -131,12 +131,18 @@ impl Lowering<'_, '_> {
         script: &Script,
         checkpointed: &[(usize, String, bool)],
     ) {
-        let copies =
-            self.survey.checkpoints.iter().filter_map(|checkpoint| checkpoint.copy.as_ref()).flatten();
+        let copies = self
+            .resolved_estate
+            .checkpoints
+            .iter()
+            .filter_map(|checkpoint| checkpoint.copy.as_ref())
+            .flatten();
         let roots: HashSet<String> =
             checkpointed.iter().map(|(_, key, _)| keys::normalize_checkpoint_key(key)).collect();
         let covered = |value: &&RegistryValue| is_below_any_key(&value.key, &roots);
-        for value in self.survey.nodes.iter().flat_map(|node| &node.registry).chain(copies).filter(covered) {
+        for value in
+            self.resolved_estate.nodes.iter().flat_map(|node| &node.registry).chain(copies).filter(covered)
+        {
             registry.intern_key_and_value_name(&value.key, &value.name);
         }
         for line in &script.lines {
@@ -154,7 +160,7 @@ impl Lowering<'_, '_> {
             .collect();
         by_key.sort();
         let mut copies: HashMap<(usize, &str), &RegistryValues> = HashMap::new();
-        for checkpoint in self.survey.checkpoints.iter().rev() {
+        for checkpoint in self.resolved_estate.checkpoints.iter().rev() {
             if let Some(resource) = checkpoint.resource {
                 let at = (resource, checkpoint.key.value.as_str());
                 match &checkpoint.copy {
@@ -185,7 +191,8 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// Interprets registry data as the path of a configuration file. `None` if it is blank.
+    /// Interprets the data of a registry value as the path of an SSIS configuration file. `None` if it is
+    /// blank.
     pub(super) fn resolve_configuration_path(&mut self, data: &str) -> Option<FilePath> {
         (!data.trim().is_empty()).then(|| self.resolve_file_path(data))
     }

@@ -1,4 +1,4 @@
-//! Lowers availability groups with their replicas and listeners.
+//! Converts availability groups, with their replicas and listeners, to the simulator's model.
 
 use callboard_sim::model::availability_group::{AvailabilityGroup, Listener, Replica, ReplicaInstance};
 use callboard_sim::model::estate::Estate;
@@ -12,9 +12,10 @@ use crate::survey::ResourceType;
 use crate::survey::replicas::{InstanceRef, ReplicaFacts};
 
 impl Lowering<'_, '_> {
-    /// Adds the availability groups to an otherwise complete model.
+    /// Adds the availability groups to the simulator's model of the cluster, which must otherwise be
+    /// complete.
     pub(super) fn add_availability_groups(&mut self, estate: &mut Estate) {
-        let survey = self.survey;
+        let survey = self.resolved_estate;
         let mut groups: Vec<usize> = survey.resources_of_type(ResourceType::AvailabilityGroup).collect();
         groups.sort_by_key(|index| self.model_ids.resources[*index]);
         for index in groups {
@@ -28,7 +29,7 @@ impl Lowering<'_, '_> {
     }
 
     fn has_explicit_possible_owners(&self, index: usize) -> bool {
-        self.survey.document.resource[index]
+        self.resolved_estate.document.resource[index]
             .value
             .possible_owners
             .value()
@@ -36,7 +37,7 @@ impl Lowering<'_, '_> {
     }
 
     fn add_availability_group(&mut self, estate: &mut Estate, index: usize, primary: &ReplicaFacts) {
-        let (survey, resource) = (self.survey, self.model_ids.resources[index]);
+        let (survey, resource) = (self.resolved_estate, self.model_ids.resources[index]);
         let before = survey
             .replicas_of(index)
             .take_while(|replica| replica.document_index != primary.document_index)
@@ -55,7 +56,7 @@ impl Lowering<'_, '_> {
         let document = &survey.document.resource[index].value;
         estate.resources[resource].primary_replica_health_check = Some(SqlHealth {
             health_check_timeout: self
-                .explicit_duration(Key::HealthCheckTimeout, &document.health_check_timeout)
+                .duration_if_set(Key::HealthCheckTimeout, &document.health_check_timeout)
                 .unwrap_or(Millis(30_000)),
             failure_condition_level: self.u8_or_default_with_min(
                 Key::FailureConditionLevel,
@@ -80,7 +81,7 @@ impl Lowering<'_, '_> {
         replicas: Vec<ReplicaId>,
         primary: ReplicaId,
     ) -> AvailabilityGroup {
-        let survey = self.survey;
+        let survey = self.resolved_estate;
         let document = &survey.document.resource[index].value;
         let databases = document.databases.value().map(|names| {
             let mut names: Vec<String> = names.iter().map(|name| name.value.clone()).collect();
@@ -104,7 +105,7 @@ impl Lowering<'_, '_> {
 
     /// Returns the listeners of an availability group: the network names that it depends on.
     fn lower_listeners(&self, group: usize) -> Vec<Listener> {
-        let survey = self.survey;
+        let survey = self.resolved_estate;
         let providers =
             survey.resources[group].depends_on.providers().filter_map(|provider| provider.resource);
         let names =
@@ -127,7 +128,7 @@ impl Lowering<'_, '_> {
     }
 
     fn lower_replica(&mut self, facts: &ReplicaFacts) -> Replica {
-        let document = &self.survey.document.replica[facts.document_index].value;
+        let document = &self.resolved_estate.document.replica[facts.document_index].value;
         let session_timeout = self.duration_or_default(Key::SessionTimeout, &document.session_timeout);
         Replica {
             availability_group: self.model_ids.resources[facts.availability_group],
@@ -142,9 +143,8 @@ impl Lowering<'_, '_> {
             session_timeout,
             synchronization_state: facts.synchronization_state,
             synchronization_state_is_unknown: facts.is_sync_state_unknown,
-            catch_up_time: self.explicit_duration(Key::CatchUpTime, &document.catch_up_time),
-            estimated_data_loss: self
-                .explicit_duration(Key::EstimatedDataLoss, &document.estimated_data_loss),
+            catch_up_time: self.duration_if_set(Key::CatchUpTime, &document.catch_up_time),
+            estimated_data_loss: self.duration_if_set(Key::EstimatedDataLoss, &document.estimated_data_loss),
             account: facts.service_account.as_ref().map(|account| account.value.clone()),
             missing_permissions: facts.missing_permissions.clone(),
         }

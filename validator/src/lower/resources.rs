@@ -1,4 +1,4 @@
-//! Lowers resources with their restart policies and timings.
+//! Converts cluster resources, with their restart policies and timings, to the simulator's model.
 
 use std::collections::BTreeSet;
 
@@ -49,7 +49,7 @@ impl Lowering<'_, '_> {
     }
 
     pub(super) fn mark_standby_addresses_persistent(&self, estate: &mut Estate) {
-        for (document, id) in self.survey.document.resource.iter().zip(&self.model_ids.resources) {
+        for (document, id) in self.resolved_estate.document.resource.iter().zip(&self.model_ids.resources) {
             if document.value.persistent_state.value().is_none() && estate.is_standby_address(*id) {
                 estate.resources[*id].persistent_state = true;
             }
@@ -57,7 +57,7 @@ impl Lowering<'_, '_> {
     }
 
     fn lower_resource(&mut self, index: usize, assumptions: &Assumptions) -> Resource {
-        let survey = self.survey;
+        let survey = self.resolved_estate;
         let document = &survey.document.resource[index].value;
         let facts = &survey.resources[index];
         let kind = self.lower_resource_kind(index, document);
@@ -86,7 +86,7 @@ impl Lowering<'_, '_> {
             restart_action,
             restart_threshold: self.number_or_default(Key::RestartThreshold, &document.restart_threshold),
             restart_period: self
-                .explicit_duration(Key::RestartPeriod, &document.restart_period)
+                .duration_if_set(Key::RestartPeriod, &document.restart_period)
                 .unwrap_or(survey.windows.unwrap_or(WindowsVersion::Ws2019).restart_period()),
             restart_delay: self.duration_or_default(Key::RestartDelay, &document.restart_delay),
             retry_period_on_failure: Some(
@@ -96,7 +96,7 @@ impl Lowering<'_, '_> {
             pending_timeout: self.duration_or_default(Key::PendingTimeout, &document.pending_timeout),
             deadlock_timeout: intervals.deadlock_timeout,
             reports_progress_every: self
-                .explicit_duration(Key::ReportsProgressEvery, &document.reports_progress_every),
+                .duration_if_set(Key::ReportsProgressEvery, &document.reports_progress_every),
             looks_alive_poll_interval: intervals.looks_alive,
             is_alive_poll_interval: intervals.is_alive,
             separate_monitor: self.is_flag_key_enabled(Key::SeparateMonitor, &document.separate_monitor),
@@ -126,7 +126,7 @@ impl Lowering<'_, '_> {
     /// Returns the configuration defect of a resource that lacks a dependency required by its type (rule
     /// CLU016). `None` also if its dependencies or their types were not read from the real cluster.
     fn missing_dependency_defect(&self, index: usize) -> Option<ConfigurationDefect> {
-        let survey = self.survey;
+        let survey = self.resolved_estate;
         let kind = survey.missing_dependency_types(index).next()?;
         let mut providers =
             survey.resources[index].depends_on.providers().filter_map(|provider| provider.resource);
@@ -136,8 +136,8 @@ impl Lowering<'_, '_> {
     }
 
     fn lower_dependencies(&self, index: usize) -> DependencyExpression {
-        let facts = &self.survey.resources[index].depends_on;
-        let provider = |provider: &crate::survey::dependencies::Provider| {
+        let facts = &self.resolved_estate.resources[index].depends_on;
+        let provider = |provider: &crate::survey::dependencies::DependencyRef| {
             self.model_ids.resources[provider.resource.expect("CLU001 rejects unknown providers")]
         };
         let mut parts: Vec<DependencyPart> = facts
@@ -158,34 +158,34 @@ impl Lowering<'_, '_> {
     /// Returns the network of an IP Address resource: the stated one, or the only client network.
     fn resolve_address_network(&mut self, document: &ResourceDocument) -> Option<NetworkId> {
         if let Some(written) = document.network.located() {
-            let known = self.survey.network(written.value);
+            let known = self.resolved_estate.network(written.value);
             if known.is_none() {
-                let names = self.survey.networks.iter().map(|network| network.name.value.as_str());
+                let names = self.resolved_estate.networks.iter().map(|network| network.name.value.as_str());
                 crate::reader::names::report_unknown_name(self.reader, "network", written, names);
             }
             return known.map(|network| self.model_ids.networks[network]);
         }
         let for_clients = |network: &usize| {
-            let stated = self.survey.document.network.get(*network);
+            let stated = self.resolved_estate.document.network.get(*network);
             let role = stated.and_then(|network| network.value.role.value());
             role.is_none_or(|role| *role == Quantity::Number(3))
         };
-        let mut networks = (0..self.survey.networks.len()).filter(for_clients);
+        let mut networks = (0..self.resolved_estate.networks.len()).filter(for_clients);
         let first = networks.next()?;
         networks.next().is_none().then(|| self.model_ids.networks[first])
     }
 
     fn lower_resource_kind(&mut self, index: usize, document: &ResourceDocument) -> ResourceKind {
-        match self.survey.resources[index].kind {
+        match self.resolved_estate.resources[index].kind {
             ResourceType::PhysicalDisk => ResourceKind::PhysicalDisk,
             ResourceType::IpAddress => {
                 ResourceKind::IpAddress { network: self.resolve_address_network(document) }
             }
-            ResourceType::NetworkName => {
-                ResourceKind::NetworkName { dns_name: self.survey.dns_name(index).unwrap_or_default() }
-            }
+            ResourceType::NetworkName => ResourceKind::NetworkName {
+                dns_name: self.resolved_estate.dns_name(index).unwrap_or_default(),
+            },
             ResourceType::SqlServer => {
-                let servers = self.survey.sql_servers();
+                let servers = self.resolved_estate.sql_servers();
                 let server = servers.binary_search_by_key(&index, |(sql, ..)| *sql);
                 let (_, name, instance) = &servers[server.expect("it is a SQL Server resource")];
                 ResourceKind::SqlServer {
@@ -199,15 +199,15 @@ impl Lowering<'_, '_> {
             ResourceType::SqlServerAgent => ResourceKind::SqlServerAgent,
             // Without the service name, it is not possible to check where the service is installed.
             ResourceType::GenericService
-                if self.survey.is_unknown(EstateTableRef::Resource(index), "service-name") =>
+                if self.resolved_estate.is_unknown(EstateTableRef::Resource(index), "service-name") =>
             {
                 ResourceKind::Other
             }
             ResourceType::GenericService => {
                 let service_name = document.service_name.text().unwrap_or("").to_owned();
                 let mut installed: IdVec<NodeId, Option<ServiceId>> =
-                    self.survey.nodes.iter().map(|_| None).collect();
-                for (node, service) in self.survey.installations_of(&service_name) {
+                    self.resolved_estate.nodes.iter().map(|_| None).collect();
+                for (node, service) in self.resolved_estate.installations_of(&service_name) {
                     installed[self.model_ids.nodes[*node]] = Some(self.model_ids.services[*node][*service]);
                 }
                 ResourceKind::GenericService {
@@ -226,11 +226,13 @@ impl Lowering<'_, '_> {
         if !self.flag_or_default(&document.use_network_name, false) {
             return None;
         }
-        let providers =
-            self.survey.resources[index].depends_on.providers().filter_map(|provider| provider.resource);
+        let providers = self.resolved_estate.resources[index]
+            .depends_on
+            .providers()
+            .filter_map(|provider| provider.resource);
         let name = providers
             .into_iter()
-            .find(|provider| self.survey.resources[*provider].kind == ResourceType::NetworkName);
+            .find(|provider| self.resolved_estate.resources[*provider].kind == ResourceType::NetworkName);
         name.map(|name| self.model_ids.resources[name])
     }
 
@@ -294,7 +296,7 @@ impl Lowering<'_, '_> {
     /// Validates the start and stop times that `[timings]` gives for resource types that no resource has.
     /// Errors in them do not affect a simulation, so they are warnings.
     fn check_timings_of_unused_types(&mut self) {
-        let document = &self.survey.document;
+        let document = &self.resolved_estate.document;
         let used: BTreeSet<String> =
             document.resource.iter().filter_map(|resource| resource.value.kind.text()).map(folded).collect();
         for (kind, timing) in document.timings.online.0.iter().chain(&document.timings.offline.0) {

@@ -10,7 +10,7 @@ use crate::document::values::{Flag, Quantity, Unit};
 use crate::source::Place;
 use crate::syntax::field::Field;
 
-fn default_number(key: Key) -> u32 {
+fn default_number_for_key(key: Key) -> u32 {
     key.row().default_number().expect("the row of the key has a fixed default")
 }
 
@@ -23,7 +23,7 @@ fn duration_unit_and_range(key: Key) -> (Unit, u32, u32) {
 
 /// Returns the default value of an estate key that holds a duration.
 pub(super) fn default_duration(key: Key) -> Millis {
-    Quantity::Number(default_number(key).into())
+    Quantity::Number(default_number_for_key(key).into())
         .time(duration_unit_and_range(key).0)
         .expect("a default is within the range")
 }
@@ -39,26 +39,30 @@ impl Lowering<'_, '_> {
 
     /// Returns the duration that the estate states for a key, or the key's default.
     pub(super) fn duration_or_default(&mut self, key: Key, field: &Field<Quantity>) -> Millis {
-        self.explicit_duration(key, field).unwrap_or_else(|| default_duration(key))
+        self.duration_if_set(key, field).unwrap_or_else(|| default_duration(key))
     }
 
     /// Returns the duration that the estate states for a key, if it is valid and the Windows Server release
     /// supports the key.
-    pub(super) fn explicit_duration(&mut self, key: Key, field: &Field<Quantity>) -> Option<Millis> {
+    pub(super) fn duration_if_set(&mut self, key: Key, field: &Field<Quantity>) -> Option<Millis> {
         let exists = self.check_key_supported(key, Some(field.place()?));
-        self.duration_ignoring_release(key, field).filter(|_| exists)
+        self.duration_even_if_unsupported(key, field).filter(|_| exists)
     }
 
     /// Returns the duration that the estate states for a key, even if the Windows Server release does not
     /// support the key.
-    pub(super) fn duration_ignoring_release(&mut self, key: Key, field: &Field<Quantity>) -> Option<Millis> {
+    pub(super) fn duration_even_if_unsupported(
+        &mut self,
+        key: Key,
+        field: &Field<Quantity>,
+    ) -> Option<Millis> {
         let (unit, min, max) = duration_unit_and_range(key);
         self.parse_duration_in_range(key, field, unit, min.into()..=max.into())
     }
 
     /// Returns the number that the estate states for a key, or the key's default.
     pub(super) fn number_or_default(&mut self, key: Key, field: &Field<u32>) -> u32 {
-        self.explicit_number(key, field, u32::MAX).unwrap_or_else(|| default_number(key))
+        self.number_if_set(key, field, u32::MAX).unwrap_or_else(|| default_number_for_key(key))
     }
 
     /// Returns the stated or default number of an estate key whose range fits a `u8`.
@@ -69,18 +73,19 @@ impl Lowering<'_, '_> {
     /// Returns the stated or default number of an estate key as a `u8`. `min` raises the key's minimum for
     /// one resource type.
     pub(super) fn u8_or_default_with_min(&mut self, key: Key, field: &Field<u32>, min: u32) -> u8 {
-        let number =
-            self.explicit_number_in_range(key, field, min..=u32::MAX).unwrap_or_else(|| default_number(key));
+        let number = self
+            .number_in_range_if_set(key, field, min..=u32::MAX)
+            .unwrap_or_else(|| default_number_for_key(key));
         u8::try_from(number).expect("the range of the key fits a byte")
     }
 
     /// Returns the number that the estate states for a key, if it is valid and the Windows Server release
     /// supports the key. `limit` lowers the maximum for older releases.
-    pub(super) fn explicit_number(&mut self, key: Key, field: &Field<u32>, limit: u32) -> Option<u32> {
-        self.explicit_number_in_range(key, field, 0..=limit)
+    pub(super) fn number_if_set(&mut self, key: Key, field: &Field<u32>, limit: u32) -> Option<u32> {
+        self.number_in_range_if_set(key, field, 0..=limit)
     }
 
-    fn explicit_number_in_range(
+    fn number_in_range_if_set(
         &mut self,
         key: Key,
         field: &Field<u32>,
@@ -98,7 +103,8 @@ impl Lowering<'_, '_> {
     /// Returns the stated or default value of a boolean estate key. It is false if the Windows Server release
     /// does not support the key.
     pub(super) fn is_flag_key_enabled(&mut self, key: Key, field: &Field<Flag>) -> bool {
-        self.check_key_supported(key, field.place()) && self.flag_or_default(field, default_number(key) == 1)
+        self.check_key_supported(key, field.place())
+            && self.flag_or_default(field, default_number_for_key(key) == 1)
     }
 
     /// Returns the enum variant that the estate states for a key, or the key's default. `variants` must be in

@@ -1,4 +1,4 @@
-//! Lowers a scenario file to the simulator's model.
+//! Converts a scenario file to the simulator's model.
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
@@ -13,11 +13,11 @@ use callboard_sim::model::time::{Millis, SimTime};
 use super::ModelIdsAndStorage;
 use crate::document::scenario::ScenarioDocument;
 use crate::document::values::Unit;
-use crate::lower::settings::Reconfigurations;
+use crate::lower::settings::ScriptedPropertyChanges;
 use crate::reader::Reader;
 use crate::survey::Survey;
 use crate::survey::files::FileLocation;
-use crate::survey::script::network::Cut;
+use crate::survey::script::network::NetworkCutScope;
 use crate::survey::script::setting::{self, PropertyOwner};
 use crate::survey::script::{FaultRef, Script, ServiceRef, Step};
 
@@ -28,13 +28,13 @@ const DEFAULT_TIME_AFTER_SCRIPT: Millis = Millis::minutes(10);
 /// The maximum number of steps in a script.
 const MAX_SCRIPT_STEPS: usize = 30_000;
 
-/// Converts a scenario file to the simulator's model. Its estate must be lowered already.
+/// Converts a scenario file to the simulator's model. Its estate must have been converted already.
 pub(crate) fn lower_scenario(
     document: &ScenarioDocument,
     survey: &Survey,
     script: &Script,
     estate: Estate,
-    settings: Reconfigurations,
+    settings: ScriptedPropertyChanges,
     lowered: &ModelIdsAndStorage,
     reader: &mut Reader<'_>,
 ) -> Option<Scenario> {
@@ -51,7 +51,7 @@ pub(crate) fn lower_scenario(
     add_fault_end_steps(&mut steps, script);
     let choices = super::choices::lower_fixed_random_choices(&document.choice, reader);
     let mut last =
-        steps.iter().map(|step| step.at).chain(expect.mentioned_times()).max().unwrap_or(SimTime::START);
+        steps.iter().map(|step| step.at).chain(expect.expectation_times()).max().unwrap_or(SimTime::START);
     if expect.expectations.promises.is_some() {
         last = last + super::promises::longest_time_limit(&estate.promises);
     }
@@ -84,7 +84,7 @@ pub(crate) fn lower_scenario(
 pub(crate) fn lower_steps(
     script: &Script,
     estate: &Estate,
-    settings: &Reconfigurations,
+    settings: &ScriptedPropertyChanges,
     lowered: &ModelIdsAndStorage,
 ) -> Vec<ScriptStep> {
     let lines = script.lines.iter().enumerate();
@@ -129,12 +129,12 @@ fn add_fault_end_steps(steps: &mut Vec<ScriptStep>, script: &Script) {
     steps.sort_by_key(|step| step.at);
 }
 
-/// Returns the step that ends a fault, if the fault has a duration.
+/// Returns the script step that ends a fault, if the fault has a duration.
 pub(crate) fn fault_end_step(written: &Step, step: &ScriptStep) -> Option<ScriptStep> {
     let (Step::Fault { lasts: Some(lasts), .. } | Step::Interruption { lasts, .. }) = written else {
         return None;
     };
-    Some(ScriptStep { at: step.at + *lasts, action: step.action.end()? })
+    Some(ScriptStep { at: step.at + *lasts, action: step.action.action_ending_fault()? })
 }
 
 pub(super) fn lower_action(step: &Step, estate: &Estate, lowered: &ModelIdsAndStorage) -> Action {
@@ -255,14 +255,16 @@ fn lower_property_assignment(
     }
 }
 
-fn lower_network_cut(cut: &Cut, ids: &super::ModelIds) -> LinkSelection {
+fn lower_network_cut(cut: &NetworkCutScope, ids: &super::ModelIds) -> LinkSelection {
     let network = |network: usize| ids.networks[network];
     let side = |nodes: &[usize]| nodes.iter().map(|node| ids.nodes[*node]).collect();
     match cut {
-        Cut::Everything => LinkSelection::Everything,
-        Cut::Network(of) => LinkSelection::Network(network(*of)),
-        Cut::Adapters { node, on } => LinkSelection::Adapters { node: ids.nodes[*node], on: on.map(network) },
-        Cut::Between { these, those, on } => {
+        NetworkCutScope::Everything => LinkSelection::Everything,
+        NetworkCutScope::Network(of) => LinkSelection::Network(network(*of)),
+        NetworkCutScope::Adapters { node, on } => {
+            LinkSelection::Adapters { node: ids.nodes[*node], on: on.map(network) }
+        }
+        NetworkCutScope::Between { these, those, on } => {
             LinkSelection::Between { these: side(these), those: side(those), on: on.map(network) }
         }
     }

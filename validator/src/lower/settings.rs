@@ -1,5 +1,6 @@
-//! Precomputes the configurations that `set` steps can lead to. Each value is written into the estate's TOML
-//! tree, which is then lowered again, so that all range and unit checks apply to it.
+//! Precomputes the cluster configurations that a script's property changes (`set` steps) can lead to. Each
+//! value is written into the estate's TOML tree, which is then converted to the simulator's model again, so
+//! that all range and unit checks apply to it.
 
 use std::collections::BTreeMap;
 
@@ -15,13 +16,13 @@ use crate::survey::script::setting::PropertyAssignment;
 use crate::survey::script::{Script, Step};
 use crate::syntax::tree::Tree;
 
-/// The maximum number of `set` steps. Each may be refused at run time, and so doubles the number of possible
-/// configurations.
+/// The maximum number of property changes (`set` steps) in a script. Each may be refused at run time, and so
+/// doubles the number of possible cluster configurations.
 const MAX_SET_STEPS: usize = 8;
 
 /// The cluster configurations that the property changes (`set` steps) of a script can lead to.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Reconfigurations {
+pub(crate) struct ScriptedPropertyChanges {
     /// The cluster configurations that the script's property changes (`set` steps) can lead to, in id order.
     /// `None` marks an invalid one.
     pub(crate) estates_after_set_steps: Vec<Option<Estate>>,
@@ -34,14 +35,14 @@ pub(crate) struct Reconfigurations {
 
 /// Applies each property change (`set` step) of a script to every cluster configuration that can be active
 /// before it, and converts the results to the simulator's model.
-pub(crate) fn lower_reconfigurations(
+pub(crate) fn lower_property_changes(
     tree: &Tree,
     source: SourceId,
     script: &Script,
     first: Option<&Estate>,
     reader: &mut Reader<'_>,
-) -> Reconfigurations {
-    let mut settings = Reconfigurations::default();
+) -> ScriptedPropertyChanges {
+    let mut settings = ScriptedPropertyChanges::default();
     let mut trees = vec![tree.clone()];
     for (count, (line, setting)) in property_assignment_steps(script).enumerate() {
         if count == MAX_SET_STEPS {

@@ -1,4 +1,5 @@
-//! Interns files, folders and package stores by volume and normalized path.
+//! Assigns ids in the simulator's model to files, folders and SSIS package stores, by volume and normalized
+//! path.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -91,7 +92,7 @@ impl Lowering<'_, '_> {
     }
 
     pub(super) fn intern_files(&mut self) {
-        for file in &self.survey.files {
+        for file in &self.resolved_estate.files {
             let id = self.interned_storage.intern_file(self.lower_file_location(file.at), &file.path.value);
             if let Some(content) = &file.content {
                 self.interned_storage.file_contents[id] =
@@ -102,14 +103,14 @@ impl Lowering<'_, '_> {
 
     /// Assigns ids to the names of the SSIS packages that `[rates]` runs on a schedule.
     pub(super) fn intern_recurring_packages(&mut self) {
-        for runs in &self.survey.document.rates.package_run {
+        for runs in &self.resolved_estate.document.rates.package_run {
             if let Some(package) = runs.value.package.text() {
                 self.interned_storage.intern_package(package);
             }
         }
     }
 
-    /// Interns the files and packages that a script mentions, so that they have ids from the start.
+    /// Assigns ids to the files and SSIS packages that a script mentions, before the simulation starts.
     pub(super) fn intern_script_files(&mut self, script: &Script) {
         for line in &script.lines {
             match &line.step {
@@ -127,8 +128,8 @@ impl Lowering<'_, '_> {
         }
     }
 
-    /// Interns the default configuration file of each SSIS service. If the estate does not provide it, it has
-    /// the built-in defaults.
+    /// Assigns an id to the default configuration file of each SSIS service. If the estate does not provide
+    /// that file, its content is the built-in defaults of SSIS.
     pub(super) fn intern_default_ssis_files(
         &mut self,
         services: &IdVec<ServiceId, Service>,
@@ -147,9 +148,10 @@ impl Lowering<'_, '_> {
         services.iter().map(default_file).collect()
     }
 
-    /// Interns the listed folders, and the default package folder of each SSIS service.
+    /// Assigns ids to the folders that the estate lists, and to the default package folder of each SSIS
+    /// service.
     pub(super) fn intern_folders(&mut self, services: &IdVec<ServiceId, Service>) {
-        let clients = self.survey.clients.len();
+        let clients = self.resolved_estate.clients.len();
         for service in services.iter() {
             if let ServiceKind::Ssis(version) = service.kind {
                 self.interned_storage.intern_folder(
@@ -160,7 +162,7 @@ impl Lowering<'_, '_> {
                 );
             }
         }
-        for folder in &self.survey.folders {
+        for folder in &self.resolved_estate.folders {
             self.interned_storage.volumes_with_folders.insert(folder.at);
             let id = self.interned_storage.intern_folder(
                 self.lower_file_location(folder.at),
@@ -206,8 +208,8 @@ impl Lowering<'_, '_> {
     /// Creates the msdb package store of every failover cluster instance and stand-alone instance.
     pub(super) fn add_msdb_stores(&mut self, services: &IdVec<ServiceId, Service>) -> MsdbStores {
         let mut msdb = MsdbStores::default();
-        for &(sql, ..) in self.survey.sql_servers() {
-            let packages = self.survey.document.resource[sql]
+        for &(sql, ..) in self.resolved_estate.sql_servers() {
+            let packages = self.resolved_estate.document.resource[sql]
                 .value
                 .packages
                 .iter()
@@ -226,13 +228,16 @@ impl Lowering<'_, '_> {
         msdb
     }
 
-    fn map_nodes<T>(&mut self, mut value_for: impl FnMut(&mut Self, NodeId) -> T) -> IdVec<NodeId, T> {
-        (0..self.survey.nodes.len()).map(NodeId::from_index).map(|node| value_for(self, node)).collect()
+    fn collect_per_node<T>(&mut self, mut value_for: impl FnMut(&mut Self, NodeId) -> T) -> IdVec<NodeId, T> {
+        (0..self.resolved_estate.nodes.len())
+            .map(NodeId::from_index)
+            .map(|node| value_for(self, node))
+            .collect()
     }
 
     /// Resolves a file path to one shared file, or to a separate local file on each node.
     pub(super) fn resolve_file_path(&mut self, path: &str) -> FilePath {
-        match self.survey.path_kind(path) {
+        match self.resolved_estate.path_kind(path) {
             PathKind::Disk(disk) => ResolvedPath::Shared(
                 self.interned_storage.intern_file(self.lower_file_location(FileLocation::Disk(disk)), path),
             ),
@@ -241,7 +246,7 @@ impl Lowering<'_, '_> {
             }
             PathKind::Local | PathKind::Relative | PathKind::Empty => {
                 let path = expand(path);
-                ResolvedPath::PerNode(self.map_nodes(|lowering, node| {
+                ResolvedPath::PerNode(self.collect_per_node(|lowering, node| {
                     lowering.interned_storage.intern_file(Volume::Local(node), &path)
                 }))
             }
@@ -251,8 +256,8 @@ impl Lowering<'_, '_> {
     /// Resolves a folder path to one shared folder, or to one on each node. A relative path starts at the
     /// SSIS program folder.
     pub(super) fn resolve_folder_path(&mut self, path: &str) -> Option<FolderPath> {
-        let clients = self.survey.clients.len();
-        Some(match self.survey.path_kind(path) {
+        let clients = self.resolved_estate.clients.len();
+        Some(match self.resolved_estate.path_kind(path) {
             PathKind::Empty => return None,
             PathKind::Disk(disk) => {
                 let at = FileLocation::Disk(disk);
@@ -266,7 +271,7 @@ impl Lowering<'_, '_> {
             }
             PathKind::Unc | PathKind::ClusterStorage => {
                 let exists = self
-                    .survey
+                    .resolved_estate
                     .share_containing(path)
                     .is_some_and(|share| share.folder.is_empty() && share.file.is_empty());
                 ResolvedPath::Shared(self.interned_storage.intern_folder(
@@ -278,13 +283,13 @@ impl Lowering<'_, '_> {
             }
             PathKind::Local => {
                 let path = expand(path);
-                ResolvedPath::PerNode(self.map_nodes(|lowering, node| {
+                ResolvedPath::PerNode(self.collect_per_node(|lowering, node| {
                     lowering.interned_storage.intern_folder(Volume::Local(node), &path, false, clients)
                 }))
             }
             PathKind::Relative => {
                 let path = self.resolve_in_program_folder(path);
-                ResolvedPath::PerNode(self.map_nodes(|lowering, node| {
+                ResolvedPath::PerNode(self.collect_per_node(|lowering, node| {
                     lowering.interned_storage.intern_folder(Volume::Local(node), &path, false, clients)
                 }))
             }
@@ -293,7 +298,7 @@ impl Lowering<'_, '_> {
 
     /// Resolves a relative path such as `..\Packages` against the SSIS program folder `DTS\Binn`.
     fn resolve_in_program_folder(&self, relative: &str) -> String {
-        let version = self.survey.sql.unwrap_or(callboard_sim::model::version::SqlVersion::Sql2016);
+        let version = self.resolved_estate.sql.unwrap_or(callboard_sim::model::version::SqlVersion::Sql2016);
         let file = version.default_configuration_file();
         let mut parts: Vec<&str> = file.split('\\').collect();
         parts.pop();

@@ -1,4 +1,5 @@
-//! Lowers `[transfer]`, the parameters for the cost of sending a package over the network.
+//! Converts `[transfer]`, the parameters for the cost of sending an SSIS package over the network, to the
+//! simulator's model.
 
 use std::ops::RangeInclusive;
 
@@ -24,12 +25,12 @@ const DEFAULT_ROUND_TRIP_TIME: u64 = 1;
 
 impl Lowering<'_, '_> {
     pub(super) fn lower_package_transfer(&mut self) -> Transfer {
-        let document = &self.survey.document.transfer;
+        let document = &self.resolved_estate.document.transfer;
         let size = self.parse_bounded_size_or_speed(&document.package_size, &SIZE_UNITS, 1..=1 << 40);
         let speed =
             self.parse_bounded_size_or_speed(&document.link_speed, &SPEED_UNITS, 1_000..=10_000_000_000_000);
-        let trips = self.explicit_number(Key::RoundTrips, &document.round_trips, u32::MAX).map(u64::from);
-        let trip = self.explicit_duration(Key::RoundTripTime, &document.round_trip_time);
+        let trips = self.number_if_set(Key::RoundTrips, &document.round_trips, u32::MAX).map(u64::from);
+        let trip = self.duration_if_set(Key::RoundTripTime, &document.round_trip_time);
         Transfer {
             package_size: NumberOrDefault::from_stated_or_default(size, DEFAULT_PACKAGE_SIZE),
             link_speed: NumberOrDefault::from_stated_or_default(speed, DEFAULT_LINK_SPEED),

@@ -20,7 +20,11 @@ impl Lowering<'_, '_> {
             EstateTableRef::Group(group) => Object::Group(self.model_ids.groups[group]),
             EstateTableRef::Resource(resource) => Object::Resource(self.model_ids.resources[resource]),
         };
-        self.survey.keys_not_read.iter().map(|&(table, key)| UnknownFact { of: object(table), key }).collect()
+        self.resolved_estate
+            .keys_listed_as_unknown
+            .iter()
+            .map(|&(table, key)| UnknownFact { of: object(table), key })
+            .collect()
     }
 
     /// Marks referenced files as having unknown content, if they are on storage whose files the estate does
@@ -36,7 +40,7 @@ impl Lowering<'_, '_> {
                 Volume::Share => FileLocation::Share,
             };
             if self.interned_storage.file_contents[id].is_none()
-                && self.survey.may_have_unlisted_file(at, &file.path)
+                && self.resolved_estate.may_have_unlisted_file(at, &file.path)
             {
                 self.interned_storage.file_contents[id] =
                     Some(*unknown.get_or_insert_with(|| contents.push(ServiceConfig::Unknown)));

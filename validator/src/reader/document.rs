@@ -15,19 +15,19 @@ impl Reader<'_> {
         let mut invisible = Vec::new();
         normalize_table("", &mut tree, &mut invisible);
         invisible.into_iter().for_each(|character| self.report_invisible_character(character));
-        self.unmark_filled_in_keys(&mut tree);
+        self.prune_unknown_key_lists(&mut tree);
         let (document, mut complaints) = decode_with_rejected_keys(tree);
         self.keys_with_invalid_values.append(&mut complaints.keys_with_invalid_values);
         self.report_complaints(complaints.into_list());
         document
     }
 
-    /// Removes from each `unknown` list (the keys not read from the real cluster) those that the user has
-    /// filled in since the import. Arrays of tables and `directory` stay listed, because they may still be
-    /// incomplete.
-    fn unmark_filled_in_keys(&mut self, tree: &mut Tree) {
+    /// Removes from each `unknown` list (the keys that an import could not read from the real cluster) the
+    /// keys that the user has since given a value. Arrays of tables and `directory` stay listed, because they
+    /// may still be incomplete.
+    fn prune_unknown_key_lists(&mut self, tree: &mut Tree) {
         if tree.get("file").or_else(|| tree.get("folder")).is_some() {
-            self.tables_listing_files.insert(tree.place);
+            self.tables_with_file_lists.insert(tree.place);
         }
         if let Some(Tree { node: Node::Array(keys), place }) = tree.get("unknown") {
             let is_still_unknown =
@@ -43,7 +43,7 @@ impl Reader<'_> {
         }
         let mut descend = |inner: &mut Tree| {
             if matches!(inner.node, Node::Table(_) | Node::Array(_)) {
-                self.unmark_filled_in_keys(inner);
+                self.prune_unknown_key_lists(inner);
             }
         };
         match &mut tree.node {

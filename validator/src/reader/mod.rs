@@ -16,7 +16,7 @@ use crate::artefact::{Problem, ProblemClass, text};
 use crate::document::estate::EstateDocument;
 use crate::finding::ledger::FindingCollector;
 use crate::finding::{Finding, NotChecked, Severity, codes};
-use crate::source::files::{Files, MAX_FILE_SIZE, Origin};
+use crate::source::files::{FileNameOrigin, Files, MAX_FILE_SIZE};
 use crate::source::input::{self, FileFormat, ReadError};
 use crate::source::{Place, SourceId, Sources};
 use crate::syntax::Complaint;
@@ -36,7 +36,8 @@ pub struct Reader<'a> {
     pub findings: FindingCollector,
     /// The validation rules that were skipped so far.
     pub not_checked: Vec<NotChecked>,
-    /// The date against which the expiry of acknowledged warnings is checked, if the user gave one.
+    /// Today's date, if the user gave one. It decides whether the user's acknowledgement (suppression) of a
+    /// warning has expired.
     pub today: Option<Date>,
     loaded_files: BTreeMap<String, Option<SourceId>>,
     registry_cache: BTreeMap<String, Option<RegistryValues>>,
@@ -44,7 +45,7 @@ pub struct Reader<'a> {
     keys_with_invalid_values: BTreeSet<&'static str>,
     /// The source locations of the TOML tables that have a `file` or `folder` key. They are recorded because
     /// an empty list looks like a missing one after deserialization.
-    pub(crate) tables_listing_files: BTreeSet<Place>,
+    pub(crate) tables_with_file_lists: BTreeSet<Place>,
     ssis_configuration_cache: BTreeMap<String, Option<ConfigurationFile>>,
 }
 
@@ -61,12 +62,13 @@ impl<'a> Reader<'a> {
             registry_cache: BTreeMap::new(),
             remaining_input_bytes: MAX_TOTAL_BYTES,
             keys_with_invalid_values: BTreeSet::new(),
-            tables_listing_files: BTreeSet::new(),
+            tables_with_file_lists: BTreeSet::new(),
             ssis_configuration_cache: BTreeMap::new(),
         }
     }
 
-    /// Reports a finding under the `SYN` rule `code`, and returns it so that help can be added.
+    /// Reports a problem in an input file under the syntax rule `code`, such as `SYN003`. Returns the
+    /// finding, so that help can be added.
     pub fn report(
         &mut self,
         code: &str,
@@ -106,7 +108,7 @@ impl<'a> Reader<'a> {
 
     /// Loads a file as text, or reports why that failed. `asked_at` is the location in another file that
     /// refers to it.
-    pub fn text(&mut self, name: &str, asked_at: Option<Place>) -> Option<SourceId> {
+    pub fn load_text(&mut self, name: &str, asked_at: Option<Place>) -> Option<SourceId> {
         if let Some(known) = self.loaded_files.get(name) {
             return *known;
         }
@@ -115,9 +117,16 @@ impl<'a> Reader<'a> {
         source
     }
 
+    /// Former name of [`Self::load_text`].
+    #[deprecated(note = "renamed: `load_text`")]
+    #[doc(hidden)]
+    pub fn text(&mut self, name: &str, asked_at: Option<Place>) -> Option<SourceId> {
+        self.load_text(name, asked_at)
+    }
+
     fn load_and_decode(&mut self, name: &str, asked_at: Option<Place>) -> Option<SourceId> {
-        let origin = if asked_at.is_some() { Origin::Named } else { Origin::Typed };
-        let bytes = match input::bytes(self.files, name, origin) {
+        let origin = if asked_at.is_some() { FileNameOrigin::Named } else { FileNameOrigin::Typed };
+        let bytes = match input::read_whole_file(self.files, name, origin) {
             Ok(bytes) => bytes,
             Err(why @ ReadError::TooLarge(_)) => {
                 self.report("SYN008", name, asked_at, format!("`{name}` cannot be read: {why}"))
@@ -158,8 +167,8 @@ impl<'a> Reader<'a> {
 
     /// Loads and parses a TOML file. Reports its errors, and returns `None` if it is not valid TOML or, when
     /// another file refers to it, not an estate.
-    pub fn toml(&mut self, name: &str, asked_at: Option<Place>) -> Option<Tree> {
-        let source = self.text(name, asked_at)?;
+    pub fn load_toml(&mut self, name: &str, asked_at: Option<Place>) -> Option<Tree> {
+        let source = self.load_text(name, asked_at)?;
         let text = &self.sources.get(source).text;
         let format = FileFormat::of("", text);
         if format != FileFormat::Toml {
@@ -190,9 +199,16 @@ impl<'a> Reader<'a> {
         readable.then_some(tree)
     }
 
+    /// Former name of [`Self::load_toml`].
+    #[deprecated(note = "renamed: `load_toml`")]
+    #[doc(hidden)]
+    pub fn toml(&mut self, name: &str, asked_at: Option<Place>) -> Option<Tree> {
+        self.load_toml(name, asked_at)
+    }
+
     /// Parses a registry export, and reports its errors as SYN010.
-    pub fn registry(&mut self, name: &str, asked_at: Option<Place>) -> Option<RegistryExport> {
-        let source = self.text(name, asked_at)?;
+    pub fn load_registry_export(&mut self, name: &str, asked_at: Option<Place>) -> Option<RegistryExport> {
+        let source = self.load_text(name, asked_at)?;
         let text = &self.sources.get(source).text;
         if !recognition::looks_like_registry_export(text) {
             let instead = match text.trim_start() {
@@ -212,6 +228,13 @@ impl<'a> Reader<'a> {
         Some(export)
     }
 
+    /// Former name of [`Self::load_registry_export`].
+    #[deprecated(note = "renamed: `load_registry_export`")]
+    #[doc(hidden)]
+    pub fn registry(&mut self, name: &str, asked_at: Option<Place>) -> Option<RegistryExport> {
+        self.load_registry_export(name, asked_at)
+    }
+
     /// Parses a registry export and returns its values. The result is cached.
     pub(crate) fn load_registry_values(
         &mut self,
@@ -221,17 +244,21 @@ impl<'a> Reader<'a> {
         if let Some(known) = self.registry_cache.get(name) {
             return known.clone();
         }
-        let values = self.registry(name, asked_at).as_ref().map(values);
+        let values = self.load_registry_export(name, asked_at).as_ref().map(values);
         self.registry_cache.insert(name.to_owned(), values.clone());
         values
     }
 
     /// Parses an SSIS configuration file. Its problems are stored in the result instead of being reported.
-    pub fn configuration(&mut self, name: &str, asked_at: Option<Place>) -> Option<ConfigurationFile> {
+    pub fn load_ssis_configuration(
+        &mut self,
+        name: &str,
+        asked_at: Option<Place>,
+    ) -> Option<ConfigurationFile> {
         if let Some(known) = self.ssis_configuration_cache.get(name) {
             return known.clone();
         }
-        let file = self.text(name, asked_at).map(|id| {
+        let file = self.load_text(name, asked_at).map(|id| {
             let source = self.sources.get(id);
             match asked_at {
                 Some(place)
@@ -245,6 +272,13 @@ impl<'a> Reader<'a> {
         });
         self.ssis_configuration_cache.insert(name.to_owned(), file.clone());
         file
+    }
+
+    /// Former name of [`Self::load_ssis_configuration`].
+    #[deprecated(note = "renamed: `load_ssis_configuration`")]
+    #[doc(hidden)]
+    pub fn configuration(&mut self, name: &str, asked_at: Option<Place>) -> Option<ConfigurationFile> {
+        self.load_ssis_configuration(name, asked_at)
     }
 
     fn report_file_problem(&mut self, code: &str, name: &str, problem: Problem) {

@@ -25,8 +25,8 @@ pub(crate) fn has_estate_key(tree: &Tree) -> bool {
     ESTATE_KEYS.iter().any(|key| tree.get(key).is_some())
 }
 
-/// Whether a file that another one refers to is an estate. This is stricter than [`has_estate_key`],
-/// because `[client]` also occurs in database password files.
+/// Whether a referenced TOML file looks like an estate. This is stricter than [`has_estate_key`], which
+/// accepts `[client]`, a table that database password files have too.
 pub(super) fn looks_like_estate(tree: &Tree) -> bool {
     ["windows-server", "sql-server", "node", "resource", "quorum", "ssis", "call"]
         .iter()

@@ -23,7 +23,7 @@ pub struct Tally {
     pub unknown: usize,
 }
 
-/// The result of comparing a table of cases with the simulation.
+/// The result of comparing recorded Kerberos test cases with the simulation.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct VerificationReport {
     /// The counts of test cases for each requested KDC implementation.
@@ -57,9 +57,9 @@ pub struct Mismatch {
     pub place: Place,
     /// The KDC implementation that was simulated.
     pub mode: KdcMode,
-    /// The recorded result, in one line.
+    /// The recorded result of the test case, summarized in one line.
     pub expected: String,
-    /// The simulated result, in one line.
+    /// The simulated result of the test case, summarized in one line.
     pub came: String,
     /// Every field in which the simulation differs from the recording.
     pub differences: Vec<Difference>,
@@ -72,7 +72,7 @@ pub struct Mismatch {
     pub rules: Vec<&'static str>,
 }
 
-/// A field in which the simulation differs from the record.
+/// A field in which the simulated result of a Kerberos test case differs from the recorded one.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Difference {
     /// The name of the field in which the simulated result of a test case differs from the recorded one.
@@ -131,7 +131,7 @@ fn compare_case(case: &Case, mode: KdcMode, recorded: &ExpectedResult) -> CaseCo
         }
     };
     let Some(first) = differences.first() else { return CaseComparison::Same };
-    let step = step_to_blame(&trace, first);
+    let step = step_causing_mismatch(&trace, first);
     let came = summarize_result(
         trace.is_ok(),
         failed_step(&trace),
@@ -162,19 +162,19 @@ fn summarize_result(ok: bool, step: Option<StepKind>, error: Option<&str>, accou
     }
 }
 
-/// Returns the step to blame for a difference: the one that failed, else the one that the difference names,
-/// else the last.
-fn step_to_blame<'a>(trace: &'a HopTrace, difference: &Difference) -> &'a HopStep {
+/// Returns the Kerberos exchange that a mismatch with the recording is attributed to: the one that failed,
+/// else the one that the difference names, else the last.
+fn step_causing_mismatch<'a>(trace: &'a HopTrace, difference: &Difference) -> &'a HopStep {
     let named = || trace.steps.iter().find(|step| difference.what.starts_with(step.kind.name()));
-    trace.failed().or_else(named).or(trace.steps.last()).expect("a hop has a step")
+    trace.failed_step().or_else(named).or(trace.steps.last()).expect("a hop has a step")
 }
 
 fn failed_step(trace: &HopTrace) -> Option<StepKind> {
-    trace.failed().map(|step| step.kind)
+    trace.failed_step().map(|step| step.kind)
 }
 
 fn error_name(trace: &HopTrace) -> Option<String> {
-    trace.failed().and_then(HopStep::refusal).map(|refusal| refusal.error.to_string())
+    trace.failed_step().and_then(HopStep::refusal).map(|refusal| refusal.error.to_string())
 }
 
 fn account_seen_by_sql_server(trace: &HopTrace) -> Option<&str> {
@@ -267,7 +267,7 @@ fn compare_with_published(kdc: Kdc<'_>, trace: &HopTrace, published: &Documented
         differences.push_if_different("error", Some(expected), error_name(trace).as_deref());
     }
     if let Some(expected) = &published.ntstatus {
-        let refusal = trace.failed().and_then(HopStep::refusal);
+        let refusal = trace.failed_step().and_then(HopStep::refusal);
         let status = refusal.and_then(|refusal| refusal.ntstatus).map(|status| status.name());
         differences.push_if_different("ntstatus", Some(expected), status);
     }

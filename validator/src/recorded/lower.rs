@@ -1,4 +1,4 @@
-//! Converts a parsed test case to the simulator's types.
+//! Converts a parsed Kerberos test case to the simulator's types.
 
 use callboard_sim::delegation::account::{Account, UserAccountControl};
 use callboard_sim::delegation::directory::Directory;

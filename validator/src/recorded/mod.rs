@@ -37,19 +37,19 @@ pub type Table = CaseTable;
 /// One recorded Kerberos delegation test case.
 #[derive(Debug, Clone)]
 pub struct Case {
-    /// The unique name of the case.
+    /// The unique name of the test case.
     pub id: String,
     /// The position of the case in its file.
     pub place: Place,
     /// The domain accounts as the test case sets them up.
     pub directory: Directory,
-    /// The connection that the case attempts.
+    /// The Kerberos double hop that the test case attempts.
     pub hop: Hop,
     /// The recorded result for each KDC.
     pub recorded: Vec<(KdcMode, ExpectedResult)>,
 }
 
-/// The expected result of a case.
+/// The expected result of a Kerberos test case, by where that result comes from.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ExpectedResult {
     /// Neither a recording nor a document gives the result.
@@ -69,7 +69,7 @@ pub struct ObservedResult {
     pub mechanism: Option<Mechanism>,
     /// The Kerberos exchange that failed on the real KDC, if any.
     pub failed_step: Option<StepKind>,
-    /// The name of the error at the failed step.
+    /// The name of the error with which the Kerberos exchange failed.
     pub error: Option<String>,
     /// The account in the ticket that reached SQL Server.
     pub sql_sees: Option<String>,
@@ -80,9 +80,9 @@ pub struct ObservedResult {
 /// One Kerberos exchange, as observed on a real KDC.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ObservedStep {
-    /// The kind of exchange.
+    /// The kind of Kerberos exchange.
     pub kind: StepKind,
-    /// Whether the exchange succeeded.
+    /// Whether the Kerberos exchange succeeded.
     pub ok: bool,
     /// The flags of the ticket that the exchange returned, if any.
     pub flags: Option<Vec<String>>,
@@ -97,7 +97,7 @@ pub struct DocumentedResult {
     pub ok: bool,
     /// The Kerberos exchange that fails according to Microsoft's documents, if any.
     pub failed_step: Option<StepKind>,
-    /// The name of the error at the failed step, if the documents state it.
+    /// The name of the error with which the Kerberos exchange fails, if Microsoft's documents state it.
     pub error: Option<String>,
     /// The NTSTATUS code that comes with the Kerberos error, if Microsoft's documents state one.
     pub ntstatus: Option<String>,

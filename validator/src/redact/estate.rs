@@ -29,15 +29,16 @@ impl EstateScalar<'_> {
         self.find_estate_key().map_or(RedactionStrategy::NumberOrKeyword, RedactionStrategy::for_key)
     }
 
-    /// Looks up the value's key, falling back to other tables so that a misplaced key is still redacted
-    /// correctly.
+    /// Finds the definition of the estate key that holds this value. Other tables are searched too, so that a
+    /// misplaced key is still redacted correctly.
     fn find_estate_key(&self) -> Option<Key> {
         TableKind::from_header(self.table)
             .and_then(|table| table.key(self.key))
             .or_else(|| Key::find_in_any_table(self.key))
     }
 
-    /// Returns the normalized value, as rules see it. A single string may expand to a list.
+    /// Returns the value in the normalized spelling that validation sees. A single string may expand to a
+    /// list.
     fn normalized_value(&self) -> Node {
         let mut tree = self.value_tree.clone();
         if self.is_in_list {
@@ -141,8 +142,8 @@ struct TomlRewriter<'a> {
 }
 
 impl TomlRewriter<'_> {
-    /// Redacts a key. Unknown keys are treated as resource types, the only user-defined keys (in
-    /// `[timings]`).
+    /// Redacts a TOML key. One that is not an estate key is redacted like a resource type name, because only
+    /// `[timings]` has user-defined keys, and those are resource types.
     fn redact_key(&mut self, key: &str) -> String {
         let (start, rest) = key.split_at(key.find('(').unwrap_or(key.len()));
         let redacted = if format_words::is_estate_key(start)
@@ -196,7 +197,9 @@ impl TomlRewriter<'_> {
                 format!("{SSIS_EXECUTABLE_NAME}.exe")
             }
             RedactionStrategy::CommandLine => stand_ins.redact_secret(text),
-            RedactionStrategy::File { .. } => self.redacted_file_names.get(text).cloned().unwrap_or_default(),
+            RedactionStrategy::ReferencedFilePath { .. } => {
+                self.redacted_file_names.get(text).cloned().unwrap_or_default()
+            }
             RedactionStrategy::SpnServiceClass
                 if is_standard_name(&format!("{text}/"), NameKind::Endpoint) =>
             {
@@ -220,7 +223,7 @@ impl TomlRewriter<'_> {
 
 /// Redacts a dependency expression such as `([a] or [b]) and [c]`, or a comma-separated list of names.
 fn redact_dependencies(text: &str, stand_ins: &mut Pseudonyms) -> String {
-    let names = lists::names(text, |name| stand_ins.existing_pseudonym(name).is_some());
+    let names = lists::split_name_list(text, |name| stand_ins.existing_pseudonym(name).is_some());
     // Brackets may also be part of a name, or stand around a whole list.
     let is_resource =
         |name: &&str| stand_ins.existing_pseudonym(name).is_some() || is_standard_name(name, NameKind::Other);

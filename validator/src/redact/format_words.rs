@@ -95,9 +95,11 @@ pub(super) fn is_estate_key(key: &str) -> bool {
 
 /// Whether a normalized value is a keyword, number or date that is safe to keep, and not a user-chosen name.
 pub(super) fn is_safe_to_keep(key: &str, text: &str) -> bool {
-    let is_sql_release = |text| releases::sql_server(text).is_some() && text.len() <= "2008 R2".len();
+    let is_sql_release = |text| releases::parse_sql_release(text).is_some() && text.len() <= "2008 R2".len();
     match Key::find_in_any_table(key) {
-        Some(Key::WindowsServer) => releases::windows(text).is_some_and(|release| release.name() == text),
+        Some(Key::WindowsServer) => {
+            releases::parse_windows_release(text).is_some_and(|release| release.name() == text)
+        }
         Some(Key::SqlServerRelease) => is_sql_release(text),
         Some(Key::Profile) if strip_prefix_ignore_case(text, "sql").is_some_and(is_sql_release) => true,
         Some(Key::AcknowledgedRule) => {

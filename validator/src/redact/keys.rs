@@ -3,7 +3,7 @@
 use super::pieces::NameKind;
 use crate::document::keys::{Key, StringKind, ValueType};
 
-/// The kind of value that a key holds, which decides how it is redacted.
+/// The kind of value that an estate key holds, which decides how the value is redacted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum RedactionStrategy {
     /// Text that is redacted part by part, because parts such as a host or domain also occur elsewhere.
@@ -14,14 +14,14 @@ pub(super) enum RedactionStrategy {
     DependencyExpression,
     /// A drive letter or a mount point.
     DriveOrMountPoint,
-    /// A key below `HKEY_LOCAL_MACHINE`.
+    /// The path of a registry key below `HKEY_LOCAL_MACHINE`.
     RegistryKey,
-    /// Free text that the user wrote.
+    /// Free text that the user wrote, which is replaced by a single pseudonym.
     FreeText,
     /// A command line, which may contain a password.
     CommandLine,
     /// The path of a file that the estate refers to, with the extension for its copy.
-    File { ending: &'static str },
+    ReferencedFilePath { ending: &'static str },
     /// The service class of an SPN, such as `HTTP`, which is kept if Windows defines it.
     SpnServiceClass,
     /// A subnet mask, which is kept because it reveals no address.
@@ -38,8 +38,8 @@ impl RedactionStrategy {
             _ if form == ValueType::Dependencies => RedactionStrategy::DependencyExpression,
             StringKind::FreeText => RedactionStrategy::FreeText,
             StringKind::SecretCommandLine => RedactionStrategy::CommandLine,
-            StringKind::RegistryFile => RedactionStrategy::File { ending: ".reg" },
-            StringKind::ConfigurationFile => RedactionStrategy::File { ending: ".ini.xml" },
+            StringKind::RegistryFile => RedactionStrategy::ReferencedFilePath { ending: ".reg" },
+            StringKind::ConfigurationFile => RedactionStrategy::ReferencedFilePath { ending: ".ini.xml" },
             StringKind::RegistryKey => RedactionStrategy::RegistryKey,
             StringKind::Volume => RedactionStrategy::DriveOrMountPoint,
             StringKind::SpnServiceClass => RedactionStrategy::SpnServiceClass,

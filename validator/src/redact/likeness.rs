@@ -17,7 +17,8 @@ pub struct CopyFidelity {
     /// The codes of the validation rules whose findings differ in number or severity between the original and
     /// the redacted copy.
     pub rules_that_differ: Vec<&'static str>,
-    /// Whether the pseudonyms sort like the original names. Name order breaks ties in a simulation.
+    /// Whether the pseudonyms sort in the same order as the original names. This matters because the
+    /// simulator breaks ties by name.
     pub has_same_order: bool,
 }
 

@@ -39,12 +39,17 @@ use keys::RedactionStrategy;
 use stand_ins::Pseudonyms;
 
 /// The file name of the estate in a redacted copy.
-pub const ESTATE: &str = "estate.toml";
+pub const ESTATE_FILE_NAME: &str = "estate.toml";
+
+/// Former name of [`ESTATE_FILE_NAME`].
+#[deprecated(note = "renamed: `ESTATE_FILE_NAME`")]
+#[doc(hidden)]
+pub use self::ESTATE_FILE_NAME as ESTATE;
 
 /// An anonymized copy of an estate, with the mapping back to the original names.
 #[derive(Debug, Clone)]
 pub struct Redaction {
-    /// The redacted estate, named [`ESTATE`], and the files that it refers to, all in one folder.
+    /// The redacted estate, named [`ESTATE_FILE_NAME`], and the files that it refers to, all in one folder.
     pub files: MemoryFiles,
     /// The mapping from pseudonyms to original names, which must not be shared.
     pub private_list: PrivateList,
@@ -52,8 +57,8 @@ pub struct Redaction {
     pub likeness: CopyFidelity,
 }
 
-/// Redacts an estate, even one with findings. Returns the validation report if the file is not a readable
-/// estate.
+/// Makes an anonymized copy of an estate, even one with validation errors. Returns the validation report
+/// instead if the file is not a readable estate.
 pub fn redact(files: &dyn Files, name: &str) -> Result<Redaction, Box<Report>> {
     let original = check::estate(files, name);
     let mut reader = Reader::new(files);
@@ -62,14 +67,16 @@ pub fn redact(files: &dyn Files, name: &str) -> Result<Redaction, Box<Report>> {
     let attached: Vec<(&str, &str, Option<SourceId>)> = values
         .iter()
         .filter_map(|value| {
-            let RedactionStrategy::File { ending } = value.redaction_strategy() else { return None };
-            let path = names::path(value.value_tree.text()?);
-            Some((path, ending, reader.text(&resolve(name, path), Some(value.value_tree.place))))
+            let RedactionStrategy::ReferencedFilePath { ending } = value.redaction_strategy() else {
+                return None;
+            };
+            let path = names::strip_path_quotes(value.value_tree.text()?);
+            Some((path, ending, reader.load_text(&resolve(name, path), Some(value.value_tree.place))))
         })
         .collect();
 
     let mut stand_ins = Pseudonyms::avoiding_words_in(&reader.sources);
-    stand_ins.record_replacement(ESTATE, file_name(name));
+    stand_ins.record_replacement(ESTATE_FILE_NAME, file_name(name));
     stand_ins.preserve_network_membership(&tree);
     order::assign_ordered_pseudonyms(&tree, &mut stand_ins);
     let mut by_location = HashMap::new();
@@ -88,19 +95,19 @@ pub fn redact(files: &dyn Files, name: &str) -> Result<Redaction, Box<Report>> {
     let mut copy = MemoryFiles::default();
     let text = &reader.sources.get(tree.place.source).text;
     copy.0.insert(
-        ESTATE.to_owned(),
+        ESTATE_FILE_NAME.to_owned(),
         estate::redact_estate_text(text, &values, &file_names, &mut stand_ins).into_bytes(),
     );
     for (new_name, source) in to_copy {
         copy.0.insert(new_name, redact_referenced_file(source, reader.sources.get(source), &mut stand_ins));
     }
     let private_list = stand_ins.into_pseudonym_mapping();
-    let likeness = CopyFidelity::compare(&original, &check::estate(&copy, ESTATE), &private_list);
+    let likeness = CopyFidelity::compare(&original, &check::estate(&copy, ESTATE_FILE_NAME), &private_list);
     Ok(Redaction { files: copy, private_list, likeness })
 }
 
 fn read_estate_tree(name: &str, reader: &mut Reader<'_>) -> Option<Tree> {
-    let tree = reader.toml(name, None)?;
+    let tree = reader.load_toml(name, None)?;
     let is_estate = recognition::has_estate_key(&tree) && !check::is_scenario(&tree);
     (is_estate && size::check_estate_size(&tree, reader)).then_some(tree)
 }

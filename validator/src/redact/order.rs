@@ -12,7 +12,7 @@ use crate::syntax::tree::{Node, Tree};
 use crate::words::names::folded;
 use crate::words::resource_types::ResourceType;
 
-/// A name to replace, and the word for its kind, such as "disk".
+/// A name to redact, and the word for its kind in the pseudonym, such as "disk".
 type NameToReplace<'a> = (&'a str, &'static str);
 
 /// All names, sorted by their lowercase form. The value is `None` for a name that is kept.

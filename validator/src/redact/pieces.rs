@@ -34,7 +34,7 @@ pub(super) enum NameKind {
 pub(super) enum TextPart<'a> {
     /// Punctuation or a standard Windows name, which is kept.
     PunctuationOrStandardName(&'a str),
-    /// A user-chosen name, with the word that its pseudonym starts with.
+    /// A user-chosen name, and the prefix for its pseudonym, such as `node` in `node-1`.
     UserChosenName(&'a str, &'static str),
     IpAddress(&'a str, IpAddr),
 }

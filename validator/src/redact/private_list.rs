@@ -57,7 +57,8 @@ impl PrivateList {
     }
 }
 
-/// Whether there is a word boundary after these bytes. The JSON escape `\n` counts as one.
+/// Whether a new word can start right after the bytes `before`: they do not end in a letter or digit, or they
+/// end in the JSON escape `\n`.
 fn is_word_boundary(before: &[u8]) -> bool {
     !before.last().is_some_and(u8::is_ascii_alphanumeric) || before.ends_with(br"\n")
 }

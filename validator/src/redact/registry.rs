@@ -49,8 +49,9 @@ struct RegistryExportRewriter<'a> {
 }
 
 impl RegistryExportRewriter<'_> {
-    /// Writes `redacted` in place of `span`. Of the text before it, punctuation is kept, comments are
-    /// dropped, and unparsed lines are masked.
+    /// Writes `redacted` to the output in place of the byte range `span` of the registry export. Text since
+    /// the previous range is copied first, keeping its punctuation, dropping comments and masking unparsed
+    /// lines.
     fn replace_span(&mut self, span: Range<usize>, redacted: &str) {
         for line in self.original_text[self.copied_byte_count..span.start].split_inclusive('\n') {
             let content = line.split([';', '\r', '\n']).next().unwrap_or_default();

@@ -15,8 +15,8 @@ use crate::words::subnets::Subnet;
 #[derive(Default)]
 pub(super) struct Pseudonyms {
     /// Maps each lowercase name to its pseudonym.
-    by_name: HashMap<String, String>,
-    by_free_text: HashMap<String, String>,
+    by_original_name: HashMap<String, String>,
+    by_original_text: HashMap<String, String>,
     ids_by_secret: HashMap<Vec<u8>, usize>,
     address_allocator: AddressAllocator,
     /// Words in the original files that look like pseudonyms. Using one as a pseudonym would leak it.
@@ -86,7 +86,8 @@ impl Pseudonyms {
         parts.collect::<Vec<_>>().join("\\")
     }
 
-    /// Returns the pseudonym of a name. A new one starts with `word`.
+    /// Returns the pseudonym of a name, assigning one if it has none yet. `word` is the prefix for a new
+    /// pseudonym, such as `node` in `node-1`.
     pub(super) fn pseudonym_for(&mut self, name: &str, word: &'static str) -> String {
         self.existing_pseudonym(name).unwrap_or_else(|| {
             let stand_in = self.next_unused_pseudonym(identifiers::sid_or_guid_prefix(name).unwrap_or(word));
@@ -100,10 +101,10 @@ impl Pseudonyms {
         if text.trim().is_empty() {
             return String::new();
         }
-        self.by_free_text.get(text).cloned().unwrap_or_else(|| {
+        self.by_original_text.get(text).cloned().unwrap_or_else(|| {
             let stand_in = self.next_unused_pseudonym("text");
             self.record_replacement(&stand_in, text);
-            self.by_free_text.insert(text.to_owned(), stand_in.clone());
+            self.by_original_text.insert(text.to_owned(), stand_in.clone());
             stand_in
         })
     }
@@ -124,7 +125,7 @@ impl Pseudonyms {
     }
 
     pub(super) fn existing_pseudonym(&self, name: &str) -> Option<String> {
-        self.by_name.get(&folded(name)).cloned()
+        self.by_original_name.get(&folded(name)).cloned()
     }
 
     pub(super) fn occurs_in_original(&self, stand_in: &str) -> bool {
@@ -146,7 +147,7 @@ impl Pseudonyms {
 
     pub(super) fn assign_pseudonym(&mut self, name: &str, stand_in: String) -> String {
         self.record_replacement(&stand_in, name);
-        self.by_name.insert(folded(name), stand_in.clone());
+        self.by_original_name.insert(folded(name), stand_in.clone());
         stand_in
     }
 

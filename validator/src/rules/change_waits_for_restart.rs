@@ -3,7 +3,7 @@
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::paths::canonical;
-use crate::survey::script::{Line, ResourceTracker, Script, Step};
+use crate::survey::script::{ResourceStateTracker, Script, Step, TimedScriptStep};
 use crate::survey::{Survey, keys};
 
 pub(super) static RULE: Rule = Rule {
@@ -21,10 +21,12 @@ pub(super) static RULE: Rule = Rule {
 fn check_restart_after_change(survey: &Survey, script: &Script, findings: &mut Findings<'_>) {
     for ssis in survey.ssis_resources() {
         let name = &survey.resources[ssis].name.value;
-        let mut tracker = ResourceTracker::new(survey, ssis);
+        let mut tracker = ResourceStateTracker::new(survey, ssis);
         for (position, line) in script.lines.iter().enumerate() {
             tracker.apply_step(survey, &line.step);
-            let Some(what) = edited_file_or_key(survey, ssis, tracker.owner, &line.step) else { continue };
+            let Some(what) = edited_file_or_key(survey, ssis, tracker.owner_node, &line.step) else {
+                continue;
+            };
             if tracker.is_online && !is_restarted_later(survey, ssis, &script.lines[position + 1..]) {
                 let message = format!(
                     "`{what}` changes while `{name}` runs, and takes effect only at the next restart or failover"
@@ -37,7 +39,8 @@ fn check_restart_after_change(survey: &Survey, script: &Script, findings: &mut F
     }
 }
 
-/// Returns the configuration file or registry entry that a step changes for an SSIS resource, if any.
+/// Returns the file path or registry key that a script step edits, if the edit changes the configuration of
+/// this SSIS resource.
 fn edited_file_or_key(survey: &Survey, ssis: usize, owner: Option<usize>, step: &Step) -> Option<String> {
     match step {
         Step::FileEdit { path, .. } => {
@@ -55,7 +58,7 @@ fn edited_file_or_key(survey: &Survey, ssis: usize, owner: Option<usize>, step: 
 
 /// Returns whether a later step restarts, stops or moves the SSIS resource on purpose. Faults do not count,
 /// because the warning is that a fault would activate the change.
-fn is_restarted_later(survey: &Survey, ssis: usize, after: &[Line]) -> bool {
+fn is_restarted_later(survey: &Survey, ssis: usize, after: &[TimedScriptStep]) -> bool {
     let group = survey.resources[ssis].group;
     after.iter().any(|line| match line.step {
         Step::Restart(resource) | Step::OfflineResource(resource) => {

@@ -5,7 +5,7 @@ use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::survey::paths::{PathKind, canonical};
-use crate::survey::ssis::ConfigurationValue;
+use crate::survey::ssis::ConfigurationPathValue;
 
 pub(super) static RULE: Rule = Rule {
     code: "SSIS012",
@@ -25,7 +25,7 @@ fn check_configuration_location(survey: &Survey, findings: &mut Findings<'_>) {
     }
     for resource in survey.ssis_resources() {
         let Some(version) = survey.intended_version(resource) else { continue };
-        if survey.configuration_values(resource, version).is_empty() {
+        if survey.configuration_path_values(resource, version).is_empty() {
             let name = &survey.resources[resource].name.value;
             findings.not_checked(
                 name,
@@ -34,7 +34,7 @@ fn check_configuration_location(survey: &Survey, findings: &mut Findings<'_>) {
             );
         }
         let mut checked: Vec<String> = Vec::new();
-        for found in survey.configuration_values(resource, version) {
+        for found in survey.configuration_path_values(resource, version) {
             let path = &found.value.data;
             let canonical = canonical(path);
             if Survey::release_of_default_file(path).is_some() || checked.contains(&canonical) {
@@ -49,7 +49,7 @@ fn check_configuration_location(survey: &Survey, findings: &mut Findings<'_>) {
 fn check_configuration_path(
     survey: &Survey,
     resource: usize,
-    found: &ConfigurationValue<'_>,
+    found: &ConfigurationPathValue<'_>,
     findings: &mut Findings<'_>,
 ) {
     let facts = &survey.resources[resource];
@@ -107,7 +107,7 @@ fn check_configuration_path(
 /// node can read.
 fn check_unclustered_ssis(survey: &Survey, findings: &mut Findings<'_>) {
     for node in survey.ssis_nodes() {
-        let Some(entry) = survey.stand_alone_path_value(node) else { continue };
+        let Some(entry) = survey.unclustered_ssis_path_value(node) else { continue };
         let PathKind::Disk(disk) = survey.path_kind(&entry.data) else { continue };
         let (name, disk) = (&survey.nodes[node].name.value, &survey.resources[disk].name);
         let message = format!(

@@ -1,4 +1,5 @@
-//! SSIS032: outside the cluster, SSIS should list the same instances on every node.
+//! SSIS032: an unclustered SSIS service should list the same SQL Server instances in its configuration on
+//! every node.
 
 use std::collections::BTreeMap;
 

@@ -32,7 +32,7 @@ fn check_disks_sharing_volume(survey: &Survey, clash: &DuplicateIdentifier, find
     for (position, &disk) in clash.resources.iter().enumerate() {
         let Some(role) = survey.resources[disk].group else { continue };
         let earlier: Vec<(usize, usize)> = survey
-            .hosts_of(role)
+            .possible_owners_of_role(role)
             .iter()
             .map(|node| (*node, *first_on.entry(*node).or_insert(position)))
             .filter(|(_, first)| *first != position)

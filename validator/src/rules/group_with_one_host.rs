@@ -25,7 +25,7 @@ fn check_single_possible_owner(survey: &Survey, findings: &mut Findings<'_>) {
         if survey.availability_group_in_role(group).is_some() {
             continue;
         }
-        let [only] = *survey.hosts_of(group) else { continue };
+        let [only] = *survey.possible_owners_of_role(group) else { continue };
         let node = &survey.nodes[only].name.value;
         let message = format!(
             "only `{node}` can own role `{}`: if that node fails, the role cannot fail over",

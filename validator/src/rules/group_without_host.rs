@@ -19,7 +19,7 @@ pub(super) static RULE: Rule = Rule {
 
 fn check_common_possible_owner(survey: &Survey, findings: &mut Findings<'_>) {
     for (group, facts) in survey.groups.iter().enumerate() {
-        if !survey.nodes.is_empty() && survey.hosts_of(group).is_empty() {
+        if !survey.nodes.is_empty() && survey.possible_owners_of_role(group).is_empty() {
             let message = format!(
                 "no node can own role `{}`, because its resources have no possible owner in common",
                 facts.name.value

@@ -1,4 +1,5 @@
-//! SYN012: an acknowledgement should have a reason and should not have expired.
+//! SYN012: a user's acknowledgement (suppression) of a finding should have a reason and should not have
+//! expired.
 
 use crate::finding::codes::SYN012;
 use crate::rules::rule::{Check, HarmDemonstration, Rule};

@@ -35,7 +35,7 @@ fn check_ssis_checkpoint_keys(survey: &Survey, findings: &mut Findings<'_>) {
                     findings
                         .report(name, key.place, message)
                         .help(format!("change the checkpoint key to `{}`", profile.configuration_key))
-                        .suggest(checkpoint.change_key_edit(profile.configuration_key));
+                        .suggest(checkpoint.edit_to_change_key(profile.configuration_key));
                 }
                 keys::CheckpointKeyMatch::CoversSsisKey
                 | keys::CheckpointKeyMatch::OtherSqlRelease(_)
@@ -46,29 +46,29 @@ fn check_ssis_checkpoint_keys(survey: &Survey, findings: &mut Findings<'_>) {
                         .report(name, key.place, message)
                         .severity(Severity::Info)
                         .help(format!("write it as `{}`", keys::collapse_backslashes(&key.value)))
-                        .suggest(checkpoint.change_key_edit(&keys::collapse_backslashes(&key.value)));
+                        .suggest(checkpoint.edit_to_change_key(&keys::collapse_backslashes(&key.value)));
                 }
                 keys::CheckpointKeyMatch::Invalid(why) => {
                     let message = format!("the checkpoint key `{}` {why}", key.value);
                     findings
                         .report(name, key.place, message)
                         .help(format!("change the checkpoint key to `{}`", profile.configuration_key))
-                        .suggest(checkpoint.change_key_edit(profile.configuration_key));
+                        .suggest(checkpoint.edit_to_change_key(profile.configuration_key));
                 }
             }
         }
-        check_checkpoint_of_named_value(survey, resource, findings);
+        check_checkpoint_is_not_value(survey, resource, findings);
     }
 }
 
 /// Reports a checkpoint of `...\ServiceConfigFile` where that is a named value and not a key, because a
 /// checkpoint must name a key.
-fn check_checkpoint_of_named_value(survey: &Survey, resource: usize, findings: &mut Findings<'_>) {
+fn check_checkpoint_is_not_value(survey: &Survey, resource: usize, findings: &mut Findings<'_>) {
     let (Some(profile), Some(version)) = (survey.profile_for(resource), survey.intended_version(resource))
     else {
         return;
     };
-    let values = survey.configuration_values(resource, version);
+    let values = survey.configuration_path_values(resource, version);
     let Some(named) = values.iter().find(|found| found.named) else { return };
     for checkpoint in survey.checkpoints_of(resource) {
         if keys::classify_checkpoint_key(&checkpoint.key.value, profile.configuration_key)
@@ -84,7 +84,7 @@ fn check_checkpoint_of_named_value(survey: &Survey, resource: usize, findings: &
                 .report(name, checkpoint.key.place, message)
                 .grade(Grade::Derived)
                 .help(format!("add the checkpoint for the parent key `{}` instead", named.value.key))
-                .suggest(checkpoint.change_key_edit(&named.value.key))
+                .suggest(checkpoint.edit_to_change_key(&named.value.key))
                 .add_related(named.value.place, "the entry");
         }
     }

@@ -107,8 +107,8 @@ use rule::{Check, Rule};
 
 use crate::finding::{Finding, Severity};
 
-/// Every rule, in code order by family. Codes are permanent: a retired rule keeps its row and is marked
-/// retired.
+/// All validation rules, grouped by code prefix and sorted by code. Codes are permanent: a retired rule keeps
+/// its entry and is marked retired.
 pub static RULES: &[&Rule] = &[
     &clustered_ssis_service::RULE,
     &ssis_not_installed_on_node::RULE,
@@ -224,7 +224,7 @@ pub fn by_name(name: &str) -> Option<&'static Rule> {
 
 /// Returns whether a change plan that introduces this finding must be rejected: any error, or a warning that
 /// the result cannot work.
-pub fn blocks_plan(finding: &Finding) -> bool {
+pub fn blocks_change_plan(finding: &Finding) -> bool {
     let unworkable = [
         &invalid_address::RULE,
         &duplicate_address::RULE,
@@ -241,7 +241,7 @@ pub fn blocks_plan(finding: &Finding) -> bool {
 
 /// Returns whether a rule is about the state of a cluster at one moment, such as a node that is down, and not
 /// about its configuration.
-pub fn is_state_rule(code: &str) -> bool {
+pub fn is_runtime_state_rule(code: &str) -> bool {
     by_code(code)
         .is_some_and(|rule| rule.checks.iter().any(|check| matches!(check, Check::State(_) | Check::Import)))
 }

@@ -1,4 +1,5 @@
-//! CLU046: the modes of the replicas should allow what the estate promises.
+//! CLU046: the availability and failover modes of replicas should allow the outcomes that the estate requires
+//! in `[[promise]]`.
 
 use callboard_sim::model::promise::CoveredFaults;
 
@@ -26,7 +27,7 @@ fn check_replica_modes(survey: &Survey, findings: &mut Findings<'_>) {
         let Some(resource) = availability_group_in_promise(survey, &promise.value) else { continue };
         let Some(faults) = promise.value.after.text().and_then(CoveredFaults::named) else { continue };
         let losses = faults.most.unwrap_or(1);
-        let Some((fact, help)) = explain_unkeepable_promise(survey, resource, losses) else { continue };
+        let Some((fact, help)) = explain_mode_conflict(survey, resource, losses) else { continue };
         let name = &survey.resources[resource].name.value;
         let message =
             format!("`{name}` is promised to be online after {}, but {fact}", faults.word.replace('-', " "));
@@ -34,7 +35,8 @@ fn check_replica_modes(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// Returns the availability group with replicas that a promise expects to be online, if any.
+/// Returns the availability group that a `[[promise]]` (a required outcome) expects to be online, if the
+/// estate lists its replicas.
 fn availability_group_in_promise(survey: &Survey, promise: &PromiseDocument) -> Option<usize> {
     let state = promise.is.text()?.trim();
     let of_resource = || survey.resources[survey.resource(promise.resource.text()?)?].group;
@@ -44,11 +46,7 @@ fn availability_group_in_promise(survey: &Survey, promise: &PromiseDocument) -> 
     })
 }
 
-fn explain_unkeepable_promise(
-    survey: &Survey,
-    resource: usize,
-    losses: usize,
-) -> Option<(String, &'static str)> {
+fn explain_mode_conflict(survey: &Survey, resource: usize, losses: usize) -> Option<(String, &'static str)> {
     let primary =
         survey.initial_primary(resource).filter(|one| matches!(one.instance, InstanceRef::StandAlone(..)))?;
     let partners = survey.automatic_failover_partners(resource).len();

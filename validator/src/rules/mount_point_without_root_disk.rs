@@ -45,15 +45,18 @@ fn check_mount_points(survey: &Survey, findings: &mut Findings<'_>) {
 /// Finds the other clustered disk that holds the folder of a mount point. If several have that drive letter,
 /// one in the same role is preferred.
 fn root_disk(survey: &Survey, disk: usize, mount_point: &str) -> Option<usize> {
-    let path = paths::volume(mount_point);
+    let path = paths::normalize_volume_path(mount_point);
     let (parent, _) = path.rsplit_once('\\')?;
     let PathKind::Disk(root) = survey.path_kind(parent) else { return None };
     let has_parent = |one: &usize| {
-        survey.document.resource[*one].value.volumes.iter().map(|volume| paths::volume(&volume.value)).any(
-            |volume| {
+        survey.document.resource[*one]
+            .value
+            .volumes
+            .iter()
+            .map(|volume| paths::normalize_volume_path(&volume.value))
+            .any(|volume| {
                 parent.strip_prefix(&volume).is_some_and(|rest| rest.is_empty() || rest.starts_with('\\'))
-            },
-        )
+            })
     };
     let in_role = || survey.resources_in(survey.resources[disk].group?).find(has_parent);
     Some(if survey.shares_group(disk, root) { root } else { in_role().unwrap_or(root) })

@@ -5,7 +5,7 @@ use callboard_sim::states::ResourceState;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule, ScenarioWithRun};
 use crate::source::Place;
-use crate::survey::script::{Line, Step};
+use crate::survey::script::{Step, TimedScriptStep};
 use crate::survey::{Survey, same_name};
 
 pub(super) static RULE: Rule = Rule {
@@ -50,7 +50,7 @@ fn check_ssis_ends_online(rehearsed: &ScenarioWithRun<'_>, findings: &mut Findin
 }
 
 /// Returns whether SSIS should be online at the end. False if the script only takes it offline on purpose.
-fn is_meant_to_run(survey: &Survey, ssis: usize, lines: &[Line]) -> bool {
+fn is_meant_to_run(survey: &Survey, ssis: usize, lines: &[TimedScriptStep]) -> bool {
     let starts_offline = starts_offline(survey, ssis);
     let group = survey.resources[ssis].group;
     starts_offline
@@ -77,7 +77,7 @@ fn finding_location(rehearsed: &ScenarioWithRun<'_>, ssis: usize) -> Place {
     last.or(stated).unwrap_or(survey.resources[ssis].name.place)
 }
 
-/// Returns whether a step is a fault or a node operation, and so is not part of configuring SSIS.
+/// Returns whether a script step is a fault or a node operation, and so is not part of configuring SSIS.
 fn is_fault(step: &Step) -> bool {
     matches!(
         step,

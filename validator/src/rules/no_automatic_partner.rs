@@ -55,7 +55,7 @@ fn check_automatic_failover(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// Explains why an automatic failover partner cannot take over now; `None` if it can.
+/// Explains why a replica that is set up for automatic failover cannot take over now; `None` if it can.
 fn explain_unready_partner(survey: &Survey, partner: &ReplicaFacts) -> Option<String> {
     let is_node_state =
         |state| survey.initial_replica_node(partner).is_some_and(|node| survey.is_node_in_state(node, state));

@@ -28,7 +28,7 @@ const FAILOVER_TIMEOUT: Millis = Millis::hours(1);
 
 fn check_node_capacity(rehearsed: &ScenarioWithRun<'_>, findings: &mut Findings<'_>) {
     let survey = rehearsed.survey;
-    if !survey.states_capacity() {
+    if !survey.has_capacity_and_load() {
         return;
     }
     let start = World::new(rehearsed.scenario);

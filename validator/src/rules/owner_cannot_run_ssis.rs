@@ -60,7 +60,7 @@ fn check_ssis_possible_owners(survey: &Survey, findings: &mut Findings<'_>) {
 /// them.
 fn check_sql_server_owners(survey: &Survey, ssis: usize, findings: &mut Findings<'_>) {
     // CLU003 and CLU002 report a role with one possible owner or none.
-    let hosts = survey.resources[ssis].group.map_or(0, |group| survey.hosts_of(group).len());
+    let hosts = survey.resources[ssis].group.map_or(0, |group| survey.possible_owners_of_role(group).len());
     if hosts < 2 {
         return;
     }

@@ -1,4 +1,4 @@
-//! CLU041: the exports of a cluster should be readable, agree, and show no fault.
+//! CLU041: the data exported from a real cluster should be readable, consistent, and show no fault.
 
 use crate::finding::{Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};

@@ -115,7 +115,8 @@ fn quorum_setting_location(rehearsed: &ScenarioWithRun<'_>) -> Place {
     place.unwrap_or(rehearsed.survey.place)
 }
 
-/// Reports a quorum risk. It is an error if the estate has a promise that covers this many node losses.
+/// Reports that the cluster can lose quorum. It is an error if a `[[promise]]` (a required outcome) in the
+/// estate covers the loss of this many nodes.
 fn report_quorum_risk(
     rehearsed: &ScenarioWithRun<'_>,
     fact: &str,
@@ -170,7 +171,7 @@ impl<'a> InitialQuorum<'a> {
         let lost_with = |votes: &Votes| {
             let partition =
                 Partition { nodes: left, view: self.members, votes: *votes, forced: false, unaware: false };
-            witness.count(partition, left) == VoteResult::Lost
+            witness.decide_quorum(partition, left) == VoteResult::Lost
         };
         !left.is_empty() && self.vote_assignments.iter().any(lost_with)
     }

@@ -36,7 +36,7 @@ fn check_checkpoint_keys(survey: &Survey, findings: &mut Findings<'_>) {
             findings
                 .report(name, key.place, message)
                 .help(help)
-                .suggest(checkpoint.change_key_edit(&relative_key));
+                .suggest(checkpoint.edit_to_change_key(&relative_key));
         }
         let first = *first_positions.entry((resource, keys::normalize_key(&key.value))).or_insert(position);
         if first != position {

@@ -8,7 +8,7 @@ use crate::rules::rule::{Check, FilesWithoutEstate, HarmDemonstration, Rule};
 use crate::survey::paths::{PathKind, canonical};
 use crate::survey::registry::{RegistryValue, values};
 use crate::survey::script::{Script, find_overwritten_edits};
-use crate::survey::ssis::ConfigurationValue;
+use crate::survey::ssis::ConfigurationPathValue;
 use crate::survey::{Survey, keys};
 
 pub(super) static RULE: Rule = Rule {
@@ -31,7 +31,7 @@ pub(super) static RULE: Rule = Rule {
 fn check_registry_copies(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         let Some(version) = survey.intended_version(resource) else { continue };
-        let values = survey.configuration_values(resource, version);
+        let values = survey.configuration_path_values(resource, version);
         for node in
             survey.resources[resource].owners.iter().filter(|node| !survey.nodes[**node].registry_known)
         {
@@ -64,9 +64,9 @@ fn check_registry_copies(survey: &Survey, findings: &mut Findings<'_>) {
 fn baseline_configuration_path<'a>(
     survey: &Survey,
     ssis: usize,
-    values: &'a [ConfigurationValue<'a>],
-) -> Option<&'a ConfigurationValue<'a>> {
-    let shared = |found: &&ConfigurationValue<'_>| {
+    values: &'a [ConfigurationPathValue<'a>],
+) -> Option<&'a ConfigurationPathValue<'a>> {
+    let shared = |found: &&ConfigurationPathValue<'_>| {
         !matches!(survey.path_kind(&found.value.data), PathKind::Local | PathKind::Empty | PathKind::Relative)
     };
     let owner = survey.resources[ssis].group.and_then(|group| survey.groups[group].owner);
@@ -77,7 +77,7 @@ fn compare_with_checkpoint(
     survey: &Survey,
     ssis: usize,
     copy: &RegistryValue,
-    values: &[ConfigurationValue<'_>],
+    values: &[ConfigurationPathValue<'_>],
     findings: &mut Findings<'_>,
 ) {
     let resource = &survey.resources[ssis].name.value;
@@ -103,7 +103,8 @@ fn describe_registry_data(data: &str) -> String {
     if data.trim().is_empty() { "an empty value (event 274)".to_owned() } else { format!("`{data}`") }
 }
 
-/// Creates an edit that sets a registry value to the correct path, if that is known and differs.
+/// Creates a suggested edit that sets a registry value to the correct path of the SSIS configuration file, if
+/// that path is known and the value differs from it.
 fn path_correction_edit(value: &RegistryValue, correct_path: Option<&str>) -> Option<Edit> {
     let correct_path =
         correct_path.filter(|correct_path| canonical(correct_path) != canonical(&value.data))?;
@@ -113,8 +114,8 @@ fn path_correction_edit(value: &RegistryValue, correct_path: Option<&str>) -> Op
 fn compare_node_paths(
     survey: &Survey,
     ssis: usize,
-    reference: &ConfigurationValue<'_>,
-    values: &[ConfigurationValue<'_>],
+    reference: &ConfigurationPathValue<'_>,
+    values: &[ConfigurationPathValue<'_>],
     replicated: bool,
     findings: &mut Findings<'_>,
 ) {
@@ -178,7 +179,7 @@ fn compare_node_paths(
 /// Compares registry exports given without an estate, as if they came from the nodes of one cluster.
 fn check_exports_without_estate(artefacts: &FilesWithoutEstate<'_>, findings: &mut Findings<'_>) {
     for row in &SSIS_RELEASE_NAMES {
-        let entries = Survey::configuration_entries(row.version);
+        let entries = Survey::configuration_path_entries(row.version);
         let known: Vec<(&str, RegistryValue)> = artefacts
             .exports
             .iter()

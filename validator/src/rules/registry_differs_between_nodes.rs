@@ -139,8 +139,8 @@ fn value_differing_between_nodes<'a>(
     })
 }
 
-/// Returns the services or instances whose registry settings apply to a resource. An instance whose own key
-/// was not found may own any unassigned key.
+/// Returns the services or SQL Server instances whose registry settings apply to a resource. If no registry
+/// key was matched to the resource's instance, keys of unidentified instances count too.
 fn setting_consumers_for_resource(
     survey: &Survey,
     resource: usize,
@@ -166,7 +166,9 @@ fn setting_consumers_for_resource(
 }
 
 fn case_folded_instance_name(survey: &Survey, sql: usize) -> String {
-    folded(names::instance(survey.document.resource[sql].value.instance_name.text().unwrap_or_default()))
+    folded(names::parse_instance_name(
+        survey.document.resource[sql].value.instance_name.text().unwrap_or_default(),
+    ))
 }
 
 fn collect_registry_settings(survey: &Survey) -> BTreeMap<RegistrySettingConsumer, ValuesByNode<'_>> {
@@ -197,7 +199,7 @@ fn instances_by_key(survey: &Survey) -> BTreeMap<String, String> {
         .filter(|name| {
             strip_prefix_ignore_case(name, "MSSQL$").is_some() || same_name(name, DEFAULT_INSTANCE)
         })
-        .map(|name| folded(names::instance(name)));
+        .map(|name| folded(names::parse_instance_name(name)));
     let mut instances: BTreeMap<String, String> =
         clustered.chain(stand_alone).map(|name| (name.clone(), name)).collect();
     for value in survey.nodes.iter().flat_map(|node| &node.registry) {
@@ -217,7 +219,7 @@ fn instances_by_key(survey: &Survey) -> BTreeMap<String, String> {
     instances
 }
 
-/// Splits a key of SQL Server into the key of an instance, such as `MSSQL15.SALES`, and the rest.
+/// Splits a SQL Server registry path into the instance's key, such as `MSSQL15.SALES`, and the path below it.
 fn split_sql_server_key(key: &str) -> Option<(&str, &str)> {
     let software = strip_prefix_ignore_case(key, r"SOFTWARE\")?;
     let microsoft = strip_prefix_ignore_case(

@@ -1,4 +1,5 @@
-//! SSIS017: the registry entry must be the full path of the shared configuration file.
+//! SSIS017: the registry value that locates the SSIS configuration file must be the full path of the shared
+//! file.
 
 use callboard_sim::model::version::SSIS_RELEASE_NAMES;
 
@@ -11,7 +12,7 @@ use crate::survey::Survey;
 use crate::survey::files::FileLocation;
 use crate::survey::paths::{self, PathKind, Volumes, canonical, file_name};
 use crate::survey::registry::{RegistryValue, values};
-use crate::survey::ssis::ConfigurationValue;
+use crate::survey::ssis::ConfigurationPathValue;
 
 pub(super) static RULE: Rule = Rule {
     code: "SSIS017",
@@ -38,7 +39,7 @@ fn check_configuration_entry(survey: &Survey, findings: &mut Findings<'_>) {
             findings.not_checked(&name.value, SkipReason::Unknown, "the estate has no registry exports");
             continue;
         }
-        let values = survey.configuration_values(resource, version);
+        let values = survey.configuration_path_values(resource, version);
         let correct_path = survey.only_configuration_file(resource);
         let unchanged = values.iter().all(|found| is_default_or_blank(&found.value.data));
         match values.first() {
@@ -84,7 +85,8 @@ fn check_configuration_entry(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// Returns whether a configuration path is blank or the default one, so that SSIS reads its local file.
+/// Returns whether the path of the SSIS configuration file is blank or the default, so that SSIS reads the
+/// file on the local node.
 fn is_default_or_blank(path: &str) -> bool {
     path.trim().is_empty() || Survey::release_of_default_file(path).is_some()
 }
@@ -96,10 +98,11 @@ fn describe_correct_path(correct_path: Option<&str>) -> String {
     })
 }
 
-/// Adds edits that set the correct path on every node that has another.
+/// Adds suggested edits to a finding, which correct the path of the SSIS configuration file on every node
+/// where it is wrong.
 fn suggest_correct_path(
     finding: &mut Finding,
-    values: &[ConfigurationValue<'_>],
+    values: &[ConfigurationPathValue<'_>],
     correct_path: Option<&str>,
 ) {
     for (found, correct_path) in values.iter().zip(std::iter::repeat(correct_path)) {
@@ -115,7 +118,7 @@ fn suggest_correct_path(
 /// Reports what is wrong with a non-default configuration path, and returns the finding if it is an error.
 fn check_configuration_path<'f>(
     survey: &Survey,
-    found: &ConfigurationValue<'_>,
+    found: &ConfigurationPathValue<'_>,
     findings: &'f mut Findings<'_>,
 ) -> Option<&'f mut Finding> {
     let node = &survey.nodes[found.node].name.value;
@@ -175,7 +178,7 @@ fn is_configuration_path_of_any_release(value: &RegistryValue) -> bool {
     let key = value.key.to_lowercase().replace(r"software\wow6432node\", r"software\");
     SSIS_RELEASE_NAMES
         .iter()
-        .flat_map(|row| Survey::configuration_entries(row.version))
+        .flat_map(|row| Survey::configuration_path_entries(row.version))
         .any(|(entry, name)| entry.eq_ignore_ascii_case(&key) && name.eq_ignore_ascii_case(&value.name))
 }
 
@@ -191,7 +194,7 @@ fn check_registry_export(export: &RegistryExport, findings: &mut Findings<'_>) {
             .help(r"check that you exported the SSIS key, for SQL Server 2016 `HKLM\SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS`");
     }
     for row in &SSIS_RELEASE_NAMES {
-        let [key, named] = Survey::configuration_entries(row.version);
+        let [key, named] = Survey::configuration_path_entries(row.version);
         let of_32_bit = key.0.replacen(r"SOFTWARE\", r"SOFTWARE\WOW6432Node\", 1);
         let is_there = values.iter().any(|value| {
             value.has_key_and_name(&key.0, &key.1) || value.has_key_and_name(&named.0, &named.1)

@@ -25,7 +25,7 @@ fn check_replicas(survey: &Survey, findings: &mut Findings<'_>) {
     {
         check_replica_limits(survey, replicas, findings);
         for replica in replicas {
-            check_shared_node(survey, replica, replicas, findings);
+            check_replica_node_overlap(survey, replica, replicas, findings);
         }
     }
 }
@@ -68,7 +68,7 @@ fn check_replica_limits(survey: &Survey, replicas: &[ReplicaFacts], findings: &m
 }
 
 /// Reports a failover cluster instance that can run on the node of another replica.
-fn check_shared_node(
+fn check_replica_node_overlap(
     survey: &Survey,
     replica: &ReplicaFacts,
     all: &[ReplicaFacts],

@@ -84,7 +84,7 @@ fn check_resource_states(survey: &Survey, role: usize, findings: &mut Findings<'
 /// Reports a role on a node that is not a possible owner of its resources. CLU002 reports a role without any
 /// possible owner.
 fn check_owner_node(survey: &Survey, role: usize, findings: &mut Findings<'_>) {
-    let (facts, hosts) = (&survey.groups[role], survey.hosts_of(role));
+    let (facts, hosts) = (&survey.groups[role], survey.possible_owners_of_role(role));
     let Some(owner) = facts.owner.filter(|owner| !hosts.is_empty() && !hosts.contains(owner)) else { return };
     let is_barred = |one: &usize| {
         !survey.resources[*one].owners.contains(&owner)

@@ -10,7 +10,7 @@ use callboard_sim::world::World;
 
 use crate::artefact::configuration_file::ConfigurationFile;
 use crate::artefact::registry_export::RegistryExport;
-use crate::finding::codes::FindingDefaults;
+use crate::finding::codes::FindingRuleMetadata;
 use crate::finding::{Finding, Findings, Grade, Severity};
 use crate::source::Place;
 use crate::survey::Survey;
@@ -42,8 +42,8 @@ pub struct Rule {
 
 impl Rule {
     /// Returns the metadata that the rule's findings inherit.
-    pub(crate) fn finding_defaults(&self) -> FindingDefaults {
-        FindingDefaults {
+    pub(crate) fn finding_defaults(&self) -> FindingRuleMetadata {
+        FindingRuleMetadata {
             rule_code: self.code,
             severity: self.severity,
             evidence_grade: self.grade,
@@ -52,11 +52,11 @@ impl Rule {
     }
 }
 
-/// A demonstration of what happens if a rule is violated. Every SSIS, DEL and CLU rule that is an error by
-/// default has a scenario.
+/// A demonstration of what happens if a validation rule is violated. Every rule with an `SSIS`, `DEL` or
+/// `CLU` code that is an error by default has a scenario for this.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum HarmDemonstration {
-    /// The path of the smallest built-in scenario that shows the consequences.
+    /// The path of the smallest built-in scenario that shows the consequences of violating the rule.
     Scenario(&'static str),
     /// No scenario shows the consequences of violating the rule, for the given reason.
     None(&'static str),
@@ -84,12 +84,12 @@ pub struct VotesAtStart {
     pub view: NodeSet,
     /// The quorum votes that the cluster members have.
     pub weighing: VoteAssignment,
-    /// The state of the witness.
+    /// The state of the quorum witness before the first script step.
     pub witness: WitnessState,
 }
 
 impl VotesAtStart {
-    /// Reads the votes from the initial state of a scenario.
+    /// Reads the quorum votes from the initial state of a scenario.
     pub fn of(scenario: &Scenario, world: &World) -> Self {
         let estate = &scenario.estate;
         let weighing = quorum::assign_votes(estate, world, world.view);
@@ -133,8 +133,8 @@ pub enum Check {
     Estate(fn(&Survey, &mut Findings<'_>)),
     /// Checks the steps of a scenario's script, given the estate before them.
     Steps(fn(&Survey, &Script, &mut Findings<'_>)),
-    /// Checks a simulation with typical times, of a scenario or of an estate without faults. Skipped if the
-    /// files cannot be simulated.
+    /// Checks a simulated run of a scenario, or of an estate without faults, in which every duration has its
+    /// typical value. Skipped if the files cannot be simulated.
     Rehearsal(fn(&ScenarioWithRun<'_>, &mut Findings<'_>)),
     /// Lists the rule as not checked when a configuration file is given without an estate.
     NeedsEstateForConfiguration,
@@ -144,7 +144,7 @@ pub enum Check {
     State(fn(&Survey, &mut Findings<'_>)),
     /// The rule is reported by the importer, when exports are validated instead of an estate.
     Import,
-    /// Checks the services and calls of an estate, with or without a cluster.
+    /// Checks an estate's services and the authenticated calls between them, whether or not it has a cluster.
     Calls(fn(&Survey, &Estate, &mut Findings<'_>)),
 }
 

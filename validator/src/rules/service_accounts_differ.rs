@@ -21,7 +21,7 @@ pub(super) static RULE: Rule = Rule {
 fn check_ssis_accounts(survey: &Survey, findings: &mut Findings<'_>) {
     for resource in survey.ssis_resources() {
         let stated: Vec<(usize, Located<&String>)> = survey
-            .service_on_owners(resource)
+            .installations_on_owners(resource)
             .into_iter()
             .filter_map(|(node, service)| {
                 let account = &survey.document.node[node].value.service[service].value.account;

@@ -29,7 +29,7 @@ fn check_service_installation(survey: &Survey, findings: &mut Findings<'_>) {
                 .help("set `service-name` to the name that `Get-Service` shows, not the display name");
             continue;
         };
-        let installed = survey.service_on_owners(resource);
+        let installed = survey.installations_on_owners(resource);
         let lacks = |owner: &&usize| !installed.iter().any(|(node, _)| node == *owner);
         let without: Vec<usize> = facts.owners.iter().filter(lacks).copied().collect();
         if without.is_empty() {

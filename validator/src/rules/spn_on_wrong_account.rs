@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use callboard_sim::call_chain::Endpoint;
+use callboard_sim::call_chain::ServiceEndpoint;
 use callboard_sim::delegation::spn::SpnParts;
 use callboard_sim::model::call::{CalledService, ProcessIdentity};
 use callboard_sim::model::estate::Estate;
@@ -65,8 +65,8 @@ fn misplaced_sql_spns<'a>(
     stated.iter().filter_map(misplaced).collect()
 }
 
-/// Checks the SPNs that the estate's service calls request tickets for, and the default SPN of each service
-/// that nobody calls.
+/// Checks which account holds each SPN that a `[[call]]` between services needs a ticket for. For a service
+/// that nobody calls, its default SPN is checked.
 fn check_service_spns(survey: &Survey, estate: &Estate, findings: &mut Findings<'_>) {
     let stated = spns_without_duplicates(survey);
     let reported: BTreeSet<&str> =
@@ -124,13 +124,13 @@ fn services_by_spn(estate: &Estate) -> BTreeMap<String, Vec<&CalledService>> {
     users
 }
 
-/// Returns one endpoint of a service for each account that it runs under.
+/// Iterates over a service as a Kerberos endpoint, once for each identity that it runs under on the nodes.
 fn service_endpoints<'a>(
     estate: &'a Estate,
     service: &'a CalledService,
-) -> impl Iterator<Item = Endpoint<'a>> {
+) -> impl Iterator<Item = ServiceEndpoint<'a>> {
     let dns_name = estate.domain.dns_name.as_deref();
-    service.identity_per_node.iter().map(move |identity| Endpoint {
+    service.identity_per_node.iter().map(move |identity| ServiceEndpoint {
         service,
         computer: &service.host,
         identity,
@@ -141,7 +141,7 @@ fn service_endpoints<'a>(
 /// Returns the accounts whose Kerberos tickets the service can decrypt on some node. Empty if that is not
 /// known, or if it takes no tickets.
 fn ticket_decrypting_accounts(estate: &Estate, service: &CalledService) -> Vec<String> {
-    let takes_tickets = |endpoint: &Endpoint<'_>| {
+    let takes_tickets = |endpoint: &ServiceEndpoint<'_>| {
         !matches!(endpoint.identity, ProcessIdentity::UnknownSqlAccount(_))
             && endpoint.accepted_protocols() != AcceptedProtocols::None
     };

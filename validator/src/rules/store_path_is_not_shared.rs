@@ -160,8 +160,8 @@ fn unc_path_problem(survey: &Survey, path: &str) -> Option<PathProblem> {
     }
 }
 
-/// Detects a `StorePath` that misses an existing folder `Packages`. If there is no such folder, SSIS013
-/// reports that instead.
+/// Detects a `StorePath` that points somewhere other than the role's existing `Packages` folder. If there is
+/// no such folder, rule SSIS013 reports that instead.
 fn wrong_folder_problem(survey: &Survey, ssis: usize, disk: usize, path: &str) -> Option<PathProblem> {
     let is_or_holds = |folder: &str| {
         let (folder, path) = (canonical(folder), canonical(path));

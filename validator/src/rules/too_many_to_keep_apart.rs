@@ -31,7 +31,7 @@ fn check_anti_affinity_capacity(survey: &Survey, findings: &mut Findings<'_>) {
     {
         let groups: Vec<usize> = members.iter().map(|(group, _)| *group).collect();
         let mut hosts: Vec<usize> =
-            groups.iter().flat_map(|group| survey.hosts_of(*group)).copied().collect();
+            groups.iter().flat_map(|group| survey.possible_owners_of_role(*group)).copied().collect();
         hosts.sort_unstable();
         hosts.dedup();
         let names: Vec<&str> = groups.iter().map(|group| survey.groups[*group].name.value.as_str()).collect();
@@ -51,7 +51,7 @@ fn check_anti_affinity_capacity(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// Role indexes, each with the source location that lists the role.
+/// The roles that an anti-affinity class or rule keeps apart, as (role index, source location).
 type RolesWithSourceLocations = Vec<(usize, Place)>;
 
 /// Returns the non-empty roles of each anti-affinity class.

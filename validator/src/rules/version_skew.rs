@@ -5,7 +5,7 @@ use callboard_sim::model::version::{SqlVersion, ssis_versions_of_service};
 use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
-use crate::survey::{Profile, Survey, keys, profile_of, same_name};
+use crate::survey::{SsisNameProfile, Survey, keys, same_name, ssis_profile_for_release};
 
 pub(super) static RULE: Rule = Rule {
     code: "SSIS022",
@@ -45,7 +45,7 @@ fn check_release_consistency(survey: &Survey, findings: &mut Findings<'_>) {
                 let finding = findings
                     .report(name, checkpoint.key.place, message)
                     .help(help_for_other_release(profile.configuration_key, other))
-                    .suggest(checkpoint.change_key_edit(profile.configuration_key));
+                    .suggest(checkpoint.edit_to_change_key(profile.configuration_key));
                 if is_replicated {
                     finding
                         .severity(Severity::Warning)
@@ -67,7 +67,7 @@ fn check_release_consistency(survey: &Survey, findings: &mut Findings<'_>) {
                 .help(help_for_other_release(profile.service_name, other))
                 .suggest(Edit::set_resource_key(resource, "service-name", profile.service_name));
         }
-        for found in survey.configuration_values(resource, sql) {
+        for found in survey.configuration_path_values(resource, sql) {
             let other = Survey::release_of_default_file(&found.value.data)
                 .filter(|row| row.number != sql.ssis_names().number);
             if let Some(other) = other {
@@ -84,8 +84,9 @@ fn check_release_consistency(survey: &Survey, findings: &mut Findings<'_>) {
     }
 }
 
-/// Describes the SQL Server release that the estate has, or the SSIS profile that it selects, for a message.
-fn describe_expected_release(survey: &Survey, profile: Profile, sql: SqlVersion) -> String {
+/// Describes, for a message, what decides the expected SSIS names: the estate's `profile` key, or else its
+/// SQL Server release.
+fn describe_expected_release(survey: &Survey, profile: SsisNameProfile, sql: SqlVersion) -> String {
     match survey.document.profile.value() {
         Some(_) => format!("the estate uses profile {}", profile.name),
         None => format!("the estate has {sql}"),
@@ -93,5 +94,8 @@ fn describe_expected_release(survey: &Survey, profile: Profile, sql: SqlVersion)
 }
 
 fn help_for_other_release(expected: &str, other: SqlVersion) -> String {
-    format!("change it to `{expected}`; the current value fits profile {}", profile_of(other).name)
+    format!(
+        "change it to `{expected}`; the current value fits profile {}",
+        ssis_profile_for_release(other).name
+    )
 }

@@ -12,19 +12,19 @@ use crate::words::{accounts, lists, times};
 pub(super) struct ComparableValue {
     /// The value as it is shown to the user.
     pub(super) display_form: String,
-    /// The normalized value that is compared.
+    /// The setting's value in the normalized spelling that is used for comparison.
     pub(super) comparison_form: String,
 }
 
 impl ComparableValue {
-    /// Creates the placeholder for a setting whose value is unknown. Its capital letter keeps it distinct
-    /// from all normalized values.
-    pub(super) fn unknown() -> ComparableValue {
+    /// Creates the placeholder for a setting whose value is unknown. It is compared as `Unknown`, with a
+    /// capital letter, so that it equals no normalized value.
+    pub(super) fn placeholder_for_unknown() -> ComparableValue {
         ComparableValue { display_form: "unknown".to_owned(), comparison_form: "Unknown".to_owned() }
     }
 
-    /// Normalizes a setting's value according to its key. The key is `None` for an entry of `[timings]` or
-    /// `[assumptions]`.
+    /// Normalizes a setting's value according to the value type of its estate key. `key` is `None` for an
+    /// entry of `[timings]` or `[assumptions]`, which has no fixed keys.
     pub(super) fn from_tree(key: Option<Key>, tree: &Tree) -> ComparableValue {
         match key.map_or(ValueType::TimeDistribution(Unit::Milliseconds), |key| key.row().value_type) {
             ValueType::Text(StringKind::SecretCommandLine) => {
@@ -74,7 +74,9 @@ fn normalized_text(form: ValueType, tree: &Tree) -> String {
                 |part: &Vec<String>| join_sorted_unique(part.iter().map(|name| folded(name)).collect(), "\t");
             join_sorted_unique(parts.iter().map(alternatives).collect(), "\n")
         }
-        (Node::String(text), ValueType::Text(StringKind::Path | StringKind::Volume)) => paths::volume(text),
+        (Node::String(text), ValueType::Text(StringKind::Path | StringKind::Volume)) => {
+            paths::normalize_volume_path(text)
+        }
         (Node::String(text), ValueType::Text(StringKind::AccountList)) => {
             folded(&accounts::normalize_account(text))
         }

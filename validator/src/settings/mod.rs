@@ -14,11 +14,12 @@ pub struct ChangedSetting {
     /// The object that has the setting, such as `cluster` or `node N1, service ClusSvc`. `estate` for
     /// top-level keys.
     pub object: String,
-    /// The key that differs. `None` if only one estate has the object.
+    /// The key of the setting that differs between two estates. `None` if only one of them has the whole
+    /// object, such as a node.
     pub key: Option<String>,
-    /// The value in the first estate, if that states one.
+    /// The setting's value in the first of the two compared estates, if it is set there.
     pub a: Option<String>,
-    /// The value in the second estate, if that states one.
+    /// The setting's value in the second of the two compared estates, if it is set there.
     pub b: Option<String>,
 }
 

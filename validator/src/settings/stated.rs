@@ -23,19 +23,20 @@ const ENTRY_IDENTIFYING_KEYS: [&str; 18] = [
 /// A TOML table of an estate, with its normalized settings and its subtables.
 #[derive(Default)]
 pub(super) struct SettingsTable {
-    /// The kind and name of the object, for display.
+    /// The kind and name of the object that the table describes, for display, such as `node N1`.
     pub(super) label: String,
     /// Whether this is an entry of an array of tables. A missing single table such as `[cluster]` counts as
     /// empty instead of absent.
     pub(super) is_array_entry: bool,
     pub(super) settings: BTreeMap<String, ComparableValue>,
-    /// The subtables, by normalized kind and name plus a number that separates duplicates.
+    /// The nested tables, keyed by their normalized kind and name, and by a number that tells equally named
+    /// tables apart.
     pub(super) subtables: BTreeMap<(String, usize), SettingsTable>,
 }
 
 pub(super) fn read_settings(files: &dyn Files, estate: &str) -> SettingsTable {
     let mut reader = Reader::new(files);
-    let Some(mut tree) = reader.toml(estate, None) else { return SettingsTable::default() };
+    let Some(mut tree) = reader.load_toml(estate, None) else { return SettingsTable::default() };
     normalize_table("", &mut tree, &mut Vec::new());
     // The estate's `name` is only a title, not a setting of the cluster.
     tree.take("name");
@@ -70,7 +71,7 @@ impl SettingsReader<'_> {
                         object
                             .settings
                             .entry(keywords::property_to_key(key))
-                            .or_insert_with(ComparableValue::unknown);
+                            .or_insert_with(ComparableValue::placeholder_for_unknown);
                     }
                 }
                 // A referenced file is compared by its content, not by its path.
@@ -125,7 +126,8 @@ impl SettingsReader<'_> {
     }
 }
 
-/// Looks up a key, falling back to other tables so that a misplaced secret stays hidden.
+/// Finds the definition of an estate key. Other tables are searched too, so that a secret under a misplaced
+/// key is still recognized and hidden.
 fn look_up_key(header: &str, name: &str) -> Option<Key> {
     TableKind::from_header(header)?.key(name).or_else(|| Key::find_in_any_table(name))
 }
@@ -171,7 +173,8 @@ fn ssis_configuration_settings(
             ComparableValue { display_form: text.to_owned(), comparison_form: paths::canonical(text) },
         )
     };
-    let Some(configuration) = reader.configuration(name, Some(place)).and_then(|file| file.configuration)
+    let Some(configuration) =
+        reader.load_ssis_configuration(name, Some(place)).and_then(|file| file.configuration)
     else {
         return vec![setting("content", "unreadable")];
     };

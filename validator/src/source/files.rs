@@ -11,9 +11,14 @@ pub const MAX_FILE_SIZE: usize = 32 * 1024 * 1024;
 #[doc(hidden)]
 pub use MAX_FILE_SIZE as LARGEST_FILE;
 
-/// The name prefix of files that are built into the program. Paths in such a file also resolve to built-in
-/// files.
-pub const SHIPPED: &str = "shipped:";
+/// The prefix that marks a file name as that of a file built into the program. Paths in such a file also
+/// resolve to built-in files.
+pub const BUILT_IN_FILE_PREFIX: &str = "shipped:";
+
+/// Former name of [`BUILT_IN_FILE_PREFIX`].
+#[deprecated(note = "renamed: `BUILT_IN_FILE_PREFIX`")]
+#[doc(hidden)]
+pub use self::BUILT_IN_FILE_PREFIX as SHIPPED;
 
 /// A source of file contents, such as a disk or a map in memory.
 pub trait Files {
@@ -27,10 +32,10 @@ pub trait Files {
     }
 
     /// Opens a file for streaming. The default reads it whole, so override this if files can be very large.
-    fn open(&self, name: &str, origin: Origin) -> Result<OpenFile<'_>, String> {
+    fn open(&self, name: &str, origin: FileNameOrigin) -> Result<OpenFile<'_>, String> {
         match origin {
-            Origin::Typed => self.read(name),
-            Origin::Named => self.read_named(name),
+            FileNameOrigin::Typed => self.read(name),
+            FileNameOrigin::Named => self.read_named(name),
         }
         .map(OpenFile::from)
     }
@@ -38,12 +43,17 @@ pub trait Files {
 
 /// The origin of a file name, which decides whether special files such as pipes are allowed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Origin {
+pub enum FileNameOrigin {
     /// The user typed the file name, so it may be a pipe.
     Typed,
     /// The user did not type the file name: another file refers to the file, or it was found in a folder.
     Named,
 }
+
+/// Former name of [`FileNameOrigin`].
+#[deprecated(note = "renamed: `FileNameOrigin`")]
+#[doc(hidden)]
+pub use self::FileNameOrigin as Origin;
 
 /// A file that is open for streaming, positioned at its start.
 pub struct OpenFile<'a> {
@@ -80,13 +90,16 @@ impl Files for MemoryFiles {
 /// Resolves the path `relative` against the folder of the file `base`, and removes `.` and `..` parts.
 pub fn resolve(base: &str, relative: &str) -> String {
     let relative = relative.replace('\\', "/");
-    if relative.starts_with('/') || relative.get(1..2) == Some(":") || relative.starts_with(SHIPPED) {
+    if relative.starts_with('/')
+        || relative.get(1..2) == Some(":")
+        || relative.starts_with(BUILT_IN_FILE_PREFIX)
+    {
         return relative;
     }
     // On other systems a backslash can be part of a file name.
     let base = if cfg!(windows) { base.replace('\\', "/") } else { base.to_owned() };
-    let (library, base) = match base.strip_prefix(SHIPPED) {
-        Some(path) => (SHIPPED, path),
+    let (library, base) = match base.strip_prefix(BUILT_IN_FILE_PREFIX) {
+        Some(path) => (BUILT_IN_FILE_PREFIX, path),
         None => ("", base.as_str()),
     };
     let root = ["//", "/"].into_iter().find(|root| base.starts_with(root)).unwrap_or_default();

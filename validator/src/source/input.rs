@@ -5,7 +5,7 @@ use std::io::{self, BufRead, BufReader, Cursor, Read};
 
 use encoding_rs_io::DecodeReaderBytesBuilder;
 
-use super::files::{Files, MAX_FILE_SIZE, OpenFile, Origin};
+use super::files::{FileNameOrigin, Files, MAX_FILE_SIZE, OpenFile};
 use super::text;
 
 const MIB: usize = 1024 * 1024;
@@ -13,7 +13,7 @@ const MIB: usize = 1024 * 1024;
 /// The format of an input file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FileFormat {
-    /// An estate, a scenario or a lesson. Also the fallback for unrecognized files.
+    /// A TOML file: an estate, a scenario or a tutorial lesson. Also the fallback for unrecognized files.
     Toml,
     /// An XML configuration file of the SSIS service.
     Xml,
@@ -98,7 +98,7 @@ impl From<io::Error> for ReadError {
 fn open_with_header<'a>(
     files: &'a dyn Files,
     name: &str,
-    origin: Origin,
+    origin: FileNameOrigin,
 ) -> Result<(Vec<u8>, OpenFile<'a>), ReadError> {
     let mut file = files.open(name, origin).map_err(ReadError::Unreadable)?;
     let mut start = Vec::with_capacity(text::FORMAT_DETECTION_LEN);
@@ -107,7 +107,7 @@ fn open_with_header<'a>(
 }
 
 /// Reads a whole file, unless it exceeds the size limit of its format.
-pub fn bytes(files: &dyn Files, name: &str, origin: Origin) -> Result<Vec<u8>, ReadError> {
+pub fn read_whole_file(files: &dyn Files, name: &str, origin: FileNameOrigin) -> Result<Vec<u8>, ReadError> {
     let (mut bytes, file) = open_with_header(files, name, origin)?;
     // The content decides: a file name alone never causes a gigabyte to be read.
     let format = FileFormat::of("", &text::decode_header(&bytes));
@@ -120,11 +120,16 @@ pub fn bytes(files: &dyn Files, name: &str, origin: Origin) -> Result<Vec<u8>, R
     if size.max(bytes.len()) > format.limit() { Err(ReadError::TooLarge(format)) } else { Ok(bytes) }
 }
 
+/// Former name of [`read_whole_file`].
+#[deprecated(note = "renamed: `read_whole_file`")]
+#[doc(hidden)]
+pub use self::read_whole_file as bytes;
+
 /// Streams a file of any size as UTF-8. Invalid bytes become U+FFFD.
 pub fn stream_utf8<'a>(
     files: &'a dyn Files,
     name: &str,
-    origin: Origin,
+    origin: FileNameOrigin,
 ) -> Result<impl BufRead + use<'a>, ReadError> {
     let (start, file) = open_with_header(files, name, origin)?;
     let mut decoder = DecodeReaderBytesBuilder::new();

@@ -27,7 +27,7 @@ impl SourceId {
 /// A source location: a byte range in the decoded text of one file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Place {
-    /// The file that contains the range.
+    /// The input file that the source location is in.
     pub source: SourceId,
     /// The offset of the first byte of the source location.
     pub start: u32,
@@ -62,7 +62,7 @@ impl Place {
 /// A value together with the source location where it is written.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Located<T> {
-    /// The parsed value.
+    /// The value that was parsed at this source location.
     pub value: T,
     /// The source location of the value.
     pub place: Place,
@@ -140,7 +140,7 @@ impl Sources {
         SourceId(u32::try_from(self.0.len() - 1).expect("fewer than 2^32 files"))
     }
 
-    /// Appends the files of `other`. Returns the offset that was added to their ids.
+    /// Appends the input files of `other` to this list. Returns the offset that was added to their ids.
     pub(crate) fn append(&mut self, other: Sources) -> u32 {
         let offset = u32::try_from(self.0.len()).expect("fewer than 2^32 files");
         self.0.extend(other.0);

@@ -100,8 +100,8 @@ fn binary_format_name(bytes: &[u8]) -> Option<&'static str> {
     }
 }
 
-/// Decodes a registry export or XML file that uses a code page. XML that wrongly claims UTF-8 is decoded too,
-/// so that the rules can report how the SSIS service would treat it.
+/// Decodes a registry export or XML file that uses a legacy code page such as Windows-1252. XML that wrongly
+/// declares UTF-8 is decoded too, so that validation can report how the SSIS service would treat it.
 fn decode_code_page(bytes: &[u8]) -> Option<String> {
     if bytes.is_ascii() || memchr(0, bytes).is_some() {
         return None;

@@ -25,8 +25,8 @@ impl Survey {
         self.with_script_applied(script)
     }
 
-    /// Applies a script step's changes to the survey's registry values, files, checkpoints or replica modes.
-    /// Other steps are ignored.
+    /// Applies a script step's changes to the registry values, files, checkpoints or replica modes of this
+    /// estate. Other steps are ignored.
     pub fn apply(&mut self, step: &Step) {
         match step {
             Step::RegistryEdit { node, key, value_name, data } => {

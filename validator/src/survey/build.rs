@@ -47,9 +47,9 @@ impl Survey {
             sql_servers: Vec::new(),
             dependency_problems: Vec::new(),
             identifier_problems: OnceLock::new(),
-            all_nodes: Owners::default(),
+            default_possible_owners: PossibleOwnerNodes::default(),
             services_assumed_installed: BTreeSet::new(),
-            keys_not_read: BTreeSet::new(),
+            keys_listed_as_unknown: BTreeSet::new(),
             locations_with_file_lists: BTreeSet::new(),
             node_names: NameIndex::default(),
             network_names: NameIndex::default(),
@@ -61,7 +61,7 @@ impl Survey {
         survey.resolve_windows_and_sql_versions(&document, reader);
         survey.resolve_unknown_keys(&mut document, reader);
         survey.resolve_nodes(&document, reader);
-        survey.all_nodes = (0..survey.nodes.len().min(NodeSet::CAPACITY)).collect();
+        survey.default_possible_owners = (0..survey.nodes.len().min(NodeSet::CAPACITY)).collect();
         survey.resolve_networks(&document, reader);
         survey.resolve_groups(&document, reader);
         survey.resolve_resources(&document, reader);
@@ -78,8 +78,8 @@ impl Survey {
         survey
     }
 
-    /// Finds the SSIS resources. At most one per possible node is kept, because a node cannot run the service
-    /// twice.
+    /// Finds the SSIS resources. Any beyond the maximum number of nodes in a cluster are reported and
+    /// ignored, because a node cannot run the service twice.
     fn resolve_ssis_resources(&mut self, reader: &mut Reader<'_>) {
         self.ssis_resource_indexes = self.find_ssis_resources();
         if let Some(first_excess) = self.ssis_resource_indexes.get(NodeSet::CAPACITY) {
@@ -109,9 +109,9 @@ impl Survey {
             SqlVersion::named,
             &SSIS_RELEASE_NAMES.map(|row| row.name),
         );
-        let profiles: Vec<Profile> = SSIS_RELEASE_NAMES
+        let profiles: Vec<SsisNameProfile> = SSIS_RELEASE_NAMES
             .iter()
-            .map(|row| profile_of(row.version))
+            .map(|row| ssis_profile_for_release(row.version))
             .chain([ORIGINAL_PROCEDURE_PROFILE])
             .collect();
         let names: Vec<&str> = profiles.iter().map(|profile| profile.name).collect();
@@ -119,7 +119,7 @@ impl Survey {
             |name: &str| profiles.iter().copied().find(|profile| profile.name.eq_ignore_ascii_case(name));
         self.profile = match document.profile.value() {
             Some(_) => parse_keyword_field(reader, &document.profile, named, &names),
-            None => self.sql.map(profile_of),
+            None => self.sql.map(ssis_profile_for_release),
         };
         if document.windows_server.0.is_none() && callers::has_cluster(document) {
             let is_imported = document.unknown.iter().any(|key| key.value == "windows-server");
@@ -264,7 +264,7 @@ impl Survey {
                     Some(survey.networks[first].name.place)
                 });
             let nodes = match network.value.nodes.value() {
-                None => self.all_nodes.to_vec(),
+                None => self.default_possible_owners.to_vec(),
                 Some(named) => {
                     named.iter().filter_map(|node| self.resolve_node(node.as_ref(), reader)).collect()
                 }
@@ -272,9 +272,9 @@ impl Survey {
             self.networks.push(NetworkFacts { name, nodes });
         }
         if document.network.is_empty() {
-            let name = Located::new(ONLY_NETWORK.to_owned(), self.place);
-            self.network_names.insert_if_absent(ONLY_NETWORK, 0);
-            self.networks.push(NetworkFacts { name, nodes: self.all_nodes.to_vec() });
+            let name = Located::new(DEFAULT_NETWORK_NAME.to_owned(), self.place);
+            self.network_names.insert_if_absent(DEFAULT_NETWORK_NAME, 0);
+            self.networks.push(NetworkFacts { name, nodes: self.default_possible_owners.to_vec() });
         }
     }
 
@@ -294,7 +294,7 @@ impl Survey {
                 owner,
                 preferred,
                 members: Vec::new(),
-                common_owners: Owners::default(),
+                common_possible_owners: PossibleOwnerNodes::default(),
             });
         }
     }
@@ -318,7 +318,7 @@ impl Survey {
             let (known, unknown): (Vec<_>, Vec<_>) =
                 listed.iter().partition(|owner| self.node(&owner.value).is_some());
             let owners = match listed.is_empty() {
-                true => self.all_nodes.clone(),
+                true => self.default_possible_owners.clone(),
                 false => known.into_iter().filter_map(|owner| self.node(&owner.value)).collect(),
             };
             if let Some(group) = group {
@@ -334,14 +334,14 @@ impl Survey {
             });
         }
         for group in 0..self.groups.len() {
-            self.groups[group].common_owners = self.find_common_owners(group);
+            self.groups[group].common_possible_owners = self.find_common_owners(group);
         }
         for (index, resource) in document.resource.iter().enumerate() {
             if let Some(written) = resource.value.depends_on.located() {
                 self.resources[index].depends_on = Expression::read(written, |name| self.resource(name));
             }
             for volume in &resource.value.volumes {
-                self.volumes.insert(paths::volume(&volume.value), index);
+                self.volumes.insert(paths::normalize_volume_path(&volume.value), index);
             }
         }
     }

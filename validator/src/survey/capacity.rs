@@ -1,13 +1,17 @@
 //! The capacity of nodes and the load of resources, in units of the user's choice.
 
-pub use callboard_sim::model::capacity::{UnitOf, Units};
+/// Former name of [`CpuOrMemoryGetter`].
+#[deprecated(note = "renamed: `CpuOrMemoryGetter`")]
+#[doc(hidden)]
+pub use self::CpuOrMemoryGetter as UnitOf;
+pub use callboard_sim::model::capacity::{CpuOrMemoryGetter, Units};
 
 use super::Survey;
-use crate::document::estate::{NodeDocument, UnitsDocument};
+use crate::document::estate::{CpuAndMemoryDocument, NodeDocument};
 use crate::source::Place;
 
 /// Converts a `capacity` or `load` table to the model's type.
-fn to_capacity_units(document: &UnitsDocument) -> Units {
+fn to_capacity_units(document: &CpuAndMemoryDocument) -> Units {
     Units { cpu: document.cpu.value().copied(), memory: document.memory.value().copied() }
 }
 
@@ -43,9 +47,16 @@ impl Load {
 
 impl Survey {
     /// Whether the estate states both a node capacity and a resource load, so that they can be compared.
-    pub fn states_capacity(&self) -> bool {
+    pub fn has_capacity_and_load(&self) -> bool {
         let any_capacity = (0..self.nodes.len()).any(|node| self.capacity_of(node) != Units::default());
         any_capacity && (0..self.resources.len()).any(|resource| self.load_of(resource) != Units::default())
+    }
+
+    /// Former name of [`Self::has_capacity_and_load`].
+    #[deprecated(note = "renamed: `has_capacity_and_load`")]
+    #[doc(hidden)]
+    pub fn states_capacity(&self) -> bool {
+        self.has_capacity_and_load()
     }
 
     /// Returns the capacity of a node, falling back to the default in `[nodes]`.

@@ -16,29 +16,34 @@ use crate::words::lists;
 pub struct Expression {
     /// The AND-ed parts of the dependency expression. Each lists alternatives (OR), of which at least one
     /// resource must be online.
-    pub parts: Vec<Vec<Provider>>,
+    pub parts: Vec<Vec<DependencyRef>>,
     /// The syntax error, if the dependency expression could not be parsed.
     pub error: Option<Located<String>>,
 }
 
 /// A reference to a resource in a dependency expression.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Provider {
+pub struct DependencyRef {
     /// The resource name as written.
     pub name: Located<String>,
     /// The index of the named resource. `None` if no resource has that name.
     pub resource: Option<usize>,
 }
 
+/// Former name of [`DependencyRef`].
+#[deprecated(note = "renamed: `DependencyRef`")]
+#[doc(hidden)]
+pub use self::DependencyRef as Provider;
+
 impl Expression {
     /// Iterates over the resources that a dependency expression names, in written order.
-    pub fn providers(&self) -> impl Iterator<Item = &Provider> {
+    pub fn providers(&self) -> impl Iterator<Item = &DependencyRef> {
         self.parts.iter().flatten()
     }
 
     /// Parses a `depends-on` value, and resolves its names with `find`.
     pub fn read(written: Located<&Dependencies>, find: impl Fn(&str) -> Option<usize>) -> Self {
-        let provider = |name: Located<String>| Provider { resource: find(&name.value), name };
+        let provider = |name: Located<String>| DependencyRef { resource: find(&name.value), name };
         match written.value {
             Dependencies::All(names) => Expression {
                 parts: names.iter().map(|name| vec![provider(name.clone())]).collect(),
@@ -80,7 +85,7 @@ fn parse_name_list(text: &str, find: impl Fn(&str) -> Option<usize>) -> Option<V
     if text.contains('[') && !text.contains(',') {
         return None;
     }
-    let names = lists::names(text, |name| find(name).is_some());
+    let names = lists::split_name_list(text, |name| find(name).is_some());
     names.into_iter().map(|name| find(name).map(|_| vec![name.to_owned()])).collect()
 }
 
@@ -261,8 +266,9 @@ impl Survey {
             .collect();
         cycles.sort();
         let place = |members: &[usize]| {
-            let into_cycle =
-                |provider: &&Provider| provider.resource.is_some_and(|to| members.binary_search(&to).is_ok());
+            let into_cycle = |provider: &&DependencyRef| {
+                provider.resource.is_some_and(|to| members.binary_search(&to).is_ok())
+            };
             let first = &self.resources[members[0]];
             first
                 .depends_on
@@ -290,7 +296,7 @@ impl Survey {
     pub fn requires(&self, resource: usize, provider: usize) -> bool {
         let mut known: BTreeMap<usize, bool> = BTreeMap::new();
         for next in self.transitive_dependencies(resource) {
-            let is_met = |alternative: &Provider| {
+            let is_met = |alternative: &DependencyRef| {
                 alternative
                     .resource
                     .is_some_and(|index| index == provider || known.get(&index) == Some(&true))

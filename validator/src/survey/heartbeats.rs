@@ -22,13 +22,13 @@ impl Survey {
     /// Whether update KB 3153887 is installed, if the estate says so. It gives Windows Server 2012 R2 the
     /// heartbeat thresholds of 2016.
     pub(crate) fn has_heartbeat_update(&self) -> Option<bool> {
-        let stated = self.stated_assumption(Assumption::HeartbeatUpdate)?;
+        let stated = self.assumption_override(Assumption::HeartbeatUpdate)?;
         Some(keywords::find_keyword(&stated.to_string(), &["missing"]).is_none())
     }
 
     /// Returns the value with which the estate's `[assumptions]` table overrides one of the simulator's
     /// assumptions, under any spelling of its name.
-    pub(crate) fn stated_assumption(&self, assumption: Assumption) -> Option<&Quantity> {
+    pub(crate) fn assumption_override(&self, assumption: Assumption) -> Option<&Quantity> {
         let mut entries = self.document.assumptions.0.iter();
         let (_, value) =
             entries.find(|(name, _)| keywords::property_to_key(&name.value) == assumption.name())?;

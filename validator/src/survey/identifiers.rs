@@ -8,11 +8,11 @@ use super::unknown::EstateTableRef;
 use super::{ResourceType, Survey, folded, paths};
 use crate::document::values::Quantity;
 use crate::source::{Located, Place};
-use crate::words::names::computer;
+use crate::words::names::short_computer_name;
 use crate::words::subnets::{Subnet, parse_prefix_length};
 
-/// The invalid and duplicate IP addresses, DNS names and volumes of an estate. Keys that were not read from
-/// the real cluster are ignored.
+/// The invalid and duplicate IP addresses, DNS names and volumes of an estate. Values that the estate marks
+/// as unknown are ignored.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct IdentifierProblems {
     /// The IP Address resources that can never come online, each with the reason.
@@ -208,7 +208,9 @@ impl Survey {
             .zip(0..)
             .map(|(node, at)| (node.name.value.as_str(), ComputerNameOwner::Node(at)));
         for (name, owner) in cluster.into_iter().chain(nodes) {
-            let Some(clash) = users.get_mut(&(UniqueIdentifierKind::DnsName, folded(computer(name)))) else {
+            let Some(clash) =
+                users.get_mut(&(UniqueIdentifierKind::DnsName, folded(short_computer_name(name))))
+            else {
                 continue;
             };
             clash.existing_name_owner = Some(owner);
@@ -231,7 +233,7 @@ impl Survey {
     fn resource_identifiers(&self, resource: usize) -> Vec<(UniqueIdentifierKind, String, Located<&str>)> {
         let facts = &self.resources[resource];
         let is_read = |key| !self.is_unknown(EstateTableRef::Resource(resource), key);
-        let dns_name = |name: Located<&str>| folded(computer(name.value));
+        let dns_name = |name: Located<&str>| folded(short_computer_name(name.value));
         match facts.kind {
             ResourceType::IpAddress => {
                 Vec::from_iter(self.resource_key_text_if_known(resource, "address").and_then(|written| {
@@ -249,7 +251,9 @@ impl Survey {
                 let volumes = self.document.resource[resource].value.volumes.iter();
                 volumes
                     .map(|volume| Located::new(volume.value.as_str(), volume.place))
-                    .map(|volume| (UniqueIdentifierKind::Volume, paths::volume(volume.value), volume))
+                    .map(|volume| {
+                        (UniqueIdentifierKind::Volume, paths::normalize_volume_path(volume.value), volume)
+                    })
                     // The root stands for any Cluster Shared Volume whose folder is not known.
                     .filter(|(_, path, _)| paths::has_drive(path) && path != paths::CLUSTER_STORAGE)
                     .collect()

@@ -5,7 +5,7 @@ use callboard_sim::model::registry::is_at_or_below;
 use callboard_sim::model::version::{SSIS_RELEASE_NAMES, SqlVersion};
 
 use super::registry::relative_to_hklm;
-pub(crate) use crate::words::registry::key as relative;
+pub(crate) use crate::words::registry::key_relative_to_hklm as relative;
 
 /// How a checkpoint's registry key relates to the expected SSIS configuration key.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -36,7 +36,7 @@ pub(crate) fn checkpoint_covers_key(key: &str, expected: &str) -> bool {
 
 /// Whether a registry value is the one that holds the path of a release's SSIS configuration file.
 pub(crate) fn is_configuration_path_value(version: SqlVersion, key: &str, value_name: &str) -> bool {
-    let entries = super::Survey::configuration_entries(version);
+    let entries = super::Survey::configuration_path_entries(version);
     entries
         .iter()
         .any(|(entry, name)| entry.eq_ignore_ascii_case(key) && name.eq_ignore_ascii_case(value_name))

@@ -49,7 +49,7 @@ pub use crate::words::resource_types::ResourceType;
 
 /// The version-specific SSIS service name and registry key that validation rules expect.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Profile {
+pub struct SsisNameProfile {
     /// The name of this set of expected SSIS names (service and registry key), such as `seed-strict` or
     /// `sql2016`.
     pub name: &'static str,
@@ -61,9 +61,14 @@ pub struct Profile {
     pub configuration_key: &'static str,
 }
 
+/// Former name of [`SsisNameProfile`].
+#[deprecated(note = "renamed: `SsisNameProfile`")]
+#[doc(hidden)]
+pub use self::SsisNameProfile as Profile;
+
 /// The SSIS service name and registry key exactly as Microsoft's original procedure for clustering SSIS gives
 /// them, whichever release is installed.
-pub const ORIGINAL_PROCEDURE_PROFILE: Profile = Profile {
+pub const ORIGINAL_PROCEDURE_PROFILE: SsisNameProfile = SsisNameProfile {
     name: "seed-strict",
     service_name: "MsDtsServer",
     number: "100",
@@ -76,7 +81,7 @@ pub const ORIGINAL_PROCEDURE_PROFILE: Profile = Profile {
 pub use self::ORIGINAL_PROCEDURE_PROFILE as SEED_STRICT;
 
 /// Returns the SSIS service name and registry key that validation rules expect for a SQL Server release.
-pub fn profile_of(version: SqlVersion) -> Profile {
+pub fn ssis_profile_for_release(version: SqlVersion) -> SsisNameProfile {
     const PROFILE_NAMES: [&str; 10] = [
         "sql2005",
         "sql2008",
@@ -90,8 +95,13 @@ pub fn profile_of(version: SqlVersion) -> Profile {
         "sql2025",
     ];
     let SsisReleaseNames { number, service_name, configuration_key, .. } = *version.ssis_names();
-    Profile { name: PROFILE_NAMES[version as usize], service_name, number, configuration_key }
+    SsisNameProfile { name: PROFILE_NAMES[version as usize], service_name, number, configuration_key }
 }
+
+/// Former name of [`ssis_profile_for_release`].
+#[deprecated(note = "renamed: `ssis_profile_for_release`")]
+#[doc(hidden)]
+pub use self::ssis_profile_for_release as profile_of;
 
 /// An estate file after name resolution: objects refer to each other by index, and referenced files are
 /// loaded.
@@ -105,7 +115,7 @@ pub struct Survey {
     pub sql: Option<SqlVersion>,
     /// The SSIS service name and registry key that validation rules expect. `None` if the file states neither
     /// a SQL Server release nor a profile.
-    pub profile: Option<Profile>,
+    pub profile: Option<SsisNameProfile>,
     /// The cluster nodes, in file order.
     pub nodes: Vec<NodeFacts>,
     /// Cluster networks, in the order of the file.
@@ -131,7 +141,7 @@ pub struct Survey {
     pub(crate) replicas: Vec<replicas::ReplicaFacts>,
     /// The duplicate and missing names of nodes, roles and other objects. Any of them prevents a simulation.
     pub name_problems: Vec<NameProblem>,
-    /// The source location for findings about the file as a whole.
+    /// The source location for findings about the estate file as a whole.
     pub place: Place,
     /// The indexes of the resources that run SSIS. Cached, because every SSIS rule needs them.
     ssis_resource_indexes: Vec<usize>,
@@ -140,12 +150,12 @@ pub struct Survey {
     sql_servers: Vec<(usize, String, String)>,
     dependency_problems: Vec<DependencyProblem>,
     identifier_problems: OnceLock<identifiers::IdentifierProblems>,
-    all_nodes: Owners,
+    default_possible_owners: PossibleOwnerNodes,
     /// The services that are assumed to be installed because the node's services were not read, as (node
     /// index, name).
     pub(crate) services_assumed_installed: BTreeSet<(usize, String)>,
     /// The keys listed under `unknown`, whose values were not read from the real cluster.
-    pub(crate) keys_not_read: BTreeSet<(unknown::EstateTableRef, &'static str)>,
+    pub(crate) keys_listed_as_unknown: BTreeSet<(unknown::EstateTableRef, &'static str)>,
     /// The nodes, disks and shares for which the estate lists files or folders, even if the list is empty.
     locations_with_file_lists: BTreeSet<files::FileLocation>,
     node_names: NameIndex,
@@ -164,7 +174,7 @@ impl NameIndex {
         self.0.get(&folded(name)).copied()
     }
 
-    /// Returns the indexes of the objects, sorted by object name.
+    /// Returns the indexes of the named objects, such as nodes or roles, sorted by name.
     pub(crate) fn indexes_sorted_by_name(&self) -> Vec<usize> {
         let mut named: Vec<(&str, usize)> =
             self.0.iter().map(|(name, index)| (name.as_str(), *index)).collect();
@@ -186,7 +196,7 @@ pub struct NameProblem {
     pub kind: &'static str,
     /// The duplicate name. Empty if the name is missing.
     pub name: String,
-    /// The source location of the name, or of the object that lacks one.
+    /// The source location of the duplicate name, or of the node, role or other object that has no name.
     pub place: Place,
     /// The source location of the first use of a duplicate name. `None` if the name is missing.
     pub first: Option<Place>,
@@ -210,7 +220,12 @@ pub struct NodeFacts {
 }
 
 /// The name of the default network, which connects all nodes if an estate lists no networks.
-pub const ONLY_NETWORK: &str = "Cluster Network 1";
+pub const DEFAULT_NETWORK_NAME: &str = "Cluster Network 1";
+
+/// Former name of [`DEFAULT_NETWORK_NAME`].
+#[deprecated(note = "renamed: `DEFAULT_NETWORK_NAME`")]
+#[doc(hidden)]
+pub use self::DEFAULT_NETWORK_NAME as ONLY_NETWORK;
 
 /// A cluster network, with its nodes resolved.
 #[derive(Debug, Clone)]
@@ -239,7 +254,7 @@ pub struct GroupFacts {
     pub preferred: Vec<usize>,
     /// The indexes of the resources in the role.
     pub members: Vec<usize>,
-    common_owners: Owners,
+    common_possible_owners: PossibleOwnerNodes,
 }
 
 impl GroupFacts {
@@ -252,21 +267,26 @@ impl GroupFacts {
 /// The indexes of the nodes that can own a resource or role. The list is reference-counted, so that resources
 /// with default owners can share it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Owners(Arc<[usize]>);
+pub struct PossibleOwnerNodes(Arc<[usize]>);
 
-impl Owners {
-    fn ptr_eq(&self, other: &Owners) -> bool {
+/// Former name of [`PossibleOwnerNodes`].
+#[deprecated(note = "renamed: `PossibleOwnerNodes`")]
+#[doc(hidden)]
+pub use self::PossibleOwnerNodes as Owners;
+
+impl PossibleOwnerNodes {
+    fn ptr_eq(&self, other: &PossibleOwnerNodes) -> bool {
         Arc::ptr_eq(&self.0, &other.0)
     }
 }
 
-impl FromIterator<usize> for Owners {
+impl FromIterator<usize> for PossibleOwnerNodes {
     fn from_iter<I: IntoIterator<Item = usize>>(nodes: I) -> Self {
-        Owners(nodes.into_iter().collect())
+        PossibleOwnerNodes(nodes.into_iter().collect())
     }
 }
 
-impl Deref for Owners {
+impl Deref for PossibleOwnerNodes {
     type Target = [usize];
 
     fn deref(&self) -> &[usize] {
@@ -274,7 +294,7 @@ impl Deref for Owners {
     }
 }
 
-impl<'a> IntoIterator for &'a Owners {
+impl<'a> IntoIterator for &'a PossibleOwnerNodes {
     type Item = &'a usize;
     type IntoIter = std::slice::Iter<'a, usize>;
 
@@ -293,7 +313,7 @@ pub struct ResourceFacts {
     /// The index of the resource's role, if the file names a valid one.
     pub group: Option<usize>,
     /// The indexes of the possible owner nodes. All nodes if the file lists none.
-    pub owners: Owners,
+    pub owners: PossibleOwnerNodes,
     /// The listed possible owners that are not nodes of the estate.
     pub unknown_owners: Vec<Located<String>>,
     /// The resources that this one depends on.
@@ -308,7 +328,7 @@ pub use ResourceType as Kind;
 /// A user on a client computer, with defaults filled in.
 #[derive(Debug, Clone)]
 pub struct ClientFacts {
-    /// The name by which scripts and promises refer to the client.
+    /// The name by which script steps and `[[promise]]` tables refer to the client.
     pub name: Located<String>,
     /// The name of the computer that the user works on.
     pub computer: String,
@@ -327,7 +347,7 @@ pub struct ClientFacts {
 impl ClientFacts {
     /// Whether an access list entry matches the client's user or one of the user's groups.
     pub fn matches_principal(&self, name: &str) -> bool {
-        accounts::entry_includes(name, &self.user)
+        accounts::acl_entry_covers_account(name, &self.user)
             || self.principals.iter().any(|group| accounts::acl_entry_names_account(name, group))
     }
 
@@ -342,7 +362,7 @@ impl ClientFacts {
 impl Survey {
     /// Finds the index of a node by its short or DNS name.
     pub fn node(&self, name: &str) -> Option<usize> {
-        self.node_names.get(name).or_else(|| self.node_names.get(names::computer(name)))
+        self.node_names.get(name).or_else(|| self.node_names.get(names::short_computer_name(name)))
     }
 
     /// Finds the index of a cluster network by name.
@@ -419,16 +439,23 @@ impl Survey {
     }
 
     /// Returns the nodes that are possible owners of every resource in a role.
-    pub fn hosts_of(&self, group: usize) -> &[usize] {
-        &self.groups[group].common_owners
+    pub fn possible_owners_of_role(&self, group: usize) -> &[usize] {
+        &self.groups[group].common_possible_owners
     }
 
-    fn find_common_owners(&self, group: usize) -> Owners {
+    /// Former name of [`Self::possible_owners_of_role`].
+    #[deprecated(note = "renamed: `possible_owners_of_role`")]
+    #[doc(hidden)]
+    pub fn hosts_of(&self, group: usize) -> &[usize] {
+        self.possible_owners_of_role(group)
+    }
+
+    fn find_common_owners(&self, group: usize) -> PossibleOwnerNodes {
         let lists = self.resources_in(group).map(|resource| &self.resources[resource].owners);
-        let mut own_lists = lists.filter(|owners| !owners.ptr_eq(&self.all_nodes));
-        let Some(first) = own_lists.next() else { return self.all_nodes.clone() };
+        let mut own_lists = lists.filter(|owners| !owners.ptr_eq(&self.default_possible_owners));
+        let Some(first) = own_lists.next() else { return self.default_possible_owners.clone() };
         let mut hosts: Vec<usize> =
-            self.all_nodes.iter().copied().filter(|node| first.contains(node)).collect();
+            self.default_possible_owners.iter().copied().filter(|node| first.contains(node)).collect();
         for owners in own_lists {
             hosts.retain(|node| owners.contains(node));
         }

@@ -30,7 +30,9 @@ impl Survey {
     /// Returns the nodes on which a role may have to run: those of its availability group's replicas, or else
     /// its possible owners.
     pub(crate) fn failover_target_nodes(&self, role: usize) -> Vec<usize> {
-        let Some(group) = self.availability_group_in_role(role) else { return self.hosts_of(role).to_vec() };
+        let Some(group) = self.availability_group_in_role(role) else {
+            return self.possible_owners_of_role(role).to_vec();
+        };
         (0..self.nodes.len()).filter(|node| self.replica_on_node(group, *node).is_some()).collect()
     }
 }

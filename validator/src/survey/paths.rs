@@ -47,11 +47,16 @@ pub fn canonical(path: &str) -> String {
 }
 
 /// Normalizes a drive letter or mount point for comparison. `S` becomes `s:`.
-pub fn volume(written: &str) -> String {
+pub fn normalize_volume_path(written: &str) -> String {
     let path = canonical(written);
     let is_letter = path.len() == 1 && path.as_bytes()[0].is_ascii_alphabetic();
     if is_letter { format!("{path}:") } else { path }
 }
+
+/// Former name of [`normalize_volume_path`].
+#[deprecated(note = "renamed: `normalize_volume_path`")]
+#[doc(hidden)]
+pub use self::normalize_volume_path as volume;
 
 /// Expands a leading `%ProgramFiles%`, `%ProgramW6432%` or `%SystemDrive%` in a path, ignoring case.
 pub fn expand(path: &str) -> String {

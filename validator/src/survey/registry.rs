@@ -14,7 +14,7 @@ pub use crate::artefact::registry_values::{RegistryValue, RegistryValues, relati
 pub struct CheckpointFacts {
     /// The index among the estate's `[[checkpoint]]` tables. `None` if a script added the checkpoint.
     pub position: Option<usize>,
-    /// The index of the resource, if the file names a valid one.
+    /// The index of the resource that has the registry checkpoint, if the estate names a valid one.
     pub resource: Option<usize>,
     /// The registry key as written in the file.
     pub key: Located<String>,
@@ -23,15 +23,16 @@ pub struct CheckpointFacts {
 }
 
 impl CheckpointFacts {
-    /// Creates an edit that changes the checkpoint's key. `None` if a script added the checkpoint.
-    pub fn change_key_edit(&self, key: &str) -> Option<Edit> {
+    /// Creates a suggested edit to the estate file that changes this checkpoint's registry key. `None` if the
+    /// checkpoint comes from a script step instead of the estate file.
+    pub fn edit_to_change_key(&self, key: &str) -> Option<Edit> {
         Some(Edit::set(EstateTable::Listed("checkpoint", self.position?), "key", key))
     }
 
-    /// Former name of [`Self::change_key_edit`].
-    #[deprecated(note = "renamed: `change_key_edit`")]
+    /// Former name of [`Self::edit_to_change_key`].
+    #[deprecated(note = "renamed: `edit_to_change_key`")]
     #[doc(hidden)]
     pub fn with_key(&self, key: &str) -> Option<Edit> {
-        self.change_key_edit(key)
+        self.edit_to_change_key(key)
     }
 }

@@ -93,7 +93,7 @@ impl Survey {
         match &replica.instance {
             InstanceRef::StandAlone(node, _) => std::slice::from_ref(node),
             InstanceRef::Clustered(sql) => {
-                self.resources[*sql].group.map_or(&[], |group| self.hosts_of(group))
+                self.resources[*sql].group.map_or(&[], |group| self.possible_owners_of_role(group))
             }
         }
     }
@@ -222,7 +222,7 @@ impl Survey {
 
     fn resolve_instance(&mut self, name: Located<&String>, reader: &mut Reader<'_>) -> Option<InstanceRef> {
         let (host, instance) = match name.value.trim().split_once('\\') {
-            Some((host, instance)) => (host, Some(names::instance(instance))),
+            Some((host, instance)) => (host, Some(names::parse_instance_name(instance))),
             None => (name.value.as_str(), None),
         };
         if let Some(node) = self.node(host) {
@@ -230,7 +230,7 @@ impl Survey {
             return Some(InstanceRef::StandAlone(node, self.find_or_add_service(node, service)));
         }
         let clustered = self.sql_servers.iter().find(|(_, virtual_name, its_instance)| {
-            same_name(virtual_name, names::computer(host))
+            same_name(virtual_name, names::short_computer_name(host))
                 && instance.is_none_or(|instance| same_name(instance, its_instance))
         });
         if clustered.is_none() {

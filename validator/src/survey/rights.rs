@@ -67,7 +67,7 @@ impl Rights {
 
     /// Whether a permission entry applies to an account, directly or through a group such as `Everyone`.
     pub fn entry_applies_to(name: &str, account: &str) -> bool {
-        accounts::entry_includes(name, account)
+        accounts::acl_entry_covers_account(name, account)
     }
 
     /// Former name of [`Self::entry_applies_to`].

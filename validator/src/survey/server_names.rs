@@ -7,7 +7,7 @@ use super::{ResourceType, Survey, same_name};
 pub enum Host {
     /// The local computer, as with `.` or `localhost`.
     Here,
-    /// The cluster node with this index.
+    /// The server name refers to the cluster node with this index.
     Node(usize),
     /// The cluster's own network name, which leads to the node that owns the core role `Cluster Group`.
     Cluster,

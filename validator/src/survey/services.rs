@@ -12,10 +12,17 @@ pub use crate::words::accounts::same_account;
 impl Survey {
     /// Returns (node index, service index) for each possible owner that has the service of a Generic Service
     /// resource.
-    pub fn service_on_owners(&self, resource: usize) -> Vec<(usize, usize)> {
+    pub fn installations_on_owners(&self, resource: usize) -> Vec<(usize, usize)> {
         let Some(name) = self.service_name(resource) else { return Vec::new() };
         let owners = &self.resources[resource].owners;
         self.installations_of(name.value).iter().filter(|(node, _)| owners.contains(node)).copied().collect()
+    }
+
+    /// Former name of [`Self::installations_on_owners`].
+    #[deprecated(note = "renamed: `installations_on_owners`")]
+    #[doc(hidden)]
+    pub fn service_on_owners(&self, resource: usize) -> Vec<(usize, usize)> {
+        self.installations_on_owners(resource)
     }
 
     /// Returns (node index, service index) for each node that has the named service, in file order.
@@ -33,7 +40,7 @@ impl Survey {
     /// Returns the distinct accounts under which the service of a resource runs on its possible owners.
     pub fn service_accounts(&self, resource: usize) -> Vec<&str> {
         let mut accounts: Vec<&str> = Vec::new();
-        for (node, service) in self.service_on_owners(resource) {
+        for (node, service) in self.installations_on_owners(resource) {
             let stated = self.document.node[node].value.service[service].value.account.text();
             accounts
                 .extend(stated.filter(|account| !accounts.iter().any(|known| same_account(known, account))));
@@ -54,26 +61,26 @@ impl Survey {
     }
 
     /// Returns the registry value that names the configuration file of a node's unclustered SSIS service.
-    pub fn stand_alone_path_value(&self, node: usize) -> Option<&RegistryValue> {
-        let entries = Survey::configuration_entries(self.ssis_release_on(node)?);
+    pub fn unclustered_ssis_path_value(&self, node: usize) -> Option<&RegistryValue> {
+        let entries = Survey::configuration_path_entries(self.ssis_release_on(node)?);
         self.nodes[node].registry.iter().find(|value| {
             !value.data.trim().is_empty()
                 && entries.iter().any(|(key, name)| value.has_key_and_name(key, name))
         })
     }
 
-    /// Former name of [`Self::stand_alone_path_value`].
-    #[deprecated(note = "renamed: `stand_alone_path_value`")]
+    /// Former name of [`Self::unclustered_ssis_path_value`].
+    #[deprecated(note = "renamed: `unclustered_ssis_path_value`")]
     #[doc(hidden)]
     pub fn stand_alone_entry(&self, node: usize) -> Option<&RegistryValue> {
-        self.stand_alone_path_value(node)
+        self.unclustered_ssis_path_value(node)
     }
 
     /// Returns the configuration file of a node's unclustered SSIS service: the one that the registry names,
     /// or else the default one. `None` if the estate does not include that file.
     pub fn stand_alone_configuration(&self, node: usize) -> Option<&ConfigurationFile> {
         let release = self.ssis_release_on(node)?;
-        let entry = self.stand_alone_path_value(node);
+        let entry = self.unclustered_ssis_path_value(node);
         let path = entry.map_or_else(|| release.default_configuration_file(), |value| value.data.clone());
         self.file_at(&path, node)?.content.as_ref()
     }

@@ -9,15 +9,15 @@ use super::keys;
 use super::paths::{self, PathKind};
 use super::registry::{CheckpointFacts, RegistryValue};
 use super::server_names::server_name_matches;
-use super::{NodeFacts, Profile, ResourceType, Survey, profile_of, same_name};
+use super::{NodeFacts, ResourceType, SsisNameProfile, Survey, same_name, ssis_profile_for_release};
 use crate::artefact::service_configuration::FolderKind;
-use crate::document::estate::IntendedDocument;
+use crate::document::estate::IntendedSsisConfigDocument;
 use crate::source::Located;
 use crate::syntax::nearest::nearest;
 
 /// The registry value on one node that holds the path of the SSIS configuration file.
 #[derive(Debug, Clone, Copy)]
-pub struct ConfigurationValue<'a> {
+pub struct ConfigurationPathValue<'a> {
     /// The index of the node whose registry has the value.
     pub node: usize,
     /// The registry value that holds the path of the SSIS configuration file.
@@ -26,6 +26,11 @@ pub struct ConfigurationValue<'a> {
     /// as the default value of a subkey (`tension:T15`).
     pub named: bool,
 }
+
+/// Former name of [`ConfigurationPathValue`].
+#[deprecated(note = "renamed: `ConfigurationPathValue`")]
+#[doc(hidden)]
+pub use self::ConfigurationPathValue as ConfigurationValue;
 
 impl Survey {
     /// Returns the Windows service name of a Generic Service resource.
@@ -118,10 +123,10 @@ impl Survey {
 
     /// Returns the SSIS service name and registry key to expect for a resource: those of the estate's
     /// `profile`, or else of the SQL Server release that the resource should run.
-    pub fn profile_for(&self, resource: usize) -> Option<Profile> {
+    pub fn profile_for(&self, resource: usize) -> Option<SsisNameProfile> {
         match self.document.profile.value() {
             Some(_) => self.profile,
-            None => self.intended_version(resource).map(profile_of),
+            None => self.intended_version(resource).map(ssis_profile_for_release),
         }
     }
 
@@ -157,17 +162,18 @@ impl Survey {
         is_name.then(|| stated.unwrap_or(&self.resources[resource].name.value).to_owned())
     }
 
-    /// Returns `[ssis.intended]` if it applies to this SSIS resource. With several SSIS resources, it applies
-    /// to the one that `[ssis]` names, or else to those in the role of the intended file, folder or server.
-    pub(crate) fn intended_configuration_for(&self, ssis: usize) -> Option<&IntendedDocument> {
+    /// Returns the configuration that the user wants for SSIS (`[ssis.intended]`), if it applies to this
+    /// resource. With several SSIS resources, it applies to the one that `[ssis]` names, or else to those in
+    /// the role of the intended file, folder or server.
+    pub(crate) fn intended_configuration_for(&self, ssis: usize) -> Option<&IntendedSsisConfigDocument> {
         let stated = &self.document.ssis;
         if let Some(named) = stated.resource.text().and_then(|name| self.resource(name)) {
             return (named == ssis).then_some(&stated.intended);
         }
         let roles = [
             stated.group.text().and_then(|name| self.group(name)),
-            stated.intended.configuration_file.text().and_then(|path| self.role_of_path(path)),
-            stated.intended.store_path.text().and_then(|path| self.role_of_path(path)),
+            stated.intended.configuration_file.text().and_then(|path| self.role_owning_path(path)),
+            stated.intended.store_path.text().and_then(|path| self.role_owning_path(path)),
             stated
                 .intended
                 .server_name
@@ -180,7 +186,7 @@ impl Survey {
         role.is_none_or(|role| role == self.resources[ssis].group).then_some(&stated.intended)
     }
 
-    fn role_of_path(&self, path: &str) -> Option<usize> {
+    fn role_owning_path(&self, path: &str) -> Option<usize> {
         let PathKind::Disk(disk) = self.path_kind(path) else { return None };
         self.resources[disk].group
     }
@@ -188,7 +194,7 @@ impl Survey {
     /// Whether a path is on a disk of a role that has an SSIS resource and is not the role of `ssis`.
     fn is_in_other_ssis_role(&self, ssis: usize, path: &str) -> bool {
         self.ssis_resource_indexes.iter().any(|other| {
-            !self.shares_group(*other, ssis) && self.resources[*other].group == self.role_of_path(path)
+            !self.shares_group(*other, ssis) && self.resources[*other].group == self.role_owning_path(path)
         })
     }
 
@@ -292,23 +298,34 @@ impl Survey {
 
     /// Returns the two (key, value name) pairs under which the registry can hold the path of the SSIS
     /// configuration file of a SQL Server release.
-    pub fn configuration_entries(version: SqlVersion) -> [(String, String); 2] {
+    pub fn configuration_path_entries(version: SqlVersion) -> [(String, String); 2] {
         let key = version.ssis_names().configuration_key;
         let (parent, name) = key.rsplit_once('\\').expect("every configuration key has a parent");
         [(key.to_owned(), String::new()), (parent.to_owned(), name.to_owned())]
     }
 
+    /// Former name of [`Self::configuration_path_entries`].
+    #[deprecated(note = "renamed: `configuration_path_entries`")]
+    #[doc(hidden)]
+    pub fn configuration_entries(version: SqlVersion) -> [(String, String); 2] {
+        Self::configuration_path_entries(version)
+    }
+
     /// Returns the registry value with the path of the configuration file, for each possible owner that has
     /// one.
-    pub fn configuration_values(&self, ssis: usize, version: SqlVersion) -> Vec<ConfigurationValue<'_>> {
-        let [key, named] = Self::configuration_entries(version);
+    pub fn configuration_path_values(
+        &self,
+        ssis: usize,
+        version: SqlVersion,
+    ) -> Vec<ConfigurationPathValue<'_>> {
+        let [key, named] = Self::configuration_path_entries(version);
         let on_node = |node: usize| {
             let find = |(key, name): &(String, String)| {
                 self.nodes[node].registry.iter().find(|value| value.has_key_and_name(key, name))
             };
             find(&key)
-                .map(|value| ConfigurationValue { node, value, named: false })
-                .or_else(|| find(&named).map(|value| ConfigurationValue { node, value, named: true }))
+                .map(|value| ConfigurationPathValue { node, value, named: false })
+                .or_else(|| find(&named).map(|value| ConfigurationPathValue { node, value, named: true }))
         };
         self.resources[ssis]
             .owners
@@ -317,6 +334,13 @@ impl Survey {
             .filter(|node| !self.registry_points_at_other_ssis(ssis, version, *node))
             .filter_map(on_node)
             .collect()
+    }
+
+    /// Former name of [`Self::configuration_path_values`].
+    #[deprecated(note = "renamed: `configuration_path_values`")]
+    #[doc(hidden)]
+    pub fn configuration_values(&self, ssis: usize, version: SqlVersion) -> Vec<ConfigurationPathValue<'_>> {
+        self.configuration_path_values(ssis, version)
     }
 
     /// Finds registry values on a node that could be mistaken for the SSIS configuration path at `key`, such
@@ -415,11 +439,11 @@ impl Survey {
     pub fn configured_paths(&self, ssis: usize) -> Vec<(usize, String)> {
         let Some(version) = self.intended_version(ssis) else { return Vec::new() };
         let mut paths: Vec<(usize, String)> = self
-            .configuration_values(ssis, version)
+            .configuration_path_values(ssis, version)
             .iter()
             .map(|found| (found.node, found.value.data.clone()))
             .collect();
-        let entries = Self::configuration_entries(version);
+        let entries = Self::configuration_path_entries(version);
         for checkpoint in self.checkpoints_of(ssis) {
             for value in checkpoint.copy.iter().flatten() {
                 if entries.iter().any(|(key, name)| value.has_key_and_name(key, name)) {
@@ -433,7 +457,7 @@ impl Survey {
     /// Returns the registry value with the configuration file's path that the checkpoint of an SSIS resource
     /// has saved, if the estate provides it.
     pub fn checkpointed_path_value(&self, ssis: usize, version: SqlVersion) -> Option<&RegistryValue> {
-        let entries = Self::configuration_entries(version);
+        let entries = Self::configuration_path_entries(version);
         let copies = self.checkpoints_of(ssis).filter_map(|checkpoint| checkpoint.copy.as_ref());
         copies.flatten().find(|value| entries.iter().any(|(key, name)| value.has_key_and_name(key, name)))
     }

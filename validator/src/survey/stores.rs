@@ -18,7 +18,7 @@ pub struct StoreFolder<'a> {
     pub path: &'a str,
     /// The source location of the path in the configuration file.
     pub place: Place,
-    /// The folder in the estate that equals or contains the path, if there is one.
+    /// The folder listed in the estate that equals or contains the `StorePath`, if there is one.
     pub folder: Option<&'a FolderFacts>,
 }
 

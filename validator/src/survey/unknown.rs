@@ -46,7 +46,7 @@ impl EstateTableRef {
 impl Survey {
     /// Whether a table lists `key` under `unknown`, meaning that it was not read from the real cluster.
     pub(crate) fn is_unknown(&self, table: EstateTableRef, key: &'static str) -> bool {
-        self.keys_not_read.contains(&(table, key))
+        self.keys_listed_as_unknown.contains(&(table, key))
     }
 
     /// Whether the estate has a complete list of the files on a node, disk or share.
@@ -63,7 +63,7 @@ impl Survey {
     pub(crate) fn may_have_unlisted_file(&self, at: FileLocation, path: &str) -> bool {
         let FileLocation::Local(node) = at else { return !self.has_complete_file_list(at) };
         let may_be_clustered = strip_prefix_ignore_case(path, "C:").is_none()
-            && self.keys_not_read.iter().any(|(_, key)| *key == "volumes");
+            && self.keys_listed_as_unknown.iter().any(|(_, key)| *key == "volumes");
         may_be_clustered || self.is_unknown(EstateTableRef::Node(node), "file")
     }
 
@@ -72,7 +72,7 @@ impl Survey {
             for written in listed {
                 match find_keyword(&written.value, table.key_names()) {
                     Some(key) => {
-                        self.keys_not_read.insert((table, key));
+                        self.keys_listed_as_unknown.insert((table, key));
                     }
                     None => report_unknown_name(
                         reader,

@@ -22,7 +22,7 @@ use toml_parser::{ErrorSink, ParseError, Source, Span};
 
 use super::tree::{Node, NodeFactory, Table, Tree};
 use crate::source::{Located, Place};
-use builder::{KeyedList, Subtable, TableBuilder};
+use builder::{InsertionOrderMap, Subtable, TableBuilder};
 
 /// The maximum nesting depth of TOML values, equal to that of the `toml` crate.
 const MAX_DEPTH: u32 = 80;
@@ -73,12 +73,12 @@ fn split_into_chunks(text: &str, chunk: usize) -> impl Iterator<Item = Range<usi
 /// An array or inline table that is not closed yet.
 enum UnclosedValue {
     Array { start: usize, items: Vec<Tree> },
-    InlineTable { start: usize, key: Option<Located<String>>, entries: KeyedList<Tree> },
+    InlineTable { start: usize, key: Option<Located<String>>, entries: InsertionOrderMap<Tree> },
 }
 
 struct TableHeader {
     is_array_of_tables: bool,
-    start: usize,
+    start_offset: usize,
     path: Vec<Located<String>>,
 }
 
@@ -138,7 +138,7 @@ impl<'t> ChunkParser<'t, '_> {
     }
 
     fn open_table(&mut self, header: TableHeader, end: usize) -> Option<()> {
-        let place = self.place(header.start..end);
+        let place = self.place(header.start_offset..end);
         let mut path = header.path;
         let key = path.pop().filter(|_| path.len() < MAX_DEPTH as usize)?;
         let mut table = &mut self.root_table;
@@ -252,7 +252,8 @@ impl<'t> ChunkParser<'t, '_> {
     }
 
     fn begin_header(&mut self, is_array_of_tables: bool, span: Span) {
-        self.pending_header = Some(TableHeader { is_array_of_tables, start: span.start(), path: Vec::new() });
+        self.pending_header =
+            Some(TableHeader { is_array_of_tables, start_offset: span.start(), path: Vec::new() });
     }
 
     fn end_header(&mut self, span: Span) {
@@ -287,7 +288,7 @@ impl EventReceiver for ChunkParser<'_, '_> {
         self.unclosed_values.push(UnclosedValue::InlineTable {
             start: span.start(),
             key: None,
-            entries: KeyedList::default(),
+            entries: InsertionOrderMap::default(),
         });
         true
     }

@@ -28,7 +28,7 @@ impl<T> Default for Field<T> {
 }
 
 impl<T> Field<T> {
-    /// Creates a document field that holds `value`.
+    /// Creates the field of a deserialized file for a key that is present and has `value`.
     pub fn of(value: Located<T>) -> Field<T> {
         Field(Some(Box::new(value)))
     }

@@ -21,7 +21,7 @@ pub struct Complaint {
     pub code: &'static str,
     /// The source location of the error.
     pub place: Place,
-    /// The error message.
+    /// The message that describes the syntax or type error.
     pub message: String,
     /// Advice on how to fix the error.
     pub help: Option<String>,

@@ -14,8 +14,9 @@ const REMOVE_KEY: &str = "remove";
 /// The key by which a scenario's override of its estate deletes keys from a table, as in `unset = ["key"]`.
 const UNSET_KEY: &str = "unset";
 
-/// Merges `change` into `base`. In an entry, `remove = true` deletes the entry and `unset = ["key"]` deletes
-/// keys. Returns errors, such as the removal of an entry that does not exist.
+/// Merges the overrides in `change` into the TOML tree `base`. In an entry of an array of tables, `remove =
+/// true` deletes the entry and `unset = ["key"]` deletes keys. Returns errors, such as the removal of an
+/// entry that does not exist.
 pub fn merge_overrides(base: &mut Tree, change: Tree) -> Vec<Complaint> {
     let mut complaints = Complaints::default();
     merge_value(base, change, &mut complaints);
@@ -61,7 +62,8 @@ fn is_array_of_tables(items: &[Tree]) -> bool {
     !items.is_empty() && items.iter().all(|item| matches!(item.node, Node::Table(_)))
 }
 
-/// Merges each entry of `from` into the first entry of `into` with the same name, or appends it.
+/// Merges two TOML arrays of tables: each entry of `from` is merged into the first entry of `into` with the
+/// same name, or else appended.
 fn merge_entries(into: &mut Vec<Tree>, from: Vec<Tree>, complaints: &mut Complaints) {
     let mut entries: Vec<Option<Tree>> = std::mem::take(into).into_iter().map(Some).collect();
     let mut named: HashMap<String, VecDeque<usize>> = HashMap::new();

@@ -152,7 +152,7 @@ pub(crate) fn acl_entry_names_account(entry: &str, account: &str) -> bool {
 
 /// Whether an access list entry names this account, or a group that it belongs to implicitly, such as
 /// `Everyone`.
-pub fn entry_includes(entry: &str, account: &str) -> bool {
+pub fn acl_entry_covers_account(entry: &str, account: &str) -> bool {
     let (group, member) = (Account::of(entry), Account::of(account));
     match group.built_in_name() {
         Some(EVERYONE | AUTHENTICATED_USERS | BUILTIN_USERS_GROUP) => true,
@@ -166,10 +166,10 @@ pub fn entry_includes(entry: &str, account: &str) -> bool {
     }
 }
 
-/// Former name of [`entry_includes`].
-#[deprecated(note = "renamed: `entry_includes`")]
+/// Former name of [`acl_entry_covers_account`].
+#[deprecated(note = "renamed: `acl_entry_covers_account`")]
 #[doc(hidden)]
-pub use self::entry_includes as includes;
+pub use self::acl_entry_covers_account as includes;
 
 #[cfg(test)]
 mod tests {

@@ -11,10 +11,15 @@ pub fn items(written: &str) -> Vec<&str> {
 
 /// Splits a comma-separated list of names. The text is kept as one name if `is_known` accepts all of it
 /// (names may contain commas), or accepts none of its parts.
-pub fn names(written: &str, is_known: impl Fn(&str) -> bool) -> Vec<&str> {
+pub fn split_name_list(written: &str, is_known: impl Fn(&str) -> bool) -> Vec<&str> {
     let items = items(written);
     if is_known(written) || !items.iter().any(|item| is_known(item)) { vec![written] } else { items }
 }
+
+/// Former name of [`split_name_list`].
+#[deprecated(note = "renamed: `split_name_list`")]
+#[doc(hidden)]
+pub use self::split_name_list as names;
 
 fn strip_delimiters<'a>(text: &'a str, pairs: &[(&str, &str)]) -> &'a str {
     let text = text.trim();

@@ -43,15 +43,20 @@ pub fn strip_prefix_ignore_case<'a>(text: &'a str, start: &str) -> Option<&'a st
 pub use self::strip_prefix_ignore_case as after;
 
 /// Returns the name of an SSIS package without the extension `.dtsx`.
-pub fn package(written: &str) -> &str {
+pub fn strip_dtsx_extension(written: &str) -> &str {
     match written.trim().rsplit_once('.') {
         Some((name, ending)) if ending.eq_ignore_ascii_case("dtsx") => name,
         _ => written.trim(),
     }
 }
 
+/// Former name of [`strip_dtsx_extension`].
+#[deprecated(note = "renamed: `strip_dtsx_extension`")]
+#[doc(hidden)]
+pub use self::strip_dtsx_extension as package;
+
 /// Extracts the SQL Server instance name from `INSTANCE`, `SERVER\INSTANCE` or `MSSQL$INSTANCE`.
-pub fn instance(written: &str) -> &str {
+pub fn parse_instance_name(written: &str) -> &str {
     let name = written.rsplit('\\').next().unwrap_or(written).trim();
     let name = strip_prefix_ignore_case(name, "MSSQL$").unwrap_or(name);
     // Setup refuses `Default` as the name of an instance.
@@ -59,18 +64,33 @@ pub fn instance(written: &str) -> &str {
     if is_default { DEFAULT_INSTANCE } else { name }
 }
 
+/// Former name of [`parse_instance_name`].
+#[deprecated(note = "renamed: `parse_instance_name`")]
+#[doc(hidden)]
+pub use self::parse_instance_name as instance;
+
 /// Extracts the short computer name from `\\N1` or `n1.contoso.com`. An IP address is returned unchanged.
-pub fn computer(written: &str) -> &str {
+pub fn short_computer_name(written: &str) -> &str {
     let name = written.trim().trim_start_matches('\\');
     let is_dns_name = name.parse::<std::net::IpAddr>().is_err()
         && name.chars().all(|c| c.is_alphanumeric() || "-_.".contains(c));
     name.split('.').next().filter(|host| is_dns_name && !host.is_empty()).unwrap_or(name)
 }
 
+/// Former name of [`short_computer_name`].
+#[deprecated(note = "renamed: `short_computer_name`")]
+#[doc(hidden)]
+pub use self::short_computer_name as computer;
+
 /// Removes the quotes that "Copy as path" puts around a path.
-pub fn path(written: &str) -> &str {
+pub fn strip_path_quotes(written: &str) -> &str {
     written.trim().strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(written)
 }
+
+/// Former name of [`strip_path_quotes`].
+#[deprecated(note = "renamed: `strip_path_quotes`")]
+#[doc(hidden)]
+pub use self::strip_path_quotes as path;
 
 /// Strips the prefix `role:` or `group:`, which distinguishes a role from a resource of the same name.
 pub fn strip_role_prefix(written: &str) -> Option<&str> {

@@ -5,7 +5,7 @@ use super::names::same_name;
 
 /// Makes a registry key relative to `HKEY_LOCAL_MACHINE`. Accepts the notations of `reg`, PowerShell and the
 /// address bar of the registry editor.
-pub fn key(written: &str) -> String {
+pub fn key_relative_to_hklm(written: &str) -> String {
     let written = written.trim();
     let path = written.split_once("::").map_or(written, |(_provider, path)| path);
     // A slash may be part of a key's name.
@@ -18,6 +18,11 @@ pub fn key(written: &str) -> String {
         parts.iter().take(2).position(|part| find_keyword(part, &["HKLM", "HKEY_LOCAL_MACHINE"]).is_some());
     parts[hive.map_or(0, |hive| hive + 1)..].join("\\")
 }
+
+/// Former name of [`key_relative_to_hklm`].
+#[deprecated(note = "renamed: `key_relative_to_hklm`")]
+#[doc(hidden)]
+pub use self::key_relative_to_hklm as key;
 
 /// Normalizes the name of a registry value: `@`, `(Default)` and its translations become the empty name.
 pub fn value_name(written: &str) -> &str {

@@ -16,7 +16,7 @@ const WINDOWS_BUILDS: [(WindowsVersion, &str, &[&str]); 8] = [
 
 /// Parses a Windows Server release from `2012R2`, `Microsoft Windows Server 2012 R2 Standard` or
 /// `10.0.17763`.
-pub fn windows(written: &str) -> Option<WindowsVersion> {
+pub fn parse_windows_release(written: &str) -> Option<WindowsVersion> {
     let release = first_version_number(written, "sql")?;
     let by_build = WINDOWS_BUILDS.iter().find(|(_, version, builds)| {
         format!("{release}.").starts_with(&format!("{version}.")) || builds.contains(&release.as_str())
@@ -24,8 +24,13 @@ pub fn windows(written: &str) -> Option<WindowsVersion> {
     WindowsVersion::named(&release).or(by_build.map(|(windows, ..)| *windows))
 }
 
+/// Former name of [`parse_windows_release`].
+#[deprecated(note = "renamed: `parse_windows_release`")]
+#[doc(hidden)]
+pub use self::parse_windows_release as windows;
+
 /// Parses a SQL Server release from `SQL Server 2016 SP2`, `13.0.5026.0` or the result of `SELECT @@VERSION`.
-pub fn sql_server(written: &str) -> Option<SqlVersion> {
+pub fn parse_sql_release(written: &str) -> Option<SqlVersion> {
     let release = first_version_number(written, "win")?;
     let (major, minor) = release.split_once('.').unwrap_or((&release, ""));
     if major == "10" && minor.starts_with('5') {
@@ -36,6 +41,11 @@ pub fn sql_server(written: &str) -> Option<SqlVersion> {
         .find(|row| row.number == major || row.number.strip_suffix('0') == Some(major));
     SqlVersion::named(&release).or(by_number.map(|row| row.version))
 }
+
+/// Former name of [`parse_sql_release`].
+#[deprecated(note = "renamed: `parse_sql_release`")]
+#[doc(hidden)]
+pub use self::parse_sql_release as sql_server;
 
 /// Extracts the first version number from a product name, with a suffix such as `R2`. Returns `None` if the
 /// text names `other_product` before that number.

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use callboard_sim::call_chain::{ChainVerdict, MAX_SIMULATIONS, all_routes, simulate_chain};
+use callboard_sim::call_chain::{ChainVerdict, MAX_SIMULATIONS_PER_QUERY, all_routes, simulate_chain};
 use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::second_hop::placement::RolePlacement;
@@ -16,7 +16,7 @@ type RoleOwners = Option<BTreeMap<String, String>>;
 #[derive(Debug)]
 pub(crate) struct CallChainDifference {
     pub(crate) call_path: Vec<String>,
-    pub(crate) owners: RoleOwners,
+    pub(crate) role_owners: RoleOwners,
     pub(crate) verdicts: [Option<ChainVerdict>; 2],
 }
 
@@ -58,7 +58,7 @@ pub(crate) fn compare_chains(a: &Estate, b: &Estate) -> (Vec<CallChainDifference
             if verdicts[0] != verdicts[1] && seen.insert(verdicts) {
                 differences.push(CallChainDifference {
                     call_path: shown.call_path.clone(),
-                    owners: owners.clone(),
+                    role_owners: owners.clone(),
                     verdicts,
                 });
             }
@@ -73,7 +73,7 @@ pub(crate) fn compare_chains(a: &Estate, b: &Estate) -> (Vec<CallChainDifference
 fn simulate_chains(estate: &Estate) -> BTreeMap<(Vec<String>, usize), CallChainVerdicts> {
     let (mut all, mut counts) = (BTreeMap::new(), BTreeMap::new());
     let routes = all_routes(estate);
-    let budget = MAX_SIMULATIONS / routes.len().max(1);
+    let budget = MAX_SIMULATIONS_PER_QUERY / routes.len().max(1);
     for route in routes {
         let verdict = |placement: &RolePlacement| simulate_chain(&route, placement, KdcMode::Windows).verdict;
         let named = |placement: &RolePlacement| {
@@ -90,13 +90,13 @@ fn simulate_chains(estate: &Estate) -> BTreeMap<(Vec<String>, usize), CallChainV
         let by_owners = others
             .chain([(None, verdict(&RolePlacement::from_stated_owners(estate, &route.roles())))])
             .collect();
-        let key: Vec<String> = route.path().map(folded).collect();
+        let key: Vec<String> = route.client_and_service_names().map(folded).collect();
         let count: &mut usize = counts.entry(key.clone()).or_default();
         *count += 1;
         all.insert(
             (key, *count),
             CallChainVerdicts {
-                call_path: route.path().map(str::to_owned).collect(),
+                call_path: route.client_and_service_names().map(str::to_owned).collect(),
                 verdict_by_owners: by_owners,
             },
         );

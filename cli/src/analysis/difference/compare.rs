@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_validator::words::names::{folded, same_name};
 
-use super::{EndState, Resource};
+use super::{EndState, FinalResourceState};
 
 #[deprecated(note = "renamed to `unmatched_keys`")]
 #[doc(hidden)]
@@ -61,7 +61,7 @@ impl Difference {
         if a == b {
             return difference;
         }
-        let is_same = |a: &Resource, b: &Resource| {
+        let is_same = |a: &FinalResourceState, b: &FinalResourceState| {
             (&a.state, &a.effective) == (&b.state, &b.effective) && same_name(&a.node, &b.node)
         };
         let is_alternative = |name: &String| a.alternatives.contains(name) || b.alternatives.contains(name);

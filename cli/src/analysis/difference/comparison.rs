@@ -14,14 +14,15 @@ pub struct Comparison {
     pub compared: usize,
     /// The number of compared pairs of end states that are equal.
     pub same: usize,
-    /// Each distinct difference, with the faults or runs in which it occurs.
+    /// Each distinct difference between the two compared inputs, with the names of the faults or runs in
+    /// which it occurs.
     pub differences: Vec<(Vec<String>, Difference)>,
     /// The faults, runs, resources and clients that only the first input has, as display text.
     pub only_in_a: Vec<String>,
     /// The faults, runs, resources and clients that only the second input has, as display text.
     pub only_in_b: Vec<String>,
-    /// The faults, runs, resources and clients that only the first input has, and those that only the second
-    /// has, by kind and name.
+    /// The faults, runs, resources and clients that exist in only one of two compared inputs, by kind and
+    /// name: one list for each input.
     pub unmatched_items: [Vec<(UnmatchedItemKind, String)>; 2],
     /// The names of the faults that are the loss of a node or a site.
     pub node_and_site_faults: BTreeSet<String>,
@@ -40,8 +41,8 @@ pub enum UnmatchedItemKind {
 }
 
 impl UnmatchedItemKind {
-    /// Returns the word, with a trailing space, that precedes a fault, run, resource or client name in a
-    /// `diff` report.
+    /// Returns the prefix that labels an item's name in a `diff` report, such as `"resource "`; empty for a
+    /// fault.
     pub(crate) fn label_prefix(self) -> &'static str {
         match self {
             UnmatchedItemKind::Fault => "",

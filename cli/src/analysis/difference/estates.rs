@@ -97,7 +97,8 @@ fn all_faults(estate: &Estate) -> BTreeMap<String, Option<Action>> {
     [(NO_FAULT.to_owned(), None)].into_iter().chain(faults).collect()
 }
 
-/// Returns a simulation of the estate with an empty script, which [`simulate_fault`] reuses for each fault.
+/// Returns a simulation of the estate with no faults scheduled yet, which [`simulate_fault`] reuses for each
+/// fault.
 pub fn idle_simulation(estate: Estate) -> WhatIfSequence {
     outcomes::simulation_without_faults(estate)
 }

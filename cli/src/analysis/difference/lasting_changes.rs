@@ -1,4 +1,4 @@
-//! Filters the trace of a what-if down to the changes that last until the end.
+//! Filters the events of a `what-if` simulation down to the state changes that last until its end.
 
 use std::collections::BTreeSet;
 

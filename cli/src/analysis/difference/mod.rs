@@ -25,7 +25,7 @@ pub use EndState as Course;
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct EndState {
     /// The final state of each resource.
-    pub resources: BTreeMap<String, Resource>,
+    pub resources: BTreeMap<String, FinalResourceState>,
     /// The verdict on each client's access to each package store.
     pub clients: BTreeMap<String, String>,
     /// The total outage time of each resource in milliseconds; `None` if it is still offline at the end.
@@ -39,9 +39,14 @@ pub struct EndState {
     pub alternatives: BTreeSet<String>,
 }
 
+/// Former name of [`FinalResourceState`].
+#[deprecated(note = "renamed: `FinalResourceState`")]
+#[doc(hidden)]
+pub use self::FinalResourceState as Resource;
+
 /// The state of a resource at the end of a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Resource {
+pub struct FinalResourceState {
     /// The name of the resource's final state, such as `Online`.
     pub state: String,
     /// The node that owns the resource.
@@ -50,7 +55,7 @@ pub struct Resource {
     pub effective: Option<String>,
 }
 
-impl Resource {
+impl FinalResourceState {
     /// Returns true if the resource is online and does not have a wrong configuration.
     pub fn works(&self) -> bool {
         self.state == "Online" && !self.is_wrong()

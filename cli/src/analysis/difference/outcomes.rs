@@ -25,7 +25,7 @@ use callboard_sim::verdict::availability::worst_data_loss;
 use callboard_validator::words::names::same_name;
 
 use super::compare::common_entries;
-use super::{EndState, Resource};
+use super::{EndState, FinalResourceState};
 
 /// The simulated time that the cluster gets to become stable after a fault.
 const SETTLE_TIMEOUT: Millis = Millis::hours(24);
@@ -61,7 +61,7 @@ impl ResourceEndState {
 
     fn add_to_end_state(&self, end: &mut EndState, estate: &Estate, id: ResourceId) {
         let name = &estate.resources[id].name;
-        let resource = Resource {
+        let resource = FinalResourceState {
             state: self.state.name().to_owned(),
             node: estate.cluster.nodes[self.node].name.clone(),
             effective: self.ssis_configuration.map(|effective| effective.name().to_owned()),
@@ -91,8 +91,8 @@ impl IndexedEndState {
         end
     }
 
-    /// Replaces each resource's and client's result with that of `other`, if that is worse (`direction` is
-    /// `Greater`) or better (`Less`).
+    /// Merges `other` into this end state, keeping for each resource and client the worse result (if
+    /// `direction` is `Greater`) or the better one (if `Less`).
     fn keep_worst_or_best(&mut self, other: &IndexedEndState, direction: std::cmp::Ordering) {
         for (own, other) in self.resources.iter_mut().zip(other.resources.iter()) {
             if other.severity_key().cmp(&own.severity_key()) == direction {
@@ -112,8 +112,8 @@ pub(super) fn simulation_without_faults(estate: Estate) -> WhatIfSequence {
     WhatIfSequence { scenario, turns: Vec::new(), ends: StopCondition::AtRest }
 }
 
-/// Simulates one fault once, with fixed outcomes for the cluster's random choices, such as a role's new
-/// owner.
+/// Simulates one fault once. `choices` decides what the cluster would pick at random, such as a role's new
+/// owner node.
 pub(super) fn simulate_once(
     initial: InitialState,
     chain: &mut WhatIfSequence,
@@ -205,7 +205,7 @@ impl EstateSimulator {
     }
 }
 
-/// The end states of both estates, reduced to the resources that differ.
+/// The final states of two compared estates after the same fault, reduced to the resources that differ.
 pub(super) struct DifferingEndStates {
     pub(super) end_states: [EndState; 2],
     /// Whether the fault was simulated for every outcome of the cluster's random choices.

@@ -9,7 +9,7 @@ use serde::Deserialize;
 
 use super::compare::{common_entries, unmatched_keys};
 use super::comparison::{Comparison, UnmatchedItemKind};
-use super::{EndState, Resource};
+use super::{EndState, FinalResourceState};
 
 /// The JSON output of `run` or `what-if`. It is not a tagged enum, because serde would buffer the whole trace
 /// to find the tag.
@@ -136,7 +136,7 @@ pub fn end_states(json: &str) -> Result<BTreeMap<String, EndState>, String> {
 
 fn to_end_state(run: StoredRun) -> EndState {
     let resources = run.last.resources.into_iter().map(|(name, last)| {
-        (name, Resource { state: last.state, node: last.node, effective: last.effective })
+        (name, FinalResourceState { state: last.state, node: last.node, effective: last.effective })
     });
     let mut end = EndState {
         file: run.path.rsplit(['/', '\\']).next().map(str::to_owned),

@@ -83,8 +83,8 @@ pub(crate) struct ComparisonSummary {
     /// The number of compared faults or runs in which the second input has a worse result for some object.
     pub(crate) worse_case_count: usize,
     pub(crate) rows: Vec<ChangeRow>,
-    /// The faults, runs, resources and clients that only the first compared input has, and those that only
-    /// the second has.
+    /// The faults, runs, resources and clients that exist in only one of two compared inputs: one list for
+    /// each input.
     pub(crate) unmatched_items: [Vec<(UnmatchedItemKind, String)>; 2],
 }
 

@@ -18,7 +18,7 @@ use callboard_validator::files::Files;
 use callboard_validator::lesson::{Question, QuestionKind};
 use callboard_validator::recorded::{self, Case};
 
-use super::facts::{self, Situation, TimelineEntry, is_in_timeline};
+use super::facts::{self, QuestionSetup, TimelineEntry, is_in_timeline};
 
 /// The correct answer to a lesson's question, as the simulation determines it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -34,7 +34,7 @@ pub struct Answer {
     /// The title of the scenario or Kerberos delegation example that was simulated to answer the question.
     pub title: String,
     /// The setup that the question starts from, and the actions that are applied to it.
-    pub stage: Situation,
+    pub stage: QuestionSetup,
     /// The simulated events that concern the question, in order.
     pub timeline: Vec<TimelineEntry>,
 }
@@ -55,7 +55,7 @@ pub(super) struct SimulatedQuestion {
     pub(super) result: String,
     pub(super) file: String,
     pub(super) title: String,
-    pub(super) setup: Situation,
+    pub(super) setup: QuestionSetup,
     pub(super) timeline: Vec<TimelineEntry>,
 }
 
@@ -69,7 +69,7 @@ pub fn answer(files: &dyn Files, question: &Question) -> Result<Answer, LessonMi
             simulate_state_question(files, scenario, object, *at, question)?
         }
         QuestionKind::Arrival { table, case } => simulate_delegation_case(files, table, case)?,
-        QuestionKind::Chain { estate, change } => {
+        QuestionKind::CallChainSuccess { estate, change } => {
             super::chain::simulate_chain_question(files, estate, change).ok_or_else(|| {
                 LessonMismatch(format!("`{estate}` does not have exactly one chain that can be simulated"))
             })?
@@ -111,7 +111,7 @@ impl LessonRun {
         let (until, client) = match &question.asks {
             QuestionKind::State { at, .. } => (*at, None),
             QuestionKind::Client { client, .. } => (None, Some(client.as_str())),
-            QuestionKind::Arrival { .. } | QuestionKind::Chain { .. } => (None, None),
+            QuestionKind::Arrival { .. } | QuestionKind::CallChainSuccess { .. } => (None, None),
         };
         let estate = &self.scenario.estate;
         let shown = self.run.trace.iter().filter(|record| until.is_none_or(|until| record.at <= until));

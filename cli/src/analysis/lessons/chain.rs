@@ -8,11 +8,11 @@ use callboard_validator::check;
 use callboard_validator::files::Files;
 
 use super::answer::SimulatedQuestion;
-use super::facts::{Situation, TimelineEntry};
+use super::facts::{QuestionSetup, TimelineEntry};
 use super::narration::narrate_chain;
 
-/// The file name under which a question's changes to the estate are read from memory.
-const OVERLAY_FILE: &str = "change.toml";
+/// The name of the in-memory TOML file that holds the estate settings that a lesson's question overrides.
+const ESTATE_OVERLAY_FILE_NAME: &str = "change.toml";
 
 /// Simulates the only chain of service calls in an estate, after applying the TOML overlay `change`. Returns
 /// `None` unless the estate can be read and has exactly one chain.
@@ -21,9 +21,10 @@ pub(super) fn simulate_chain_question(
     path: &str,
     change: &str,
 ) -> Option<SimulatedQuestion> {
-    let with_change =
-        |name: &str| if name == OVERLAY_FILE { Ok(change.as_bytes().to_vec()) } else { files.read(name) };
-    let report = check::check_patched(&with_change, path, OVERLAY_FILE);
+    let with_change = |name: &str| {
+        if name == ESTATE_OVERLAY_FILE_NAME { Ok(change.as_bytes().to_vec()) } else { files.read(name) }
+    };
+    let report = check::check_with_overrides(&with_change, path, ESTATE_OVERLAY_FILE_NAME);
     let estate = report.model_for_call_analysis()?;
     let [route] = <[CallRoute; 1]>::try_from(all_routes(estate)).ok()?;
     let placement = RolePlacement::from_stated_owners(estate, &route.roles());
@@ -51,7 +52,7 @@ fn call_chain_setup(
     route: &CallRoute,
     placement: &RolePlacement,
     outcome: &CallChainOutcome,
-) -> Situation {
+) -> QuestionSetup {
     let mut parts = vec![format!("{}: {}", route.client.computer, route.client.name)];
     for (index, hop) in outcome.hops.iter().enumerate() {
         let endpoint = route.endpoint(index, placement);
@@ -65,5 +66,5 @@ fn call_chain_setup(
         let targets = account.allowed_to_delegate_to.iter();
         parts.extend(targets.map(|spn| format!("account {} may delegate to {spn}", account.name)));
     }
-    Situation { parts, done: Vec::new() }
+    QuestionSetup { parts, done: Vec::new() }
 }

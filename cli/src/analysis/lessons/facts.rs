@@ -20,7 +20,7 @@ pub struct TimelineEntry {
     pub node: String,
     /// The sentence that describes the event.
     pub text: String,
-    /// The ids of the documented rules that explain the event.
+    /// The ids of the documented rules of Windows behavior that explain why the event happened.
     pub rules: Vec<&'static str>,
 }
 
@@ -38,8 +38,9 @@ impl TimelineEntry {
 
 /// The setup that a lesson shows before it asks its question: what runs where, and which actions follow.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Situation {
-    /// One line for each computer with what runs on it, or for each account with its delegation settings.
+pub struct QuestionSetup {
+    /// The lines that describe a lesson's setup: one per computer with what runs on it, or one per account
+    /// with its Kerberos delegation settings.
     pub parts: Vec<String>,
     /// The faults and administrator actions that are applied to the setup.
     pub done: Vec<TimelineEntry>,
@@ -47,7 +48,11 @@ pub struct Situation {
 
 /// Builds a question's setup from a scenario: the roles on each node, the named client if there is one, and
 /// the actions in `trace`.
-pub(super) fn setup_from_scenario(scenario: &Scenario, trace: &[Record], client: Option<&str>) -> Situation {
+pub(super) fn setup_from_scenario(
+    scenario: &Scenario,
+    trace: &[Record],
+    client: Option<&str>,
+) -> QuestionSetup {
     let world = World::new(scenario);
     let estate = &scenario.estate;
     let nodes = estate.cluster.nodes.pairs().map(|(id, node)| {
@@ -62,7 +67,7 @@ pub(super) fn setup_from_scenario(scenario: &Scenario, trace: &[Record], client:
         let name = connects.map_or(String::new(), |name| format!(", connects to {}", name.name));
         format!("{}: client {}, Management Studio for {}{name}", client.computer, client.name, client.user)
     });
-    Situation {
+    QuestionSetup {
         parts: nodes.chain(clients).collect(),
         done: trace.iter().filter_map(|record| action_to_timeline_entry(estate, record)).collect(),
     }
@@ -87,7 +92,7 @@ fn action_to_timeline_entry(estate: &Estate, record: &Record) -> Option<Timeline
 
 /// Builds a question's setup from a delegation case: the user, and both service accounts with their
 /// delegation settings.
-pub(super) fn setup_from_delegation_case(case: &Case) -> Situation {
+pub(super) fn setup_from_delegation_case(case: &Case) -> QuestionSetup {
     let hop = &case.hop;
     let listed = |names: &[String], none: &str| match names.is_empty() {
         true => none.to_owned(),
@@ -110,7 +115,7 @@ pub(super) fn setup_from_delegation_case(case: &Case) -> Situation {
         )
     });
     let user = format!("{}: the user", hop.client.user);
-    Situation { parts: std::iter::once(user).chain(front).chain(back).collect(), done: Vec::new() }
+    QuestionSetup { parts: std::iter::once(user).chain(front).chain(back).collect(), done: Vec::new() }
 }
 
 /// Describes a role by its name and its SQL Server and Generic Service resources.

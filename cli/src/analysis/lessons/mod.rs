@@ -8,17 +8,22 @@ pub(crate) mod narration;
 
 use std::fmt;
 
-use callboard_validator::files::SHIPPED;
+use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use callboard_validator::lesson::{self, Lesson};
 
 use crate::library;
 
 pub use answer::{Answer, LessonMismatch, answer};
 pub use cited::{CitedStatement, find_citation};
-#[deprecated(note = "renamed to `Situation`")]
+#[deprecated(note = "renamed to `QuestionSetup`")]
 #[doc(hidden)]
-pub use facts::Situation as Stage;
-pub use facts::{Situation, TimelineEntry};
+pub use facts::QuestionSetup as Stage;
+pub use facts::{QuestionSetup, TimelineEntry};
+
+/// Former name of [`QuestionSetup`].
+#[deprecated(note = "renamed: `QuestionSetup`")]
+#[doc(hidden)]
+pub use self::QuestionSetup as Situation;
 
 /// Former name of [`LessonMismatch`].
 #[deprecated(note = "renamed: `LessonMismatch`")]
@@ -71,7 +76,9 @@ pub fn file(name: &str) -> String {
 
 /// Extracts a lesson's name from an argument, which may be a path such as `shipped:lessons/quorum.toml`.
 pub(crate) fn parse_lesson_name(written: &str) -> &str {
-    let name = written.strip_prefix(SHIPPED).map_or(written, |path| path.trim_start_matches("lessons/"));
+    let name = written
+        .strip_prefix(BUILT_IN_FILE_PREFIX)
+        .map_or(written, |path| path.trim_start_matches("lessons/"));
     name.strip_suffix(".toml").unwrap_or(name)
 }
 
@@ -85,7 +92,7 @@ pub fn load_lesson(name: &str) -> Option<Result<Lesson, UnreadableLesson>> {
     }))
 }
 
-/// The error that a built-in lesson cannot be parsed, which is a defect in callboard.
+/// The error for a built-in lesson that cannot be parsed, which is a defect in callboard.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct UnreadableLesson {
     /// The name of the lesson that cannot be parsed.

@@ -1,4 +1,4 @@
-//! Describes the exchanges of a hop for readers who are new to Kerberos.
+//! Describes the authentication messages of each call to a service, for readers who are new to Kerberos.
 
 use callboard_sim::call_chain::{CallChainOutcome, CallRoute, HopProtocol};
 use callboard_sim::delegation::step::{HopStep, StepKind};
@@ -38,7 +38,7 @@ enum Credential {
 }
 
 /// The names that are needed to describe one hop (one call in a chain of service calls).
-pub(crate) struct HopNarrator<'a> {
+pub(crate) struct AuthHopDescriber<'a> {
     /// The position of the call in its chain of service calls, from 1.
     pub(crate) hop_number: usize,
     pub(crate) caller: &'a str,
@@ -55,8 +55,13 @@ pub(crate) fn narrate_chain(route: &CallRoute, outcome: &CallChainOutcome) -> Ve
     let account = route.client.user.directory_account_on(&route.client.computer).unwrap_or_default();
     for (index, (hop, leg)) in outcome.hops.iter().zip(&route.legs).enumerate() {
         let (caller, callee) = (route.caller_name(index), leg.service.name.as_str());
-        let narrator =
-            HopNarrator { hop_number: index + 1, caller, callee, client_name: user, user_account: &account };
+        let narrator = AuthHopDescriber {
+            hop_number: index + 1,
+            caller,
+            callee,
+            client_name: user,
+            user_account: &account,
+        };
         exchanges.extend(hop.auth_steps.iter().filter_map(|step| narrator.describe_step(step)));
         // The simulation has no step for sending a password.
         let Some(login) = &hop.authenticated_account else { continue };
@@ -73,7 +78,7 @@ pub(crate) fn narrate_chain(route: &CallRoute, outcome: &CallChainOutcome) -> Ve
     exchanges
 }
 
-impl HopNarrator<'_> {
+impl AuthHopDescriber<'_> {
     /// Describes one authentication step; `None` for a step of no interest to learners, such as the logon of
     /// a service under its own account.
     pub(crate) fn describe_step(&self, step: &HopStep) -> Option<AuthExchange> {
@@ -82,7 +87,7 @@ impl HopNarrator<'_> {
                 self.describe_service_logon(step)
             }
             StepKind::ClientForward if step.is_allowed() => {
-                let HopNarrator { caller, callee, client_name: user, .. } = self;
+                let AuthHopDescriber { caller, callee, client_name: user, .. } = self;
                 let text = format!(
                     "{callee} is trusted for unconstrained delegation, so {caller} sends a copy of her TGT along."
                 );
@@ -102,7 +107,7 @@ impl HopNarrator<'_> {
 
     /// Describes a connection that stays on one computer.
     pub(crate) fn describe_local_logon(&self) -> AuthExchange {
-        let HopNarrator { caller, callee, client_name: user, .. } = self;
+        let AuthHopDescriber { caller, callee, client_name: user, .. } = self;
         let text = format!(
             "{caller} and {callee} are on one computer, which knows {user} already. No ticket is needed."
         );
@@ -115,7 +120,7 @@ impl HopNarrator<'_> {
     }
 
     fn describe_service_logon(&self, step: &HopStep) -> AuthExchange {
-        let HopNarrator { caller, callee, client_name: user, .. } = self;
+        let AuthHopDescriber { caller, callee, client_name: user, .. } = self;
         let ticket = |text| self.logon_exchange(Credential::Ticket, &format!("{user} for {callee}"), text);
         match (step.kind, step.refusal()) {
             (StepKind::BackNtlm, _) => {
@@ -146,7 +151,7 @@ impl HopNarrator<'_> {
     }
 
     fn describe_ticket_request(&self, step: &HopStep) -> AuthExchange {
-        let HopNarrator { caller, callee, client_name: user, .. } = self;
+        let AuthHopDescriber { caller, callee, client_name: user, .. } = self;
         let (spn, for_callee) = (&step.to, format!("{user} for {callee}"));
         let (credential, label, request) = match step.kind {
             StepKind::ClientAs if self.hop_number == 1 => (

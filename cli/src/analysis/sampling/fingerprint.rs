@@ -7,7 +7,8 @@ use callboard_validator::syntax::tree::{self, Node, Tree};
 
 use crate::text::fingerprint;
 
-/// Hashes an estate file, which must be the first source, and the files that it refers to.
+/// Hashes an estate file and the files that it refers to. The estate must be the first of the loaded source
+/// files.
 pub(crate) fn estate_fingerprint(sources: &Sources) -> String {
     let estate = sources.first().map(|id| hash_value(&tree::parse(id, &sources.get(id).text).0));
     let artefacts = sources

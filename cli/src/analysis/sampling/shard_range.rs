@@ -1,4 +1,4 @@
-//! Divides the runs of a sample among several processes (shards).
+//! Divides the Monte Carlo runs of `callboard sample` among several processes (shards).
 
 use std::ops::Range;
 

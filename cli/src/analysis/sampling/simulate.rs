@@ -9,7 +9,7 @@ use callboard_sim::sample::sampled_estate::{CannotSample, SampledEstate};
 use callboard_sim::sample::simulated_run::RunSimulator;
 use callboard_sim::sample::tally::Tally;
 
-use super::worker_pool::{PoolResult, Request, RunAccumulator, Worker, WorkerPool};
+use super::worker_pool::{PoolResult, RunAccumulator, RunBatchRequest, Worker, WorkerPool};
 use crate::error::Error;
 use crate::io::Io;
 use crate::progress::ProgressLine;
@@ -65,13 +65,19 @@ pub fn runs(
             cache.record_thread_size(&mut peak, runs.memory());
         })
     };
-    let nothing = Tally::empty(sampled.causes().count(), sampled.scenario.estate.rates.package_runs.len());
+    let nothing =
+        Tally::empty(sampled.failure_names().count(), sampled.scenario.estate.rates.package_runs.len());
     run_worker_pool(options, &WorkerPool { nothing, worker: &worker, is_enough: &is_enough, stop }, cache, io)
 }
 
+/// Former name of [`sample_rare_outages`].
+#[deprecated(note = "renamed: `sample_rare_outages`")]
+#[doc(hidden)]
+pub use self::sample_rare_outages as cycles;
+
 /// Estimates rare outages by importance sampling: simulates failure-and-repair cycles with raised failure
 /// rates.
-pub fn cycles(
+pub fn sample_rare_outages(
     options: &SamplingOptions,
     sampled: &SampledEstate,
     io: &mut Io<'_>,
@@ -104,8 +110,8 @@ pub fn cycles(
 struct CacheSize(AtomicUsize);
 
 impl CacheSize {
-    /// Records one thread's current cache size. `peak` tracks that thread's maximum, because a cache that
-    /// does not help is dropped.
+    /// Adds the growth of one thread's cache to the total. `peak` tracks that thread's largest size so far,
+    /// because a cache that does not help is dropped.
     fn record_thread_size(&self, peak: &mut usize, now: usize) {
         self.0.fetch_add(now.saturating_sub(*peak), Ordering::Relaxed);
         *peak = now.max(*peak);
@@ -120,7 +126,7 @@ fn run_worker_pool<S: RunAccumulator>(
 ) -> Result<PoolResult<S>, Error> {
     io.stop_when_interrupted();
     let cores = || std::thread::available_parallelism().map_or(1, usize::from);
-    let request = Request {
+    let request = RunBatchRequest {
         lives: options.lives.clone(),
         threads: options.threads.map_or_else(cores, |threads| threads.min(THREADS_PER_CORE * cores())),
         may_end: options.precision.is_some(),

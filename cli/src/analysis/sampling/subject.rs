@@ -14,10 +14,15 @@ const QUORUM_KEYWORD: &str = "quorum";
 /// The `--of` keyword that measures the fraction of nodes that are up.
 const NODES_KEYWORD: &str = "nodes";
 
-/// The part of the cluster whose availability a sample measures.
+/// Former name of [`AvailabilitySubject`].
+#[deprecated(note = "renamed: `AvailabilitySubject`")]
+#[doc(hidden)]
+pub use self::AvailabilitySubject as Subject;
+
+/// The roles, resources, quorum or nodes whose availability `callboard sample` estimates.
 #[derive(Debug, Clone)]
-pub struct Subject {
-    /// The condition under which the sample counts the cluster as available.
+pub struct AvailabilitySubject {
+    /// The condition under which a Monte Carlo run counts the cluster as available.
     pub watch: Availability,
     /// The description of the measured roles or resources for reports, such as `SQL and SSIS`.
     pub text: String,
@@ -25,9 +30,9 @@ pub struct Subject {
 
 const ANY_OF_PREFIX: &str = "any of ";
 
-/// The measured part of the cluster, parsed back from the text ([`Subject::text`]) that results
-/// and shards store.
-pub(crate) enum ParsedAvailabilityTarget<'a> {
+/// The measured part of the cluster, parsed back from the text ([`AvailabilitySubject::text`]) that is
+/// stored in saved results.
+pub(crate) enum ParsedAvailabilitySubject<'a> {
     Quorum,
     Nodes,
     /// Roles or resources of which at least one must be online.
@@ -36,18 +41,18 @@ pub(crate) enum ParsedAvailabilityTarget<'a> {
     AllOnline(Vec<&'a str>),
 }
 
-impl<'a> ParsedAvailabilityTarget<'a> {
+impl<'a> ParsedAvailabilitySubject<'a> {
     pub(crate) fn parse(text: &'a str) -> Self {
         match (text, text.strip_prefix(ANY_OF_PREFIX)) {
-            (QUORUM_KEYWORD, _) => ParsedAvailabilityTarget::Quorum,
-            (NODES_KEYWORD, _) => ParsedAvailabilityTarget::Nodes,
-            (_, Some(names)) => ParsedAvailabilityTarget::AnyOnline(split_quoted_names(names, " or ")),
-            _ => ParsedAvailabilityTarget::AllOnline(split_quoted_names(text, " and ")),
+            (QUORUM_KEYWORD, _) => ParsedAvailabilitySubject::Quorum,
+            (NODES_KEYWORD, _) => ParsedAvailabilitySubject::Nodes,
+            (_, Some(names)) => ParsedAvailabilitySubject::AnyOnline(split_quoted_names(names, " or ")),
+            _ => ParsedAvailabilitySubject::AllOnline(split_quoted_names(text, " and ")),
         }
     }
 }
 
-/// Puts a name in quotes if [`ParsedAvailabilityTarget::parse`] could mistake it for a list or a keyword.
+/// Puts a name in quotes if [`ParsedAvailabilitySubject::parse`] could mistake it for a list or a keyword.
 fn quote_if_ambiguous(name: &str) -> String {
     let is_ambiguous = [QUORUM_KEYWORD, NODES_KEYWORD, ANY_OF_PREFIX.trim_end()].contains(&name)
         || name.starts_with(ANY_OF_PREFIX)
@@ -70,22 +75,31 @@ fn split_quoted_names<'a>(mut text: &'a str, separator: &str) -> Vec<&'a str> {
     names
 }
 
+/// Former name of [`resolve_availability_subject`].
+#[deprecated(note = "renamed: `resolve_availability_subject`")]
+#[doc(hidden)]
+pub use self::resolve_availability_subject as subject;
+
 /// Resolves role and resource names, `quorum` or `nodes`. No names means every role except the core group.
 /// With `any`, one of them being online is enough.
-pub fn subject(estate: &Estate, names: &[String], any: bool) -> Result<Subject, Error> {
+pub fn resolve_availability_subject(
+    estate: &Estate,
+    names: &[String],
+    any: bool,
+) -> Result<AvailabilitySubject, Error> {
     if let [name] = names {
-        let keyword_subject = |watch| Ok(Subject { watch, text: name.to_lowercase() });
+        let keyword_subject = |watch| Ok(AvailabilitySubject { watch, text: name.to_lowercase() });
         match name.to_lowercase().as_str() {
             QUORUM_KEYWORD => return keyword_subject(Availability::Quorum),
             NODES_KEYWORD => return keyword_subject(Availability::Nodes),
             _ => {}
         }
     }
-    let parts: Vec<NamedResources> = match names.is_empty() {
+    let parts: Vec<NameWithResourceIds> = match names.is_empty() {
         true => roles_measured_by_default(estate),
         false => names
             .iter()
-            .flat_map(|list| lists::names(list, |name| resolve_name(estate, name).is_ok()))
+            .flat_map(|list| lists::split_name_list(list, |name| resolve_name(estate, name).is_ok()))
             .map(|name| resolve_name(estate, name))
             .collect::<Result<_, _>>()?,
     };
@@ -102,26 +116,26 @@ pub fn subject(estate: &Estate, names: &[String], any: bool) -> Result<Subject, 
         (false, true) => Availability::Any(resources),
         (false, false) => Availability::Every(resources.concat()),
     };
-    Ok(Subject { watch, text })
+    Ok(AvailabilitySubject { watch, text })
 }
 
-type NamedResources = (String, Vec<ResourceId>);
+type NameWithResourceIds = (String, Vec<ResourceId>);
 
 /// Returns every non-empty role except the core group. Roles that start offline are included only if all
 /// roles do.
-fn roles_measured_by_default(estate: &Estate) -> Vec<NamedResources> {
+fn roles_measured_by_default(estate: &Estate) -> Vec<NameWithResourceIds> {
     let roles = estate.groups.pairs().filter(|(_, group)| !group.core && !group.resources.is_empty());
-    let (running, off): (Vec<NamedResources>, Vec<NamedResources>) = roles
+    let (running, off): (Vec<NameWithResourceIds>, Vec<NameWithResourceIds>) = roles
         .map(|(id, _)| role_resources(estate, id))
         .partition(|(_, needed)| needed.iter().any(|one| estate.resources[*one].starts_online));
     if running.is_empty() { off } else { running }
 }
 
-fn role_resources(estate: &Estate, role: GroupId) -> NamedResources {
+fn role_resources(estate: &Estate, role: GroupId) -> NameWithResourceIds {
     (estate.groups[role].name.clone(), estate.required_resources(role).collect())
 }
 
-fn resolve_name(estate: &Estate, name: &str) -> Result<NamedResources, Error> {
+fn resolve_name(estate: &Estate, name: &str) -> Result<NameWithResourceIds, Error> {
     if let Some(group) = estate.groups.find(|group| refers_to_role(name, &group.name)) {
         return Ok(role_resources(estate, group));
     }

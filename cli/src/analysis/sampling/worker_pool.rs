@@ -18,16 +18,21 @@ const PROGRESS_INTERVAL: Duration = Duration::from_millis(250);
 #[deprecated(note = "renamed to `PoolResult`")]
 #[doc(hidden)]
 pub use PoolResult as Drawn;
-#[deprecated(note = "renamed to `Request`")]
+#[deprecated(note = "renamed to `RunBatchRequest`")]
 #[doc(hidden)]
-pub use Request as Asked;
+pub use RunBatchRequest as Asked;
 #[deprecated(note = "renamed to `WorkerPool`")]
 #[doc(hidden)]
 pub use WorkerPool as Crowd;
 
+/// Former name of [`RunBatchRequest`].
+#[deprecated(note = "renamed: `RunBatchRequest`")]
+#[doc(hidden)]
+pub use self::RunBatchRequest as Request;
+
 /// The runs that a worker pool should simulate, and on how many threads.
 #[derive(Debug, Clone)]
-pub struct Request {
+pub struct RunBatchRequest {
     /// The numbers of the runs to simulate.
     pub lives: Range<u64>,
     /// The number of worker threads.
@@ -65,7 +70,7 @@ pub type Worker<'a, S> = Box<dyn FnMut(u64, &mut S) + 'a>;
 
 /// Threads that simulate runs and add them up.
 pub struct WorkerPool<'a, 'w, S> {
-    /// The empty accumulator, from which each thread starts its totals.
+    /// An accumulator with no runs in it, which each worker thread clones to start its own totals.
     pub nothing: S,
     /// The factory that creates one [`Worker`] for each thread.
     pub worker: &'a (dyn Fn() -> Worker<'w, S> + Sync),
@@ -78,13 +83,13 @@ pub struct WorkerPool<'a, 'w, S> {
 impl<S: RunAccumulator> WorkerPool<'_, '_, S> {
     #[deprecated(note = "renamed to `run`")]
     #[doc(hidden)]
-    pub fn draw(&self, request: &Request, on_progress: impl FnMut(u64)) -> PoolResult<S> {
+    pub fn draw(&self, request: &RunBatchRequest, on_progress: impl FnMut(u64)) -> PoolResult<S> {
         self.run(request, on_progress)
     }
 
     /// Simulates until all requested runs are done, the stopping rule is met, or the user interrupts. Calls
     /// `on_progress` with the run count a few times per second.
-    pub fn run(&self, request: &Request, mut on_progress: impl FnMut(u64)) -> PoolResult<S> {
+    pub fn run(&self, request: &RunBatchRequest, mut on_progress: impl FnMut(u64)) -> PoolResult<S> {
         let mut sum = self.nothing.clone();
         let mut next = request.lives.start;
         while next < request.lives.end {

@@ -9,7 +9,7 @@ use callboard_sim::run::Failover;
 use callboard_sim::verdict::RunEffects;
 use callboard_sim::world::World;
 
-use super::{READ_REPLICAS_ADVICE, quoted_group_name};
+use super::{QUERY_REPLICA_STATES_ADVICE, quoted_group_name};
 use crate::answer::wording::{format_node, format_nodes};
 use crate::text::phrases::{display_duration, display_host, join_list, singular_or_plural};
 
@@ -105,12 +105,12 @@ pub(in crate::answer) fn describe_missing_facts(estate: &Estate, effects: &RunEf
     let unstated =
         groups(|one| one.replica.is_none()).map(|names| match effects.availability_group_effects.groups_moved_without_known_replicas.is_empty() {
             true => format!(
-                "whether the failover of {names} loses data, as no replicas are stated; {READ_REPLICAS_ADVICE}"
+                "whether the failover of {names} loses data, as no replicas are stated; {QUERY_REPLICA_STATES_ADVICE}"
             ),
-            false => format!("where {names} may fail over to, and whether that loses data; {READ_REPLICAS_ADVICE}"),
+            false => format!("where {names} may fail over to, and whether that loses data; {QUERY_REPLICA_STATES_ADVICE}"),
         });
     let unmeasured = groups(|one| one.data_loss == DataLoss::Possible { estimate: None })
-        .map(|names| format!("how much data of {names} is at risk; {READ_REPLICAS_ADVICE}"));
+        .map(|names| format!("how much data of {names} is at risk; {QUERY_REPLICA_STATES_ADVICE}"));
     unstated.into_iter().chain(unmeasured).collect()
 }
 

@@ -12,7 +12,7 @@ use callboard_sim::model::ids::ResourceId;
 use super::wording::format_role;
 
 /// The advice on how to find out the replicas of an availability group and their states.
-pub(super) const READ_REPLICAS_ADVICE: &str =
+pub(super) const QUERY_REPLICA_STATES_ADVICE: &str =
     "run the query of `callboard import --query` on the primary, and import its result";
 
 /// Returns the quoted name of an availability group's role.

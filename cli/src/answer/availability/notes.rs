@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::decisions::availability::catalog::SsisdbTask;
-use callboard_sim::decisions::availability::listener::{ClientDelay, OFFLINE_ADDRESS_TIMEOUT};
+use callboard_sim::decisions::availability::listener::{ListenerConnectionDelay, OFFLINE_ADDRESS_TIMEOUT};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::run::ListenerChange;
 use callboard_sim::verdict::{MissingEvidence, RunEffects};
@@ -40,7 +40,7 @@ pub(in crate::answer) fn add_failover_side_effects(
         ));
     }
     let restarts: BTreeSet<String> = availability
-        .stopped_secondaries
+        .stopped_secondary_replicas
         .iter()
         .map(|one| recovery::replica_repair_advice(estate, one))
         .collect();
@@ -75,7 +75,7 @@ pub(in crate::answer) fn add_failover_side_effects(
 
 /// Adds one sentence for each set of listeners whose clients see the same delay.
 fn add_listener_delays(answer: &mut AnswerV1, estate: &Estate, listeners: &[&ListenerChange]) {
-    let mut delays: Vec<ClientDelay> = Vec::new();
+    let mut delays: Vec<ListenerConnectionDelay> = Vec::new();
     for delay in listeners.iter().map(|change| change.reconnect_delay(false)) {
         if !delays.contains(&delay) {
             delays.push(delay);
@@ -88,15 +88,15 @@ fn add_listener_delays(answer: &mut AnswerV1, estate: &Estate, listeners: &[&Lis
             "and",
         );
         answer.sentences.push(match delay {
-            ClientDelay::None => format!("All clients of {names} connect at once."),
-            ClientDelay::TriesOfflineAddress => format!(
+            ListenerConnectionDelay::None => format!("All clients of {names} connect at once."),
+            ListenerConnectionDelay::TriesOfflineAddress => format!(
                 "Clients of {names} with MultiSubnetFailover=True connect at once. Others also try the \
                  address that is offline, before a failover as after it: about every second connection \
                  waits {} or times out. For those, set RegisterAllProvidersIP to 0 and a short \
                  HostRecordTTL.",
                 display_duration(OFFLINE_ADDRESS_TIMEOUT)
             ),
-            ClientDelay::CachesOldAddress { max_cache_time: up_to } => format!(
+            ListenerConnectionDelay::CachesOldAddress { max_cache_time: up_to } => format!(
                 "Clients of {names}, with MultiSubnetFailover=True or without, can keep the old address \
                  for up to {} (HostRecordTTL) plus the time of DNS replication, because \
                  RegisterAllProvidersIP is 0.",

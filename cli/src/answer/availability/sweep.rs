@@ -10,7 +10,7 @@ use callboard_sim::verdict::availability::{
     AvailabilityGroupDowntime, AvailabilityGroupSweep, FaultSequence,
 };
 
-use super::{READ_REPLICAS_ADVICE, quoted_group_name};
+use super::{QUERY_REPLICA_STATES_ADVICE, quoted_group_name};
 use crate::answer::actions::describe_action;
 use crate::answer::failure_causes;
 use crate::answer::wording::format_node;
@@ -35,7 +35,7 @@ pub(in crate::answer) fn add_downtime_summary(
     if !unplaced.is_empty() {
         answer.unknown.push(format!(
             "where {} may fail over to; here every node has a synchronized replica with automatic \
-             failover. To find out, {READ_REPLICAS_ADVICE}",
+             failover. To find out, {QUERY_REPLICA_STATES_ADVICE}",
             join_list(unplaced, "and")
         ));
     }

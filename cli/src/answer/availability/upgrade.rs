@@ -16,8 +16,8 @@ use crate::text::{count_with_noun, tsql};
 /// Maximum number of failovers that are listed as separate steps of a rolling upgrade.
 const MAX_LISTED_FAILOVERS: usize = 3;
 
-/// Returns the risks of a rolling upgrade without those that only follow from manual failover mode, which
-/// [`add_upgrade_steps`] reports once.
+/// Returns the further failures that the cluster would not survive during a rolling upgrade. Omits those that
+/// only follow from replicas in manual failover mode, which [`add_upgrade_steps`] reports once.
 pub(in crate::answer) fn risks_beyond_manual_failover(
     estate: &Estate,
     upgrade: &RollingUpgrade,

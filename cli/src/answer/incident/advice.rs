@@ -7,9 +7,9 @@ pub(super) struct IncidentAdvice {
     /// The description of the cause, as a clause in the past tense. `{node}`, `{role}` and `{resource}` stand
     /// for names, and `{local}` for the node that wrote the log.
     pub(super) description: &'static str,
-    /// The question that the log leaves open, worded to follow "This log can't tell".
+    /// The fact that the log does not reveal, worded to complete the sentence "This log can't tell ...".
     pub(super) open_question: &'static str,
-    pub(super) to_do: &'static str,
+    pub(super) recommended_action: &'static str,
     /// The arguments of a `callboard` command that simulates the same kind of fault.
     pub(super) simulation_arguments: Option<&'static str>,
 }
@@ -26,7 +26,7 @@ impl IncidentAdvice {
 const UNKNOWN_CAUSE_ADVICE: IncidentAdvice = IncidentAdvice {
     description: "{role} failed or changed its node, and these lines do not say why",
     open_question: "the cause; it may be in earlier lines, or in the logs of another node",
-    to_do: "Run `Get-ClusterLog -UseLocalTime -Destination .` on a node, and give the logs of all nodes to `callboard explain`.",
+    recommended_action: "Run `Get-ClusterLog -UseLocalTime -Destination .` on a node, and give the logs of all nodes to `callboard explain`.",
     simulation_arguments: None,
 };
 
@@ -35,103 +35,103 @@ const ADVICE_BY_CAUSE: &[(Cause, IncidentAdvice)] = &[
     (Cause::AdminMove, IncidentAdvice {
         description: "a person or a tool moved {role}",
         open_question: "who ordered the move: a person or a patch tool",
-        to_do: "If nobody planned it, check who was logged on, and the schedules of Cluster-Aware Updating and other patch tools.",
+        recommended_action: "If nobody planned it, check who was logged on, and the schedules of Cluster-Aware Updating and other patch tools.",
         simulation_arguments: Some("what-if shipped:replica-pair move Sales"),
     }),
     (Cause::NodeStopped, IncidentAdvice {
         description: "{node} was shut down, or its Cluster service was stopped",
         open_question: "who ordered the stop",
-        to_do: "Event 1074 in the System log of that node names the user or program that restarted it. Drain a node before you stop it.",
+        recommended_action: "Event 1074 in the System log of that node names the user or program that restarted it. Drain a node before you stop it.",
         simulation_arguments: Some("what-if shipped:replica-pair node-stop N1"),
     }),
     (Cause::NetworkLost, IncidentAdvice {
         description: "a network interface failed on {node}",
         open_question: "whether the adapter, its driver or the switch failed",
-        to_do: "Read the System log of that node for events of the adapter in that minute, and ask what changed on the switch or the host.",
+        recommended_action: "Read the System log of that node for events of the adapter in that minute, and ask what changed on the switch or the host.",
         simulation_arguments: Some("what-if shipped:replica-pair network-cut N1"),
     }),
     (Cause::HeartbeatsLost, IncidentAdvice {
         description: "the cluster lost contact with {node}",
         open_question: "whether that node crashed, froze or was cut off; each side blames the other",
-        to_do: "Read the logs of the other node for that minute. If it kept running, check the network, its load and snapshots.",
+        recommended_action: "Read the logs of the other node for that minute. If it kept running, check the network, its load and snapshots.",
         simulation_arguments: Some("what-if shipped:replica-pair network-cut N1"),
     }),
     (Cause::StorageLost, IncidentAdvice {
         description: "{local} lost access to a disk",
         open_question: "whether the path, the storage or a reservation by another node is at fault",
-        to_do: "Read the System log for events of disk, MPIO and the storage adapter in that minute, and the log of the storage itself.",
+        recommended_action: "Read the System log for events of disk, MPIO and the storage adapter in that minute, and the log of the storage itself.",
         simulation_arguments: Some("what-if shipped:k2d disk-path-loss \"Disk S\" node=N1"),
     }),
     (Cause::WitnessLost, IncidentAdvice {
         description: "the witness failed",
         open_question: "whether the witness was down, unreachable or held by another node",
-        to_do: "Check that the witness was up at that time, that each node reaches it, and that the cluster's computer account may write to it.",
+        recommended_action: "Check that the witness was up at that time, that each node reaches it, and that the cluster's computer account may write to it.",
         simulation_arguments: Some("what-if shipped:replica-pair witness-loss --then node-power-off N1"),
     }),
     (Cause::QuorumLost, IncidentAdvice {
         description: "{local} stopped because it had no quorum",
         open_question: "which votes were lost, and why",
-        to_do: "Read cluster.log of each node for the minute before, for lost nodes (event 1135) and a failed witness.",
+        recommended_action: "Read cluster.log of each node for the minute before, for lost nodes (event 1135) and a failed witness.",
         simulation_arguments: Some("what-if shipped:replica-pair witness-loss --then node-power-off N2"),
     }),
     (Cause::RhsDeadlock, IncidentAdvice {
         description: "{resource} did not answer the cluster in time",
         open_question: "what the resource was waiting for",
-        to_do: "Check the storage and the service behind that resource. The cluster ends the host process (RHS), which also restarts the other resources in it.",
+        recommended_action: "Check the storage and the service behind that resource. The cluster ends the host process (RHS), which also restarts the other resources in it.",
         simulation_arguments: Some("what-if shipped:k2d dll-hang \"SQL Server\""),
     }),
     (Cause::SqlStopped, IncidentAdvice {
         description: "the SQL Server service stopped",
         open_question: "who or what stopped it",
-        to_do: "Read the end of the previous error log (ERRORLOG.1), and events 1074, 7031 and 7034 in the System log.",
+        recommended_action: "Read the end of the previous error log (ERRORLOG.1), and events 1074, 7031 and 7034 in the System log.",
         simulation_arguments: Some("what-if shipped:replica-pair service-kill \"Sales AG\""),
     }),
     (Cause::HealthCheckTimeout, IncidentAdvice {
         description: "SQL Server did not answer the cluster's health check in time",
         open_question: "why SQL Server froze",
-        to_do: "Search SQL Server's error log for memory dumps, stuck schedulers (17883, 17884) and slow I/O (833) in the minute before.",
+        recommended_action: "Search SQL Server's error log for memory dumps, stuck schedulers (17883, 17884) and slow I/O (833) in the minute before.",
         simulation_arguments: Some("what-if shipped:replica-pair service-hang \"Sales AG\""),
     }),
     (Cause::SqlUnhealthy, IncidentAdvice {
         description: "SQL Server reported an internal error to the cluster",
         open_question: "what went wrong inside SQL Server",
-        to_do: "Open the SQLDIAG .xel file and any memory dump in SQL Server's LOG folder. FailureConditionLevel decides which errors count.",
+        recommended_action: "Open the SQLDIAG .xel file and any memory dump in SQL Server's LOG folder. FailureConditionLevel decides which errors count.",
         simulation_arguments: Some("what-if shipped:k2d set \"SQL Server\" property=system-state value=error"),
     }),
     (Cause::LeaseExpired, IncidentAdvice {
         description: "the lease between SQL Server and the cluster expired",
         open_question: "why SQL Server, the Cluster service or the whole node stood still",
-        to_do: "Check that node for full CPU, paging, a memory dump or a snapshot. cluster.log lists its counters after \"Lease timeout detected\".",
+        recommended_action: "Check that node for full CPU, paging, a memory dump or a snapshot. cluster.log lists its counters after \"Lease timeout detected\".",
         simulation_arguments: Some("what-if shipped:replica-pair node-hang N1 lasts=15s"),
     }),
     (Cause::AddressConflict, IncidentAdvice {
         description: "another computer was using a clustered IP address",
         open_question: "which computer has the address",
-        to_do: "While the resource is offline, ping the address and read `arp -a`. Exclude the address from DHCP.",
+        recommended_action: "While the resource is offline, ping the address and read `arp -a`. Exclude the address from DHCP.",
         simulation_arguments: Some("what-if shipped:k2d ip-conflict \"SQL IP\" --then move SQLG"),
     }),
     (Cause::NetworkNameFailed, IncidentAdvice {
         description: "a network name failed",
         open_question: "the state of its computer object and its DNS record",
-        to_do: "Check that a writable domain controller answers, that the computer object is enabled, and that the cluster's own computer account has full control of it.",
+        recommended_action: "Check that a writable domain controller answers, that the computer object is enabled, and that the cluster's own computer account has full control of it.",
         simulation_arguments: Some("what-if shipped:k2d ad-loss --then restart SQLV1"),
     }),
     (Cause::SystemPermissionsMissing, IncidentAdvice {
         description: "{role} stayed offline because SQL Server refused the cluster's login",
         open_question: "why the role had to move; that is in the logs of its previous owner",
-        to_do: "On each instance, grant CONNECT SQL, VIEW SERVER STATE and ALTER ANY AVAILABILITY GROUP to NT AUTHORITY\\SYSTEM.",
+        recommended_action: "On each instance, grant CONNECT SQL, VIEW SERVER STATE and ALTER ANY AVAILABILITY GROUP to NT AUTHORITY\\SYSTEM.",
         simulation_arguments: Some("run shipped:ag-90-system-lacks-permissions"),
     }),
     (Cause::ReplicaNotSynchronized, IncidentAdvice {
         description: "{role} did not fail over because the replica was not synchronized",
         open_question: "why the role had to move; that is in the logs of its previous owner",
-        to_do: "Bring the old primary back if you can: a forced failover can lose data. Check is_failover_ready in sys.dm_hadr_database_replica_cluster_states.",
+        recommended_action: "Bring the old primary back if you can: a forced failover can lose data. Check is_failover_ready in sys.dm_hadr_database_replica_cluster_states.",
         simulation_arguments: Some("what-if shipped:two-data-centers failover \"Orders AG\" to=N3"),
     }),
     (Cause::FailoverThresholdReached, IncidentAdvice {
         description: "{role} did not fail over because it had reached its failover threshold",
         open_question: "why the role kept failing; that is in earlier lines",
-        to_do: "Fix the cause of the failures, then bring the role online. To allow more failovers, raise \"Maximum failures in the specified period\" of the role.",
+        recommended_action: "Fix the cause of the failures, then bring the role online. To allow more failovers, raise \"Maximum failures in the specified period\" of the role.",
         simulation_arguments: Some("what-if shipped:k2d fail \"SQL Server\" --then fail \"SQL Server\" --then fail \"SQL Server\" --then fail \"SQL Server\""),
     }),
 ];

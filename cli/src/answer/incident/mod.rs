@@ -51,7 +51,9 @@ fn describe_incident(incident: &Incident, files: &LogFiles) -> IncidentV1 {
         },
         timeline: incident.timeline.iter().map(|entry| describe_observation(entry, files)).collect(),
         cannot_tell: open_questions(incident, error.is_some()),
-        to_do: error.as_ref().map_or_else(|| advice.to_do.to_owned(), ResourceError::repair_advice),
+        to_do: error
+            .as_ref()
+            .map_or_else(|| advice.recommended_action.to_owned(), ResourceError::repair_advice),
         rehearse: advice.simulation_arguments.map(|arguments| format!("callboard {arguments}")),
         date: timeline_heading(&incident.first_cause_observation),
         is_fault: !incident.cause.is_planned() && incident.cause != Cause::Unknown,

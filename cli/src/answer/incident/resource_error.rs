@@ -23,8 +23,8 @@ impl<'a> ResourceError<'a> {
         })
     }
 
-    /// Returns the first resource error of an incident whose cause does not say why a resource failed. A
-    /// known error code is preferred.
+    /// Finds the first error code that a resource logged during an incident, if the incident's diagnosed
+    /// cause does not already say why the resource failed. Prefers a code that callboard can explain.
     pub(super) fn find_in_incident(incident: &'a Incident) -> Option<ResourceError<'a>> {
         let is_open = matches!(incident.cause, Cause::Unknown | Cause::FailoverThresholdReached);
         let errors = incident.timeline.iter().filter_map(ResourceError::from_observation);
@@ -41,7 +41,8 @@ impl<'a> ResourceError<'a> {
         to_sentence(&self.describe_with_prefix("{resource} failed after"))
     }
 
-    /// Returns the question that a resource error leaves open, worded to follow "This log can't tell".
+    /// Returns what a resource's logged error does not reveal, worded to complete the sentence "This log
+    /// can't tell ...".
     pub(super) fn open_question(cause: Cause) -> &'static str {
         match cause {
             Cause::FailoverThresholdReached => "whether each earlier failure had the same error",

@@ -7,12 +7,12 @@ use clap::ValueEnum;
 use super::powershell;
 use super::stored::LoadedPlan;
 use crate::commands::{Format, write_files_to_folder};
-use crate::disk::{name_of, write};
+use crate::disk::{portable_file_name, write};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
-use crate::json::apply::ApplyV1;
+use crate::json::apply::ApplyResultV1;
 use crate::json::write_json;
 use crate::plan::checklist::render_checklist;
 use crate::plan::script::{render_ansible_task, render_script};
@@ -107,7 +107,12 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     })
 }
 
-fn run_backend(args: &Args, stored: &LoadedPlan, done: usize, io: &mut Io<'_>) -> Result<ApplyV1, Error> {
+fn run_backend(
+    args: &Args,
+    stored: &LoadedPlan,
+    done: usize,
+    io: &mut Io<'_>,
+) -> Result<ApplyResultV1, Error> {
     let plan = &stored.regenerated_json;
     let folder = args.output.as_deref().or(args.plan.parent()).unwrap_or(Path::new(""));
     let mut lines = if plan.steps.is_empty() {
@@ -147,7 +152,7 @@ fn run_backend(args: &Args, stored: &LoadedPlan, done: usize, io: &mut Io<'_>) -
         vec![
             format!(
                 "Wrote {}, with checklist.md and ansible.yml beside it.",
-                name_of(&folder.join(CHANGE_SCRIPT_FILE))
+                portable_file_name(&folder.join(CHANGE_SCRIPT_FILE))
             ),
             r"Copy it to a node, and start in Windows PowerShell with: .\apply.ps1 -WhatIf".to_owned(),
         ]
@@ -159,7 +164,7 @@ fn run_backend(args: &Args, stored: &LoadedPlan, done: usize, io: &mut Io<'_>) -
     if args.current.is_some() {
         lines.insert(1, stored.describe_progress(done));
     }
-    Ok(ApplyV1::without_changes(plan, done, 0, &lines))
+    Ok(ApplyResultV1::without_changes(plan, done, 0, &lines))
 }
 
 /// Renames a script or check list that another callboard version wrote for the same plan to `NAME.old`, and
@@ -182,7 +187,7 @@ fn back_up_outdated_file(
         return Ok(None);
     }
     std::fs::rename(&path, &copy)
-        .map_err(|why| Error::Unwritable { name: name_of(&copy), why: why.to_string() })?;
+        .map_err(|why| Error::Unwritable { name: portable_file_name(&copy), why: why.to_string() })?;
     Ok(Some(format!("The {name} of the earlier version is kept as {name}.old.")))
 }
 

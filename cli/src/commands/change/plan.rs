@@ -10,7 +10,7 @@ use super::stored;
 use crate::commands::options::files::prepare_output_file;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::commands::read_editable_estate;
-use crate::disk::name_of;
+use crate::disk::portable_file_name;
 use crate::disk::write::{self, PendingWrite};
 use crate::error::Error;
 use crate::exit::Exit;
@@ -31,7 +31,7 @@ use crate::{answer, inputs, render};
 /// Each step is simulated with its interruption, its failures and its undo. `-o plan.json` keeps the plan for
 /// `apply` and `gate`. The exit code is 1 if the gate is closed.
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", set_show_values(render::plan::SECTIONS)))]
+#[command(mut_arg("show", set_show_values(render::plan::SECTION_NAMES)))]
 #[command(after_help = "Examples:
   callboard plan shipped:k2-before shipped:k2 -o plan.json
   callboard plan shipped:k2d --change patch
@@ -111,24 +111,24 @@ fn parse_override_reason(written: &str) -> Result<String, &'static str> {
 }
 
 impl Args {
-    /// Returns the `.json` output path if the plan is to be saved there while the text answer goes to the
-    /// screen.
+    /// Returns the `--output` path if it is a `.json` file that receives the change plan, while the text
+    /// summary goes to the screen.
     pub(crate) fn plan_output_file(&self) -> Option<&PathBuf> {
-        self.output
-            .as_ref()
-            .filter(|path| self.format.is_none() && inputs::has_extension(&name_of(path), &["json"]))
+        self.output.as_ref().filter(|path| {
+            self.format.is_none() && inputs::has_extension(&portable_file_name(path), &["json"])
+        })
     }
 }
 
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    io.keep_input();
+    io.cache_standard_input();
     let file = args.plan_output_file().map(|path| prepare_output_file(path, io)).transpose()?;
     if let Some(PendingWrite { path, expected_old_content: Some(bytes), .. }) = &file
         && !bytes.is_empty()
         && !decode(bytes.clone()).is_ok_and(|old| old.text.contains("\"plan/1\""))
     {
         return Err(Error::Unwritable {
-            name: name_of(path),
+            name: portable_file_name(path),
             why: "it is not a plan, and may be an export: name another file".to_owned(),
         });
     }
@@ -143,7 +143,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut document = PlanV1::from_plan(&plan, origin);
     drop(progress);
     let next = match args.plan_output_file() {
-        Some(path) => answer::plan::apply_command_advice(&name_of(path)),
+        Some(path) => answer::plan::apply_command_advice(&portable_file_name(path)),
         None => {
             "Keep the plan with -o plan.json, then: callboard apply plan.json --backend script".to_owned()
         }
@@ -155,7 +155,9 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             format,
             &answer,
             || &document,
-            (render::plan::SECTIONS, &|name, out| render::plan::print_section(&document, &answer, name, out)),
+            (render::plan::SECTION_NAMES, &|name, out| {
+                render::plan::print_section(&document, &answer, name, out)
+            }),
             io,
         )
     };
@@ -188,13 +190,14 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
         return Ok(None);
     }
     Ok(Some(PlanInputsV1 {
-        current: EmbeddedEstateV1::from_description(
+        current: EmbeddedEstateV1::from_cluster_description(
             &current.without_unneeded_secrets(desired.as_ref().unwrap_or(&current)),
         ),
         since: (desired.is_none() && args.update.is_none())
             .then(|| format!("{:.0}", args.since.unwrap_or_else(Timestamp::now))),
-        desired: desired
-            .map(|desired| EmbeddedEstateV1::from_description(&desired.without_unneeded_secrets(&current))),
+        desired: desired.map(|desired| {
+            EmbeddedEstateV1::from_cluster_description(&desired.without_unneeded_secrets(&current))
+        }),
         renames: args.renames.clone(),
         update: args.update.clone(),
         overridden: args.overridden.clone(),
@@ -213,7 +216,7 @@ fn read_stored_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1,
     }
     match stored::read_plan_file(&args.current, io) {
         Ok((_, Ok(file))) => Ok(PlanInputsV1 { overridden: args.overridden.clone(), ..file.origin }),
-        Err(error) if inputs::has_extension(&name_of(&args.current), &["json"]) => Err(error),
+        Err(error) if inputs::has_extension(&portable_file_name(&args.current), &["json"]) => Err(error),
         Ok((_, Err(PlanFileError::NotAPlan))) | Err(_) => Err(usage()),
         Ok((name, Err(defect))) => Err(stored::plan_file_error(&name, defect)),
     }

@@ -4,10 +4,10 @@
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use crate::disk::name_of;
+use crate::disk::portable_file_name;
 use crate::error::Error;
 use crate::io::Io;
-use crate::json::apply::ApplyV1;
+use crate::json::apply::ApplyResultV1;
 use crate::json::plan::PlanV1;
 use crate::text::phrases::truncate_chars;
 use crate::text::printable;
@@ -51,7 +51,7 @@ pub(super) fn run_change_script(
     plan: &PlanV1,
     switches: &ScriptOptions,
     io: &mut Io<'_>,
-) -> Result<ApplyV1, Error> {
+) -> Result<ApplyResultV1, Error> {
     if !switches.yes && !switches.what_if {
         ask_for_confirmation(plan, switches, io)?;
     }
@@ -65,15 +65,15 @@ pub(super) fn run_change_script(
         .map_err(|why| Error::Refused {
             why: format!(
                 "`{}` does not start ({why}); nothing was changed. Run `{}` on a node of the cluster",
-                name_of(&switches.powershell),
-                name_of(script)
+                portable_file_name(&switches.powershell),
+                portable_file_name(script)
             ),
         })?;
     let printed = String::from_utf8_lossy(&output.stdout);
     let result = printed
         .lines()
         .rev()
-        .find_map(|line| serde_json::from_str::<ApplyV1>(line).ok())
+        .find_map(|line| serde_json::from_str::<ApplyResultV1>(line).ok())
         .or_else(|| serde_json::from_str(&printed).ok());
     Ok(result.filter(|result| result.schema == "apply/1" && result.plan == plan.hash).unwrap_or_else(|| {
         let mut lines = vec![
@@ -86,7 +86,7 @@ pub(super) fn run_change_script(
         lines.extend(
             truncate_chars(String::from_utf8_lossy(&output.stderr).trim(), 1_000).lines().map(str::to_owned),
         );
-        let mut unknown = ApplyV1::without_changes(plan, 0, 1, &lines);
+        let mut unknown = ApplyResultV1::without_changes(plan, 0, 1, &lines);
         unknown.changed = !switches.what_if;
         unknown
     }))

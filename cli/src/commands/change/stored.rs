@@ -3,17 +3,17 @@
 use std::path::Path;
 
 use callboard_validator::change::{ClusterDescription, LiveCluster, Setting, Value};
-use callboard_validator::files::Origin;
+use callboard_validator::files::FileNameOrigin;
 
 use crate::commands::read_editable_estate;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
-use crate::json::apply::{ApplyV1, SettingMismatchV1};
+use crate::json::apply::{ApplyResultV1, SettingMismatchV1};
 use crate::json::plan::PlanV1;
 use crate::plan::planner::position::{self, SettingMismatch};
 use crate::plan::planner::{Plan, cluster_identity_mismatch};
-use crate::plan::stored::{CommandMismatch, PlanCommand, PlanFileError, StoredPlan};
+use crate::plan::stored::{PlanCommand, PlanCommandMismatch, PlanFileError, StoredPlan};
 use crate::text::phrases::{join_list, quote_argument};
 use crate::{cluster_exports, inputs};
 
@@ -25,7 +25,8 @@ pub(crate) struct LoadedPlan {
     pub(crate) file_name: String,
     stored_plan: StoredPlan,
     pub(crate) rehearsed_plan: Plan,
-    /// The `plan/1` document as this version of callboard generates it, but with the hash from the file.
+    /// The change plan's JSON as this version of callboard generates it, but with the hash from the saved
+    /// file.
     pub(crate) regenerated_json: PlanV1,
 }
 
@@ -35,7 +36,7 @@ pub(super) fn read_plan_file(
     io: &mut Io<'_>,
 ) -> Result<(String, Result<StoredPlan, PlanFileError>), Error> {
     let name = inputs::resolve_file(path, io)?;
-    let file = StoredPlan::parse(&inputs::read_text(&name, Origin::Typed, io)?);
+    let file = StoredPlan::parse(&inputs::read_text(&name, FileNameOrigin::Typed, io)?);
     Ok((name, file))
 }
 
@@ -54,7 +55,7 @@ pub(super) fn plan_file_error(name: &str, defect: PlanFileError) -> Error {
 
 impl LoadedPlan {
     pub(crate) fn load(path: &Path, io: &mut Io<'_>) -> Result<LoadedPlan, Error> {
-        io.keep_input();
+        io.cache_standard_input();
         let (name, file) = read_plan_file(path, io)?;
         let file = file.map_err(|defect| plan_file_error(&name, defect))?;
         let plan = file.origin.rebuild_plan()?;
@@ -71,8 +72,8 @@ impl LoadedPlan {
         self.stored_plan.version.as_deref() != Some(self.regenerated_json.version)
     }
 
-    /// Fails if this version of callboard would not run the plan as its file states it, so that nobody
-    /// approves an outdated plan.
+    /// Fails if this version of callboard would run a change plan differently from what the saved plan file
+    /// says, so that nobody approves an outdated plan.
     pub(crate) fn refuse_if_outdated(&self) -> Result<(), Error> {
         if self.stored_plan.first_mismatch(&self.regenerated_json).is_none()
             && (self.stored_plan.gate.open || !self.regenerated_json.gate.open)
@@ -89,7 +90,7 @@ impl LoadedPlan {
         &self,
         export: Option<&Path>,
         io: &mut Io<'_>,
-    ) -> Result<Result<usize, ApplyV1>, Error> {
+    ) -> Result<Result<usize, ApplyResultV1>, Error> {
         if let Some(deviation) = self.stored_plan.first_mismatch(&self.regenerated_json) {
             return Ok(Err(self.refuse_changed_commands(&deviation)));
         }
@@ -166,8 +167,8 @@ impl LoadedPlan {
         lines
     }
 
-    fn refusal_result(&self, exit: Exit, lines: &[String]) -> ApplyV1 {
-        ApplyV1::without_changes(&self.regenerated_json, 0, exit.code().into(), lines)
+    fn refusal_result(&self, exit: Exit, lines: &[String]) -> ApplyResultV1 {
+        ApplyResultV1::without_changes(&self.regenerated_json, 0, exit.code().into(), lines)
     }
 
     fn replan_advice(&self) -> String {
@@ -177,14 +178,14 @@ impl LoadedPlan {
         )
     }
 
-    fn refuse_blocked_plan(&self) -> ApplyV1 {
+    fn refuse_blocked_plan(&self) -> ApplyResultV1 {
         let mut lines = vec!["The gate of this plan is closed.".to_owned()];
         lines.extend(self.regenerated_json.gate.reason_texts().cloned());
         lines.extend(self.regenerated_json.gate.open.then(|| self.replan_advice()));
         self.refusal_result(Exit::Failed, &lines)
     }
 
-    fn refuse_changed_commands(&self, deviation: &CommandMismatch<'_>) -> ApplyV1 {
+    fn refuse_changed_commands(&self, deviation: &PlanCommandMismatch<'_>) -> ApplyResultV1 {
         let [expected, found] = [&deviation.stored_command, &deviation.replanned_command]
             .map(|one| describe_command(one.as_ref()));
         let writer = self.stored_plan.version.as_deref().unwrap_or("before 0.1.2");
@@ -207,7 +208,7 @@ impl LoadedPlan {
         result
     }
 
-    fn refuse_stale_plan(&self, all: &[SettingMismatch]) -> ApplyV1 {
+    fn refuse_stale_plan(&self, all: &[SettingMismatch]) -> ApplyResultV1 {
         let first = if all.iter().all(|one| one.actual == Value::Unknown) {
             "The export does not show how far the plan has come. Run collect.ps1 on each node, and name \
              the folder."

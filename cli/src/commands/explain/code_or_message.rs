@@ -1,6 +1,6 @@
 //! `explain` without a subcommand: looks up a rule, source or message, or finds the incidents in logs.
 
-use callboard_validator::files::SHIPPED;
+use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use callboard_validator::finding::Severity;
 use callboard_validator::logs::Cause;
 use callboard_validator::rule::Rule;
@@ -43,10 +43,12 @@ pub struct Args {
     format: Format,
 }
 
-/// The maximum size of a log that is also searched for single known messages.
+/// The maximum size of a log in which `explain` also looks up individual error messages, besides finding
+/// incidents.
 const MAX_SEARCHED_LOG_BYTES: usize = 16 << 10;
 
-/// Prints the page of a rule or source, the known messages in a text, or the incidents in logs.
+/// Runs `callboard explain`: prints the documentation of a validation rule or cited source, explains the
+/// known error messages in a text, or lists the incidents in logs.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if args.list {
         match args.format {
@@ -56,12 +58,12 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         return Ok(Exit::Ok);
     }
     let words = args.words.join(" ");
-    let is_reserved = words.starts_with(SHIPPED) || looks_like_rule_code(&words);
+    let is_reserved = words.starts_with(BUILT_IN_FILE_PREFIX) || looks_like_rule_code(&words);
     let input = match input::existing_files(&args.words).filter(|_| !is_reserved) {
         Some(names) => ExplainInput::from_files(&names, io)?,
         None => ExplainInput::from_text(words)?,
     };
-    if !input.is_log() && print_rule_source_or_file(&input.text, args, io)? {
+    if !input.is_log() && print_rule_source_or_file(&input.query_text, args, io)? {
         return Ok(Exit::Ok);
     }
     print_messages_and_incidents(input, args, io)
@@ -71,9 +73,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 /// names none.
 fn print_rule_source_or_file(query: &str, args: &Args, io: &mut Io<'_>) -> Result<bool, Error> {
     let format = args.format;
-    if let Some(name) = query.trim().strip_prefix(SHIPPED) {
+    if let Some(name) = query.trim().strip_prefix(BUILT_IN_FILE_PREFIX) {
         match format {
-            Format::Text => print_shipped_file(name, io)?,
+            Format::Text => print_built_in_example(name, io)?,
             Format::Json => {
                 let help = "a shipped file is printed as it is".to_owned();
                 return Err(Error::Usage { what: "--format json", help });
@@ -101,10 +103,10 @@ fn print_rule_source_or_file(query: &str, args: &Args, io: &mut Io<'_>) -> Resul
 }
 
 /// Prints a built-in example file (`shipped:NAME`), for users to copy and edit.
-fn print_shipped_file(name: &str, io: &mut Io<'_>) -> Result<(), Error> {
-    let copy = library::copy_with_shipped_references(name).map_err(|help| Error::UnknownName {
+fn print_built_in_example(name: &str, io: &mut Io<'_>) -> Result<(), Error> {
+    let copy = library::relocatable_built_in_copy(name).map_err(|help| Error::UnknownName {
         kind: "shipped file",
-        name: format!("{SHIPPED}{name}"),
+        name: format!("{BUILT_IN_FILE_PREFIX}{name}"),
         help,
     })?;
     Ok(io.out.write_all(&copy)?)
@@ -112,7 +114,7 @@ fn print_shipped_file(name: &str, io: &mut Io<'_>) -> Result<(), Error> {
 
 fn print_messages_and_incidents(input: ExplainInput, args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let is_log = input.is_log();
-    let ExplainInput { text, logs, file_summaries: files } = input;
+    let ExplainInput { query_text: text, logs, file_summaries: files } = input;
     let missing_file = input::missing_file_error(&args.words);
     let is_too_long = is_log && text.len() > MAX_SEARCHED_LOG_BYTES;
     let found = if is_too_long || missing_file.is_some() {
@@ -134,7 +136,7 @@ fn print_messages_and_incidents(input: ExplainInput, args: &Args, io: &mut Io<'_
         Format::Text if shows_logs => {
             let layout = &mut LayoutWriter::for_standard_output(io);
             IncidentPrinter { is_verbose: args.verbose, has_several_log_files: files.len() > 1 }
-                .render(&logs, layout)?;
+                .print_log_analysis(&logs, layout)?;
             if logs.incidents.iter().all(|incident| incident.cause == Cause::Unknown.name()) {
                 render::message::print_messages_in_log(&text, &found.matches, layout)?;
             }

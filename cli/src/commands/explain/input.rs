@@ -3,11 +3,11 @@
 use std::io::{BufReader, Cursor, Read};
 use std::path::{Path, PathBuf};
 
-use callboard_validator::files::Origin;
+use callboard_validator::files::FileNameOrigin;
 use callboard_validator::logs::{LogSet, LogSummary};
 use callboard_validator::source::input;
 
-use crate::disk::{STANDARD_INPUT, name_of, path_from_portable_name};
+use crate::disk::{STANDARD_INPUT, path_from_portable_name, portable_file_name};
 use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
@@ -29,7 +29,7 @@ const BINARY_SIGNATURES: [(&str, &str); 2] = [
 #[derive(Default)]
 pub(super) struct ExplainInput {
     /// The text to look up: the words of the command line, or the first megabyte of the files.
-    pub(super) text: String,
+    pub(super) query_text: String,
     pub(super) logs: LogSet,
     /// The name and size of each file. Text on the command line has an empty name.
     pub(super) file_summaries: Vec<(String, LogSummary)>,
@@ -40,7 +40,7 @@ impl ExplainInput {
     pub(super) fn from_text(text: String) -> Result<ExplainInput, Error> {
         let mut logs = LogSet::default();
         let summary = logs.read(&mut text.as_bytes())?;
-        Ok(ExplainInput { text, logs, file_summaries: vec![(String::new(), summary)] })
+        Ok(ExplainInput { query_text: text, logs, file_summaries: vec![(String::new(), summary)] })
     }
 
     /// Creates the input from files, each of which is read once, as a stream.
@@ -55,16 +55,16 @@ impl ExplainInput {
     }
 
     fn append_file(&mut self, name: &str, io: &Io<'_>) -> Result<(), Box<dyn std::error::Error>> {
-        let mut rest = input::stream_utf8(io.files.as_ref(), name, Origin::Typed)?;
+        let mut rest = input::stream_utf8(io.files.as_ref(), name, FileNameOrigin::Typed)?;
         let mut start = Vec::new();
         rest.by_ref().take(MAX_MESSAGE_BYTES as u64).read_to_end(&mut start)?;
         let binary = BINARY_SIGNATURES.iter().find(|(magic, _)| start.starts_with(magic.as_bytes()));
         if let Some((_, why)) = binary.filter(|_| name != STANDARD_INPUT) {
             return Err((*why).into());
         }
-        if self.text.len() < MAX_MESSAGE_BYTES {
-            self.text.extend((!self.text.is_empty()).then_some('\n'));
-            self.text.push_str(&String::from_utf8_lossy(&start));
+        if self.query_text.len() < MAX_MESSAGE_BYTES {
+            self.query_text.extend((!self.query_text.is_empty()).then_some('\n'));
+            self.query_text.push_str(&String::from_utf8_lossy(&start));
         }
         let is_long_log =
             start.len() == MAX_MESSAGE_BYTES && LogSet::default().read(&mut start.as_slice())?.is_log();
@@ -95,7 +95,9 @@ pub(super) fn existing_files(words: &[String]) -> Option<Vec<String>> {
         if word.len() > MAX_PATH_BYTES || word.parse::<i64>().is_ok() || word.starts_with("0x") {
             return None;
         }
-        for name in inputs::expand_path_arguments(&[PathBuf::from(word)]).iter().map(|path| name_of(path)) {
+        for name in
+            inputs::expand_path_arguments(&[PathBuf::from(word)]).iter().map(|path| portable_file_name(path))
+        {
             if !is_existing_file(&name) {
                 return None;
             }

@@ -10,10 +10,10 @@ use callboard_sim::verdict::{Assessment, RoleTakeover};
 use callboard_sim::world::{MoveCause, World};
 use callboard_validator::finding::Report;
 use callboard_validator::syntax::nearest::{join_names, nearest};
-use callboard_validator::what_if::Question;
+use callboard_validator::what_if::ValidatedWhatIf;
 
 use crate::analysis::findings::roles_with_unsimulated_problems;
-use crate::commands::options::verbs::FollowingVerbs;
+use crate::commands::options::verbs::FollowUpActionArgs;
 use crate::commands::what_if;
 use crate::error::Error;
 use crate::inputs;
@@ -28,7 +28,7 @@ pub struct Args {
     /// The name of the node, role or resource
     pub(super) name: String,
     #[command(flatten)]
-    then: FollowingVerbs,
+    then: FollowUpActionArgs,
     /// The time to explain, such as 46s (default: when the cluster is stable after the last step)
     #[arg(long, value_name = "T")]
     at: Option<String>,
@@ -48,10 +48,10 @@ pub(super) struct SimulatedMoment {
 
 impl SimulatedMoment {
     pub(super) fn simulate(args: &Args, io: &mut Io<'_>) -> Result<SimulatedMoment, Error> {
-        io.keep_input();
+        io.cache_standard_input();
         let asked = &args.then.0;
         let estate = inputs::resolve_estate(&args.estate, io)?;
-        let Question { chain, asked, report, .. } = what_if::read_what_if_request(
+        let ValidatedWhatIf { chain, asked, report, .. } = what_if::read_what_if_request(
             &estate,
             asked,
             what_if::end_time_option("--at", args.at.as_deref()),
@@ -79,7 +79,7 @@ impl SimulatedMoment {
     }
 
     /// Simulates the failover or move of a role away from its owner node, starting at this moment.
-    pub(super) fn simulate_takeover(&self, role: GroupId, cause: MoveCause) -> RoleTakeover {
+    pub(super) fn simulate_role_takeover(&self, role: GroupId, cause: MoveCause) -> RoleTakeover {
         let suspects = roles_with_unsimulated_problems(self.estate(), &self.validation_report.findings);
         match self.seed {
             None => {

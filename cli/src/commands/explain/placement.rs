@@ -67,10 +67,10 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         let known = groups.chain(estate.resources.iter().map(|resource| resource.name.as_str()));
         return Err(unknown_object_error("role or resource", name, known));
     };
-    let takeover = moment.simulate_takeover(group, args.cause.into());
+    let takeover = moment.simulate_role_takeover(group, args.cause.into());
     let mut result = PlacementV1::of(estate, &moment.outcome.run, group, args.cause.into(), moment.at_ms());
     if takeover.stops_cluster() {
-        result.skip_all_without_quorum();
+        result.skip_nodes_for_quorum_loss();
     }
     let answer =
         answer::explain::placement_answer(&moment.estate_path, estate, group, &mut result, &takeover);

@@ -34,7 +34,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut moment = SimulatedMoment::simulate(&args.moment, io)?;
     let assessment = moment.assess_impact();
     let (estate, name) = (moment.estate(), &args.moment.name);
-    let all = subjects_by_name(estate);
+    let all = cluster_objects_by_name(estate);
     let matches_name = |(known, subject): &&(&str, Subject)| match subject {
         Subject::Node(_) => same_name(name, known),
         Subject::Group(_) => refers_to_role(name, known),
@@ -64,7 +64,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     Ok(Exit::Ok)
 }
 
-fn subjects_by_name(estate: &Estate) -> Vec<(&str, Subject)> {
+fn cluster_objects_by_name(estate: &Estate) -> Vec<(&str, Subject)> {
     let nodes = estate.cluster.nodes.pairs().map(|(id, node)| (node.name.as_str(), Subject::Node(id)));
     let groups = estate.groups.pairs().map(|(id, group)| (group.name.as_str(), Subject::Group(id)));
     let resources =

@@ -3,7 +3,7 @@
 
 use std::path::PathBuf;
 
-use callboard_sim::call_chain::{self, CallRoute, ChainQuery, MAX_SIMULATIONS};
+use callboard_sim::call_chain::{self, CallRoute, ChainQuery, MAX_SIMULATIONS_PER_QUERY};
 use callboard_sim::clients::RequestVerdict;
 use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::delegation::policy::DomainPolicy;
@@ -25,15 +25,15 @@ use crate::inputs;
 use crate::io::Io;
 use crate::json::answer::AnswerV1;
 use crate::json::chains::ChainV1;
-use crate::json::hops::{HopV1, HopsV1};
+use crate::json::hops::{HopsV1, PackageStoreRequestV1};
 use crate::render;
-use crate::render::hops::{CALL_CHAIN_SECTIONS, SECTIONS, SSIS_SECTIONS};
+use crate::render::hops::{CALL_CHAIN_SECTIONS, SECTION_NAMES, SSIS_SECTIONS};
 use crate::render::layout::LayoutWriter;
 
 /// The options of `hop ESTATE`.
 #[derive(Debug, clap::Args)]
 #[group(id = "ways")]
-#[command(mut_arg("show", set_show_values(SECTIONS)))]
+#[command(mut_arg("show", set_show_values(SECTION_NAMES)))]
 pub struct Args {
     /// The estate; `-` for standard input
     #[arg(required = true)]
@@ -78,7 +78,7 @@ impl HopFailOn {
         (!chain.arrival.is_success()).then_some(failure)
     }
 
-    fn from_ssis_request(hop: &HopV1) -> Option<HopFailOn> {
+    fn from_ssis_request(hop: &PackageStoreRequestV1) -> Option<HopFailOn> {
         let is_unknown = hop.verdict == RequestVerdict::Unknown.name();
         (!answer::hops::is_access_allowed(hop)).then_some(if is_unknown {
             HopFailOn::Unknown
@@ -146,7 +146,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     write_hop_results(args, &name, &hops, (chains_answer, stores_answer), io)?;
     // The clients that were added on each node are not in the estate, so `--fail-on` ignores them.
-    let requests: Vec<&HopV1> =
+    let requests: Vec<&PackageStoreRequestV1> =
         hops.hops.iter().filter(|hop| has_ssis && stated_clients.contains(&hop.client)).collect();
     if hops.chains.is_empty() && requests.is_empty() && !args.fail_on.is_empty() {
         writeln!(
@@ -188,7 +188,7 @@ fn simulate_chains(
     let answers = call_chain::evaluate_chains(estate, query).ok_or_else(|| {
         too_many_results_error(
             name,
-            format!("more than {MAX_SIMULATIONS} combinations of chain and owner nodes"),
+            format!("more than {MAX_SIMULATIONS_PER_QUERY} combinations of chain and owner nodes"),
         )
     })?;
     Ok(answers.iter().map(|answer| ChainV1::from_answer(estate, answer)).collect())
@@ -204,15 +204,15 @@ fn build_chain_answer(
     let mut answer =
         answer::chains::chains_answer(name, &hops.chains, args.change.describe_change().as_deref());
     let prints_fixes = args.format == HopsFormat::Text && args.view.is_section_requested("fixes");
-    if let Some(reference) = answer::chains::pointer_to_fix_list(&hops.chains).filter(|_| prints_fixes) {
+    if let Some(reference) = answer::chains::see_fix_list_advice(&hops.chains).filter(|_| prints_fixes) {
         answer.to_do = vec![reference];
     }
     answer.unknown.extend(baseline.and_then(|policy| args.change.aes_keys_caveat(estate, policy)));
     answer
 }
 
-/// Adds the problems that the estate has even without a fault to an answer. The state of the cluster matters
-/// only to SSIS package stores; for chains of calls, only errors in the estate file do.
+/// Adds to an answer the problems that the estate has even without a fault. Offline services and lost quorum
+/// count only for SSIS package stores; for chains of service calls, only validation errors do.
 fn add_estate_problems(
     answer: &mut AnswerV1,
     name: &str,
@@ -253,9 +253,9 @@ fn write_hop_results(
                 offered,
                 &mut LayoutWriter::for_standard_output(io),
             )?;
-            let Some(stores) = stores else { return args.view.write_sections(SECTIONS, section, io) };
+            let Some(stores) = stores else { return args.view.write_sections(SECTION_NAMES, section, io) };
             writeln!(io.out)?;
-            args.view.write_answer(format, &stores, || hops, (SECTIONS, section), io)
+            args.view.write_answer(format, &stores, || hops, (SECTION_NAMES, section), io)
         }
         (Some(mut chains), stores) => {
             if let Some(stores) = stores {
@@ -264,7 +264,7 @@ fn write_hop_results(
                 chains.unknown.extend(stores.unknown);
                 chains.assumed.extend(stores.assumed);
             }
-            args.view.write_answer(format, &chains, || hops, (SECTIONS, section), io)
+            args.view.write_answer(format, &chains, || hops, (SECTION_NAMES, section), io)
         }
         (None, stores) => {
             args.view.write_answer(format, &stores.unwrap_or_default(), || hops, (SSIS_SECTIONS, section), io)

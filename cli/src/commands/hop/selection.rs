@@ -1,4 +1,5 @@
-//! `--client` and `--target`, which choose among package stores as well as among chains of calls.
+//! The `--client` and `--target` options of `hop`, which filter the SSIS package stores and the chains of
+//! service calls to check.
 
 use callboard_sim::call_chain::CallRoute;
 use callboard_sim::model::estate::Estate;
@@ -69,8 +70,9 @@ impl HopFilter {
     }
 
     pub(super) fn includes_call_chain(&self, route: &CallRoute) -> bool {
-        let is_on_route =
-            |wanted: &String| route.path().skip(1).any(|service| name_contains(service, wanted));
+        let is_on_route = |wanted: &String| {
+            route.client_and_service_names().skip(1).any(|service| name_contains(service, wanted))
+        };
         (self.client_names.is_empty()
             || self.client_names.iter().any(|name| same_name(name, &route.client.name)))
             && (self.target_substrings.is_empty() || self.target_substrings.iter().any(is_on_route))
@@ -86,7 +88,7 @@ fn parse_known_names(
     kind: &'static str,
 ) -> Result<Vec<String>, Error> {
     let is_known = |wanted: &str| known.iter().any(|name| matches(name, wanted));
-    let words = written.iter().flat_map(|list| lists::names(list, is_known));
+    let words = written.iter().flat_map(|list| lists::split_name_list(list, is_known));
     words
         .map(
             |word| {

@@ -11,7 +11,7 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
-use crate::json::verify::VerifyV1;
+use crate::json::verify::DelegationVerificationV1;
 use crate::json::write_json;
 use crate::render;
 
@@ -43,7 +43,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let modes: Vec<KdcMode> = KdcMode::ALL.into_iter().filter(is_selected).collect();
     let verified = recorded::verify(&table, &modes);
     match args.format {
-        Format::Json => write_json(&VerifyV1::of(&table, &verified), io.out)?,
+        Format::Json => write_json(&DelegationVerificationV1::of(&table, &verified), io.out)?,
         Format::Text => render::verify::render(&table, &verified, io.out)?,
     }
     match (verified.is_empty(), verified.total().failed) {

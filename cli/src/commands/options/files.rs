@@ -10,11 +10,11 @@ use callboard_validator::words::releases;
 
 use crate::disk::restricted::RestrictedFiles;
 use crate::disk::write::{self, PendingWrite};
-use crate::disk::{STANDARD_INPUT, name_of, path_from_portable_name};
+use crate::disk::{STANDARD_INPUT, path_from_portable_name, portable_file_name};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
-use crate::library::LibraryOverlayFiles;
+use crate::library::BuiltInOverlayReader;
 use crate::{cluster_exports, inputs};
 
 #[derive(Debug, clap::Args)]
@@ -31,7 +31,7 @@ pub(crate) struct FileOptions {
     #[arg(long, global = true, value_name = "FOLDER")]
     confine_to: Option<PathBuf>,
     /// The release of Windows Server, such as 2019, for exports that don't name it
-    #[arg(long, global = true, value_name = "RELEASE", value_parser = parse_release)]
+    #[arg(long, global = true, value_name = "RELEASE", value_parser = parse_windows_release)]
     windows_server: Option<WindowsVersion>,
 }
 
@@ -62,7 +62,7 @@ impl FileOptions {
         let mut command_io = Io {
             out: if file.is_some() { &mut result } else { io.out },
             err: io.err,
-            files: Box::new(LibraryOverlayFiles(Box::new(files))),
+            files: Box::new(BuiltInOverlayReader(Box::new(files))),
             colour: io.colour && file.is_none(),
             watched: io.watched,
             width: io.width.filter(|_| file.is_none()),
@@ -86,7 +86,7 @@ impl FileOptions {
                 io.out.write_all(&result)?;
                 let why = "it is one of the exports, and a result never replaces that: name another file"
                     .to_owned();
-                return Err(Error::Unwritable { name: name_of(&file.path), why });
+                return Err(Error::Unwritable { name: portable_file_name(&file.path), why });
             }
 
             let files = [PendingWrite { bytes: result, ..file }];
@@ -100,13 +100,17 @@ impl FileOptions {
 }
 
 fn canonical_folder(path: &Path) -> Result<PathBuf, Error> {
-    let real = path_from_portable_name(&name_of(path)).canonicalize().ok().filter(|real| real.is_dir());
-    real.ok_or_else(|| Error::Unreadable { name: name_of(path), why: "there is no such folder".to_owned() })
+    let real =
+        path_from_portable_name(&portable_file_name(path)).canonicalize().ok().filter(|real| real.is_dir());
+    real.ok_or_else(|| Error::Unreadable {
+        name: portable_file_name(path),
+        why: "there is no such folder".to_owned(),
+    })
 }
 
 /// Checks before any work is done that the output file is writable and is not one of the user's input files.
 pub(crate) fn prepare_output_file(path: &Path, io: &mut Io<'_>) -> Result<PendingWrite, Error> {
-    let name = name_of(path);
+    let name = portable_file_name(path);
     let refused = |why| Error::Unwritable { name: name.clone(), why };
     inputs::ensure_not_built_in(&name)?;
     inputs::remove_stale_temp_files([path].into_iter(), io)?;
@@ -131,7 +135,7 @@ fn is_state_file(bytes: &[u8]) -> bool {
     [r#""schema":"serve-state/"#, r#""schema":"import-state/"#].iter().any(|sign| start.contains(sign))
 }
 
-fn parse_release(written: &str) -> Result<WindowsVersion, String> {
-    releases::windows(written)
+fn parse_windows_release(written: &str) -> Result<WindowsVersion, String> {
+    releases::parse_windows_release(written)
         .ok_or_else(|| format!("one of: {}", WindowsVersion::ALL.map(|(_, name)| name).join(", ")))
 }

@@ -3,28 +3,39 @@
 use callboard_validator::asked::RequestedAction;
 use clap::{Arg, ArgAction, ArgMatches, Command, Error, FromArgMatches};
 
+/// Former name of [`ActionArgs`].
+#[deprecated(note = "renamed: `ActionArgs`")]
+#[doc(hidden)]
+pub use self::ActionArgs as Verbs;
+
 /// The faults and actions to simulate, as given on the command line:
 /// `VERB [TARGET]... [KEY=VALUE]... [--at T] [--then VERB ...]...`
 #[derive(Debug, Clone, Default)]
-pub struct Verbs(pub Vec<RequestedAction>);
+pub struct ActionArgs(pub Vec<RequestedAction>);
 
-#[deprecated(note = "renamed to `FollowingVerbs`")]
+#[deprecated(note = "renamed to `FollowUpActionArgs`")]
 #[doc(hidden)]
-pub use FollowingVerbs as Thens;
+pub use FollowUpActionArgs as Thens;
+
+/// Former name of [`FollowUpActionArgs`].
+#[deprecated(note = "renamed: `FollowUpActionArgs`")]
+#[doc(hidden)]
+pub use self::FollowUpActionArgs as FollowingVerbs;
 
 /// The faults and actions to simulate, for a command that takes each of them after `--then`:
 /// `[--then VERB ...]...`
 #[derive(Debug, Clone, Default)]
-pub struct FollowingVerbs(pub Vec<RequestedAction>);
+pub struct FollowUpActionArgs(pub Vec<RequestedAction>);
 
-const VERB_ARG: &str = "verb";
-const THEN_ARG: &str = "then";
-const AT_ARG: &str = "verb-at";
+const VERB_ARG_ID: &str = "verb";
+const THEN_OPTION_ID: &str = "then";
+const AT_OPTION_ID: &str = "verb-at";
 
-impl clap::Args for Verbs {
+impl clap::Args for ActionArgs {
     fn augment_args(command: Command) -> Command {
-        let verb = Arg::new(VERB_ARG).required(true).num_args(1..).value_names(["VERB", "TARGET|KEY=VALUE"]);
-        let at = Arg::new(AT_ARG).long("at").value_name("T").action(ArgAction::Append);
+        let verb =
+            Arg::new(VERB_ARG_ID).required(true).num_args(1..).value_names(["VERB", "TARGET|KEY=VALUE"]);
+        let at = Arg::new(AT_OPTION_ID).long("at").value_name("T").action(ArgAction::Append);
         command
             .arg(verb.help(
                 "What happens, such as `patch N2`, `lose N1` or `move SQL to=N2`; --help lists the verbs",
@@ -40,7 +51,7 @@ impl clap::Args for Verbs {
     }
 }
 
-impl clap::Args for FollowingVerbs {
+impl clap::Args for FollowUpActionArgs {
     fn augment_args(command: Command) -> Command {
         command.arg(then_argument())
     }
@@ -51,13 +62,17 @@ impl clap::Args for FollowingVerbs {
 }
 
 fn then_argument() -> Arg {
-    let then = Arg::new(THEN_ARG).long(THEN_ARG).num_args(1..).value_names(["VERB", "TARGET|KEY=VALUE"]);
+    let then =
+        Arg::new(THEN_OPTION_ID).long(THEN_OPTION_ID).num_args(1..).value_names(["VERB", "TARGET|KEY=VALUE"]);
     then.action(ArgAction::Append).help("What happens next; add `at=T` to set its time")
 }
 
-impl FromArgMatches for Verbs {
+impl FromArgMatches for ActionArgs {
     fn from_arg_matches(matches: &ArgMatches) -> Result<Self, Error> {
-        Ok(Verbs(group_into_actions(words_in_typed_order(matches, &[VERB_ARG, THEN_ARG, AT_ARG]))))
+        Ok(ActionArgs(group_into_actions(tokens_in_command_line_order(
+            matches,
+            &[VERB_ARG_ID, THEN_OPTION_ID, AT_OPTION_ID],
+        ))))
     }
 
     fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), Error> {
@@ -66,9 +81,9 @@ impl FromArgMatches for Verbs {
     }
 }
 
-impl FromArgMatches for FollowingVerbs {
+impl FromArgMatches for FollowUpActionArgs {
     fn from_arg_matches(matches: &ArgMatches) -> Result<Self, Error> {
-        Ok(FollowingVerbs(group_into_actions(words_in_typed_order(matches, &[THEN_ARG]))))
+        Ok(FollowUpActionArgs(group_into_actions(tokens_in_command_line_order(matches, &[THEN_OPTION_ID]))))
     }
 
     fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), Error> {
@@ -78,7 +93,7 @@ impl FromArgMatches for FollowingVerbs {
 }
 
 /// One command-line word of an action.
-enum ActionWord {
+enum ActionArgumentToken {
     /// The verb directly after `--then`, which starts a new action.
     NextVerb(String),
     /// A command-line word that continues the current action, such as its target or a `KEY=VALUE` argument.
@@ -88,17 +103,17 @@ enum ActionWord {
 }
 
 /// Collects the values of the given clap arguments in command-line order.
-fn words_in_typed_order(matches: &ArgMatches, argument_ids: &[&str]) -> Vec<ActionWord> {
-    let mut words: Vec<(usize, ActionWord)> = Vec::new();
+fn tokens_in_command_line_order(matches: &ArgMatches, argument_ids: &[&str]) -> Vec<ActionArgumentToken> {
+    let mut words: Vec<(usize, ActionArgumentToken)> = Vec::new();
     for argument in argument_ids {
         let Some(indices) = matches.indices_of(argument) else { continue };
         let mut indices = indices;
         for group in matches.get_occurrences::<String>(argument).into_iter().flatten() {
             for (position, word) in group.enumerate() {
                 let found = match *argument {
-                    THEN_ARG if position == 0 => ActionWord::NextVerb(word.clone()),
-                    AT_ARG => ActionWord::StartTime(word.clone()),
-                    _ => ActionWord::TargetOrArgument(word.clone()),
+                    THEN_OPTION_ID if position == 0 => ActionArgumentToken::NextVerb(word.clone()),
+                    AT_OPTION_ID => ActionArgumentToken::StartTime(word.clone()),
+                    _ => ActionArgumentToken::TargetOrArgument(word.clone()),
                 };
                 words.push((indices.next().expect("every value has an index"), found));
             }
@@ -108,17 +123,19 @@ fn words_in_typed_order(matches: &ArgMatches, argument_ids: &[&str]) -> Vec<Acti
     words.into_iter().map(|(_, word)| word).collect()
 }
 
-fn group_into_actions(words: Vec<ActionWord>) -> Vec<RequestedAction> {
+fn group_into_actions(words: Vec<ActionArgumentToken>) -> Vec<RequestedAction> {
     let mut actions: Vec<RequestedAction> = Vec::new();
     for word in words {
-        if matches!(word, ActionWord::NextVerb(_)) || actions.is_empty() {
+        if matches!(word, ActionArgumentToken::NextVerb(_)) || actions.is_empty() {
             actions.push(RequestedAction::default());
         }
         let last = actions.last_mut().expect("one was just pushed");
         match word {
-            ActionWord::NextVerb(word) | ActionWord::TargetOrArgument(word) => last.words.push(word),
-            ActionWord::StartTime(at) if last.at.is_none() => last.at = Some(at),
-            ActionWord::StartTime(at) => last.words.push(format!("at={at}")),
+            ActionArgumentToken::NextVerb(word) | ActionArgumentToken::TargetOrArgument(word) => {
+                last.words.push(word)
+            }
+            ActionArgumentToken::StartTime(at) if last.at.is_none() => last.at = Some(at),
+            ActionArgumentToken::StartTime(at) => last.words.push(format!("at={at}")),
         }
     }
     actions

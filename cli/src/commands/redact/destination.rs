@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use callboard_validator::redact::Redaction;
 
 use crate::disk::write::{self, PendingWrite};
-use crate::disk::{STANDARD_INPUT, name_of};
+use crate::disk::{STANDARD_INPUT, portable_file_name};
 use crate::error::Error;
 use crate::inputs;
 use crate::json::write_json;
@@ -20,7 +20,7 @@ pub(super) struct RedactionPaths {
 
 impl RedactionPaths {
     pub(super) fn new(folder: &Path, private_list: Option<&Path>) -> Result<RedactionPaths, Error> {
-        inputs::ensure_not_built_in(&name_of(folder))?;
+        inputs::ensure_not_built_in(&portable_file_name(folder))?;
         let Some(name) = folder.file_name().filter(|_| folder != Path::new(STANDARD_INPUT)) else {
             return Err(unwritable_error(
                 folder,
@@ -32,7 +32,7 @@ impl RedactionPaths {
         }
         let default_list = folder.with_file_name(format!("{}.private.json", name.display()));
         let private_list = private_list.map_or(default_list, Path::to_owned);
-        inputs::ensure_not_built_in(&name_of(&private_list))?;
+        inputs::ensure_not_built_in(&portable_file_name(&private_list))?;
         if fs::symlink_metadata(&private_list).is_ok() {
             let why =
                 "it is there already, and an earlier copy may need it: name another file with --private-list";
@@ -69,5 +69,5 @@ impl RedactionPaths {
 }
 
 fn unwritable_error(path: &Path, why: &str) -> Error {
-    Error::Unwritable { name: name_of(path), why: why.to_owned() }
+    Error::Unwritable { name: portable_file_name(path), why: why.to_owned() }
 }

@@ -10,12 +10,12 @@ use callboard_validator::redact::redact;
 use super::options::view::{AnswerFormat, VerbosityOptions};
 use super::report_cannot_simulate;
 use crate::answer;
-use crate::disk::name_of;
+use crate::disk::portable_file_name;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
-use crate::json::redact::RedactV1;
+use crate::json::redact::RedactionSummaryV1;
 use destination::RedactionPaths;
 
 /// Copy an estate without your names, to show it to others
@@ -53,12 +53,12 @@ impl Args {
 
 /// Runs `callboard redact`.
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    io.keep_input();
+    io.cache_standard_input();
 
     if let Some(list) = &args.restore {
         return restore::print_with_original_names(
             &inputs::resolve_file(&args.file, io)?,
-            &name_of(list),
+            &portable_file_name(list),
             io,
         );
     }
@@ -67,10 +67,10 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let destination = RedactionPaths::new(folder, args.private_list.as_deref())?;
     let redaction =
         redact(io.files.as_ref(), &name).map_err(|report| report_cannot_simulate(&report, &name, io))?;
-    let result = RedactV1::from_redaction(
+    let result = RedactionSummaryV1::from_redaction(
         &redaction,
-        name_of(&destination.copy_folder),
-        name_of(&destination.name_mapping_file),
+        portable_file_name(&destination.copy_folder),
+        portable_file_name(&destination.name_mapping_file),
     );
     destination.write_redaction(redaction)?;
     VerbosityOptions::default().write_answer(

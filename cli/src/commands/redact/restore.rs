@@ -1,6 +1,6 @@
-//! `redact --restore`: puts the original names back into an answer about a redacted copy.
+//! `redact --restore`: puts the original names back into output that was produced from an anonymized estate.
 
-use callboard_validator::files::Origin;
+use callboard_validator::files::FileNameOrigin;
 use callboard_validator::redact::PrivateList;
 use callboard_validator::source::input::FileFormat;
 
@@ -18,8 +18,8 @@ pub(super) fn print_with_original_names(answer: &str, list: &str, io: &mut Io<'_
         why: "it is not a private list; `callboard redact` writes one as FOLDER.private.json".to_owned(),
     };
     let list: PrivateList =
-        serde_json::from_str(&inputs::read_text(list, Origin::Typed, io)?).map_err(not_a_list)?;
-    let text = inputs::read_text(answer, Origin::Typed, io)?.replace("\r\n", "\n");
+        serde_json::from_str(&inputs::read_text(list, FileNameOrigin::Typed, io)?).map_err(not_a_list)?;
+    let text = inputs::read_text(answer, FileNameOrigin::Typed, io)?.replace("\r\n", "\n");
     let restored = match FileFormat::of("", &text) {
         FileFormat::Json => list.restore(&text, &escape_json),
         _ => list.restore(&text, &|name| printable(name).into_owned()),

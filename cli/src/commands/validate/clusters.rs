@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use callboard_validator::files::Origin;
+use callboard_validator::files::FileNameOrigin;
 use callboard_validator::import::{self, Imported};
 use callboard_validator::words::names::{folded, same_name};
 
@@ -13,7 +13,7 @@ use crate::disk::{files_below, path_from_portable_name};
 use crate::error::Error;
 use crate::io::Io;
 
-type ExportFiles = Vec<(String, Origin)>;
+type ExportFiles = Vec<(String, FileNameOrigin)>;
 
 /// The export files of one cluster, and the result of importing them together.
 pub(super) struct ClusterExports {
@@ -86,7 +86,8 @@ impl ClusterExportGroup {
 /// Groups the exports below a folder by cluster. Each export ends up in exactly one group.
 pub(super) fn find_clusters_in_folder(folder: &Path, io: &Io<'_>) -> Vec<ClusterExports> {
     let files = cluster_exports::list_possible_export_files(folder);
-    let is_export = |(name, origin): &(String, Origin)| import::is_export(io.files.as_ref(), name, *origin);
+    let is_export =
+        |(name, origin): &(String, FileNameOrigin)| import::is_export(io.files.as_ref(), name, *origin);
     let files: Vec<_> = files.into_iter().map(|file| (is_export(&file), file)).collect();
     group_by_cluster(folder, files, &files_below(folder, &["toml"]), io)
 }
@@ -95,7 +96,7 @@ pub(super) fn find_clusters_in_folder(folder: &Path, io: &Io<'_>) -> Vec<Cluster
 /// the others, such as registry exports, only supplement one.
 fn group_by_cluster(
     folder: &Path,
-    files: Vec<(bool, (String, Origin))>,
+    files: Vec<(bool, (String, FileNameOrigin))>,
     estates: &[PathBuf],
     io: &Io<'_>,
 ) -> Vec<ClusterExports> {

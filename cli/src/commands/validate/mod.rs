@@ -28,7 +28,7 @@ use targets::ValidationTargets;
 
 /// Check estates, scenarios, SSIS configuration files and registry exports for mistakes
 #[derive(Debug, clap::Args)]
-#[command(mut_arg("show", set_show_values(render::findings::SECTIONS)))]
+#[command(mut_arg("show", set_show_values(render::findings::SECTION_NAMES)))]
 pub struct Args {
     /// Files or folders to check, `-` for standard input
     #[arg(required_unless_present = "show_harm")]
@@ -90,7 +90,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if args.format == FindingsFormat::Text {
         let colour = io.colour;
         args.view.write_sections(
-            render::findings::SECTIONS,
+            render::findings::SECTION_NAMES,
             &|name, out| render::findings::print_section(&reports, colour, name, out),
             io,
         )?;
@@ -134,7 +134,7 @@ fn check_targets(
         reports.push(report);
     }
     if let (true, Some(last)) = (unreferenced.len() > 1, reports.last_mut()) {
-        last.merge(check::check_together(files, &unreferenced));
+        last.merge(check::compare_node_files(files, &unreferenced));
     }
     for (name, notes) in &targets.import_notes {
         let found = import::notes_to_report(notes);
@@ -149,8 +149,8 @@ fn check_targets(
     Ok((names, reports, all_read))
 }
 
-/// Removes duplicate findings, which arise because every scenario reads its estate again. The estate's own
-/// report keeps them if there is one.
+/// Removes duplicate findings, which arise because every scenario file validates its estate again. The copy
+/// in the estate file's own report is the one that is kept, if that file was checked too.
 fn remove_duplicate_findings(reports: &mut [Report]) {
     let mut reports: Vec<&mut Report> = reports.iter_mut().collect();
     let names_an_estate =

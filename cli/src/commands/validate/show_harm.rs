@@ -10,7 +10,7 @@ use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::runs::RunsV1;
 use crate::json::write_json;
-use crate::library::Library;
+use crate::library::BuiltInFileReader;
 
 /// Runs `validate --show-harm`: simulates the smallest scenario in which the mistake that a rule detects does
 /// harm, or says why there is none.
@@ -30,7 +30,7 @@ pub fn run(code: &str, format: Format, io: &mut Io<'_>) -> Result<Exit, Error> {
 }
 
 fn simulate_rule_violation(rule: &Rule, path: &str, format: Format, io: &mut Io<'_>) -> Result<Exit, Error> {
-    let Ok(outcome) = Outcome::of(&Library, path, RunOptions::default()) else {
+    let Ok(outcome) = Outcome::of(&BuiltInFileReader, path, RunOptions::default()) else {
         return Err(Error::Unreadable { name: path.to_owned(), why: "the library is damaged".to_owned() });
     };
     let format = match format {

@@ -7,7 +7,7 @@ use callboard_validator::import::{Imported, Note};
 
 use super::clusters::{self, ClusterExports};
 use crate::cluster_exports;
-use crate::disk::{files_below, name_of, path_from_portable_name};
+use crate::disk::{files_below, path_from_portable_name, portable_file_name};
 use crate::error::Error;
 use crate::inputs::{self, ResolvedPath};
 use crate::io::Io;
@@ -33,7 +33,7 @@ impl ValidationTargets {
     pub(super) fn from_paths(paths: &[PathBuf], io: &mut Io<'_>) -> Result<ValidationTargets, Error> {
         let mut targets = ValidationTargets::default();
         for path in paths {
-            let on_disk = path_from_portable_name(&name_of(path));
+            let on_disk = path_from_portable_name(&portable_file_name(path));
             if on_disk.is_dir() {
                 targets.add_folder(path, &on_disk, io)?;
             } else if let Some((name, imported)) = cluster_exports::import_if_export(path, io)? {
@@ -60,7 +60,7 @@ impl ValidationTargets {
         let mut skipped = Vec::new();
         for ClusterExports { path, import_result: imported, .. } in found {
             let (name, is_cluster) =
-                (name_of(&path), imported.as_ref().map_or(true, |one| one.counts[0] > 0));
+                (portable_file_name(&path), imported.as_ref().map_or(true, |one| one.counts[0] > 0));
             if let Err(error) = imported.and_then(|imported| self.add_cluster(&name, imported, io)) {
                 skipped.push((name, is_cluster, error));
             }
@@ -99,7 +99,7 @@ impl ValidationTargets {
         };
         if files.is_empty() && must_find_file {
             let what = "estate, scenario, configuration file or registry export";
-            return Err(Error::NothingFound { name: name_of(path), what });
+            return Err(Error::NothingFound { name: portable_file_name(path), what });
         }
         self.files_found_in_folders.extend(files.iter().cloned());
         let (toml_files, artefacts): (Vec<String>, Vec<String>) =

@@ -8,20 +8,22 @@ use callboard_sim::delegation::account::Account;
 use callboard_sim::delegation::encryption::CipherMismatch;
 use callboard_sim::delegation::forwarded_tgt::TgtWithheldReason;
 
-use super::wording::{ChainDescriber, display_caller, is_computer_account, truncate_identifier};
+use super::wording::{CallChainDescriber, display_caller, is_computer_account, truncate_identifier};
 use crate::text::phrases::{join_list, quoted_name};
 
-impl ChainDescriber<'_> {
-    pub(super) fn describe_cause(self, FailureCause { hop, fault }: &FailureCause) -> String {
-        let (from, to) = (display_caller(self.route, *hop), self.display_callee(*hop));
+impl CallChainDescriber<'_> {
+    pub(super) fn describe_cause(self, FailureCause { hop_index: hop, fault }: &FailureCause) -> String {
+        let (from, to) = (display_caller(self.call_route, *hop), self.display_callee(*hop));
         let about = |account: &str, predicate: &str| {
             format!("{} {predicate}.", self.account_as_sentence_subject(account))
         };
         match fault {
             ChainFault::NoKerberos(reason) => self.describe_kerberos_fallback(*hop, reason),
-            ChainFault::NtlmBarred(NtlmBlocker::Caller) => format!("{from} does not fall back to NTLM."),
-            ChainFault::NtlmBarred(NtlmBlocker::Service) => format!("{to} does not accept NTLM."),
-            ChainFault::NtlmBarred(NtlmBlocker::Domain) => "The domain blocks NTLM.".to_owned(),
+            ChainFault::NtlmBarred(NtlmBlocker::KerberosOnlyCaller) => {
+                format!("{from} does not fall back to NTLM.")
+            }
+            ChainFault::NtlmBarred(NtlmBlocker::KerberosOnlyService) => format!("{to} does not accept NTLM."),
+            ChainFault::NtlmBarred(NtlmBlocker::DomainPolicy) => "The domain blocks NTLM.".to_owned(),
             ChainFault::NtlmBarred(NtlmBlocker::ProtectedUser) => {
                 "Protected Users cannot use NTLM.".to_owned()
             }
@@ -32,7 +34,7 @@ impl ChainDescriber<'_> {
                 self.describe_encryption_mismatch(account, *mismatch)
             }
             ChainFault::NotAllowedToDelegate { account, has_list: false } => {
-                let stated = self.route.directory.account(account);
+                let stated = self.call_route.directory.account(account);
                 if stated.is_some_and(Account::is_trusted_for_delegation) {
                     about(account, "has no constrained delegation, which would work without the TGT")
                 } else {
@@ -88,7 +90,7 @@ impl ChainDescriber<'_> {
             ChainFault::ShareCalledByNodeName => {
                 format!("{to} exists only under the network name of its role, not under that of a node.")
             }
-            ChainFault::Uncertain(uncertainty) => self.describe_unknown_result(*hop, uncertainty),
+            ChainFault::OutcomeUnknown(uncertainty) => self.describe_unknown_result(*hop, uncertainty),
             ChainFault::OtherKdcRefusal(refusal) => {
                 format!("The domain controller refuses the ticket: {}.", refusal.why)
             }
@@ -96,8 +98,11 @@ impl ChainDescriber<'_> {
     }
 
     fn describe_kerberos_fallback(self, hop: usize, reason: &NoKerberosReason) -> String {
-        let (from, to, reason) =
-            (display_caller(self.route, hop), self.display_callee(hop), self.no_kerberos_reason(hop, reason));
+        let (from, to, reason) = (
+            display_caller(self.call_route, hop),
+            self.display_callee(hop),
+            self.no_kerberos_reason(hop, reason),
+        );
         if self.outcome.hops[hop].protocol == HopProtocol::CredSsp {
             format!("CredSSP cannot identify {to} with Kerberos, because {reason}.")
         } else if Some(hop) < self.outcome.stopped_at_hop {
@@ -114,7 +119,7 @@ impl ChainDescriber<'_> {
             self.display_account(owner),
             self.display_account(key),
         );
-        let is_kernel = self.route.endpoint(hop, self.role_placement).decrypts_in_kernel();
+        let is_kernel = self.call_route.endpoint(hop, self.role_placement).decrypts_in_kernel();
         let mode = if is_kernel { " in kernel mode" } else { "" };
         format!(
             "The ticket for {spn} is encrypted for {owner}, but {to} decrypts it with the key of {key}{mode} \
@@ -172,7 +177,7 @@ impl ChainDescriber<'_> {
     }
 
     fn describe_unknown_result(self, hop: usize, uncertainty: &UnknownOutcomeReason) -> String {
-        let (from, to) = (display_caller(self.route, hop), self.display_callee(hop));
+        let (from, to) = (display_caller(self.call_route, hop), self.display_callee(hop));
         match uncertainty {
             UnknownOutcomeReason::UndocumentedDelegation => {
                 "No source says that constrained delegation works from a remote session to SQL Server, even if it is allowed.".to_owned()
@@ -198,13 +203,13 @@ impl ChainDescriber<'_> {
     }
 
     fn display_spn(self, hop: usize) -> String {
-        let by_name = || self.route.endpoint(hop, self.role_placement).canonical_spn();
+        let by_name = || self.call_route.endpoint(hop, self.role_placement).canonical_spn();
         truncate_identifier(&self.outcome.hops[hop].spn.clone().unwrap_or_else(by_name))
     }
 
     /// Formats an account as the subject of a sentence, such as "The computer account WEB1$".
     fn account_as_sentence_subject(self, name: &str) -> String {
-        let kind = if is_computer_account(self.route, name) { "computer account" } else { "account" };
+        let kind = if is_computer_account(self.call_route, name) { "computer account" } else { "account" };
         format!("The {kind} {}", self.display_account(name))
     }
 }

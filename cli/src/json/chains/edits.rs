@@ -18,11 +18,11 @@ use serde_json::{Value, json};
 pub struct EstateEditV1 {
     /// The estate table to edit: `directory.account`, `service`, `call` or `client`.
     pub table: &'static str,
-    /// The `name` of the table to edit; null for a call. An account that the estate does not list must be
-    /// added.
+    /// The `name` key that identifies the estate table to edit; null for a `[[call]]` table. If it names an
+    /// account that the estate does not list, that account must be added.
     pub name: Option<String>,
-    /// The position of the edited `call` table among the estate's calls, from 1. Null if another kind of
-    /// table is edited.
+    /// The position, from 1, of the edited `[[call]]` table among those in the estate file. Null if another
+    /// kind of table is edited.
     pub number: Option<usize>,
     /// The estate key whose value changes.
     pub key: &'static str,
@@ -37,15 +37,17 @@ pub(super) fn estate_edits(route: &CallRoute, changes: &[RouteChange]) -> Vec<Es
         let (table, name, number, values) = match change {
             RouteChange::Account(name, change) => {
                 let account = route.directory.account(name).expect("a change adds the account that it names");
-                ("directory.account", Some(name), None, vec![account_edit(account, change)])
+                ("directory.account", Some(name), None, vec![account_change_to_edit(account, change)])
             }
             RouteChange::Service(name, change) => {
-                ("service", Some(name), None, vec![service_edit(route, change)])
+                ("service", Some(name), None, vec![service_change_to_edit(route, change)])
             }
             RouteChange::Call(position, change) => {
-                ("call", None, Some(position + 1), call_edits(route, change))
+                ("call", None, Some(position + 1), call_change_to_edits(route, change))
             }
-            RouteChange::Client(name, change) => ("client", Some(name), None, vec![client_edit(change)]),
+            RouteChange::Client(name, change) => {
+                ("client", Some(name), None, vec![client_change_to_edit(change)])
+            }
         };
         for (key, value) in values {
             let edit = EstateEditV1 { table, name: name.cloned(), number, key: key.name(), value };
@@ -64,7 +66,7 @@ pub(super) fn estate_edits(route: &CallRoute, changes: &[RouteChange]) -> Vec<Es
     edits
 }
 
-fn account_edit(account: &Account, change: &AccountChange) -> (Key, Value) {
+fn account_change_to_edit(account: &Account, change: &AccountChange) -> (Key, Value) {
     let default = Account::new("", account.kind);
     match change {
         AccountChange::AddSpn(_) | AccountChange::RemoveSpn(_) => {
@@ -93,7 +95,7 @@ fn account_edit(account: &Account, change: &AccountChange) -> (Key, Value) {
     }
 }
 
-fn service_edit(route: &CallRoute, change: &ServiceChange) -> (Key, Value) {
+fn service_change_to_edit(route: &CallRoute, change: &ServiceChange) -> (Key, Value) {
     match change {
         ServiceChange::AcceptNegotiate => (Key::AcceptedAuthentication, json!("negotiate")),
         ServiceChange::UseAppPoolCredentials => (Key::UseAppPoolCredentials, json!(true)),
@@ -103,7 +105,7 @@ fn service_edit(route: &CallRoute, change: &ServiceChange) -> (Key, Value) {
     }
 }
 
-fn call_edits(route: &CallRoute, change: &CallChange) -> Vec<(Key, Value)> {
+fn call_change_to_edits(route: &CallRoute, change: &CallChange) -> Vec<(Key, Value)> {
     let acts_as = |word: &str, login: Value| vec![(Key::CallAs, json!(word)), (Key::CallLogin, login)];
     match change {
         CallChange::UseHost(host) => vec![(Key::CallHost, json!(host)), (Key::CnameOf, Value::Null)],
@@ -119,7 +121,7 @@ fn call_edits(route: &CallRoute, change: &CallChange) -> Vec<(Key, Value)> {
     }
 }
 
-fn client_edit(change: &ClientChange) -> (Key, Value) {
+fn client_change_to_edit(change: &ClientChange) -> (Key, Value) {
     match change {
         ClientChange::RequestForwardableTickets => (Key::Forwardable, json!(true)),
         ClientChange::SetTgtForwarding(forwarding) => (Key::ForwardsTicket, json!(forwarding.name())),

@@ -2,7 +2,7 @@
 //! restarts that they need.
 
 use callboard_sim::call_chain::{
-    AccountChange, CallRoute, ChainAnswer, Endpoint, Fix, FixApproach, RouteChange,
+    AccountChange, CallChainFix, CallRoute, ChainAnswer, FixApproach, RouteChange, ServiceEndpoint,
 };
 use callboard_sim::model::call::{computer_account, short_host_name};
 use callboard_sim::second_hop::placement::RolePlacement;
@@ -53,16 +53,17 @@ pub struct FixStepV1 {
 }
 
 impl ChainFixV1 {
-    pub(super) fn from_fix(answer: &ChainAnswer, fix: &Fix) -> ChainFixV1 {
-        let target = ChainWithFix { route: &fix.fixed_route, role_placement: &answer.role_placement };
+    pub(super) fn from_fix(answer: &ChainAnswer, fix: &CallChainFix) -> ChainFixV1 {
+        let target =
+            CallChainWithFix { call_route: &fix.fixed_route, role_placement: &answer.role_placement };
         let steps: Vec<FixStepV1> =
             fix.changes.chunk_by(belong_to_same_step).map(|changes| target.describe_step(changes)).collect();
         let commands: Vec<&str> = steps.iter().flat_map(|step| &step.commands).map(String::as_str).collect();
         ChainFixV1 {
             change: steps.iter().map(|step| step.change.as_str()).collect::<Vec<_>>().join(" "),
             powershell: (!commands.is_empty()).then(|| commands.join("\n")),
-            verdict: fix.outcome.verdict.name(),
-            arrives_as: fix.outcome.account_at_last_service().map(str::to_owned),
+            verdict: fix.outcome_after_fix.verdict.name(),
+            arrives_as: fix.outcome_after_fix.account_at_last_service().map(str::to_owned),
             weakens_security: fix.approach.weakens_security(),
             cautions: target
                 .describe_remoting_conflict(&fix.changes)
@@ -93,7 +94,7 @@ fn belong_to_same_step(first: &RouteChange, second: &RouteChange) -> bool {
         )
 }
 
-fn describe_risks(fix: &Fix) -> Vec<String> {
+fn describe_risks(fix: &CallChainFix) -> Vec<String> {
     let risk = match fix.approach {
         FixApproach::ProtocolTransition => {
             Some("With any protocol, that account can act as any user there, without a logon.")
@@ -108,7 +109,7 @@ fn describe_risks(fix: &Fix) -> Vec<String> {
         FixApproach::RemoveAccountProtection => {
             Some("This weakens security: the account loses a protection.")
         }
-        _ if fix.outcome.uses_forwarded_tgt() => Some(
+        _ if fix.outcome_after_fix.uses_forwarded_tgt() => Some(
             "The chain then relies on the unconstrained delegation that is already set. A list is safer.",
         ),
         _ => None,
@@ -120,22 +121,23 @@ fn describe_risks(fix: &Fix) -> Vec<String> {
     risk.map(str::to_owned).into_iter().chain(breaks).collect()
 }
 
-/// A chain of calls with a fix applied, for describing the fix's steps.
+/// A chain of service calls after a proposed configuration fix was applied. It is used to describe the steps
+/// of that fix.
 #[derive(Clone, Copy)]
-pub(super) struct ChainWithFix<'a> {
-    pub(super) route: &'a CallRoute,
+pub(super) struct CallChainWithFix<'a> {
+    pub(super) call_route: &'a CallRoute,
     role_placement: &'a RolePlacement,
 }
 
-impl<'a> ChainWithFix<'a> {
+impl<'a> CallChainWithFix<'a> {
     /// Returns a warning if the fix registers a computer's `HTTP` SPN for another account. PowerShell
     /// remoting asks for that same SPN, whether or not the estate lists it (`chains:C-41`).
     fn describe_remoting_conflict(self, changes: &[RouteChange]) -> Option<String> {
-        let taken = (0..self.route.legs.len()).map(|hop| self.hop_endpoint(hop)).find(|endpoint| {
+        let taken = (0..self.call_route.legs.len()).map(|hop| self.hop_endpoint(hop)).find(|endpoint| {
             let own = format!("HTTP/{}", endpoint.full_name());
             changes.iter().any(|change| match change {
                 RouteChange::Account(name, AccountChange::AddSpn(spn)) => {
-                    spn.eq_ignore_ascii_case(&own) && !is_computer_account(self.route, name)
+                    spn.eq_ignore_ascii_case(&own) && !is_computer_account(self.call_route, name)
                 }
                 _ => false,
             })
@@ -159,10 +161,10 @@ impl<'a> ChainWithFix<'a> {
             })
         };
         let (mut purged, mut restarted) = (Vec::new(), Vec::new());
-        for (hop, leg) in self.route.legs.iter().enumerate() {
-            let (endpoint, is_last) = (self.hop_endpoint(hop), hop + 1 == self.route.legs.len());
+        for (hop, leg) in self.call_route.legs.iter().enumerate() {
+            let (endpoint, is_last) = (self.hop_endpoint(hop), hop + 1 == self.call_route.legs.len());
             let computer = computer_account(endpoint.computer);
-            if !is_last && is_changed(&computer) && is_computer_account(self.route, &computer) {
+            if !is_last && is_changed(&computer) && is_computer_account(self.call_route, &computer) {
                 purged.push(display_host(short_host_name(endpoint.computer)));
             }
             let needs_restart = changes.iter().any(|change| match change {
@@ -185,12 +187,13 @@ impl<'a> ChainWithFix<'a> {
         );
         actions.extend(restarted.iter().map(|part| format!("restart {part}")));
         actions.extend(
-            in_directory.then(|| format!("run klist purge on {}", display_host(&self.route.client.computer))),
+            in_directory
+                .then(|| format!("run klist purge on {}", display_host(&self.call_route.client.computer))),
         );
         (!actions.is_empty()).then(|| format!("Then {}.", join_list(actions, "and")))
     }
 
-    pub(super) fn hop_endpoint(self, hop: usize) -> Endpoint<'a> {
-        self.route.endpoint(hop, self.role_placement)
+    pub(super) fn hop_endpoint(self, hop: usize) -> ServiceEndpoint<'a> {
+        self.call_route.endpoint(hop, self.role_placement)
     }
 }

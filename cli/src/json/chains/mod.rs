@@ -23,18 +23,18 @@ use serde::Serialize;
 pub use edits::EstateEditV1;
 pub use fixes::{ChainFixV1, FixStepV1};
 
-use super::hops::{StepV1, protocol_exchange_to_json};
-use wording::ChainDescriber;
+use super::hops::{ProtocolExchangeV1, protocol_exchange_to_json};
+use wording::CallChainDescriber;
 
 /// The result of one chain of calls from a client through services, for one placement of its roles.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct ChainV1 {
     /// The names of the chain's client and services, in call order.
     pub path: Vec<String>,
-    /// The owner node of each role, in the first assignment of roles to nodes that has this result; the
-    /// estate's own is tried first. Null if the chain uses no role.
+    /// The owner node of each role that the chain of service calls uses; null if it uses none. If several
+    /// placements give this result, it is the first one tried, starting with the placement in the estate.
     pub placement: Option<BTreeMap<String, String>>,
-    /// Whether the roles are on other nodes than the estate states.
+    /// Whether this result is for roles that have moved away from the owner nodes that the estate states.
     pub after_failover: bool,
     /// The identity that the last service sees: `as-user`, `as-service`, `as-stored-login`, `anonymous`,
     /// `refused` or `unknown`.
@@ -51,24 +51,25 @@ pub struct ChainV1 {
     pub causes: Vec<String>,
     /// The result of each call of the chain, in order.
     pub hops: Vec<ChainHopV1>,
-    /// The error message that users see. With the verdict `as-service`, they see it only if the service's
-    /// account has no permission.
+    /// The error message that users see. If the last service sees a service account instead of the user
+    /// (`as-service`), they see it only if that account has no permission.
     pub message: Option<String>,
     /// Changes that make the chain work, each simulated, the safest first.
     pub fixes: Vec<ChainFixV1>,
     /// Whether the search for fixes was skipped, because too many chains of calls are broken.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub fixes_omitted: bool,
-    /// The default settings that callboard assumed, and that decide the chain's result or its first fix.
+    /// The settings that the estate omits and for which callboard assumed defaults, if they decide the result
+    /// of this chain of service calls or its recommended fix.
     pub assumed: Vec<String>,
     /// The chain's result without the domain change of `--kdc-update` or `--ntlm`; missing without those
     /// options.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub before: Option<ChainBaselineV1>,
-    /// The authentication result of the chain of calls as an enum, for code that evaluates it.
+    /// The authentication result of the chain of service calls. It is the typed form of the `verdict` string.
     #[serde(skip)]
     pub(crate) arrival: ChainVerdict,
-    /// Whether the verdict is `anonymous`, and the called service opens no session for an anonymous caller.
+    /// Whether the call arrives without credentials at a service that rejects anonymous callers outright.
     #[serde(skip)]
     pub(crate) opens_no_session: bool,
 }
@@ -96,10 +97,10 @@ pub struct ChainHopV1 {
     /// The identity that the called service sees: an account, a login or `NT AUTHORITY\ANONYMOUS LOGON`; null
     /// if the call does not arrive.
     pub arrives_as: Option<String>,
-    /// The ids of the rules that decide the call's result.
+    /// The ids of the Kerberos and NTLM rules that decide the result of this call to a service.
     pub rules: Vec<&'static str>,
     /// The protocol exchanges of the call, in order.
-    pub steps: Vec<StepV1>,
+    pub steps: Vec<ProtocolExchangeV1>,
 }
 
 /// The result of a chain of calls without the domain change that `--kdc-update` or `--ntlm` simulates.
@@ -112,7 +113,8 @@ pub struct ChainBaselineV1 {
     pub protocols: Vec<&'static str>,
     /// Whether the simulated domain change alters the chain's verdict or the protocol of a call.
     pub changes: bool,
-    /// The chain's authentication result before the domain change as an enum, for code that evaluates it.
+    /// The authentication result before the simulated change to the domain. It is the typed form of the
+    /// `verdict` string.
     #[serde(skip)]
     pub(crate) arrival: ChainVerdict,
 }
@@ -123,7 +125,8 @@ pub struct BrokenChainV1 {
     /// The single faults that can cause the failover, as lines of a scenario script. Empty if it takes a move
     /// or several faults.
     pub faults: Vec<String>,
-    /// The chain's result after the failover, without fixes; `callboard hop` lists those.
+    /// The authentication result of the chain of service calls after the failover. It has no suggested fixes;
+    /// `callboard hop` lists those.
     pub chain: ChainV1,
 }
 
@@ -132,7 +135,12 @@ impl BrokenChainV1 {
         estate: &Estate,
         CallChainBreak { regression: change, causing_faults: faults }: &CallChainBreak,
     ) -> BrokenChainV1 {
-        let chain = ChainV1::from_outcome(estate, &change.route, &change.placement, &change.outcome);
+        let chain = ChainV1::from_outcome(
+            estate,
+            &change.route,
+            &change.owners_after_failover,
+            &change.outcome_after_failover,
+        );
         BrokenChainV1 {
             faults: faults.iter().map(|fault| written::describe_fault(estate, fault)).collect(),
             chain: ChainV1 { after_failover: true, ..chain },
@@ -152,15 +160,16 @@ impl ChainV1 {
         });
         // The recommended fix can rely on an SPN that the failing chain never got far enough to need.
         let best_fix = answer.fixes.iter().flatten().next();
-        let spns_for_fix = best_fix.iter().flat_map(|fix| &fix.outcome.assumptions).filter(|assumption| {
-            matches!(assumption, ChainAssumption::AccountHasServiceSpns { .. })
-                && !outcome.assumptions.contains(assumption)
-        });
-        let wording = ChainDescriber { route, role_placement: placement, outcome };
+        let spns_for_fix =
+            best_fix.iter().flat_map(|fix| &fix.outcome_after_fix.assumptions).filter(|assumption| {
+                matches!(assumption, ChainAssumption::AccountHasServiceSpns { .. })
+                    && !outcome.assumptions.contains(assumption)
+            });
+        let wording = CallChainDescriber { call_route: route, role_placement: placement, outcome };
         let assumptions = outcome.assumptions.iter().chain(spns_for_fix);
         ChainV1 {
             assumed: assumptions.map(|assumption| wording.describe_assumption(assumption)).collect(),
-            after_failover: !answer.is_stated_placement,
+            after_failover: !answer.is_placement_from_estate,
             fixes: answer.fixes.iter().flatten().map(|fix| ChainFixV1::from_fix(answer, fix)).collect(),
             fixes_omitted: answer.fixes.is_none(),
             before,
@@ -175,7 +184,7 @@ impl ChainV1 {
         placement: &RolePlacement,
         outcome: &CallChainOutcome,
     ) -> ChainV1 {
-        let wording = ChainDescriber { route, role_placement: placement, outcome };
+        let wording = CallChainDescriber { call_route: route, role_placement: placement, outcome };
         let owners = placement.0.iter();
         let owners = owners.map(|(role, node)| {
             (estate.groups[*role].name.clone(), estate.cluster.nodes[*node].name.clone())
@@ -194,7 +203,7 @@ impl ChainV1 {
             steps: hop.auth_steps.iter().map(protocol_exchange_to_json).collect(),
         };
         ChainV1 {
-            path: route.path().map(str::to_owned).collect(),
+            path: route.client_and_service_names().map(str::to_owned).collect(),
             placement: (!placement.0.is_empty()).then(|| owners.collect()),
             after_failover: false,
             verdict: outcome.verdict.name(),

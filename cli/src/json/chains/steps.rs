@@ -1,7 +1,7 @@
 //! Describes each configuration change that fixes a chain of calls, as a sentence and as PowerShell commands.
 
 use callboard_sim::call_chain::{
-    AccountChange, CallChange, ClientChange, Endpoint, RouteChange, ServiceChange,
+    AccountChange, CallChange, ClientChange, RouteChange, ServiceChange, ServiceEndpoint,
 };
 use callboard_sim::delegation::account::AccountKind;
 use callboard_sim::delegation::encryption::Cipher;
@@ -11,7 +11,7 @@ use callboard_sim::model::call::{Authentication, CallAccount, ProcessIdentity};
 use callboard_sim::model::service_type::ServiceType;
 
 use super::edits;
-use super::fixes::{ChainWithFix, FixStepV1};
+use super::fixes::{CallChainWithFix, FixStepV1};
 use super::wording::{display_caller, format_account, truncate_identifier};
 use crate::text::phrases::{display_host, join_list, quoted_name};
 use crate::text::powershell::{escape_comment, string_literal_for_console as literal};
@@ -20,7 +20,7 @@ use crate::text::powershell::{escape_comment, string_literal_for_console as lite
 /// domain.
 const AUTHORIZATION_ACCESS_GROUP_SID: &str = "S-1-5-32-560";
 
-impl<'a> ChainWithFix<'a> {
+impl<'a> CallChainWithFix<'a> {
     /// Describes one step of a fix, with its commands. All changes must be of one kind and to one object.
     pub(super) fn describe_step(self, changes: &[RouteChange]) -> FixStepV1 {
         match &changes[0] {
@@ -32,14 +32,14 @@ impl<'a> ChainWithFix<'a> {
                 self.describe_account_change(name, change, &spns.collect::<Vec<_>>())
             }
             RouteChange::Service(name, change) => {
-                let hop = self.route.legs.iter().position(|leg| leg.service.name == *name);
+                let hop = self.call_route.legs.iter().position(|leg| leg.service.name == *name);
                 self.describe_service_change(
                     self.hop_endpoint(hop.expect("a fix changes its own chain")),
                     change,
                 )
             }
             RouteChange::Call(position, change) => {
-                let hop = self.route.legs.iter().position(|leg| leg.call.index_in_file == *position);
+                let hop = self.call_route.legs.iter().position(|leg| leg.call.index_in_file == *position);
                 self.describe_call_change(hop.expect("a fix changes its own chain"), change)
             }
             RouteChange::Client(client, change) => {
@@ -50,11 +50,14 @@ impl<'a> ChainWithFix<'a> {
 
     fn describe_account_change(self, name: &str, change: &AccountChange, spns: &[&str]) -> FixStepV1 {
         let (who, names) = (
-            format_account(self.route, name),
+            format_account(self.call_route, name),
             join_list(spns.iter().map(|spn| truncate_identifier(spn)), "and"),
         );
-        let (identity, qualified) = (literal(name), literal(&self.route.qualified_account_name(name)));
-        let (get, set) = (self.directory_cmdlet("Get", name), self.directory_cmdlet("Set", name));
+        let (identity, qualified) = (literal(name), literal(&self.call_route.qualified_account_name(name)));
+        let (get, set) = (
+            self.active_directory_cmdlet_prefix("Get", name),
+            self.active_directory_cmdlet_prefix("Set", name),
+        );
         let setspn = |option: &str| -> Vec<String> {
             spns.iter().map(|spn| format!("setspn {option} {} {qualified}", literal(spn))).collect()
         };
@@ -68,10 +71,10 @@ impl<'a> ChainWithFix<'a> {
             ),
             AccountChange::AcceptDelegationFrom(other) => {
                 const RBCD_PROPERTY: &str = "PrincipalsAllowedToDelegateToAccount";
-                let from = format_account(self.route, other);
+                let from = format_account(self.call_route, other);
                 let commands = [
                     format!("$allowed = @(({get} -Properties {RBCD_PROPERTY}).{RBCD_PROPERTY})"),
-                    format!("{set} -{RBCD_PROPERTY} ($allowed + ({}).DistinguishedName)", self.directory_cmdlet("Get", other)),
+                    format!("{set} -{RBCD_PROPERTY} ($allowed + ({}).DistinguishedName)", self.active_directory_cmdlet_prefix("Get", other)),
                 ];
                 new_fix_step(format!("Let {who} accept delegation from {from} (resource-based)."), commands)
             }
@@ -115,8 +118,8 @@ impl<'a> ChainWithFix<'a> {
 
     /// Returns the start of an Active Directory cmdlet call for an account, such as `Set-ADComputer -Identity
     /// 'WEB1'`.
-    fn directory_cmdlet(self, verb: &str, name: &str) -> String {
-        let (noun, identity) = match self.route.directory.account(name).map(|account| account.kind) {
+    fn active_directory_cmdlet_prefix(self, verb: &str, name: &str) -> String {
+        let (noun, identity) = match self.call_route.directory.account(name).map(|account| account.kind) {
             Some(AccountKind::Computer | AccountKind::VirtualComputerObject) => {
                 ("Computer", name.trim_end_matches('$'))
             }
@@ -126,7 +129,7 @@ impl<'a> ChainWithFix<'a> {
         format!("{verb}-AD{noun} -Identity {}", literal(identity))
     }
 
-    fn describe_service_change(self, endpoint: Endpoint<'_>, change: &ServiceChange) -> FixStepV1 {
+    fn describe_service_change(self, endpoint: ServiceEndpoint<'_>, change: &ServiceChange) -> FixStepV1 {
         let service = quoted_name(&endpoint.service.name);
         let sentence = match change {
             ServiceChange::AcceptNegotiate if endpoint.service.service_type == ServiceType::ReportServer => {
@@ -141,7 +144,7 @@ impl<'a> ChainWithFix<'a> {
                 "Set useAppPoolCredentials to True for {service} (IIS Manager, Configuration Editor, windowsAuthentication)."
             ),
             ServiceChange::RunAs(ProcessIdentity::DomainAccount { name, .. }) => {
-                format!("Run {service} as {} on every node.", format_account(self.route, name))
+                format!("Run {service} as {} on every node.", format_account(self.call_route, name))
             }
             ServiceChange::RunAs(_) => format!("Run {service} as NETWORK SERVICE or a virtual account."),
         };
@@ -149,9 +152,9 @@ impl<'a> ChainWithFix<'a> {
     }
 
     fn describe_call_change(self, hop: usize, change: &CallChange) -> FixStepV1 {
-        let (from, to) = (display_caller(self.route, hop), self.hop_endpoint(hop));
+        let (from, to) = (display_caller(self.call_route, hop), self.hop_endpoint(hop));
         let (service, typed) =
-            (quoted_name(&to.service.name), literal(&to.called_host(&self.route.legs[hop].call)));
+            (quoted_name(&to.service.name), literal(&to.called_host(&self.call_route.legs[hop].call)));
         let on = |computer: &str| format!("# As administrator on {}:", escape_comment(computer));
         let sentence = match change {
             CallChange::UseHost(new) => {
@@ -159,7 +162,7 @@ impl<'a> ChainWithFix<'a> {
             }
             CallChange::UseDnsARecord => format!(
                 "Replace the CNAME {} with an A record in DNS, so that {from} asks for the SPN of that name. Run ipconfig /flushdns on {}.",
-                truncate_identifier(&to.called_host(&self.route.legs[hop].call)),
+                truncate_identifier(&to.called_host(&self.call_route.legs[hop].call)),
                 display_host(self.calling_computer(hop))
             ),
             CallChange::IncludePortInSpn => {
@@ -211,7 +214,8 @@ impl<'a> ChainWithFix<'a> {
     }
 
     fn calling_computer(self, hop: usize) -> &'a str {
-        hop.checked_sub(1).map_or(&self.route.client.computer, |before| self.hop_endpoint(before).computer)
+        hop.checked_sub(1)
+            .map_or(&self.call_route.client.computer, |before| self.hop_endpoint(before).computer)
     }
 }
 

@@ -43,18 +43,18 @@ pub(super) fn display_caller(route: &CallRoute, hop: usize) -> String {
 
 /// Builds the sentences that describe one simulated outcome of a chain of calls.
 #[derive(Clone, Copy)]
-pub(super) struct ChainDescriber<'a> {
-    pub(super) route: &'a CallRoute,
+pub(super) struct CallChainDescriber<'a> {
+    pub(super) call_route: &'a CallRoute,
     pub(super) role_placement: &'a RolePlacement,
     pub(super) outcome: &'a CallChainOutcome,
 }
 
-impl ChainDescriber<'_> {
+impl CallChainDescriber<'_> {
     pub(super) fn summarize_outcome(self) -> String {
-        let last = self.route.legs.len() - 1;
-        let (client, end) = (display_caller(self.route, 0), self.display_callee(last));
+        let last = self.call_route.legs.len() - 1;
+        let (client, end) = (display_caller(self.call_route, 0), self.display_callee(last));
         let at = self.outcome.stopped_at_hop.unwrap_or(last);
-        let (from, to) = (display_caller(self.route, at), self.display_callee(at));
+        let (from, to) = (display_caller(self.call_route, at), self.display_callee(at));
         let arrival =
             truncate_identifier(self.outcome.hops[at].authenticated_account.as_deref().unwrap_or_default());
         let is_service_anonymous = matches!(
@@ -63,7 +63,7 @@ impl ChainDescriber<'_> {
         );
         match self.outcome.verdict {
             ChainVerdict::AsUser => format!("{client} reaches {end} as {arrival}."),
-            ChainVerdict::AsService => {
+            ChainVerdict::AsServiceAccount => {
                 format!("{client} reaches {end} as {arrival}, the account of a service, not as the user.")
             }
             ChainVerdict::AsStoredLogin => format!("{client} reaches {end} as {arrival}, a stored login."),
@@ -93,7 +93,8 @@ impl ChainDescriber<'_> {
     /// Returns whether a call without credentials ends at a service that rejects it outright, instead of
     /// reporting a login by ANONYMOUS LOGON as SQL Server does.
     pub(super) fn rejects_anonymous_session(self) -> bool {
-        let sees_it = |hop: usize| self.route.legs[hop].service.service_type.row().sees_anonymous_logon;
+        let sees_it =
+            |hop: usize| self.call_route.legs[hop].service.service_type.properties().sees_anonymous_logon;
         self.outcome.verdict == ChainVerdict::Anonymous && !self.outcome.stopped_at_hop.is_some_and(sees_it)
     }
 
@@ -166,10 +167,10 @@ impl ChainDescriber<'_> {
     }
 
     pub(super) fn display_callee(self, hop: usize) -> String {
-        quoted_name(&self.route.legs[hop].service.name)
+        quoted_name(&self.call_route.legs[hop].service.name)
     }
 
     pub(super) fn display_account(self, name: &str) -> String {
-        format_account(self.route, name)
+        format_account(self.call_route, name)
     }
 }

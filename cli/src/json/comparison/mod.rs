@@ -12,7 +12,7 @@ pub struct ComparisonV1 {
     /// The format identifier, always `comparison/1`.
     pub schema: &'static str,
     /// The compared estates, one for each column of the table.
-    pub estates: ColumnsV1<EstateV1>,
+    pub estates: ValuePerEstateV1<EstateV1>,
     /// Caveats that apply to the whole table.
     pub notes: Vec<String>,
     /// The five rows of Microsoft's table of trade-offs between running SSIS in the SQL Server role and
@@ -22,9 +22,15 @@ pub struct ComparisonV1 {
     pub not_modelled: Vec<&'static str>,
 }
 
-/// One value for each compared estate.
+/// Former name of [`ValuePerEstateV1`].
+#[deprecated(note = "renamed: `ValuePerEstateV1`")]
+#[doc(hidden)]
+pub use self::ValuePerEstateV1 as ColumnsV1;
+
+/// One value for each of the estates that `callboard compare` shows as table columns.
 #[derive(Debug, Serialize, JsonSchema)]
-pub struct ColumnsV1<T> {
+#[schemars(rename = "ColumnsV1")]
+pub struct ValuePerEstateV1<T> {
     /// The value for the first estate, with SSIS in the SQL Server role.
     pub same: T,
     /// The value for the second estate, with SSIS in a separate role.
@@ -50,34 +56,35 @@ pub struct EstateV1 {
 /// One row of the table that compares where SSIS runs: a criterion, measured for each estate.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct RowV1 {
-    /// The row's number in Microsoft's table, from 1.
+    /// The number, from 1, of this row in Microsoft's table of trade-offs between the ways of hosting SSIS.
     pub row: u8,
     /// The quantity that the row measures.
     pub title: &'static str,
-    /// The measurement for each estate.
+    /// The cells of this table row: its criterion as measured for each compared estate.
     #[serde(flatten)]
-    pub cells: ColumnsV1<CellV1>,
-    /// The sentences on when each value of this row applies, each with the name of its column.
+    pub cells: ValuePerEstateV1<CellV1>,
+    /// Sentences that say under which conditions the values in this table row apply, each labeled with its
+    /// column.
     pub conditions: Vec<String>,
 }
 
 /// The measurement of one criterion for one estate.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 pub struct CellV1 {
-    /// The main measured value of the table cell, taken before any node is lost.
+    /// The main value in this cell of the comparison table, measured while all nodes are up.
     pub value: ValueV1,
     /// The unit of `value`: `verdict`, `% beyond capacity`, `bytes` or `ms` (of simulated time).
     pub unit: &'static str,
-    /// Whether the value depends on assumed figures.
+    /// Whether the measured value depends on numbers that callboard assumed rather than read from the estate.
     pub assumed: bool,
     /// A sentence that explains the measured value of the table cell.
     pub detail: String,
     /// Sentences on when the value applies, and which of its preconditions are met or missing.
     pub conditions: Vec<String>,
     /// The settings and assumed values that the cell's measurement depends on.
-    pub inputs: Vec<InputV1>,
+    pub inputs: Vec<MeasurementInputV1>,
     /// The individual measurements behind the cell's value, such as one for each node or client.
-    pub parts: Vec<PartV1>,
+    pub parts: Vec<MeasurementDetailV1>,
 }
 
 /// A measured value: a number or a keyword.
@@ -90,9 +97,15 @@ pub enum ValueV1 {
     Word(String),
 }
 
+/// Former name of [`MeasurementInputV1`].
+#[deprecated(note = "renamed: `MeasurementInputV1`")]
+#[doc(hidden)]
+pub use self::MeasurementInputV1 as InputV1;
+
 /// An input value that a measurement depends on.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
-pub struct InputV1 {
+#[schemars(rename = "InputV1")]
+pub struct MeasurementInputV1 {
     /// The name of the setting or assumed value that the measurement depends on.
     pub name: String,
     /// The setting or assumed value as text, with its unit.
@@ -101,24 +114,30 @@ pub struct InputV1 {
     pub assumed: bool,
 }
 
+/// Former name of [`MeasurementDetailV1`].
+#[deprecated(note = "renamed: `MeasurementDetailV1`")]
+#[doc(hidden)]
+pub use self::MeasurementDetailV1 as PartV1;
+
 /// One of the individual measurements behind a cell of the comparison table, such as the load of one node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
-pub struct PartV1 {
+#[schemars(rename = "PartV1")]
+pub struct MeasurementDetailV1 {
     /// The situation that was measured: `before` (normal operation), or a fault or action.
     pub when: String,
-    /// The object or quantity that was measured.
+    /// The name of the object or quantity that this detail of a comparison table cell measures.
     pub what: String,
-    /// The measured value.
+    /// The value of one individual measurement behind a cell of the comparison table.
     pub value: ValueV1,
     /// The unit of `value`.
     pub unit: &'static str,
-    /// The capacity that `value` is compared with, if it is known.
+    /// The capacity, such as that of a node, against which the measured `value` is compared, if it is known.
     pub of: Option<u64>,
-    /// A phrase that explains this measurement.
+    /// A phrase that explains one individual measurement behind a cell of the comparison table.
     pub detail: String,
 }
 
-impl<T> ColumnsV1<T> {
+impl<T> ValuePerEstateV1<T> {
     /// Iterates over the two or three columns, with their JSON names.
     pub fn named(&self) -> impl Iterator<Item = (&'static str, &T)> {
         let standalone = self.standalone.as_ref().map(|cell| ("standalone", cell));
@@ -126,8 +145,8 @@ impl<T> ColumnsV1<T> {
     }
 
     /// Applies a function to the value of each column.
-    pub fn map<U>(&self, make: impl Fn(&T) -> U) -> ColumnsV1<U> {
-        ColumnsV1 {
+    pub fn map<U>(&self, make: impl Fn(&T) -> U) -> ValuePerEstateV1<U> {
+        ValuePerEstateV1 {
             same: make(&self.same),
             different: make(&self.different),
             standalone: self.standalone.as_ref().map(make),

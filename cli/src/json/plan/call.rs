@@ -1,4 +1,5 @@
-//! A PowerShell command as data. Its text is rendered from it, so no name can be executed as code.
+//! A PowerShell command as data. The command line is rendered from this data, so that a name in an argument
+//! is never executed as code.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 pub(crate) use self::call::{PowerShellArgument, PowerShellCall};
 pub(crate) use self::step::{
-    DocumentationLinkV1, ManualInstructionsV1, PlanChangeV1, RehearsedStepV1, SideEffectV1,
+    DocumentationLinkV1, ManualInstructionsV1, PlanChangeV1, SideEffectV1, SimulatedPlanStepV1,
 };
 
 /// A change plan whose steps have been simulated.
@@ -23,7 +23,7 @@ pub(crate) struct PlanV1 {
     pub(crate) version: &'static str,
     /// The hash that a reviewer approves: the SHA-256 of all other fields except `answer`.
     pub(crate) hash: String,
-    /// The SHA-256 of the plan's short answer (`answer`), without the advice in `to_do`. Missing before
+    /// The SHA-256 of the plan's summary (the field `answer`), without its advice (`to_do`). Missing before
     /// callboard 0.1.2.
     #[schemars(default)]
     pub(crate) answer_hash: String,
@@ -48,11 +48,11 @@ pub(crate) struct PlanV1 {
     pub(crate) phases: Vec<ProcedurePhaseV1>,
     /// A description of the cluster's state before the first step.
     pub(crate) now: String,
-    /// The nodes on which the script must not run, because they leave the cluster.
+    /// The nodes on which the plan's PowerShell script must not run, because they leave the cluster.
     pub(crate) not_on: Vec<String>,
     /// The preconditions that the script checks before it makes a change.
     pub(crate) needs: Vec<ScriptConditionV1>,
-    pub(crate) steps: Vec<RehearsedStepV1>,
+    pub(crate) steps: Vec<SimulatedPlanStepV1>,
     /// The postconditions that the script checks at the end.
     pub(crate) proofs: Vec<ScriptConditionV1>,
     pub(crate) origin: PlanInputsV1,
@@ -88,9 +88,10 @@ pub(crate) struct PlanSafetyGateV1 {
     pub(crate) obstacles: Vec<String>,
     /// Harmful effects of the plan, which block it unless `--override` accepts them.
     pub(crate) objections: Vec<String>,
-    /// Everything that blocks the plan (`unread`, `obstacles` and `objections`), as structured data.
+    /// Everything that blocks the plan from being run, as structured data. The fields `unread`, `obstacles`
+    /// and `objections` have the same as text.
     #[schemars(default)]
-    pub(crate) reasons: Vec<GateReasonV1>,
+    pub(crate) reasons: Vec<SafetyCheckProblemV1>,
     /// The reason given with `--override` for running the plan despite its harmful effects.
     #[serde(rename = "override")]
     pub(crate) overridden: Option<String>,
@@ -98,9 +99,10 @@ pub(crate) struct PlanSafetyGateV1 {
 
 /// A problem that the simulation of a plan found, which blocks the plan or causes a warning.
 #[derive(Serialize, JsonSchema)]
-pub(crate) struct GateReasonV1 {
-    /// The kind of reason, such as `unread`, `step-refused`, `finding`, `wrong-configuration`, `quorum-lost`
-    /// or `overload`.
+#[schemars(rename = "GateReasonV1")]
+pub(crate) struct SafetyCheckProblemV1 {
+    /// The kind of problem that blocks the plan or causes a warning, such as `unread`, `step-refused`,
+    /// `finding`, `wrong-configuration`, `quorum-lost` or `overload`.
     #[schemars(default)]
     pub(crate) kind: &'static str,
     /// The number of the affected step.
@@ -145,10 +147,10 @@ pub(crate) struct PlanWarningV1 {
     /// The code of the validation rule, if the warning comes from one.
     pub(crate) rule: Option<&'static str>,
     #[serde(flatten)]
-    pub(crate) reason: GateReasonV1,
+    pub(crate) reason: SafetyCheckProblemV1,
 }
 
-/// A condition that the script checks by reading the cluster.
+/// A precondition or postcondition that the plan's PowerShell script checks on the real cluster.
 #[derive(Serialize, JsonSchema)]
 #[schemars(rename = "FactV1")]
 pub(crate) struct ScriptConditionV1 {
@@ -158,8 +160,8 @@ pub(crate) struct ScriptConditionV1 {
     pub(crate) is: String,
     /// The PowerShell call that reads the actual value.
     pub(crate) read: PowerShellCall,
-    /// Whether the condition is checked only before the first step, because a started plan should be finished
-    /// regardless.
+    /// Whether the plan's script checks the condition only before the first step, because a started plan
+    /// should be finished regardless.
     pub(crate) only_at_start: bool,
 }
 
@@ -169,7 +171,8 @@ pub(crate) struct ScriptConditionV1 {
 pub(crate) struct ProcedurePhaseV1 {
     pub(crate) name: &'static str,
     pub(crate) documented: &'static [&'static str],
-    /// The numbers of the plan's steps that carry out this task, or `done before`, or `missing`.
+    /// The numbers of the plan's steps that carry out this task of Microsoft's procedure for clustering SSIS,
+    /// or `done before`, or `missing`.
     pub(crate) state: String,
 }
 

@@ -8,17 +8,18 @@ use super::{PowerShellCall, ScriptConditionV1};
 /// One step of a change plan: a group of changes that must be made together.
 #[derive(Serialize, JsonSchema)]
 #[schemars(rename = "StepV1")]
-pub(crate) struct RehearsedStepV1 {
+pub(crate) struct SimulatedPlanStepV1 {
     pub(crate) id: usize,
     pub(crate) title: String,
-    /// The task of Microsoft's SSIS procedure that the step belongs to.
+    /// The task, in Microsoft's procedure for clustering SSIS, that the plan step belongs to.
     pub(crate) phase: Option<&'static str>,
-    /// The steps of Microsoft's SSIS procedure that this step carries out, such as `B9`.
+    /// The numbered steps of Microsoft's procedure for clustering SSIS that this plan step carries out, such
+    /// as `B9`.
     pub(crate) documented: Vec<&'static str>,
     /// Who performs the step: `script` or `person`.
     pub(crate) who: &'static str,
-    /// Whether the step's effect was simulated. If not, a person does it, and it may interrupt more than
-    /// `interrupts` lists.
+    /// Whether the plan step's effect was simulated. If not, a person performs the step, and more may go
+    /// offline than the field `interrupts` lists.
     #[schemars(default)]
     pub(crate) simulated: bool,
     /// Microsoft's documentation pages for the step.
@@ -40,8 +41,8 @@ pub(crate) struct RehearsedStepV1 {
     pub(crate) now: String,
     /// The usual cause if the step fails.
     pub(crate) risk: &'static str,
-    /// The problems after this step that did not exist before the plan: errors, broken promises and lost
-    /// client access.
+    /// The problems after this step that did not exist before the plan: validation errors, broken recovery
+    /// guarantees and lost client access.
     pub(crate) checks: Vec<String>,
     /// The result of each failure that was simulated during the step, and the result of undoing the step.
     pub(crate) failures: Vec<String>,
@@ -110,7 +111,7 @@ pub(crate) struct ManualInstructionsV1 {
     pub(crate) command: Option<String>,
 }
 
-impl RehearsedStepV1 {
+impl SimulatedPlanStepV1 {
     pub(crate) fn is_manual(&self) -> bool {
         self.who == "person"
     }

@@ -112,7 +112,8 @@ pub(in crate::plan) fn console_read_command(setting: &Setting) -> String {
     }
 }
 
-/// Returns the console command for a change that the script makes with `call`.
+/// Returns the command that a person can paste into PowerShell to make the change that the plan's script
+/// makes with `call`.
 ///
 /// Only the changes for which the script uses its own functions or other parameters are written out here.
 pub(in crate::plan) fn console_write_command(
@@ -309,7 +310,7 @@ fn registry_command(key: &str, name: &str, from: &Value, to: &Value) -> String {
 }
 
 /// Returns the menu path for a change in Failover Cluster Manager or another Windows tool, if there is one.
-pub(in crate::plan) fn menu_path(
+pub(in crate::plan) fn gui_menu_path(
     &SettingTransition { setting, from, to, cluster_after: after, .. }: &SettingTransition<'_>,
 ) -> Option<String> {
     let (kind, name) = owning_object(setting);

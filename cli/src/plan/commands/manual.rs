@@ -3,7 +3,7 @@
 
 use callboard_validator::change::{Key, Kind, LiveCluster, Setting, Value};
 
-use super::{SettingTransition, service_call};
+use super::{SettingTransition, windows_service_call};
 use crate::json::plan::PowerShellCall;
 use crate::plan::planner::Plan;
 use crate::plan::planner::services::{engine_service_name, sql_instance_name};
@@ -27,7 +27,7 @@ pub(super) fn verification_call(setting: &Setting, plan: &Plan) -> Option<PowerS
                 .iter()
                 .find(is_up)
                 .filter(|_| !plan.initial_cluster.read(setting).is_equivalent_to(&Value::None))?;
-            Some(service_call(
+            Some(windows_service_call(
                 "Read-Account",
                 node,
                 &engine_service_name(&sql_instance_name(&plan.final_cluster, name)?),

@@ -36,7 +36,7 @@ fn object_lookup_call(kind: Kind, name: &str) -> PowerShellCall {
     .with_text("Name", name)
 }
 
-fn service_call(command: &'static str, node: &str, service: &str) -> PowerShellCall {
+fn windows_service_call(command: &'static str, node: &str, service: &str) -> PowerShellCall {
     PowerShellCall::new(command).with_text("Node", node).with_text("Service", service)
 }
 
@@ -62,7 +62,7 @@ pub(super) fn manual_task_call(task: &str) -> PowerShellCall {
     PowerShellCall::new("Request-Person").with_text("Task", task)
 }
 
-fn confirmation_call(command: &'static str, setting: &Setting) -> PowerShellCall {
+fn operator_confirmation_call(command: &'static str, setting: &Setting) -> PowerShellCall {
     PowerShellCall::new(command).with_text("Id", &sha256(setting.identity().as_bytes())[..8])
 }
 
@@ -108,8 +108,8 @@ pub(super) fn read_setting_call(setting: &Setting, plan: &Plan, origin: &PlanInp
         Setting::Dependencies(name) => named("Read-Dependency", name),
         Setting::Witness => PowerShellCall::new("Read-Witness"),
         Setting::Checkpoint { resource, key } => named("Read-Checkpoint", resource).with_text("Key", key),
-        Setting::StartType { node, service } => service_call("Read-StartType", node, service),
-        Setting::ServiceAccount { node, service } => service_call("Read-Account", node, service),
+        Setting::StartType { node, service } => windows_service_call("Read-StartType", node, service),
+        Setting::ServiceAccount { node, service } => windows_service_call("Read-Account", node, service),
         Setting::Service { node, service } => {
             let all = plan
                 .initial_cluster
@@ -124,7 +124,7 @@ pub(super) fn read_setting_call(setting: &Setting, plan: &Plan, origin: &PlanInp
                         if same_name(service_name, service)
                 )
             });
-            service_call("Read-Service", node, service).with_argument(
+            windows_service_call("Read-Service", node, service).with_argument(
                 "Resources",
                 PowerShellArgument::from_texts(running.map(|one| one.name.clone()).collect()),
             )
@@ -143,7 +143,7 @@ pub(super) fn read_setting_call(setting: &Setting, plan: &Plan, origin: &PlanInp
                 .with_text("Node", node)
                 .with_text("Since", origin.since.as_deref().unwrap_or_default()),
         },
-        Setting::ReplicaTaskDone(_) => confirmation_call("Read-Confirmation", setting),
+        Setting::ReplicaTaskDone(_) => operator_confirmation_call("Read-Confirmation", setting),
         Setting::ObjectName { kind, old, new } => {
             let kind = match kind {
                 Kind::Role => "Role",
@@ -158,7 +158,7 @@ pub(super) fn read_setting_call(setting: &Setting, plan: &Plan, origin: &PlanInp
         | Setting::InstanceSetupOnNode { .. }
         | Setting::DiskFilesMoved { .. }
         | Setting::SqlFilePathsUpdated(_) => manual::verification_call(setting, plan)
-            .unwrap_or_else(|| confirmation_call("Read-Confirmation", setting)),
+            .unwrap_or_else(|| operator_confirmation_call("Read-Confirmation", setting)),
     }
 }
 
@@ -227,7 +227,7 @@ pub(super) fn write_setting_call(
                 &replicas::failover_instruction(role, transition).unwrap_or_else(without_replicas),
             )
         }
-        Setting::ReplicaTaskDone(work) => confirmation_call("Request-Confirmation", setting)
+        Setting::ReplicaTaskDone(work) => operator_confirmation_call("Request-Confirmation", setting)
             .with_text("Task", &replicas::replica_instruction(work, transition)),
         Setting::Owner(role) => {
             object_lookup_call(Kind::Role, role).pipe_to("Move-ClusterGroup").with_text("Node", &text)
@@ -274,13 +274,13 @@ pub(super) fn write_setting_call(
             "Install the service {service} on {node}, and give it the start type {to}."
         )),
         Setting::StartType { node, service } => {
-            service_call("Set-StartType", node, service).with_text("To", &text)
+            windows_service_call("Set-StartType", node, service).with_text("To", &text)
         }
         Setting::ServiceAccount { node, service } => {
             manual_task_call(&format!("Let the service {service} on {node} log on as {to}."))
         }
         Setting::Service { node, service } => {
-            service_call("Set-ServiceState", node, service).with_text("To", &text)
+            windows_service_call("Set-ServiceState", node, service).with_text("To", &text)
         }
         Setting::RegistryValue { node, key, name } => match to {
             Value::Data(data) => registry_call("Set-Registry", node, key, name)
@@ -318,15 +318,15 @@ pub(super) fn write_setting_call(
                 format!("{setting}: change {what}.")
             });
             match needs_confirmation(setting, plan) {
-                true => confirmation_call("Request-Confirmation", setting).with_text("Task", &task),
+                true => operator_confirmation_call("Request-Confirmation", setting).with_text("Task", &task),
                 false => manual_task_call(&task),
             }
         }
     }
 }
 
-/// Describes only the differences within a section of the estate, because the whole section is too long to
-/// print.
+/// Describes only the differences within one section of the estate file, because the whole section is too
+/// long to print.
 fn describe_section_changes(setting: &Setting, origin: &PlanInputsV1, is_undo: bool) -> Option<String> {
     let Setting::Other { kind: Kind::Estate, key, .. } = setting else { return None };
     let (current, desired) = (origin.current.to_memory_files(), origin.desired.as_ref()?.to_memory_files());
@@ -426,9 +426,9 @@ fn dependency_expression(to: &Value) -> PowerShellArgument {
     )
 }
 
-/// The only function of the script that still has work to do after its setting has the planned value: it
-/// renames the new witness resource.
-pub(super) const SET_SHARE_WITNESS: &str = "Set-ShareWitness";
+/// The name of the change script's PowerShell function that sets a file share witness. Unlike the others, it
+/// is not finished once its setting has the planned value: it must still rename the new witness resource.
+pub(super) const SET_SHARE_WITNESS_COMMAND: &str = "Set-ShareWitness";
 
 /// Returns the call that sets the witness, using the parameter names that every Windows release accepts.
 fn set_witness_call(to: &Value) -> PowerShellCall {
@@ -436,7 +436,7 @@ fn set_witness_call(to: &Value) -> PowerShellCall {
     match to {
         Value::Witness(Witness::Disk, disk) => quorum.with_text("NodeAndDiskMajority", disk),
         Value::Witness(Witness::DiskOnly, disk) => quorum.with_text("DiskOnly", disk),
-        Value::Witness(Witness::Share(path), name) => PowerShellCall::new(SET_SHARE_WITNESS)
+        Value::Witness(Witness::Share(path), name) => PowerShellCall::new(SET_SHARE_WITNESS_COMMAND)
             .with_text("Path", path.as_deref().unwrap_or_default())
             .with_text("Name", name),
         // This step is manual, because a plan must not contain the access key.

@@ -1,4 +1,5 @@
-//! The conditions that the script checks: before the plan, around each step, and at the end.
+//! The conditions that a change plan's PowerShell script checks: before the plan, around each step, and at
+//! the end.
 
 use std::collections::BTreeMap;
 
@@ -50,7 +51,7 @@ pub(super) fn condition_to_json(
 }
 
 /// Returns the preconditions of the whole plan: the states of the nodes, the witness and the affected roles
-/// are as rehearsed.
+/// are those that the simulation started from.
 pub(super) fn preconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptConditionV1> {
     let estate = plan.initial_cluster.estate();
     let affected_roles: Vec<_> =
@@ -83,8 +84,8 @@ pub(super) fn preconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptCon
     unchanged.chain(roles).collect()
 }
 
-/// Returns later steps' conditions on role placement, to check them before the first change instead of
-/// failing halfway.
+/// Returns the preconditions of later plan steps on which node owns which role, so that the script can check
+/// them before the first change instead of failing halfway.
 fn initial_placement_conditions(plan: &Plan) -> impl Iterator<Item = StepCondition> {
     let (mut first, mut of_first_step) = (BTreeMap::new(), Vec::new());
     for (at, step) in plan.steps.iter().enumerate() {

@@ -1,4 +1,4 @@
-//! Converts a rehearsed change plan to the JSON format `plan/1`.
+//! Converts a simulated change plan to the JSON format `plan/1`.
 
 mod facts;
 mod origin;
@@ -10,17 +10,17 @@ mod steps;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use callboard_sim::impact::is_used;
+use callboard_sim::impact::is_needed_by_clients;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, Setting, Value};
 
 use super::commands;
 use crate::json::plan::{
     ClusterIdentityV1, PlanInputsV1, PlanInterruptionV1, PlanOutageV1, PlanSafetyGateV1, PlanV1,
-    PlanWarningV1, PowerShellEngineV1, RehearsedStepV1,
+    PlanWarningV1, PowerShellEngineV1, SimulatedPlanStepV1,
 };
 use crate::plan::planner::Plan;
-use crate::plan::planner::step::{EffectOnObject, SettingChange, owning_object};
+use crate::plan::planner::step::{ObjectLifecycleEffect, SettingChange, owning_object};
 use crate::plan::planner::workloads::WorkloadOutage;
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_duration, to_sentence};
@@ -47,7 +47,7 @@ impl PlanV1 {
             title: plan_title(plan, &origin),
             lineage: ClusterIdentityV1 { cluster: cluster(Key::ClusterName), id: cluster(Key::ClusterId) },
             engine: PowerShellEngineV1 { name: "windows-powershell", at_least: "4.0" },
-            gate: reasons::gate_to_json(gate, origin.overridden.clone()),
+            gate: reasons::safety_gate_to_json(gate, origin.overridden.clone()),
             interruptions: interruptions_to_json(plan, &steps),
             warnings: reasons::warnings_to_json(gate),
             older_errors: gate.preexisting_errors.iter().map(reasons::finding_to_warning).collect(),
@@ -81,8 +81,8 @@ impl PlanV1 {
         self.gate.overridden.as_ref().map(|reason| format!("The gate is overridden: {reason}"))
     }
 
-    /// Returns a sentence for each workload that the plan interrupts, and one that lists the steps that are
-    /// not simulated. If there are neither, the only sentence is "Nothing is interrupted."
+    /// Returns a sentence for each resource or service that the plan interrupts, and one that lists the steps
+    /// that are not simulated. If there are neither, the only sentence is "Nothing is interrupted."
     pub(crate) fn interruption_lines(&self) -> Vec<String> {
         let describe = |one: &PlanInterruptionV1| match &one.outages[..] {
             [only] => {
@@ -209,7 +209,7 @@ fn plan_title(plan: &Plan, origin: &PlanInputsV1) -> String {
     }
 }
 
-fn interruptions_to_json(plan: &Plan, steps: &[RehearsedStepV1]) -> Vec<PlanInterruptionV1> {
+fn interruptions_to_json(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Vec<PlanInterruptionV1> {
     let mut by_name: BTreeMap<&String, Vec<&WorkloadOutage>> = BTreeMap::new();
     for outage in &plan.outages {
         by_name.entry(&outage.name).or_default().push(outage);
@@ -239,7 +239,9 @@ fn interruptions_to_json(plan: &Plan, steps: &[RehearsedStepV1]) -> Vec<PlanInte
         .collect();
     // The cluster's own name and address sort last, because clients rarely use them.
     let is_core = |name: &str| {
-        plan.final_cluster.resource(name).is_ok_and(|id| !is_used(plan.final_cluster.estate(), id))
+        plan.final_cluster
+            .resource(name)
+            .is_ok_and(|id| !is_needed_by_clients(plan.final_cluster.estate(), id))
     };
     all.sort_by_key(|one| Reverse((one.for_good, !is_core(&one.of), one.seconds)));
     all
@@ -248,7 +250,9 @@ fn interruptions_to_json(plan: &Plan, steps: &[RehearsedStepV1]) -> Vec<PlanInte
 /// Returns a sentence for each task that the plan leaves to the operator.
 fn manual_follow_ups(plan: &Plan, origin: &PlanInputsV1) -> Vec<String> {
     let (mut all, described) = (plan.manual_follow_ups.clone(), plan.final_cluster.description());
-    for change in setting_changes(plan).filter(|change| change.lifecycle == EffectOnObject::Kept) {
+    for change in
+        setting_changes(plan).filter(|change| change.effect_on_object == ObjectLifecycleEffect::Kept)
+    {
         match &change.setting {
             Setting::Dependencies(name)
                 if described.type_of(name) == "Network Name"

@@ -1,5 +1,5 @@
-//! The inputs embedded in a plan. `apply` and `gate` plan again from them, so that they need not trust the
-//! rest of the file.
+//! The estates and options that are embedded in a plan file. The commands `apply` and `gate` rebuild the plan
+//! from them, so that they need not trust the rest of the file.
 
 use callboard_validator::change::{ClusterDescription, ESTATE_FILE, Refusal};
 use callboard_validator::check;
@@ -12,7 +12,7 @@ use crate::plan::planner::{self, Plan, PlanGoal};
 const UTF_16_MARKER: &str = "\u{feff}";
 
 impl EmbeddedEstateV1 {
-    pub(crate) fn from_description(description: &ClusterDescription) -> EmbeddedEstateV1 {
+    pub(crate) fn from_cluster_description(description: &ClusterDescription) -> EmbeddedEstateV1 {
         EmbeddedEstateV1(
             description
                 .files()
@@ -41,7 +41,7 @@ impl EmbeddedEstateV1 {
         MemoryFiles(self.0.iter().map(|(name, text)| (name.clone(), bytes(text))).collect())
     }
 
-    fn to_description(&self) -> Result<ClusterDescription, Refusal> {
+    fn to_cluster_description(&self) -> Result<ClusterDescription, Refusal> {
         let files = self.to_memory_files();
         check::estate(&files, ESTATE_FILE)
             .estate
@@ -51,15 +51,15 @@ impl EmbeddedEstateV1 {
 }
 
 impl PlanInputsV1 {
-    /// Plans and rehearses the change from the estates that are embedded in the plan file.
+    /// Builds and simulates the change plan again from the estates that are embedded in the plan file.
     pub(crate) fn rebuild_plan(&self) -> Result<Plan, Refusal> {
         let goal = match &self.desired {
             Some(desired) => PlanGoal::ReachDesiredEstate {
-                desired: desired.to_description()?,
+                desired: desired.to_cluster_description()?,
                 renames: self.renames.clone(),
             },
             None => PlanGoal::PatchNodes { can_be_removed: self.update.is_some() },
         };
-        planner::build_plan(self.current.to_description()?, &goal)
+        planner::build_plan(self.current.to_cluster_description()?, &goal)
     }
 }

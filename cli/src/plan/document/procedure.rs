@@ -4,7 +4,7 @@
 use callboard_validator::change::{LiveCluster, Setting, Value, Volume};
 use callboard_validator::words::names::same_name;
 
-use crate::json::plan::{ProcedurePhaseV1, RehearsedStepV1};
+use crate::json::plan::{ProcedurePhaseV1, SimulatedPlanStepV1};
 use crate::plan::planner::Plan;
 use crate::plan::planner::order::OverwrittenRegistryEdit;
 use crate::plan::planner::step::SettingChange;
@@ -61,7 +61,7 @@ fn procedure_step_numbers(change: &SettingChange, ssis: &str) -> &'static [&'sta
 /// `documented` in the plan's steps.
 pub(super) fn assign_ssis_procedure_phases(
     plan: &Plan,
-    steps: &mut [RehearsedStepV1],
+    steps: &mut [SimulatedPlanStepV1],
 ) -> Vec<ProcedurePhaseV1> {
     let Some(ssis) = created_ssis_resource(plan) else { return Vec::new() };
     for (step, rehearsed) in steps.iter_mut().zip(&plan.steps) {
@@ -111,7 +111,8 @@ pub(super) fn assign_ssis_procedure_phases(
         .collect()
 }
 
-/// Describes what would happen to a registry edit if it and the checkpoint were made in another order.
+/// Describes what would happen to a registry edit if the plan made the edit and added the registry checkpoint
+/// in another order.
 pub(super) fn describe_checkpoint_order_effects(
     plan: &Plan,
     OverwrittenRegistryEdit {

@@ -5,24 +5,24 @@ use callboard_validator::change::Setting;
 use callboard_validator::finding::{Finding, Severity};
 
 use super::join_with_and;
-use crate::json::plan::{GateReasonV1, PlanSafetyGateV1, PlanWarningV1};
+use crate::json::plan::{PlanSafetyGateV1, PlanWarningV1, SafetyCheckProblemV1};
 use crate::plan::commands::by_hand;
 use crate::plan::planner::failures::FailureEvent;
 use crate::plan::planner::gate::SafetyGate;
 use crate::plan::planner::reasons::{
-    HardBlocker, NodeProblem, OverridableBlocker, PlanUncertainty, PlanWarning,
+    HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning, ProblemAfterMove,
 };
 use crate::text::phrases::{quote_argument, singular_or_plural, to_sentence};
 
-pub(super) fn gate_to_json(gate: &SafetyGate, overridden: Option<String>) -> PlanSafetyGateV1 {
-    let unread: Vec<GateReasonV1> =
+pub(super) fn safety_gate_to_json(gate: &SafetyGate, overridden: Option<String>) -> PlanSafetyGateV1 {
+    let unread: Vec<SafetyCheckProblemV1> =
         gate.settings_with_unknown_value.iter().map(describe_unread_setting).collect();
-    let obstacles: Vec<GateReasonV1> = gate.hard_blockers.iter().map(describe_hard_blocker).collect();
-    let objections: Vec<GateReasonV1> =
+    let obstacles: Vec<SafetyCheckProblemV1> = gate.hard_blockers.iter().map(describe_hard_blocker).collect();
+    let objections: Vec<SafetyCheckProblemV1> =
         gate.overridable_blockers.iter().map(describe_overridable_blocker).collect();
-    let texts = |reasons: &[GateReasonV1]| reasons.iter().map(|reason| reason.text.clone()).collect();
+    let texts = |reasons: &[SafetyCheckProblemV1]| reasons.iter().map(|reason| reason.text.clone()).collect();
     PlanSafetyGateV1 {
-        open: gate.is_open(overridden.is_some()),
+        open: gate.allows_plan_to_run(overridden.is_some()),
         unread: texts(&unread),
         obstacles: texts(&obstacles),
         objections: texts(&objections),
@@ -44,7 +44,7 @@ pub(super) fn warnings_to_json(gate: &SafetyGate) -> Vec<PlanWarningV1> {
 pub(super) fn finding_to_warning(finding: &Finding) -> PlanWarningV1 {
     PlanWarningV1 {
         rule: Some(finding.code),
-        reason: gate_reason_for_plan("finding", &[&finding.object], to_sentence(&finding.message)),
+        reason: plan_wide_safety_problem("finding", &[&finding.object], to_sentence(&finding.message)),
     }
 }
 
@@ -56,42 +56,54 @@ pub(super) fn describe_failure_event(event: &FailureEvent) -> String {
     }
 }
 
-fn gate_reason_for_plan(kind: &'static str, objects: &[&String], text: String) -> GateReasonV1 {
-    GateReasonV1 { kind, step: None, objects: objects.iter().map(|name| (*name).clone()).collect(), text }
+fn plan_wide_safety_problem(kind: &'static str, objects: &[&String], text: String) -> SafetyCheckProblemV1 {
+    SafetyCheckProblemV1 {
+        kind,
+        step: None,
+        objects: objects.iter().map(|name| (*name).clone()).collect(),
+        text,
+    }
 }
 
-fn gate_reason_for_step(step: usize, kind: &'static str, objects: &[&String], text: String) -> GateReasonV1 {
-    GateReasonV1 { step: Some(step), ..gate_reason_for_plan(kind, objects, text) }
+fn safety_problem_at_step(
+    step: usize,
+    kind: &'static str,
+    objects: &[&String],
+    text: String,
+) -> SafetyCheckProblemV1 {
+    SafetyCheckProblemV1 { step: Some(step), ..plan_wide_safety_problem(kind, objects, text) }
 }
 
 fn windows_release_name(version: WindowsVersion) -> &'static str {
     WindowsVersion::ALL.iter().find(|(one, _)| *one == version).map_or("", |(_, name)| name)
 }
 
-fn describe_unread_setting(setting: &Setting) -> GateReasonV1 {
+fn describe_unread_setting(setting: &Setting) -> SafetyCheckProblemV1 {
     let text = format!(
         "{setting}: not read. Put the value into the current estate; this reads it: {}",
         by_hand::console_read_command(setting)
     );
-    gate_reason_for_plan("unread", &[&setting.to_string()], text)
+    plan_wide_safety_problem("unread", &[&setting.to_string()], text)
 }
 
-fn describe_hard_blocker(obstacle: &HardBlocker) -> GateReasonV1 {
+fn describe_hard_blocker(obstacle: &HardPlanBlocker) -> SafetyCheckProblemV1 {
     match obstacle {
-        HardBlocker::StepRefused { title, why } => {
-            gate_reason_for_plan("step-refused", &[], format!("The step \"{title}\" cannot be done: {why}."))
-        }
-        HardBlocker::WitnessPathMissing => gate_reason_for_plan(
+        HardPlanBlocker::StepRefused { title, why } => plan_wide_safety_problem(
+            "step-refused",
+            &[],
+            format!("The step \"{title}\" cannot be done: {why}."),
+        ),
+        HardPlanBlocker::WitnessPathMissing => plan_wide_safety_problem(
             "witness-path",
             &[],
             "The desired estate does not say where the witness is: add `share-path`.".to_owned(),
         ),
-        HardBlocker::WitnessPathNotUnc(path) => gate_reason_for_plan(
+        HardPlanBlocker::WitnessPathNotUnc(path) => plan_wide_safety_problem(
             "witness-path",
             &[path],
             format!(r"The witness needs a path like \\SERVER\share, not {path}."),
         ),
-        HardBlocker::PropertyMissing { resource, property } => gate_reason_for_plan(
+        HardPlanBlocker::ResourcePropertyMissing { resource, property } => plan_wide_safety_problem(
             "property-missing",
             &[resource],
             format!(
@@ -99,12 +111,12 @@ fn describe_hard_blocker(obstacle: &HardBlocker) -> GateReasonV1 {
                 property.name, property.key
             ),
         ),
-        HardBlocker::DesiredValueNotReached { setting, found, wanted } => gate_reason_for_plan(
+        HardPlanBlocker::DesiredValueNotReached { setting, found, wanted } => plan_wide_safety_problem(
             "not-reached",
             &[&setting.to_string()],
             format!("{setting} ends as {found}, not as {wanted}."),
         ),
-        HardBlocker::AmbiguousProgress { step } => gate_reason_for_step(
+        HardPlanBlocker::StepProgressUndetectable { step } => safety_problem_at_step(
             *step,
             "ambiguous-point",
             &[],
@@ -113,7 +125,7 @@ fn describe_hard_blocker(obstacle: &HardBlocker) -> GateReasonV1 {
                  place. Make two plans."
             ),
         ),
-        HardBlocker::NoClusterCmdlets(version) => gate_reason_for_plan(
+        HardPlanBlocker::NoClusterCmdlets(version) => plan_wide_safety_problem(
             "no-cmdlets",
             &[],
             format!(
@@ -126,9 +138,9 @@ fn describe_hard_blocker(obstacle: &HardBlocker) -> GateReasonV1 {
     }
 }
 
-fn describe_overridable_blocker(objection: &OverridableBlocker) -> GateReasonV1 {
+fn describe_overridable_blocker(objection: &OverridableBlocker) -> SafetyCheckProblemV1 {
     match objection {
-        OverridableBlocker::CannotBeOnline { role, node, resource } => gate_reason_for_plan(
+        OverridableBlocker::ResourceCannotComeOnline { role, node, resource } => plan_wide_safety_problem(
             "cannot-be-online",
             &[role, node, resource],
             format!(
@@ -136,7 +148,7 @@ fn describe_overridable_blocker(objection: &OverridableBlocker) -> GateReasonV1 
                  Look at `owner-node`, possible owners, networks and services."
             ),
         ),
-        OverridableBlocker::WorkloadsLeftOffline(names) => gate_reason_for_plan(
+        OverridableBlocker::WorkloadsLeftOffline(names) => plan_wide_safety_problem(
             "left-offline",
             &Vec::from_iter(names),
             format!(
@@ -144,7 +156,7 @@ fn describe_overridable_blocker(objection: &OverridableBlocker) -> GateReasonV1 
                 join_with_and(names)
             ),
         ),
-        OverridableBlocker::PromiseBroken(promise) => gate_reason_for_plan(
+        OverridableBlocker::PromiseBroken(promise) => plan_wide_safety_problem(
             "promise-broken",
             &[],
             format!("A promise that holds today is broken: {promise}."),
@@ -152,9 +164,9 @@ fn describe_overridable_blocker(objection: &OverridableBlocker) -> GateReasonV1 
         OverridableBlocker::NewValidationFinding(finding) => {
             let kind = if finding.severity == Severity::Error { "error" } else { "warning" };
             let text = format!("The plan brings the {kind} {}: {}.", finding.code, finding.message);
-            gate_reason_for_plan("finding", &[&finding.object], text)
+            plan_wide_safety_problem("finding", &[&finding.object], text)
         }
-        OverridableBlocker::DuplicateIdentifier { step, finding } => gate_reason_for_step(
+        OverridableBlocker::DuplicateIdentifier { step, finding } => safety_problem_at_step(
             *step,
             "collision",
             &[&finding.object],
@@ -165,7 +177,7 @@ fn describe_overridable_blocker(objection: &OverridableBlocker) -> GateReasonV1 
             ),
         ),
         OverridableBlocker::SubnetMaskDiffers { resource, mask, network_mask: of_network } => {
-            gate_reason_for_plan(
+            plan_wide_safety_problem(
                 "mask-differs",
                 &[resource],
                 format!(
@@ -174,7 +186,7 @@ fn describe_overridable_blocker(objection: &OverridableBlocker) -> GateReasonV1 
                 ),
             )
         }
-        OverridableBlocker::ServiceDisabled { node, service, start_type } => gate_reason_for_plan(
+        OverridableBlocker::ServiceDisabled { node, service, start_type } => plan_wide_safety_problem(
             "service-disabled",
             &[node, service],
             format!(
@@ -182,32 +194,32 @@ fn describe_overridable_blocker(objection: &OverridableBlocker) -> GateReasonV1 
                  needs it. To take a node out of service, change its `state` or remove it."
             ),
         ),
-        OverridableBlocker::ProblemOnNode { role, node, resource, problem: flaw } => {
+        OverridableBlocker::ResourceProblemAfterMove { role, node, resource, problem: flaw } => {
             let (kind, words) = match flaw {
-                NodeProblem::Offline => ("offline-on-node", "does not come online"),
-                NodeProblem::WrongConfiguration => {
+                ProblemAfterMove::Offline => ("offline-on-node", "does not come online"),
+                ProblemAfterMove::WrongConfiguration => {
                     ("wrong-configuration", "is Online with a wrong configuration")
                 }
             };
-            gate_reason_for_plan(
+            plan_wide_safety_problem(
                 kind,
                 &[role, node, resource],
                 format!("When the role {role} is on {node}, {resource} {words}."),
             )
         }
-        OverridableBlocker::WrongConfiguration { step, resource, node } => gate_reason_for_step(
+        OverridableBlocker::WrongConfiguration { step, resource, node } => safety_problem_at_step(
             *step,
             "wrong-configuration",
             &[resource, node],
             format!("In step {step}, {resource} comes online on {node} with a wrong configuration."),
         ),
-        OverridableBlocker::QuorumLost { step } => gate_reason_for_step(
+        OverridableBlocker::QuorumLost { step } => safety_problem_at_step(
             *step,
             "quorum-lost",
             &[],
             format!("In step {step} the cluster loses quorum."),
         ),
-        OverridableBlocker::UnrecoverableStepFailure { step, event, offline } => gate_reason_for_step(
+        OverridableBlocker::UnrecoverableStepFailure { step, event, offline } => safety_problem_at_step(
             *step,
             "no-recovery",
             &Vec::from_iter(offline),
@@ -252,23 +264,23 @@ fn describe_failure_impact(stops_cluster: bool, roles: &[String]) -> String {
     }
 }
 
-fn describe_plan_warning(caution: &PlanWarning) -> GateReasonV1 {
+fn describe_plan_warning(caution: &PlanWarning) -> SafetyCheckProblemV1 {
     match caution {
-        PlanWarning::PromiseNotKept(promise) => gate_reason_for_plan(
+        PlanWarning::PromiseNotKept(promise) => plan_wide_safety_problem(
             "promise-not-kept",
             &[],
             format!("A promise is not kept, before or after: {promise}."),
         ),
-        PlanWarning::ClientRefused(refusal) => {
-            gate_reason_for_plan("client-refused", &[], format!("Afterwards {refusal}."))
+        PlanWarning::ClientRequestRefused(refusal) => {
+            plan_wide_safety_problem("client-refused", &[], format!("Afterwards {refusal}."))
         }
-        PlanWarning::NewSinglePointOfFailure { node, offline } => gate_reason_for_plan(
+        PlanWarning::NewSinglePointOfFailure { node, offline } => plan_wide_safety_problem(
             "fragile",
             &[node],
             format!("Afterwards the loss of {node} leaves {} offline.", join_with_and(offline)),
         ),
         PlanWarning::NodeOverload { step, node, unit, load, capacity, is_permanent: lasts } => {
-            gate_reason_for_step(
+            safety_problem_at_step(
                 *step,
                 "overload",
                 &[node],
@@ -279,7 +291,7 @@ fn describe_plan_warning(caution: &PlanWarning) -> GateReasonV1 {
                 ),
             )
         }
-        PlanWarning::PossiblyRenamedDisk { old, new } => gate_reason_for_plan(
+        PlanWarning::PossiblyRenamedDisk { old, new } => plan_wide_safety_problem(
             "disk-taken-as-new",
             &[old, new],
             format!(
@@ -301,20 +313,20 @@ fn describe_plan_warning(caution: &PlanWarning) -> GateReasonV1 {
                 (describe_risk_period(*step, away), list_single_points_of_failure(nodes, *witness));
             let cost = describe_failure_impact(*stops_cluster, roles);
             let loss = if *can_lose_data { ", and going on could lose data" } else { "" };
-            gate_reason_for_step(
+            safety_problem_at_step(
                 *step,
                 "must-not-fail",
                 &Vec::from_iter(nodes),
                 format!("{when}, {parts} must not fail: {cost}{loss}."),
             )
         }
-        PlanWarning::PossibleNodeOverload { step, node } => gate_reason_for_step(
+        PlanWarning::PossibleNodeOverload { step, node } => safety_problem_at_step(
             *step,
             "overload",
             &[node],
             format!("In step {step}, {node} is overloaded if Windows picks it for the roles that move."),
         ),
-        PlanWarning::ResourceStartFails { step, resource, node } => gate_reason_for_step(
+        PlanWarning::ResourceStartFails { step, resource, node } => safety_problem_at_step(
             *step,
             "failed-start",
             &[resource, node],
@@ -322,7 +334,7 @@ fn describe_plan_warning(caution: &PlanWarning) -> GateReasonV1 {
                 "In step {step}, {resource} fails on {node} before its role comes online on another node."
             ),
         ),
-        PlanWarning::AddressInNewSubnet(name) => gate_reason_for_plan(
+        PlanWarning::AddressInNewSubnet(name) => plan_wide_safety_problem(
             "new-address",
             &[name],
             format!(
@@ -330,18 +342,18 @@ fn describe_plan_warning(caution: &PlanWarning) -> GateReasonV1 {
                  and MultiSubnetFailover=True."
             ),
         ),
-        PlanWarning::PendingFailback(role) => gate_reason_for_plan(
+        PlanWarning::PendingFailback(role) => plan_wide_safety_problem(
             "failback",
             &[role],
             format!("In the next failback window the cluster moves {role} back, with another outage."),
         ),
-        PlanWarning::ClientAccessLost { step, client } => gate_reason_for_step(
+        PlanWarning::ClientAccessLost { step, client } => safety_problem_at_step(
             *step,
             "client-refused",
             &[client],
             format!("After step {step}, {client} is refused what it can do today."),
         ),
-        PlanWarning::SsisdbInAvailabilityGroup(group) => gate_reason_for_plan(
+        PlanWarning::SsisdbInAvailabilityGroup(group) => plan_wide_safety_problem(
             "ssisdb-in-group",
             &[group],
             format!(
@@ -350,13 +362,13 @@ fn describe_plan_warning(caution: &PlanWarning) -> GateReasonV1 {
                  Windows alone do not need that."
             ),
         ),
-        PlanWarning::NoAutomaticFailover { step, until, group } => gate_reason_for_step(
+        PlanWarning::NoAutomaticFailover { step, until, group } => safety_problem_at_step(
             *step,
             "no-automatic-failover",
             &[group],
             format!("From step {step} to step {until}, {group} does not fail over by itself."),
         ),
-        PlanWarning::NoCheckpointCmdlets(version) => gate_reason_for_plan(
+        PlanWarning::NoCheckpointCmdlets(version) => plan_wide_safety_problem(
             "no-cmdlets",
             &[],
             format!(
@@ -368,9 +380,9 @@ fn describe_plan_warning(caution: &PlanWarning) -> GateReasonV1 {
     }
 }
 
-fn describe_uncertainty(uncertainty: &PlanUncertainty) -> GateReasonV1 {
+fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheckProblemV1 {
     match uncertainty {
-        PlanUncertainty::RandomTieBreaker { step } => gate_reason_for_step(
+        PlanUncertainty::RandomTieBreaker { step } => safety_problem_at_step(
             *step,
             "random-choice",
             &[],
@@ -379,7 +391,7 @@ fn describe_uncertainty(uncertainty: &PlanUncertainty) -> GateReasonV1 {
                  Give it a witness first."
             ),
         ),
-        PlanUncertainty::RandomPlacement { step, roles } => gate_reason_for_step(
+        PlanUncertainty::RandomPlacement { step, roles } => safety_problem_at_step(
             *step,
             "random-choice",
             &Vec::from_iter(roles),
@@ -389,24 +401,24 @@ fn describe_uncertainty(uncertainty: &PlanUncertainty) -> GateReasonV1 {
                 if roles.is_empty() { "a role".to_owned() } else { join_with_and(roles) }
             ),
         ),
-        PlanUncertainty::UnknownSsisConfiguration(service) => gate_reason_for_plan(
+        PlanUncertainty::UnknownSsisConfiguration(service) => plan_wide_safety_problem(
             "missing-fact",
             &[service],
             format!("The estate does not show which configuration {service} reads on its next node."),
         ),
-        PlanUncertainty::UnknownResources(role) => gate_reason_for_plan(
+        PlanUncertainty::UnknownResources(role) => plan_wide_safety_problem(
             "missing-fact",
             &[role],
             format!(
                 "The role {role} must start again. Its resources were not read, so its outage is unknown."
             ),
         ),
-        PlanUncertainty::AddressNotInDns(name) => gate_reason_for_plan(
+        PlanUncertainty::AddressNotInDns(name) => plan_wide_safety_problem(
             "dns-registration",
             &[name],
             format!("The new address of {name} is not registered in DNS, so clients may not find it."),
         ),
-        PlanUncertainty::RoleMayFailOnNode { role, node } => gate_reason_for_plan(
+        PlanUncertainty::RoleMayFailOnNode { role, node } => plan_wide_safety_problem(
             "suspect",
             &[role, node],
             format!(
@@ -414,7 +426,7 @@ fn describe_uncertainty(uncertainty: &PlanUncertainty) -> GateReasonV1 {
                  validate` says why."
             ),
         ),
-        PlanUncertainty::UnknownReplicas(group) => gate_reason_for_plan(
+        PlanUncertainty::UnknownReplicas(group) => plan_wide_safety_problem(
             "replicas-not-read",
             &[group],
             format!(
@@ -422,7 +434,7 @@ fn describe_uncertainty(uncertainty: &PlanUncertainty) -> GateReasonV1 {
                  prints the query that tells."
             ),
         ),
-        PlanUncertainty::IncompleteSimulation { step } => gate_reason_for_step(
+        PlanUncertainty::IncompleteSimulation { step } => safety_problem_at_step(
             *step,
             "not-simulated",
             &[],

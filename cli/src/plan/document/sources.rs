@@ -11,11 +11,11 @@ const SQL_SETUP_PAGE: (&str, &str) = (
     "sql/sql-server/failover-clusters/install/add-or-remove-nodes-in-a-sql-server-failover-cluster-setup",
 );
 const ADD_NODE_PAGE: (&str, &str) = ("Add-ClusterNode", "powershell/module/failoverclusters/add-clusternode");
-const EVICT_PAGE: (&str, &str) =
+const EVICT_NODE_PAGE: (&str, &str) =
     ("Remove-ClusterNode", "powershell/module/failoverclusters/remove-clusternode");
-const DRAIN_PAGE: (&str, &str) =
+const DRAIN_NODE_PAGE: (&str, &str) =
     ("Suspend-ClusterNode", "powershell/module/failoverclusters/suspend-clusternode");
-const PATCH_PAGE: (&str, &str) =
+const CLUSTER_AWARE_UPDATING_PAGE: (&str, &str) =
     ("Cluster-Aware Updating overview", "windows-server/failover-clustering/cluster-aware-updating");
 const DEPENDENCIES_PAGE: (&str, &str) = (
     "Add dependencies to a SQL Server resource",
@@ -66,8 +66,8 @@ pub(super) fn documentation_links(change: &SettingChange) -> Vec<DocumentationLi
     let pages: &[(&str, &str)] = match (&change.setting, change.setting.key()) {
         (Setting::InstanceSetupOnNode { .. }, _) => &[SQL_SETUP_PAGE],
         (Setting::Node(_), _) if change.from == Value::None => &[ADD_NODE_PAGE],
-        (Setting::Node(_), _) if change.to == Value::None => &[EVICT_PAGE],
-        (Setting::Node(_), _) if change.to == Value::PAUSED => &[DRAIN_PAGE],
+        (Setting::Node(_), _) if change.to == Value::None => &[EVICT_NODE_PAGE],
+        (Setting::Node(_), _) if change.to == Value::PAUSED => &[DRAIN_NODE_PAGE],
         (Setting::ReplicaTaskDone(work), _) => match work.operation {
             ReplicaOperation::SetMode { to: ModeChange::Availability(_), .. } => &[AVAILABILITY_MODE_PAGE],
             ReplicaOperation::SetMode { .. } => &[FAILOVER_MODE_PAGE],
@@ -80,7 +80,7 @@ pub(super) fn documentation_links(change: &SettingChange) -> Vec<DocumentationLi
         (Setting::Update(_), _) if !change.cluster_before.estate().availability_groups.is_empty() => {
             &[ROLLING_UPGRADE_PAGE]
         }
-        (Setting::Update(_), _) => &[PATCH_PAGE],
+        (Setting::Update(_), _) => &[CLUSTER_AWARE_UPDATING_PAGE],
         (Setting::SqlFilePathsUpdated(_), _) => {
             &[DEPENDENCIES_PAGE, USER_DATABASES_PAGE, SYSTEM_DATABASES_PAGE]
         }

@@ -1,4 +1,4 @@
-//! Converts the rehearsed steps to their form in `plan/1`.
+//! Converts the simulated steps of a change plan to the JSON format `plan/1`.
 
 use std::collections::BTreeMap;
 
@@ -8,13 +8,13 @@ use callboard_validator::finding::Severity;
 
 use super::{facts, join_with_and, reasons, seconds_rounded_up, sources};
 use crate::json::plan::{
-    ManualInstructionsV1, PlanChangeV1, PlanInputsV1, PowerShellCall, RehearsedStepV1, SideEffectV1,
+    ManualInstructionsV1, PlanChangeV1, PlanInputsV1, PowerShellCall, SideEffectV1, SimulatedPlanStepV1,
 };
 use crate::plan::commands::{self, SettingTransition, by_hand};
 use crate::plan::planner::checks::StateCheckResults;
 use crate::plan::planner::conditions::StepCondition;
 use crate::plan::planner::failures::{FailureResult, RecoveryMethod};
-use crate::plan::planner::step::{EffectOnObject, SettingChange, owning_object, time_between};
+use crate::plan::planner::step::{ObjectLifecycleEffect, SettingChange, owning_object, time_between};
 use crate::plan::planner::{Plan, SimulatedStep};
 use crate::text::phrases::{display_duration, singular_or_plural};
 
@@ -29,7 +29,7 @@ impl PlanChangeV1 {
     }
 }
 
-pub(super) fn steps_to_json(plan: &Plan, origin: &PlanInputsV1) -> Vec<RehearsedStepV1> {
+pub(super) fn steps_to_json(plan: &Plan, origin: &PlanInputsV1) -> Vec<SimulatedPlanStepV1> {
     (1..).zip(&plan.steps).map(|(id, rehearsed)| step_to_json(id, rehearsed, plan, origin)).collect()
 }
 
@@ -49,7 +49,7 @@ fn step_to_json(
     SimulatedStep { step, checks, failures, conditions }: &SimulatedStep,
     plan: &Plan,
     origin: &PlanInputsV1,
-) -> RehearsedStepV1 {
+) -> SimulatedPlanStepV1 {
     let changes: Vec<PlanChangeV1> =
         step.changes.iter().map(|change| change_to_json(change, step.is_simulated, plan, origin)).collect();
     let needs_person = |call: fn(&PlanChangeV1) -> &Option<PowerShellCall>| {
@@ -58,7 +58,7 @@ fn step_to_json(
     let main = step
         .changes
         .iter()
-        .rfind(|change| change.lifecycle == EffectOnObject::Kept)
+        .rfind(|change| change.effect_on_object == ObjectLifecycleEffect::Kept)
         .unwrap_or(step.last_change());
     let step_outages =
         || plan.outages.iter().filter_map(|outage| Some((outage, *outage.time_per_step.get(&id)?)));
@@ -67,7 +67,7 @@ fn step_to_json(
     let mut sources: Vec<_> = step
         .changes
         .iter()
-        .filter(|change| change.lifecycle == EffectOnObject::Kept)
+        .filter(|change| change.effect_on_object == ObjectLifecycleEffect::Kept)
         .flat_map(sources::documentation_links)
         .collect();
     sources.dedup();
@@ -81,7 +81,7 @@ fn step_to_json(
         });
     let facts =
         |all: &[StepCondition]| all.iter().map(|one| facts::condition_to_json(one, plan, origin)).collect();
-    RehearsedStepV1 {
+    SimulatedPlanStepV1 {
         id,
         title: step.title.clone(),
         phase: None,
@@ -113,7 +113,7 @@ fn step_to_json(
                 .rfind(|change| matches!(change.setting, Setting::Rights { .. }))
                 .unwrap_or(main),
         )),
-        checks: describe_problems(checks),
+        checks: describe_problems_after_step(checks),
         failures: match step.is_simulated {
             true => failures.failure_results.iter().map(describe_failure).chain(undone).collect(),
             false => vec!["The step, its failures and its undo are not simulated.".to_owned()],
@@ -126,8 +126,9 @@ fn step_to_json(
     }
 }
 
-/// Returns a sentence for each validation error, broken promise and refused client request after a step.
-fn describe_problems(checks: &StateCheckResults) -> Vec<String> {
+/// Returns a sentence for each validation error, broken recovery guarantee and refused client request after a
+/// plan step.
+fn describe_problems_after_step(checks: &StateCheckResults) -> Vec<String> {
     let errors = checks.findings.iter().filter(|finding| finding.severity == Severity::Error);
     errors
         .map(|finding| format!("Error {}: {}.", finding.code, finding.message))
@@ -152,10 +153,10 @@ fn execution_location(main: &SettingChange) -> String {
     }
 }
 
-/// Describes the cluster after step `id`: offline workloads, paused nodes and quorum votes.
+/// Describes the cluster after step `id`: offline resources and services, paused nodes and quorum votes.
 fn describe_state_after_step(id: usize, plan: &Plan) -> String {
     let SimulatedStep { step, checks, .. } = &plan.steps[id - 1];
-    let mut offline = plan.workloads.offline_except_auxiliary(step.cluster_after());
+    let mut offline = plan.workloads.offline_non_auxiliary_workloads(step.cluster_after());
     if offline.is_empty() {
         offline = plan.workloads.offline_workloads(step.cluster_after());
     }
@@ -203,16 +204,16 @@ fn describe_failure(failure: &FailureResult) -> String {
     if !failure.outage_times.is_empty() {
         results.push(format!("it interrupts {}", describe_outages(&failure.outage_times)));
     }
-    if !failure.offline_without_plan.is_empty() {
+    if !failure.workloads_offline_regardless.is_empty() {
         results.push(format!(
             "it leaves {} offline, as it would today",
-            join_with_and(failure.offline_without_plan.iter().cloned())
+            join_with_and(failure.workloads_offline_regardless.iter().cloned())
         ));
     }
-    if !failure.offline_due_to_plan.is_empty() {
+    if !failure.workloads_offline_due_to_plan.is_empty() {
         results.push(format!(
             "it leaves {} offline{}",
-            join_with_and(failure.offline_due_to_plan.iter().cloned()),
+            join_with_and(failure.workloads_offline_due_to_plan.iter().cloned()),
             match failure.recovery {
                 Some(RecoveryMethod::BringOnline) => " until you bring it online, if need be on another node",
                 Some(RecoveryMethod::ContinuePlan) => " until you do the remaining steps that can be done",
@@ -285,7 +286,7 @@ fn change_to_json(
             ));
         }
         let task = call.manual_instruction().map(str::to_owned);
-        (call, ManualInstructionsV1 { menu: by_hand::menu_path(&transition), command, task })
+        (call, ManualInstructionsV1 { menu: by_hand::gui_menu_path(&transition), command, task })
     };
     let undo_transition = SettingTransition {
         setting,
@@ -295,16 +296,17 @@ fn change_to_json(
         cluster_after: &change.cluster_before,
         is_undo: true,
     };
-    let (make, by_hand) = (change.lifecycle != EffectOnObject::Removed)
+    let (make, by_hand) = (change.effect_on_object != ObjectLifecycleEffect::Removed)
         .then(|| commands(to_setting_transition(change)))
         .unzip();
-    let (undo, undo_by_hand) = (change.lifecycle != EffectOnObject::Created && *from != Value::Unknown)
+    let (undo, undo_by_hand) = (change.effect_on_object != ObjectLifecycleEffect::Created
+        && *from != Value::Unknown)
         .then(|| commands(undo_transition))
         .unzip();
     PlanChangeV1 {
         what: setting.to_string(),
-        from: (change.lifecycle != EffectOnObject::Created).then(|| from.to_string()),
-        to: (change.lifecycle != EffectOnObject::Removed).then(|| to.to_string()),
+        from: (change.effect_on_object != ObjectLifecycleEffect::Created).then(|| from.to_string()),
+        to: (change.effect_on_object != ObjectLifecycleEffect::Removed).then(|| to.to_string()),
         read: commands::read_setting_call(setting, plan, origin),
         also: change
             .side_effects

@@ -1,4 +1,5 @@
-//! Checks one state of a cluster: validation findings, promises, client access and quorum votes.
+//! Checks one state of a cluster: validation findings, the estate's recovery guarantees (promises), client
+//! access and quorum votes.
 
 use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
@@ -17,31 +18,32 @@ use callboard_validator::change::{LiveCluster, Setting};
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::words::names::same_name;
 
-use super::step::Step;
+use super::step::PlanStep;
 use crate::analysis::findings::roles_with_unsimulated_problems;
 
-/// How thoroughly the planner tests an estate's promises (its declared availability guarantees).
+/// How thoroughly the planner tests an estate's recovery guarantees (promises).
 #[derive(Clone, Copy)]
 pub(super) enum PromiseTestDepth<'a> {
-    /// Tests the availability promises against each single fault, with typical durations. With a role name,
-    /// tests only that role's promises, and skips resource faults in unrelated roles.
+    /// Tests the estate's recovery guarantees against each single fault, with typical durations. With a role
+    /// name, tests only that role's guarantees, and skips resource faults in unrelated roles.
     SingleFaults(Option<&'a str>),
-    /// Tests the availability promises against sequences of up to two faults, if a promise covers that many.
+    /// Tests the estate's recovery guarantees against sequences of up to two faults, if a guarantee covers
+    /// that many.
     FaultSequences,
-    /// Skips the test of the estate's availability promises.
+    /// Skips the test of the estate's recovery guarantees.
     Skipped,
 }
 
-/// The validation findings, promise results, client access and quorum votes of a cluster at one point of a
-/// plan.
+/// The validation findings, tests of recovery guarantees, client access and quorum votes of a cluster at one
+/// point of a plan.
 #[derive(Default)]
 pub(crate) struct StateCheckResults {
     /// The errors and warnings of validation.
     pub(crate) findings: Vec<Finding>,
     pub(crate) kept_promises: BTreeSet<String>,
     pub(crate) broken_promises: BTreeSet<String>,
-    /// Promises that are not fully tested, because they cover longer fault sequences or depend on missing
-    /// facts.
+    /// The estate's recovery guarantees that are not fully tested, because they cover longer fault sequences
+    /// than were tried or depend on facts that the estate lacks.
     pub(crate) unproven_promises: BTreeSet<String>,
     /// A sentence for each client request that is refused.
     pub(crate) client_refusals: BTreeSet<String>,
@@ -50,7 +52,7 @@ pub(crate) struct StateCheckResults {
 }
 
 impl StateCheckResults {
-    pub(super) fn run_without_promise_tests(cluster: &LiveCluster) -> StateCheckResults {
+    pub(super) fn run_without_fault_tests(cluster: &LiveCluster) -> StateCheckResults {
         StateCheckResults::run(cluster, PromiseTestDepth::Skipped)
     }
 
@@ -122,7 +124,7 @@ impl StateCheckResults {
     }
 
     /// Returns, for each step, the problems that exist after it but did not exist before the plan.
-    pub(super) fn run_after_each_step(steps: &[Step]) -> Vec<StateCheckResults> {
+    pub(super) fn run_after_each_step(steps: &[PlanStep]) -> Vec<StateCheckResults> {
         let Some(first) = steps.first() else { return Vec::new() };
         let before = StateCheckResults::run(first.cluster_before(), PromiseTestDepth::SingleFaults(None));
         let mut broken = BTreeSet::new();
@@ -134,7 +136,7 @@ impl StateCheckResults {
                     step.cluster_after(),
                     PromiseTestDepth::SingleFaults(step.last_change().role().filter(|_| !changes_role)),
                 )
-                .without_problems_of(&before);
+                .without_preexisting_problems(&before);
                 // A promise that was not tested again keeps its previous result.
                 broken = &(&broken - &checks.kept_promises) | &checks.broken_promises;
                 checks.broken_promises.clone_from(&broken);
@@ -143,8 +145,9 @@ impl StateCheckResults {
             .collect()
     }
 
-    /// Removes the findings, broken promises and client refusals that the earlier state `before` already had.
-    pub(super) fn without_problems_of(mut self, before: &StateCheckResults) -> StateCheckResults {
+    /// Removes the findings, broken recovery guarantees and refused client requests that the earlier state
+    /// `before` already had.
+    pub(super) fn without_preexisting_problems(mut self, before: &StateCheckResults) -> StateCheckResults {
         // A message can change when it contains a name. So findings are matched by identical message first,
         // and then by object.
         let mut earlier: Vec<&Finding> = before.findings.iter().collect();
@@ -163,12 +166,12 @@ impl StateCheckResults {
     }
 }
 
-/// The work limit for testing a second fault, as states × faults × resources. It keeps planning within
-/// seconds; `sweep` searches further.
-const MAX_SWEEP_WORK: usize = 4_000_000;
+/// The work limit for testing recovery guarantees against pairs of faults, as states × faults × resources. It
+/// keeps planning within seconds; `sweep` searches further.
+const FAULT_SEARCH_WORK_LIMIT: usize = 4_000_000;
 
-/// Tests the estate's promises against every single fault and, if needed, every pair of faults. Also returns
-/// the indexes of the promises whose result depends on facts that the estate lacks.
+/// Tests the estate's recovery guarantees (promises) against every single fault and, if needed, every pair of
+/// faults. Also returns the indexes of the promises whose result depends on facts that the estate lacks.
 fn test_promises_against_faults(
     estate: &Estate,
     depth: PromiseTestDepth<'_>,
@@ -198,7 +201,7 @@ fn test_promises_against_faults(
     } else if estate.promises.iter().any(|promise| promise.after.most != Some(1)) {
         settings.push(Settings {
             faults: 2,
-            most_states: 1 + MAX_SWEEP_WORK / (1 + scenario.script.len() * estate.resources.len()),
+            most_states: 1 + FAULT_SEARCH_WORK_LIMIT / (1 + scenario.script.len() * estate.resources.len()),
             ..Settings::default()
         });
     }
@@ -220,7 +223,7 @@ fn test_promises_against_faults(
     (found, open)
 }
 
-/// Returns the roles whose state decides whether an availability promise holds.
+/// Returns the roles whose state decides whether one of the estate's recovery guarantees holds.
 fn roles_covered_by_promise(estate: &Estate, promise: &Promise) -> BTreeSet<GroupId> {
     let mut roles: BTreeSet<GroupId> = estate.core_group().into_iter().collect();
     for condition in &promise.conditions {

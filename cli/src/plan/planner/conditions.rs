@@ -6,7 +6,7 @@ use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Set
 use callboard_validator::words::names::same_name;
 
 use super::addresses;
-use super::step::{EffectOnObject, SettingChange, Step};
+use super::step::{ObjectLifecycleEffect, PlanStep, SettingChange};
 use super::workloads::WorkloadIndex;
 
 /// A precondition or postcondition of a plan step, which the change script checks on the real cluster.
@@ -32,7 +32,7 @@ pub(crate) struct StepConditions {
     pub(crate) postconditions: Vec<StepCondition>,
 }
 
-pub(super) fn conditions_per_step(steps: &[Step], workloads: &WorkloadIndex) -> Vec<StepConditions> {
+pub(super) fn conditions_per_step(steps: &[PlanStep], workloads: &WorkloadIndex) -> Vec<StepConditions> {
     let mut history = EarlierStepEffects::default();
     let mut per_step: Vec<StepConditions> =
         steps.iter().map(|step| history.record_step(step, workloads)).collect();
@@ -61,7 +61,7 @@ struct EarlierStepEffects {
 }
 
 impl EarlierStepEffects {
-    fn record_step(&mut self, step: &Step, workloads: &WorkloadIndex) -> StepConditions {
+    fn record_step(&mut self, step: &PlanStep, workloads: &WorkloadIndex) -> StepConditions {
         let mut conditions = StepConditions::default();
         for change in &step.changes {
             self.add_conditions(change, &mut conditions);
@@ -107,7 +107,7 @@ impl EarlierStepEffects {
                 conditions.undo_preconditions.push(self.owned_roles_condition(after, node));
                 self.updated_nodes.push(node.clone());
             }
-            Setting::Owner(_) if change.lifecycle == EffectOnObject::Kept => {
+            Setting::Owner(_) if change.effect_on_object == ObjectLifecycleEffect::Kept => {
                 let target = Setting::Node(to.to_string());
                 conditions
                     .preconditions

@@ -11,7 +11,7 @@ use callboard_validator::words::names::same_name;
 
 use super::addresses::{network_of_address, nodes_of_network, subnet_mask};
 use super::replicas;
-use super::services::{ServiceClass, is_sql_instance};
+use super::services::{WindowsServiceKind, is_sql_instance};
 use super::step::owning_object;
 
 /// The estate keys that only a person can change, and whose omission in the desired estate means "remove",
@@ -48,13 +48,13 @@ pub(super) fn union_of_settings(one: &LiveCluster, other: &LiveCluster) -> Vec<S
 }
 
 /// Reads a setting's value, even if it is a file or folder on an offline disk.
-pub(super) fn stored_value(cluster: &LiveCluster, setting: &Setting) -> Value {
-    cluster.description().content(setting).unwrap_or_else(|| cluster.read(setting))
+pub(super) fn read_setting_even_offline(cluster: &LiveCluster, setting: &Setting) -> Value {
+    cluster.description().file_or_folder_value(setting).unwrap_or_else(|| cluster.read(setting))
 }
 
 /// Returns true if an estate specifies a setting. For some keys, omission means "unspecified" and not
 /// "empty".
-pub(super) fn is_specified(cluster: &LiveCluster, setting: &Setting) -> bool {
+pub(super) fn is_specified_in_estate(cluster: &LiveCluster, setting: &Setting) -> bool {
     cluster.is_known(setting)
         && match setting {
             Setting::Owner(role) => {
@@ -109,21 +109,21 @@ impl<'a> ClusterDifferences<'a> {
                 continue;
             }
             if differences.needs_change(&setting) {
-                let to = stored_value(&differences.desired_cluster, &setting);
+                let to = read_setting_even_offline(&differences.desired_cluster, &setting);
                 differences.pending_changes.push((setting.clone(), to));
             }
             differences.note_manual_work(&setting);
         }
-        differences.note_changed_derived_keys();
+        differences.note_read_only_changes();
         differences
             .manual_follow_ups
             .extend(replicas::unplanned_replica_changes(current, &differences.desired_cluster));
         Ok(differences)
     }
 
-    /// Adds notes for the keys that the desired estate changes but no step can set, because Windows derives
-    /// them.
-    fn note_changed_derived_keys(&mut self) {
+    /// Adds notes for the estate keys that the desired estate changes but no step can set, because Windows
+    /// derives them.
+    fn note_read_only_changes(&mut self) {
         let (old, new) = (self.current_cluster.description(), self.desired_cluster.description());
         for key in [Key::NodeId, Key::DefaultOwner, Key::RolePersistentState, Key::ResourcePersistentState] {
             let kind = Kind::from_key(key);
@@ -187,10 +187,11 @@ impl<'a> ClusterDifferences<'a> {
     fn needs_change(&self, setting: &Setting) -> bool {
         let (current, desired) = (self.current_cluster, &self.desired_cluster);
         let (kind, name) = owning_object(setting);
-        let (from, to) = (stored_value(current, setting), stored_value(desired, setting));
+        let (from, to) =
+            (read_setting_even_offline(current, setting), read_setting_even_offline(desired, setting));
         let (differs, is_kept) = (!from.is_equivalent_to(&to), self.exists_in_both(kind, name));
 
-        is_specified(desired, setting)
+        is_specified_in_estate(desired, setting)
             && match setting {
                 Setting::Resource(disk) if self.is_former_witness(disk) => true,
                 Setting::Node(_)
@@ -214,7 +215,8 @@ impl<'a> ClusterDifferences<'a> {
                 Setting::Owner(_) if desired.description().has_assumed_owner(name) => differs,
                 // The role's node determines which of a network name's addresses is online.
                 Setting::State(_)
-                    if is_alternative_address(desired, name) && is_alternative_address(current, name) =>
+                    if is_alternative_ip_dependency(desired, name)
+                        && is_alternative_ip_dependency(current, name) =>
                 {
                     false
                 }
@@ -228,7 +230,7 @@ impl<'a> ClusterDifferences<'a> {
                 }
                 // An import infers the release from the services that it finds, so it may be missing.
                 Setting::Other { .. } if setting.key() == Some(Key::SqlServerRelease) => {
-                    differs && is_specified(current, setting)
+                    differs && is_specified_in_estate(current, setting)
                 }
                 Setting::Other { .. } if setting.key() == Some(Key::ResourceTypes) => {
                     let old = resource_types(current);
@@ -239,7 +241,7 @@ impl<'a> ClusterDifferences<'a> {
                 Setting::StartType { service, .. } | Setting::Service { service, .. }
                     if matches!(
                         self.service_class(service),
-                        ServiceClass::ClusterService | ServiceClass::ClusteredSqlInstance
+                        WindowsServiceKind::ClusterService | WindowsServiceKind::ClusteredSqlInstance
                     ) =>
                 {
                     differs
@@ -247,7 +249,7 @@ impl<'a> ClusterDifferences<'a> {
                         && ![&from, &to].contains(&&Value::None)
                 }
                 Setting::ServiceAccount { service, .. }
-                    if self.service_class(service) == ServiceClass::ClusterService =>
+                    if self.service_class(service) == WindowsServiceKind::ClusterService =>
                 {
                     false
                 }
@@ -269,7 +271,7 @@ impl<'a> ClusterDifferences<'a> {
                     differs && current.description().packages(volume, path).is_empty()
                 }
                 Setting::Rights { volume, path, .. }
-                    if stored_value(desired, &Setting::Folder(volume.clone(), path.clone()))
+                    if read_setting_even_offline(desired, &Setting::Folder(volume.clone(), path.clone()))
                         == Value::None =>
                 {
                     false
@@ -321,7 +323,7 @@ impl<'a> ClusterDifferences<'a> {
         let (old, new) = (self.current_cluster.description(), self.desired_cluster.description());
         let is_left_behind = |volume: &Volume| {
             self.exists_in_both(volume.kind(), volume.name())
-                && new.content(setting).is_none()
+                && new.file_or_folder_value(setting).is_none()
                 && self.desired_value(setting).is_none()
         };
         let note = match setting {
@@ -352,7 +354,7 @@ impl<'a> ClusterDifferences<'a> {
                 ));
             }
             Setting::PossibleOwners(name) if self.desired_value(setting).is_some() => {
-                return self.note_new_owners(name);
+                return self.note_new_sql_owner_nodes(name);
             }
             Setting::Other { .. }
                 if self.desired_value(setting).is_none()
@@ -362,13 +364,13 @@ impl<'a> ClusterDifferences<'a> {
                         .is_equivalent_to(&self.desired_cluster.read(setting)) =>
             {
                 match setting.key() {
-                    Some(Key::SqlServerRelease) if is_specified(&self.desired_cluster, setting) => {
+                    Some(Key::SqlServerRelease) if is_specified_in_estate(&self.desired_cluster, setting) => {
                         format!(
                             "Check that SQL Server has the release {}: the current estate does not say.",
                             self.desired_cluster.read(setting)
                         )
                     }
-                    Some(Key::ResourceTypes) if is_specified(&self.desired_cluster, setting) => {
+                    Some(Key::ResourceTypes) if is_specified_in_estate(&self.desired_cluster, setting) => {
                         "No step resets a resource type that the desired estate leaves out. State its \
                          values to change them."
                             .to_owned()
@@ -379,7 +381,7 @@ impl<'a> ClusterDifferences<'a> {
             Setting::ServiceAccount { node, service }
                 if old.has(Kind::Node, node)
                     && self.current_cluster.service(node, service).is_err()
-                    && stored_value(&self.desired_cluster, setting) != Value::None =>
+                    && read_setting_even_offline(&self.desired_cluster, setting) != Value::None =>
             {
                 format!(
                     "When you install {service} on {node}, let it log on as {}.",
@@ -418,7 +420,7 @@ impl<'a> ClusterDifferences<'a> {
         }
     }
 
-    fn note_new_owners(&mut self, resource: &str) {
+    fn note_new_sql_owner_nodes(&mut self, resource: &str) {
         if self
             .current_cluster
             .resource(resource)
@@ -436,7 +438,7 @@ impl<'a> ClusterDifferences<'a> {
     }
 }
 
-fn is_alternative_address(cluster: &LiveCluster, resource: &str) -> bool {
+fn is_alternative_ip_dependency(cluster: &LiveCluster, resource: &str) -> bool {
     let estate = cluster.estate();
     cluster.resource(resource).is_ok_and(|id| {
         estate.is_alternative(id) && matches!(estate.resources[id].kind, ResourceKind::IpAddress { .. })

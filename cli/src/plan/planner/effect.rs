@@ -4,15 +4,15 @@
 use callboard_validator::change::{Key, ReplicaOperation, Setting, SettingEffect, Value};
 
 use super::differences::ClusterDifferences;
-use super::services::ServiceClass;
-use super::step::{EffectOnObject, SettingChange};
+use super::services::WindowsServiceKind;
+use super::step::{ObjectLifecycleEffect, SettingChange};
 
 pub(super) fn is_effect_simulated(change: &SettingChange, differences: &ClusterDifferences<'_>) -> bool {
-    let is_known = |service| differences.service_class(service) != ServiceClass::NotSimulated;
+    let is_known = |service| differences.service_class(service) != WindowsServiceKind::NotSimulated;
     let SettingChange { setting, from, to, .. } = change;
     match setting {
         // The settings of an object that is being created or removed cannot interrupt anything.
-        _ if change.lifecycle != EffectOnObject::Kept => true,
+        _ if change.effect_on_object != ObjectLifecycleEffect::Kept => true,
         Setting::Service { service, .. } => *to == Value::RUNNING || is_known(service),
         Setting::StartType { service, .. } => {
             *from == Value::None || ![Value::None, Value::DISABLED].contains(to) || is_known(service)

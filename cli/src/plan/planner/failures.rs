@@ -7,7 +7,9 @@ use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Value};
 
-use super::step::{SettingChange, Step, begin_change, owning_object, run_until_stable, time_between};
+use super::step::{
+    PlanStep, SettingChange, begin_setting_change, owning_object, run_until_stable, time_between,
+};
 use super::workloads::WorkloadIndex;
 
 /// Maximum number of simulated failed starts. It exceeds any restart threshold used in practice.
@@ -24,7 +26,8 @@ pub(crate) enum FailureEvent {
     NodeLost(String),
 }
 
-/// An operator's method of bringing back the workloads that a failure during a plan step leaves offline.
+/// An operator's method of bringing back the resources and services that a failure during a plan step leaves
+/// offline.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum RecoveryMethod {
     /// Recover by bringing the resources online, on another node if necessary.
@@ -42,13 +45,15 @@ pub(crate) enum RecoveryMethod {
 /// The effect of one failure during a step, and the way to recover from it.
 pub(crate) struct FailureResult {
     pub(crate) failure: FailureEvent,
-    /// The workloads that the failure interrupts and that recover by themselves, with their outage times.
+    /// The resources and services that the failure interrupts and that recover by themselves, with their
+    /// outage times.
     pub(crate) outage_times: BTreeMap<String, Millis>,
     /// The workloads (resources and services that clients use) that stay offline after the failure, and would
     /// also do so if the plan had not been started.
-    pub(crate) offline_without_plan: BTreeSet<String>,
-    /// The workloads that stay offline after the failure, but would not if the plan had not been started.
-    pub(crate) offline_due_to_plan: BTreeSet<String>,
+    pub(crate) workloads_offline_regardless: BTreeSet<String>,
+    /// The resources and services that stay offline after the failure, but would not if the plan had not been
+    /// started.
+    pub(crate) workloads_offline_due_to_plan: BTreeSet<String>,
     pub(crate) recovery: Option<RecoveryMethod>,
 }
 
@@ -60,24 +65,24 @@ pub(crate) struct StepFailures {
 }
 
 struct FailureSimulator<'a> {
-    steps: &'a [Step],
-    settings: &'a [Setting],
+    steps: &'a [PlanStep],
+    changed_settings: &'a [Setting],
     workloads: &'a WorkloadIndex,
-    /// The workloads that the plan intentionally leaves offline.
+    /// The resources and services that the plan intentionally leaves offline.
     intentionally_offline_workloads: BTreeSet<String>,
 }
 
 pub(super) fn simulate_step_failures(
-    steps: &[Step],
+    steps: &[PlanStep],
     settings: &[Setting],
     workloads: &WorkloadIndex,
 ) -> Vec<StepFailures> {
-    let Some(end) = steps.last().map(Step::cluster_after) else { return Vec::new() };
+    let Some(end) = steps.last().map(PlanStep::cluster_after) else { return Vec::new() };
     let simulator = FailureSimulator {
         steps,
-        settings,
+        changed_settings: settings,
         workloads,
-        intentionally_offline_workloads: workloads.offline_except_auxiliary(end),
+        intentionally_offline_workloads: workloads.offline_non_auxiliary_workloads(end),
     };
     let mut per_step: Vec<StepFailures> = steps
         .iter()
@@ -98,9 +103,9 @@ pub(super) fn simulate_step_failures(
     per_step
 }
 
-/// Marks the steps of a patch plan without `--update` as irreversible. A restart cannot be undone, so
-/// draining the node again is pointless.
-pub(super) fn mark_irreversible(steps: &[Step], failures: &mut [StepFailures]) {
+/// Marks the steps of a plan that patches the nodes as irreversible, if `--update` names no Windows update to
+/// remove. A restart cannot be undone, so draining the node again is pointless.
+pub(super) fn mark_irreversible(steps: &[PlanStep], failures: &mut [StepFailures]) {
     let last_resume = steps.iter().rposition(|step| matches!(step.last_change().setting, Setting::Node(_)));
     let is_final = |at: usize| match steps[at].last_change() {
         SettingChange { setting: Setting::Node(_) | Setting::Update(_), to, .. } => *to != Value::PAUSED,
@@ -145,7 +150,7 @@ fn fail_over_availability_groups(
 }
 
 /// Returns the nodes whose loss could affect a step. For a change of quorum votes, that is every node.
-fn nodes_affecting_step(step: &Step) -> BTreeSet<String> {
+fn nodes_affecting_step(step: &PlanStep) -> BTreeSet<String> {
     let nodes_of_change =
         |change: &SettingChange| match (&change.setting, owning_object(&change.setting), change.role()) {
             (Setting::Witness, ..)
@@ -165,13 +170,13 @@ fn nodes_affecting_step(step: &Step) -> BTreeSet<String> {
 impl FailureSimulator<'_> {
     fn simulate_undo(
         &self,
-        step: &Step,
+        step: &PlanStep,
         cluster: &mut LiveCluster,
     ) -> Result<BTreeMap<String, Millis>, Refusal> {
         let (from, wanted) = (cluster.clone(), step.cluster_before());
         step.changes.iter().rev().try_for_each(|change| change.undo(cluster))?;
         if let Some(setting) = self
-            .settings
+            .changed_settings
             .iter()
             .find(|setting| !cluster.read(setting).is_equivalent_to(&wanted.read(setting)))
         {
@@ -183,8 +188,8 @@ impl FailureSimulator<'_> {
         }
         if let Some(name) = self
             .workloads
-            .offline_except_auxiliary(cluster)
-            .difference(&self.workloads.offline_except_auxiliary(wanted))
+            .offline_non_auxiliary_workloads(cluster)
+            .difference(&self.workloads.offline_non_auxiliary_workloads(wanted))
             .next()
         {
             return Err(Refusal(format!("{name} would stay offline")));
@@ -223,7 +228,7 @@ impl FailureSimulator<'_> {
             ));
         }
         let mut half_way = last.cluster_before.clone();
-        if begin_change(&mut half_way, &last.setting, &last.to).is_ok() {
+        if begin_setting_change(&mut half_way, &last.setting, &last.to).is_ok() {
             half_way.simulate(|simulation| {
                 simulation.wait(Millis(time_between(&last.cluster_before, &last.cluster_after).0 / 2));
             });
@@ -247,16 +252,17 @@ impl FailureSimulator<'_> {
         before: &LiveCluster,
         cluster: &LiveCluster,
     ) -> FailureResult {
-        let still_offline = self.workloads.offline_except_auxiliary(cluster);
+        let still_offline = self.workloads.offline_non_auxiliary_workloads(cluster);
         let mut interrupted = self.workloads.reported_outage_times(before, cluster);
         interrupted.retain(|name, _| !still_offline.contains(name));
         let still_offline = &still_offline - &self.intentionally_offline_workloads;
         let offline_anyway = match &event {
             FailureEvent::NodeLost(node) if !still_offline.is_empty() => {
                 &still_offline
-                    & &self
-                        .workloads
-                        .offline_except_auxiliary(&simulate_node_loss(self.steps[0].cluster_before(), node))
+                    & &self.workloads.offline_non_auxiliary_workloads(&simulate_node_loss(
+                        self.steps[0].cluster_before(),
+                        node,
+                    ))
             }
             _ => BTreeSet::new(),
         };
@@ -266,7 +272,7 @@ impl FailureSimulator<'_> {
             FailureEvent::NodeLost(_)
                 if self
                     .workloads
-                    .offline_except_auxiliary(self.steps[at].cluster_after())
+                    .offline_non_auxiliary_workloads(self.steps[at].cluster_after())
                     .is_disjoint(&offline) =>
             {
                 &[RecoveryMethod::BringOnline, RecoveryMethod::ContinuePlan, RecoveryMethod::UndoSteps]
@@ -288,14 +294,14 @@ impl FailureSimulator<'_> {
         FailureResult {
             failure: event,
             outage_times: interrupted,
-            offline_without_plan: offline_anyway,
-            offline_due_to_plan: offline,
+            workloads_offline_regardless: offline_anyway,
+            workloads_offline_due_to_plan: offline,
             recovery,
         }
     }
 
-    /// Returns true if a recovery method brings the `offline` workloads back. Like an operator, it skips the
-    /// changes that fail.
+    /// Returns true if a recovery method brings the resources and services in `offline` back online. Like an
+    /// operator, it skips the changes that fail.
     fn recovery_succeeds(
         &self,
         recovery: RecoveryMethod,
@@ -329,8 +335,9 @@ impl FailureSimulator<'_> {
                     .map(|then| then.description().role_of(name).to_lowercase())
             })
             .collect();
-        let has_recovered =
-            |cluster: &LiveCluster| self.workloads.offline_except_auxiliary(cluster).is_disjoint(offline);
+        let has_recovered = |cluster: &LiveCluster| {
+            self.workloads.offline_non_auxiliary_workloads(cluster).is_disjoint(offline)
+        };
         // Skip the changes to unrelated roles, and to the lost node, which stays down.
         for change in changes
             .into_iter()

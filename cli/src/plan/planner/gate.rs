@@ -1,4 +1,4 @@
-//! The gate: the safety checks that decide whether a rehearsed plan may be run.
+//! The gate: the safety checks that decide whether a simulated change plan may be run.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -7,19 +7,19 @@ use callboard_sim::model::scenario::Action;
 use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::change::{Key, Kind, LiveCluster, Refusal, Setting, Value, Witness};
 use callboard_validator::finding::{Finding, Severity};
-use callboard_validator::rules::{blocks_plan, is_state_rule};
+use callboard_validator::rules::{blocks_change_plan, is_runtime_state_rule};
 use callboard_validator::words::names::same_name;
 
 use super::addresses::{network_subnet_mask, subnet_mask};
 use super::checks::{PromiseTestDepth, StateCheckResults};
-use super::differences::{ClusterDifferences, stored_value};
+use super::differences::{ClusterDifferences, read_setting_even_offline};
 use super::failures::{StepFailures, simulate_node_loss};
 use super::moves::RoleMoveAssessment;
 use super::order::OrderedSteps;
-use super::reasons::{HardBlocker, NodeProblem, OverridableBlocker, PlanUncertainty, PlanWarning};
-use super::services::ServiceClass;
-use super::step::{EffectOnObject, Step, owning_object, run_until_stable};
-use super::tasks::disks::takes_over_letter;
+use super::reasons::{HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning, ProblemAfterMove};
+use super::services::WindowsServiceKind;
+use super::step::{ObjectLifecycleEffect, PlanStep, owning_object, run_until_stable};
+use super::tasks::disks::takes_over_drive_letter;
 use super::workloads::WorkloadIndex;
 
 /// The codes of the rules that detect a duplicate address, drive letter or DNS name.
@@ -34,7 +34,7 @@ pub(crate) struct SafetyGate {
     /// The settings whose current value is missing from the estate. They block the plan, even with
     /// `--override`.
     pub(crate) settings_with_unknown_value: Vec<Setting>,
-    pub(crate) hard_blockers: Vec<HardBlocker>,
+    pub(crate) hard_blockers: Vec<HardPlanBlocker>,
     pub(crate) overridable_blockers: Vec<OverridableBlocker>,
     pub(crate) plan_warnings: Vec<PlanWarning>,
     pub(crate) uncertainties: Vec<PlanUncertainty>,
@@ -51,7 +51,7 @@ fn is_unacknowledged_error(finding: &Finding) -> bool {
 }
 
 fn is_plan_blocking_finding(finding: &Finding) -> bool {
-    blocks_plan(finding) && finding.acknowledged.is_none() && !is_state_rule(finding.code)
+    blocks_change_plan(finding) && finding.acknowledged.is_none() && !is_runtime_state_rule(finding.code)
 }
 
 impl SafetyGate {
@@ -67,10 +67,10 @@ impl SafetyGate {
         gate.check_values_are_known(differences, &order.steps);
         gate.check_desired_estate(differences);
         if let Some((title, why)) = order.blocked_task.clone() {
-            gate.hard_blockers.push(HardBlocker::StepRefused { title, why });
+            gate.hard_blockers.push(HardPlanBlocker::StepRefused { title, why });
             // The cause is often an error in the desired estate, so report those too.
-            let flaws = StateCheckResults::run_without_promise_tests(&differences.desired_cluster)
-                .without_problems_of(&ends[0])
+            let flaws = StateCheckResults::run_without_fault_tests(&differences.desired_cluster)
+                .without_preexisting_problems(&ends[0])
                 .findings
                 .into_iter();
             gate.overridable_blockers
@@ -81,8 +81,8 @@ impl SafetyGate {
             gate.check_end_state(differences, end, workloads);
             gate.check_progress_is_detectable(&order.steps);
         }
-        gate.check_real_cluster_limits(differences, &order.steps, end);
-        gate.check_collisions(&order.steps, checks, &ends[1]);
+        gate.check_windows_accepts_changes(differences, &order.steps, end);
+        gate.check_duplicate_identifiers(&order.steps, checks, &ends[1]);
         gate.check_findings_and_promises(differences, ends)?;
         gate.check_possible_owners(differences.current_cluster, &order.steps, end);
         gate.check_ssis_configurations(differences.current_cluster, &order.steps);
@@ -112,39 +112,39 @@ impl SafetyGate {
         }
     }
 
-    pub(crate) fn is_open(&self, is_overridden: bool) -> bool {
+    pub(crate) fn allows_plan_to_run(&self, is_overridden: bool) -> bool {
         self.settings_with_unknown_value.is_empty()
             && self.hard_blockers.is_empty()
             && (self.overridable_blockers.is_empty() || is_overridden)
     }
 
     /// Checks for values and commands that the simulation accepts but a real cluster would reject.
-    fn check_real_cluster_limits(
+    fn check_windows_accepts_changes(
         &mut self,
         differences: &ClusterDifferences<'_>,
-        steps: &[Step],
+        steps: &[PlanStep],
         end: &LiveCluster,
     ) {
         let changes = || steps.iter().flat_map(|step| &step.changes);
         let windows = differences.current_cluster.estate().cluster.windows;
         if windows < WindowsVersion::Ws2008R2 && !steps.is_empty() {
-            self.hard_blockers.push(HardBlocker::NoClusterCmdlets(windows));
+            self.hard_blockers.push(HardPlanBlocker::NoClusterCmdlets(windows));
         } else if windows < WindowsVersion::Ws2012
             && changes().any(|one| matches!(one.setting, Setting::Checkpoint { .. }))
         {
             self.plan_warnings.push(PlanWarning::NoCheckpointCmdlets(windows));
         }
         let mut addresses = BTreeSet::new();
-        for change in changes().filter(|change| change.lifecycle != EffectOnObject::Removed) {
+        for change in changes().filter(|change| change.effect_on_object != ObjectLifecycleEffect::Removed) {
             match (&change.setting, &change.to) {
                 (_, Value::Witness(Witness::Share(Some(path)), _)) if !path.starts_with(r"\\") => {
-                    self.hard_blockers.push(HardBlocker::WitnessPathNotUnc(path.clone()));
+                    self.hard_blockers.push(HardPlanBlocker::WitnessPathNotUnc(path.clone()));
                 }
                 (Setting::StartType { node, service }, to) => {
                     let is_disabled = match differences.service_class(service) {
-                        ServiceClass::ClusterService => *to != Value::Word("Automatic"),
-                        ServiceClass::ClusteredSqlInstance => *to == Value::DISABLED,
-                        ServiceClass::Simulated | ServiceClass::NotSimulated => false,
+                        WindowsServiceKind::ClusterService => *to != Value::Word("Automatic"),
+                        WindowsServiceKind::ClusteredSqlInstance => *to == Value::DISABLED,
+                        WindowsServiceKind::Simulated | WindowsServiceKind::NotSimulated => false,
                     };
                     let (node, service, start_type) = (node.clone(), service.clone(), to.clone());
                     self.overridable_blockers.extend(
@@ -163,7 +163,7 @@ impl SafetyGate {
                 (Setting::Resource(new), _) if change.from == Value::None => {
                     let gone = changes().filter_map(|one| match &one.setting {
                         Setting::Resource(old)
-                            if one.to == Value::None && takes_over_letter(differences, new, old) =>
+                            if one.to == Value::None && takes_over_drive_letter(differences, new, old) =>
                         {
                             Some(old.clone())
                         }
@@ -192,7 +192,12 @@ impl SafetyGate {
 
     /// Blocks the plan if two resources share an address, drive letter or name between steps. Other temporary
     /// errors are harmless.
-    fn check_collisions(&mut self, steps: &[Step], checks: &[StateCheckResults], end: &StateCheckResults) {
+    fn check_duplicate_identifiers(
+        &mut self,
+        steps: &[PlanStep],
+        checks: &[StateCheckResults],
+        end: &StateCheckResults,
+    ) {
         let mut known: BTreeSet<&str> = end.findings.iter().map(|finding| finding.message.as_str()).collect();
         for ((step, one), checks) in (1..).zip(steps).zip(checks) {
             if one.changes.iter().any(|change| change.to == Value::ONLINE) {
@@ -209,7 +214,7 @@ impl SafetyGate {
 
     /// Blocks the plan if a step moves SSIS to a node on which it loads a wrong configuration, even if that
     /// error existed before.
-    fn check_ssis_configurations(&mut self, start: &LiveCluster, steps: &[Step]) {
+    fn check_ssis_configurations(&mut self, start: &LiveCluster, steps: &[PlanStep]) {
         let wrong = |cluster: &LiveCluster| -> Vec<(String, String)> {
             let (estate, world) = (cluster.estate(), cluster.simulation().world());
             let place = |id| estate.cluster.nodes[world.owner_of(estate, id)].name.clone();
@@ -220,8 +225,10 @@ impl SafetyGate {
         };
         let mut known: BTreeSet<String> = wrong(start).into_iter().map(|(resource, _)| resource).collect();
         known.extend(self.overridable_blockers.iter().filter_map(|objection| match objection {
-            OverridableBlocker::ProblemOnNode {
-                resource, problem: NodeProblem::WrongConfiguration, ..
+            OverridableBlocker::ResourceProblemAfterMove {
+                resource,
+                problem: ProblemAfterMove::WrongConfiguration,
+                ..
             } => Some(resource.clone()),
             _ => None,
         }));
@@ -237,7 +244,7 @@ impl SafetyGate {
         }
     }
 
-    fn check_overloads(&mut self, start: &LiveCluster, steps: &[Step], end: &LiveCluster) {
+    fn check_overloads(&mut self, start: &LiveCluster, steps: &[PlanStep], end: &LiveCluster) {
         let loads = |cluster: &LiveCluster| -> BTreeMap<(String, &'static str), (u64, u64)> {
             let all = overloads(cluster.estate(), cluster.simulation().world()).into_iter();
             all.map(|one| {
@@ -249,8 +256,9 @@ impl SafetyGate {
         let is_worse =
             |key: &(String, &'static str), load: u64| before.get(key).is_none_or(|(old, _)| load > *old);
         // The final state is checked separately, because only it has the loads of the desired estate.
-        for (step, cluster) in
-            (1..).zip(steps.iter().map(Step::cluster_after)).chain(steps.last().map(|_| (steps.len(), end)))
+        for (step, cluster) in (1..)
+            .zip(steps.iter().map(PlanStep::cluster_after))
+            .chain(steps.last().map(|_| (steps.len(), end)))
         {
             for (key, (load, capacity)) in loads(cluster) {
                 if is_worse(&key, load) && reported.insert(key.clone()) {
@@ -268,8 +276,9 @@ impl SafetyGate {
         }
     }
 
-    /// Checks that each old value is known for the undo, and each new value for the command.
-    fn check_values_are_known(&mut self, differences: &ClusterDifferences<'_>, steps: &[Step]) {
+    /// Checks that the old value of each changed setting is known, which the undo needs, and also its new
+    /// value, which the command needs.
+    fn check_values_are_known(&mut self, differences: &ClusterDifferences<'_>, steps: &[PlanStep]) {
         let is_optional = |setting: &Setting| {
             matches!(
                 setting,
@@ -285,14 +294,14 @@ impl SafetyGate {
         for change in steps
             .iter()
             .flat_map(|step| &step.changes)
-            .filter(|change| change.lifecycle == EffectOnObject::Kept)
+            .filter(|change| change.effect_on_object == ObjectLifecycleEffect::Kept)
         {
             let (kind, name) = owning_object(&change.setting);
             if !differences.current_cluster.is_known(&change.setting) || lacks_path(&change.from) {
                 unread.push(change.setting.clone());
             }
             if lacks_path(&change.to) {
-                self.hard_blockers.push(HardBlocker::WitnessPathMissing);
+                self.hard_blockers.push(HardPlanBlocker::WitnessPathMissing);
             }
             let unknown_settings = |cluster: &LiveCluster| -> Vec<Setting> {
                 cluster
@@ -332,8 +341,10 @@ impl SafetyGate {
                         if let Setting::Property(_, property) = setting
                             && property.is_needed()
                         {
-                            self.hard_blockers
-                                .push(HardBlocker::PropertyMissing { resource: name.to_owned(), property });
+                            self.hard_blockers.push(HardPlanBlocker::ResourcePropertyMissing {
+                                resource: name.to_owned(),
+                                property,
+                            });
                         }
                     }
                 }
@@ -366,7 +377,7 @@ impl SafetyGate {
         };
         for name in stalled(&differences.desired_cluster).difference(&stalled(differences.current_cluster)) {
             let role = differences.desired_cluster.description().role_of(name);
-            self.overridable_blockers.push(OverridableBlocker::CannotBeOnline {
+            self.overridable_blockers.push(OverridableBlocker::ResourceCannotComeOnline {
                 role: role.to_owned(),
                 node: differences.desired_cluster.owner(role).unwrap_or_default().to_owned(),
                 resource: name.clone(),
@@ -383,16 +394,16 @@ impl SafetyGate {
         for (setting, to) in differences
             .pending_changes
             .iter()
-            .filter(|(setting, to)| !stored_value(end, setting).is_equivalent_to(to))
+            .filter(|(setting, to)| !read_setting_even_offline(end, setting).is_equivalent_to(to))
         {
-            self.hard_blockers.push(HardBlocker::DesiredValueNotReached {
+            self.hard_blockers.push(HardPlanBlocker::DesiredValueNotReached {
                 setting: setting.clone(),
-                found: stored_value(end, setting),
+                found: read_setting_even_offline(end, setting),
                 wanted: to.clone(),
             });
         }
-        let left_offline = &workloads.offline_except_auxiliary(end)
-            - &workloads.offline_except_auxiliary(&differences.desired_cluster);
+        let left_offline = &workloads.offline_non_auxiliary_workloads(end)
+            - &workloads.offline_non_auxiliary_workloads(&differences.desired_cluster);
         let should_be_online = |name: &String| {
             differences
                 .desired_cluster
@@ -401,7 +412,7 @@ impl SafetyGate {
         };
         let left_offline: BTreeSet<String> = left_offline
             .into_iter()
-            .chain(workloads.offline_except_auxiliary(end).into_iter().filter(should_be_online))
+            .chain(workloads.offline_non_auxiliary_workloads(end).into_iter().filter(should_be_online))
             .collect();
         if !left_offline.is_empty() {
             self.overridable_blockers.push(OverridableBlocker::WorkloadsLeftOffline(left_offline));
@@ -410,13 +421,16 @@ impl SafetyGate {
 
     /// Checks that the cluster looks different after every change, because the script infers its progress
     /// from the cluster's state.
-    fn check_progress_is_detectable(&mut self, steps: &[Step]) {
+    fn check_progress_is_detectable(&mut self, steps: &[PlanStep]) {
         let (mut first, mut changed) = (BTreeMap::new(), BTreeMap::new());
         let mut seen = BTreeSet::from([changed.clone()]);
         for (number, step) in (1..).zip(steps) {
             for change in &step.changes {
-                let from =
-                    if change.lifecycle == EffectOnObject::Created { &Value::Unknown } else { &change.from };
+                let from = if change.effect_on_object == ObjectLifecycleEffect::Created {
+                    &Value::Unknown
+                } else {
+                    &change.from
+                };
                 for (setting, from, to) in [(&change.setting, from, &change.to)]
                     .into_iter()
                     .chain(change.side_effects.iter().map(|(setting, from, to)| (setting, from, to)))
@@ -428,7 +442,9 @@ impl SafetyGate {
                     }
                 }
                 if !seen.insert(changed.clone()) {
-                    return self.hard_blockers.push(HardBlocker::AmbiguousProgress { step: number });
+                    return self
+                        .hard_blockers
+                        .push(HardPlanBlocker::StepProgressUndetectable { step: number });
                 }
             }
         }
@@ -457,14 +473,14 @@ impl SafetyGate {
         }
         self.preexisting_errors =
             after.findings.iter().filter(|finding| is_unacknowledged_error(finding)).cloned().collect();
-        let new = after.without_problems_of(&before);
+        let new = after.without_preexisting_problems(&before);
         self.preexisting_errors.retain(|finding| !new.findings.contains(finding));
         self.kept_promise_count = new.kept_promises.difference(&new.unproven_promises).count();
         self.unproven_promises = new.unproven_promises;
-        self.plan_warnings.extend(new.client_refusals.into_iter().map(PlanWarning::ClientRefused));
+        self.plan_warnings.extend(new.client_refusals.into_iter().map(PlanWarning::ClientRequestRefused));
         // Findings about a paused node or an offline resource are skipped, because the desired estate asks
         // for that state.
-        for finding in new.findings.into_iter().filter(|finding| !is_state_rule(finding.code)) {
+        for finding in new.findings.into_iter().filter(|finding| !is_runtime_state_rule(finding.code)) {
             if is_plan_blocking_finding(&finding) {
                 self.overridable_blockers.push(OverridableBlocker::NewValidationFinding(finding));
             } else {
@@ -476,7 +492,7 @@ impl SafetyGate {
 
     /// Moves each affected role to each of its possible owners, because being online on one node proves
     /// nothing about the others.
-    fn check_possible_owners(&mut self, start: &LiveCluster, steps: &[Step], end: &LiveCluster) {
+    fn check_possible_owners(&mut self, start: &LiveCluster, steps: &[PlanStep], end: &LiveCluster) {
         let estate = end.estate();
         let with_ssis = estate
             .intended
@@ -493,7 +509,7 @@ impl SafetyGate {
                 if let Some((resource, flaw)) = problem_after_move(end, role, node)
                     .filter(|flaw| problem_after_move(start, role, node).as_ref() != Some(flaw))
                 {
-                    self.overridable_blockers.push(OverridableBlocker::ProblemOnNode {
+                    self.overridable_blockers.push(OverridableBlocker::ResourceProblemAfterMove {
                         role: role.to_owned(),
                         node: node.clone(),
                         resource,
@@ -504,22 +520,20 @@ impl SafetyGate {
         }
     }
 
-    fn check_step_failures(&mut self, steps: &[Step], failures: &[StepFailures]) {
+    fn check_step_failures(&mut self, steps: &[PlanStep], failures: &[StepFailures]) {
         for ((number, step), failures) in (1..).zip(steps).zip(failures) {
             if step.cluster_after().simulation().quorum_losses()
                 > step.cluster_before().simulation().quorum_losses()
             {
                 self.overridable_blockers.push(OverridableBlocker::QuorumLost { step: number });
             }
-            if let Some(failure) = failures
-                .failure_results
-                .iter()
-                .find(|failure| !failure.offline_due_to_plan.is_empty() && failure.recovery.is_none())
-            {
+            if let Some(failure) = failures.failure_results.iter().find(|failure| {
+                !failure.workloads_offline_due_to_plan.is_empty() && failure.recovery.is_none()
+            }) {
                 self.overridable_blockers.push(OverridableBlocker::UnrecoverableStepFailure {
                     step: number,
                     event: failure.failure.clone(),
-                    offline: failure.offline_due_to_plan.clone(),
+                    offline: failure.workloads_offline_due_to_plan.clone(),
                 });
             }
         }
@@ -527,8 +541,8 @@ impl SafetyGate {
 
     fn check_node_losses(&mut self, start: &LiveCluster, end: &LiveCluster, workloads: &WorkloadIndex) {
         for node in end.description().names(Kind::Node) {
-            let lost = &workloads.offline_except_auxiliary(&simulate_node_loss(end, &node))
-                - &workloads.offline_except_auxiliary(end);
+            let lost = &workloads.offline_non_auxiliary_workloads(&simulate_node_loss(end, &node))
+                - &workloads.offline_non_auxiliary_workloads(end);
             // Warn only if the workload survives today both the loss of this node and the loss of its current
             // owner.
             let survived = |name: &String| {
@@ -536,7 +550,9 @@ impl SafetyGate {
                     .into_iter()
                     .flatten()
                     .all(|node| {
-                        !workloads.offline_except_auxiliary(&simulate_node_loss(start, node)).contains(name)
+                        !workloads
+                            .offline_non_auxiliary_workloads(&simulate_node_loss(start, node))
+                            .contains(name)
                     })
             };
             let lost: Vec<String> = lost.into_iter().filter(survived).collect();
@@ -549,7 +565,7 @@ impl SafetyGate {
 
 /// Moves a role to a node, and returns the first resource that fails or is wrongly configured there. A
 /// refused move counts as harmless.
-fn problem_after_move(cluster: &LiveCluster, role: &str, node: &str) -> Option<(String, NodeProblem)> {
+fn problem_after_move(cluster: &LiveCluster, role: &str, node: &str) -> Option<(String, ProblemAfterMove)> {
     let (group, mut moved) = (cluster.role(role).ok()?, cluster.clone());
     moved.start_action(&Action::Move { group, to: Some(cluster.node(node).ok()?) }).ok()?;
     run_until_stable(&mut moved);
@@ -559,16 +575,16 @@ fn problem_after_move(cluster: &LiveCluster, role: &str, node: &str) -> Option<(
         .into_iter()
         .find(|one| before.serving(estate, *one) && !after.serving(estate, *one))
     {
-        return Some((estate.resources[lost].name.clone(), NodeProblem::Offline));
+        return Some((estate.resources[lost].name.clone(), ProblemAfterMove::Offline));
     }
     let (wrong, _) = wrong_configurations(estate, after)
         .into_iter()
         .find(|(one, _)| estate.resources[*one].group == group)?;
-    Some((estate.resources[wrong].name.clone(), NodeProblem::WrongConfiguration))
+    Some((estate.resources[wrong].name.clone(), ProblemAfterMove::WrongConfiguration))
 }
 
 /// Returns the settings to change whose current value is neither stated nor derived.
-fn unknown_current_values(differences: &ClusterDifferences<'_>, steps: &[Step]) -> Vec<Setting> {
+fn unknown_current_values(differences: &ClusterDifferences<'_>, steps: &[PlanStep]) -> Vec<Setting> {
     // The undo of an address change derives the mask and the network from the old address.
     let implied = steps.iter().flat_map(|step| &step.changes).flat_map(|change| &change.implied_changes);
     let derived: BTreeSet<String> = implied

@@ -1,4 +1,4 @@
-//! Finds and rehearses the steps from the current estate to the desired one. The stages are:
+//! Finds and simulates the steps from the current estate to the desired one. The stages are:
 //!
 //! * `renames` pairs old names with new ones, and `differences` finds what else differs;
 //! * `tasks` turns the differences into tasks with prerequisites, and `order` sorts them by simulating;
@@ -39,7 +39,7 @@ use self::failures::StepFailures;
 use self::gate::SafetyGate;
 use self::moves::RoleMoveAssessment;
 use self::order::OverwrittenRegistryEdit;
-use self::step::Step;
+use self::step::PlanStep;
 use self::workloads::{WorkloadIndex, WorkloadOutage};
 
 /// Maximum number of changed settings in a plan. Nobody can review more, and planning time grows
@@ -56,7 +56,7 @@ pub(crate) enum PlanGoal {
 
 /// A step of a change plan, together with the results of simulating it.
 pub(crate) struct SimulatedStep {
-    pub(crate) step: Step,
+    pub(crate) step: PlanStep,
     pub(crate) checks: StateCheckResults,
     pub(crate) failures: StepFailures,
     pub(crate) conditions: StepConditions,
@@ -92,7 +92,7 @@ pub(crate) fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result
         PlanGoal::ReachDesiredEstate { renames, .. } => renames::rename_steps(&start, &desired, renames)?,
         PlanGoal::PatchNodes { .. } => Vec::new(),
     };
-    let (renamed, first) = (renames.last().map_or(&start, Step::cluster_after).clone(), renames.len());
+    let (renamed, first) = (renames.last().map_or(&start, PlanStep::cluster_after).clone(), renames.len());
     let differences = ClusterDifferences::between(&renamed, desired.with_owner_nodes_from(&renamed)?)?;
     if differences.pending_changes.len() > MAX_CHANGES {
         return Err(Refusal(format!(
@@ -102,7 +102,7 @@ pub(crate) fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result
     }
     let tasks = match goal {
         PlanGoal::ReachDesiredEstate { .. } => tasks::build_tasks(&differences),
-        PlanGoal::PatchNodes { .. } => tasks::patch_tasks(&start),
+        PlanGoal::PatchNodes { .. } => tasks::rolling_patch_tasks(&start),
     };
     let workloads = WorkloadIndex::from_start_state(&differences, &tasks, &renames);
     let mut order = order::order_tasks(&renamed, tasks, &workloads);
@@ -113,7 +113,7 @@ pub(crate) fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result
     }
     order.steps.splice(..0, renames);
     let settings = step::record_side_effects(&mut order.steps);
-    let mut end = order.steps.last().map_or(&start, Step::cluster_after).clone();
+    let mut end = order.steps.last().map_or(&start, PlanStep::cluster_after).clone();
     end.copy_annotations_from(differences.desired_cluster.description())?;
 
     let (checks, failures, ends, moves) = thread::scope(|scope| {
@@ -125,8 +125,8 @@ pub(crate) fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result
         let checks = spawn_or_run_later(scope, || {
             // Rename steps are not checked, because every existing finding would look new under the new name.
             let (renames, others) = order.steps.split_at(first);
-            let unchanged = |step: &Step| StateCheckResults {
-                quorum_votes: StateCheckResults::run_without_promise_tests(step.cluster_after()).quorum_votes,
+            let unchanged = |step: &PlanStep| StateCheckResults {
+                quorum_votes: StateCheckResults::run_without_fault_tests(step.cluster_after()).quorum_votes,
                 ..StateCheckResults::default()
             };
             renames

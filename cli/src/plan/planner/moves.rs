@@ -1,7 +1,7 @@
 //! Assesses the steps that move roles, as `what-if` would.
 //!
-//! The rehearsal simulates only one outcome. This assessment also covers the other nodes that Windows may
-//! pick, facts missing from the estate, and further failures in the meantime.
+//! The plan's own simulation simulates only one outcome. This assessment also covers the other nodes that
+//! Windows may pick, facts missing from the estate, and further failures in the meantime.
 
 use std::collections::BTreeSet;
 
@@ -17,34 +17,36 @@ use callboard_validator::change::{LiveCluster, Setting, Value};
 use callboard_validator::words::names::same_name;
 
 use super::reasons::{PlanUncertainty, PlanWarning};
-use super::step::{EffectOnObject, Step, planned_failover};
+use super::step::{ObjectLifecycleEffect, PlanStep, planned_failover};
 use crate::analysis::findings::roles_with_unsimulated_problems;
 
 const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 
-/// The assessment of consecutive role moves, or of the period in which one node is drained.
+/// The risk assessment for consecutive plan steps that move roles, or for the period in which one node is
+/// drained.
 pub(crate) struct RoleMoveAssessment {
     /// The number of the first plan step that the assessment covers.
     pub(crate) first_step: usize,
-    /// The cluster model before the first assessed step. The ids in the assessment refer to it.
+    /// The cluster model before the first plan step that this risk assessment covers. The node, role and
+    /// resource ids in the assessment refer to this model.
     pub(crate) estate: Estate,
     pub(crate) assessment: Assessment,
 }
 
-pub(super) fn assess_moves(steps: &[Step]) -> Vec<RoleMoveAssessment> {
+pub(super) fn assess_moves(steps: &[PlanStep]) -> Vec<RoleMoveAssessment> {
     let (mut moves, mut number) = (Vec::new(), 1);
-    for related_steps in steps.chunk_by(are_assessed_together) {
+    for related_steps in steps.chunk_by(steps_share_move_assessment) {
         moves.extend(assess_steps(number, related_steps));
         number += related_steps.len();
     }
     moves
 }
 
-fn are_assessed_together(one: &Step, next: &Step) -> bool {
+fn steps_share_move_assessment(one: &PlanStep, next: &PlanStep) -> bool {
     match (&one.last_change().setting, &next.last_change().setting) {
         (Setting::Owner(_), Setting::Owner(_)) => {
-            one.last_change().lifecycle == EffectOnObject::Kept
-                && next.last_change().lifecycle == EffectOnObject::Kept
+            one.last_change().effect_on_object == ObjectLifecycleEffect::Kept
+                && next.last_change().effect_on_object == ObjectLifecycleEffect::Kept
         }
         (Setting::Node(node), Setting::Update(other)) | (Setting::Update(node), Setting::Node(other)) => {
             same_name(node, other)
@@ -54,13 +56,13 @@ fn are_assessed_together(one: &Step, next: &Step) -> bool {
 }
 
 /// Converts a step to a simulator action; `None` if the step cannot move a role.
-fn to_action(cluster: &LiveCluster, step: &Step) -> Option<Action> {
+fn step_to_move_action(cluster: &LiveCluster, step: &PlanStep) -> Option<Action> {
     let change = step.last_change();
     if let Some(failover) = planned_failover(cluster, &change.setting, &change.to) {
         return Some(failover);
     }
     Some(match &change.setting {
-        Setting::Owner(role) if change.lifecycle == EffectOnObject::Kept => Action::Move {
+        Setting::Owner(role) if change.effect_on_object == ObjectLifecycleEffect::Kept => Action::Move {
             group: cluster.role(role).ok()?,
             to: Some(cluster.node(&change.to.to_string()).ok()?),
         },
@@ -77,9 +79,10 @@ fn to_action(cluster: &LiveCluster, step: &Step) -> Option<Action> {
     })
 }
 
-fn assess_steps(step: usize, steps: &[Step]) -> Option<RoleMoveAssessment> {
+fn assess_steps(step: usize, steps: &[PlanStep]) -> Option<RoleMoveAssessment> {
     let before = steps[0].cluster_before();
-    let actions: Vec<Action> = steps.iter().map(|step| to_action(before, step)).collect::<Option<_>>()?;
+    let actions: Vec<Action> =
+        steps.iter().map(|step| step_to_move_action(before, step)).collect::<Option<_>>()?;
     let report = before.snapshot().report();
     let estate = *report.estate?;
     // A move can only worsen the loss of a node, which the gate already tests at the end.
@@ -121,7 +124,7 @@ impl RoleMoveAssessment {
     /// reveal.
     pub(super) fn plan_warnings(&self) -> Vec<PlanWarning> {
         let (step, effects) = (self.first_step, &self.assessment.effects);
-        let mut all = Vec::from_iter(self.reduced_redundancy_warning(&effects.aftermath.risks));
+        let mut all = Vec::from_iter(self.reduced_redundancy_warning(&effects.lasting_consequences.risks));
         all.extend(
             self.assessment.possible_overloads.iter().map(|overload| PlanWarning::PossibleNodeOverload {
                 step,

@@ -12,20 +12,21 @@ use callboard_sim::model::scenario::Action;
 use callboard_validator::change::{LiveCluster, Refusal, Setting, Value};
 use callboard_validator::words::names::folded;
 
-use super::step::{EffectOnObject, SettingChange, Step, run_until_stable};
-use super::tasks::{Milestone, Task};
+use super::step::{ObjectLifecycleEffect, PlanStep, SettingChange, run_until_stable};
+use super::tasks::{PlanMilestone, PlanTask};
 use super::workloads::WorkloadIndex;
 
 /// The simulated steps of a change plan, in their final order.
 pub(super) struct OrderedSteps {
-    pub(super) steps: Vec<Step>,
+    pub(super) steps: Vec<PlanStep>,
     /// The title of the plan task that the simulated cluster refused, and the reason; `None` if all tasks
     /// were done.
     pub(super) blocked_task: Option<(String, Refusal)>,
     pub(super) overwritten_registry_edits: Vec<OverwrittenRegistryEdit>,
 }
 
-/// A registry edit that would be overwritten if the checkpoint were added before it.
+/// A registry edit that would be overwritten if the plan added the resource's registry checkpoint before
+/// making the edit.
 pub(crate) struct OverwrittenRegistryEdit {
     pub(crate) resource: String,
     pub(crate) node: String,
@@ -37,7 +38,7 @@ pub(crate) struct OverwrittenRegistryEdit {
 
 pub(super) fn order_tasks(
     start: &LiveCluster,
-    mut tasks: Vec<Task>,
+    mut tasks: Vec<PlanTask>,
     workloads: &WorkloadIndex,
 ) -> OrderedSteps {
     let mut lost_edits = Vec::new();
@@ -46,7 +47,7 @@ pub(super) fn order_tasks(
         let known = lost_edits.len();
         for task in &mut tasks {
             let [(Setting::Checkpoint { resource, key }, to, _)] = &task.setting_writes[..] else { continue };
-            let edited = (Milestone::RegistryEdited, folded(resource));
+            let edited = (PlanMilestone::RegistryEdited, folded(resource));
             if *to == Value::PRESENT
                 && !task.required_milestones.contains(&edited)
                 && let Some(lost) = find_overwritten_edit(&steps, resource, key)
@@ -61,9 +62,9 @@ pub(super) fn order_tasks(
     }
 }
 
-/// Restarts the resource after the plan's last step, and returns the first registry edit below the checkpoint
-/// key `root` that the restart reverts.
-fn find_overwritten_edit(steps: &[Step], resource: &str, root: &str) -> Option<OverwrittenRegistryEdit> {
+/// Restarts the resource in the simulation after the plan's last step, and returns the first registry edit
+/// below the checkpoint key `root` that the restart reverts.
+fn find_overwritten_edit(steps: &[PlanStep], resource: &str, root: &str) -> Option<OverwrittenRegistryEdit> {
     let restart = |cluster: &mut LiveCluster| {
         cluster.start_action(&Action::Restart(cluster.resource(resource).ok()?)).ok()?;
         run_until_stable(cluster);
@@ -94,28 +95,32 @@ fn find_overwritten_edit(steps: &[Step], resource: &str, root: &str) -> Option<O
 }
 
 struct PendingTask<'a> {
-    task: &'a Task,
+    task: &'a PlanTask,
     was_postponed: bool,
 }
 
 fn simulate_tasks(
     start: &LiveCluster,
-    tasks: &[Task],
+    tasks: &[PlanTask],
     workloads: &WorkloadIndex,
-) -> (Vec<Step>, Option<(String, Refusal)>) {
+) -> (Vec<PlanStep>, Option<(String, Refusal)>) {
     let mut pending: Vec<PendingTask<'_>> =
         tasks.iter().map(|task| PendingTask { task, was_postponed: false }).collect();
-    let mut steps: Vec<Step> = Vec::new();
+    let mut steps: Vec<PlanStep> = Vec::new();
     while !pending.is_empty() {
         match choose_next_task(
             start,
-            steps.last().map_or(start, Step::cluster_after),
+            steps.last().map_or(start, PlanStep::cluster_after),
             &mut pending,
             workloads,
         ) {
             Ok((at, changes)) => {
                 let title = pending.remove(at).task.title.clone();
-                steps.extend((!changes.is_empty()).then_some(Step { title, changes, is_simulated: false }));
+                steps.extend((!changes.is_empty()).then_some(PlanStep {
+                    title,
+                    changes,
+                    is_simulated: false,
+                }));
             }
             Err(stuck) => return (steps, Some(stuck)),
         }
@@ -181,7 +186,7 @@ fn choose_next_task(
 fn simulate_task(
     start: &LiveCluster,
     cluster: &LiveCluster,
-    task: &Task,
+    task: &PlanTask,
 ) -> Result<Vec<SettingChange>, Refusal> {
     if task
         .skip_if_already_set
@@ -192,7 +197,7 @@ fn simulate_task(
     }
     // A write is never skipped if its old value is a guess: the owner of a new role, or a missing fact.
     let is_certain = |setting: &Setting, lifecycle| {
-        if lifecycle == EffectOnObject::Kept {
+        if lifecycle == ObjectLifecycleEffect::Kept {
             start.is_known(setting)
         } else {
             !matches!(setting, Setting::Owner(_))
@@ -208,21 +213,21 @@ fn simulate_task(
             setting,
             to,
             *lifecycle,
-            task.implied_writes.get(&at).map_or(&[], Vec::as_slice),
+            task.implied_setting_changes.get(&at).map_or(&[], Vec::as_slice),
         )?;
         cluster = change.cluster_after.clone();
         changes.push(change);
     }
     // The undo need not restore the values that a re-created object has by default.
-    if changes.iter().any(|change| change.lifecycle == EffectOnObject::Removed)
+    if changes.iter().any(|change| change.effect_on_object == ObjectLifecycleEffect::Removed)
         && changes
             .iter()
-            .find(|change| change.lifecycle == EffectOnObject::Kept)
+            .find(|change| change.effect_on_object == ObjectLifecycleEffect::Kept)
             .is_some_and(|removal| removal.undo(&mut cluster).is_ok())
     {
         changes.retain(|change| {
-            change.lifecycle != EffectOnObject::Removed
-                || !is_certain(&change.setting, change.lifecycle)
+            change.effect_on_object != ObjectLifecycleEffect::Removed
+                || !is_certain(&change.setting, change.effect_on_object)
                 || !cluster.read(&change.setting).is_equivalent_to(&change.from)
         });
     }

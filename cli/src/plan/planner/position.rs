@@ -8,7 +8,7 @@ use callboard_validator::words::names::same_name;
 use super::Plan;
 use super::addresses::nodes_of_network;
 use super::conditions::{StepCondition, roles_owned_by};
-use super::differences::{is_specified, resource_types, union_of_settings};
+use super::differences::{is_specified_in_estate, resource_types, union_of_settings};
 use super::replicas;
 use super::step::owning_object;
 
@@ -19,7 +19,8 @@ pub(crate) struct SettingMismatch {
     pub(crate) actual: Value,
 }
 
-/// Returns the number of completed steps, or the differences from the closest state of the plan.
+/// Returns how many plan steps the real cluster has completed. If it matches no point of the plan, returns
+/// the settings that differ from the closest point.
 pub(crate) fn completed_step_count(plan: &Plan, export: &LiveCluster) -> Result<usize, Vec<SettingMismatch>> {
     let points = plan.steps.iter().enumerate().flat_map(|(done, rehearsed)| {
         rehearsed.step.changes.iter().map(move |change| (done, &change.cluster_before))
@@ -60,8 +61,8 @@ pub(crate) fn completed_step_count(plan: &Plan, export: &LiveCluster) -> Result<
         let all = planned
             .iter()
             .zip(&found)
-            .filter(|(setting, _)| is_covered_by_export(export, setting))
-            .filter_map(|(setting, found)| find_mismatch(point, setting, found.clone()));
+            .filter(|(setting, _)| export_reliably_shows_setting(export, setting))
+            .filter_map(|(setting, found)| find_setting_mismatch(point, setting, found.clone()));
         (done, point, all.chain(replicas::find_replica_drift(point, export)).collect::<Vec<_>>())
     });
     let compared: Vec<_> = compared.collect();
@@ -83,7 +84,8 @@ pub(crate) fn completed_step_count(plan: &Plan, export: &LiveCluster) -> Result<
     if fewest == Some(0) { first.or_else(|stale| nearest.find_map(Result::ok).ok_or(stale)) } else { first }
 }
 
-/// Returns a node with a pending restart that a remaining step relies on, unless an earlier step restarts it.
+/// Returns a node that is waiting for a restart although a remaining plan step relies on that node. Nodes
+/// that an earlier step restarts are ignored.
 pub(crate) fn find_blocking_pending_restart<'a>(
     plan: &'a Plan,
     done: usize,
@@ -120,9 +122,10 @@ fn find_misplaced_roles(
         if seen.insert(node) {
             let unexpected = roles_owned_by(export, node).into_iter();
             let unexpected = unexpected.filter(|role| !roles.iter().any(|known| same_name(known, role)));
-            let owners = unexpected.map(Setting::Owner).filter(|owner| is_specified(export, owner));
-            mismatches
-                .extend(owners.filter_map(|owner| find_mismatch(planned_state, &owner, export.read(&owner))));
+            let owners = unexpected.map(Setting::Owner).filter(|owner| is_specified_in_estate(export, owner));
+            mismatches.extend(
+                owners.filter_map(|owner| find_setting_mismatch(planned_state, &owner, export.read(&owner))),
+            );
         }
     }
     mismatches
@@ -130,17 +133,21 @@ fn find_misplaced_roles(
 
 /// Returns true if an export of the real cluster is reliable for this setting. It lists only the files that
 /// SSIS uses, so a missing file may still exist.
-fn is_covered_by_export(export: &LiveCluster, setting: &Setting) -> bool {
+fn export_reliably_shows_setting(export: &LiveCluster, setting: &Setting) -> bool {
     match setting {
         Setting::Folder(..) => export.read(setting) != Value::None,
-        Setting::File(..) | Setting::Rights { .. } => is_specified(export, setting),
+        Setting::File(..) | Setting::Rights { .. } => is_specified_in_estate(export, setting),
         // An export contains only some of the manually changed keys.
-        Setting::Other { .. } => is_specified(export, setting) || !export.is_known(setting),
+        Setting::Other { .. } => is_specified_in_estate(export, setting) || !export.is_known(setting),
         _ => true,
     }
 }
 
-fn find_mismatch(planned_state: &LiveCluster, setting: &Setting, found: Value) -> Option<SettingMismatch> {
+fn find_setting_mismatch(
+    planned_state: &LiveCluster,
+    setting: &Setting,
+    found: Value,
+) -> Option<SettingMismatch> {
     let expected = planned_state.read(setting);
     // A new disk may have any free letter while files are copied to it.
     let allows_any = setting.key() == Some(Key::Volumes) && expected.is_equivalent_to(&Value::None);
@@ -166,8 +173,8 @@ fn find_drift(plan: &Plan, planned_state: &LiveCluster, export: &LiveCluster) ->
         let (kind, name) = owning_object(setting);
         !planned.contains(&setting.identity())
             && !replicas::is_derived_from_replicas(setting, [planned_state, export])
-            && is_specified(planned_state, setting)
-            && is_specified(export, setting)
+            && is_specified_in_estate(planned_state, setting)
+            && is_specified_in_estate(export, setting)
             && match setting {
                 Setting::Node(_) | Setting::Role(_) | Setting::Resource(_) => true,
                 // Objects that the plan adds have Windows defaults, which the estate does not predict.
@@ -225,6 +232,6 @@ fn find_drift(plan: &Plan, planned_state: &LiveCluster, export: &LiveCluster) ->
     union_of_settings(planned_state, export)
         .iter()
         .filter(|setting| is_compared(setting))
-        .filter_map(|setting| find_mismatch(planned_state, setting, export.read(setting)))
+        .filter_map(|setting| find_setting_mismatch(planned_state, setting, export.read(setting)))
         .collect()
 }

@@ -11,14 +11,14 @@ use super::failures::FailureEvent;
 
 /// A reason why the change script would not reach the desired estate. It blocks the plan, even with
 /// `--override`.
-pub(crate) enum HardBlocker {
+pub(crate) enum HardPlanBlocker {
     StepRefused {
         title: String,
         why: Refusal,
     },
     WitnessPathMissing,
     WitnessPathNotUnc(String),
-    PropertyMissing {
+    ResourcePropertyMissing {
         resource: String,
         property: &'static Property,
     },
@@ -28,7 +28,7 @@ pub(crate) enum HardBlocker {
         wanted: Value,
     },
     /// The cluster's state after this step equals an earlier one, so the script could not tell its progress.
-    AmbiguousProgress {
+    StepProgressUndetectable {
         step: usize,
     },
     NoClusterCmdlets(WindowsVersion),
@@ -36,7 +36,7 @@ pub(crate) enum HardBlocker {
 
 /// A harmful effect that blocks a change plan, unless `--override` accepts it.
 pub(crate) enum OverridableBlocker {
-    CannotBeOnline {
+    ResourceCannotComeOnline {
         role: String,
         node: String,
         resource: String,
@@ -61,11 +61,11 @@ pub(crate) enum OverridableBlocker {
         service: String,
         start_type: Value,
     },
-    ProblemOnNode {
+    ResourceProblemAfterMove {
         role: String,
         node: String,
         resource: String,
-        problem: NodeProblem,
+        problem: ProblemAfterMove,
     },
     WrongConfiguration {
         step: usize,
@@ -84,7 +84,7 @@ pub(crate) enum OverridableBlocker {
 
 /// A problem that a resource has after its role moves to another node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum NodeProblem {
+pub(crate) enum ProblemAfterMove {
     Offline,
     WrongConfiguration,
 }
@@ -93,8 +93,8 @@ pub(crate) enum NodeProblem {
 #[derive(PartialEq)]
 pub(crate) enum PlanWarning {
     PromiseNotKept(String),
-    ClientRefused(String),
-    /// After the plan, the loss of this node leaves workloads offline that survive it today.
+    ClientRequestRefused(String),
+    /// After the plan, the loss of this node takes resources or services down that survive it today.
     NewSinglePointOfFailure {
         node: String,
         offline: Vec<String>,
@@ -107,7 +107,7 @@ pub(crate) enum PlanWarning {
         capacity: u64,
         is_permanent: bool,
     },
-    /// The plan treats a disk as a replacement, but it may be the old disk under another name.
+    /// The plan treats a disk as a replacement, but the new disk may be the old one under another name.
     PossiblyRenamedDisk {
         old: String,
         new: String,
@@ -121,8 +121,8 @@ pub(crate) enum PlanWarning {
         until: usize,
         group: String,
     },
-    /// Some nodes or the witness must not fail during the plan, although the cluster would survive that
-    /// today.
+    /// Some nodes or the witness must not fail during the plan, although the cluster would survive such a
+    /// failure before the plan.
     ReducedRedundancy {
         step: usize,
         unavailable_nodes: Vec<String>,

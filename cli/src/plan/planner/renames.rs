@@ -8,11 +8,11 @@ use std::collections::BTreeSet;
 
 use callboard_sim::model::resource::ResourceKind;
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Refusal, Setting, Value};
-use callboard_validator::survey::ONLY_NETWORK;
+use callboard_validator::survey::DEFAULT_NETWORK_NAME;
 use callboard_validator::words::names::{folded, same_name};
 
 use super::addresses::{network_of_address, nodes_of_network, non_empty_text, property_setting};
-use super::step::{EffectOnObject, SettingChange, Step};
+use super::step::{ObjectLifecycleEffect, PlanStep, SettingChange};
 
 /// Maximum number of object names that only one estate has. If both estates have more, they have little in
 /// common and no renames are detected.
@@ -25,14 +25,14 @@ pub(super) fn rename_steps(
     start: &LiveCluster,
     desired: &LiveCluster,
     stated: &[[String; 2]],
-) -> Result<Vec<Step>, Refusal> {
-    let mut steps: Vec<Step> = Vec::new();
+) -> Result<Vec<PlanStep>, Refusal> {
+    let mut steps: Vec<PlanStep> = Vec::new();
     for [old, new] in stated {
-        let current = steps.last().map_or(start, Step::cluster_after);
+        let current = steps.last().map_or(start, PlanStep::cluster_after);
         let has = |names: Vec<String>, name| names.iter().any(|candidate| same_name(candidate, name));
         let is_match = |kind: &Kind| {
-            has(names_missing_from_other(current, desired, *kind), old)
-                && has(names_missing_from_other(desired, current, *kind), new)
+            has(names_only_in_first(current, desired, *kind), old)
+                && has(names_only_in_first(desired, current, *kind), new)
         };
         let kind =
             [Kind::Resource, Kind::Role, Kind::Network].into_iter().find(is_match).ok_or_else(|| {
@@ -52,23 +52,28 @@ pub(super) fn rename_steps(
     ];
     for (kind, is_match) in phases {
         for (old, new) in
-            unambiguous_renames(steps.last().map_or(start, Step::cluster_after), desired, kind, is_match)
+            unambiguous_renames(steps.last().map_or(start, PlanStep::cluster_after), desired, kind, is_match)
         {
-            steps.push(rename_step(steps.last().map_or(start, Step::cluster_after), kind, &old, &new)?);
+            steps.push(rename_step(steps.last().map_or(start, PlanStep::cluster_after), kind, &old, &new)?);
         }
     }
     Ok(steps)
 }
 
-fn rename_step(cluster: &LiveCluster, kind: Kind, old: &str, new: &str) -> Result<Step, Refusal> {
+fn rename_step(cluster: &LiveCluster, kind: Kind, old: &str, new: &str) -> Result<PlanStep, Refusal> {
     let setting = Setting::ObjectName { kind, old: old.to_owned(), new: new.to_owned() };
-    let change =
-        SettingChange::simulate(cluster, &setting, &Value::Text(new.to_owned()), EffectOnObject::Kept, &[])?;
-    let title = format!("Rename the {} {old} to {new}", kind.word());
-    Ok(Step { title, changes: vec![change], is_simulated: true })
+    let change = SettingChange::simulate(
+        cluster,
+        &setting,
+        &Value::Text(new.to_owned()),
+        ObjectLifecycleEffect::Kept,
+        &[],
+    )?;
+    let title = format!("Rename the {} {old} to {new}", kind.display_name());
+    Ok(PlanStep { title, changes: vec![change], is_simulated: true })
 }
 
-fn names_missing_from_other(one: &LiveCluster, other: &LiveCluster, kind: Kind) -> Vec<String> {
+fn names_only_in_first(one: &LiveCluster, other: &LiveCluster, kind: Kind) -> Vec<String> {
     let mut names = one.description().names(kind);
     names.retain(|name| !other.description().has(kind, name));
     names
@@ -81,7 +86,7 @@ fn unambiguous_renames(
     is_match: RenameMatcher,
 ) -> Vec<(String, String)> {
     let (removed, new) =
-        (names_missing_from_other(current, desired, kind), names_missing_from_other(desired, current, kind));
+        (names_only_in_first(current, desired, kind), names_only_in_first(desired, current, kind));
     if removed.len().min(new.len()) > MAX_RENAME_CANDIDATES {
         return Vec::new();
     }
@@ -166,7 +171,7 @@ fn is_same_network(current: &LiveCluster, old: &str, desired: &LiveCluster, new:
     match (subnet(current, old), subnet(desired, new)) {
         (Some(one), Some(other)) => same_name(&one, &other),
         // This is the implicit network of an estate that lists none, not a rename.
-        (_, None) if new == ONLY_NETWORK => false,
+        (_, None) if new == DEFAULT_NETWORK_NAME => false,
         _ => members(current, old) == members(desired, new),
     }
 }

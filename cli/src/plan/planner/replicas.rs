@@ -1,4 +1,4 @@
-//! Compares the availability group replicas of two estates, and adds the gate's checks for them.
+//! Compares the availability group replicas of two estates, and adds a change plan's safety checks for them.
 
 use callboard_sim::decisions::availability::{AvailabilityGroupView, catalog};
 use callboard_sim::model::availability_group::{Replica, SynchronizationState};
@@ -9,13 +9,13 @@ use callboard_validator::words::accounts::same_account;
 use super::gate::SafetyGate;
 use super::position::SettingMismatch;
 use super::reasons::PlanWarning;
-use super::step::Step;
+use super::step::PlanStep;
 
 pub(super) fn availability_groups(cluster: &LiveCluster) -> impl Iterator<Item = AvailabilityGroupView<'_>> {
     AvailabilityGroupView::all(cluster.estate(), cluster.simulation().world())
 }
 
-pub(super) fn group_name(group: AvailabilityGroupView<'_>) -> &str {
+pub(super) fn availability_group_name(group: AvailabilityGroupView<'_>) -> &str {
     &group.estate.resources[group.group.resource].name
 }
 
@@ -29,7 +29,10 @@ pub(super) fn matching_replica(
     replica: ReplicaId,
     other: &LiveCluster,
 ) -> Option<ReplicaId> {
-    other.find_replica(group_name(group), &group.estate.replicas[replica].server_name).ok().map(|(_, id)| id)
+    other
+        .find_replica(availability_group_name(group), &group.estate.replicas[replica].server_name)
+        .ok()
+        .map(|(_, id)| id)
 }
 
 /// Returns true if a setting is the replica list or is derived from it. Such settings are not compared
@@ -52,7 +55,7 @@ pub(super) fn is_derived_from_replicas(setting: &Setting, both: [&LiveCluster; 2
     }
 }
 
-fn is_suspended(replica: &Replica) -> bool {
+fn is_data_movement_suspended(replica: &Replica) -> bool {
     replica.synchronization_state == SynchronizationState::NotSynchronizing
 }
 
@@ -67,7 +70,8 @@ pub(super) fn manually_changed_replica_keys(old: &Replica, new: &Replica) -> Vec
         (Key::SessionTimeout, old.session_timeout != new.session_timeout),
         (
             Key::SynchronizationState,
-            !new.synchronization_state_is_unknown && is_suspended(old) != is_suspended(new),
+            !new.synchronization_state_is_unknown
+                && is_data_movement_suspended(old) != is_data_movement_suspended(new),
         ),
         (Key::GrantedToSystem, missing(old) != missing(new)),
         (Key::ReplicaAccount, has_other_account),
@@ -79,8 +83,8 @@ pub(super) fn manually_changed_replica_keys(old: &Replica, new: &Replica) -> Vec
 /// state, which no command can set.
 fn differing_read_only_keys(old: &Replica, new: &Replica) -> Vec<Key> {
     let has_other_state = old.modes.availability_mode == new.modes.availability_mode
-        && !is_suspended(old)
-        && !is_suspended(new)
+        && !is_data_movement_suspended(old)
+        && !is_data_movement_suspended(new)
         && old.synchronization_state != new.synchronization_state;
     let all = [
         (Key::SynchronizationState, has_other_state),
@@ -93,8 +97,10 @@ fn differing_read_only_keys(old: &Replica, new: &Replica) -> Vec<Key> {
 /// Returns a sentence for each difference between availability groups that no step removes.
 pub(super) fn unplanned_replica_changes(current: &LiveCluster, desired: &LiveCluster) -> Vec<String> {
     let mut notes = Vec::new();
-    for old in availability_groups(current).filter(|old| desired.resource(group_name(*old)).is_ok()) {
-        let group = group_name(old);
+    for old in
+        availability_groups(current).filter(|old| desired.resource(availability_group_name(*old)).is_ok())
+    {
+        let group = availability_group_name(old);
         for (name, key) in [(group, Key::PossibleOwners), (group_role_name(old), Key::PreferredOwners)] {
             let [from, to] = [current, desired].map(|one| one.description().value(name, key));
             if !to.is_null() && from != to {
@@ -140,12 +146,15 @@ pub(super) fn find_replica_drift(planned_state: &LiveCluster, export: &LiveClust
             let (name, modes) =
                 (&group.estate.replicas[replica].server_name, group.world.replica(replica).modes);
             let (availability, failover) = (modes.availability_mode.name(), modes.failover_mode.name());
-            Value::Text(format!("{name} of {} with {availability} and {failover}", group_name(group)))
+            Value::Text(format!(
+                "{name} of {} with {availability} and {failover}",
+                availability_group_name(group)
+            ))
         })
     };
     let mut mismatches = Vec::new();
     for planned in availability_groups(planned_state) {
-        let Some(exported) = export.availability_group(group_name(planned)) else { continue };
+        let Some(exported) = export.availability_group(availability_group_name(planned)) else { continue };
         let known =
             planned.group.replicas.iter().map(|id| (Some(*id), matching_replica(planned, *id, export)));
         let added = exported
@@ -172,18 +181,23 @@ fn has_automatic_failover_partner(group: AvailabilityGroupView<'_>) -> bool {
 }
 
 impl SafetyGate {
-    pub(super) fn check_replicas(&mut self, current: &LiveCluster, desired: &LiveCluster, steps: &[Step]) {
+    pub(super) fn check_replicas(
+        &mut self,
+        current: &LiveCluster,
+        desired: &LiveCluster,
+        steps: &[PlanStep],
+    ) {
         let is_unread = |name| current.resource(name).is_ok() && current.availability_group(name).is_none();
-        if availability_groups(desired).map(group_name).any(is_unread) {
+        if availability_groups(desired).map(availability_group_name).any(is_unread) {
             self.settings_with_unknown_value.push(Setting::from_key("", Key::Replicas));
         }
         let updates = steps.iter().any(|step| matches!(step.last_change().setting, Setting::Update(_)));
         for group in availability_groups(current) {
-            let name = group_name(group);
+            let name = availability_group_name(group);
             if updates && catalog::task_before_sql_update(group.group).is_some() {
                 self.plan_warnings.push(PlanWarning::SsisdbInAvailabilityGroup(name.to_owned()));
             }
-            let is_manual = |step: &Step| {
+            let is_manual = |step: &PlanStep| {
                 step.cluster_after()
                     .availability_group(name)
                     .is_none_or(|then| !has_automatic_failover_partner(then))

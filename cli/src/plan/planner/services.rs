@@ -8,10 +8,10 @@ use callboard_validator::words::names::same_name;
 use super::addresses::non_empty_text;
 use super::differences::ClusterDifferences;
 
-const DEFAULT_INSTANCE: &str = "MSSQLSERVER";
+const DEFAULT_SQL_INSTANCE: &str = "MSSQLSERVER";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum ServiceClass {
+pub(super) enum WindowsServiceKind {
     /// The Cluster service (ClusSvc), whose state is that of the node.
     ClusterService,
     /// The engine or agent of a failover cluster instance, whose state is that of its resource.
@@ -23,16 +23,16 @@ pub(super) enum ServiceClass {
 }
 
 impl ClusterDifferences<'_> {
-    pub(super) fn service_class(&self, service: &str) -> ServiceClass {
+    pub(super) fn service_class(&self, service: &str) -> WindowsServiceKind {
         let resources = [self.current_cluster, &self.desired_cluster]
             .into_iter()
             .flat_map(|one| resources_running_service(one, service));
         match resources.map(|resource| matches!(resource.kind, ResourceKind::GenericService { .. })).min() {
-            _ if same_name(service, "ClusSvc") => ServiceClass::ClusterService,
-            Some(false) => ServiceClass::ClusteredSqlInstance,
-            Some(true) => ServiceClass::Simulated,
-            None if ssis_versions_of_service(service).next().is_some() => ServiceClass::Simulated,
-            None => ServiceClass::NotSimulated,
+            _ if same_name(service, "ClusSvc") => WindowsServiceKind::ClusterService,
+            Some(false) => WindowsServiceKind::ClusteredSqlInstance,
+            Some(true) => WindowsServiceKind::Simulated,
+            None if ssis_versions_of_service(service).next().is_some() => WindowsServiceKind::Simulated,
+            None => WindowsServiceKind::NotSimulated,
         }
     }
 }
@@ -47,8 +47,9 @@ fn resources_running_service<'a>(
     service: &'a str,
 ) -> impl Iterator<Item = &'a Resource> {
     let estate = cluster.estate();
-    let instance =
-        |one: &Resource| sql_instance_name(cluster, &one.name).unwrap_or_else(|| DEFAULT_INSTANCE.to_owned());
+    let instance = |one: &Resource| {
+        sql_instance_name(cluster, &one.name).unwrap_or_else(|| DEFAULT_SQL_INSTANCE.to_owned())
+    };
     estate.resources.iter().filter(move |one| match &one.kind {
         ResourceKind::GenericService { service_name, .. } => same_name(service_name, service),
         ResourceKind::SqlServer { .. } => same_name(&engine_service_name(&instance(one)), service),
@@ -72,21 +73,21 @@ pub(crate) fn sql_instance_name(cluster: &LiveCluster, resource: &str) -> Option
     let stated =
         Setting::Other { kind: Kind::Resource, name: resource.to_owned(), key: Key::InstanceName.name() };
     non_empty_text(cluster.read(&stated)).or_else(|| match resource.strip_prefix("SQL Server")? {
-        "" => Some(DEFAULT_INSTANCE.to_owned()),
+        "" => Some(DEFAULT_SQL_INSTANCE.to_owned()),
         rest => Some(rest.strip_prefix(" (")?.strip_suffix(')')?.to_owned()),
     })
 }
 
 pub(crate) fn engine_service_name(instance: &str) -> String {
-    if same_name(instance, DEFAULT_INSTANCE) {
-        DEFAULT_INSTANCE.to_owned()
+    if same_name(instance, DEFAULT_SQL_INSTANCE) {
+        DEFAULT_SQL_INSTANCE.to_owned()
     } else {
         format!("MSSQL${instance}")
     }
 }
 
 fn agent_service_name(instance: &str) -> String {
-    if same_name(instance, DEFAULT_INSTANCE) {
+    if same_name(instance, DEFAULT_SQL_INSTANCE) {
         "SQLSERVERAGENT".to_owned()
     } else {
         format!("SQLAgent${instance}")

@@ -15,12 +15,14 @@ pub(crate) const SERVICE_START_STOP_TIME: Millis = Millis::seconds(5);
 
 /// Whether the object whose setting changes is kept, created or removed by the step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum EffectOnObject {
+pub(crate) enum ObjectLifecycleEffect {
     /// The object that owns the setting exists both before and after the plan step.
     Kept,
-    /// The step has just created the object. The old value is a Windows default, so there is nothing to undo.
+    /// The plan step has just created the object that has the setting. The setting's old value is a Windows
+    /// default, so there is nothing to undo.
     Created,
-    /// The step removes the object. No command is needed, but the undo must restore the value.
+    /// The plan step removes the object that has the setting. The setting needs no command of its own, but
+    /// the undo must restore its value.
     Removed,
 }
 
@@ -29,7 +31,7 @@ pub(crate) struct SettingChange {
     pub(crate) setting: Setting,
     pub(crate) from: Value,
     pub(crate) to: Value,
-    pub(crate) lifecycle: EffectOnObject,
+    pub(crate) effect_on_object: ObjectLifecycleEffect,
     /// The settings that the same command also changes, with old and new value. They have no command of their
     /// own.
     pub(crate) implied_changes: Vec<(Setting, Value, Value)>,
@@ -40,7 +42,7 @@ pub(crate) struct SettingChange {
 }
 
 /// One step of a change plan: one or more setting changes that must be made together.
-pub(crate) struct Step {
+pub(crate) struct PlanStep {
     pub(crate) title: String,
     pub(crate) changes: Vec<SettingChange>,
     /// Whether the simulation covers the effect of every change in the step. If not, a person does the step.
@@ -91,7 +93,11 @@ pub(super) fn planned_failover(cluster: &LiveCluster, setting: &Setting, to: &Va
 }
 
 /// Starts a change in the simulated cluster, without waiting for it to finish.
-pub(super) fn begin_change(cluster: &mut LiveCluster, setting: &Setting, to: &Value) -> Result<(), Refusal> {
+pub(super) fn begin_setting_change(
+    cluster: &mut LiveCluster,
+    setting: &Setting,
+    to: &Value,
+) -> Result<(), Refusal> {
     match planned_failover(cluster, setting, to) {
         Some(failover) => cluster.start_action(&failover),
         None => cluster.write(setting, to),
@@ -124,8 +130,8 @@ fn apply_and_verify(
     }
 }
 
-/// Writes a setting and those that it implies. Implied settings go first if the cluster accepts that, but a
-/// network is removed only after its last node.
+/// Changes a setting in the simulated cluster, together with the settings that the same command changes.
+/// Those go first if the cluster accepts that, but a network is removed only after its last node.
 fn write_with_implied_settings(
     cluster: &mut LiveCluster,
     setting: &Setting,
@@ -143,7 +149,7 @@ fn write_with_implied_settings(
     {
         let _ = write_once(cluster, one);
     }
-    begin_change(cluster, setting, to)?;
+    begin_setting_change(cluster, setting, to)?;
     implied.iter().try_for_each(|one| write_once(cluster, one))
 }
 
@@ -153,18 +159,18 @@ impl SettingChange {
         before: &LiveCluster,
         setting: &Setting,
         to: &Value,
-        lifecycle: EffectOnObject,
+        lifecycle: ObjectLifecycleEffect,
         implied: &[(Setting, Value)],
     ) -> Result<SettingChange, Refusal> {
         let mut after = before.clone();
-        if lifecycle != EffectOnObject::Removed {
+        if lifecycle != ObjectLifecycleEffect::Removed {
             apply_and_verify(&mut after, setting, to, implied)?;
         }
         Ok(SettingChange {
             setting: setting.clone(),
             from: before.read(setting),
             to: to.clone(),
-            lifecycle,
+            effect_on_object: lifecycle,
             implied_changes: implied
                 .iter()
                 .map(|(setting, to)| (setting.clone(), before.read(setting), to.clone()))
@@ -178,7 +184,7 @@ impl SettingChange {
     pub(super) fn redo(&self, cluster: &mut LiveCluster) -> Result<(), Refusal> {
         let implied: Vec<_> =
             self.implied_changes.iter().map(|(setting, _, to)| (setting.clone(), to.clone())).collect();
-        if self.lifecycle == EffectOnObject::Removed {
+        if self.effect_on_object == ObjectLifecycleEffect::Removed {
             Ok(())
         } else {
             apply_and_verify(cluster, &self.setting, &self.to, &implied)
@@ -192,7 +198,7 @@ impl SettingChange {
             .rev()
             .map(|(setting, from, _)| (setting.clone(), from.clone()))
             .collect();
-        if self.lifecycle == EffectOnObject::Created {
+        if self.effect_on_object == ObjectLifecycleEffect::Created {
             Ok(())
         } else {
             apply_and_verify(cluster, &self.setting, &self.from, &implied)
@@ -216,7 +222,7 @@ pub(crate) fn time_between(before: &LiveCluster, after: &LiveCluster) -> Millis 
     after.simulation().world().since(before.simulation().world().now)
 }
 
-impl Step {
+impl PlanStep {
     pub(crate) fn cluster_before(&self) -> &LiveCluster {
         &self.changes[0].cluster_before
     }
@@ -229,8 +235,8 @@ impl Step {
         &self.last_change().cluster_after
     }
 
-    /// Appends to the title the resources that move to another role along with this one, because of
-    /// dependencies.
+    /// Appends to the plan step's title the other resources that move with the step's resource to another
+    /// role, because of dependencies.
     pub(super) fn add_moved_resources_to_title(&mut self) {
         let Setting::Resource(moved) = &self.last_change().setting else { return };
         let (before, after) = (self.cluster_before().description(), self.cluster_after().description());
@@ -248,7 +254,7 @@ impl Step {
 
 /// Records each change's side effects on the other planned settings, which the script reads to infer its
 /// progress. Returns all planned settings. Names that differ only in case are given the same spelling.
-pub(super) fn record_side_effects(steps: &mut [Step]) -> Vec<Setting> {
+pub(super) fn record_side_effects(steps: &mut [PlanStep]) -> Vec<Setting> {
     let mut settings = BTreeMap::new();
     for change in steps.iter_mut().flat_map(|step| &mut step.changes) {
         change.setting =
@@ -258,7 +264,7 @@ pub(super) fn record_side_effects(steps: &mut [Step]) -> Vec<Setting> {
         let created_or_removed: Vec<String> = step
             .changes
             .iter()
-            .filter(|change| change.lifecycle != EffectOnObject::Kept)
+            .filter(|change| change.effect_on_object != ObjectLifecycleEffect::Kept)
             .map(|change| change.setting.identity())
             .collect();
         for change in &mut step.changes {

@@ -11,7 +11,7 @@ impl Plan {
     /// Returns the plan's verdict. `has_manual_steps` says whether the script stops for a person.
     pub(crate) fn verdict(&self, is_overridden: bool, has_manual_steps: bool) -> Verdict {
         let gate = &self.safety_gate;
-        if !gate.is_open(is_overridden) {
+        if !gate.allows_plan_to_run(is_overridden) {
             return if gate.settings_with_unknown_value.is_empty() { Verdict::No } else { Verdict::Unknown };
         }
         // Every move succeeded in the rehearsal, so a worse assessment means that the result is uncertain.

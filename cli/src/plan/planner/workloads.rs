@@ -8,28 +8,30 @@ use callboard_validator::change::{AVAILABLE_STORAGE, Kind, LiveCluster, Setting}
 
 use super::differences::ClusterDifferences;
 use super::services::resources_of_service;
-use super::step::Step;
-use super::tasks::Task;
+use super::step::PlanStep;
+use super::tasks::PlanTask;
 
 /// The names and roles of a plan's workloads: the resources and services that clients use when the plan
 /// starts.
 pub(crate) struct WorkloadIndex {
-    /// The display name of each workload. Several keys can share a name, because a resource can be renamed,
-    /// or become auxiliary when a service joins its role.
-    names: BTreeMap<Workload, String>,
-    /// The role of each workload name. A service outside the cluster has no entry.
+    /// The display name of each resource or service that clients use. Several keys can share a name, because
+    /// a resource can be renamed, or change from a main workload to an auxiliary one when a service joins its
+    /// role.
+    display_names: BTreeMap<Workload, String>,
+    /// The cluster role of each resource or service that clients use, by display name. A service outside the
+    /// cluster has no entry.
     role_by_name: BTreeMap<String, String>,
-    /// SQL Server Agents and network names, which are reported only if no main service of their role is
-    /// interrupted.
+    /// SQL Server Agents and network names, which are reported only if no main service (such as SQL Server
+    /// itself) of their role is interrupted.
     agents_and_network_names: BTreeSet<String>,
 }
 
 /// A continuous period of a plan in which one workload (a resource or service that clients use) is offline.
 pub(crate) struct WorkloadOutage {
     pub(crate) name: String,
-    /// The workload's offline time during each plan step, keyed by step number.
+    /// The offline time of the resource or service during each plan step, keyed by step number.
     pub(crate) time_per_step: BTreeMap<usize, Millis>,
-    /// Whether the workload is still offline at the end of the plan.
+    /// Whether the resource or service is still offline at the end of the plan.
     pub(crate) is_permanent: bool,
 }
 
@@ -48,29 +50,29 @@ impl WorkloadOutage {
 }
 
 impl WorkloadIndex {
-    /// Collects the workloads that are online at the start. A service that moves into or out of the cluster
-    /// counts as one workload.
+    /// Collects the workloads: the resources and services for clients that are online when the plan starts. A
+    /// service that moves into or out of the cluster counts as one workload.
     pub(super) fn from_start_state(
         differences: &ClusterDifferences<'_>,
-        tasks: &[Task],
-        renames: &[Step],
+        tasks: &[PlanTask],
+        renames: &[PlanStep],
     ) -> WorkloadIndex {
         let start = differences.current_cluster;
         let online: BTreeSet<&Workload> = start.simulation().availability().online().collect();
         let mut workloads = WorkloadIndex {
-            names: BTreeMap::new(),
+            display_names: BTreeMap::new(),
             role_by_name: BTreeMap::new(),
             agents_and_network_names: BTreeSet::new(),
         };
         for workload in &online {
-            let (Workload::Resource(name) | Workload::Auxiliary(name)) = workload else { continue };
+            let (Workload::Resource(name) | Workload::SupportingResource(name)) = workload else { continue };
             let role = start.description().role_of(name);
             if role != AVAILABLE_STORAGE {
                 workloads.add_resource(name, name);
                 workloads.role_by_name.insert(name.clone(), role.to_owned());
                 workloads
                     .agents_and_network_names
-                    .extend(matches!(workload, Workload::Auxiliary(_)).then(|| name.clone()));
+                    .extend(matches!(workload, Workload::SupportingResource(_)).then(|| name.clone()));
             }
         }
         for rename in renames {
@@ -88,11 +90,11 @@ impl WorkloadIndex {
             );
             // If the service is clustered both before and after, its resource is the workload.
             if before.is_empty() || after.is_empty() {
-                workloads.names.retain(|_, name| !before.contains(name));
+                workloads.display_names.retain(|_, name| !before.contains(name));
                 let workload = Workload::Service(service.to_lowercase());
                 if online.contains(&workload) {
                     workloads
-                        .names
+                        .display_names
                         .insert(workload, before.first().or(after.first()).unwrap_or(service).clone());
                 }
             }
@@ -101,26 +103,27 @@ impl WorkloadIndex {
     }
 
     fn add_resource(&mut self, resource: &str, name: &str) {
-        for key in [Workload::Resource, Workload::Auxiliary] {
-            self.names.insert(key(resource.to_owned()), name.to_owned());
+        for key in [Workload::Resource, Workload::SupportingResource] {
+            self.display_names.insert(key(resource.to_owned()), name.to_owned());
         }
     }
 
-    /// Returns the workloads that are offline or removed, except auxiliary ones (SQL Server Agents and
-    /// network names).
-    pub(crate) fn offline_except_auxiliary(&self, cluster: &LiveCluster) -> BTreeSet<String> {
+    /// Returns the resources and services that clients use (workloads) and that are offline or removed,
+    /// except auxiliary ones (SQL Server Agents and network names).
+    pub(crate) fn offline_non_auxiliary_workloads(&self, cluster: &LiveCluster) -> BTreeSet<String> {
         &self.offline_workloads(cluster) - &self.agents_and_network_names
     }
 
     pub(crate) fn offline_workloads(&self, cluster: &LiveCluster) -> BTreeSet<String> {
         let online = cluster.simulation().availability().online();
-        let online: BTreeSet<&String> = online.filter_map(|workload| self.names.get(workload)).collect();
+        let online: BTreeSet<&String> =
+            online.filter_map(|workload| self.display_names.get(workload)).collect();
         // A disk is no longer tracked as a workload once a service joins its role, so check its state
         // directly.
         let serves = |name: &str| {
             cluster.resource(name).is_ok_and(|id| cluster.simulation().world().serving(cluster.estate(), id))
         };
-        self.names.values().filter(|name| !online.contains(name) && !serves(name)).cloned().collect()
+        self.display_names.values().filter(|name| !online.contains(name) && !serves(name)).cloned().collect()
     }
 
     /// Returns how long each resource or service that clients use was offline in the simulated time from
@@ -139,8 +142,8 @@ impl WorkloadIndex {
         times
     }
 
-    /// Returns each workload's offline time between two states, without SQL Server Agents and network names,
-    /// which do not affect the order of steps.
+    /// Returns the offline time of each resource or service between two cluster states, without SQL Server
+    /// Agents and network names, which do not affect the order of steps.
     pub(super) fn outage_times_except_auxiliary(
         &self,
         before: &LiveCluster,
@@ -158,8 +161,10 @@ impl WorkloadIndex {
         let mut times = BTreeMap::new();
         for (workload, total) in later.availability().downtimes(later.world().now) {
             let added = Millis(total.0.saturating_sub(past.get(workload).map_or(0, |past| past.0)));
-            if let Some(name) =
-                self.names.get(workload).filter(|_| added > Millis::ZERO || offline.contains(workload))
+            if let Some(name) = self
+                .display_names
+                .get(workload)
+                .filter(|_| added > Millis::ZERO || offline.contains(workload))
             {
                 let sum = times.entry(name.clone()).or_insert(Millis::ZERO);
                 *sum = *sum + added;
@@ -169,7 +174,7 @@ impl WorkloadIndex {
     }
 
     /// Returns the outages of a plan, in the order in which they begin.
-    pub(super) fn outages(&self, steps: &[Step]) -> Vec<WorkloadOutage> {
+    pub(super) fn outages(&self, steps: &[PlanStep]) -> Vec<WorkloadOutage> {
         let (mut all, mut ongoing) = (Vec::<WorkloadOutage>::new(), BTreeMap::<String, usize>::new());
         for (number, step) in (1..).zip(steps) {
             for (name, time) in self.all_outage_times(step.cluster_before(), step.cluster_after()) {
@@ -200,8 +205,9 @@ impl WorkloadIndex {
         all
     }
 
-    /// Returns the names of all workloads except the auxiliary ones (SQL Server Agents and network names).
+    /// Returns the names of all resources and services that clients use, except SQL Server Agents and network
+    /// names.
     pub(crate) fn names_except_auxiliary(&self) -> BTreeSet<&String> {
-        self.names.values().filter(|name| !self.agents_and_network_names.contains(*name)).collect()
+        self.display_names.values().filter(|name| !self.agents_and_network_names.contains(*name)).collect()
     }
 }

@@ -19,9 +19,9 @@ pub struct Citation<'a> {
     /// The title of the cited page; empty if only its address is known.
     pub title: &'a str,
     /// The web address of the cited page, if one is known.
-    pub address: Option<&'a str>,
+    pub url: Option<&'a str>,
     /// The cited passages of the page, such as "procedure 2, step 7".
-    pub places: Vec<&'a str>,
+    pub cited_passages: Vec<&'a str>,
 }
 
 impl<'a> Citation<'a> {
@@ -29,25 +29,29 @@ impl<'a> Citation<'a> {
     fn parse(reference: &'static str) -> Option<Self> {
         let mut parts = reference.split('#');
         let mut page = find_table_row(CITED_PAGES_TABLE, parts.next()?)?;
-        Some(Citation { title: page.next()?, address: page.next(), places: parts.collect() })
+        Some(Citation { title: page.next()?, url: page.next(), cited_passages: parts.collect() })
     }
 
     fn from_url(address: &'a str) -> Self {
         let page = CITED_PAGES_TABLE.lines().find(|line| line.rsplit(" | ").next() == Some(address));
         let title = page.and_then(|line| line.split(" | ").nth(1)).unwrap_or_default();
-        Citation { title, address: Some(address), places: Vec::new() }
+        Citation { title, url: Some(address), cited_passages: Vec::new() }
     }
 
     /// Formats the citation as a Markdown link, followed by the cited passages.
     pub fn to_markdown(&self) -> String {
-        match self.address {
+        match self.url {
             Some(address) => format!("[{}]({address}){}", self.title, self.format_cited_passages()),
             None => self.to_string(),
         }
     }
 
     fn format_cited_passages(&self) -> String {
-        if self.places.is_empty() { String::new() } else { format!(" ({})", self.places.join("; ")) }
+        if self.cited_passages.is_empty() {
+            String::new()
+        } else {
+            format!(" ({})", self.cited_passages.join("; "))
+        }
     }
 }
 
@@ -55,7 +59,7 @@ impl fmt::Display for Citation<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}{}", self.title, self.format_cited_passages())?;
         let separator = if self.title.is_empty() { "" } else { ": " };
-        self.address.map_or(Ok(()), |address| write!(f, "{separator}{address}"))
+        self.url.map_or(Ok(()), |address| write!(f, "{separator}{address}"))
     }
 }
 
@@ -71,7 +75,7 @@ fn find_table_row(table: &'static str, key: &str) -> Option<impl Iterator<Item =
 /// has none.
 ///
 /// Returns `None` if the id, or one of its pages, is missing from the built-in tables.
-pub fn for_source_id(id: &str) -> Option<Vec<Citation<'static>>> {
+pub fn pages_for_source_id(id: &str) -> Option<Vec<Citation<'static>>> {
     // All observations share one row: their own page lists where each was published.
     let row = if id.starts_with("observed:") { "observed" } else { id };
     find_table_row(PAGES_BY_SOURCE_ID, row)?.map(Citation::parse).collect()
@@ -79,21 +83,21 @@ pub fn for_source_id(id: &str) -> Option<Vec<Citation<'static>>> {
 
 /// Returns the published pages behind several source ids or web addresses. Each page is listed once, with all
 /// its cited passages.
-pub(crate) fn for_sources<'a>(sources: impl IntoIterator<Item = &'a str>) -> Vec<Citation<'a>> {
+pub(crate) fn pages_for_sources<'a>(sources: impl IntoIterator<Item = &'a str>) -> Vec<Citation<'a>> {
     let resolve = |source: &'a str| -> Vec<Citation<'a>> {
         if source.starts_with("https://") {
             vec![Citation::from_url(source)]
         } else {
-            for_source_id(source).unwrap_or_default()
+            pages_for_source_id(source).unwrap_or_default()
         }
     };
     let mut pages: Vec<Citation<'a>> = Vec::new();
     for citation in sources.into_iter().flat_map(resolve) {
-        match pages.iter_mut().find(|page| (page.title, page.address) == (citation.title, citation.address)) {
+        match pages.iter_mut().find(|page| (page.title, page.url) == (citation.title, citation.url)) {
             Some(page) => {
-                for place in citation.places {
-                    if !page.places.contains(&place) {
-                        page.places.push(place);
+                for place in citation.cited_passages {
+                    if !page.cited_passages.contains(&place) {
+                        page.cited_passages.push(place);
                     }
                 }
             }
@@ -110,7 +114,7 @@ pub(crate) fn strip_source_ids(sentence: &str) -> String {
     for part in parts {
         match part.split_once(')') {
             Some((ids, rest))
-                if ids.split(", ").all(|id| id.contains(':') && for_source_id(id).is_some()) =>
+                if ids.split(", ").all(|id| id.contains(':') && pages_for_source_id(id).is_some()) =>
             {
                 text += rest;
             }
@@ -133,7 +137,7 @@ pub(crate) fn describe_evidence_grade(grade: Grade) -> &'static str {
 
 /// Formats the last section of a validation rule's Markdown page: its evidence grade and its sources.
 pub fn format_sources_section(rule: &Rule) -> String {
-    let pages = for_sources(rule.sources.iter().copied());
+    let pages = pages_for_sources(rule.sources.iter().copied());
     if rule.sources == ["format"] {
         return format!("**Sources.** {}.\n", pages.iter().map(Citation::to_markdown).collect::<String>());
     }

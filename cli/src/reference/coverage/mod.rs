@@ -46,15 +46,15 @@ pub use self::uncovered_statements as awaited;
 /// The way in which callboard must cover a statement of Microsoft's page on clustering SSIS.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StatementKind {
-    /// A validation rule checks the statement.
+    /// A validation rule checks the statement from Microsoft's page on clustering SSIS.
     Rule,
-    /// A simulated scenario demonstrates the statement from Microsoft's page.
+    /// A simulated scenario demonstrates the statement from Microsoft's page on clustering SSIS.
     Sim,
-    /// A lesson or `callboard compare` demonstrates the statement.
+    /// A lesson or `callboard compare` demonstrates the statement from Microsoft's page on clustering SSIS.
     Demo,
-    /// A step of a change plan carries out the instruction from Microsoft's page.
+    /// A step of a change plan carries out the instruction from Microsoft's page on clustering SSIS.
     Plan,
-    /// The statement is only metadata or wording of Microsoft's page.
+    /// The statement is only metadata or wording of Microsoft's page on clustering SSIS.
     Meta,
 }
 
@@ -74,22 +74,22 @@ impl StatementKind {
 /// A statement of Microsoft's page on clustering SSIS.
 #[derive(Debug)]
 pub struct Statement {
-    /// The statement's id, such as `seed:009`.
+    /// The id of the statement from Microsoft's page on clustering SSIS, such as `seed:009`.
     pub id: &'static str,
     /// The kinds of coverage that the statement needs, such as a validation rule or a scenario.
     pub kinds: &'static [StatementKind],
-    /// A paraphrase of the statement on Microsoft's page.
+    /// A paraphrase of the statement on Microsoft's page on clustering SSIS.
     pub says: &'static str,
 }
 
 /// A point on which Microsoft's page on clustering SSIS contradicts itself or the behavior of Windows.
 #[derive(Debug)]
 pub struct PageConflict {
-    /// The conflict's id, such as `tension:T4`.
+    /// The id of the contradiction in Microsoft's page on clustering SSIS, such as `tension:T4`.
     pub id: &'static str,
-    /// A description of the contradiction in Microsoft's page.
+    /// A description of the contradiction in Microsoft's page on clustering SSIS.
     pub says: &'static str,
-    /// The way in which callboard resolves the contradiction in Microsoft's page.
+    /// The way in which callboard resolves the contradiction in Microsoft's page on clustering SSIS.
     pub decided: &'static str,
 }
 
@@ -115,12 +115,14 @@ pub enum Evidence {
     Message(&'static str),
     /// A built-in lesson, by its path.
     Lesson(String),
-    /// A placeholder for missing coverage, with the name of the command that is planned to provide it.
+    /// A placeholder for a documented statement that nothing checks or demonstrates yet, with the name of the
+    /// command that is planned to do so.
     Awaited(&'static str),
 }
 
 impl Evidence {
-    /// Returns true if this evidence provides the given kind of coverage for a statement.
+    /// Returns true if this validation rule, scenario, lesson or test provides the given kind of coverage for
+    /// a statement of Microsoft's page on clustering SSIS.
     fn provides_coverage(&self, kind: StatementKind) -> bool {
         match self {
             Evidence::Rule(_) => kind == StatementKind::Rule,
@@ -156,7 +158,8 @@ pub fn uncovered_statements() -> &'static [(&'static str, StatementKind, &'stati
 /// The names of the tests in `tests/tests/suites/manual/seed.rs`, one per line.
 const STATEMENT_TEST_NAMES: &str = include_str!("tests.txt");
 
-/// A source that findings can cite: a statement, conflict, recommendation, clustering rule or observation.
+/// A source that validation findings can cite: a statement or contradiction in Microsoft's documentation, a
+/// recommendation, a clustering rule or an observation.
 #[derive(Debug)]
 pub struct Source {
     /// The source's id, such as `seed:059`.
@@ -172,13 +175,13 @@ pub struct Source {
 impl Source {
     /// Returns the published pages that the source comes from.
     pub(crate) fn citations(&self) -> Vec<Citation<'static>> {
-        let claim = fidelity::claims().find(|claim| claim.id == self.id);
+        let claim = fidelity::clustering_rules().find(|claim| claim.id == self.id);
         let id = match (claim, self.id.starts_with("O-")) {
             (Some(claim), _) => claim.source_id(),
             (None, true) => format!("observed:{}", self.id),
             (None, false) => self.id.to_owned(),
         };
-        citations::for_source_id(&id).unwrap_or_default()
+        citations::pages_for_source_id(&id).unwrap_or_default()
     }
 
     /// Returns the validation rules that cite this source.
@@ -205,7 +208,7 @@ impl Source {
         let advice =
             advice.map(|found| Source { id: found.id, says: found.says, decided: None, grade: None });
         let clustering_rule = fidelity::clustering_rule_id_from_source(id).and_then(|id| {
-            let claim = fidelity::claims().find(|claim| claim.id.eq_ignore_ascii_case(id))?;
+            let claim = fidelity::clustering_rules().find(|claim| claim.id.eq_ignore_ascii_case(id))?;
             Some(Source { id: claim.id, says: claim.statement, decided: None, grade: Some(claim.grade) })
         });
         statement.or(tension).or(advice).or(clustering_rule).or_else(|| {
@@ -230,7 +233,7 @@ impl EvidenceIndex {
     /// Builds the index from the built-in scenarios and lessons.
     pub fn new() -> Self {
         let mut scenarios: BTreeMap<String, Vec<String>> = BTreeMap::new();
-        for (path, sources) in library::sources() {
+        for (path, sources) in library::cited_sources_per_scenario() {
             for source in sources {
                 scenarios.entry(source).or_default().push(path.clone());
             }
@@ -238,7 +241,7 @@ impl EvidenceIndex {
         EvidenceIndex { scenario_paths_by_source_id: scenarios }
     }
 
-    /// Returns every source id that a scenario cites.
+    /// Returns the id of every documented statement or rule that a built-in scenario cites.
     pub fn sources_of_scenarios(&self) -> impl Iterator<Item = &str> {
         self.scenario_paths_by_source_id.keys().map(String::as_str)
     }

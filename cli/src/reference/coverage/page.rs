@@ -5,7 +5,7 @@ use super::{Evidence, EvidenceIndex, Statement, advice, page_conflicts, statemen
 use crate::reference::citations::{self, Citation};
 use crate::reference::evidence_links;
 
-const LEGEND: &str = "\
+const TABLE_LEGEND: &str = "\
 The page has four procedures, here A to D, so B7 is step 7 of the second. Rows are those of its table of advantages and
 disadvantages. It says *group* for a role, and *virtual server* for a network name. For an id from JSON or `-v`, `#seed-059`
 after the address of this page leads to the row. `callboard rules --coverage` prints this page.
@@ -32,7 +32,7 @@ pub fn page() -> String {
     let mut page = format!(
         "# Microsoft's SSIS procedure, step by step\n\n\
          callboard covers **{} of {} statements** of {}\nwith a rule, a scenario, a lesson or a test. In {} places the page \
-         conflicts with itself or with Windows.\n\n{LEGEND}\n\
+         conflicts with itself or with Windows.\n\n{TABLE_LEGEND}\n\
          ## Conflicts\n\n| Conflict | What callboard does | Source | Covered by |\n|---|---|---|---|\n",
         statements().iter().filter(is_covered).count(),
         statements().len(),
@@ -62,7 +62,7 @@ pub fn page() -> String {
 }
 
 fn format_source_links(id: &str) -> String {
-    citations::for_sources([id]).iter().map(Citation::to_markdown).collect::<Vec<_>>().join(", ")
+    citations::pages_for_sources([id]).iter().map(Citation::to_markdown).collect::<Vec<_>>().join(", ")
 }
 
 /// Formats a Markdown table row that has a source id as its anchor, and links to the evidence in its last

@@ -78,8 +78,13 @@ const RULES_BY_TOPIC: [(&str, &[ClusteringRule]); 6] = [
     ("Availability groups", availability_groups::CLUSTERING_RULES),
 ];
 
+/// Former name of [`clustering_rules`].
+#[deprecated(note = "renamed: `clustering_rules`")]
+#[doc(hidden)]
+pub use self::clustering_rules as claims;
+
 /// Returns every clustering rule, grouped by topic.
-pub fn claims() -> impl Iterator<Item = &'static ClusteringRule> {
+pub fn clustering_rules() -> impl Iterator<Item = &'static ClusteringRule> {
     RULES_BY_TOPIC.into_iter().flat_map(|(_, claims)| claims)
 }
 

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use super::{ClusteringRule, RULES_BY_TOPIC, RuleCoverage, claims};
+use super::{ClusteringRule, RULES_BY_TOPIC, RuleCoverage, clustering_rules};
 use crate::reference::citations::{self, Citation};
 use crate::reference::evidence_links;
 
-const LEGEND: &str = "\
+const TABLE_LEGEND: &str = "\
 A grade says how reliable a rule is: *documented* by Microsoft, *observed* on real systems, *derived* from documented rules,
 *secondary* (from books and the community), or *assumed*. You can change most [assumptions](assumptions.md). Years are
 releases of Windows Server, and other numbers in parentheses are event IDs.
@@ -18,7 +18,7 @@ Each row names its main source. For an id from JSON or `-v`, `callboard explain 
 /// Returns the Markdown page that `rules --fidelity` prints.
 pub fn page() -> String {
     let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
-    for claim in claims() {
+    for claim in clustering_rules() {
         *counts.entry(claim.fate.name()).or_default() += 1;
     }
     let [simulated, checked, carried, left_out] = [
@@ -31,11 +31,12 @@ pub fn page() -> String {
     let mut page = format!(
         "# What callboard simulates of Windows clustering\n\n\
          **{simulated} of {} rules** of Windows clustering and SQL Server availability groups are simulated. {checked} are \
-         checked in your files,\n{carried} are known and have no effect on a run, and {left_out} are left out.\n\n{LEGEND}\n\
+         checked in your files,\n{carried} are known and have no effect on a run, and {left_out} are left out.\n\n\
+         {TABLE_LEGEND}\n\
          ## Without effect, or left out\n\n| Rule | Source | Why |\n|---|---|---|\n",
-        claims().count()
+        clustering_rules().count()
     );
-    page.extend(claims().filter(|claim| !claim.fate.needs_evidence()).map(format_table_row));
+    page.extend(clustering_rules().filter(|claim| !claim.fate.needs_evidence()).map(format_table_row));
     for (topic, claims) in RULES_BY_TOPIC {
         page.extend(["\n## ", topic, "\n\n| Rule | Source | Shown by |\n|---|---|---|\n"]);
         page.extend(claims.iter().filter(|claim| claim.fate.needs_evidence()).map(format_table_row));
@@ -50,7 +51,7 @@ fn format_table_row(claim: &ClusteringRule) -> String {
         RuleCoverage::Carried(reason) => format!("no effect: {reason}"),
         RuleCoverage::OutOfScope(reason) => format!("left out: {reason}"),
     };
-    let pages = citations::for_source_id(&claim.source_id()).unwrap_or_default();
+    let pages = citations::pages_for_source_id(&claim.source_id()).unwrap_or_default();
     let source = pages.first().map(Citation::to_markdown).map(|page| format!(": {page}")).unwrap_or_default();
     format!(
         "| <a id=\"{}\"></a>{} | {}{source} | {coverage} |\n",

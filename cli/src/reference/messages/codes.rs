@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use super::words::{Word, hash_word};
+use super::words::{MessageWord, hash_word};
 use super::{Code, Entry};
 
 /// Maximum numbers that are taken from one query. Further numbers are ignored.
@@ -49,8 +49,9 @@ enum CodeKindLabel {
 pub(super) enum CodeMatchConfidence {
     /// The query contains the code's number, but probably means something else by it.
     ProbablyUnrelated,
-    /// The query calls the number an error, but it is known as an event id.
-    EventIdCalledError,
+    /// The search query labels a number as an error code, but the known message has that number as its event
+    /// id.
+    EventIdLabeledAsError,
     /// The query contains the code's number, but does not say which product it comes from.
     NumberOnly,
     /// The query contains the id of a cluster event without its source. People most often mean these events.
@@ -87,7 +88,7 @@ pub(super) struct ErrorCodeQuery {
 }
 
 impl ErrorCodeQuery {
-    pub(super) fn new(words: &[Word<'_>]) -> ErrorCodeQuery {
+    pub(super) fn new(words: &[MessageWord<'_>]) -> ErrorCodeQuery {
         let (mut numbers, mut list_label, mut other_words) = (Vec::new(), None, 0);
         for (position, word) in words.iter().enumerate() {
             let Some((value, is_status)) = parse_number(word) else {
@@ -129,7 +130,8 @@ impl ErrorCodeQuery {
         }
     }
 
-    /// Returns true if any number in the query equals a code of the entry, regardless of the number's label.
+    /// Returns true if any number in the query equals a code of this known message, whether the query calls
+    /// it an error, an event or nothing.
     pub(super) fn has_code_number(&self, entry: &Entry) -> bool {
         entry.codes.iter().any(|code| self.numbers.iter().any(|number| Some(number.value) == code.number()))
     }
@@ -148,8 +150,8 @@ impl ErrorCodeQuery {
         self.numbers.len() == 1 && self.non_numeric_word_count <= 2 && !self.has_known_message_text
     }
 
-    /// Returns the strongest evidence that the query refers to a code of the entry. Codes that the entry
-    /// shares with a more general entry do not count.
+    /// Returns the strongest evidence that the query refers to a code of this known message. Codes that it
+    /// shares with a more general message do not count.
     pub(super) fn best_confidence(&self, entry: &Entry) -> Option<CodeMatchConfidence> {
         let code_confidence = |code: &Code| {
             let confidence = match *code {
@@ -231,7 +233,7 @@ impl ErrorCodeQuery {
             }
             CodeKindLabel::UnspecifiedError if is_cluster && !self.has_known_message_text => {
                 Some(if names_source || self.non_numeric_word_count <= 2 {
-                    CodeMatchConfidence::EventIdCalledError
+                    CodeMatchConfidence::EventIdLabeledAsError
                 } else {
                     CodeMatchConfidence::ProbablyUnrelated
                 })
@@ -260,7 +262,7 @@ impl ErrorCodeQuery {
 
 /// Parses a number such as `0x80070005`, `80070005`, `-2147024891`, `1069` or `event1069`. Also returns
 /// whether it is written like an HRESULT or NTSTATUS.
-fn parse_number(word: &Word<'_>) -> Option<(u32, bool)> {
+fn parse_number(word: &MessageWord<'_>) -> Option<(u32, bool)> {
     let text = word.text.to_ascii_lowercase();
     if let Some(digits) = text.strip_prefix("0x") {
         return Some((u32::from_str_radix(digits, 16).ok()?, true));
@@ -277,12 +279,12 @@ fn parse_number(word: &Word<'_>) -> Option<(u32, bool)> {
     ))
 }
 
-fn find_code_kind_label(words: &[Word<'_>], position: usize) -> Option<CodeKindLabel> {
+fn find_code_kind_label(words: &[MessageWord<'_>], position: usize) -> Option<CodeKindLabel> {
     let word = &words[position];
-    let is_filler = |word: &&Word<'_>| word.is_one_of(&["id", "ids", "number", "no", "is", "was"]);
+    let is_filler = |word: &&MessageWord<'_>| word.is_one_of(&["id", "ids", "number", "no", "is", "was"]);
     let mut before = words[..position].iter().rev().take(4).filter(|word| !is_filler(word));
     let name = if word.is_number() { before.next().map_or("", |word| word.text) } else { word.text };
-    let qualifiers: Vec<&Word<'_>> = before.take(2).collect();
+    let qualifiers: Vec<&MessageWord<'_>> = before.take(2).collect();
     let is_after = |names: &[&str]| qualifiers.iter().any(|word| word.is_one_of(names));
     let has_severity = words.get(position + 1).is_some_and(|next| next.is_one_of(&["severity", "level"]));
     match name.to_ascii_lowercase().trim_end_matches(|c: char| c.is_ascii_digit() && !word.is_number()) {
@@ -298,11 +300,11 @@ fn find_code_kind_label(words: &[Word<'_>], position: usize) -> Option<CodeKindL
     }
 }
 
-fn is_near_kerberos_term(words: &[Word<'_>], position: usize) -> bool {
+fn is_near_kerberos_term(words: &[MessageWord<'_>], position: usize) -> bool {
     const MAX_WORD_DISTANCE: usize = 3;
     let near = &words
         [position.saturating_sub(MAX_WORD_DISTANCE)..(position + MAX_WORD_DISTANCE + 1).min(words.len())];
-    let begins_with = |word: &Word<'_>, start: &str| {
+    let begins_with = |word: &MessageWord<'_>, start: &str| {
         word.text.get(..start.len()).is_some_and(|own| own.eq_ignore_ascii_case(start))
     };
     near.iter().any(|word| ["kerberos", "kdc", "krb", "tgs"].iter().any(|start| begins_with(word, start)))

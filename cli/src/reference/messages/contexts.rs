@@ -2,11 +2,11 @@
 
 use super::Entry;
 use super::index::has_same_words;
-use super::words::{Word, split_words};
+use super::words::{MessageWord, split_words};
 
 /// Maximum words around an ambiguous message, such as "Access is denied", for the query to count as giving no
-/// context. A message with only one specific meaning allows none, because that meaning is for a single
-/// product.
+/// context. The limit is zero for a message with only one specific meaning, because that meaning applies to a
+/// single product.
 const MAX_WORDS_AROUND_MESSAGE: usize = 2;
 
 /// Words that drivers and logs put around any message, and that say nothing about its context.
@@ -21,7 +21,7 @@ const BOILERPLATE_WORDS: &str = "\
 /// query is that message without any context, in which case all its specific entries are inserted after it.
 pub(super) fn narrow_messages_by_context(
     found: &mut Vec<&'static Entry>,
-    query: &[Word<'_>],
+    query: &[MessageWord<'_>],
     matched_words: &[usize],
 ) -> bool {
     let has_phrase = |phrase: &&str| {
@@ -44,7 +44,7 @@ pub(super) fn narrow_messages_by_context(
         return false;
     };
     let boilerplate = split_words(BOILERPLATE_WORDS);
-    let is_context = |(position, word): &(usize, &Word<'_>)| {
+    let is_context = |(position, word): &(usize, &MessageWord<'_>)| {
         !word.is_number()
             && !matched_words.contains(position)
             && boilerplate.iter().all(|other| other.hash != word.hash)

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use super::codes::{CodeMatchConfidence, ErrorCodeQuery};
-use super::words::{Word, split_words};
+use super::words::{MessageWord, split_words};
 use super::{Entry, contexts, entries, keywords, texts};
 
 /// Maximum entries that a search returns, unless it lists all meanings of one ambiguous message, such as
@@ -36,9 +36,9 @@ pub(crate) struct MessageSearchResult {
 /// The reason why a known message matches a query, ordered from weakest to strongest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum MatchRank {
-    Code(CodeMatchConfidence),
+    ByErrorCode(CodeMatchConfidence),
     /// The query contains a known message text. Holds the score of the match.
-    Text(usize),
+    ByMessageText(usize),
 }
 
 /// Returns the known messages that explain a query, the best match first. The list is empty if none matches.
@@ -65,7 +65,8 @@ pub(crate) fn search_messages(query: &str) -> MessageSearchResult {
     }
     // One or two keywords must be spelled right, because almost anything resembles some known word.
     let typed = corrected.filter(|corrected| corrected.len() > 2).unwrap_or(words);
-    let by_keywords = if exact.matches.is_empty() { keywords::search(&typed) } else { Vec::new() };
+    let by_keywords =
+        if exact.matches.is_empty() { keywords::search_by_keywords(&typed) } else { Vec::new() };
     if by_keywords.is_empty() {
         if exact.matches.is_empty() {
             exact.similar_messages.extend(keywords::find_titles_in_query(&typed));
@@ -83,7 +84,7 @@ impl MessageSearchResult {
     /// entry matched.
     fn from_matches(
         mut matches: Vec<&'static Entry>,
-        query: &[Word<'_>],
+        query: &[MessageWord<'_>],
         matched_words: &[usize],
     ) -> MessageSearchResult {
         let lacks_context = contexts::narrow_messages_by_context(&mut matches, query, matched_words);
@@ -110,18 +111,18 @@ fn find_by_id(query: &str) -> Vec<&'static Entry> {
     entries().filter(|entry| is_query(entry.id)).chain(entries().filter(is_source)).collect()
 }
 
-fn find_by_text_and_code(query: &[Word<'_>]) -> MessageSearchResult {
+fn find_by_text_and_code(query: &[MessageWord<'_>]) -> MessageSearchResult {
     let mut codes = ErrorCodeQuery::new(query);
-    let texts = texts::search(query, &|entry| codes.has_code_number(entry));
+    let texts = texts::find_message_texts(query, &|entry| codes.has_code_number(entry));
     let by_text: Vec<&Entry> = texts.matches.iter().map(|hit| hit.known_message).collect();
     codes.drop_matched_numbers(&texts.is_query_word_matched, &by_text);
     let mut ranked: Vec<(&Entry, MatchRank)> =
-        texts.matches.iter().map(|hit| (hit.known_message, MatchRank::Text(hit.score))).collect();
+        texts.matches.iter().map(|hit| (hit.known_message, MatchRank::ByMessageText(hit.score))).collect();
     let mut guesses = texts.partial_matches;
     for entry in entries() {
         match codes.best_confidence(entry) {
             Some(CodeMatchConfidence::ProbablyUnrelated) => guesses.push(entry),
-            Some(confidence) => ranked.push((entry, MatchRank::Code(confidence))),
+            Some(confidence) => ranked.push((entry, MatchRank::ByErrorCode(confidence))),
             None => {}
         }
     }

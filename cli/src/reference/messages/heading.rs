@@ -10,7 +10,8 @@ const MIN_ERROR_CODE_IN_HEADING: u32 = 100;
 /// Returns the heading for a known message: its id, or another of its codes if the query contains only that
 /// one.
 ///
-/// A code of a more general entry counts if it is of the same kind as the id.
+/// A code that the message shares with a more general message counts only if it is of the same kind as the
+/// id.
 pub(crate) fn choose_heading(entry: &Entry, query: &str) -> String {
     let query = split_words(query);
     let is_pasted = |code: &Code| {
@@ -34,7 +35,7 @@ pub(crate) fn choose_heading(entry: &Entry, query: &str) -> String {
     other.unwrap_or_else(|| entry.id.to_owned())
 }
 
-/// Formats an event id or error number like the id of an entry, such as `event 1069`.
+/// Formats an event id or error number in the style of a known message's id, such as `event 1069`.
 fn format_code_as_message_id(code: Code) -> Option<String> {
     match code {
         Code::Event(_, value) => Some(format!("event {value}")),

@@ -4,11 +4,11 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-use super::words::{Word, split_words};
+use super::words::{MessageWord, split_words};
 use super::{Entry, entries};
 
-/// Minimum words in the opening of a message text, the part that identifies it. The opening runs to the end
-/// of that sentence.
+/// Minimum number of leading words that identify a known error message. The identifying part extends to the
+/// end of the sentence in which this count is reached, up to [`MAX_MESSAGE_OPENING_WORDS`].
 const MIN_MESSAGE_OPENING_WORDS: usize = 8;
 const MAX_MESSAGE_OPENING_WORDS: usize = 24;
 
@@ -22,7 +22,7 @@ pub(super) static MESSAGE_TEXT_INDEX: LazyLock<TrigramIndex> = LazyLock::new(Tri
 
 /// A word of a known message text, with its search weight.
 pub(super) struct IndexedWord {
-    pub(super) word: Word<'static>,
+    pub(super) word: MessageWord<'static>,
     pub(super) rarity_weight: usize,
     /// Whether this word begins a sequence of three words that few known messages share.
     pub(super) begins_rare_trigram: bool,
@@ -38,7 +38,7 @@ pub(super) struct IndexedMessageText {
 
 /// One occurrence of a word sequence in the known message texts.
 #[derive(Clone, Copy)]
-pub(super) struct SequenceOccurrence {
+pub(super) struct WordSequenceOccurrence {
     sequence_hash: u64,
     pub(super) text_index: usize,
     pub(super) word_index: usize,
@@ -47,13 +47,13 @@ pub(super) struct SequenceOccurrence {
 pub(super) struct TrigramIndex {
     pub(super) texts: Vec<IndexedMessageText>,
     /// All occurrences of word sequences in the texts, sorted by the hash of the sequence.
-    sequence_occurrences: Vec<SequenceOccurrence>,
+    sequence_occurrences: Vec<WordSequenceOccurrence>,
 }
 
 impl TrigramIndex {
     fn new() -> TrigramIndex {
         let own_texts = |entry: &'static Entry| {
-            let is_shared = |text: &[Word<'_>]| {
+            let is_shared = |text: &[MessageWord<'_>]| {
                 entry
                     .more_general_messages()
                     .flat_map(|general| general.texts)
@@ -63,25 +63,23 @@ impl TrigramIndex {
                 entry.texts.iter().map(|text| split_words(text)).filter(|text| !is_shared(text)).collect();
             own.into_iter().map(move |text| (entry, text))
         };
-        let all: Vec<(&Entry, Vec<Word<'_>>)> = entries().flat_map(own_texts).collect();
+        let all: Vec<(&Entry, Vec<MessageWord<'_>>)> = entries().flat_map(own_texts).collect();
         let mut counts: BTreeMap<u64, usize> = BTreeMap::new();
         let mut postings = Vec::new();
         for (text, (_, words)) in all.iter().enumerate() {
             words.iter().for_each(|word| *counts.entry(word.hash).or_default() += 1);
             // A text without three words in a row is indexed by its pairs.
             let length = if word_sequence_hashes(words, 3).next().is_some() { 3 } else { 2 };
-            postings.extend(word_sequence_hashes(words, length).map(|(position, key)| SequenceOccurrence {
-                sequence_hash: key,
-                text_index: text,
-                word_index: position,
+            postings.extend(word_sequence_hashes(words, length).map(|(position, key)| {
+                WordSequenceOccurrence { sequence_hash: key, text_index: text, word_index: position }
             }));
         }
         postings.sort_by_key(|posting| posting.sequence_hash);
-        let known = |word: Word<'static>| {
+        let known = |word: MessageWord<'static>| {
             let weight = MAX_WORD_WEIGHT.saturating_sub(counts[&word.hash].ilog2() as usize / 2).max(1);
             IndexedWord { word, rarity_weight: weight, begins_rare_trigram: false }
         };
-        let text = |(entry, words): (&'static Entry, Vec<Word<'static>>)| IndexedMessageText {
+        let text = |(entry, words): (&'static Entry, Vec<MessageWord<'static>>)| IndexedMessageText {
             known_message: entry,
             identifying_word_count: count_identifying_words(&words),
             words: words.into_iter().map(known).collect(),
@@ -102,30 +100,34 @@ impl TrigramIndex {
     /// Returns the occurrences of a word sequence in the known message texts.
     pub(super) fn find_occurrences(
         &self,
-        sequence: &[Word<'_>],
-    ) -> impl Iterator<Item = &SequenceOccurrence> {
+        sequence: &[MessageWord<'_>],
+    ) -> impl Iterator<Item = &WordSequenceOccurrence> {
         let key = hash_word_sequence(sequence);
         let first = self.sequence_occurrences.partition_point(|posting| posting.sequence_hash < key);
         self.sequence_occurrences[first..].iter().take_while(move |posting| posting.sequence_hash == key)
     }
 }
 
-pub(super) fn has_same_words(a: &[Word<'_>], b: &[Word<'_>]) -> bool {
+pub(super) fn has_same_words(a: &[MessageWord<'_>], b: &[MessageWord<'_>]) -> bool {
     a.len() == b.len() && a.iter().zip(b).all(|(a, b)| a.hash == b.hash)
 }
 
-fn hash_word_sequence(words: &[Word<'_>]) -> u64 {
+fn hash_word_sequence(words: &[MessageWord<'_>]) -> u64 {
     words.iter().fold(0, |key: u64, word| key.rotate_left(21) ^ word.hash)
 }
 
-/// Returns the start index and hash of each run of `length` words that no placeholder interrupts.
-fn word_sequence_hashes<'a>(words: &'a [Word<'a>], length: usize) -> impl Iterator<Item = (usize, u64)> {
+/// Returns the start index and hash of each run of `length` words in a message text that no placeholder (such
+/// as `%1`) interrupts.
+fn word_sequence_hashes<'a>(
+    words: &'a [MessageWord<'a>],
+    length: usize,
+) -> impl Iterator<Item = (usize, u64)> {
     let windows = words.windows(length).enumerate();
     let whole = windows.filter(|(_, window)| !window[1..].iter().any(|word| word.follows_placeholder));
     whole.map(|(position, window)| (position, hash_word_sequence(window)))
 }
 
-fn count_identifying_words(words: &[Word<'_>]) -> usize {
+fn count_identifying_words(words: &[MessageWord<'_>]) -> usize {
     let next_sentence =
         (MIN_MESSAGE_OPENING_WORDS..words.len()).find(|at| words[*at].preceding_separator.contains(". "));
     next_sentence.unwrap_or(words.len()).min(MAX_MESSAGE_OPENING_WORDS)

@@ -7,13 +7,13 @@ use std::sync::LazyLock;
 use callboard_validator::syntax::nearest::nearest;
 
 use super::index::MESSAGE_TEXT_INDEX;
-use super::words::{Word, split_words};
+use super::words::{MessageWord, split_words};
 use super::{Code, Entry, entries};
 
-/// Maximum words in a keyword search. A longer query must match as a pasted message.
+/// Maximum words in a keyword search. A longer query is treated as the pasted text of an error message.
 const MAX_KEYWORDS: usize = 6;
 /// Maximum results of a keyword search. With more, the keywords count as too common and nothing is returned.
-const MAX_RESULTS: usize = 12;
+const MAX_KEYWORD_RESULTS: usize = 12;
 /// Minimum length of a word whose spelling is corrected. Shorter words resemble too many others.
 const MIN_SPELLCHECK_WORD_LENGTH: usize = 4;
 
@@ -36,8 +36,8 @@ static SPELLING_DICTIONARY: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
 
 /// Finds the known messages whose title contains all words of the query, or else those whose text begins with
 /// a passage that contains them.
-pub(super) fn search(query: &[Word<'_>]) -> Vec<&'static Entry> {
-    if query.len() > MAX_KEYWORDS || query.iter().all(Word::is_number) {
+pub(super) fn search_by_keywords(query: &[MessageWord<'_>]) -> Vec<&'static Entry> {
+    if query.len() > MAX_KEYWORDS || query.iter().all(MessageWord::is_number) {
         return Vec::new();
     }
     let has_query = |known: &[u64]| match query {
@@ -68,15 +68,16 @@ pub(super) fn search(query: &[Word<'_>]) -> Vec<&'static Entry> {
     let mut titles = BTreeSet::new();
     found.retain(|entry| titles.insert(entry.title));
     found.sort_by_key(|entry| (!entry.refines.is_empty(), entry.more_specific_messages().next().is_none()));
-    if found.len() > MAX_RESULTS { Vec::new() } else { found }
+    if found.len() > MAX_KEYWORD_RESULTS { Vec::new() } else { found }
 }
 
 /// Returns the hashes of the given words, without articles and auxiliary verbs.
-fn hash_non_stop_words(words: &[Word<'_>]) -> Vec<u64> {
+fn hash_non_stop_words(words: &[MessageWord<'_>]) -> Vec<u64> {
     words.iter().filter(|word| !word.is_one_of(&STOP_WORDS)).map(|word| word.hash).collect()
 }
 
-/// Returns true if two or more wanted words stand side by side in a title, in any order.
+/// Returns true if two or more of the searched keywords are next to each other in a message's title, in any
+/// order.
 fn are_adjacent_in_title(wanted: &[u64], title: &[u64]) -> bool {
     wanted.len() > 1
         && title
@@ -90,7 +91,7 @@ fn contains_all_words(keys: &[u64], wanted: &[u64]) -> bool {
 
 /// Finds the known messages whose whole title occurs in the query, with few other words in between. The
 /// longest title comes first.
-pub(super) fn find_titles_in_query(query: &[Word<'_>]) -> Vec<&'static Entry> {
+pub(super) fn find_titles_in_query(query: &[MessageWord<'_>]) -> Vec<&'static Entry> {
     let query = hash_non_stop_words(query);
     let length_if_found = |entry: &'static Entry| {
         let title = hash_non_stop_words(&split_words(entry.title));
@@ -105,8 +106,8 @@ pub(super) fn find_titles_in_query(query: &[Word<'_>]) -> Vec<&'static Entry> {
 }
 
 /// Replaces the unknown words of a query by the most similar known words. Returns `None` if nothing changes.
-pub(super) fn correct_spelling<'a>(query: &[Word<'a>]) -> Option<Vec<Word<'a>>> {
-    let correct = |word: &Word<'a>| {
+pub(super) fn correct_spelling<'a>(query: &[MessageWord<'a>]) -> Option<Vec<MessageWord<'a>>> {
+    let correct = |word: &MessageWord<'a>| {
         let typed = word.text.to_ascii_lowercase();
         if typed.len() < MIN_SPELLCHECK_WORD_LENGTH
             || typed.contains(|c: char| c.is_ascii_digit())
@@ -120,6 +121,6 @@ pub(super) fn correct_spelling<'a>(query: &[Word<'a>]) -> Option<Vec<Word<'a>>> 
             same_initial.filter(|known| known.len().abs_diff(typed.len()) <= 1).map(String::as_str);
         nearest(&typed, candidates).map_or(*word, |known| word.with_text(known))
     };
-    let corrected: Vec<Word<'a>> = query.iter().map(correct).collect();
+    let corrected: Vec<MessageWord<'a>> = query.iter().map(correct).collect();
     corrected.iter().zip(query).any(|(new, old)| new.hash != old.hash).then_some(corrected)
 }

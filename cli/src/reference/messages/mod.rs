@@ -45,8 +45,9 @@ pub struct Entry {
     pub check: &'static str,
     /// A `callboard` command that simulates the fault behind the message; may be empty.
     pub rehearse: &'static str,
-    /// The ids of the ambiguous messages, such as "Access is denied", of which this entry is one meaning. It
-    /// replaces them when a query contains a phrase from [`Entry::context`].
+    /// The ids of ambiguous messages, such as "Access is denied", for which this entry explains one specific
+    /// cause. A search shows this entry instead of them if the query contains a phrase from
+    /// [`Entry::context`].
     pub refines: &'static [&'static str],
     /// Phrases in a query which show that an ambiguous message, such as "Access is denied", has the meaning
     /// that this entry explains.
@@ -115,11 +116,18 @@ impl Code {
     }
 
     /// Returns the event source of a Windows event; `None` for other codes.
-    pub fn source(self) -> Option<&'static str> {
+    pub fn event_source(self) -> Option<&'static str> {
         match self {
             Code::Event(source, _) => Some(source),
             _ => None,
         }
+    }
+
+    /// Former name of [`Self::event_source`].
+    #[deprecated(note = "renamed: `event_source`")]
+    #[doc(hidden)]
+    pub fn source(self) -> Option<&'static str> {
+        self.event_source()
     }
 
     /// Returns the numeric value of the code; `None` for a symbolic name.
@@ -149,8 +157,8 @@ pub fn entries() -> impl Iterator<Item = &'static Entry> {
     SECTIONS.into_iter().flat_map(|(_, entries)| entries)
 }
 
-/// Finds the known message for a Win32 error, an HRESULT or an NTSTATUS, ignoring its product-specific
-/// meanings.
+/// Finds the general known message for a Win32 error, an HRESULT or an NTSTATUS, not those that explain the
+/// code for one product.
 pub(crate) fn find_by_status_code(value: u32) -> Option<&'static Entry> {
     let is_meant = |code: &Code| match *code {
         Code::Win32(known) => value == known || value == known | codes::WIN32_HRESULT_PREFIX,

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 
 use super::Entry;
 use super::index::{IndexedMessageText, MESSAGE_TEXT_INDEX};
-use super::words::Word;
+use super::words::MessageWord;
 
 /// Maximum words of a query that may fill one placeholder of a message text.
 const MAX_WORDS_PER_PLACEHOLDER: usize = 48;
@@ -19,8 +19,8 @@ const MAX_WORDS_INSERTED_IN_MESSAGE: usize = 3;
 /// Maximum consecutive words of a message text that may be missing from the query before matching stops.
 const MAX_CONSECUTIVE_MISSING_WORDS: usize = 6;
 
-/// Minimum rare three-word sequences that a query must share with a message text to match it without its
-/// first sentence.
+/// Minimum number of rare three-word sequences that a search query must share with a known error message, if
+/// the query lacks the message's first sentence.
 const MIN_RARE_TRIGRAMS_FOR_MATCH: usize = 10;
 const MIN_RARE_TRIGRAMS_FOR_SUGGESTION: usize = 3;
 
@@ -30,9 +30,10 @@ const ERROR_CODE_SCORE_BONUS: usize = 8;
 
 /// The known message texts that were found in a query.
 pub(super) struct TextMatches {
-    /// The matching entries with their scores. An entry appears once for each of its texts that matches.
+    /// The known messages that match the search query, with their scores. A message appears once for each of
+    /// its texts that matches.
     pub(super) matches: Vec<TextMatch>,
-    /// Entries whose text only partly matches the query, the best first.
+    /// The known messages whose text only partly matches the search query, the best first.
     pub(super) partial_matches: Vec<&'static Entry>,
     /// For each word of the query, whether it is part of a matched message text.
     pub(super) is_query_word_matched: Vec<bool>,
@@ -52,26 +53,29 @@ struct WordMatch {
     index_in_query: usize,
 }
 
-struct QueryAlignment {
+struct QueryToMessageAlignment {
     message_text: &'static IndexedMessageText,
     /// The words that the text and the query have in common, in ascending order. Never empty.
     word_matches: Vec<WordMatch>,
 }
 
-/// Finds the known message texts in a query. `has_code` returns whether the query contains an error code of
-/// an entry.
-pub(super) fn search(query: &[Word<'_>], has_code: &dyn Fn(&Entry) -> bool) -> TextMatches {
+/// Finds the known error message texts in a search query. `has_code` returns whether the query contains an
+/// error code of the given message.
+pub(super) fn find_message_texts(
+    query: &[MessageWord<'_>],
+    has_code: &dyn Fn(&Entry) -> bool,
+) -> TextMatches {
     let alignments = find_alignment_starts(query)
         .into_iter()
-        .map(|(text, anchor)| QueryAlignment::new(&MESSAGE_TEXT_INDEX.texts[text], query, anchor));
+        .map(|(text, anchor)| QueryToMessageAlignment::new(&MESSAGE_TEXT_INDEX.texts[text], query, anchor));
     let (mut accepted, mut rejected): (Vec<_>, Vec<_>) =
         alignments.partition(|alignment| alignment.is_match(query));
-    let score = |alignment: &QueryAlignment| {
+    let score = |alignment: &QueryToMessageAlignment| {
         alignment.score()
             + if has_code(alignment.message_text.known_message) { ERROR_CODE_SCORE_BONUS } else { 0 }
     };
     // Some events differ only in a last sentence. Without it, the query is the shorter event.
-    let is_whole = |alignment: &QueryAlignment| {
+    let is_whole = |alignment: &QueryToMessageAlignment| {
         alignment.word_matches.len() == alignment.message_text.words.len()
             && alignment.word_matches.len() > alignment.message_text.identifying_word_count
     };
@@ -102,7 +106,7 @@ pub(super) fn search(query: &[Word<'_>], has_code: &dyn Fn(&Entry) -> bool) -> T
 
 /// Finds, for each known message text, the start of its longest word sequence in common with the query. A
 /// sequence in the text's opening is preferred, because several pasted messages may end with the same advice.
-fn find_alignment_starts(query: &[Word<'_>]) -> BTreeMap<usize, WordMatch> {
+fn find_alignment_starts(query: &[MessageWord<'_>]) -> BTreeMap<usize, WordMatch> {
     let mut best: BTreeMap<usize, ((bool, usize), WordMatch)> = BTreeMap::new();
     for (at, sequence) in [3, 2].into_iter().flat_map(|length| query.windows(length).enumerate()) {
         for posting in MESSAGE_TEXT_INDEX.find_occurrences(sequence) {
@@ -134,18 +138,22 @@ fn find_alignment_starts(query: &[Word<'_>]) -> BTreeMap<usize, WordMatch> {
     best.into_iter().map(|(text, (_, anchor))| (text, anchor)).collect()
 }
 
-impl QueryAlignment {
-    fn new(text: &'static IndexedMessageText, query: &[Word<'_>], anchor: WordMatch) -> QueryAlignment {
-        let mut alignment = QueryAlignment { message_text: text, word_matches: vec![anchor] };
+impl QueryToMessageAlignment {
+    fn new(
+        text: &'static IndexedMessageText,
+        query: &[MessageWord<'_>],
+        anchor: WordMatch,
+    ) -> QueryToMessageAlignment {
+        let mut alignment = QueryToMessageAlignment { message_text: text, word_matches: vec![anchor] };
         alignment.extend_in_direction(query, anchor, -1);
         alignment.word_matches.reverse();
         alignment.extend_in_direction(query, anchor, 1);
         alignment
     }
 
-    /// Extends the alignment with the words that text and query share before (`step` is -1) or after (`step`
-    /// is 1) the shared word `anchor`.
-    fn extend_in_direction(&mut self, query: &[Word<'_>], mut last: WordMatch, step: isize) {
+    /// Extends the match between a search query and a known message text by the words that they share before
+    /// (`step` is -1) or after (`step` is 1) the shared word `last`.
+    fn extend_in_direction(&mut self, query: &[MessageWord<'_>], mut last: WordMatch, step: isize) {
         let words = &self.message_text.words;
         let next = |at: usize, length: usize| at.checked_add_signed(step).filter(|next| *next < length);
         let has_placeholder = |a: usize, b: usize| words[a.max(b)].word.follows_placeholder;
@@ -187,8 +195,8 @@ impl QueryAlignment {
             .sum()
     }
 
-    /// Returns the indexes of the words in the message text's opening (the leading words that identify it)
-    /// that the query lacks.
+    /// Returns the indexes of the leading words of a known message text, which identify the message, that the
+    /// search query lacks.
     fn missing_leading_words(&self) -> impl Iterator<Item = usize> {
         (0..self.message_text.identifying_word_count)
             .filter(|at| self.word_matches.binary_search_by_key(at, |pair| pair.index_in_message).is_err())
@@ -211,7 +219,7 @@ impl QueryAlignment {
         self.word_matches.windows(3).filter(is_rare).count()
     }
 
-    fn is_match(&self, query: &[Word<'_>]) -> bool {
+    fn is_match(&self, query: &[MessageWord<'_>]) -> bool {
         self.matches_start_of_message()
             || self.is_message_fragment(query)
             || self.count_rare_trigrams() >= MIN_RARE_TRIGRAMS_FOR_MATCH
@@ -236,7 +244,7 @@ impl QueryAlignment {
     }
 
     /// Returns true if the query is a piece of the message text, or ends with a truncated beginning of it.
-    fn is_message_fragment(&self, query: &[Word<'_>]) -> bool {
+    fn is_message_fragment(&self, query: &[MessageWord<'_>]) -> bool {
         const MIN_FRAGMENT_WORDS: usize = 4;
         const MIN_TRUNCATED_MESSAGE_WORDS: usize = 6;
         let (first, last, count) =

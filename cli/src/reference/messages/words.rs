@@ -5,7 +5,7 @@ const MAX_TEXT_BYTES: usize = 1 << 20;
 
 /// A word of a query or of a known message text.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Word<'a> {
+pub(super) struct MessageWord<'a> {
     pub(super) text: &'a str,
     /// The case-insensitive hash by which words are compared.
     pub(super) hash: u64,
@@ -15,10 +15,10 @@ pub(super) struct Word<'a> {
     pub(super) follows_placeholder: bool,
 }
 
-impl<'a> Word<'a> {
+impl<'a> MessageWord<'a> {
     /// Returns a copy of the word with another spelling.
-    pub(super) fn with_text(self, text: &'a str) -> Word<'a> {
-        Word { text, hash: hash_word(text), ..self }
+    pub(super) fn with_text(self, text: &'a str) -> MessageWord<'a> {
+        MessageWord { text, hash: hash_word(text), ..self }
     }
 
     pub(super) fn is_one_of(&self, words: &[&str]) -> bool {
@@ -42,7 +42,7 @@ pub(super) fn hash_word(word: &str) -> u64 {
 
 /// Splits a text into its words, without placeholders such as `%1`. The `$` that ends the name of a computer
 /// account counts as a word.
-pub(super) fn split_words(text: &str) -> Vec<Word<'_>> {
+pub(super) fn split_words(text: &str) -> Vec<MessageWord<'_>> {
     let end = (0..=text.len().min(MAX_TEXT_BYTES)).rev().find(|&end| text.is_char_boundary(end)).unwrap_or(0);
     let bytes = &text.as_bytes()[..end];
     let (mut words, mut at, mut previous_end, mut follows_placeholder) = (Vec::new(), 0, 0, false);
@@ -65,7 +65,7 @@ pub(super) fn split_words(text: &str) -> Vec<Word<'_>> {
             follows_placeholder = true;
         } else {
             let follows_placeholder = std::mem::take(&mut follows_placeholder);
-            words.push(Word {
+            words.push(MessageWord {
                 text: word,
                 hash: hash_word(word),
                 preceding_separator: separator,

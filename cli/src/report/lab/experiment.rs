@@ -8,7 +8,8 @@ use minijinja::value::Serde;
 use minijinja::{Environment, UndefinedBehavior};
 use serde::{Deserialize, Serialize};
 
-/// The TOML text of each lab experiment, in the order of the lab's page.
+/// The TOML definition of each experiment in the double-hop lab (an interactive HTML lesson), in the order in
+/// which its page shows them.
 pub(super) const EXPERIMENT_FILES: [&str; 4] = [
     include_str!("experiments/web.toml"),
     include_str!("experiments/remoting.toml"),
@@ -24,8 +25,8 @@ pub(super) struct LabExperiment {
     story: String,
     /// The tasks that the experiment sets for the learner.
     questions: Vec<String>,
-    /// The combinations of settings whose error messages the start page offers. Each lists only the settings
-    /// that are not the default.
+    /// The combinations of settings whose error messages the lab's start page lists as entry points. Each
+    /// holds only the settings that differ from the default.
     #[serde(default, skip_serializing)]
     presets: Vec<BTreeMap<String, String>>,
     /// The template of the estate file. It has one variable for each setting, whose value is the id of the
@@ -51,7 +52,8 @@ struct ExperimentSetting {
 struct SettingOption {
     id: String,
     label: String,
-    /// An explanation of the option that does not give the experiment's result away.
+    /// An explanation of the option for the learner, worded so that it does not reveal the experiment's
+    /// result.
     note: Option<String>,
     /// A warning about how the option weakens security.
     warning: Option<String>,

@@ -17,9 +17,9 @@ use super::html::PageTemplate;
 use crate::analysis::lessons::narration::AuthExchange;
 
 /// The name of the only lesson that has an interactive lab.
-pub(crate) const LESSON_WITH_LAB: &str = "double-hop";
+pub(crate) const LAB_LESSON_NAME: &str = "double-hop";
 
-const LAB_PAGE: PageTemplate = PageTemplate {
+const LAB_PAGE_TEMPLATE: PageTemplate = PageTemplate {
     template: include_str!("../templates/lab.html"),
     styles: &[include_str!("../assets/lab.css")],
     scripts: &[include_str!("../assets/lab.js")],
@@ -48,9 +48,9 @@ struct StartPageErrorMessage {
 #[derive(Default, Serialize)]
 struct LabScriptData {
     experiments: Vec<SimulatedExperiment>,
-    outcomes: Interner<LabOutcome>,
-    exchanges: Interner<AuthExchange>,
-    lines: Interner<String>,
+    outcomes: DeduplicatedList<LabOutcome>,
+    exchanges: DeduplicatedList<AuthExchange>,
+    lines: DeduplicatedList<String>,
 }
 
 #[derive(Serialize)]
@@ -59,7 +59,8 @@ struct SimulatedExperiment {
     experiment: LabExperiment,
     /// The names of the client and of the two services in the double hop.
     parties: Vec<String>,
-    /// The `callboard` command that gives the same result for a saved estate.
+    /// The `callboard` command that reproduces the experiment's result, once the learner has saved its estate
+    /// file.
     command: &'static str,
     /// The simulation result for each combination of settings, keyed by
     /// [`experiment::SettingCombination::key`].
@@ -77,15 +78,15 @@ struct SettingCombinationResult {
 /// A list that stores each distinct item once, so that items can be referred to by index.
 #[derive(Serialize)]
 #[serde(transparent)]
-struct Interner<T>(Vec<T>);
+struct DeduplicatedList<T>(Vec<T>);
 
-impl<T> Default for Interner<T> {
+impl<T> Default for DeduplicatedList<T> {
     fn default() -> Self {
-        Interner(Vec::new())
+        DeduplicatedList(Vec::new())
     }
 }
 
-impl<T: PartialEq> Interner<T> {
+impl<T: PartialEq> DeduplicatedList<T> {
     /// Returns the index of an item, adding it if it is new. The search is linear, because the list has a few
     /// hundred items at most.
     fn intern(&mut self, item: T) -> usize {
@@ -103,7 +104,7 @@ pub(crate) fn render_page(terms: &[(String, String)]) -> Result<String, String> 
     for source in experiment::EXPERIMENT_FILES {
         lab.add_experiment(LabExperiment::parse(source)?)?;
     }
-    Ok(LAB_PAGE.render(&lab))
+    Ok(LAB_PAGE_TEMPLATE.render(&lab))
 }
 
 impl LabPageData<'_> {

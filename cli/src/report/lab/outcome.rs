@@ -1,4 +1,5 @@
-//! Simulates one estate of the double-hop lab, with the functions that `callboard hop` uses.
+//! Simulates one configuration for the double-hop lab (an interactive HTML lesson), with the functions that
+//! `callboard hop` uses.
 
 use callboard_sim::call_chain::{self, ChainQuery};
 use callboard_sim::clients::RequestVerdict;
@@ -12,18 +13,19 @@ use callboard_validator::check;
 use callboard_validator::files::Files;
 use serde::Serialize;
 
-use crate::analysis::lessons::narration::{AuthExchange, HopNarrator, narrate_chain};
+use crate::analysis::lessons::narration::{AuthExchange, AuthHopDescriber, narrate_chain};
 use crate::json::chains::ChainV1;
 use crate::json::hops::HopsV1;
-use crate::library::Library;
+use crate::library::BuiltInFileReader;
 use crate::text::phrases::to_sentence;
 
 const LAB_ESTATE_FILE_NAME: &str = "lab.toml";
 const SSIS_SERVICE_LABEL: &str = "SSIS";
 const SQL_SERVER_NAME: &str = "SQL Server";
 
-/// The simulation of one lab estate: its outcome and its authentication exchanges.
-pub(super) struct LabRun {
+/// The simulation of one configuration in the double-hop lab (an interactive HTML lesson): its outcome and
+/// its authentication exchanges.
+pub(super) struct LabSimulation {
     pub(super) outcome: LabOutcome,
     pub(super) auth_exchanges: Vec<AuthExchange>,
     /// The names of the client and of the two services in the double hop.
@@ -59,9 +61,9 @@ struct LabFix {
 }
 
 /// Simulates the only call chain of an estate, or else its only client's access to the packages in msdb.
-pub(super) fn simulate_estate(text: &str) -> Option<LabRun> {
+pub(super) fn simulate_estate(text: &str) -> Option<LabSimulation> {
     let files = |name: &str| {
-        if name == LAB_ESTATE_FILE_NAME { Ok(text.as_bytes().to_vec()) } else { Library.read(name) }
+        if name == LAB_ESTATE_FILE_NAME { Ok(text.as_bytes().to_vec()) } else { BuiltInFileReader.read(name) }
     };
     let report = check::estate(&files, LAB_ESTATE_FILE_NAME);
     let estate = report.model_for_call_analysis()?;
@@ -72,7 +74,7 @@ pub(super) fn simulate_estate(text: &str) -> Option<LabRun> {
     }
 }
 
-fn simulate_call_chain(estate: &Estate) -> Option<LabRun> {
+fn simulate_call_chain(estate: &Estate) -> Option<LabSimulation> {
     let answer = call_chain::evaluate_chains(
         estate,
         ChainQuery { stated_owners_only: true, ..ChainQuery::default() },
@@ -92,7 +94,7 @@ fn simulate_call_chain(estate: &Estate) -> Option<LabRun> {
         fix: fix.map(|fix| LabFix { change: fix.change, powershell: fix.powershell, cautions: fix.cautions }),
     };
     let exchanges = narrate_chain(&answer.route, &answer.outcome);
-    Some(LabRun {
+    Some(LabSimulation {
         outcome,
         auth_exchanges: exchanges,
         client_and_service_names: chain.path,
@@ -100,7 +102,7 @@ fn simulate_call_chain(estate: &Estate) -> Option<LabRun> {
     })
 }
 
-fn simulate_ssis_double_hop(estate: &Estate) -> Option<LabRun> {
+fn simulate_ssis_double_hop(estate: &Estate) -> Option<LabSimulation> {
     let targets = StoreTarget::all(estate)
         .into_iter()
         .filter(|target| matches!(target, StoreTarget::Msdb(_)))
@@ -109,7 +111,8 @@ fn simulate_ssis_double_hop(estate: &Estate) -> Option<LabRun> {
         table(estate, KdcMode::Windows, &Selection { targets, as_stated: true, ..Selection::default() })?;
     let (row, hop) = (rows.first()?, HopsV1::of(estate, KdcMode::Windows, &rows).hops.into_iter().next()?);
     let (path, user) = (row.followed.way.as_ref()?, &hop.client);
-    let (is_allowed, arrives) = (row.followed.answer.verdict == RequestVerdict::Allowed, path.arrives());
+    let (is_allowed, arrives) =
+        (row.followed.answer.verdict == RequestVerdict::Allowed, path.reaches_package_store());
     let summary = match (is_allowed, arrives) {
         (true, true) => format!("{user} can manage the packages in msdb."),
         (false, false) => format!("{user} can't manage the packages in msdb (double hop)."),
@@ -146,7 +149,7 @@ fn simulate_ssis_double_hop(estate: &Estate) -> Option<LabRun> {
             cautions: Vec::new(),
         }),
     };
-    Some(LabRun {
+    Some(LabSimulation {
         outcome,
         auth_exchanges: describe_ssis_authentication(estate, row, path),
         client_and_service_names: vec![
@@ -158,18 +161,19 @@ fn simulate_ssis_double_hop(estate: &Estate) -> Option<LabRun> {
     })
 }
 
-/// Describes the authentication exchanges from a client through SSIS to SQL Server. The simulation has one
-/// list of steps for both hops, and no steps for a first hop within one computer.
+/// Describes the authentication exchanges from a client through SSIS to SQL Server. The simulation returns
+/// the exchanges of both hops in one list, and none for the first hop if that stays within one computer.
 fn describe_ssis_authentication(estate: &Estate, row: &Row, path: &CredentialPath) -> Vec<AuthExchange> {
     let client = &estate.clients[row.client];
-    let first = HopNarrator {
+    let first = AuthHopDescriber {
         hop_number: 1,
         caller: &client.name,
         callee: SSIS_SERVICE_LABEL,
         client_name: &client.name,
         user_account: &path.hop.client.user,
     };
-    let second = HopNarrator { hop_number: 2, caller: SSIS_SERVICE_LABEL, callee: SQL_SERVER_NAME, ..first };
+    let second =
+        AuthHopDescriber { hop_number: 2, caller: SSIS_SERVICE_LABEL, callee: SQL_SERVER_NAME, ..first };
     let is_local = client.node == row.followed.answer.node;
     let is_first = |step: &HopStep| {
         !is_local && (step.kind <= StepKind::ClientNtlm || step.kind == StepKind::ClientForward)

@@ -20,7 +20,7 @@ impl FailingHop<'_> {
         let to = self.target();
         let mut listed =
             vec![account_change(account, AccountChange::AllowDelegationTo(self.requested_spn()))];
-        if let Some(browser) = to.browser_spn(&self.route.legs[self.hop].call) {
+        if let Some(browser) = to.browser_spn(&self.route.legs[self.hop_index].call) {
             let register =
                 account_change(&computer_account(&to.service.host), AccountChange::AddSpn(browser.clone()));
             listed.extend((!self.is_spn_registered(&browser)).then_some(register));
@@ -47,11 +47,10 @@ impl FailingHop<'_> {
     }
 
     pub(super) fn remedies_for_withheld_tgt(self, reason: Option<TgtWithheldReason>) -> Vec<CandidateRemedy> {
-        let next = self
-            .outcome
-            .failure_causes
-            .get(1)
-            .map(|cause| FailingHop { hop: cause.hop, ..self }.remedies_for_fault(&cause.fault));
+        let next =
+            self.chain_outcome.failure_causes.get(1).map(|cause| {
+                FailingHop { hop_index: cause.hop_index, ..self }.remedies_for_fault(&cause.fault)
+            });
         let consent = match reason {
             Some(TgtWithheldReason::NeverForwards) => {
                 Some(ClientChange::SetTgtForwarding(TgtForwarding::IfTrusted))
@@ -117,12 +116,13 @@ impl FailingHop<'_> {
         ]
     }
 
-    /// Proposes workarounds for a service's failing call. `came_by_ntlm` says whether the first cause is NTLM
-    /// on an earlier call.
+    /// Proposes fallback fixes for a service's failing call: protocol transition, the service's own account,
+    /// a stored login, CredSSP, or unconstrained delegation. `came_by_ntlm` says whether the failure's first
+    /// cause is that an earlier call used NTLM.
     pub(super) fn workarounds(self, came_by_ntlm: bool) -> Vec<CandidateRemedy> {
         let (Some(from), to) = (self.caller(), self.target()) else { return Vec::new() };
-        let before = FailingHop { hop: self.hop - 1, ..self };
-        if self.route.legs[self.hop]
+        let before = FailingHop { hop_index: self.hop_index - 1, ..self };
+        if self.route.legs[self.hop_index]
             .call
             .calling_account
             .as_ref()
@@ -159,7 +159,9 @@ impl FailingHop<'_> {
             candidate_remedy(FixApproach::ProtocolTransition, any_protocol.filter(|_| came_by_ntlm)),
             candidate_remedy(
                 FixApproach::ConnectAsServiceAccount,
-                from.type_info().can_call_as_itself.then(|| act_as(self, CallAccount::OwnServiceAccount)),
+                from.type_info()
+                    .can_call_with_own_account
+                    .then(|| act_as(self, CallAccount::OwnServiceAccount)),
             ),
             candidate_remedy(
                 FixApproach::ConnectWithStoredLogin,

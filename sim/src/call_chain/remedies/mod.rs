@@ -5,7 +5,7 @@ mod delegation;
 mod spns;
 
 use super::change::{AccountChange, CallChange, ClientChange, RouteChange, ServiceChange};
-use super::endpoint::Endpoint;
+use super::endpoint::ServiceEndpoint;
 use super::fault::{ChainFault, FailureCause, UnknownOutcomeReason};
 use super::outcome::CallChainOutcome;
 use super::route::CallRoute;
@@ -17,7 +17,8 @@ use crate::second_hop::placement::RolePlacement;
 /// The strategy of a fix for a call chain. The variants are ordered from safest to least safe.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum FixApproach {
-    /// Corrects names and settings, and allows constrained delegation with Kerberos only.
+    /// Fixes a call chain by correcting names and settings, or by allowing constrained delegation without
+    /// protocol transition.
     CorrectSettings,
     /// Moves an SPN to the account that decrypts the tickets.
     MoveSpn,
@@ -33,7 +34,8 @@ pub enum FixApproach {
     ConnectAsServiceAccount,
     /// Connects with a stored login, so the target does not see the user.
     ConnectWithStoredLogin,
-    /// Makes the client send its TGT to a service that already accepts it.
+    /// Makes the client forward the user's ticket-granting ticket (TGT) to a service that is already trusted
+    /// for unconstrained delegation.
     ForwardTgt,
     /// Allows the weak RC4 cipher for Kerberos tickets.
     AllowRc4,
@@ -65,8 +67,10 @@ pub(super) fn propose_remedies(
     placement: &RolePlacement,
     outcome: &CallChainOutcome,
 ) -> Vec<CandidateRemedy> {
-    let Some(FailureCause { hop, fault }) = outcome.failure_causes.first() else { return Vec::new() };
-    let at = |hop| FailingHop { route, placement, outcome, hop };
+    let Some(FailureCause { hop_index: hop, fault }) = outcome.failure_causes.first() else {
+        return Vec::new();
+    };
+    let at = |hop| FailingHop { route, role_placement: placement, chain_outcome: outcome, hop_index: hop };
     let mut all = at(*hop).remedies_for_fault(fault);
     if let Some(end) = outcome.stopped_at_hop.filter(|end| *end > 0) {
         all.extend(at(end).workarounds(*hop < end && matches!(fault, ChainFault::NoKerberos(_))));
@@ -87,13 +91,13 @@ fn account_change(account: &str, change: AccountChange) -> RouteChange {
     RouteChange::Account(account.to_owned(), change)
 }
 
-/// One hop of a chain that does not work.
+/// One call of a failing call chain, for which remedies are proposed.
 #[derive(Clone, Copy)]
 struct FailingHop<'a> {
     route: &'a CallRoute,
-    placement: &'a RolePlacement,
-    outcome: &'a CallChainOutcome,
-    hop: usize,
+    role_placement: &'a RolePlacement,
+    chain_outcome: &'a CallChainOutcome,
+    hop_index: usize,
 }
 
 impl<'a> FailingHop<'a> {
@@ -148,16 +152,18 @@ impl<'a> FailingHop<'a> {
                 FixApproach::CorrectSettings,
                 self.call_change(CallChange::ConnectAsAccount(CallAccount::OriginalCaller)),
             ),
-            ChainFault::Uncertain(UnknownOutcomeReason::KernelModeWithDomainAccount) => {
-                let change = |from: Endpoint<'_>| service_change(from, ServiceChange::UseAppPoolCredentials);
+            ChainFault::OutcomeUnknown(UnknownOutcomeReason::KernelModeWithDomainAccount) => {
+                let change =
+                    |from: ServiceEndpoint<'_>| service_change(from, ServiceChange::UseAppPoolCredentials);
                 vec![candidate_remedy(FixApproach::CorrectSettings, self.caller().map(change))]
             }
-            ChainFault::Uncertain(UnknownOutcomeReason::ConflictingFileShareDocs) => {
-                self.remedies_for_file_share(&computer_account(&self.outcome.hops[self.hop].from_computer))
-            }
+            ChainFault::OutcomeUnknown(UnknownOutcomeReason::ConflictingFileShareDocs) => self
+                .remedies_for_file_share(&computer_account(
+                    &self.chain_outcome.hops[self.hop_index].from_computer,
+                )),
             ChainFault::NtlmBarred(_)
             | ChainFault::DelegationUnsupported
-            | ChainFault::Uncertain(_)
+            | ChainFault::OutcomeUnknown(_)
             | ChainFault::OtherKdcRefusal(_) => Vec::new(),
         }
     }
@@ -168,19 +174,19 @@ impl<'a> FailingHop<'a> {
     }
 
     fn requested_spn(self) -> String {
-        self.outcome.hops[self.hop].spn.clone().unwrap_or_else(|| self.target().canonical_spn())
+        self.chain_outcome.hops[self.hop_index].spn.clone().unwrap_or_else(|| self.target().canonical_spn())
     }
 
-    fn target(self) -> Endpoint<'a> {
-        self.route.endpoint(self.hop, self.placement)
+    fn target(self) -> ServiceEndpoint<'a> {
+        self.route.endpoint(self.hop_index, self.role_placement)
     }
 
-    fn caller(self) -> Option<Endpoint<'a>> {
-        self.hop.checked_sub(1).map(|before| self.route.endpoint(before, self.placement))
+    fn caller(self) -> Option<ServiceEndpoint<'a>> {
+        self.hop_index.checked_sub(1).map(|before| self.route.endpoint(before, self.role_placement))
     }
 
     fn call_change(self, change: CallChange) -> RouteChange {
-        RouteChange::Call(self.route.legs[self.hop].call.index_in_file, change)
+        RouteChange::Call(self.route.legs[self.hop_index].call.index_in_file, change)
     }
 
     fn client_change(self, change: ClientChange) -> RouteChange {
@@ -188,12 +194,12 @@ impl<'a> FailingHop<'a> {
     }
 }
 
-fn service_change(endpoint: Endpoint<'_>, change: ServiceChange) -> RouteChange {
+fn service_change(endpoint: ServiceEndpoint<'_>, change: ServiceChange) -> RouteChange {
     RouteChange::Service(endpoint.service.name.clone(), change)
 }
 
-fn run_as_computer(endpoint: Endpoint<'_>) -> RouteChange {
-    service_change(endpoint, ServiceChange::RunAs(ProcessIdentity::COMPUTER))
+fn run_as_computer(endpoint: ServiceEndpoint<'_>) -> RouteChange {
+    service_change(endpoint, ServiceChange::RunAs(ProcessIdentity::COMPUTER_ACCOUNT))
 }
 
 fn remedies_for_encryption(account: &str, mismatch: CipherMismatch) -> Vec<CandidateRemedy> {

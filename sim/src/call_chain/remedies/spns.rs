@@ -6,7 +6,7 @@ use super::{
 };
 use crate::call_chain::accounts::spn_short_host;
 use crate::call_chain::change::{AccountChange, CallChange, RouteChange, ServiceChange};
-use crate::call_chain::endpoint::Endpoint;
+use crate::call_chain::endpoint::ServiceEndpoint;
 use crate::call_chain::fault::NoKerberosReason;
 use crate::delegation::spn;
 use crate::model::call::{Authentication, Call, CallAccount, ProcessIdentity, short_host_name};
@@ -49,7 +49,7 @@ impl FailingHop<'_> {
     /// still decrypts as the computer (`chains:C-12`).
     fn intended_spn_owner(self) -> Option<String> {
         let to = self.target();
-        let calls_on = self.route.legs.get(self.hop + 1).is_some_and(|next| {
+        let calls_on = self.route.legs.get(self.hop_index + 1).is_some_and(|next| {
             next.call.calling_account.as_ref().is_none_or(|acts_as| *acts_as == CallAccount::OriginalCaller)
         });
         match to.identity {
@@ -64,7 +64,7 @@ impl FailingHop<'_> {
     /// (`chains:C-11`). The fix is classed as [`FixApproach::CorrectSettings`] if the alias already has its
     /// SPN.
     fn propose_dns_a_record(self) -> Option<CandidateRemedy> {
-        let (to, call) = (self.target(), &self.route.legs[self.hop].call);
+        let (to, call) = (self.target(), &self.route.legs[self.hop_index].call);
         let spn = to.requested_spn(&Call { cname_target: None, ..call.clone() })?;
         if call.cname_target.is_none() || spn::same(&spn, &self.requested_spn()) {
             return None;
@@ -106,7 +106,7 @@ impl FailingHop<'_> {
             .map(|spn| account_change(owner, AccountChange::RemoveSpn(spn)));
         let mut moved: Vec<RouteChange> = removals.collect();
         let is_covered_by_host =
-            spn::host_form(&spn).is_some_and(|host| self.is_spn_registered_for(&host, key));
+            spn::covering_host_spn(&spn).is_some_and(|host| self.is_spn_registered_for(&host, key));
         if !is_covered_by_host {
             let is_free =
                 |spn: &String| self.is_spn_registered_for(spn, owner) || !self.is_spn_registered(spn);
@@ -146,10 +146,10 @@ impl FailingHop<'_> {
         [run_as].into_iter().chain(move_spns(spns.cloned(), key, owner)).collect()
     }
 
-    /// Proposes an SPN with a port, which the computer can own while another account owns the one without
-    /// (`chains:C-41`).
+    /// Proposes an SPN that includes the port. The computer account can own it while another account owns the
+    /// SPN without a port (`chains:C-41`).
     fn propose_port_in_spn(self) -> CandidateRemedy {
-        let mut call = self.route.legs[self.hop].call.clone();
+        let mut call = self.route.legs[self.hop_index].call.clone();
         call.include_port_in_spn = true;
         let registered =
             self.target().requested_spn(&call).map(|spn| self.register_target_spn(&spn)).unwrap_or_default();
@@ -159,11 +159,11 @@ impl FailingHop<'_> {
         )
     }
 
-    /// Proposes an alias as the host name, which leaves the computer's `HTTP` SPN to PowerShell remoting
-    /// (`chains:C-41`).
+    /// Proposes calling the service by a DNS alias, so that the computer account keeps its own `HTTP` SPN for
+    /// PowerShell remoting (`chains:C-41`).
     fn propose_host_alias(self) -> CandidateRemedy {
         let to = self.target();
-        let host = full_name(&format!("alias{}", self.hop + 1), to.dns_name);
+        let host = full_name(&format!("alias{}", self.hop_index + 1), to.dns_name);
         let registered = self.register_target_spn(&format!("{}/{host}", to.service.service_class));
         candidate_remedy(
             FixApproach::DedicatedHostName,
@@ -171,8 +171,8 @@ impl FailingHop<'_> {
         )
     }
 
-    /// Returns the changes that register an SPN for the target, with each form of its host name that is still
-    /// free.
+    /// Returns the changes that register an SPN for the called service, in each form of its host name (short
+    /// and full) that no account has yet.
     fn register_target_spn(self, spn: &str) -> Vec<RouteChange> {
         let Some(key) = self.known_decrypting_account().and(self.intended_spn_owner()) else {
             return Vec::new();
@@ -186,7 +186,7 @@ impl FailingHop<'_> {
     /// delegate (`chains:C-07`). The computer's name is avoided if another service may rely on it.
     pub(super) fn register_caller_spn(self, account: &str) -> Vec<RouteChange> {
         let Some(from) = self.caller() else { return Vec::new() };
-        let own = FailingHop { hop: self.hop - 1, ..self }.requested_spn();
+        let own = FailingHop { hop_index: self.hop_index - 1, ..self }.requested_spn();
         let is_free = |spn: &String| self.route.spn_owners(spn).1.is_empty();
         let spns = if is_free(&own) {
             short_and_full_spns(&own, from).into_iter().filter(is_free).collect()
@@ -217,7 +217,7 @@ pub(super) fn move_spns(spns: impl Iterator<Item = String>, from: &str, to: &str
 }
 
 /// Returns an SPN and, if callers can request either form, its variant with the short or the full host name.
-fn short_and_full_spns(spn: &str, target: Endpoint<'_>) -> Vec<String> {
+fn short_and_full_spns(spn: &str, target: ServiceEndpoint<'_>) -> Vec<String> {
     let mut all = vec![spn.to_owned()];
     if let Some((class, rest)) =
         spn.split_once('/').filter(|_| target.type_info().spn_host != SpnHost::FullyQualified)

@@ -43,7 +43,8 @@ impl AvailabilityGroupView<'_> {
         }
     }
 
-    /// Checks the quorum and synchronization conditions that only a forced failover skips.
+    /// Checks the quorum and synchronization conditions for a replica to become primary. Only a forced
+    /// failover skips them.
     fn check_can_become_primary(self, replica: ReplicaId, kind: Option<FailoverKind>) -> Result<(), Reason> {
         match kind {
             Some(FailoverKind::Forced) => Ok(()),

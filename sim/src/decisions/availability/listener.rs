@@ -61,24 +61,28 @@ impl DnsRegistration {
         DnsRegistration { listener, registered_addresses: registered, online_addresses: online }
     }
 
-    /// Returns the connection delay of a client that cached the addresses of the DNS registration `earlier`,
-    /// which may be this same one.
-    pub fn client_delay(&self, earlier: &DnsRegistration, multi_subnet_failover: bool) -> ClientDelay {
+    /// Returns the delay that a client has when it connects to the listener, if it has cached the addresses
+    /// of the DNS registration `earlier`. That may be the current registration.
+    pub fn client_delay(
+        &self,
+        earlier: &DnsRegistration,
+        multi_subnet_failover: bool,
+    ) -> ListenerConnectionDelay {
         if !self.online_addresses.is_empty()
             && !earlier.registered_addresses.iter().any(|address| self.online_addresses.contains(address))
         {
-            ClientDelay::CachesOldAddress { max_cache_time: earlier.listener.host_record_ttl }
+            ListenerConnectionDelay::CachesOldAddress { max_cache_time: earlier.listener.host_record_ttl }
         } else if !multi_subnet_failover && self.registered_addresses != self.online_addresses {
-            ClientDelay::TriesOfflineAddress
+            ListenerConnectionDelay::TriesOfflineAddress
         } else {
-            ClientDelay::None
+            ListenerConnectionDelay::None
         }
     }
 }
 
 /// A delay that a client has when it connects to an online listener.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum ClientDelay {
+pub enum ListenerConnectionDelay {
     /// The client connects to the listener without delay (`ag:AG-83`).
     None,
     /// The client tries the listener's addresses in turn, and waits [`OFFLINE_ADDRESS_TIMEOUT`] whenever an

@@ -116,7 +116,7 @@ impl<'a> AvailabilityGroupView<'a> {
     pub(crate) fn reaches_primary(self, replica: ReplicaId) -> bool {
         let (from, to) = (self.replica_node(replica), self.replica_node(self.primary()));
         self.is_replica_up(replica)
-            && (from == to || self.world.links.connect(&self.estate.cluster, from, to))
+            && (from == to || self.world.links.can_communicate(&self.estate.cluster, from, to))
     }
 
     /// Returns whether commits wait for a replica: both it and the primary are synchronous (`ag:AG-03`).

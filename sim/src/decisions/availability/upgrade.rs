@@ -9,7 +9,7 @@ use crate::world::World;
 /// One step of patching a cluster that has availability groups.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum UpgradeStep {
-    /// Changing a replica's mode, with `MODIFY REPLICA` on the primary.
+    /// An upgrade step that changes a replica's mode, with `MODIFY REPLICA` on the primary.
     SetReplicaMode(ReplicaId, ModeChange),
     /// An upgrade step: a planned `FAILOVER` to the given replica, once it is synchronized.
     FailOver(ReplicaId),

@@ -111,7 +111,8 @@ impl<'a> StepContext<'a> {
         self.step_output.changed_groups = touched;
     }
 
-    /// Records the new state of one group now if it is no longer pending, before something else changes it.
+    /// Records a group's new state in the trace right away if the group is no longer pending, before
+    /// something else changes that state.
     pub(crate) fn record_group_if_settled(&mut self, group: GroupId) {
         if let Some(position) =
             self.step_output.changed_groups.iter().position(|(touched, _)| *touched == group)
@@ -189,7 +190,7 @@ impl<'a> StepContext<'a> {
     /// Notes that the current simulation step depends on past failovers or membership losses, and whether
     /// there were any.
     pub(crate) fn note_dependence_on_past_failures(&mut self, found_any: bool) {
-        self.step_output.read_failure_history = true;
+        self.step_output.depends_on_failure_history = true;
         self.step_output.found_past_failures |= found_any;
     }
 
@@ -199,7 +200,8 @@ impl<'a> StepContext<'a> {
         self.step_output.assumptions.insert(assumption);
     }
 
-    /// Returns whether an assumption is set to `word`, and notes that it affects the current simulation step.
+    /// Returns whether an assumption about undocumented behavior is set to the keyword `word`, and notes that
+    /// it affects the current simulation step.
     pub(crate) fn assumption_is(&mut self, assumption: Assumption, word: &str) -> bool {
         self.note_assumption(assumption);
         self.estate.assumptions.is(assumption, word)
@@ -225,7 +227,7 @@ impl<'a> StepContext<'a> {
         options: usize,
     ) -> usize {
         if options > 1 {
-            self.random_choices.next_concerns(role);
+            self.random_choices.limit_next_choice_to_role(role);
         }
         self.pick_random_index(point, options)
     }
@@ -239,12 +241,13 @@ impl<'a> StepContext<'a> {
         chance: Chance,
     ) -> bool {
         chance == Chance::CERTAIN || {
-            self.random_choices.next_concerns(role);
+            self.random_choices.limit_next_choice_to_role(role);
             self.random_choices.pick(point, &chance.weights()) == 0
         }
     }
 
-    /// Draws a random duration that affects only one role.
+    /// Draws a random duration, such as a resource's time to come online, that affects only one clustered
+    /// role.
     pub(crate) fn draw_duration_for_role(
         &mut self,
         role: GroupId,
@@ -255,7 +258,7 @@ impl<'a> StepContext<'a> {
             Timing::Fixed(value) => value,
             Timing::Uniform(low, high) if low >= high => low,
             Timing::Uniform(..) | Timing::Exponential(_) => {
-                self.random_choices.next_concerns(role);
+                self.random_choices.limit_next_choice_to_role(role);
                 self.draw_duration(point, timing)
             }
         }
@@ -293,11 +296,11 @@ impl<'a> StepContext<'a> {
     }
 
     pub(crate) fn set_resource_state(&mut self, resource: ResourceId, to: ResourceState, reason: Reason) {
-        self.set_resource_state_with(resource, to, reason, |_| ());
+        self.set_resource_state_and_fields(resource, to, reason, |_| ());
     }
 
     /// Moves a resource to a new state, applies `change` to its other fields, and records the transition.
-    pub(crate) fn set_resource_state_with(
+    pub(crate) fn set_resource_state_and_fields(
         &mut self,
         resource: ResourceId,
         to: ResourceState,

@@ -13,13 +13,13 @@ pub(crate) enum LayerNotification {
     /// The witness has gained or lost its ability to vote.
     WitnessUsabilityChanged,
     /// A stopping node has no running resources left.
-    StoppingNodeEmptied(NodeId),
+    StoppingNodeDrained(NodeId),
     /// Some cluster members have stopped sending heartbeats to their peers without notice, because they
     /// stopped or removed those peers.
     HeartbeatsStopped,
     /// The resource of the quorum witness has failed.
     WitnessFailed,
-    /// An older copy of the cluster database has become current. The field identifies the version of the
-    /// estate's settings that it replaces.
+    /// An older copy of the cluster database has become the current one, which undoes later property changes.
+    /// The field identifies the version of the estate's settings that was current before.
     OlderSettingsRestored(EstateId),
 }

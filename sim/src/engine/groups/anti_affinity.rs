@@ -11,7 +11,7 @@ use crate::world::{AntiAffinityBlock, GroupState, MoveCause};
 
 /// Returns whether anti-affinity forbids an offline group to start on its owner. It is checked only at start,
 /// so groups that already run together keep running.
-pub(crate) fn forbids_group_start(cx: &StepContext<'_>, group: GroupId) -> bool {
+pub(crate) fn anti_affinity_forbids_start(cx: &StepContext<'_>, group: GroupId) -> bool {
     let owner = cx.world.groups[group].owner;
     cx.world.group_state(cx.estate, group) == GroupState::Offline
         && placement::is_forbidden_by_anti_affinity(cx.estate, cx.world, group, owner)
@@ -65,7 +65,7 @@ pub(super) fn retry_blocked_groups(cx: &mut StepContext<'_>) -> bool {
 fn try_unblock_group(cx: &mut StepContext<'_>, group: GroupId) -> bool {
     let can_start_on_owner = cx.world.blocked.get(group) == Some(&AntiAffinityBlock::Everywhere)
         && placement::eligible(cx.estate, cx.world, group).contains(cx.world.groups[group].owner)
-        && !forbids_group_start(cx, group);
+        && !anti_affinity_forbids_start(cx, group);
     if can_start_on_owner {
         cx.world.blocked.take(group);
         attempts::attempt_group_online(cx, group, Reason::NodeIsFree);

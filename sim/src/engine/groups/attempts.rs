@@ -15,7 +15,7 @@ pub(crate) fn attempt_group_online(cx: &mut StepContext<'_>, group: GroupId, rea
     if !resources.iter().any(|resource| online::may_resource_start(cx, *resource)) {
         return;
     }
-    if anti_affinity::forbids_group_start(cx, group) {
+    if anti_affinity::anti_affinity_forbids_start(cx, group) {
         return anti_affinity::keep_offline_on_owner(cx, group);
     }
     let owner = cx.world.groups[group].owner;

@@ -94,14 +94,15 @@ pub(crate) fn request_return_to_primary(cx: &mut StepContext<'_>, role: GroupId)
     let will_return = view.is_primary_available()
         && super::drain::can_node_take_group(cx, role, view.replica_node(view.primary()))
         && !cx.world.availability_group(group.resource).needs_forced_failover;
-    cx.world.availability_group_mut(group.resource).returns_to_primary |= will_return;
+    cx.world.availability_group_mut(group.resource).is_move_to_primary_pending |= will_return;
     will_return
 }
 
 fn update_primary_availability(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
     let is_available = availability_group_view(cx, group).is_primary_available();
     let state = cx.world.availability_group_mut(group.resource);
-    state.returns_to_primary = is_available && (state.returns_to_primary || !state.primary_was_available);
+    state.is_move_to_primary_pending =
+        is_available && (state.is_move_to_primary_pending || !state.primary_was_available);
     state.primary_was_available = is_available;
 }
 
@@ -110,7 +111,7 @@ fn update_primary_availability(cx: &mut StepContext<'_>, group: &AvailabilityGro
 fn move_role_to_primary(cx: &mut StepContext<'_>, group: &AvailabilityGroup) -> bool {
     let (state, role) =
         (cx.world.availability_group(group.resource), cx.estate.resources[group.resource].group);
-    if !state.returns_to_primary || !role_accepts_commands(cx, role) || !is_role_idle(cx, role) {
+    if !state.is_move_to_primary_pending || !role_accepts_commands(cx, role) || !is_role_idle(cx, role) {
         return false;
     }
     let (view, resource) = (availability_group_view(cx, group), &cx.world.resources[group.resource]);
@@ -118,7 +119,7 @@ fn move_role_to_primary(cx: &mut StepContext<'_>, group: &AvailabilityGroup) -> 
     let is_online_there = resource.state == ResourceState::Online && view.owner_node() == node;
     let returns = !is_online_there && resource.wanted && !resource.held && !state.needs_forced_failover;
     let may_own = view.owner_node() == node || super::drain::can_node_take_group(cx, role, node);
-    cx.world.availability_group_mut(group.resource).returns_to_primary = false;
+    cx.world.availability_group_mut(group.resource).is_move_to_primary_pending = false;
     if returns && may_own {
         bring_role_online_on(cx, role, node, MoveCause::Failback, Reason::PrimaryIsBack);
     }

@@ -2,7 +2,7 @@
 //! `W-START-07`).
 
 use super::{anti_affinity, attempts, failover, moves, ownership, start_order};
-use crate::decisions::placement::{self, ColdPlacement};
+use crate::decisions::placement::{self, ColdStartPlacement};
 use crate::engine::context::StepContext;
 use crate::model::group::{ColdStartSetting, Priority};
 use crate::model::ids::*;
@@ -80,9 +80,9 @@ pub(super) fn has_core_group_settled(cx: &StepContext<'_>) -> bool {
 /// Places a group on its DefaultOwner, else its first preferred owner, else any eligible node.
 pub(super) fn place_group(cx: &mut StepContext<'_>, group: GroupId) {
     match placement::choose_at_cold_start(cx.estate, cx.world, group) {
-        ColdPlacement::At(node) => place_group_on(cx, group, node),
-        ColdPlacement::Anywhere => place_group_anywhere(cx, group),
-        ColdPlacement::WaitFor(node) => {
+        ColdStartPlacement::At(node) => place_group_on(cx, group, node),
+        ColdStartPlacement::Anywhere => place_group_anywhere(cx, group),
+        ColdStartPlacement::WaitFor(node) => {
             ensure_owner_is_member(cx, group);
             start_order::enter_start_stage(cx, group, StartStage::Owner(node));
         }

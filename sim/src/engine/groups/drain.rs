@@ -305,5 +305,5 @@ fn finish_evacuation(cx: &mut StepContext<'_>, node: NodeId) {
             if cx.world.nodes[node].paused { NodeStatus::DrainCompleted } else { NodeStatus::Normal };
         cx.world.nodes[node].status = status;
     }
-    cx.notify_upper_layers(LayerNotification::StoppingNodeEmptied(node));
+    cx.notify_upper_layers(LayerNotification::StoppingNodeDrained(node));
 }

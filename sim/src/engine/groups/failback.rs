@@ -45,17 +45,17 @@ pub(super) fn on_node_up(cx: &mut StepContext<'_>, node: NodeId) {
 /// Queues a group's failback if its window is open, and schedules the window's next opening.
 fn queue_failback_if_window_open(cx: &mut StepContext<'_>, group: GroupId) {
     let Some(window) = failback_window(cx, group) else { return };
-    if is_window_open(cx, window) {
+    if is_failback_window_open(cx, window) {
         cx.world.failbacks.set(group, Failback::Policy);
     }
-    schedule_window_opening(cx, group);
+    schedule_failback_window_opening(cx, group);
 }
 
 /// Schedules the next opening of a group's failback window, if the group is not on its most preferred owner.
-pub(super) fn schedule_window_opening(cx: &mut StepContext<'_>, group: GroupId) {
+pub(super) fn schedule_failback_window_opening(cx: &mut StepContext<'_>, group: GroupId) {
     cx.world.queue.cancel_all(|event| event == Event::FailbackWindowOpened(group));
     let Some(FailbackWindow::Hours { start, .. }) = failback_window(cx, group) else { return };
-    if !more_preferred_owners(cx, group).is_empty() && does_window_ever_open(cx, group) {
+    if !more_preferred_owners(cx, group).is_empty() && does_failback_window_ever_open(cx, group) {
         let start = HOUR.times(u64::from(start)).0;
         let now = cx.world.time_of_day().0;
         let wait = if start > now { start - now } else { start + DAY.0 - now };
@@ -65,7 +65,7 @@ pub(super) fn schedule_window_opening(cx: &mut StepContext<'_>, group: GroupId) 
 
 /// Returns whether a failback window ever opens. With start = end it is empty, unless the end hour is
 /// inclusive (`wsfc:W-FB-05`).
-fn does_window_ever_open(cx: &mut StepContext<'_>, group: GroupId) -> bool {
+fn does_failback_window_ever_open(cx: &mut StepContext<'_>, group: GroupId) -> bool {
     match failback_window(cx, group) {
         Some(FailbackWindow::Hours { start, end }) => {
             start != end || cx.assumption_is(Assumption::FailbackEndInclusive, "true")
@@ -75,7 +75,7 @@ fn does_window_ever_open(cx: &mut StepContext<'_>, group: GroupId) -> bool {
 }
 
 /// Returns whether a failback window is open now (`wsfc:W-FB-03` to `W-FB-06`).
-fn is_window_open(cx: &mut StepContext<'_>, window: FailbackWindow) -> bool {
+fn is_failback_window_open(cx: &mut StepContext<'_>, window: FailbackWindow) -> bool {
     let FailbackWindow::Hours { start, end } = window else { return true };
     let hour = cx.world.time_of_day().0 / HOUR.0;
     let (start, end) = (u64::from(start), u64::from(end));
@@ -88,13 +88,13 @@ fn is_window_open(cx: &mut StepContext<'_>, window: FailbackWindow) -> bool {
 }
 
 /// Handles the opening of a failback window: the group returns to a more preferred owner that is up.
-pub(crate) fn on_window_opened(cx: &mut StepContext<'_>, group: GroupId) {
+pub(crate) fn on_failback_window_opened(cx: &mut StepContext<'_>, group: GroupId) {
     queue_failback_if_window_open(cx, group);
 }
 
 /// Schedules the first opening of each group's failback window.
 pub(crate) fn on_scenario_started(cx: &mut StepContext<'_>) {
-    cx.world.groups.ids().for_each(|group| schedule_window_opening(cx, group));
+    cx.world.groups.ids().for_each(|group| schedule_failback_window_opening(cx, group));
 }
 
 /// Sets the cluster's local time of day, and re-evaluates the failback windows.
@@ -154,5 +154,5 @@ fn failback_target(cx: &mut StepContext<'_>, group: GroupId, window: FailbackWin
         .iter()
         .copied()
         .find(|node| drain::can_node_take_group(cx, group, *node));
-    best.filter(|_| is_window_open(cx, window))
+    best.filter(|_| is_failback_window_open(cx, window))
 }

@@ -49,8 +49,8 @@ fn fail_over_to(cx: &mut StepContext<'_>, group: GroupId, to: NodeId) {
     }
 }
 
-/// Draws whether a failover needs an administrator (`coverage` in the estate's rates), and if so schedules
-/// the administrator's action.
+/// Draws at random whether a failover needs an administrator (by the probability `coverage` among the
+/// estate's failure rates), and if so schedules the administrator's action.
 fn failover_needs_administrator(cx: &mut StepContext<'_>, group: GroupId) -> bool {
     let rates = &cx.estate.rates;
     if cx.world.queue.has(|event| event == Event::HelpArrived(group)) {
@@ -140,7 +140,7 @@ fn count_recent_failovers(cx: &mut StepContext<'_>, group: GroupId, limit: u32) 
     let period = cx.estate.groups[group].failover_period;
     let now = cx.world.now;
     let Some(failovers) = cx.world.failovers.get_mut(group) else { return 0 };
-    let mut within = |cause| failovers.within(now, period, cause);
+    let mut within = |cause| failovers.count_in_period(now, period, cause);
     let (failures, lost) = (within(MoveCause::ResourceFailure), within(MoveCause::NodeDown));
     let moved = within(MoveCause::Operator) + within(MoveCause::Drain);
     let failed_back = within(MoveCause::Failback);

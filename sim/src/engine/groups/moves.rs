@@ -141,7 +141,7 @@ fn update_after_owner_change(cx: &mut StepContext<'_>, group: GroupId, from: Nod
         }
         MoveCause::Drain | MoveCause::Failback | MoveCause::ResourceFailure | MoveCause::WitnessFailure => {}
     }
-    failback::schedule_window_opening(cx, group);
+    failback::schedule_failback_window_opening(cx, group);
 }
 
 /// Gives a group a new owner without bringing it online (`wsfc:W-PLC-07`).

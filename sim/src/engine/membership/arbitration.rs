@@ -16,7 +16,7 @@ use crate::world::{Partition, ResourceState};
 /// Counts the quorum votes of `members`, given that a failed witness cannot be won in arbitration until it is
 /// back (`wsfc:W-Q-11`).
 pub(super) fn count_votes(cx: &StepContext<'_>, partition: Partition, members: NodeSet) -> VoteResult {
-    match quorum::count(cx.estate, cx.world, partition, members) {
+    match quorum::decide_quorum(cx.estate, cx.world, partition, members) {
         VoteResult::OneShort
             if cx.estate.cluster.witness.is_some_and(|witness| {
                 cx.world.resources[witness.resource].state == ResourceState::Failed

@@ -27,17 +27,17 @@ pub(super) fn start_at_boot(cx: &mut StepContext<'_>, node: NodeId) {
 /// Schedules the Service Control Manager's restart of a Cluster service that has ended unexpectedly
 /// (`observed:O-015`).
 pub(super) fn schedule_restart(cx: &mut StepContext<'_>, node: NodeId) {
-    let wait = status::cluster_service(cx.estate, node)
+    let wait = status::find_cluster_service(cx.estate, node)
         .and_then(|service| service.recovery)
         .unwrap_or_else(|| cx.assumed_duration(Assumption::ClusterServiceRestart));
     cx.schedule_after(wait, Event::ClusterServiceRestartDue(node));
 }
 
 /// Restarts the Cluster service. A node that reaches no cluster waits, and stays Down for the others.
-pub(crate) fn on_restart_due(cx: &mut StepContext<'_>, node: NodeId) {
+pub(crate) fn on_cluster_service_restart_due(cx: &mut StepContext<'_>, node: NodeId) {
     start_cluster_service(cx, node);
     if cx.world.nodes[node].cluster == ClusterService::Joining
-        && joining::reachable_partition(cx, node).is_none()
+        && joining::joinable_partition(cx, node).is_none()
     {
         cx.world.set_cluster_service(node, ClusterService::Waiting);
     }
@@ -48,14 +48,14 @@ pub(crate) fn on_restart_due(cx: &mut StepContext<'_>, node: NodeId) {
 pub(crate) fn start_cluster_service(cx: &mut StepContext<'_>, node: NodeId) {
     cx.world.queue.cancel_all(|event| event == Event::ClusterServiceRestartDue(node));
     let how = std::mem::take(&mut cx.world.nodes[node].start);
-    if status::cluster_service(cx.estate, node)
+    if status::find_cluster_service(cx.estate, node)
         .is_some_and(|service| service.start_type == StartType::Disabled)
     {
         let what = RecordKind::Refused { verb: Verb::NodeStart, object: Object::Node(node) };
         return cx.record(Some(node), what, Reason::ClusterServiceDisabled);
     }
     let reaches_forced_cluster =
-        joining::reachable_partition(cx, node).is_some_and(|partition| partition.forced);
+        joining::joinable_partition(cx, node).is_some_and(|partition| partition.forced);
     cx.world.nodes[node].prevent_quorum = how == StartKind::PreventQuorum || reaches_forced_cluster;
     cx.world.set_cluster_service(node, ClusterService::Joining);
     match how {

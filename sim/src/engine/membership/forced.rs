@@ -12,13 +12,13 @@ use crate::model::ids::*;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, NodeState, Partition};
 
-/// Handles the end of the running cluster. A second cluster, if there is one, takes its place; otherwise
-/// waiting nodes try to form again (`wsfc:W-NODE-03`, `W-Q-21`).
+/// Handles the stop of the running cluster. If a split brain has left a second cluster, that one takes its
+/// place; otherwise the waiting nodes try to form the cluster again (`wsfc:W-NODE-03`, `W-Q-21`).
 pub(super) fn on_cluster_stopped(cx: &mut StepContext<'_>, lost: NodeSet) {
     cx.world.leaving = NodeSet::EMPTY;
     if let Some(position) = cx.world.others.iter().position(Partition::is_second_cluster) {
         let partition = cx.world.others.remove(position);
-        return promote_second_cluster(cx, partition, lost);
+        return switch_to_surviving_cluster(cx, partition, lost);
     }
     retry_waiting_nodes(cx);
 }
@@ -32,9 +32,9 @@ pub(super) fn retry_waiting_nodes(cx: &mut StepContext<'_>) {
     }
 }
 
-/// Makes a second cluster, which was started alongside the first, the running cluster, and fails the groups
-/// of the `lost` nodes over to it.
-fn promote_second_cluster(cx: &mut StepContext<'_>, partition: Partition, lost: NodeSet) {
+/// Makes the second cluster of a split brain the running cluster, and fails the groups of the `lost` nodes
+/// over to it.
+fn switch_to_surviving_cluster(cx: &mut StepContext<'_>, partition: Partition, lost: NodeSet) {
     cx.world.view = partition.view;
     cx.world.forced = partition.forced;
     primary::on_cluster_formed(cx, partition.forced);
@@ -54,7 +54,7 @@ pub(crate) fn start_with_forced_quorum(cx: &mut StepContext<'_>, node: NodeId) {
     if joining::wait_if_no_network(cx, node) {
         return;
     }
-    if joining::reachable_partition(cx, node).is_some() {
+    if joining::joinable_partition(cx, node).is_some() {
         return joining::begin_join(cx, node);
     }
     let members = NodeSet::from_iter([node]);
@@ -123,9 +123,9 @@ pub(super) fn form_cluster_unaware_of_forced_quorum(cx: &mut StepContext<'_>, wa
     }
 }
 
-/// Returns whether a partition has a majority of the votes, counting the witness only if `with_witness` and
-/// it is reachable. A witness that both clusters reach knows of the forced start, and denies the other
-/// cluster its vote (`wsfc:W-Q-16`).
+/// Returns whether a partition has a majority of the quorum votes. The witness counts only if it is reachable
+/// and `with_witness` is set: in a split brain, a witness that both clusters reach knows that one was started
+/// with forced quorum, and denies the other its vote (`wsfc:W-Q-16`).
 fn has_majority(cx: &StepContext<'_>, partition: &Partition, with_witness: bool) -> bool {
     let with_witness = with_witness && quorum::can_reach_witness(cx.estate, cx.world, partition.nodes);
     partition.votes.held_by(partition.nodes, with_witness) >= partition.votes.needed()
@@ -139,7 +139,7 @@ fn reaches_running_cluster(cx: &StepContext<'_>, partition: &Partition) -> bool 
 
 /// Stops a cluster that formed without knowing of a start with forced quorum, once it reconnects to the
 /// forced one (`wsfc:W-Q-23`) or loses its majority.
-pub(crate) fn stop_unforced_cluster_if_due(cx: &mut StepContext<'_>) {
+pub(crate) fn stop_cluster_rivaling_forced_quorum(cx: &mut StepContext<'_>) {
     let Some(partition) = cx.world.others.iter().copied().find(|partition| partition.unaware) else { return };
     if reaches_running_cluster(cx, &partition) && cx.estate.cluster.windows.resolves_forced_partitions() {
         yield_to_forced_cluster(cx, partition.nodes);
@@ -171,5 +171,5 @@ pub(super) fn resolve_forced_partition(cx: &mut StepContext<'_>) {
     for node in lost.iter() {
         votes::mark_node_resources_offline(cx, node, Reason::ForcedPartitionWins);
     }
-    promote_second_cluster(cx, winner, lost);
+    switch_to_surviving_cluster(cx, winner, lost);
 }

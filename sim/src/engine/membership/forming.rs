@@ -65,8 +65,8 @@ fn can_witness_vote(cx: &StepContext<'_>, nodes: NodeSet) -> bool {
             .is_some_and(|witness| in_time(witness) && cx.world.resources[witness.resource].wanted)
 }
 
-/// Notes that the assumed duration of disk arbitration matters, if the nodes need the disk witness to form
-/// the cluster and that duration is near its limit.
+/// Notes that the simulation's result depends on the assumed duration of disk arbitration, if the nodes need
+/// the disk witness to form the cluster and that duration is near the time limit for arbitration.
 fn note_arbitration_assumption(cx: &mut StepContext<'_>, nodes: NodeSet) {
     let cluster = &cx.estate.cluster;
     let is_near_limit = |witness: Witness| {
@@ -185,15 +185,18 @@ pub(crate) fn finish_forming_if_core_group_settled(cx: &mut StepContext<'_>) {
         return;
     }
     let resources = || cx.estate.groups[core].resources.iter().copied();
-    let being_restarted =
-        |resource: ResourceId| cx.world.resources[resource].timer.is_some() && has_failed(cx, resource);
+    let being_restarted = |resource: ResourceId| {
+        cx.world.resources[resource].timer.is_some() && has_resource_failed(cx, resource)
+    };
     if resources().any(being_restarted)
         && !resources().any(|resource| is_address_or_name_left_failed(cx, resource))
     {
         return;
     }
     cx.world.forming = false;
-    if resources().any(|resource| is_ip_address_or_network_name(cx, resource) && has_failed(cx, resource)) {
+    if resources()
+        .any(|resource| is_ip_address_or_network_name(cx, resource) && has_resource_failed(cx, resource))
+    {
         votes::abort_cluster_formation(cx);
     }
 }
@@ -205,12 +208,12 @@ fn is_ip_address_or_network_name(cx: &StepContext<'_>, resource: ResourceId) -> 
     )
 }
 
-fn has_failed(cx: &StepContext<'_>, resource: ResourceId) -> bool {
+fn has_resource_failed(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     cx.world.resources[resource].state == ResourceState::Failed
 }
 
 fn is_address_or_name_left_failed(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     is_ip_address_or_network_name(cx, resource)
-        && has_failed(cx, resource)
+        && has_resource_failed(cx, resource)
         && cx.world.resources[resource].parked
 }

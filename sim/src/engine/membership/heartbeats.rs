@@ -31,12 +31,14 @@ pub(super) fn on_node_silent(cx: &mut StepContext<'_>, node: NodeId, heard_by: N
 pub(super) fn start_timeouts_for_node(cx: &mut StepContext<'_>, node: NodeId, heard_by: NodeSet) {
     let heard_by = heard_by.difference(cx.world.links.frozen_nodes);
     let cluster = &cx.estate.cluster;
-    let soonest = heard_by.iter().min_by_key(|peer| cluster.heartbeat_between(*peer, node).detection());
+    let soonest =
+        heard_by.iter().min_by_key(|peer| cluster.heartbeat_between(*peer, node).max_crash_detection_time());
     if let Some(soonest) = soonest {
         let phase = draw_heartbeat_phase(cx, soonest, node);
         for observer in heard_by.iter() {
             let heartbeat = cx.estate.cluster.heartbeat_between(observer, node);
-            let wait = heartbeat.detection().0 - phase.0.min(heartbeat.delay.0.saturating_sub(1));
+            let wait =
+                heartbeat.max_crash_detection_time().0 - phase.0.min(heartbeat.delay.0.saturating_sub(1));
             let timeout_at = cx.world.now + Millis(wait);
             match observer == soonest {
                 true => schedule_timeout(cx, (observer, node), timeout_at, Event::HeartbeatsMissed),
@@ -46,8 +48,8 @@ pub(super) fn start_timeouts_for_node(cx: &mut StepContext<'_>, node: NodeId, he
     }
 }
 
-/// Notes that the result depends on an assumption, if the heartbeat thresholds are assumed defaults. Call it
-/// before a threshold is used.
+/// Notes that the simulation's result depends on an assumed value, if the heartbeat thresholds are assumed
+/// defaults. Call it before a threshold is used.
 pub(super) fn note_threshold_assumption(cx: &mut StepContext<'_>) {
     if cx.estate.cluster.thresholds_are_assumed {
         cx.note_assumption(Assumption::HeartbeatUpdate);
@@ -59,8 +61,9 @@ fn draw_heartbeat_phase(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId
     let heartbeat = cx.estate.cluster.heartbeat_between(observer, node);
     note_threshold_assumption(cx);
     let earliest = Millis(heartbeat.delay.times(heartbeat.threshold.saturating_sub(1)).0 + 1);
-    let wait = cx.draw_duration_up_to(ChoicePoint::HeartbeatPhase, heartbeat.detection(), earliest);
-    Millis(heartbeat.detection().0 - wait.0)
+    let wait =
+        cx.draw_duration_up_to(ChoicePoint::HeartbeatPhase, heartbeat.max_crash_detection_time(), earliest);
+    Millis(heartbeat.max_crash_detection_time().0 - wait.0)
 }
 
 /// The constructor of the event that fires once an observer has missed enough heartbeats of a node.
@@ -74,7 +77,7 @@ pub(super) fn on_peers_disconnected(
     event: TimeoutEventConstructor,
 ) {
     let phase = draw_heartbeat_phase(cx, observer, node);
-    let detection = cx.estate.cluster.heartbeat_between(observer, node).detection();
+    let detection = cx.estate.cluster.heartbeat_between(observer, node).max_crash_detection_time();
     schedule_timeout(cx, (observer, node), cx.world.now + Millis(detection.0 - phase.0), event);
 }
 
@@ -120,7 +123,8 @@ pub(crate) fn start_heartbeat_timeouts(cx: &mut StepContext<'_>) {
             if !partition.nodes.contains(node)
                 || regroup::has_removed_peer_from_membership(cx, node, observer)
             {
-                let missed = cx.world.now + cx.estate.cluster.heartbeat_between(observer, node).detection();
+                let missed = cx.world.now
+                    + cx.estate.cluster.heartbeat_between(observer, node).max_crash_detection_time();
                 schedule_timeout(cx, (observer, node), missed, Event::HeartbeatsMissed);
             }
         }
@@ -148,7 +152,8 @@ fn schedule_timeout(
 ) {
     note_threshold_assumption(cx);
     let heartbeat = cx.estate.cluster.heartbeat_between(observer, node);
-    let warning_at = timeout_at - heartbeat.delay.times(heartbeat.threshold - heartbeat.warning());
+    let warning_at =
+        timeout_at - heartbeat.delay.times(heartbeat.threshold - heartbeat.missed_beats_until_warning());
     if warning_at > cx.world.now {
         cx.world.queue.schedule(warning_at, Event::HeartbeatsLate(observer, node));
     }
@@ -169,7 +174,12 @@ pub(crate) fn reschedule_timeouts(cx: &mut StepContext<'_>, before: &Cluster) {
         if old != new {
             let late = Event::HeartbeatsLate(observer, node);
             cx.world.queue.cancel_all(|pending| pending == event || pending == late);
-            schedule_timeout(cx, (observer, node), due - old.detection() + new.detection(), kind);
+            schedule_timeout(
+                cx,
+                (observer, node),
+                due - old.max_crash_detection_time() + new.max_crash_detection_time(),
+                kind,
+            );
         }
     }
 }
@@ -177,14 +187,17 @@ pub(crate) fn reschedule_timeouts(cx: &mut StepContext<'_>, before: &Cluster) {
 /// Records a warning once the heartbeats missed in a row reach 40 % of the threshold.
 pub(crate) fn on_heartbeats_late(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId) {
     let Some(partition) = cx.world.partition_of(observer) else { return };
-    let is_disconnected = !cx.world.links.connect(&cx.estate.cluster, observer, node);
+    let is_disconnected = !cx.world.links.can_communicate(&cx.estate.cluster, observer, node);
     if partition.view.contains(node)
         && (is_disconnected
             || !partition.nodes.contains(node)
             || cx.world.peers_with_missed_heartbeats(node).contains(observer))
     {
         let heartbeat = cx.estate.cluster.heartbeat_between(observer, node);
-        let reason = Reason::HeartbeatsLate { missed: heartbeat.warning(), threshold: heartbeat.threshold };
+        let reason = Reason::HeartbeatsLate {
+            missed: heartbeat.missed_beats_until_warning(),
+            threshold: heartbeat.threshold,
+        };
         cx.record(Some(observer), RecordKind::HeartbeatsLate { node }, reason);
     }
 }
@@ -202,15 +215,15 @@ pub(crate) fn on_heartbeats_missed(cx: &mut StepContext<'_>, one: NodeId, other:
     }
 }
 
-/// For each pair of nodes, makes the first mark the second, which still runs, as unreachable, unless it has
-/// already done so or removed that node from membership.
+/// Makes the observer in each (observer, peer) pair mark its peer, which still runs, as unreachable, unless
+/// the observer has already done so or removed that peer from cluster membership.
 pub(crate) fn mark_silent_peers_unreachable(cx: &mut StepContext<'_>, pairs: &[(NodeId, NodeId)]) {
     let noticing = pairs.iter().filter(|(observer, node)| expects_heartbeats_from(cx, *observer, *node));
     let noticing: Vec<_> = noticing
         .map(|&(observer, node)| (observer, node, regroup::reachable_members(cx, observer)))
         .collect();
     for &(observer, node, side) in &noticing {
-        mark_unreachable(cx, observer, node, side);
+        mark_running_peer_unreachable(cx, observer, node, side);
         // The node was included in the others' regroup while one of them still heard it, and has detected no
         // problem itself.
         if pairs.len() == 1 && cx.world.peers_with_missed_heartbeats(node).is_empty() {
@@ -244,9 +257,10 @@ pub(super) fn mark_stopped_peer_unreachable(
     let heard_both = |member: &NodeId| {
         let links = &cx.world.links;
         *member == observer
-            || (links.connect(cluster, *member, observer) && links.connect(cluster, *member, node))
+            || (links.can_communicate(cluster, *member, observer)
+                && links.can_communicate(cluster, *member, node))
     };
-    let is_disconnected = !cx.world.links.connect(cluster, observer, node);
+    let is_disconnected = !cx.world.links.can_communicate(cluster, observer, node);
     let side: NodeSet = regroup::reachable_members(cx, observer).iter().filter(heard_both).collect();
     let side = if is_disconnected { NodeSet::of(observer) } else { side };
     cx.world.record_missed_heartbeats(side, node);
@@ -259,7 +273,7 @@ pub(super) fn mark_stopped_peer_unreachable(
 
 /// Marks a running peer as unreachable for the observing node. Only the first node of the observer's
 /// partition to notice writes a trace record.
-fn mark_unreachable(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId, side: NodeSet) {
+fn mark_running_peer_unreachable(cx: &mut StepContext<'_>, observer: NodeId, node: NodeId, side: NodeSet) {
     let first = side.iter().all(|member| !cx.world.peers_with_missed_heartbeats(member).contains(node));
     cx.world.record_missed_heartbeats(
         if cx.world.nodes[node].cut_off { side.difference(NodeSet::of(node)) } else { NodeSet::of(observer) },
@@ -292,7 +306,7 @@ pub(super) fn start_monitoring_peers(cx: &mut StepContext<'_>, node: NodeId, par
     let silent = partition.view.difference(partition.nodes).difference(cx.world.leaving);
     for member in silent.iter() {
         note_threshold_assumption(cx);
-        let wait = cx.estate.cluster.heartbeat_between(node, member).detection();
+        let wait = cx.estate.cluster.heartbeat_between(node, member).max_crash_detection_time();
         cx.schedule_after(wait, Event::HeartbeatsMissed(node, member));
     }
 }

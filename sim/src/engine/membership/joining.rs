@@ -24,16 +24,16 @@ pub(super) fn begin_join(cx: &mut StepContext<'_>, node: NodeId) {
 pub(super) fn retry_joins(cx: &mut StepContext<'_>, nodes: NodeSet) {
     for node in nodes.iter() {
         let waits = cx.world.nodes[node].cluster == ClusterService::Waiting;
-        if waits && reachable_partition(cx, node).is_some() {
+        if waits && joinable_partition(cx, node).is_some() {
             cx.world.set_cluster_service(node, ClusterService::Joining);
             begin_join(cx, node);
         }
     }
 }
 
-/// Returns the cluster that `node` could join: the running one or a second one beside it, if the node reaches
-/// all of its running members.
-pub(super) fn reachable_partition(cx: &StepContext<'_>, node: NodeId) -> Option<Partition> {
+/// Returns the cluster that `node` could join, because it reaches all of its running members: the running
+/// cluster, or the second cluster of a split brain.
+pub(super) fn joinable_partition(cx: &StepContext<'_>, node: NodeId) -> Option<Partition> {
     let running = cx.world.working_members().iter().next().and_then(|member| cx.world.partition_of(member));
     let second_clusters = cx.world.others.iter().copied().filter(Partition::is_second_cluster);
     let reached = |partition: &Partition| {
@@ -61,7 +61,7 @@ pub(crate) fn on_join_attempt_ended(cx: &mut StepContext<'_>, node: NodeId) {
         cx.schedule_after(cx.estate.cluster.regroup_tick, Event::JoinSettled(node));
         return;
     }
-    match reachable_partition(cx, node) {
+    match joinable_partition(cx, node) {
         Some(partition) => admit_node(cx, node, partition),
         None => {
             cx.world.set_cluster_service(node, ClusterService::Waiting);

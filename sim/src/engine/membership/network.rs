@@ -24,8 +24,8 @@ pub(crate) fn cut_links(cx: &mut StepContext<'_>, reach: &LinkSelection) {
     on_links_lost(cx, &before, NodeSet::EMPTY);
 }
 
-/// Cuts links in one direction. The second side still receives from the first, and notices only once the
-/// first has removed it or stopped.
+/// Cuts network links between two sets of nodes in one direction. The second set still receives from the
+/// first, and notices the cut only once the first has stopped or removed it from cluster membership.
 pub(crate) fn cut_links_one_way(cx: &mut StepContext<'_>, reach: &LinkSelection) {
     let before = cx.world.links.clone();
     cx.world.links.cut(&cx.estate.cluster, reach);
@@ -43,7 +43,7 @@ pub(super) fn on_links_lost(cx: &mut StepContext<'_>, before: &Links, still_hear
     let cut_off = update_cut_off_nodes(cx);
     let mut heard_by = [NodeSet::EMPTY; NodeSet::CAPACITY];
     for (one, other) in member_pairs_where(cx, |links, cluster, a, b| {
-        before.connect(cluster, a, b) && !links.connect(cluster, a, b)
+        before.can_communicate(cluster, a, b) && !links.can_communicate(cluster, a, b)
     }) {
         let (observer, node) =
             if cut_off.union(still_hearing).contains(one) { (other, one) } else { (one, other) };
@@ -81,7 +81,7 @@ fn update_cut_off_nodes(cx: &mut StepContext<'_>) -> NodeSet {
 /// Reconnects network links.
 pub(crate) fn reconnect_links(cx: &mut StepContext<'_>, reach: &LinkSelection) {
     let before = cx.world.links.clone();
-    cx.world.links.heal(&cx.estate.cluster, reach);
+    cx.world.links.reconnect(&cx.estate.cluster, reach);
     on_links_restored(cx, &before);
 }
 
@@ -93,7 +93,7 @@ pub(super) fn on_links_restored(cx: &mut StepContext<'_>, before: &Links) {
         arbitration::restart_arbitration(cx, node);
     }
     let met = member_pairs_where(cx, |links, cluster, a, b| {
-        !before.connect(cluster, a, b) && links.connect(cluster, a, b)
+        !before.can_communicate(cluster, a, b) && links.can_communicate(cluster, a, b)
     });
     for (one, other) in met {
         heartbeats::on_peers_reconnected(cx, one, other);
@@ -157,20 +157,20 @@ fn set_failed_interfaces(cx: &mut StepContext<'_>, network: NetworkId, failed: N
     if std::mem::replace(&mut cx.world.networks[network].failed, failed) == failed {
         return;
     }
-    for resource in address_resources_in(cx.estate, network) {
+    for resource in ip_resources_in_network(cx.estate, network) {
         health::reschedule_health_check(cx, resource);
     }
 }
 
 /// Returns the IP address resources that are in a network, or whose network is unknown.
-fn address_resources_in(estate: &Estate, network: NetworkId) -> impl Iterator<Item = ResourceId> {
+fn ip_resources_in_network(estate: &Estate, network: NetworkId) -> impl Iterator<Item = ResourceId> {
     estate.resources.ids().filter(move |resource| matches!(estate.resources[*resource].kind, ResourceKind::IpAddress { network: of } if of.is_none_or(|of| of == network)))
 }
 
 /// Notifies the IP addresses on `nodes` that the cluster has marked their interface as failed
 /// (`observed:O-042`).
 fn report_interface_failures(cx: &mut StepContext<'_>, network: NetworkId, nodes: NodeSet) {
-    for resource in address_resources_in(cx.estate, network) {
+    for resource in ip_resources_in_network(cx.estate, network) {
         if nodes.contains(cx.world.owner_of(cx.estate, resource))
             && cx.world.lacks_interface(cx.estate, resource)
         {
@@ -199,7 +199,7 @@ fn schedule_network_detection(cx: &mut StepContext<'_>, before: &Links) {
             continue;
         }
         let (old, new) = (before.state(cluster, network), cx.world.links.state(cluster, network));
-        let missed = if new >= old { cluster.same_subnet.detection() } else { Millis::ZERO };
+        let missed = if new >= old { cluster.same_subnet.max_crash_detection_time() } else { Millis::ZERO };
         if new >= old {
             heartbeats::note_threshold_assumption(cx);
         }
@@ -223,7 +223,7 @@ pub(crate) fn on_network_change_detected(cx: &mut StepContext<'_>, network: Netw
         let isolated = cx
             .world
             .links
-            .isolated_only_node_in_network(&cx.estate.cluster, other, cx.world.view)
+            .sole_member_without_connectivity(&cx.estate.cluster, other, cx.world.view)
             .difference(known);
         if !isolated.is_empty() {
             set_failed_interfaces(cx, other, known.union(isolated));

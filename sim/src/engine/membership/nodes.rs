@@ -16,7 +16,7 @@ use crate::model::verb::Verb;
 use crate::world::choices::ChoicePoint;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
-use crate::world::{ClusterService, Machine, StopClass};
+use crate::world::{CleanStopKind, ClusterService, Machine};
 
 /// Cuts a machine's power, without any notice to the other nodes.
 pub(crate) fn power_off_node(cx: &mut StepContext<'_>, node: NodeId) {
@@ -66,8 +66,8 @@ pub(super) fn cancel_timers_on(cx: &mut StepContext<'_>, node: NodeId) {
     }
 }
 
-/// Stops a node cleanly. It is drained if the release does that, and hands over its vote, so the others need
-/// no heartbeat timeout (`wsfc:W-NODE-07`, `W-NODE-08`, `W-Q-08`).
+/// Stops a node cleanly. Its roles are drained if the Windows release does that, and it hands over its quorum
+/// vote, so the other nodes need no heartbeat timeout (`wsfc:W-NODE-07`, `W-NODE-08`, `W-Q-08`).
 pub(crate) fn stop_node_cleanly(cx: &mut StepContext<'_>, node: NodeId, how: StopKind) {
     let refuse = |cx: &mut StepContext<'_>, reason| {
         let verb = if how == StopKind::Reboot { Verb::NodeReboot } else { Verb::NodeStop };
@@ -122,7 +122,7 @@ pub(crate) fn finish_clean_stop(cx: &mut StepContext<'_>, node: NodeId) {
     cx.world.remove_from_other_partitions(node);
     let mut remaining = cx.world.view.difference(cx.world.leaving);
     remaining.remove(node);
-    if how == StopClass::ClusterService {
+    if how == CleanStopKind::ClusterService {
         services::end_clustered_services(cx, node, Reason::NodeShutsDown);
     } else {
         shut_down_or_reboot(cx, node, how);
@@ -152,10 +152,10 @@ pub(crate) fn finish_clean_stop(cx: &mut StepContext<'_>, node: NodeId) {
     cx.schedule_after(latency, Event::NodeLeft(node));
 }
 
-fn shut_down_or_reboot(cx: &mut StepContext<'_>, node: NodeId, how: StopClass) {
-    let machine = if how == StopClass::Reboot { Machine::Booting } else { Machine::Off };
+fn shut_down_or_reboot(cx: &mut StepContext<'_>, node: NodeId, how: CleanStopKind) {
+    let machine = if how == CleanStopKind::Reboot { Machine::Booting } else { Machine::Off };
     stop_machine(cx, node, machine);
-    if how == StopClass::Reboot {
+    if how == CleanStopKind::Reboot {
         schedule_boot(cx, node);
     }
 }

@@ -280,7 +280,7 @@ fn split_off_removed_nodes(cx: &mut StepContext<'_>, partition: Partition, remov
     }
 }
 
-/// Commits the new membership of a second cluster, which runs beside the first, after it has lost a member.
+/// Commits the new membership of the second cluster of a split brain, after that cluster has lost a member.
 fn commit_second_cluster_membership(cx: &mut StepContext<'_>, partition: Partition, members: NodeSet) {
     if let Some(second_cluster) = cx.world.others.iter_mut().find(|other| other.nodes == partition.nodes) {
         second_cluster.view = members;

@@ -20,7 +20,7 @@ pub(crate) fn on_scenario_started(cx: &mut StepContext<'_>) {
     reassign_votes(cx, cx.world.view, Reason::InitialVotes);
     let members = cx.world.view;
     let Some(partition) = members.iter().next().and_then(|node| cx.world.partition_of(node)) else { return };
-    if quorum::count(cx.estate, cx.world, partition, members) == VoteResult::Lost {
+    if quorum::decide_quorum(cx.estate, cx.world, partition, members) == VoteResult::Lost {
         lose_quorum(cx, members, Reason::NoMajority);
     }
 }
@@ -83,7 +83,7 @@ pub(crate) fn recount_votes(cx: &mut StepContext<'_>, reason: Reason) {
     let Some(partition) = cx.world.partition_of(leader) else { return };
     let all_answer = cx.world.links.reachable_nodes(&cx.estate.cluster, leader, members) == cx.world.view
         && members.iter().all(|node| cx.world.peers_with_missed_heartbeats(node).is_empty());
-    match quorum::count(cx.estate, cx.world, partition, cx.world.view) {
+    match quorum::decide_quorum(cx.estate, cx.world, partition, cx.world.view) {
         VoteResult::Held if all_answer => reassign_votes(cx, cx.world.view, reason),
         VoteResult::OneShort if all_answer && !is_witness_moving(cx) => {
             lose_quorum(cx, members, Reason::NoMajority);
@@ -110,7 +110,7 @@ pub(crate) fn on_witness_failed(cx: &mut StepContext<'_>) {
     else {
         return;
     };
-    match (quorum::count(cx.estate, cx.world, partition, partition.view), partition.view.len()) {
+    match (quorum::decide_quorum(cx.estate, cx.world, partition, partition.view), partition.view.len()) {
         (VoteResult::Lost, _) | (VoteResult::OneShort, 1) => {
             lose_quorum(cx, partition.nodes, Reason::NoMajority);
         }
@@ -122,8 +122,8 @@ pub(crate) fn on_witness_failed(cx: &mut StepContext<'_>) {
     }
 }
 
-/// Counts the quorum votes again after a connectivity change, which may allow a deferred adjustment or cut
-/// off the witness.
+/// Counts the quorum votes again after a change of network connectivity, which may allow a postponed
+/// reassignment of votes, or cut off the witness.
 pub(super) fn on_links_changed(cx: &mut StepContext<'_>) {
     if !cx.world.queue.has(|event| event == Event::VotesDue) {
         recount_votes(cx, Reason::WitnessChanged);
@@ -202,10 +202,10 @@ pub(super) fn mark_group_resources_offline(cx: &mut StepContext<'_>, group: Grou
         cx.world.restarts.take(resource);
         let was_online = cx.world.resources[resource].state == ResourceState::Online;
         let is_disk = cx.estate.resources[resource].is_disk();
-        cx.set_resource_state_with(resource, ResourceState::Offline, reason, |state| {
+        cx.set_resource_state_and_fields(resource, ResourceState::Offline, reason, |state| {
             state.going_down = false;
             state.parked = false;
-            state.process_is_gone();
+            state.clear_process_faults();
             state.faults.dll_hangs = None;
             state.seized = (was_online || state.seized) && is_disk;
         });

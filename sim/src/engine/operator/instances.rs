@@ -112,7 +112,7 @@ pub(crate) fn start_service(cx: &mut StepContext<'_>, target: ServiceTarget) {
             None if cx.world.nodes[info.node].machine != Machine::On => Err(Reason::MachineIsOff),
             None if info.start_type == StartType::Disabled => Err(Reason::ServiceDisabled),
             None => {
-                services::start_outside_cluster(cx, service, Reason::Script);
+                services::start_service_outside_cluster(cx, service, Reason::Script);
                 Ok(())
             }
         });

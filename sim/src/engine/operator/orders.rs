@@ -65,7 +65,7 @@ pub(crate) fn bring_resource_online(cx: &mut StepContext<'_>, resource: Resource
     for resource in needed {
         set_desired_state_online(cx, resource);
     }
-    if anti_affinity::forbids_group_start(cx, group) {
+    if anti_affinity::anti_affinity_forbids_start(cx, group) {
         return anti_affinity::keep_offline_on_owner(cx, group);
     }
     online::start_group_resources(cx, group, Reason::OperatorOnline);

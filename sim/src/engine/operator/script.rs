@@ -29,7 +29,7 @@ pub(crate) fn on_script_step_due(cx: &mut StepContext<'_>, line: u16) {
 }
 
 pub(crate) fn on_temporary_fault_ended(cx: &mut StepContext<'_>, line: u16) {
-    if let Some(end) = cx.scenario.script[usize::from(line)].action.end() {
+    if let Some(end) = cx.scenario.script[usize::from(line)].action.action_ending_fault() {
         perform_script_action(cx, &end);
     }
 }
@@ -174,7 +174,8 @@ fn edit_registry(cx: &mut StepContext<'_>, node: NodeId, entry: EntryId, data: O
 fn edit_file(cx: &mut StepContext<'_>, file: FileId, content: Option<ContentId>) {
     let volume = cx.estate.files[file].volume;
     let running = |node: &NodeId| cx.world.nodes[*node].machine == Machine::On;
-    let node = cx.world.nodes.ids().filter(running).find(|node| cx.world.reaches(cx.estate, *node, volume));
+    let node =
+        cx.world.nodes.ids().filter(running).find(|node| cx.world.can_read_volume(cx.estate, *node, volume));
     match node {
         Some(_) => {
             cx.world.files[file] = content;

@@ -89,8 +89,8 @@ pub(crate) fn resource_change_refusal_reason(
     }
 }
 
-/// Returns whether a running resource may get a new dependency expression: it must be true now, and keep the
-/// alternatives that are online (`wsfc:W-DEP-10`).
+/// Returns whether a running resource may get a new dependency expression: the expression must be true now,
+/// and keep the online resources of its OR terms (`wsfc:W-DEP-10`).
 fn may_change_dependencies(world: &World, old: &DependencyExpression, new: &DependencyExpression) -> bool {
     let online = |provider: ResourceId| world.resources[provider].state == ResourceState::Online;
     let mut alternatives = old.alternatives().flat_map(|part| &part.any_of);
@@ -126,9 +126,9 @@ pub(crate) fn vote_settings(cluster: &Cluster) -> impl PartialEq {
     (cluster.weighted_nodes(), witness, cluster.disk_only, cluster.dynamic_quorum, breaker)
 }
 
-/// Resets a property that the cluster also overwrites at runtime, such as DefaultOwner, to the estate's
-/// value. Such overwrites exist only in the simulation state, so setting the value that the estate already
-/// has is a change too.
+/// Resets a property that the cluster also overwrites at runtime, such as DefaultOwner, to the value in the
+/// estate. The overwritten value exists only in the simulation state, so a reset has an effect even if the
+/// estate is unchanged.
 fn reset_runtime_property(cx: &mut StepContext<'_>, object: SettingTarget, property: RuntimeProperty) {
     match (object, property) {
         (SettingTarget::Group(group), RuntimeProperty::PersistentState) => {

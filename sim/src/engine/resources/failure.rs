@@ -23,7 +23,7 @@ pub(super) fn fail_and_apply_restart_policy(cx: &mut StepContext<'_>, resource: 
 
 pub(super) fn mark_resource_failed(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     cx.cancel_resource_timer(resource);
-    cx.world.resources[resource].process_is_gone();
+    cx.world.resources[resource].clear_process_faults();
     services::terminate_service_of_resource(cx, resource);
     cx.set_resource_state(resource, ResourceState::Failed, reason);
     if online::is_witness(cx, resource) {
@@ -85,11 +85,11 @@ pub(crate) fn terminate_orphaned_dependents(cx: &mut StepContext<'_>, group: Gro
         let orphan = cx.estate.groups[group].resources.iter().copied().find(|resource| {
             let state = cx.world.resources[*resource].state;
             matches!(state, ResourceState::Online | ResourceState::OnlinePending)
-                && !cx.world.providers_online(cx.estate, *resource)
+                && !cx.world.are_dependencies_online(cx.estate, *resource)
         });
         let Some(orphan) = orphan else { return };
         cx.cancel_resource_timer(orphan);
-        cx.world.resources[orphan].process_is_gone();
+        cx.world.resources[orphan].clear_process_faults();
         services::terminate_service_of_resource(cx, orphan);
         cx.set_resource_state(orphan, ResourceState::Offline, Reason::ProviderLost);
     }

@@ -9,7 +9,7 @@ use crate::history::record::RecordKind;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::resource::MaintenanceMode;
-use crate::world::diagnostics::{Diagnostics, ServerResult};
+use crate::world::diagnostics::{Diagnostics, ServerDiagnosticsResult};
 use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{ResourceState, World};
@@ -65,12 +65,13 @@ pub(crate) fn begin_health_checks(cx: &mut StepContext<'_>, resource: ResourceId
     }
     if let HealthCheckMode::Every(seen) = &mut cx.world.polls {
         seen[resource] =
-            HealthCheckResults { result: ServerResult { at: now, components }, stuck_since: None };
+            HealthCheckResults { result: ServerDiagnosticsResult { at: now, components }, stuck_since: None };
     }
     schedule_next_check(cx.estate, cx.world, resource);
 }
 
-/// Marks a resource's process as crashed. A type that detects this by itself fails at once (`wsfc:W-HP-03`).
+/// Marks a resource's process as crashed. The resource fails at once if its type reports crashes without
+/// waiting for a health check (`wsfc:W-HP-03`).
 pub(crate) fn mark_crashed(cx: &mut StepContext<'_>, resource: ResourceId) {
     cx.world.resources[resource].broken = true;
     report_failure(cx, resource, Reason::ToldAtOnce);
@@ -88,8 +89,9 @@ pub(crate) fn report_failure(cx: &mut StepContext<'_>, resource: ResourceId, rea
     schedule_next_check(cx.estate, cx.world, resource);
 }
 
-/// Clears the crash of a process that was restarted before a health check detected it.
-pub(crate) fn clear_crash(cx: &mut StepContext<'_>, resource: ResourceId) {
+/// Forgets that a resource's process crashed, because it was restarted before a health check detected the
+/// crash.
+pub(crate) fn clear_undetected_crash(cx: &mut StepContext<'_>, resource: ResourceId) {
     cx.world.resources[resource].broken = false;
     schedule_next_check(cx.estate, cx.world, resource);
 }

@@ -103,7 +103,9 @@ fn begin_offline_call(cx: &mut StepContext<'_>, resource: ResourceId, reason: Re
         }
         ResourceState::Online | ResourceState::OnlinePending => {
             let stuck = match cx.world.resources[resource].state {
-                ResourceState::Online => polls::stuck_since(cx.estate, cx.world, resource, cx.world.now),
+                ResourceState::Online => {
+                    polls::hung_health_check_start(cx.estate, cx.world, resource, cx.world.now)
+                }
                 _ => None,
             };
             cx.world.resources[resource].stalled = false;
@@ -137,7 +139,7 @@ pub(crate) fn complete_offline(
     let state = &mut cx.world.resources[resource];
     state.going_down = false;
     state.seized = false;
-    state.process_is_gone();
+    state.clear_process_faults();
     cx.set_resource_state(resource, to, reason);
     if online::is_witness(cx, resource) && !cx.world.resources[resource].wanted {
         cx.notify_upper_layers(LayerNotification::WitnessUsabilityChanged);

@@ -59,8 +59,9 @@ pub(crate) fn may_resource_start(cx: &mut StepContext<'_>, resource: ResourceId)
     is_resource_waiting_to_start(cx, resource) && may_run_on_owner(cx, resource)
 }
 
-/// Returns whether a resource is Offline (or Failed without a pending restart), is meant to be online, and is
-/// neither left Failed, held back nor marked to go offline.
+/// Returns whether a resource is waiting to start: it is meant to be online, is Offline (or Failed without a
+/// pending restart), and is not left Failed by its restart policy, held back from starting, or marked to go
+/// offline.
 fn is_resource_waiting_to_start(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     let state = &cx.world.resources[resource];
     let failed_and_released = state.state == ResourceState::Failed && state.timer.is_none();
@@ -87,8 +88,8 @@ fn may_run_on_owner(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
         && !restart::is_blocked_by_pause(cx, resource)
 }
 
-/// Returns whether a resource need not wait for the other alternatives of an OR dependency that are still
-/// starting (`wsfc:W-DEP-04`).
+/// Returns whether a resource with an OR dependency may start now, rather than wait for the resources of that
+/// dependency that are still starting (`wsfc:W-DEP-04`).
 fn are_dependency_alternatives_settled(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
     let is_starting =
         |provider: &ResourceId| cx.world.resources[*provider].state == ResourceState::OnlinePending;
@@ -103,7 +104,7 @@ fn are_dependency_alternatives_settled(cx: &mut StepContext<'_>, resource: Resou
 /// `W-GS-02`).
 pub(crate) fn start_resource(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     let owner = cx.world.owner_of(cx.estate, resource);
-    if skip_standby_address(cx, resource, owner) {
+    if skip_other_subnet_address(cx, resource, owner) {
         return;
     }
     checkpoints::restore_checkpoints(cx, resource, owner);
@@ -166,18 +167,18 @@ fn check_address_network(cx: &StepContext<'_>, network: NetworkId, owner: NodeId
     }
 }
 
-/// Returns whether a node has just lost its last adapter and is still regrouping, so that its interface
-/// states are not agreed yet. An Online call then takes its normal time, and fails only if the adapter is
-/// still missing at the end (assumed).
+/// Returns whether a node has just lost its last network adapter, and the membership protocol (regroup) has
+/// not yet settled the states of its interfaces. A resource's Online call is then assumed to take its normal
+/// time, and to fail only if the adapter is still missing at the end.
 fn is_regrouping_without_network(cx: &StepContext<'_>, node: NodeId) -> bool {
     let mut own = cx.estate.cluster.networks.pairs().filter(|(_, network)| network.nodes.contains(node));
     own.all(|(network, _)| cx.world.networks[network].failed.contains(node))
         && cx.world.queue.has(|event| matches!(event, Event::RegroupSettled(_) | Event::WitnessArbitrated(_)))
 }
 
-/// Leaves an IP address offline if its node is not in its network and every dependent has an alternative.
-/// Returns whether it did (`wsfc:W-DEP-06`).
-fn skip_standby_address(cx: &mut StepContext<'_>, resource: ResourceId, owner: NodeId) -> bool {
+/// Leaves an IP address offline if its owner node is not in its network, and each of its dependents has
+/// another resource in an OR dependency. Returns whether it did (`wsfc:W-DEP-06`).
+fn skip_other_subnet_address(cx: &mut StepContext<'_>, resource: ResourceId, owner: NodeId) -> bool {
     let ResourceKind::IpAddress { network: Some(network) } = cx.estate.resources[resource].kind else {
         return false;
     };
@@ -196,7 +197,7 @@ fn online_call_failure_reason(cx: &StepContext<'_>, resource: ResourceId) -> Opt
     let faults = &cx.world.resources[resource].faults;
     match cx.estate.resources[resource].kind {
         _ if cx.world.resources[resource].broken => Some(Reason::ServiceEndedWhileStarting),
-        _ if !cx.world.providers_online(cx.estate, resource) => Some(Reason::ProviderLost),
+        _ if !cx.world.are_dependencies_online(cx.estate, resource) => Some(Reason::ProviderLost),
         ResourceKind::PhysicalDisk if cx.world.lacks_path(cx.estate, resource) => Some(Reason::DiskMissing),
         ResourceKind::PhysicalDisk if faults.corrupt => Some(Reason::FileSystemCorrupt),
         ResourceKind::IpAddress { .. } if cx.world.lacks_interface(cx.estate, resource) => {
@@ -238,7 +239,7 @@ pub(crate) fn on_online_completed(cx: &mut StepContext<'_>, resource: ResourceId
         _ => Millis::ZERO,
     };
     let reason = Reason::OnlineTook { challenge, time: info.online_time.typical_duration() };
-    cx.set_resource_state_with(resource, ResourceState::Online, reason, |state| {
+    cx.set_resource_state_and_fields(resource, ResourceState::Online, reason, |state| {
         state.timer = None;
         state.seized = false;
     });

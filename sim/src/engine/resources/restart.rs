@@ -103,7 +103,7 @@ fn no_restart_reason(cx: &mut StepContext<'_>, resource: ResourceId) -> Reason {
 fn is_unneeded_by_dependents(cx: &StepContext<'_>, resource: ResourceId) -> bool {
     let dependents = &cx.estate.resources[resource].dependents;
     !dependents.is_empty()
-        && dependents.iter().all(|dependent| cx.world.providers_online(cx.estate, *dependent))
+        && dependents.iter().all(|dependent| cx.world.are_dependencies_online(cx.estate, *dependent))
 }
 
 /// Returns whether a resource's owner is paused and therefore starts nothing, not even a restart
@@ -142,7 +142,7 @@ pub(crate) fn leave_resource_failed(cx: &mut StepContext<'_>, resource: Resource
     }
 }
 
-pub(crate) fn on_restart_due(cx: &mut StepContext<'_>, resource: ResourceId) {
+pub(crate) fn on_resource_restart_due(cx: &mut StepContext<'_>, resource: ResourceId) {
     let info = &cx.estate.resources[resource];
     let (sliding, anchored) = count_restarts_in_window(cx, resource);
     let number = if is_restart_window_sliding(cx) { sliding } else { anchored };
@@ -154,7 +154,7 @@ pub(crate) fn on_restart_due(cx: &mut StepContext<'_>, resource: ResourceId) {
     }
 }
 
-pub(crate) fn on_retry_due(cx: &mut StepContext<'_>, resource: ResourceId) {
+pub(crate) fn on_failed_resource_retry_due(cx: &mut StepContext<'_>, resource: ResourceId) {
     let Some(period) = retry_period(cx, resource) else { return };
     let state = &mut cx.world.resources[resource];
     state.parked = false;
@@ -181,7 +181,7 @@ fn restart_failed_resource(cx: &mut StepContext<'_>, resource: ResourceId, reaso
     if !may_run || is_blocked_by_pause(cx, resource) {
         return fail_over_or_leave_failed(cx, resource);
     }
-    if cx.world.providers_online(cx.estate, resource) {
+    if cx.world.are_dependencies_online(cx.estate, resource) {
         online::start_resource(cx, resource, reason);
     }
 }

@@ -126,7 +126,7 @@ pub(crate) fn kill_service(cx: &mut StepContext<'_>, target: ServiceTarget) {
         service.and_then(|service| cx.world.services[service]).and_then(|running| running.by).or(resource);
     if let Some(service) = service {
         end_service_process(cx, service, Reason::ProcessEnded);
-        schedule_recovery(cx, service);
+        schedule_service_recovery(cx, service);
     }
     // A crash on a node that was removed from membership does not affect the running cluster.
     let is_stale = service
@@ -138,8 +138,8 @@ pub(crate) fn kill_service(cx: &mut StepContext<'_>, target: ServiceTarget) {
     }
 }
 
-/// Resolves a command's target to its Windows service and its resource. A resource without a service counts
-/// as a process of its own.
+/// Resolves the target of a script command to its Windows service and its cluster resource. A resource
+/// without a service counts as a process of its own.
 pub(crate) fn resolve_service_target(
     cx: &StepContext<'_>,
     target: ServiceTarget,
@@ -148,10 +148,10 @@ pub(crate) fn resolve_service_target(
         ServiceTarget::Service(_) => None,
         ServiceTarget::Resource(resource) => Some(resource),
     };
-    (cx.world.service_of(cx.estate, target), resource)
+    (cx.world.resolve_service_target(cx.estate, target), resource)
 }
 
-fn schedule_recovery(cx: &mut StepContext<'_>, service: ServiceId) {
+fn schedule_service_recovery(cx: &mut StepContext<'_>, service: ServiceId) {
     if let Some(delay) = cx.estate.services[service].recovery
         && cx.assumption_is(Assumption::ScmRecovery, "on")
     {
@@ -166,12 +166,12 @@ pub(crate) fn on_service_recovery_due(cx: &mut StepContext<'_>, service: Service
     if cx.world.services[service].is_some() || cx.world.nodes[node].machine != Machine::On {
         return;
     }
-    start_outside_cluster(cx, service, Reason::RestartedByScm);
+    start_service_outside_cluster(cx, service, Reason::RestartedByScm);
 }
 
-/// Starts a stopped service without the cluster. If its resource has not detected the stop yet, it never
-/// will.
-pub(crate) fn start_outside_cluster(cx: &mut StepContext<'_>, service: ServiceId, reason: Reason) {
+/// Starts a stopped Windows service directly, not through the cluster. If the service's cluster resource has
+/// not detected the stop yet, it never will.
+pub(crate) fn start_service_outside_cluster(cx: &mut StepContext<'_>, service: ServiceId, reason: Reason) {
     let node = cx.estate.services[service].node;
     let resource = cx.world.resources.ids().find(|resource| {
         let state = &cx.world.resources[*resource];
@@ -182,6 +182,6 @@ pub(crate) fn start_outside_cluster(cx: &mut StepContext<'_>, service: ServiceId
     });
     start_service_process(cx, service, resource, reason);
     if let Some(resource) = resource {
-        health::clear_crash(cx, resource);
+        health::clear_undetected_crash(cx, resource);
     }
 }

@@ -13,7 +13,7 @@ use crate::sample::memo::timestamps::TimestampOffsets;
 use crate::sample::memo::tree::{CachedOutcome, DrawDistribution, RandomlyTimedEvent, RecordedDraw};
 use crate::sample::memo::{OutcomeTrigger, StateId};
 use crate::sample::package_runs::PackageServiceChange;
-use crate::sample::watch::Level;
+use crate::sample::watch::AvailabilityLevel;
 use crate::world::World;
 use crate::world::choices::{ChoicePoint, Choices};
 use crate::world::event::Event;
@@ -25,7 +25,7 @@ pub(in crate::sample) struct OutcomeRecorder {
     pub(in crate::sample) trigger: OutcomeTrigger,
     pub(in crate::sample) trigger_time: SimTime,
     random_draws: Vec<RecordedDraw>,
-    availability_changes: Vec<(Millis, Level)>,
+    availability_changes: Vec<(Millis, AvailabilityLevel)>,
     package_changes: Vec<(Millis, PackageServiceChange)>,
     randomly_timed_events: Vec<(RandomlyTimedEvent, PendingEvent)>,
     step_count: u64,
@@ -67,7 +67,7 @@ impl OutcomeRecorder {
         step_into(scenario, world, &mut recording, output);
         let recorded = recording.recorded_draws;
         self.step_count += 1;
-        self.used_failure_history |= output.read_failure_history;
+        self.used_failure_history |= output.depends_on_failure_history;
         let wide: Vec<usize> = (0..recorded.len())
             .filter(|index| recorded[*index].distribution.is_too_wide_to_branch())
             .collect();
@@ -90,8 +90,8 @@ impl OutcomeRecorder {
         (wide.len() < 2 && !is_checked).then_some(self)
     }
 
-    /// Records a change of the availability level.
-    pub(in crate::sample) fn record_availability(&mut self, now: SimTime, level: Level) {
+    /// Records that more or less of the service is available from `now` on.
+    pub(in crate::sample) fn record_availability(&mut self, now: SimTime, level: AvailabilityLevel) {
         self.availability_changes.push((now.since(self.trigger_time), level));
     }
 
@@ -126,8 +126,8 @@ impl OutcomeRecorder {
     }
 }
 
-/// Returns the event whose time is the only thing that a wide-range random draw affects, if there is one. It
-/// repeats the step with the smallest and the largest value, and compares the results.
+/// Returns the event whose time is the only thing that a random draw with many possible values affects, if
+/// there is one. It finds out by repeating the simulation step with the smallest and the largest value.
 fn event_timed_by_draw(
     scenario: &Scenario,
     before: &World,
@@ -145,14 +145,16 @@ fn event_timed_by_draw(
         world
     };
     let (soon, late) = (world_after_draw(low), world_after_draw(high));
-    let event = only_shifted_event(&soon, &late, Millis(draw.to_duration(high).0 - draw.to_duration(low).0))?;
+    let event =
+        find_only_delayed_event(&soon, &late, Millis(draw.to_duration(high).0 - draw.to_duration(low).0))?;
     let estate = scenario.estate_version(before.estate);
-    (state_key::from_world(estate, &soon, &[]) == state_key::from_world(estate, &late, &[])).then_some(event)
+    (state_key::cache_key_of_world(estate, &soon, &[]) == state_key::cache_key_of_world(estate, &late, &[]))
+        .then_some(event)
 }
 
-/// Returns the one event that is scheduled `by` later in `late` than in `soon`, provided that all other
-/// events have the same times.
-fn only_shifted_event(soon: &World, late: &World, by: Millis) -> Option<Event> {
+/// Compares the event queues of two simulation states, and returns the one event that is scheduled `by` later
+/// in `late` than in `soon`; `None` if the queues differ in any other way.
+fn find_only_delayed_event(soon: &World, late: &World, by: Millis) -> Option<Event> {
     let (soon, late) = (soon.queue.find(|_| true), late.queue.find(|_| true));
     let only_in = |these: &[(SimTime, Event)], those: &[(SimTime, Event)]| -> Vec<(SimTime, Event)> {
         these.iter().filter(|due| !those.contains(due)).copied().collect()

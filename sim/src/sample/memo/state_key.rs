@@ -39,7 +39,11 @@ pub(in crate::sample) fn is_cacheable(estate: &Estate, world: &World, pending: &
 
 /// Returns the cache key of a settled world: its canonical form without timestamps, with the `pending` events
 /// scheduled but not timed.
-pub(in crate::sample) fn from_world(estate: &Estate, world: &World, pending: &[PendingEvent]) -> World {
+pub(in crate::sample) fn cache_key_of_world(
+    estate: &Estate,
+    world: &World,
+    pending: &[PendingEvent],
+) -> World {
     let mut state_key = canonical(estate, world);
     for resource in world.resources.ids() {
         let is_watched = estate.resources[resource].sql_health().is_some();
@@ -76,7 +80,7 @@ pub(in crate::sample) fn restore_world(
     history.write_to_world(estate, &mut world);
     for pending in pending {
         let timer = world.queue.schedule(pending.due_at, pending.event);
-        if let Some(owned) = canonical::stored_timer_of_event(&mut world, pending.event) {
+        if let Some(owned) = canonical::timer_field_for_event(&mut world, pending.event) {
             *owned = Some(timer);
         }
     }

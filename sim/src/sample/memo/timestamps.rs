@@ -77,21 +77,21 @@ impl RunTimestamps {
     }
 
     /// Returns whether all recorded failovers and membership losses have expired by `at`.
-    pub(in crate::sample) fn has_expired(&self, at: SimTime) -> bool {
+    pub(in crate::sample) fn has_history_expired(&self, at: SimTime) -> bool {
         at >= self.history_expires_at
     }
 
     fn add_failover(&mut self, estate: &Estate, group: GroupId, at: SimTime, cause: MoveCause) {
         self.failovers.push((group, at, cause));
-        self.extend_expiry(at + estate.groups[group].failover_period);
+        self.extend_history_expiry(at + estate.groups[group].failover_period);
     }
 
     fn add_membership_loss(&mut self, node: NodeId, at: SimTime) {
         self.membership_losses.push((node, at));
-        self.extend_expiry(at + QUARANTINE_WINDOW);
+        self.extend_history_expiry(at + QUARANTINE_WINDOW);
     }
 
-    fn extend_expiry(&mut self, at: SimTime) {
+    fn extend_history_expiry(&mut self, at: SimTime) {
         self.history_expires_at = self.history_expires_at.max(at);
     }
 }

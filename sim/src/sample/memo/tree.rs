@@ -7,7 +7,7 @@ use crate::model::ids::{GroupId, NodeId, ResourceId};
 use crate::model::time::Millis;
 use crate::sample::memo::StateId;
 use crate::sample::package_runs::PackageServiceChange;
-use crate::sample::watch::Level;
+use crate::sample::watch::AvailabilityLevel;
 use crate::world::MoveCause;
 use crate::world::choices::{QUANTILES, exponential};
 use crate::world::event::Event;
@@ -54,7 +54,7 @@ impl DrawDistribution {
         }
     }
 
-    /// Converts a drawn value to a duration.
+    /// Converts a value drawn from this distribution to the duration that it stands for.
     pub(in crate::sample) fn to_duration(&self, value: u64) -> Millis {
         match self {
             DrawDistribution::Exponential(mean) => exponential(*mean, Millis(value)),
@@ -106,8 +106,8 @@ pub(in crate::sample) struct RandomlyTimedEvent {
     pub(in crate::sample) event: Event,
     /// The time from the failure or repair to the start of the random delay after which the event happens.
     pub(in crate::sample) delay_start_offset: Millis,
-    /// The position of the event's random delay among the delays that are drawn anew for each use of a cached
-    /// outcome.
+    /// The index of this event's delay in the list of random delays that are drawn afresh whenever the cached
+    /// outcome is reused.
     pub(in crate::sample) draw_index: usize,
 }
 
@@ -120,10 +120,11 @@ pub(in crate::sample) struct CachedOutcome {
     /// The time from the failure, repair or timed event to the last event that it causes.
     pub(in crate::sample) duration: Millis,
     /// The changes of the cluster's availability, each with its time offset.
-    pub(in crate::sample) availability_changes: Box<[(Millis, Level)]>,
+    pub(in crate::sample) availability_changes: Box<[(Millis, AvailabilityLevel)]>,
     /// The service changes that affect running SSIS packages, each with its time offset.
     pub(in crate::sample) package_changes: Box<[(Millis, PackageServiceChange)]>,
-    /// The time offset at which each changed resource entered its state.
+    /// For each resource whose state changed, the time from the failure or repair until it entered its final
+    /// state.
     pub(in crate::sample) resource_state_changes: Box<[(ResourceId, Millis)]>,
     /// The changes of a role's owner node, each with its time offset and cause.
     pub(in crate::sample) failovers: Box<[(GroupId, Millis, MoveCause)]>,
@@ -131,7 +132,7 @@ pub(in crate::sample) struct CachedOutcome {
     pub(in crate::sample) membership_losses: Box<[(NodeId, Millis)]>,
     /// The randomly timed events that the outcome schedules.
     pub(in crate::sample) randomly_timed_events: Box<[RandomlyTimedEvent]>,
-    /// The events that were scheduled before a failure or repair, and that its effects cancel.
+    /// The events that were already scheduled when the failure or repair happened, and that it cancels.
     pub(in crate::sample) cancelled_events: Box<[Event]>,
     /// The number of simulation steps from the failure or repair until the cluster settled.
     pub(in crate::sample) step_count: u64,

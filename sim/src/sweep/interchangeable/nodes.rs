@@ -102,7 +102,7 @@ fn resolves_to_same_instances(content: &ServiceConfig, one: NodeId, other: NodeI
 
 /// Returns, for each node, the first node that is interchangeable with it and has the same runtime state. No
 /// node in another state may lie between the two in node order.
-pub(super) fn representatives_in_state(representatives: &[NodeId], world: &World) -> Vec<NodeId> {
+pub(super) fn node_representatives_in_state(representatives: &[NodeId], world: &World) -> Vec<NodeId> {
     let mut firsts: Vec<NodeId> = Vec::new();
     for (index, representative) in representatives.iter().enumerate() {
         let node = NodeId::from_index(index);

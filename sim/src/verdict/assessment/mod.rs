@@ -34,7 +34,7 @@ const FURTHER_FAILURES_WORK_BUDGET: usize = 200_000;
 const MAX_RANDOM_OUTCOMES: usize = 1_024;
 /// The most nodes whose unknown settings are varied one by one. In a larger cluster, only the nodes that a
 /// run touches are varied.
-const MAX_NODES_VARIED: usize = 8;
+const MAX_NODES_WITH_VARIED_SETTINGS: usize = 8;
 
 /// The options for computing the verdict of a run.
 #[derive(Debug, Clone, Copy, Default)]
@@ -65,8 +65,8 @@ pub struct Assessment {
     pub promises_at_risk: BTreeSet<usize>,
     /// The node overloads that occur in some random outcome, but not in the run that is shown to the user.
     pub possible_overloads: Vec<Overload>,
-    /// The assumptions that affected the run shown to the user, plus the assumed behaviors (not durations)
-    /// that affected the runs it was compared with.
+    /// The assumptions about undocumented behavior that affected the reported run. Those that affected only
+    /// the runs it was compared with are included too, unless they are durations.
     pub assumptions: BTreeSet<Assumption>,
 }
 
@@ -75,7 +75,7 @@ pub struct Assessment {
 pub struct DecidingRandomChoice {
     /// The kind of random choice that decides: [`ChoicePoint::TieBreakerVote`] or [`ChoicePoint::Placement`].
     pub choice_point: ChoicePoint,
-    /// The roles that are harmed in some outcomes and not in others.
+    /// The roles that some random outcomes harm and others do not.
     pub affected_roles: BTreeSet<GroupId>,
     /// The effects of a random outcome that ends in harm; `None` if the run shown to the user ends in harm
     /// itself.
@@ -116,7 +116,7 @@ impl Assessment {
             options.roles_with_doubtful_failover,
             true,
         );
-        let mut comparison = RunComparison::new(&reported, simulated, options);
+        let mut comparison = OutcomeComparison::new(&reported, simulated, options);
         if comparison.should_try_further_failures() {
             let search = reported
                 .add_further_failure_risks(&mut comparison.further_failure_risks, &mut chain.scenario);
@@ -154,7 +154,7 @@ impl Assessment {
         let simulated = WhatIfSequenceOutcome {
             before: World::new(scenario),
             starts: vec![SimTime::START],
-            rest: crate::decisions::quiescence::of(&run.last),
+            rest: crate::decisions::quiescence::remaining_activity(&run.last),
             run: run.clone(),
         };
         Assessment::from_step_chain(
@@ -175,8 +175,8 @@ impl Assessment {
         Ok((simulated, assessment))
     }
 
-    /// Adds an uncertainty that the caller knows of and the run does not show. The verdict can then no longer
-    /// be `yes`.
+    /// Records that evidence is missing for a reason that the simulation itself can't see. The verdict can
+    /// then no longer be `yes`.
     pub fn add_missing_evidence(&mut self, missing: MissingEvidence) {
         self.effects.missing_evidence.push(missing);
         self.verdict = self.verdict.max(Verdict::Unknown);
@@ -202,7 +202,7 @@ impl Assessment {
                 || wrong
                 || self.effects.loses_data()
                 || self.deciding_random_choice.is_some()
-                || !self.effects.aftermath.risks.is_empty()
+                || !self.effects.lasting_consequences.risks.is_empty()
                 || missing.iter().any(|one| {
                     matches!(
                         one,
@@ -224,19 +224,21 @@ impl RunConsequences {
         simulated: &WhatIfSequenceOutcome,
         choices: &mut impl Choices,
     ) -> RunConsequences {
-        Assessment::from_step_chain(chain, simulated, choices, AssessmentOptions::default()).effects.aftermath
+        Assessment::from_step_chain(chain, simulated, choices, AssessmentOptions::default())
+            .effects
+            .lasting_consequences
     }
 
     /// Computes the wrong configurations, overloads, broken promises and risks that the run of a scenario
     /// leaves behind; see [`Assessment::from_run`].
     pub fn of_run(scenario: &Scenario, run: &Run, choices: &mut impl Choices) -> RunConsequences {
-        Assessment::from_run(scenario, run, choices, &[]).effects.aftermath
+        Assessment::from_run(scenario, run, choices, &[]).effects.lasting_consequences
     }
 }
 
 /// Accumulates how the run shown to the user differs from runs with other random outcomes or other values of
 /// unknown settings.
-struct RunComparison<'a> {
+struct OutcomeComparison<'a> {
     reported_outcome: &'a EvaluatedOutcome,
     reported_run: &'a WhatIfSequenceOutcome,
     options: AssessmentOptions<'a>,
@@ -262,13 +264,13 @@ struct RunComparison<'a> {
     possible_overloads: Vec<Overload>,
 }
 
-impl<'a> RunComparison<'a> {
+impl<'a> OutcomeComparison<'a> {
     fn new(
         reported: &'a EvaluatedOutcome,
         simulated: &'a WhatIfSequenceOutcome,
         options: AssessmentOptions<'a>,
     ) -> Self {
-        RunComparison {
+        OutcomeComparison {
             reported_outcome: reported,
             reported_run: simulated,
             options,
@@ -323,11 +325,15 @@ impl<'a> RunComparison<'a> {
     }
 
     fn try_random_outcomes(&mut self, initial: &InitialState, chain: &mut WhatIfSequence) {
-        let varies_tie_break =
-            outcomes::has_random_pick(&self.reported_outcome.random_decisions, ChoicePoint::TieBreakerVote)
-                && outcomes::can_quorum_tie_break_matter(self.reported_run);
+        let varies_tie_break = outcomes::includes_random_choice(
+            &self.reported_outcome.random_decisions,
+            ChoicePoint::TieBreakerVote,
+        ) && outcomes::can_quorum_tie_break_matter(self.reported_run);
         if !varies_tie_break
-            && !outcomes::has_random_pick(&self.reported_outcome.random_decisions, ChoicePoint::Placement)
+            && !outcomes::includes_random_choice(
+                &self.reported_outcome.random_decisions,
+                ChoicePoint::Placement,
+            )
         {
             return;
         }
@@ -351,7 +357,7 @@ impl<'a> RunComparison<'a> {
 
     fn compare_outcome(&mut self, other: EvaluatedOutcome) {
         let reported = self.reported_outcome;
-        self.add_side_effects(&other.effects);
+        self.collect_secondary_findings(&other.effects);
         self.assumptions.extend(other.assumptions);
         self.can_end_without_harm |= other.ends_without_harm();
         if other.harmed_objects.is_subset(&reported.harmed_objects) {
@@ -361,8 +367,8 @@ impl<'a> RunComparison<'a> {
         if other.harmed_objects == reported.harmed_objects && !is_tie_break {
             return;
         }
-        let is_placement =
-            !is_tie_break && outcomes::has_random_pick(&reported.random_decisions, ChoicePoint::Placement);
+        let is_placement = !is_tie_break
+            && outcomes::includes_random_choice(&reported.random_decisions, ChoicePoint::Placement);
         let site = if is_placement { ChoicePoint::Placement } else { ChoicePoint::TieBreakerVote };
         let chance = self.deciding_random_choice.get_or_insert(DecidingRandomChoice {
             choice_point: site,
@@ -370,7 +376,7 @@ impl<'a> RunComparison<'a> {
             harmful_outcome_effects: None,
         });
         chance.choice_point = chance.choice_point.min(site);
-        chance.affected_roles.extend(roles_harmed_in_only_one(reported, &other));
+        chance.affected_roles.extend(roles_harmed_in_one_outcome(reported, &other));
         if reported.ends_without_harm()
             && chance.harmful_outcome_effects.is_none()
             && (other.stops_cluster() || !other.ends_without_harm())
@@ -379,12 +385,14 @@ impl<'a> RunComparison<'a> {
         }
     }
 
-    /// Collects another outcome's broken promises, overloads and missing evidence, which do not decide the
-    /// verdict by themselves.
-    fn add_side_effects(&mut self, other: &RunEffects) {
-        let reported = &self.reported_outcome.effects.aftermath;
-        self.promises_at_risk.extend(other.aftermath.broken.difference(&reported.broken));
-        for (_, overload) in &other.aftermath.overloads {
+    /// Collects the violated recovery guarantees, node overloads and missing evidence of a run with other
+    /// random choices. They are reported, but do not decide the verdict by themselves.
+    fn collect_secondary_findings(&mut self, other: &RunEffects) {
+        let reported = &self.reported_outcome.effects.lasting_consequences;
+        self.promises_at_risk.extend(
+            other.lasting_consequences.broken_promise_indexes.difference(&reported.broken_promise_indexes),
+        );
+        for (_, overload) in &other.lasting_consequences.overloads {
             let mut known = reported.overloads.iter().map(|(_, known)| known).chain(&self.possible_overloads);
             if !known.any(|known| known.node == overload.node) {
                 self.possible_overloads.push(overload.clone());
@@ -439,7 +447,7 @@ impl<'a> RunComparison<'a> {
             self.harms_avoided_by_chance.contains(harm) || self.harms_avoided_by_settings.contains(harm)
         };
         let lacks_nodes = !reported.ends_without_harm()
-            && unread::may_unknown_members_prevent_harm(&scenario.estate, &reported.effects);
+            && unread::could_unimported_voters_prevent_harm(&scenario.estate, &reported.effects);
         let is_certain =
             !self.can_end_without_harm && !lacks_nodes && !reported.harmed_objects.iter().all(is_avoidable);
         let mut harm_is_uncertain = !is_certain
@@ -488,8 +496,8 @@ impl<'a> RunComparison<'a> {
         };
         let mut effects = reported.effects.clone();
         effects.missing_evidence = self.missing_evidence;
-        effects.aftermath.risks = self.further_failure_risks;
-        effects.aftermath.by_coin_toss = self
+        effects.lasting_consequences.risks = self.further_failure_risks;
+        effects.lasting_consequences.by_coin_toss = self
             .deciding_random_choice
             .as_ref()
             .is_some_and(|one| one.choice_point == ChoicePoint::TieBreakerVote);
@@ -510,7 +518,7 @@ impl<'a> RunComparison<'a> {
 }
 
 /// Returns the roles that are harmed in only one of two runs.
-fn roles_harmed_in_only_one<'a>(
+fn roles_harmed_in_one_outcome<'a>(
     one: &'a EvaluatedOutcome,
     other: &'a EvaluatedOutcome,
 ) -> impl Iterator<Item = GroupId> + 'a {

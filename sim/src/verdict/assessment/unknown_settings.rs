@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{MAX_NODES_VARIED, RunComparison, roles_harmed_in_only_one};
+use super::{MAX_NODES_WITH_VARIED_SETTINGS, OutcomeComparison, roles_harmed_in_one_outcome};
 use crate::chain::{InitialState, WhatIfSequence};
 use crate::model::ids::{GroupId, NodeSet};
 use crate::model::object::Object;
@@ -13,7 +13,7 @@ use crate::verdict::unread::{SettingInfluence, affects_membership};
 use crate::verdict::variants::combinations::{combine_failover_restrictions, list_vote_combinations};
 use crate::verdict::variants::{UnknownSettingVariant, list_setting_variants};
 
-impl RunComparison<'_> {
+impl OutcomeComparison<'_> {
     pub(super) fn try_unknown_settings(&mut self, chain: &WhatIfSequence) {
         let estate = &chain.scenario.estate;
         if unknown_settings_with_replica_states(estate).is_empty() {
@@ -25,11 +25,16 @@ impl RunComparison<'_> {
         });
         let targets: NodeSet = targets.collect();
         let varied_nodes = match estate.cluster.nodes.len() {
-            ..=MAX_NODES_VARIED => estate.cluster.all_nodes(),
+            ..=MAX_NODES_WITH_VARIED_SETTINGS => estate.cluster.all_nodes(),
             _ => {
-                let used =
-                    self.reported_outcome.effects.aftermath.owners.values().flat_map(|nodes| nodes.iter());
-                targets.iter().chain(used).take(MAX_NODES_VARIED).collect()
+                let used = self
+                    .reported_outcome
+                    .effects
+                    .lasting_consequences
+                    .owners
+                    .values()
+                    .flat_map(|nodes| nodes.iter());
+                targets.iter().chain(used).take(MAX_NODES_WITH_VARIED_SETTINGS).collect()
             }
         };
         let waits = self
@@ -55,7 +60,7 @@ impl RunComparison<'_> {
                 self.try_setting_variant(&variant, chain);
             }
         }
-        if self.may_be_harmless()
+        if self.may_run_be_harmless()
             && let Some(restrictions) = combine_failover_restrictions(estate, targets).and_then(relevant)
         {
             self.try_failover_restrictions(restrictions, chain);
@@ -64,26 +69,27 @@ impl RunComparison<'_> {
     }
 
     /// Returns whether the reported run does no harm, and no unknown setting is yet known to change that.
-    fn may_be_harmless(&self) -> bool {
+    fn may_run_be_harmless(&self) -> bool {
         self.reported_outcome.ends_without_harm()
             && !self.unknown_settings.values().any(|influence| *influence == SettingInfluence::DecidesVerdict)
     }
 
-    /// Returns whether the verdict can still be an unconditional yes.
-    fn may_be_yes(&self) -> bool {
-        self.may_be_harmless()
+    /// Returns whether the verdict can still be an unconditional yes: so far, no harm, random choice, unknown
+    /// setting or further failure speaks against it.
+    fn can_verdict_be_yes(&self) -> bool {
+        self.may_run_be_harmless()
             && self.deciding_random_choice.is_none()
             && self.further_failure_risks.is_empty()
     }
 
     fn try_failover_restrictions(&mut self, restrictions: UnknownSettingVariant, chain: &WhatIfSequence) {
         let is_harmful = |variant: &UnknownSettingVariant| {
-            let (_, trials) = self.simulate_variant(variant, chain);
+            let (_, trials) = self.simulate_setting_variant(variant, chain);
             trials.iter().any(|other| !other.ends_without_harm())
         };
         if is_harmful(&restrictions) {
             self.try_setting_variant(&restrictions.minimize(is_harmful), chain);
-        } else if self.may_be_yes() {
+        } else if self.can_verdict_be_yes() {
             self.try_setting_variant(&restrictions, chain);
         }
     }
@@ -95,7 +101,8 @@ impl RunComparison<'_> {
             scenario.script.iter().any(|step| affects_membership(&scenario.estate, &step.action));
         for (number, combination) in combinations.iter().enumerate() {
             let may_avoid_stop = self.reported_outcome.stops_cluster() && !self.can_end_without_harm;
-            if !(self.may_be_yes() || changes_votes && (self.may_be_harmless() || may_avoid_stop)) {
+            if !(self.can_verdict_be_yes() || changes_votes && (self.may_run_be_harmless() || may_avoid_stop))
+            {
                 return;
             }
             if number < self.max_runs() {
@@ -111,8 +118,9 @@ impl RunComparison<'_> {
         }
     }
 
-    /// Returns the what-if with other values of unknown settings, and its simulated outcomes.
-    fn simulate_variant(
+    /// Repeats a what-if simulation with other values for settings that were not imported. Returns the
+    /// changed what-if and its random outcomes.
+    fn simulate_setting_variant(
         &self,
         variant: &UnknownSettingVariant,
         chain: &WhatIfSequence,
@@ -122,7 +130,7 @@ impl RunComparison<'_> {
         std::iter::once(&mut scenario.estate).chain(&mut scenario.later).for_each(|one| variant.apply(one));
         let mut trials = Vec::new();
         // The random choices of the varied estate count too, but the budget allows only one run per node.
-        let max_runs = chain.scenario.estate.cluster.nodes.len().min(MAX_NODES_VARIED);
+        let max_runs = chain.scenario.estate.cluster.nodes.len().min(MAX_NODES_WITH_VARIED_SETTINGS);
         let initial = InitialState::new(&chain.scenario);
         OutcomeEnumerator::new(&chain.scenario, true).for_each(max_runs, |choices| {
             trials.extend(self.simulate_other_outcome(&initial, &mut chain, choices));
@@ -131,19 +139,19 @@ impl RunComparison<'_> {
     }
 
     fn try_setting_variant(&mut self, variant: &UnknownSettingVariant, chain: &WhatIfSequence) {
-        let (mut chain, trials) = self.simulate_variant(variant, chain);
+        let (mut chain, trials) = self.simulate_setting_variant(variant, chain);
         let reported = self.reported_outcome;
         for (number, other) in trials.iter().enumerate() {
             let is_possible_anyway = |role: &GroupId| {
                 self.deciding_random_choice.as_ref().is_some_and(|one| one.affected_roles.contains(role))
             };
-            let mut roles: BTreeSet<GroupId> = roles_harmed_in_only_one(reported, other).collect();
+            let mut roles: BTreeSet<GroupId> = roles_harmed_in_one_outcome(reported, other).collect();
             let is_new =
                 roles.iter().any(|role| !is_possible_anyway(role)) || self.deciding_random_choice.is_none();
             let mut is_worse = is_new
                 && (!other.harmed_objects.is_subset(&reported.harmed_objects)
                     || other.stops_cluster() && !reported.stops_cluster());
-            if variant.changes_affected_services() {
+            if variant.varies_owner_or_dependencies() {
                 let more = &other.interrupted_services() - &reported.interrupted_services();
                 is_worse |= !more.is_empty();
                 roles.extend(more.iter().map(|one| chain.scenario.estate.resources[*one].group));
@@ -172,7 +180,7 @@ impl RunComparison<'_> {
                 }
             }
         }
-        if self.may_be_yes() {
+        if self.can_verdict_be_yes() {
             trials.iter().for_each(|other| self.add_further_failure_risks(other, &mut chain.scenario));
             let roles = self
                 .further_failure_risks

@@ -44,10 +44,11 @@ pub struct AvailabilityGroupEffects {
     pub groups_with_blocked_commits: BTreeSet<ResourceId>,
     /// The secondary replicas of online availability groups whose instances stopped or hung during the run,
     /// on nodes that are up.
-    pub stopped_secondaries: Vec<IneligibleReplica>,
+    pub stopped_secondary_replicas: Vec<IneligibleReplica>,
     /// The replicas that a forced failover leaves suspended.
     pub suspended_replicas: Vec<SuspendedReplicas>,
-    /// The listeners that end online with other addresses, or with other addresses in DNS.
+    /// The availability group listeners that are online at the end of the run with other IP addresses than
+    /// before, or with other addresses in DNS.
     pub changed_listeners: Vec<ListenerChange>,
     /// The manual SSISDB tasks that the failovers and updates require, by availability group.
     pub ssisdb_tasks: Vec<(ResourceId, SsisdbTask)>,
@@ -90,8 +91,8 @@ impl AvailabilityGroupEffects {
                 .map(|failover| failover.availability_group)
                 .collect(),
             groups_with_blocked_commits: blocked.collect(),
-            stopped_secondaries: AvailabilityGroupView::all(estate, world)
-                .flat_map(|view| newly_stopped_secondaries(view, run.initial_world()))
+            stopped_secondary_replicas: AvailabilityGroupView::all(estate, world)
+                .flat_map(|view| newly_stopped_secondary_replicas(view, run.initial_world()))
                 .collect(),
             suspended_replicas: AvailabilityGroupView::all(estate, world)
                 .filter_map(|view| newly_suspended_replicas(view, run.initial_world()))
@@ -124,7 +125,7 @@ fn has_lost_data(failover: &Failover) -> bool {
 pub fn worst_failovers(run: &Run) -> Vec<Failover> {
     let rank = |failover: &Failover| (has_lost_data(failover), failover.data_loss);
     // A group that is still changing may not need the failover that it seems to wait for.
-    let is_stable = !run.given_up && quiescence::of(&run.last) != Quiescence::UnderWay;
+    let is_stable = !run.given_up && quiescence::remaining_activity(&run.last) != Quiescence::UnderWay;
     let all = run.failovers.iter().filter(|failover| failover.at.is_some() || is_stable);
     let mut worst: BTreeMap<ResourceId, Failover> = BTreeMap::new();
     for failover in all {
@@ -136,7 +137,10 @@ pub fn worst_failovers(run: &Run) -> Vec<Failover> {
     worst.into_values().collect()
 }
 
-fn newly_stopped_secondaries(view: AvailabilityGroupView<'_>, before: &World) -> Vec<IneligibleReplica> {
+fn newly_stopped_secondary_replicas(
+    view: AvailabilityGroupView<'_>,
+    before: &World,
+) -> Vec<IneligibleReplica> {
     let is_new = |replica: &_| {
         view.world.serving(view.estate, view.group.resource)
             && AvailabilityGroupView { world: before, ..view }.is_instance_responding(*replica)

@@ -27,9 +27,9 @@ use crate::verdict::effects::CompletedRun;
 use crate::verdict::outcomes::OutcomeEnumerator;
 use crate::verdict::trial::with_temporary_script;
 
-/// The work budget of the search for availability group outages, in runs times resources.
-const WORK_BUDGET: usize = 500_000;
-/// The most random outcomes that are tried for one fault sequence.
+/// The limit on simulation runs times cluster resources, in the search for availability group outages.
+const MAX_RUNS_TIMES_RESOURCES: usize = 500_000;
+/// The maximum number of combinations of random choices that are simulated for one fault sequence.
 const MAX_OUTCOMES_PER_SEQUENCE: usize = 16;
 /// The simulated time that the cluster gets to become stable after a fault.
 const SETTLE_TIMEOUT: Millis = Millis::hours(24);
@@ -73,7 +73,8 @@ pub struct AvailabilityGroupDowntime {
     pub required_failover: Option<Failover>,
     /// The data lost by continuing without the failed replica.
     pub data_loss: DataLoss,
-    /// Whether the same faults end better under another random choice.
+    /// Whether the same faults do less harm if a random choice, such as the failover target, turns out
+    /// differently.
     pub depends_on_chance: bool,
 }
 
@@ -110,8 +111,8 @@ impl AvailabilityGroupDowntime {
 }
 
 impl AvailabilityGroupSweep {
-    /// Simulates the sweep's permanent faults that concern an availability group, and their pairs if the
-    /// sweep allows more than one fault.
+    /// Simulates each permanent fault that concerns an availability group, and pairs of them if the settings
+    /// allow more than one fault.
     pub fn run(fault_list: &Scenario, settings: &Settings, stop: &AtomicBool) -> AvailabilityGroupSweep {
         let estate = &fault_list.estate;
         if estate.availability_groups.is_empty() {
@@ -121,9 +122,9 @@ impl AvailabilityGroupSweep {
         let scenario =
             Scenario { horizon: SimTime::START + SETTLE_TIMEOUT, ..Scenario::without_script(estate.clone()) };
         let mut search = DowntimeSearch {
-            step_chain: WhatIfSequence { scenario, turns: Vec::new(), ends: StopCondition::AtRest },
+            what_if_sequence: WhatIfSequence { scenario, turns: Vec::new(), ends: StopCondition::AtRest },
             max_outcomes: if settings.textbook { 1 } else { MAX_OUTCOMES_PER_SEQUENCE },
-            runs_left: WORK_BUDGET / estate.resources.len(),
+            runs_left: MAX_RUNS_TIMES_RESOURCES / estate.resources.len(),
             stop_flag: stop,
             result: AvailabilityGroupSweep::default(),
         };
@@ -183,7 +184,7 @@ fn hosts_replicas(estate: &Estate, role: GroupId) -> bool {
 type SeverityByGroup = BTreeMap<ResourceId, DowntimeSeverity>;
 
 struct DowntimeSearch<'a> {
-    step_chain: WhatIfSequence,
+    what_if_sequence: WhatIfSequence,
     max_outcomes: usize,
     runs_left: usize,
     stop_flag: &'a AtomicBool,
@@ -204,13 +205,13 @@ impl DowntimeSearch<'_> {
             return SeverityByGroup::new();
         }
         self.result.tried_sequence_count += 1;
-        self.set_script(faults, at_once);
+        self.set_faults_to_simulate(faults, at_once);
         let mut outcomes: Vec<Vec<AvailabilityGroupDowntime>> = Vec::new();
         let max_outcomes = self.max_outcomes;
-        OutcomeEnumerator::new(&self.step_chain.scenario, true).for_each(max_outcomes, |choices| {
+        OutcomeEnumerator::new(&self.what_if_sequence.scenario, true).for_each(max_outcomes, |choices| {
             if outcomes.len() < max_outcomes {
                 self.runs_left = self.runs_left.saturating_sub(1);
-                let simulated = chain::simulate(&self.step_chain, choices)
+                let simulated = chain::simulate(&self.what_if_sequence, choices)
                     .expect("no turn has a moment that another could pass");
                 outcomes.push(self.find_downtimes(&simulated));
             }
@@ -242,11 +243,11 @@ impl DowntimeSearch<'_> {
         worst.into_iter().map(|(group, downtime)| (group, downtime.severity())).collect()
     }
 
-    fn set_script(&mut self, faults: &[&Action], at_once: bool) {
+    fn set_faults_to_simulate(&mut self, faults: &[&Action], at_once: bool) {
         let step = |fault: &&Action| ScriptStep { at: SimTime::START, action: Action::clone(fault) };
-        self.step_chain.scenario.script = faults.iter().map(step).collect();
+        self.what_if_sequence.scenario.script = faults.iter().map(step).collect();
         let first = |lines| ScriptStepBatch { start: BatchStartTime::At(SimTime::START), lines };
-        self.step_chain.turns = match faults.len() {
+        self.what_if_sequence.turns = match faults.len() {
             1 => vec![first(vec![0])],
             _ if at_once => vec![first(vec![0, 1])],
             _ => vec![first(vec![0]), ScriptStepBatch { start: BatchStartTime::Settled, lines: vec![1] }],
@@ -259,9 +260,9 @@ impl DowntimeSearch<'_> {
         if run.trace.iter().any(|record| matches!(record.what, RecordKind::Refused { .. })) {
             return Vec::new();
         }
-        let estate = &self.step_chain.scenario.estate;
+        let estate = &self.what_if_sequence.scenario.estate;
         let mut down = Vec::new();
-        for hit in impact::roles(estate, run) {
+        for hit in impact::downtime_per_role(estate, run) {
             let group = estate
                 .availability_group_in_role(hit.role)
                 .filter(|group| hit.resources.contains(&group.resource));
@@ -274,8 +275,8 @@ impl DowntimeSearch<'_> {
         if down.is_empty() {
             return Vec::new();
         }
-        let script = self.step_chain.script(&simulated.starts);
-        with_temporary_script(&mut self.step_chain.scenario, script, |scenario| {
+        let script = self.what_if_sequence.script(&simulated.starts);
+        with_temporary_script(&mut self.what_if_sequence.scenario, script, |scenario| {
             let mut aftermath = RunConsequences::default();
             aftermath.observe_later_recovery(scenario, run);
             let (observed, failovers) =

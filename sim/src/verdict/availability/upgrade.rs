@@ -12,10 +12,10 @@ use crate::model::verb::Action;
 pub struct RollingUpgrade {
     /// The nodes that are patched.
     pub patched_nodes: NodeSet,
-    /// The steps that only serve the patching: changes of modes that are undone afterwards, failovers, and
-    /// moves of instances.
+    /// The script steps that only prepare or clean up after patching a node: temporary changes of replica
+    /// modes, failovers, and moves of SQL Server instances.
     pub steps_around_patching: Vec<ScriptStep>,
-    /// The planned failovers that only serve the patching, in order.
+    /// The planned failovers that are made only so that nodes can be patched, in order.
     pub failovers: Vec<UpgradeFailover>,
     /// The availability groups whose automatic failover is turned off during the upgrade, each with the node
     /// of such a replica.
@@ -56,7 +56,7 @@ impl RollingUpgrade {
             }
             precedes_upgrade_step = match step.action {
                 Action::ModifyReplica { availability_group, node, change } => {
-                    let is_undone = is_reverted_across_restart(&step.action, steps[position..].iter());
+                    let is_undone = is_temporary_mode_change(&step.action, steps[position..].iter());
                     match change {
                         _ if !is_undone => {}
                         ModeChange::Failover(FailoverMode::Manual) => {
@@ -67,7 +67,7 @@ impl RollingUpgrade {
                         }
                         _ => {}
                     }
-                    is_undone || is_reverted_across_restart(&step.action, steps[..position].iter().rev())
+                    is_undone || is_temporary_mode_change(&step.action, steps[..position].iter().rev())
                 }
                 Action::Failover { availability_group, to: Some(to), allow_data_loss: false }
                     if precedes_upgrade_step =>
@@ -108,7 +108,7 @@ fn patched_node(steps: &[ScriptStep]) -> Option<NodeId> {
 
 /// Returns whether a change of a replica's mode is undone by one of the steps in `others` that lie beyond the
 /// next node restart.
-fn is_reverted_across_restart<'a>(action: &Action, others: impl Iterator<Item = &'a ScriptStep>) -> bool {
+fn is_temporary_mode_change<'a>(action: &Action, others: impl Iterator<Item = &'a ScriptStep>) -> bool {
     let Action::ModifyReplica { change, .. } = action else { return false };
     others.skip_while(|step| !matches!(step.action, Action::NodeReboot(_))).any(|step| match &step.action {
         Action::ModifyReplica { change: other, .. } => {

@@ -6,7 +6,7 @@
 //! combinations of them are tried. A restriction on failover can only harm, so all restrictions are tried in
 //! one run.
 
-use super::{UnknownSettingValue, UnknownSettingVariant, VariedKey, alternatives_by_key};
+use super::{UnknownSettingValue, UnknownSettingVariant, VariedKey, alternative_values_by_key};
 use crate::model::estate::Estate;
 use crate::model::ids::NodeSet;
 
@@ -17,7 +17,7 @@ pub(in crate::verdict) fn list_vote_combinations(
     fixed_nodes: NodeSet,
 ) -> Vec<UnknownSettingVariant> {
     let mut all: Vec<Vec<VariedKey>> = vec![Vec::new()];
-    for alternatives in alternatives_by_key(estate, varied_nodes, fixed_nodes) {
+    for alternatives in alternative_values_by_key(estate, varied_nodes, fixed_nodes) {
         let without_this_key = all.len();
         for one in alternatives.iter().filter(|one| one.value.affects_quorum()) {
             for index in 0..without_this_key {
@@ -32,27 +32,27 @@ pub(in crate::verdict) fn list_vote_combinations(
     all.into_iter().map(|varied_keys| UnknownSettingVariant { varied_keys }).collect()
 }
 
-/// Returns the variant in which every unknown setting restricts restarts and failover as far as it can, or
-/// `None` if fewer than two keys can.
+/// Returns values for all unknown settings that restrict restarts and failover as far as possible, or `None`
+/// if fewer than two estate keys can restrict them.
 pub(in crate::verdict) fn combine_failover_restrictions(
     estate: &Estate,
     fixed_nodes: NodeSet,
 ) -> Option<UnknownSettingVariant> {
     // With no node to vary by itself, each value is listed once, for all objects.
-    let all = alternatives_by_key(estate, NodeSet::EMPTY, fixed_nodes).into_iter().flatten();
+    let all = alternative_values_by_key(estate, NodeSet::EMPTY, fixed_nodes).into_iter().flatten();
     let varied_keys: Vec<VariedKey> = all.filter(|one| one.value.restricts_failover()).collect();
     (varied_keys.len() > 1).then_some(UnknownSettingVariant { varied_keys })
 }
 
 impl UnknownSettingVariant {
-    /// Returns this variant with one estate file key left at its default, or `None` if no other key is varied.
+    /// Returns these trial values without those for one estate key, or `None` if no others remain.
     pub(in crate::verdict) fn without_key(mut self, key: &str) -> Option<UnknownSettingVariant> {
         self.varied_keys.retain(|one| one.settings[0].key != key);
         (!self.varied_keys.is_empty()).then_some(self)
     }
 
-    /// Removes every key that a harmful variant does not need to be harmful, so that the user is asked only
-    /// for the settings that matter.
+    /// Reduces a harmful set of trial values to those that are needed to cause the harm, so that the user is
+    /// asked only for the settings that matter.
     pub(in crate::verdict) fn minimize(
         mut self,
         mut is_harmful: impl FnMut(&UnknownSettingVariant) -> bool,

@@ -27,11 +27,11 @@ use crate::model::unknown::UnknownFact;
 /// Values to try instead of the defaults, for some settings that were not imported.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct UnknownSettingVariant {
-    /// One entry for each varied key; never empty.
+    /// The settings that get another value, grouped by their key in the estate file; never empty.
     varied_keys: Vec<VariedKey>,
 }
 
-/// One alternative value of one estate file key, and the objects that get it.
+/// A value to try for one estate key that was not imported, and the cluster objects that get this value.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct VariedKey {
     settings: Vec<UnknownFact>,
@@ -49,7 +49,8 @@ enum UnknownSettingValue {
     /// node.
     AddressesStayOnOwner,
     NetworkRoleNone,
-    /// A service depends on every other resource of its role, and a name on every address that is online.
+    /// Assumes the widest dependencies: a service depends on every other resource of its role, and a network
+    /// name on every IP address that is online.
     DependsOnWholeRole,
     ResourceLocked,
     ResourceVetoesMoves,
@@ -81,14 +82,18 @@ pub(super) fn list_setting_variants(
     varied_nodes: NodeSet,
     fixed_nodes: NodeSet,
 ) -> Vec<UnknownSettingVariant> {
-    let all = alternatives_by_key(estate, varied_nodes, fixed_nodes).into_iter().flatten();
+    let all = alternative_values_by_key(estate, varied_nodes, fixed_nodes).into_iter().flatten();
     all.filter(|one| one.value.has_effect_alone(estate))
         .map(|one| UnknownSettingVariant { varied_keys: vec![one] })
         .collect()
 }
 
 /// Returns, for each unknown key, every way to vary it that is consistent with the estate.
-fn alternatives_by_key(estate: &Estate, varied_nodes: NodeSet, fixed_nodes: NodeSet) -> Vec<Vec<VariedKey>> {
+fn alternative_values_by_key(
+    estate: &Estate,
+    varied_nodes: NodeSet,
+    fixed_nodes: NodeSet,
+) -> Vec<Vec<VariedKey>> {
     let mut by_key: Vec<Vec<UnknownFact>> = Vec::new();
     for fact in &unknown_settings_with_replica_states(estate) {
         let is_alike = |other: &UnknownFact| {
@@ -202,8 +207,8 @@ pub(super) fn is_setting_unknown(estate: &Estate, of: Object, key: &'static str)
     estate.unknown.contains(&UnknownFact { of, key })
 }
 
-/// Returns the sets of objects to vary together. For nodes: each one, all but each one, and all. For other
-/// objects: all.
+/// Returns the subsets of unknown settings that get another value together. For node settings: each node
+/// alone, all but each one, and all. For other objects: all.
 fn setting_subsets_to_vary(facts: &[UnknownFact], varied_nodes: NodeSet) -> Vec<Vec<UnknownFact>> {
     let single =
         facts.iter().filter(|fact| matches!(fact.of, Object::Node(node) if varied_nodes.contains(node)));
@@ -240,7 +245,8 @@ impl UnknownSettingVariant {
         }
     }
 
-    /// Returns, for each varied key, the settings that belong to `roles`, or all of them if none does.
+    /// Returns the varied settings that belong to `roles`. For an estate key with none of those, returns all
+    /// its varied settings.
     pub(super) fn settings_of_roles(&self, estate: &Estate, roles: &BTreeSet<GroupId>) -> Vec<UnknownFact> {
         let is_of_role = |fact: &UnknownFact| fact.role(estate).is_some_and(|role| roles.contains(&role));
         let of_key = |key: &VariedKey| {
@@ -250,9 +256,9 @@ impl UnknownSettingVariant {
         self.varied_keys.iter().flat_map(of_key).collect()
     }
 
-    /// Returns whether these values of unknown settings change which services a fault interrupts at all, so
-    /// that an additional interruption counts as worse.
-    pub(super) fn changes_affected_services(&self) -> bool {
+    /// Returns whether these trial values change a role's owner node or dependencies. That changes which
+    /// services a fault interrupts, so an additional interruption counts as a worse result.
+    pub(super) fn varies_owner_or_dependencies(&self) -> bool {
         self.varied_keys.iter().any(|key| {
             matches!(key.value, UnknownSettingValue::OwnerNode(_) | UnknownSettingValue::DependsOnWholeRole)
         })
@@ -337,7 +343,7 @@ impl UnknownSettingValue {
                     }
                 }
             }
-            UnknownSettingValue::DependsOnWholeRole => depend_on_whole_role(estate, id),
+            UnknownSettingValue::DependsOnWholeRole => add_dependencies_within_role(estate, id),
             _ => {}
         }
     }
@@ -428,7 +434,7 @@ fn addresses_in_network(estate: &Estate, id: NetworkId) -> Vec<ResourceId> {
 
 /// Makes a resource depend on every suitable resource of its role. Its own dependents are left out, so that
 /// no cycle can arise.
-fn depend_on_whole_role(estate: &mut Estate, dependent: ResourceId) {
+fn add_dependencies_within_role(estate: &mut Estate, dependent: ResourceId) {
     let role = estate.resources[dependent].group;
     let services = impact::services(estate, role);
     let is_provider = |one: &ResourceId| {
@@ -439,7 +445,7 @@ fn depend_on_whole_role(estate: &mut Estate, dependent: ResourceId) {
                 services.contains(&dependent)
                     && !services.contains(one)
                     && *kind != ResourceKind::SqlServerAgent
-                    && impact::is_used(estate, *one)
+                    && impact::is_needed_by_clients(estate, *one)
             }
         };
         fits && estate.resources[*one].starts_online

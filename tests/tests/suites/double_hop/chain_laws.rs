@@ -4,7 +4,8 @@
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use callboard_sim::call_chain::{
-    AccountChange, ChainAnswer, ChainQuery, Fix, RouteChange, ServiceChange, evaluate_chains, simulate_chain,
+    AccountChange, CallChainFix, ChainAnswer, ChainQuery, RouteChange, ServiceChange, evaluate_chains,
+    simulate_chain,
 };
 use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::model::service_type::SERVICE_TYPES;
@@ -147,7 +148,7 @@ fn every_broken_chain_has_fixes_that_work_in_the_file_and_the_safe_ones_come_fir
 
 /// Whether a change is there for a reason that the chain does not show: it ends unconstrained delegation, serves
 /// the browser service, or moves an SPN along with its service.
-fn is_beyond_the_chain(change: &RouteChange, fix: &Fix) -> bool {
+fn is_beyond_the_chain(change: &RouteChange, fix: &CallChainFix) -> bool {
     let RouteChange::Account(_, change) = change else { return false };
     let moves_service =
         fix.changes.iter().any(|one| matches!(one, RouteChange::Service(_, ServiceChange::RunAs(_))));
@@ -162,7 +163,7 @@ fn is_beyond_the_chain(change: &RouteChange, fix: &Fix) -> bool {
 /// The steps of a fix without which the verdict, the protocols and the use of a TGT are the same everywhere.
 fn needless_steps<'a>(
     answer: &ChainAnswer,
-    fix: &'a Fix,
+    fix: &'a CallChainFix,
     placements: &[RolePlacement],
 ) -> Vec<&'a [RouteChange]> {
     let is_one_step = |first: &RouteChange, second: &RouteChange| {
@@ -223,12 +224,12 @@ fn the_order_of_tables_and_a_redaction_change_no_result() {
 
         let files = Overlay([(ESTATE.to_owned(), text(&estate).into_bytes())].into());
         let copy = redact::redact(&files, ESTATE).unwrap().files;
-        let redacted = String::from_utf8(copy.0[redact::ESTATE].clone()).unwrap();
+        let redacted = String::from_utf8(copy.0[redact::ESTATE_FILE_NAME].clone()).unwrap();
         assert!(
             !["contoso", "anna", "svc1", "\"c1"].iter().any(|name| redacted.to_lowercase().contains(name)),
             "{redacted}"
         );
-        let said = callboard_on(copy, &["hop", redact::ESTATE, "--format", "json"]);
+        let said = callboard_on(copy, &["hop", redact::ESTATE_FILE_NAME, "--format", "json"]);
         let result: Value = serde_json::from_str(&said.out).unwrap();
         assert_eq!(behavior(result["chains"].as_array().unwrap()), expected, "{}\n{redacted}", text(&estate));
     }

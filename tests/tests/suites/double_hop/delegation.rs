@@ -64,8 +64,8 @@ fn every_combination_ends_and_every_step_cites_a_rule() {
             }
             let arrives = matches!(played.arrival, IdentityAtTarget::As(_));
             assert_eq!(played.is_ok(), arrives, "{mode:?} {setting:?}");
-            assert_eq!(played.failed().is_some(), !arrives);
-            assert!(played.failed().is_none_or(|step| !step.refusal().unwrap().rules.is_empty()));
+            assert_eq!(played.failed_step().is_some(), !arrives);
+            assert!(played.failed_step().is_none_or(|step| !step.refusal().unwrap().rules.is_empty()));
         }
     }
     for id in cited {

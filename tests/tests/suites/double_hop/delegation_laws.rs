@@ -207,7 +207,7 @@ fn d_15_only_the_first_entry_of_a_list_takes_anything_away() {
             let to_itself = after.step(StepKind::S4u2Self).unwrap();
             assert!(to_itself.rules.contains(&"delegation:D-15"), "{case:?}");
             assert!(!to_itself.ticket().unwrap().flags.forwardable, "{case:?}");
-            assert!(after.failed().unwrap().rules.contains(&"delegation:D-23"), "{case:?}");
+            assert!(after.failed_step().unwrap().rules.contains(&"delegation:D-23"), "{case:?}");
         }
     }
 }

@@ -101,7 +101,7 @@ fn d_51_d_52_level_impersonate_is_enough_for_a_list_and_identify_for_nothing() {
     let at = |level| hop_in(&everything, |hop| hop.client.level = level);
     assert_eq!(at(ImpersonationLevel::Impersonate).mechanism, Some(Mechanism::S4u2Proxy));
     let refused = at(ImpersonationLevel::Identify);
-    assert_eq!(refused.failed().unwrap().kind, StepKind::FrontImpersonate);
+    assert_eq!(refused.failed_step().unwrap().kind, StepKind::FrontImpersonate);
 }
 
 #[test]
@@ -117,7 +117,7 @@ fn d_40_d_41_without_a_ticket_the_user_arrives_nameless() {
         account.protected = true;
     }
     let played = hop_in(&nothing, |_| {});
-    assert_eq!(played.failed().unwrap().rules, ["delegation:D-64"], "protected users have no NTLM");
+    assert_eq!(played.failed_step().unwrap().rules, ["delegation:D-64"], "protected users have no NTLM");
 }
 
 #[test]
@@ -135,7 +135,7 @@ fn d_01_d_03_d_61_on_one_machine_only_a_name_can_undo_it() {
     assert!(on(&nothing, local(true, true)).is_ok());
     assert!(on(&nothing, local(false, false)).is_ok());
     let played = on(&nothing, local(false, true));
-    assert_eq!(played.failed().unwrap().rules, ["delegation:D-03", "delegation:D-61"]);
+    assert_eq!(played.failed_step().unwrap().rules, ["delegation:D-03", "delegation:D-61"]);
     assert!(texts(&played).contains("(18452)"));
     assert_eq!(on(&lists, local(false, true)).mechanism, Some(Mechanism::S4u2Proxy), "delegation again");
 }

@@ -7,7 +7,7 @@ use callboard_sim::chain::{self, WhatIfSequence};
 use callboard_sim::choices::Nominal;
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::decisions::availability::catalog::{self, SsisdbTask};
-use callboard_sim::decisions::availability::listener::ClientDelay;
+use callboard_sim::decisions::availability::listener::ListenerConnectionDelay;
 use callboard_sim::decisions::availability::recovery::RecoveryAction;
 use callboard_sim::live::{SETTLE_TIMEOUT, Simulation};
 use callboard_sim::model::availability_group::{DataLoss, FailoverKind};
@@ -17,7 +17,7 @@ use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::properties::INVARIANTS;
 use callboard_sim::record::RecordKind;
 use callboard_sim::run::{self, MissingFailoverInput, Run};
-use callboard_sim::sweep::encoding::Encoding;
+use callboard_sim::sweep::encoding::StateEncoder;
 use callboard_tests::{Overlay, workspace};
 use callboard_validator::check::what_if;
 use callboard_validator::survey::script::asked::RequestedAction;
@@ -36,9 +36,12 @@ fn estate(name: &str, edits: &[(&str, &str)]) -> String {
     })
 }
 
-fn question(estate: &str, asked: &[RequestedAction]) -> Result<what_if::Question, what_if::WhatIfError> {
+fn question(
+    estate: &str,
+    asked: &[RequestedAction],
+) -> Result<what_if::ValidatedWhatIf, what_if::WhatIfError> {
     let files = Overlay([("estate.toml".to_owned(), estate.as_bytes().to_vec())].into());
-    what_if::question(&files, "estate.toml", asked, None)
+    what_if::read_and_validate(&files, "estate.toml", asked, None)
 }
 
 fn words(line: &str) -> RequestedAction {
@@ -131,7 +134,7 @@ fn words_that_cannot_be_meant_are_refused() {
 }
 
 /// What clients without and with `MultiSubnetFailover` notice.
-fn delays(estate: &str, line: &str) -> [ClientDelay; 2] {
+fn delays(estate: &str, line: &str) -> [ListenerConnectionDelay; 2] {
     let (_, run) = simulate(estate, line);
     [false, true].map(|multi_subnet_failover| run.listener_changes[0].reconnect_delay(multi_subnet_failover))
 }
@@ -145,12 +148,16 @@ fn clients_notice_what_the_listener_has_registered() {
         &[("depends-on = \"[", "register-all-providers-ip = 0\nhost-record-ttl = 300\ndepends-on = \"[")],
     );
     for line in ["pause N3", "failover Orders", TO_OTHER_SUBNET] {
-        assert_eq!(delays(&all, line), [ClientDelay::TriesOfflineAddress, ClientDelay::None], "{line}");
+        assert_eq!(
+            delays(&all, line),
+            [ListenerConnectionDelay::TriesOfflineAddress, ListenerConnectionDelay::None],
+            "{line}"
+        );
     }
-    assert_eq!(delays(&one, "failover Orders"), [ClientDelay::None; 2]);
+    assert_eq!(delays(&one, "failover Orders"), [ListenerConnectionDelay::None; 2]);
     assert_eq!(
         delays(&one, TO_OTHER_SUBNET),
-        [ClientDelay::CachesOldAddress { max_cache_time: Millis::seconds(300) }; 2]
+        [ListenerConnectionDelay::CachesOldAddress { max_cache_time: Millis::seconds(300) }; 2]
     );
 }
 
@@ -158,10 +165,10 @@ fn clients_notice_what_the_listener_has_registered() {
 fn settings_of_the_listener_count_from_its_next_start() {
     const SET: &str = "set ORDLSN property=register-all-providers-ip value=0";
     let sites = estate(SITES, &[]);
-    assert_eq!(delays(&sites, SET)[0], ClientDelay::TriesOfflineAddress);
+    assert_eq!(delays(&sites, SET)[0], ListenerConnectionDelay::TriesOfflineAddress);
     assert_eq!(
         delays(&sites, &format!("{SET} then offline ORDLSN then online Orders"))[0],
-        ClientDelay::None
+        ListenerConnectionDelay::None
     );
 }
 
@@ -170,7 +177,7 @@ fn ssisdb_needs_more_than_a_failover() {
     let with_catalog = |release| estate(PAIR, &[("[\"Sales\"]", "[\"SSISDB\"]"), ("\"2019\"", release)]);
     let asked = [words("package-run Sales AG package=Load lasts=10min"), words("failover Sales")];
     let chain = question(&with_catalog("\"2014\""), &asked).unwrap().chain;
-    assert_eq!(chain::simulate(&chain, &mut Nominal).unwrap().run.lost_work().count(), 1);
+    assert_eq!(chain::simulate(&chain, &mut Nominal).unwrap().run.interrupted_packages().count(), 1);
     let duties = |text: &str| {
         let (estate, _) = simulate(text, "pause N2");
         let group = &estate.availability_groups[0];
@@ -314,7 +321,7 @@ proptest! {
     #[test]
     fn only_a_forced_failover_loses_data(is_clustered: bool, lines in prop::collection::vec(any_line(), 1..9)) {
         let scenario = scripted(is_clustered, &lines);
-        let (estate, encoding) = (&scenario.estate, Encoding::of(&scenario.estate));
+        let (estate, encoding) = (&scenario.estate, StateEncoder::of(&scenario.estate));
         let mut broken = Vec::new();
         let run = run::observe(&scenario, &mut Nominal, |world| {
             broken.extend(INVARIANTS.iter().flat_map(|property| (property.violations)(estate, world)));

@@ -157,7 +157,7 @@ fn a_year_without_faults_takes_as_many_steps_as_a_minute() {
     assert_eq!(steps("1min"), steps("1year"));
     let mut every = 0;
     let scenario = quiet("1min");
-    let mut world = World::with_every_poll(&scenario);
+    let mut world = World::with_every_health_check(&scenario);
     while callboard_sim::step::step(&scenario, &mut world, &mut Nominal).is_some() {
         every += 1;
     }

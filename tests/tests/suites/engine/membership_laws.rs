@@ -2,7 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use callboard::library::Library;
+use callboard::library::BuiltInFileReader;
 use callboard_sim::chain;
 use callboard_sim::choices::Seeded;
 use callboard_sim::properties::INVARIANTS;
@@ -11,7 +11,7 @@ use callboard_sim::run::observe;
 use callboard_sim::world::{ResourceState, World};
 use callboard_tests::cases::cases;
 use callboard_validator::survey::script::asked::RequestedAction;
-use callboard_validator::what_if::question;
+use callboard_validator::what_if::read_and_validate;
 use proptest::prelude::*;
 use proptest::sample::select;
 
@@ -35,7 +35,10 @@ fn hold(estate: &str, steps: &[String], seed: u64) {
         .iter()
         .map(|step| RequestedAction { words: step.split(' ').map(str::to_owned).collect(), at: None })
         .collect();
-    let chain = question(&Library, &format!("shipped:estates/{estate}.toml"), &asked, None).unwrap().chain;
+    let chain =
+        read_and_validate(&BuiltInFileReader, &format!("shipped:estates/{estate}.toml"), &asked, None)
+            .unwrap()
+            .chain;
     let case = format!("what-if shipped:{estate} --seed {seed} {}", steps.join(" then "));
     let mut scenario = chain.scenario.clone();
     let played = chain::simulate(&chain, &mut Seeded::new(seed)).unwrap();

@@ -346,7 +346,7 @@ fn a_promise_that_survives_the_loss_of_the_standby_node_breaks_when_it_is_interr
     let text = Changed::of("ag2w").with("", "", promise).estate.to_string();
     let files = Overlay([(PATH.to_owned(), text.into_bytes())].into());
     let estate = callboard_validator::check::estate(&files, PATH).estate.unwrap();
-    let is_broken = [vocabulary::scenario, vocabulary::with_interruptions].map(|faults| {
+    let is_broken = [vocabulary::scenario, vocabulary::scenario_with_temporary_faults].map(|faults| {
         let mut scenario = faults(&estate, &[FaultClass::Nodes, FaultClass::Networks]).unwrap();
         scenario.script.retain(|line| line.action.target().0 == Object::Node(Id::from_index(1)));
         explore_promises(&scenario, &Settings::default()).breach_of(0).is_some()

@@ -78,7 +78,7 @@ fn a_broken_promise_says_when_and_what_was_there_instead() {
 fn findings(promise: &str) -> Vec<String> {
     let patch = format!("[[promise]]\n{promise}");
     let files = Overlay([("patch.toml".to_owned(), patch.into_bytes())].into());
-    let report = check::check_patched(&files, "scenarios/estates/k2.toml", "patch.toml");
+    let report = check::check_with_overrides(&files, "scenarios/estates/k2.toml", "patch.toml");
     let about = report.findings.iter().filter(|finding| finding.code.starts_with("SYN"));
     about
         .map(|finding| {

@@ -73,7 +73,9 @@ fn drawn_clusters_run_as_their_golden() {
         let made = made(&drawn::bytes(seed, 400));
         let files = [("estate.toml", made.estate()), ("s.toml", made.scenario())];
         let files = Overlay(files.map(|(name, text)| (name.to_owned(), text.into())).into());
-        let Some(check::Rehearsal { scenario, .. }) = check::scenario(&files, "s.toml").1 else { continue };
+        let Some(check::LoadedScenario { scenario, .. }) = check::scenario(&files, "s.toml").1 else {
+            continue;
+        };
         let group = format!("seeds from {:04}", seed / 50 * 50);
         traces.add(&group, &scenario.estate, &run::run(&scenario, &mut Seeded::new(seed)));
     }
@@ -85,7 +87,8 @@ fn drawn_clusters_run_as_their_golden() {
 fn disturbed_scenarios_run_as_their_golden() {
     let mut traces = Traces::default();
     for name in shipped_scenarios() {
-        let Some(check::Rehearsal { scenario, .. }) = check::scenario(&Overlay::default(), &name).1 else {
+        let Some(check::LoadedScenario { scenario, .. }) = check::scenario(&Overlay::default(), &name).1
+        else {
             continue;
         };
         let mut moments: Vec<SimTime> = run::run(&scenario, &mut Nominal)

@@ -9,8 +9,8 @@ use callboard_tests::fresh::assert_golden;
 use callboard_tests::fuzzing::Target;
 use callboard_tests::{callboard, drawn, powershell, workspace};
 use callboard_validator::check;
-use callboard_validator::files::{MemoryFiles, Origin};
-use callboard_validator::import::{ESTATE, ImportError, Imported, Options, import};
+use callboard_validator::files::{FileNameOrigin, MemoryFiles};
+use callboard_validator::import::{ESTATE_FILE_NAME, ImportError, Imported, Options, import};
 use callboard_validator::source::text::decode;
 use callboard_validator::words::releases;
 
@@ -44,11 +44,15 @@ fn pasted(text: &str) -> Given {
 fn try_into(folder: &MemoryFiles, given: &Given, cluster: Option<&str>) -> Result<Imported, ImportError> {
     let files =
         MemoryFiles(given.iter().map(|(name, text)| (name.clone(), text.clone().into_bytes())).collect());
-    let names: Vec<_> = given.iter().map(|(name, _)| (name.clone(), Origin::Typed)).collect();
+    let names: Vec<_> = given.iter().map(|(name, _)| (name.clone(), FileNameOrigin::Typed)).collect();
     import(
         &files,
         &names,
-        &Options { windows: releases::windows("2019"), cluster: cluster.map(str::to_owned), node: None },
+        &Options {
+            windows: releases::parse_windows_release("2019"),
+            cluster: cluster.map(str::to_owned),
+            node: None,
+        },
         &|name| Ok(folder.0.get(name).cloned()),
     )
 }
@@ -58,7 +62,7 @@ fn imported(given: &Given) -> Imported {
 }
 
 fn text(imported: &Imported) -> String {
-    String::from_utf8(imported.files.0[ESTATE].clone()).unwrap()
+    String::from_utf8(imported.files.0[ESTATE_FILE_NAME].clone()).unwrap()
 }
 
 /// `resource/SSIS/type`, and its value.
@@ -120,7 +124,11 @@ fn all_formats_agree_and_none_has_a_finding_of_its_own() {
     );
     assert_eq!(all.notes.findings.len(), 2, "only the cut names and the duplicate SPN");
     let found = |one: &Imported| -> BTreeSet<_> {
-        check::estate(&one.files, ESTATE).findings.into_iter().map(|one| (one.code, one.object)).collect()
+        check::estate(&one.files, ESTATE_FILE_NAME)
+            .findings
+            .into_iter()
+            .map(|one| (one.code, one.object))
+            .collect()
     };
     let (known, mut table) = (facts(&all), String::new());
     for format in FORMATS {
@@ -235,7 +243,7 @@ fn a_value_that_the_format_refuses_is_listed_and_unknown() {
                 .iter()
                 .any(|note| note.place == "pasted.txt:2" && note.text.contains(key))
     }));
-    assert!(check::estate(&found.files, ESTATE).estate.is_some());
+    assert!(check::estate(&found.files, ESTATE_FILE_NAME).estate.is_some());
 }
 
 #[test]
@@ -285,7 +293,7 @@ fn importing_again_keeps_what_people_wrote_and_follows_the_cluster() {
         .replace("restart-threshold = 3", "# agreed with operations\nrestart-threshold = 5")
         .replace("priority = 3000", "priority = 3000 # sales")
         + "\n[[client]]\nname = \"Desk\"\n";
-    first.files.0.insert(ESTATE.to_owned(), edited.into_bytes());
+    first.files.0.insert(ESTATE_FILE_NAME.to_owned(), edited.into_bytes());
     let after = before
         .replace("\"Priority\":\"3000\"", "\"Priority\":\"1000\"")
         .replace("Cluster Disk 2", "Sales Data");

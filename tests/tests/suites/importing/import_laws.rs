@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use callboard_tests::{drawn, workspace};
-use callboard_validator::files::Origin;
-use callboard_validator::import::{ESTATE, Options, import};
+use callboard_validator::files::FileNameOrigin;
+use callboard_validator::import::{ESTATE_FILE_NAME, Options, import};
 use callboard_validator::source::text::decode;
 
 /// Listings of one cluster in several formats, each with its command.
@@ -75,9 +75,11 @@ const NOISE: [&str; 34] = [
 fn names(bytes: &[u8]) -> Option<BTreeSet<(&'static str, String)>> {
     let files = |_: &str| Ok(bytes.to_vec());
     let imported =
-        import(&files, &[("pasted.txt".to_owned(), Origin::Typed)], &Options::default(), &|_| Ok(None))
-            .ok()?;
-    let text = imported.files.0.get(ESTATE).map_or("", |estate| str::from_utf8(estate).unwrap());
+        import(&files, &[("pasted.txt".to_owned(), FileNameOrigin::Typed)], &Options::default(), &|_| {
+            Ok(None)
+        })
+        .ok()?;
+    let text = imported.files.0.get(ESTATE_FILE_NAME).map_or("", |estate| str::from_utf8(estate).unwrap());
     let estate: toml::Table = text.parse().unwrap();
     let mut names: BTreeSet<_> = imported.cluster.into_iter().map(|name| ("cluster", name)).collect();
     for kind in ["node", "network", "group", "resource"] {

@@ -6,9 +6,9 @@ use std::fs;
 
 use callboard_tests::{callboard, workspace};
 use callboard_validator::check;
-use callboard_validator::files::{MemoryFiles, Origin};
+use callboard_validator::files::{FileNameOrigin, MemoryFiles};
 use callboard_validator::finding::Severity;
-use callboard_validator::import::{ESTATE, Imported, Options, REPLICA_QUERY, import};
+use callboard_validator::import::{ESTATE_FILE_NAME, Imported, Options, REPLICA_QUERY, import};
 use callboard_validator::source::text::decode;
 use callboard_validator::words::releases;
 
@@ -30,10 +30,10 @@ fn import_into(folder: &MemoryFiles, texts: &[&str]) -> Imported {
     let files = MemoryFiles(
         (1..).zip(texts).map(|(at, text)| (format!("{at}.txt"), text.as_bytes().to_vec())).collect(),
     );
-    let names: Vec<_> = files.0.keys().map(|name| (name.clone(), Origin::Typed)).collect();
-    let options = Options { windows: releases::windows("2019"), ..Options::default() };
+    let names: Vec<_> = files.0.keys().map(|name| (name.clone(), FileNameOrigin::Typed)).collect();
+    let options = Options { windows: releases::parse_windows_release("2019"), ..Options::default() };
     let imported = import(&files, &names, &options, &|name| Ok(folder.0.get(name).cloned())).unwrap();
-    let report = check::estate(&imported.files, ESTATE);
+    let report = check::estate(&imported.files, ESTATE_FILE_NAME);
     assert!(report.estate.is_some() && report.count(Severity::Error) == 0, "{:?}", report.findings);
     imported
 }
@@ -46,7 +46,7 @@ fn beside_alma(results: &[&str]) -> Imported {
 }
 
 fn estate(imported: &Imported) -> toml::Table {
-    str::from_utf8(&imported.files.0[ESTATE]).unwrap().parse().unwrap()
+    str::from_utf8(&imported.files.0[ESTATE_FILE_NAME]).unwrap().parse().unwrap()
 }
 
 /// Name, modes, timeout, state and lag of each replica; `?` is a state that the estate lists as unknown.
@@ -197,9 +197,10 @@ fn owners_that_lack_a_ready_partner_were_set_by_hand() {
 fn importing_again_replaces_the_replicas_and_keeps_what_people_added() {
     let text = result("ssms-grid.txt");
     let mut folder = import_into(&beside_alma(&[]).files, &[&text]).files;
-    let edited =
-        str::from_utf8(&folder.0[ESTATE]).unwrap().replace("session-timeout = 10", "session-timeout = 15");
-    folder.0.insert(ESTATE.to_owned(), edited.into_bytes());
+    let edited = str::from_utf8(&folder.0[ESTATE_FILE_NAME])
+        .unwrap()
+        .replace("session-timeout = 10", "session-timeout = 15");
+    folder.0.insert(ESTATE_FILE_NAME.to_owned(), edited.into_bytes());
     let caught_up = import_into(
         &folder,
         &[&text.replace("ASYNC", "SYNC").replace("0\tSYNCHRONIZING", "1\tSYNCHRONIZED")],

@@ -6,7 +6,7 @@ use std::fs;
 
 use callboard_tests::{Said, callboard};
 use callboard_validator::files::MemoryFiles;
-use callboard_validator::redact::{ESTATE, Redaction, redact};
+use callboard_validator::redact::{ESTATE_FILE_NAME, Redaction, redact};
 use callboard_validator::source::text::{Encoding, encode};
 use serde_json::Value;
 use tempfile::TempDir;
@@ -38,7 +38,7 @@ fn redacted(estate: &str, export: &str) -> (String, Redaction) {
     let files = [("mine.toml", format!("windows-server = 2019\n{estate}")), ("n.reg", export.to_owned())];
     let files = MemoryFiles(files.map(|(name, text)| (name.to_owned(), text.into())).into());
     let redaction = redact(&files, "mine.toml").unwrap();
-    (String::from_utf8(redaction.files.0[ESTATE].clone()).unwrap(), redaction)
+    (String::from_utf8(redaction.files.0[ESTATE_FILE_NAME].clone()).unwrap(), redaction)
 }
 
 #[test]

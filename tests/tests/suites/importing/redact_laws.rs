@@ -15,7 +15,7 @@ use callboard_tests::{Overlay, callboard_on, drawn, estates, workspace};
 use callboard_validator::check;
 use callboard_validator::files::{Files, MemoryFiles};
 use callboard_validator::finding::{Report, Severity};
-use callboard_validator::redact::{ESTATE, Redaction, redact};
+use callboard_validator::redact::{ESTATE_FILE_NAME, Redaction, redact};
 use callboard_validator::rules::RULES;
 use callboard_validator::source::text::{Encoding, decode, encode};
 
@@ -45,8 +45,8 @@ fn assert_same_runs(original: Estate, copy: Estate) {
 
 fn assert_alike(files: &dyn Files, name: &str) -> Redaction {
     let redaction = redact(files, name).unwrap();
-    let (original, copy) = (check::estate(files, name), check::estate(&redaction.files, ESTATE));
-    let text = String::from_utf8_lossy(&redaction.files.0[ESTATE]);
+    let (original, copy) = (check::estate(files, name), check::estate(&redaction.files, ESTATE_FILE_NAME));
+    let text = String::from_utf8_lossy(&redaction.files.0[ESTATE_FILE_NAME]);
     assert_eq!(findings(&original), findings(&copy), "{name}\n{text}");
     assert!(redaction.likeness.has_same_order, "{name}\n{text}");
     if let Some(original) = original.estate {
@@ -73,7 +73,9 @@ fn shipped_estates_have_the_same_findings_runs_and_answers() {
             words
         };
         let original = callboard_on(Overlay::default(), &["hop", name, "-v"]).out;
-        let copy = callboard_on(redaction.files, &["hop", ESTATE, "-v"]).out.replace(ESTATE, name);
+        let copy = callboard_on(redaction.files, &["hop", ESTATE_FILE_NAME, "-v"])
+            .out
+            .replace(ESTATE_FILE_NAME, name);
         let restored = redaction.private_list.restore(&copy, &str::to_owned);
         assert!(words(&original) == words(&restored), "{original}\n{restored}");
     }
@@ -108,7 +110,7 @@ fn the_examples_of_rules_keep_their_findings() {
         for example in examples(rule.page) {
             let Some((name, files)) = as_estate(&example) else { continue };
             let copy = redact(&files, &name).unwrap().files;
-            if findings(&check::estate(&files, &name)) != findings(&check::estate(&copy, ESTATE)) {
+            if findings(&check::estate(&files, &name)) != findings(&check::estate(&copy, ESTATE_FILE_NAME)) {
                 differing.push(format!("{}\n{}", rule.code, example[0].text));
             }
         }
@@ -234,7 +236,9 @@ fn assert_nothing_leaks(count: u64) {
         let files = files.map(|(name, text, encoding)| (name.to_owned(), encode(&text, encoding)));
         let copy = redact(&MemoryFiles(files.into()), "zq.toml").unwrap().files;
         assert_eq!(copy.0.len(), 4);
-        assert!(check::estate(&copy, ESTATE).findings.iter().all(|finding| finding.code != "SYN001"));
+        assert!(
+            check::estate(&copy, ESTATE_FILE_NAME).findings.iter().all(|finding| finding.code != "SYN001")
+        );
         for (name, bytes) in copy.0 {
             let text = name + &decode(bytes).unwrap().text.to_lowercase();
             for mark in MARKS {
@@ -275,7 +279,7 @@ fn an_estate_with_hostile_names_has_the_same_runs() {
             "{:?}\n{text}",
             redaction.likeness
         );
-        let copy = check::estate(&redaction.files, ESTATE);
+        let copy = check::estate(&redaction.files, ESTATE_FILE_NAME);
         assert_same_runs(*check::estate(&files, name).estate.unwrap(), *copy.estate.unwrap());
     }
 }

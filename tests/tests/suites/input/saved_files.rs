@@ -6,7 +6,7 @@ use std::io::Read;
 
 use callboard_tests::fresh::read;
 use callboard_tests::{Overlay, Said, callboard, callboard_on};
-use callboard_validator::files::{Files, OpenFile, Origin};
+use callboard_validator::files::{FileNameOrigin, Files, OpenFile};
 use callboard_validator::source::input::{self, FileFormat, ReadError};
 use callboard_validator::source::text::{Encoding, decode, encode};
 use serde_json::Value;
@@ -124,7 +124,7 @@ impl Files for Claimed {
         Err("it is read in pieces".to_owned())
     }
 
-    fn open(&self, _: &str, _: Origin) -> Result<OpenFile<'_>, String> {
+    fn open(&self, _: &str, _: FileNameOrigin) -> Result<OpenFile<'_>, String> {
         Ok(OpenFile { bytes: Box::new(self.0.as_bytes()), size: Some(self.1 as u64) })
     }
 }
@@ -137,9 +137,12 @@ fn each_format_has_its_limit() {
         ("{", FileFormat::Json, 256),
         ("REGEDIT4", FileFormat::Registry, 1024),
     ] {
-        assert_eq!(input::bytes(&Claimed(start, mib << 20), "x", Origin::Typed), Ok(start.into()));
         assert_eq!(
-            input::bytes(&Claimed(start, (mib << 20) + 1), "x", Origin::Typed),
+            input::read_whole_file(&Claimed(start, mib << 20), "x", FileNameOrigin::Typed),
+            Ok(start.into())
+        );
+        assert_eq!(
+            input::read_whole_file(&Claimed(start, (mib << 20) + 1), "x", FileNameOrigin::Typed),
             Err(ReadError::TooLarge(format))
         );
     }
@@ -151,7 +154,7 @@ fn pieces_give_the_text_of_the_whole() {
     let utf16 = encode(&text, Encoding::Utf16Le);
     for bytes in [&utf16, &utf16[2..], &encode(&text, Encoding::Utf16Be), &encode(&text, Encoding::Utf8Bom)] {
         let mut read = String::new();
-        input::stream_utf8(&|_: &str| Ok(bytes.to_vec()), "x", Origin::Named)
+        input::stream_utf8(&|_: &str| Ok(bytes.to_vec()), "x", FileNameOrigin::Named)
             .unwrap()
             .read_to_string(&mut read)
             .unwrap();

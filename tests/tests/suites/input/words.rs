@@ -68,7 +68,7 @@ const SPELLINGS: &[(&str, &str, &[&str])] = &[
 
 fn patched(patch: &str) -> Report {
     const PATCH: &str = "scenarios/estates/patch.toml";
-    check::check_patched(&Overlay([(PATCH.to_owned(), patch.into())].into()), K2D, PATCH)
+    check::check_with_overrides(&Overlay([(PATCH.to_owned(), patch.into())].into()), K2D, PATCH)
 }
 
 #[test]
@@ -109,13 +109,13 @@ fn what_could_mean_something_else_is_not_guessed() {
         assert_eq!(times::time_of_day(time), None, "{time}");
     }
     for release in ["10.0", "2016 R2", "2012 R3", "SQL Server 2019", "6.30", "Windows 10"] {
-        assert_eq!(releases::windows(release), None, "{release}");
+        assert_eq!(releases::parse_windows_release(release), None, "{release}");
     }
-    assert_eq!(releases::sql_server("Windows Server 2016"), None);
+    assert_eq!(releases::parse_sql_release("Windows Server 2016"), None);
     assert_eq!((keywords::parse_bool("-1"), keywords::number("5 (0x6)")), (None, None));
     assert!(!accounts::same_account(r"COM\eva", "eva@contoso.com"));
     for account in [r"NT SERVICE\x", r"CONTOSO\gmsa$", r".\eva"] {
-        assert!(!accounts::entry_includes("Domain Users", account), "{account}");
+        assert!(!accounts::acl_entry_covers_account("Domain Users", account), "{account}");
     }
 }
 
@@ -134,7 +134,7 @@ fn times_and_releases_have_their_values() {
         ("10.0.6000", "2008"),
         ("Microsoft SQL Server 2012 (SP4) on Windows Server 2008 R2", "2012"),
     ] {
-        assert_eq!(releases::sql_server(written).unwrap().to_string(), release);
+        assert_eq!(releases::parse_sql_release(written).unwrap().to_string(), release);
     }
     assert!(accounts::same_account("eva@ad.contoso.com", r"CONTOSO\Eva"));
 }

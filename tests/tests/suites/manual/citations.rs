@@ -2,7 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use callboard::disk::{files_below, name_of};
+use callboard::disk::{files_below, portable_file_name};
 use callboard::{citations, coverage, fidelity, messages};
 use callboard_tests::fresh::{assert_fresh, read};
 use callboard_tests::{Overlay, callboard, callboard_on, workspace};
@@ -35,15 +35,15 @@ fn every_cited_id_is_in_the_table() {
     ids.extend(coverage::advice().iter().map(|advice| advice.id));
     ids.sort_unstable();
     ids.dedup();
-    ids.retain(|id| citations::for_source_id(id).is_none());
+    ids.retain(|id| citations::pages_for_source_id(id).is_none());
     assert!(ids.is_empty(), "add these to cli/src/reference/citations/ids.txt: {ids:?}");
 }
 
 #[test]
 fn a_documented_clustering_rule_names_a_page() {
-    for claim in fidelity::claims() {
-        let pages =
-            citations::for_source_id(&claim.source_id()).unwrap_or_else(|| panic!("{} has no row", claim.id));
+    for claim in fidelity::clustering_rules() {
+        let pages = citations::pages_for_source_id(&claim.source_id())
+            .unwrap_or_else(|| panic!("{} has no row", claim.id));
         assert!(claim.grade != Grade::Documented || !pages.is_empty(), "{}", claim.id);
     }
 }
@@ -52,7 +52,7 @@ fn a_documented_clustering_rule_names_a_page() {
 fn a_rule_page_ends_with_the_sources_of_its_rule() {
     let mut checked = 0;
     for path in files_below(&workspace().join("validator/src/rules"), &["md"]) {
-        let name = name_of(path.strip_prefix(workspace()).unwrap());
+        let name = portable_file_name(path.strip_prefix(workspace()).unwrap());
         let page = read(&name);
         let rule = RULES.iter().find(|rule| page.starts_with(&format!("# {} ", rule.code))).unwrap();
         let body = page.split("\n**Sources.**").next().unwrap().trim_end();
@@ -66,12 +66,12 @@ fn a_rule_page_ends_with_the_sources_of_its_rule() {
 #[test]
 fn a_citation_has_title_place_and_address() {
     assert_eq!(
-        citations::for_source_id("seed:059").unwrap()[0].to_string(),
+        citations::pages_for_source_id("seed:059").unwrap()[0].to_string(),
         "Integration Services (SSIS) in a Cluster (procedure 2, step 7): \
          https://learn.microsoft.com/sql/integration-services/service/integration-services-ssis-in-a-cluster"
     );
-    assert_eq!(citations::for_source_id("wsfc:W-RG-05"), Some(Vec::new()), "an assumption has no page");
-    assert_eq!(citations::for_source_id("seed:999"), None);
+    assert_eq!(citations::pages_for_source_id("wsfc:W-RG-05"), Some(Vec::new()), "an assumption has no page");
+    assert_eq!(citations::pages_for_source_id("seed:999"), None);
 }
 
 #[test]

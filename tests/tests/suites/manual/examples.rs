@@ -28,7 +28,7 @@ fn every_estate_is_free_of_errors_and_can_be_run() {
     for block in manual.examples(&["estate", "patch"]) {
         let files = manual.files(block.text.clone());
         let report = match block.kind() {
-            "patch" => check::check_patched(&files, K2, EXAMPLE),
+            "patch" => check::check_with_overrides(&files, K2, EXAMPLE),
             _ => check::check(&files, EXAMPLE),
         };
         let fine = report.worst() < Some(Severity::Error) && report.estate.is_some();

@@ -2,8 +2,8 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use callboard::disk::{files_below, name_of};
-use callboard::fidelity::{ClusteringRule, RuleCoverage, claims};
+use callboard::disk::{files_below, portable_file_name};
+use callboard::fidelity::{ClusteringRule, RuleCoverage, clustering_rules};
 use callboard_sim::model::assumptions::ASSUMPTIONS;
 use callboard_tests::fresh::{assert_fresh, read};
 use callboard_tests::{callboard, workspace};
@@ -13,7 +13,7 @@ const RULES: &str = "tests/tests/sheets/rules.txt";
 const CONFORMANCE: &str = "cli/src/reference/fidelity/conformance.txt";
 
 fn claim(id: &str) -> Option<&'static ClusteringRule> {
-    claims().find(|claim| claim.id == id)
+    clustering_rules().find(|claim| claim.id == id)
 }
 
 fn is_id(word: &str) -> bool {
@@ -36,7 +36,7 @@ fn conformance() -> Vec<(String, String)> {
     let mut shown: Vec<(String, String)> = files
         .iter()
         .flat_map(|path| {
-            let name = name_of(path.strip_prefix(&library).unwrap().with_extension("").as_path());
+            let name = portable_file_name(path.strip_prefix(&library).unwrap().with_extension("").as_path());
             let ids = ids_of_title(&std::fs::read_to_string(path).unwrap());
             ids.into_iter().map(move |id| (id, name.clone()))
         })
@@ -56,7 +56,8 @@ fn the_committed_page_is_what_the_program_prints() {
 
 #[test]
 fn every_rule_has_one_row_with_its_grade_in_their_order() {
-    let rows: String = claims().map(|claim| format!("{} {}\n", claim.id, claim.grade.name())).collect();
+    let rows: String =
+        clustering_rules().map(|claim| format!("{} {}\n", claim.id, claim.grade.name())).collect();
     assert_eq!(rows.lines().collect::<Vec<_>>(), read(RULES).lines().collect::<Vec<_>>());
 }
 
@@ -74,7 +75,7 @@ fn conformance_scenarios_are_named_by_the_rows_of_the_ids_in_their_titles() {
 
 #[test]
 fn every_scenario_and_test_that_a_row_names_exists() {
-    for claim in claims() {
+    for claim in clustering_rules() {
         for evidence in claim.evidence() {
             let exists = match evidence.split_once("::") {
                 Some((file, test)) => read(file).contains(&format!("fn {test}(")),
@@ -91,8 +92,10 @@ fn what_is_simulated_or_checked_is_shown() {
         RuleCoverage::Checked(_) => claim.codes().next().is_some(),
         _ => claim.evidence().next().is_some(),
     };
-    let missing: Vec<&str> =
-        claims().filter(|claim| claim.fate.needs_evidence() && !shown(claim)).map(|claim| claim.id).collect();
+    let missing: Vec<&str> = clustering_rules()
+        .filter(|claim| claim.fate.needs_evidence() && !shown(claim))
+        .map(|claim| claim.id)
+        .collect();
     assert!(missing.is_empty(), "no scenario, test or rule shows these: {missing:#?}");
 }
 
@@ -115,7 +118,7 @@ fn what_the_engine_cites_is_simulated() {
 
 #[test]
 fn what_does_not_act_says_why() {
-    for claim in claims() {
+    for claim in clustering_rules() {
         if let RuleCoverage::Carried(why) | RuleCoverage::OutOfScope(why) = claim.fate {
             assert!(!why.is_empty(), "{}", claim.id);
         }

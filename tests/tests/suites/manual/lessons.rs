@@ -8,7 +8,7 @@ use std::io::Cursor;
 use callboard::coverage::{Evidence, EvidenceIndex, StatementKind, statements};
 use callboard::io::Io;
 use callboard::lessons::{self, Answer, answer, find_citation};
-use callboard::library::Library;
+use callboard::library::BuiltInFileReader;
 use callboard::render;
 use callboard_tests::fresh::assert_golden;
 use callboard_tests::{Overlay, Said, callboard, callboard_on, workspace};
@@ -23,7 +23,7 @@ fn questions(lesson: &Lesson) -> impl Iterator<Item = &Question> {
 }
 
 fn answers(lesson: &Lesson) -> Vec<Option<Answer>> {
-    let of = |question: &Question| answer(&Library, question).unwrap();
+    let of = |question: &Question| answer(&BuiltInFileReader, question).unwrap();
     lesson.steps.iter().map(|step| step.question.as_ref().map(of)).collect()
 }
 
@@ -75,7 +75,7 @@ fn every_lesson_plays_and_every_answer_agrees_with_its_run() {
         let text = flat(&said.out);
         assert!(questions(&lesson).count() >= 3, "{name}");
         for question in questions(&lesson) {
-            let came = answer(&Library, question).unwrap();
+            let came = answer(&BuiltInFileReader, question).unwrap();
             assert_eq!(question.choices[came.choice].means, came.result);
             assert!(text.contains(&flat(&came.because)), "{name}: {}", came.because);
             assert!(!came.timeline.is_empty(), "{name}: {}", question.text);
@@ -94,7 +94,7 @@ fn what_a_client_was_told_is_what_run_says() {
             let runs: serde_json::Value = serde_json::from_str(&said.out).unwrap();
             let told = runs["runs"][0]["clients"].as_array().unwrap();
             let last = told.iter().rfind(|told| told["client"] == *client).unwrap();
-            assert_eq!(last["verdict"], answer(&Library, question).unwrap().result, "{name}");
+            assert_eq!(last["verdict"], answer(&BuiltInFileReader, question).unwrap().result, "{name}");
         }
     }
 }
@@ -104,7 +104,7 @@ fn the_four_seats_are_those_of_s03() {
     let lesson = lessons::load_lesson("double-hop").unwrap().unwrap();
     let seats = questions(&lesson).filter_map(|question| match &question.asks {
         QuestionKind::Client { client, .. } => {
-            Some((client.clone(), answer(&Library, question).unwrap().result))
+            Some((client.clone(), answer(&BuiltInFileReader, question).unwrap().result))
         }
         _ => None,
     });
@@ -149,17 +149,17 @@ fn a_lesson_fits_a_terminal_of_80_by_24() {
 fn a_lesson_that_the_engine_does_not_bear_out_teaches_nothing() {
     let lesson = lessons::load_lesson("double-hop").unwrap().unwrap();
     for question in questions(&lesson) {
-        let came = answer(&Library, question).unwrap();
+        let came = answer(&BuiltInFileReader, question).unwrap();
         // The explanation belongs to another result than the one that comes.
         let mut wrong = question.clone();
         let other = (came.choice + 1) % wrong.choices.len();
         wrong.choices[other].because = wrong.choices[came.choice].because.take();
-        let why = answer(&Library, &wrong).unwrap_err().to_string();
+        let why = answer(&BuiltInFileReader, &wrong).unwrap_err().to_string();
         assert!(why.contains(&came.result), "{why}");
         // Nobody thought of the result that comes.
         let mut blind = question.clone();
         blind.choices[came.choice].means = "something else".to_owned();
-        assert!(answer(&Library, &blind).is_err());
+        assert!(answer(&BuiltInFileReader, &blind).is_err());
     }
 }
 
@@ -167,7 +167,7 @@ fn a_lesson_that_the_engine_does_not_bear_out_teaches_nothing() {
 fn another_estate_changes_the_answer() {
     let lesson = lessons::load_lesson("double-hop").unwrap().unwrap();
     let question = questions(&lesson).nth(5).unwrap();
-    assert_eq!(answer(&Library, question).unwrap().result, "denied-double-hop");
+    assert_eq!(answer(&BuiltInFileReader, question).unwrap().result, "denied-double-hop");
     let path = "scenarios/ssis/client-access/s03b-third-computer-different-group.toml";
     let text = std::fs::read_to_string(workspace().join(path)).unwrap().replace("k2d.toml", "k2.toml");
     let files = Overlay([(path.to_owned(), text.into_bytes())].into());
@@ -186,10 +186,16 @@ fn what_is_asked_for_must_be_there() {
         QuestionKind::Client { scenario: "scenarios/none.toml".to_owned(), client: "C1".to_owned() },
         QuestionKind::State { scenario, object: "C9".to_owned(), at: None },
         QuestionKind::Arrival { table, case: "none".to_owned() },
-        QuestionKind::Chain { estate: "scenarios/estates/k2.toml".to_owned(), change: String::new() },
+        QuestionKind::CallChainSuccess {
+            estate: "scenarios/estates/k2.toml".to_owned(),
+            change: String::new(),
+        },
         QuestionKind::Arrival { table: "scenarios/none.json".to_owned(), case: "listed".to_owned() },
     ] {
-        assert!(answer(&Library, &Question { asks: asks.clone(), ..question.clone() }).is_err(), "{asks:?}");
+        assert!(
+            answer(&BuiltInFileReader, &Question { asks: asks.clone(), ..question.clone() }).is_err(),
+            "{asks:?}"
+        );
     }
 }
 
@@ -205,7 +211,7 @@ fn without_answers_nothing_tells_them() {
                 assert!(flat(&text.out).contains(&choice.text), "{name}: {}", choice.text);
                 assert!(json.out.contains(&in_json(&choice.text)), "{name}: {}", choice.text);
             }
-            let came = answer(&Library, question).unwrap();
+            let came = answer(&BuiltInFileReader, question).unwrap();
             for secret in [came.because, came.played, came.title, format!("result {}", came.result)] {
                 assert!(!flat(&text.out).contains(&flat(&secret)), "{name}: {secret}");
                 assert!(!json.out.contains(&in_json(&secret)), "{name}: {secret}");

@@ -1,6 +1,6 @@
 //! The programs of `docs/library.md` run, and the natural way to a verdict gives that of the program.
 
-use callboard::library::Library;
+use callboard::library::BuiltInFileReader;
 use callboard::outcome::{Outcome, RunOptions};
 use callboard_sim::choices::{Nominal, Seeded};
 use callboard_sim::run::{self, RunVerdict};
@@ -60,7 +60,7 @@ fn scenario(more: &str, expect: &str) -> impl Files {
     move |name: &str| match name {
         "scenario.toml" => Ok(scenario.clone().into_bytes()),
         "estate.toml" => Ok(ESTATE.as_bytes().to_vec()),
-        _ => Library.read(name),
+        _ => BuiltInFileReader.read(name),
     }
 }
 
@@ -90,12 +90,12 @@ fn a_run_takes_the_choices_that_its_scenario_states() {
 #[test]
 fn findings_that_are_expected_and_missing_or_found_and_not_expected_fail_a_run() {
     assert_eq!(verdict(&scenario("", "validate = ['SSIS006']")), RunVerdict::Fail);
-    let lost_edit = Library.read("shipped:s10-steps-to-the-letter").expect("it ships");
+    let lost_edit = BuiltInFileReader.read("shipped:s10-steps-to-the-letter").expect("it ships");
     let lost_edit = String::from_utf8(lost_edit).expect("it is text").replace("../../", "shipped:");
     let files = |text: String| {
         move |name: &str| match name {
             "scenario.toml" => Ok(text.clone().into_bytes()),
-            _ => Library.read(name),
+            _ => BuiltInFileReader.read(name),
         }
     };
     assert_eq!(verdict(&files(lost_edit.clone())), RunVerdict::Pass);

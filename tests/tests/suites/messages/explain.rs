@@ -5,7 +5,7 @@
 use std::collections::BTreeSet;
 
 use callboard::coverage::page_conflicts;
-use callboard::fidelity::claims;
+use callboard::fidelity::clustering_rules;
 use callboard::io::Io;
 use callboard::messages::find::{MAX_MATCHES, find};
 use callboard::messages::{Code, Entry, SECTIONS, entries};
@@ -207,7 +207,7 @@ fn an_entry_is_trusted_no_further_than_what_it_rests_on() {
     for entry in entries().filter(|entry| entry.grade == Grade::Documented) {
         let ids = entry.sources.iter().filter_map(|source| source.strip_prefix("wsfc:W-"));
         for id in ids {
-            let claim = claims().find(|claim| claim.id.strip_prefix("W-") == Some(id));
+            let claim = clustering_rules().find(|claim| claim.id.strip_prefix("W-") == Some(id));
             let grade = claim.unwrap_or_else(|| panic!("W-{id} is not a known rule")).grade;
             assert_eq!(grade, Grade::Documented, "{} rests on W-{id}", entry.id);
         }

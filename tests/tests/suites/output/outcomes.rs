@@ -9,7 +9,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-use callboard::disk::{files_below, name_of};
+use callboard::disk::{files_below, portable_file_name};
 use callboard_sim::choices::Nominal;
 use callboard_sim::model::object::Object;
 use callboard_sim::model::time::SimTime;
@@ -92,7 +92,7 @@ impl Answers {
         for file in files_below(folder.0.path(), &["toml", "json", "md", "ps1", "yml", "reg", "xml"]) {
             all += &String::from_utf8_lossy(&std::fs::read(file).unwrap());
         }
-        self.add(group, outcomes.join(","), &all.replace(&name_of(folder.0.path()), "FOLDER"));
+        self.add(group, outcomes.join(","), &all.replace(&portable_file_name(folder.0.path()), "FOLDER"));
     }
 
     fn assert_golden(&self, name: &str) {
@@ -193,7 +193,8 @@ fn slow_questions_about_shipped_scenarios_are_answered_as_their_golden() {
     for name in shipped_scenarios() {
         let group = short_name(&name).to_owned();
         let Some((path, files, words)) = as_question(&name) else { continue };
-        let Some(check::Rehearsal { scenario, .. }) = check::scenario(&Overlay::default(), &name).1 else {
+        let Some(check::LoadedScenario { scenario, .. }) = check::scenario(&Overlay::default(), &name).1
+        else {
             continue;
         };
         let words: Vec<&str> = words.iter().map(String::as_str).collect();

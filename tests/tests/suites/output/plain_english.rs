@@ -73,7 +73,7 @@ fn no_text_has_a_banned_word() {
     texts.extend(["README.md", "CHANGELOG.md"].map(|name| (name.to_owned(), read(name))));
     for folder in ["cli/src", "validator/src", "sim/src", "scenarios", "docs"] {
         for path in files_below(&workspace().join(folder), &["rs", "md", "toml", "json"]) {
-            let name = callboard::disk::name_of(path.strip_prefix(workspace()).unwrap());
+            let name = callboard::disk::portable_file_name(path.strip_prefix(workspace()).unwrap());
             let text = read(&name);
             texts.push((
                 name,

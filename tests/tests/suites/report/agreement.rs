@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use callboard_sim::impact::is_used;
+use callboard_sim::impact::is_needed_by_clients;
 use callboard_tests::callboard;
 use callboard_validator::check;
 use serde_json::{Value, json};
@@ -90,7 +90,7 @@ impl Subject {
         let role = |point: &Value| estate.groups[estate.resources[resource(point)].group].name.clone();
         let mut points: Vec<&Value> = items(&self.sweep["points_of_failure"])
             .iter()
-            .filter(|point| is_used(&estate, resource(point)))
+            .filter(|point| is_needed_by_clients(&estate, resource(point)))
             .collect();
         for row in self.rows() {
             let mut expected: BTreeMap<String, (usize, Option<u64>)> = BTreeMap::new();

@@ -11,7 +11,7 @@ fn found(base: &str, patch: &str, code: &str) -> Vec<Finding> {
     let mut files = Overlay::default();
     files.0.insert("scenarios/estates/patch.toml".to_owned(), patch.as_bytes().to_vec());
     let base = format!("scenarios/estates/{base}.toml");
-    let report = check::check_patched(&files, &base, "scenarios/estates/patch.toml");
+    let report = check::check_with_overrides(&files, &base, "scenarios/estates/patch.toml");
     report.findings.into_iter().filter(|finding| finding.code == code).collect()
 }
 
@@ -102,7 +102,7 @@ fn a_folder_of_another_name_is_an_error_only_for_the_seeds_own_words() {
     for (profile, expected) in [("", INFO), ("profile = \"seed-strict\"\n", ERROR)] {
         files.0.insert("scenarios/estates/patch.toml".to_owned(), format!("{profile}{folder}").into_bytes());
         let report =
-            check::check_patched(&files, "scenarios/estates/k2.toml", "scenarios/estates/patch.toml");
+            check::check_with_overrides(&files, "scenarios/estates/k2.toml", "scenarios/estates/patch.toml");
         let of_folder = report.findings.iter().filter(|finding| finding.code == "SSIS013");
         assert_eq!(of_folder.map(|finding| finding.severity).max(), expected, "{profile}");
     }
@@ -286,7 +286,7 @@ fn each_way_in_which_a_store_path_or_a_server_name_is_wrong() {
         files.0.insert("scenarios/estates/k2/MsDtsSrvr.ini.xml".to_owned(), text.into_bytes());
         files.0.insert("scenarios/estates/patch.toml".to_owned(), estate.as_bytes().to_vec());
         let report =
-            check::check_patched(&files, "scenarios/estates/k2.toml", "scenarios/estates/patch.toml");
+            check::check_with_overrides(&files, "scenarios/estates/k2.toml", "scenarios/estates/patch.toml");
         let of_code = report.findings.iter().filter(|finding| finding.code == code);
         of_code.map(|finding| finding.severity).max()
     };
@@ -351,7 +351,8 @@ fn a_checkpoint_above_the_entry_replicates_it_and_a_copy_without_it_does_not() {
         "scenarios/estates/patch.toml".to_owned(),
         format!("{own}copy = \"copy.reg\"\n").into_bytes(),
     );
-    let report = check::check_patched(&files, "scenarios/estates/k2.toml", "scenarios/estates/patch.toml");
+    let report =
+        check::check_with_overrides(&files, "scenarios/estates/k2.toml", "scenarios/estates/patch.toml");
     assert!(
         report
             .findings

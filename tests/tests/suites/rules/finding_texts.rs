@@ -89,7 +89,7 @@ fn examples_of_rules_read_as_their_golden() {
 fn shipped_files_read_as_their_golden() {
     let mut catalog = Catalog::default();
     for path in files_below(&workspace().join("scenarios"), &["toml", "reg", "xml"]) {
-        let name = callboard::disk::name_of(path.strip_prefix(workspace()).unwrap());
+        let name = callboard::disk::portable_file_name(path.strip_prefix(workspace()).unwrap());
         catalog.add(name.rsplit('/').next().unwrap(), lines(&check(&Overlay::default(), &name)));
     }
     catalog.assert_golden("findings-of-shipped-files");

@@ -2,7 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use callboard::library::Library;
+use callboard::library::BuiltInFileReader;
 use callboard::outcome::{Outcome, RunOptions};
 use callboard_tests::callboard;
 use callboard_validator::finding::Severity;
@@ -21,7 +21,7 @@ fn every_error_of_the_domain_has_a_scenario_in_which_it_hurts() {
 fn the_scenarios_of_harm_have_the_finding_and_pass() {
     for rule in RULES {
         let HarmDemonstration::Scenario(path) = rule.harm else { continue };
-        let outcome = Outcome::of(&Library, path, RunOptions::default())
+        let outcome = Outcome::of(&BuiltInFileReader, path, RunOptions::default())
             .unwrap_or_else(|report| panic!("{}: {path} cannot be read: {:?}", rule.code, report.findings));
         assert!(outcome.passed(), "{}: {path} fails", rule.code);
         let found = outcome.report.findings.iter().any(|finding| finding.code == rule.code);

@@ -43,7 +43,7 @@ impl Simulated {
     fn why(&self, name: &str) -> Vec<String> {
         let resource = self.estate.resources.find(|resource| resource.name == name).map(Subject::Resource);
         let subject = resource.or(self.estate.groups.find(|group| group.name == name).map(Subject::Group));
-        why::of(&self.estate, &self.run.last, subject.unwrap())
+        why::reasons_for_state(&self.estate, &self.run.last, subject.unwrap())
             .into_iter()
             .map(|because| because.text)
             .collect()

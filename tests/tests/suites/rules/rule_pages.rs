@@ -37,7 +37,7 @@ fn added(example: &[Block], code: &str) -> BTreeSet<&'static str> {
     } else {
         let (patch, mut files) = parts(example);
         files.0.insert("scenarios/estates/patch.toml".to_owned(), patch.into_bytes());
-        at_least(&check::check_patched(&files, &base, "scenarios/estates/patch.toml"))
+        at_least(&check::check_with_overrides(&files, &base, "scenarios/estates/patch.toml"))
     };
     more(&before, &after)
 }

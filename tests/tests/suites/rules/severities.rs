@@ -11,7 +11,8 @@ use callboard_validator::finding::Severity;
 fn on_k2(patch: &str, code: &str) -> Vec<Severity> {
     let mut files = Overlay::default();
     files.0.insert("scenarios/estates/patch.toml".to_owned(), patch.as_bytes().to_vec());
-    let report = check::check_patched(&files, "scenarios/estates/k2.toml", "scenarios/estates/patch.toml");
+    let report =
+        check::check_with_overrides(&files, "scenarios/estates/k2.toml", "scenarios/estates/patch.toml");
     let of_code = report.findings.iter().filter(|finding| finding.code == code);
     of_code.map(|finding| finding.severity).collect()
 }

@@ -93,7 +93,7 @@ fn whatever_a_life_comes_to_a_sweep_has_seen() {
         for number in 0..8 {
             let (_, trace, last) = RunSimulator::of(&study).simulate_with_trace(seed, number);
             let struck = losses(&trace);
-            if struck.is_empty() || struck.len() > FAULTS || quiescence::of(&last) > Quiescence::Waiting {
+            if struck.is_empty() || struck.len() > FAULTS || quiescence::remaining_activity(&last) > Quiescence::Waiting {
                 continue;
             }
             compared.set(compared.get() + 1);

@@ -132,8 +132,10 @@ fn results(scenario: &Scenario, found: &Exploration) -> (Vec<Option<usize>>, Vec
 
 /// Compares a sweep with plain enumeration, and returns whether it needed fewer runs.
 fn is_shorter(scenario: &Scenario, settings: &Settings, text: &str) -> bool {
-    let Some(plain) = explore_completely(scenario, &Settings { side_by_side: false, ..settings.clone() })
-    else {
+    let Some(plain) = explore_completely(
+        scenario,
+        &Settings { varies_independent_roles_together: false, ..settings.clone() },
+    ) else {
         return false;
     };
     let found = explore(scenario, settings, &AtomicBool::new(false));
@@ -153,7 +155,7 @@ fn single_faults_cost_what_plain_enumeration_finds_with_every_kind_of_coupling()
         proptest!(cases(10), |(genes in proptest::collection::vec(any::<u8>(), 40))| {
             let text = coupled_estate(kind, &genes);
             let classes = [FaultClass::Nodes, FaultClass::Hangs, FaultClass::Services];
-            let scenario = vocabulary::with_interruptions(&estate(&text), &classes).unwrap();
+            let scenario = vocabulary::scenario_with_temporary_faults(&estate(&text), &classes).unwrap();
             let settings = Settings { most_states: 3_000, ..Settings::default() };
             shorter.set(shorter.get() + u32::from(is_shorter(&scenario, &settings, &text)));
         });
@@ -239,7 +241,7 @@ fn a_sweep_that_coupling_cuts_short_names_the_roles() {
     let found =
         explore(&scenario, &Settings { most_states: 50, ..Settings::default() }, &AtomicBool::new(false));
     assert!(!found.is_complete());
-    assert_eq!(found.coupled.len(), 6);
+    assert_eq!(found.partly_explored_roles.len(), 6);
 }
 
 #[test]
@@ -264,7 +266,8 @@ fn the_idle_paths_that_are_left_out_cost_nothing() {
 fn the_outages_of_many_roles_are_those_of_looking_at_every_resource() {
     let estate = crowded(3, 40, "");
     let vocabulary =
-        vocabulary::with_interruptions(&estate, &[FaultClass::Nodes, FaultClass::Networks]).unwrap();
+        vocabulary::scenario_with_temporary_faults(&estate, &[FaultClass::Nodes, FaultClass::Networks])
+            .unwrap();
     let settings = Settings { textbook: true, fold: false, ..Settings::default() };
     let found = explore(&vocabulary, &settings, &AtomicBool::new(false));
     for (fault, step) in (0..).zip(&vocabulary.script) {

@@ -18,7 +18,7 @@ use callboard_sim::record::{Record, RecordKind};
 use callboard_sim::run::observe;
 use callboard_sim::step::step;
 use callboard_sim::sweep::counter_example::CounterExample;
-use callboard_sim::sweep::encoding::Encoding;
+use callboard_sim::sweep::encoding::StateEncoder;
 use callboard_sim::sweep::weak_points::WeakPoint;
 use callboard_sim::sweep::{
     Exploration, Mode, Settings, explore, explore_completely, explore_promises, vocabulary,
@@ -242,7 +242,7 @@ fn worlds_are_written_down_alike_exactly_when_their_canonical_forms_are() {
                 }
             });
         }
-        let encoding = Encoding::of(&scenario.estate);
+        let encoding = StateEncoder::of(&scenario.estate);
         let forms: Vec<_> = worlds.iter().map(|world| canonical(&scenario.estate, world)).collect();
         let written: Vec<_> = worlds.iter().map(|world| encoding.encode(world)).collect();
         for (one, other) in (0..worlds.len()).flat_map(|one| (0..one).map(move |other| (one, other))) {
@@ -276,7 +276,7 @@ fn drawn(scenario: &Scenario, faults: [usize; 2], at: usize, seed: u64) -> Scena
             moments.push(world.now);
         }
         let over = world.queue.next_due() != Some(world.now);
-        rested |= over && world.now >= first && quiescence::of(world) <= Quiescence::Waiting;
+        rested |= over && world.now >= first && quiescence::remaining_activity(world) <= Quiescence::Waiting;
     });
     script.push(ScriptStep { at: moments[at % moments.len()], action: action(faults[1]) });
     Scenario { script, ..one }
@@ -305,7 +305,7 @@ fn whatever_chance_leads_to_a_sweep_has_visited() {
             }
                         worlds.push(world.clone());
 
-            rested = world.now >= last && quiescence::of(world) <= Quiescence::Waiting;
+            rested = world.now >= last && quiescence::remaining_activity(world) <= Quiescence::Waiting;
         });
         // Where every fault is refused nothing has happened yet.
         let refused = run.trace.iter().filter(|record| matches!(record.what, RecordKind::Refused { .. })).count();

@@ -14,13 +14,14 @@ use crate::syntax::field::Field;
 pub struct NodesDocument {
     /// The default capacity of a node. CLU008 compares it with the load of the resources that are online
     /// there. Default: not checked.
-    pub capacity: UnitsDocument,
+    pub capacity: CpuAndMemoryDocument,
 }
 
 /// The capacity of a node, or the load of an online resource, in units of your choice, such as cores and GB.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
-pub struct UnitsDocument {
+#[schemars(rename = "UnitsDocument")]
+pub struct CpuAndMemoryDocument {
     /// Processing power, as a whole number such as the number of cores.
     pub cpu: Field<u32>,
     /// Memory, as a whole number such as GB.
@@ -62,7 +63,7 @@ pub struct NodeDocument {
     pub dcom_access: Field<Vec<Located<String>>>,
     /// The node's CPU and memory capacity. Default: the capacity in `nodes`; without either, the load is not
     /// checked.
-    pub capacity: UnitsDocument,
+    pub capacity: CpuAndMemoryDocument,
     /// Services installed on the node.
     pub service: Vec<Located<ServiceDocument>>,
     /// Files on the node's own disks.

@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::Deserialize;
 
-use super::{FileDocument, FolderDocument, UnitsDocument};
+use super::{CpuAndMemoryDocument, FileDocument, FolderDocument};
 use crate::document::values::{Dependencies, Flag, Quantity, TimeDistribution};
 use crate::source::Located;
 use crate::syntax::field::Field;
@@ -98,7 +98,7 @@ pub struct ResourceDocument {
     pub embedded_failure_action: Field<u32>,
     /// The load that the resource puts on its node while it is online, in the units of `capacity`. Default:
     /// none.
-    pub load: UnitsDocument,
+    pub load: CpuAndMemoryDocument,
     /// The time that the resource needs to come online. Default: that of its type, see `timings`.
     pub online_time: Field<TimeDistribution>,
     /// The time that the resource needs to go offline. Default: that of its type, see `timings`.

@@ -20,13 +20,14 @@ pub struct SsisDocument {
     pub group: Field<String>,
     /// The intended configuration. Missing parts are derived from the SQL Server instance and the disk in the
     /// role.
-    pub intended: IntendedDocument,
+    pub intended: IntendedSsisConfigDocument,
 }
 
 /// The configuration that the SSIS service should run with. Simulations report when it runs with another.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
-pub struct IntendedDocument {
+#[schemars(rename = "IntendedDocument")]
+pub struct IntendedSsisConfigDocument {
     /// The configuration file that the service should read, on a clustered disk or a share. Default: the file
     /// that a node's registry entry or the checkpoint names, preferably on a disk of the SSIS role; else a
     /// file `*.ini.xml` on a disk of the role.

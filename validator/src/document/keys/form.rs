@@ -43,7 +43,7 @@ pub enum ValueType {
     OrderedList(StringKind),
     /// A dependency expression, or a list of resources.
     Dependencies,
-    /// A table, or a list of tables.
+    /// The key's value is a nested TOML table, or a list of such tables.
     Table(TableKind),
     /// A TOML table whose keys the user chooses: names of resource types, or of the simulator's assumptions.
     UserKeyedTable,

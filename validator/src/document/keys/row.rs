@@ -24,8 +24,8 @@ pub struct KeyInfo {
     pub resource_types: &'static [ResourceType],
     /// The type, unit and range of the key's value.
     pub value_type: ValueType,
-    /// The values of this key that keep the user's spelling instead of being normalized, because the state
-    /// files of `callboard serve` contain a hash of the original text.
+    /// The values of this estate key that keep the user's spelling. Normalizing them would invalidate saved
+    /// states of `callboard serve`, which contain a hash of the original text.
     pub(crate) unnormalized_keywords: &'static [&'static str],
     /// The value that applies if an estate omits the key.
     pub default: DefaultValue,
@@ -46,7 +46,7 @@ pub struct KeyInfo {
     pub export_source: Option<ExportSource>,
     /// Whether listing this key under `unknown` means that a whole export from the real cluster is missing
     /// (the one in `export_source`), and not just this value.
-    pub stands_for_whole_export: bool,
+    pub unknown_means_export_missing: bool,
     /// The value of the key that `callboard import` leaves out of the estate, because it is the default.
     pub value_omitted_on_import: Option<u32>,
     /// The reason why the export script `collect.ps1` does not request this property by name.
@@ -132,7 +132,7 @@ pub(super) const fn changed_with_table(form: ValueType) -> KeyInfo {
         takes_effect: SettingEffect::AppliesImmediately,
         why_not_settable: None,
         export_source: None,
-        stands_for_whole_export: false,
+        unknown_means_export_missing: false,
         value_omitted_on_import: None,
         export_script_skip_reason: None,
         powershell_omission_reason: None,
@@ -183,8 +183,8 @@ pub(super) const fn non_windows_key(form: ValueType) -> KeyInfo {
 
 /// Builder methods for the metadata of a key.
 impl KeyInfo {
-    /// Sets the TOML table and the names of an estate key. Unless the key has its own export source, a
-    /// Windows property gets `listing`: the export that lists the table's objects.
+    /// Sets the TOML table and the names of an estate key. `listing` is the PowerShell command that lists
+    /// that table's objects; it becomes the export source of a Windows property that has none of its own.
     pub(super) const fn in_table(
         self,
         table: TableKind,
@@ -245,7 +245,7 @@ impl KeyInfo {
     }
 
     pub(super) const fn stands_for_whole_export(self) -> KeyInfo {
-        KeyInfo { stands_for_whole_export: true, ..self }
+        KeyInfo { unknown_means_export_missing: true, ..self }
     }
 
     pub(super) const fn omit_on_import(self, number: u32) -> KeyInfo {

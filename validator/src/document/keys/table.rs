@@ -17,7 +17,8 @@ use crate::document::values::Unit::{Hours, Milliseconds, Minutes, Seconds};
 use crate::words::keywords::{FAILBACK_TYPES, NETWORK_ROLES, QUORUM_TYPES, RESTART_ACTIONS, START_TYPES};
 use crate::words::resource_types::ResourceType::{self, *};
 
-/// Generates `TableKind`, `Key` and the rows from a list of tables and their keys.
+/// Generates the enums `TableKind` and `Key`, and each key's metadata, from a list of the estate's TOML
+/// tables and their keys.
 macro_rules! keys {
     ($($table:ident [$($header:literal)|+] $(in $listing:path)? { $($key:ident $($name:literal)|+ => $row:expr,)* })*) => {
         /// A kind of TOML table in an estate file, such as `[cluster]` or `[[node]]`.
@@ -30,7 +31,8 @@ macro_rules! keys {
         #[allow(missing_docs, reason = "docs/keys.md describes them")]
         pub enum Key { $($($key,)*)* }
 
-        static ROWS: &[KeyInfo] = &[$($($row.in_table(TableKind::$table, TableKind::$table.listing(), &[$($name),+]),)*)*];
+        static KEY_INFOS: &[KeyInfo] =
+            &[$($($row.in_table(TableKind::$table, TableKind::$table.export_source(), &[$($name),+]),)*)*];
 
         impl Key {
             /// Every key of an estate file, in the order of the key table.
@@ -38,7 +40,7 @@ macro_rules! keys {
 
             /// Returns the metadata of this estate key, such as its type and default.
             pub const fn row(self) -> &'static KeyInfo {
-                &ROWS[self as usize]
+                &KEY_INFOS[self as usize]
             }
         }
 
@@ -46,7 +48,8 @@ macro_rules! keys {
             /// Every kind of TOML table in an estate file.
             pub const ALL: &[TableKind] = &[$(TableKind::$table),*];
 
-            /// Finds a table by the last part of its header. An empty header means the top level of the file.
+            /// Finds a kind of estate table by the last part of its TOML header, such as `service` for
+            /// `[[node.service]]`. An empty header means the top level of the file.
             pub(crate) fn from_header(header: &str) -> Option<TableKind> {
                 match header {
                     $($($header)|+ => Some(TableKind::$table),)*
@@ -66,7 +69,7 @@ macro_rules! keys {
 
             /// Returns the export (such as the output of `Get-ClusterNode`) that lists the objects of this
             /// TOML table with their common properties.
-            pub const fn listing(self) -> Option<L> {
+            pub const fn export_source(self) -> Option<L> {
                 match self {
                     $($(TableKind::$table => Some($listing),)?)*
                     _ => None,
@@ -79,13 +82,13 @@ macro_rules! keys {
 const MAX_DWORD: u32 = u32::MAX;
 /// The largest `int` of SQL Server.
 const MAX_SQL_INT: u32 = i32::MAX.cast_unsigned();
-const UNBOUNDED_COUNT_TYPE: ValueType = Number(0, MAX_DWORD);
+const DWORD_COUNT_VALUE_TYPE: ValueType = Number(0, MAX_DWORD);
 const PORT_NUMBER_TYPE: ValueType = Number(0, 65_535);
-const UNBOUNDED_MILLISECONDS_TYPE: ValueType = Time(Milliseconds, 0, MAX_DWORD);
-const UNBOUNDED_SECONDS_TYPE: ValueType = Time(Seconds, 0, MAX_DWORD);
-const KEYWORD_STRING_TYPE: ValueType = Text(M::Other);
+const DWORD_MILLISECONDS_VALUE_TYPE: ValueType = Time(Milliseconds, 0, MAX_DWORD);
+const DWORD_SECONDS_VALUE_TYPE: ValueType = Time(Seconds, 0, MAX_DWORD);
+const PLAIN_TEXT_VALUE_TYPE: ValueType = Text(M::Other);
 const DIAGNOSTICS_STATE_NAMES: &[&str] = &["clean", "warning", "error"];
-const DIAGNOSTICS_STATE_TYPE: ValueType = NamedEnum(&[&["clean"], &["warning"], &["error"]]);
+const SQL_DIAGNOSTICS_STATE_ENUM: ValueType = NamedEnum(&[&["clean"], &["warning"], &["error"]]);
 
 const PRIORITY_CODES: EnumCodes =
     &[(0, &["NoAutoStart"]), (1000, &["Low"]), (2000, &["Medium"]), (3000, &["High"])];
@@ -104,13 +107,13 @@ const TYPES_WITH_SQL_DIAGNOSTICS: &[ResourceType] = &[SqlServer, AvailabilityGro
 
 const CANNOT_RENAME_HELP: &str = "names cannot change during a simulation";
 const CANNOT_CHANGE_FOLDERS_HELP: &str = "folders cannot change during a simulation";
-const ONLY_INITIAL_STATE_HELP: &str =
+const CANNOT_SET_INITIAL_STATE_HELP: &str =
     "it sets only the initial state; use `online`, `offline`, `node-start` or `node-stop`";
 const MAY_HOLD_PASSWORD_REASON: &str = "it may hold a password";
-const NOT_IN_POWERSHELL_MODULE: &str =
+const NOT_IN_RECENT_WINDOWS_REASON: &str =
     "the objects of the module are those of a recent release, and do not have it";
-const NO_GROUP_SET_CMDLETS: &str = "the module has no cmdlets for group sets and affinity rules";
-const NO_DIRECTORY_CMDLETS: &str = "the module has no cmdlets for Active Directory";
+const NO_GROUP_SET_CMDLETS_REASON: &str = "the module has no cmdlets for group sets and affinity rules";
+const NO_AD_CMDLETS_REASON: &str = "the module has no cmdlets for Active Directory";
 
 const fn default_keyword(default: &'static str) -> DefaultValue {
     DefaultValue::Keyword(default)
@@ -121,7 +124,7 @@ keys! {
         EstateName "name" => changed_with_table(Text(M::FreeText)),
         WindowsServer "windows-server" => set_manually(Text(M::WindowsRelease)).read_from_export(L::Nodes),
         SqlServerRelease "sql-server" => set_manually(Text(M::SqlRelease)),
-        Profile "profile" => non_windows_key(KEYWORD_STRING_TYPE).with_default(DerivedFromOtherKeys("that of `sql-server`")),
+        Profile "profile" => non_windows_key(PLAIN_TEXT_VALUE_TYPE).with_default(DerivedFromOtherKeys("that of `sql-server`")),
         Cluster "cluster" => changed_with_table(Table(T::Cluster)).read_from_export(L::Cluster),
         Quorum "quorum" => changed_with_table(Table(T::Quorum)).read_from_export(L::Quorum),
         NodeDefaults "nodes" => non_windows_key(Table(T::NodeDefaults)),
@@ -151,7 +154,7 @@ keys! {
 
     Cluster ["cluster"] in L::Cluster {
         ClusterName "name" => set_by_cluster(Text(M::Host)).read_from_export(L::Cluster).not_settable(CANNOT_RENAME_HELP),
-        ClusterId "id" => set_by_cluster(KEYWORD_STRING_TYPE).windows_name("Id").not_settable("the Id of a cluster cannot change"),
+        ClusterId "id" => set_by_cluster(PLAIN_TEXT_VALUE_TYPE).windows_name("Id").not_settable("the Id of a cluster cannot change"),
         SameSubnetDelay "same-subnet-delay" => common_property("SameSubnetDelay", Time(Milliseconds, 250, 2000)).default_to_number(1000),
         SameSubnetThreshold "same-subnet-threshold" => common_property("SameSubnetThreshold", Number(3, 120)).stands_for_whole_export()
             .with_default(FromClusterModel("5; 10 from an updated 2012 R2 on; 20 from 2019 on", |it| it.same_subnet.threshold)),
@@ -164,16 +167,16 @@ keys! {
         WitnessRestartInterval "witness-restart-interval" => common_property("WitnessRestartInterval", Time(Minutes, 5, 1440)).default_to_number(15),
         ClusSvcHangTimeout "clus-svc-hang-timeout" => common_property("ClusSvcHangTimeout", Time(Seconds, 6, MAX_DWORD)).default_to_number(60),
         RequestReplyTimeout "request-reply-timeout" => common_property("RequestReplyTimeout", Time(Minutes, 5, 1440)).default_to_number(60),
-        ResiliencyDefaultPeriod "resiliency-default-period" => common_property("ResiliencyDefaultPeriod", UNBOUNDED_SECONDS_TYPE).default_to_number(240).since_release(Ws2016),
+        ResiliencyDefaultPeriod "resiliency-default-period" => common_property("ResiliencyDefaultPeriod", DWORD_SECONDS_VALUE_TYPE).default_to_number(240).since_release(Ws2016),
         QuarantineThreshold "quarantine-threshold" => common_property("QuarantineThreshold", Number(1, MAX_DWORD)).default_to_number(3).since_release(Ws2016),
-        QuarantineDuration "quarantine-duration" => common_property("QuarantineDuration", UNBOUNDED_SECONDS_TYPE).default_to_number(7200).since_release(Ws2016),
+        QuarantineDuration "quarantine-duration" => common_property("QuarantineDuration", DWORD_SECONDS_VALUE_TYPE).default_to_number(7200).since_release(Ws2016),
         QuorumArbitrationTimeMax "quorum-arbitration-time-max" => common_property("QuorumArbitrationTimeMax", Time(Seconds, 1, 3600))
             .with_default(FromClusterModel("20; 60 in 2008", |it| it.quorum_arbitration_time_max.0 / 1000)),
         DynamicQuorum "dynamic-quorum" => common_property("DynamicQuorum", Flag).windows_alias("DynamicQuorumEnabled").default_to_number(1).since_release(Ws2012),
         DrainOnShutdown "drain-on-shutdown" => common_property("DrainOnShutdown", Flag).default_to_number(1).since_release(Ws2012R2),
         ShutdownTimeout "shutdown-timeout-in-minutes" => common_property("ShutdownTimeoutInMinutes", Time(Minutes, 0, 1440)).default_to_number(20),
         ClusterGroupWaitDelay "cluster-group-wait-delay" => common_property("ClusterGroupWaitDelay", Time(Seconds, 0, 3600)).default_to_number(120).since_release(Ws2012),
-        GroupDependencyTimeout "group-dependency-timeout" => common_property("GroupDependencyTimeout", UNBOUNDED_SECONDS_TYPE).default_to_number(600).since_release(Ws2016),
+        GroupDependencyTimeout "group-dependency-timeout" => common_property("GroupDependencyTimeout", DWORD_SECONDS_VALUE_TYPE).default_to_number(600).since_release(Ws2016),
         HangRecoveryAction "hang-recovery-action" => common_property("HangRecoveryAction", Number(0, 6))
             .with_default(FromClusterModel("3; 6 from 2019 on", |it| if it.windows.ends_hung_service() { 6 } else { 3 })),
         ResiliencyLevel "resiliency-level" => common_property("ResiliencyLevel", NumericEnum(RESILIENCY_LEVELS)).with_unnormalized_keywords(&["1", "2"]).default_to_number(2).since_release(Ws2016),
@@ -183,13 +186,13 @@ keys! {
         ClusterPreferredSite "preferred-site" => common_property("PreferredSite", Text(M::Site)).with_default(Empty).since_release(Ws2016),
         DiskArbInterval "disk-arb-interval" => set_manually(Time(Seconds, 1, MAX_DWORD)).takes_effect(AppliesImmediately).default_to_number(3),
         DisablePreferredOwnerRandomization "disable-group-preferred-owner-randomization" => set_manually(Flag).takes_effect(AppliesImmediately).default_to_number(0)
-            .windows_name("DisableGroupPreferredOwnerRandomization").omitted_from_powershell(NOT_IN_POWERSHELL_MODULE),
+            .windows_name("DisableGroupPreferredOwnerRandomization").omitted_from_powershell(NOT_IN_RECENT_WINDOWS_REASON),
         RegroupOpeningTimeout "clus-svc-regroup-opening-timeout" | "clus-svc-regroup-opening-timeout-in-seconds" =>
-            set_manually(Time(Seconds, 1, 20)).windows_name("ClusSvcRegroupOpeningTimeout").omitted_from_powershell(NOT_IN_POWERSHELL_MODULE).takes_effect(AppliesImmediately).default_to_number(5),
+            set_manually(Time(Seconds, 1, 20)).windows_name("ClusSvcRegroupOpeningTimeout").omitted_from_powershell(NOT_IN_RECENT_WINDOWS_REASON).takes_effect(AppliesImmediately).default_to_number(5),
         RegroupStageTimeout "clus-svc-regroup-stage-timeout" | "clus-svc-regroup-stage-timeout-in-seconds" =>
             set_manually(Time(Seconds, 2, 30)).windows_name("ClusSvcRegroupStageTimeout").takes_effect(AppliesImmediately).default_to_number(5),
         RegroupPruningTimeout "clus-svc-regroup-pruning-timeout" | "clus-svc-regroup-pruning-timeout-in-seconds" =>
-            set_manually(Time(Seconds, 1, 30)).windows_name("ClusSvcRegroupPruningTimeout").omitted_from_powershell(NOT_IN_POWERSHELL_MODULE).takes_effect(AppliesImmediately).default_to_number(5),
+            set_manually(Time(Seconds, 1, 30)).windows_name("ClusSvcRegroupPruningTimeout").omitted_from_powershell(NOT_IN_RECENT_WINDOWS_REASON).takes_effect(AppliesImmediately).default_to_number(5),
     }
 
     Quorum ["quorum"] in L::Quorum {
@@ -212,7 +215,7 @@ keys! {
         NodeId "node-id" => set_by_cluster(PORT_NUMBER_TYPE).windows_name("Id").with_default(DerivedFromOtherKeys("its position in the file"))
             .not_settable("a NodeID cannot change during a simulation"),
         NodeState "state" => set_by_cmdlet(NamedEnum(&[&["Up"], &["Paused"], &["Down"]])).with_unnormalized_keywords(&["Up", "Paused", "Down"]).windows_name("State").with_default(default_keyword("Up"))
-            .not_settable(ONLY_INITIAL_STATE_HELP),
+            .not_settable(CANNOT_SET_INITIAL_STATE_HELP),
         NodeWeight "node-weight" => common_property("NodeWeight", Flag).default_to_number(1),
         Subnet "subnet" => set_manually(Text(M::Host)).read_from_export(L::NetworkInterfaces),
         NodeSite "site" => set_manually(Text(M::Site)).takes_effect(AppliesImmediately).since_release(Ws2016).read_from_export(L::FaultDomains),
@@ -228,7 +231,7 @@ keys! {
 
     Role ["group"] in L::Roles {
         RoleName "name" => set_by_cmdlet(Text(Role)).read_from_export(L::Roles).not_settable(CANNOT_RENAME_HELP),
-        RealName "real-name" => set_by_cluster(KEYWORD_STRING_TYPE).read_from_export(L::Roles).not_settable(CANNOT_RENAME_HELP),
+        RealName "real-name" => set_by_cluster(PLAIN_TEXT_VALUE_TYPE).read_from_export(L::Roles).not_settable(CANNOT_RENAME_HELP),
         OwnerNode "owner-node" => set_by_cmdlet(Text(Node)).windows_name("OwnerNode").with_default(DerivedFromOtherKeys("the first node that is up"))
             .not_settable("it sets only the initial owner; use `move`"),
         PreferredOwners "preferred-owners" => set_by_cmdlet(OrderedList(Node)).windows_name("OwnerNodes").windows_alias("PreferredOwners")
@@ -236,17 +239,17 @@ keys! {
         RolePersistentState "persistent-state" => set_by_cluster(Flag).windows_name("PersistentState")
             .with_default(DerivedFromOtherKeys("whether one of its resources is online")),
         DefaultOwner "default-owner" => set_by_cluster(NodeId).windows_name("DefaultOwner").sentinel_means("none").default_omitted_on_import(NOT_SET_SENTINEL).since_release(Ws2012),
-        FailoverThreshold "failover-threshold" => common_property("FailoverThreshold", UNBOUNDED_COUNT_TYPE).sentinel_means("nodes - 1").default_omitted_on_import(NOT_SET_SENTINEL),
+        FailoverThreshold "failover-threshold" => common_property("FailoverThreshold", DWORD_COUNT_VALUE_TYPE).sentinel_means("nodes - 1").default_omitted_on_import(NOT_SET_SENTINEL),
         FailoverPeriod "failover-period" => common_property("FailoverPeriod", Time(Hours, 0, 1193)).default_to_number(6),
         Priority "priority" => common_property("Priority", NumericEnum(PRIORITY_CODES)).with_unnormalized_keywords(&["NoAutoStart", "Low", "Medium", "High"]).default_to_number(2000).since_release(Ws2012),
         ColdStartSetting "cold-start-setting" => common_property("ColdStartSetting", NumericEnum(COLD_START_CODES)).with_unnormalized_keywords(&["Always", "DoNotStart", "Allowed"]).default_omitted_on_import(0).since_release(Ws2016),
         FailbackWindowStart "failback-window-start" => common_property("FailbackWindowStart", HourOfDay).sentinel_means("no window").default_omitted_on_import(NOT_SET_SENTINEL),
         FailbackWindowEnd "failback-window-end" => common_property("FailbackWindowEnd", HourOfDay).sentinel_means("no window").default_omitted_on_import(NOT_SET_SENTINEL),
         AutoFailbackType "auto-failback-type" => common_property("AutoFailbackType", NumericEnum(FAILBACK_CODES)).default_to_number(0),
-        ResiliencyPeriod "resiliency-period" => common_property("ResiliencyPeriod", UNBOUNDED_SECONDS_TYPE).sentinel_means("the cluster's").default_omitted_on_import(NOT_SET_SENTINEL).since_release(Ws2016),
+        ResiliencyPeriod "resiliency-period" => common_property("ResiliencyPeriod", DWORD_SECONDS_VALUE_TYPE).sentinel_means("the cluster's").default_omitted_on_import(NOT_SET_SENTINEL).since_release(Ws2016),
         AntiAffinityClassNames "anti-affinity-class-names" => common_property("AntiAffinityClassNames", UnorderedList(M::OtherObjectName)).with_default(Empty).stands_for_whole_export(),
         RolePreferredSite "preferred-site" => common_property("PreferredSite", Text(M::Site)).with_default(Empty).since_release(Ws2016),
-        GroupStartDelay "group-start-delay" => set_manually(Time(Milliseconds, 0, 1_800_000)).windows_name("GroupStartDelay").omitted_from_powershell(NOT_IN_POWERSHELL_MODULE).takes_effect(AppliesImmediately)
+        GroupStartDelay "group-start-delay" => set_manually(Time(Milliseconds, 0, 1_800_000)).windows_name("GroupStartDelay").omitted_from_powershell(NOT_IN_RECENT_WINDOWS_REASON).takes_effect(AppliesImmediately)
             .default_omitted_on_import(0).since_release(Ws2012R2),
     }
 
@@ -256,7 +259,7 @@ keys! {
             .not_settable("the type of a resource cannot change"),
         OwnerGroup "group" => set_by_cmdlet(Text(Role)).windows_name("OwnerGroup").not_settable("a resource cannot change its role during a simulation"),
         ResourceState "state" => set_by_cmdlet(NamedEnum(&[&["Online", "Running"], &["Offline", "Stopped"], &["Failed"]])).windows_name("State")
-            .with_default(default_keyword("Online")).not_settable(ONLY_INITIAL_STATE_HELP),
+            .with_default(default_keyword("Online")).not_settable(CANNOT_SET_INITIAL_STATE_HELP),
         PossibleOwners "possible-owners" => set_by_cmdlet(UnorderedList(Node)).windows_name("OwnerNodes").windows_alias("PossibleOwners")
             .read_from_export(L::PossibleOwners).with_default(DerivedFromOtherKeys("every node")),
         DependsOn "depends-on" => set_by_cmdlet(Dependencies).windows_name("DependencyExpression").read_from_export(L::Dependencies).with_default(Empty),
@@ -264,11 +267,11 @@ keys! {
             .with_default(DerivedFromOtherKeys("0 if it is offline, else 1")),
         RestartAction "restart-action" => common_property("RestartAction", NumericEnum(RESTART_ACTION_CODES)).stands_for_whole_export()
             .with_default(FromResourceModel("2; assumed for SQL Server Agent", |it| it.restart_action as u64)),
-        RestartThreshold "restart-threshold" => common_property("RestartThreshold", UNBOUNDED_COUNT_TYPE).default_to_number(1),
-        RestartPeriod "restart-period" => common_property("RestartPeriod", UNBOUNDED_MILLISECONDS_TYPE)
+        RestartThreshold "restart-threshold" => common_property("RestartThreshold", DWORD_COUNT_VALUE_TYPE).default_to_number(1),
+        RestartPeriod "restart-period" => common_property("RestartPeriod", DWORD_MILLISECONDS_VALUE_TYPE)
             .with_default(FromResourceModel("900000; 600000 from 2025 on", |it| it.restart_period.0)),
-        RestartDelay "restart-delay" => common_property("RestartDelay", UNBOUNDED_MILLISECONDS_TYPE).default_to_number(500),
-        RetryPeriodOnFailure "retry-period-on-failure" => common_property("RetryPeriodOnFailure", UNBOUNDED_MILLISECONDS_TYPE).sentinel_means("never").default_to_number(3_600_000),
+        RestartDelay "restart-delay" => common_property("RestartDelay", DWORD_MILLISECONDS_VALUE_TYPE).default_to_number(500),
+        RetryPeriodOnFailure "retry-period-on-failure" => common_property("RetryPeriodOnFailure", DWORD_MILLISECONDS_VALUE_TYPE).sentinel_means("never").default_to_number(3_600_000),
         PendingTimeout "pending-timeout" => common_property("PendingTimeout", Time(Milliseconds, 10, MAX_DWORD)).default_to_number(180_000),
         DeadlockTimeout "deadlock-timeout" => common_property("DeadlockTimeout", Time(Milliseconds, 1000, MAX_DWORD))
             .with_default(FromResourceModel("its type's", |it| it.deadlock_timeout.0)),
@@ -289,12 +292,12 @@ keys! {
         ProbePort "probe-port" => private_property(&[IpAddress], "ProbePort", PORT_NUMBER_TYPE).default_omitted_on_import(0),
         DnsName "dns-name" => private_property(&[NetworkName, DistributedNetworkName], "DnsName", Text(M::NetworkName)).with_default(Required)
             .stands_for_whole_export().not_settable(CANNOT_RENAME_HELP),
-        HostRecordTtl "host-record-ttl" => private_property(&[NetworkName], "HostRecordTTL", UNBOUNDED_COUNT_TYPE).default_to_number(1200),
+        HostRecordTtl "host-record-ttl" => private_property(&[NetworkName], "HostRecordTTL", DWORD_COUNT_VALUE_TYPE).default_to_number(1200),
         RegisterAllProvidersIp "register-all-providers-ip" => private_property(&[NetworkName], "RegisterAllProvidersIP", Flag).default_to_number(0),
         HealthCheckTimeout "health-check-timeout" => private_property(TYPES_WITH_SQL_DIAGNOSTICS, "HealthCheckTimeout", Time(Milliseconds, 15_000, MAX_DWORD)).takes_effect(AppliesImmediately)
             .with_default(FromResourceModel("30000; 60000 up to SQL Server 2014", |it| it.sql_health().map_or(30_000, |sql| sql.health_check_timeout.0))),
         FailureConditionLevel "failure-condition-level" => private_property(TYPES_WITH_SQL_DIAGNOSTICS, "FailureConditionLevel", Number(0, 5)).default_to_number(3).takes_effect(AppliesImmediately),
-        LeaseTimeout "lease-timeout" => private_property(AVAILABILITY_GROUP_TYPES, "LeaseTimeout", UNBOUNDED_MILLISECONDS_TYPE).default_to_number(20_000).stands_for_whole_export(),
+        LeaseTimeout "lease-timeout" => private_property(AVAILABILITY_GROUP_TYPES, "LeaseTimeout", DWORD_MILLISECONDS_VALUE_TYPE).default_to_number(20_000).stands_for_whole_export(),
         SharePath "share-path" => set_by_cmdlet(Text(Path)).for_resource_types(&[FileShareWitness]).windows_name("SharePath").read_from_export(L::ResourceParameters),
         MaintenanceMode "maintenance-mode" => set_manually(Number(0, 3)).windows_name("MaintenanceMode").takes_effect(AppliesImmediately).default_omitted_on_import(0),
         Locked "locked" => set_manually(Flag).takes_effect(AppliesImmediately).default_to_number(0),
@@ -307,8 +310,8 @@ keys! {
         SqlServiceAccount "service-account" => set_manually(Text(Account)).for_resource_types(SQL_SERVER_TYPES).read_from_export(L::Services).takes_effect(StopsResource)
             .with_default(DerivedFromOtherKeys("that of its service on a node")),
         TcpPort "tcp-port" => set_manually(PORT_NUMBER_TYPE).for_resource_types(SQL_SERVER_TYPES).takes_effect(AppliesAtNextStart).with_default(DerivedFromOtherKeys("1433 for the default instance")),
-        TotalSize "total-size" => set_manually(UNBOUNDED_COUNT_TYPE).for_resource_types(DISK_TYPES).windows_name("TotalSize").read_from_export(L::Volumes),
-        FileSystem "file-system" => set_manually(KEYWORD_STRING_TYPE).for_resource_types(DISK_TYPES).windows_name("FileSystem").read_from_export(L::Volumes),
+        TotalSize "total-size" => set_manually(DWORD_COUNT_VALUE_TYPE).for_resource_types(DISK_TYPES).windows_name("TotalSize").read_from_export(L::Volumes),
+        FileSystem "file-system" => set_manually(PLAIN_TEXT_VALUE_TYPE).for_resource_types(DISK_TYPES).windows_name("FileSystem").read_from_export(L::Volumes),
         Volumes "volumes" => set_manually(UnorderedList(M::Volume)).for_resource_types(DISK_TYPES).read_from_export(L::Volumes).not_settable("the volumes of a disk cannot change during a simulation"),
         DbFailover "db-failover" => set_manually(Flag).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES).takes_effect(AppliesImmediately).default_to_number(0),
         RequiredSynchronizedSecondaries "required-synchronized-secondaries-to-commit" => set_manually(Number(0, 8)).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES).default_to_number(0),
@@ -323,18 +326,18 @@ keys! {
             .with_default(DerivedFromOtherKeys("1 for Generic Application and IP Address, else 0")),
         VetoesMoves "vetoes-moves" => non_windows_key(Flag).default_to_number(0),
         MsdbPackages "packages" => non_windows_key(UnorderedList(M::Package)).for_resource_types(SQL_SERVER_TYPES).not_settable("use `client-save`"),
-        SqlSystemState "system-state" => non_windows_key(DIAGNOSTICS_STATE_TYPE).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(SQL_SERVER_TYPES).with_default(default_keyword("clean")),
-        SqlResourceState "resource-state" => non_windows_key(DIAGNOSTICS_STATE_TYPE).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(SQL_SERVER_TYPES).with_default(default_keyword("clean")),
-        SqlQueryProcessingState "query-processing-state" => non_windows_key(DIAGNOSTICS_STATE_TYPE).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(SQL_SERVER_TYPES).with_default(default_keyword("clean")),
-        SqlIoSubsystemState "io-subsystem-state" => non_windows_key(DIAGNOSTICS_STATE_TYPE).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(SQL_SERVER_TYPES).with_default(default_keyword("clean")),
-        SqlEventsState "events-state" => non_windows_key(DIAGNOSTICS_STATE_TYPE).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(SQL_SERVER_TYPES).with_default(default_keyword("clean")),
+        SqlSystemState "system-state" => non_windows_key(SQL_DIAGNOSTICS_STATE_ENUM).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(SQL_SERVER_TYPES).with_default(default_keyword("clean")),
+        SqlResourceState "resource-state" => non_windows_key(SQL_DIAGNOSTICS_STATE_ENUM).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(SQL_SERVER_TYPES).with_default(default_keyword("clean")),
+        SqlQueryProcessingState "query-processing-state" => non_windows_key(SQL_DIAGNOSTICS_STATE_ENUM).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(SQL_SERVER_TYPES).with_default(default_keyword("clean")),
+        SqlIoSubsystemState "io-subsystem-state" => non_windows_key(SQL_DIAGNOSTICS_STATE_ENUM).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(SQL_SERVER_TYPES).with_default(default_keyword("clean")),
+        SqlEventsState "events-state" => non_windows_key(SQL_DIAGNOSTICS_STATE_ENUM).with_unnormalized_keywords(DIAGNOSTICS_STATE_NAMES).for_resource_types(SQL_SERVER_TYPES).with_default(default_keyword("clean")),
     }
 
     Service ["service"] in L::Services {
         InstalledService "name" => set_by_cmdlet(Text(M::Service)).read_from_export(L::Services),
         StartType "start-type" => set_by_cmdlet(NamedEnum(START_TYPES)).windows_name("StartMode").with_default(default_keyword("Automatic")),
         ServiceAccount "account" => set_by_cmdlet(Text(Account)).windows_name("StartName").takes_effect(AppliesAtNextStart),
-        RestartServiceAfter "restart-service-after" => non_windows_key(UNBOUNDED_MILLISECONDS_TYPE),
+        RestartServiceAfter "restart-service-after" => non_windows_key(DWORD_MILLISECONDS_VALUE_TYPE),
     }
 
     File ["file"] {
@@ -370,19 +373,19 @@ keys! {
 
     GroupSet ["group-set"] in L::GroupSets {
         GroupSetName "name" => changed_with_table(Text(M::OtherObjectName)),
-        GroupSetRoles "groups" => changed_with_table(UnorderedList(Role)).windows_name("GroupNames").omitted_from_powershell(NO_GROUP_SET_CMDLETS),
-        GroupSetProviders "depends-on" => changed_with_table(UnorderedList(M::OtherObjectName)).windows_name("ProviderNames").omitted_from_powershell(NO_GROUP_SET_CMDLETS),
-        StartupSetting "startup-setting" => changed_with_table(NamedEnum(&[&["Delay", "1"], &["Online", "2"]])).with_unnormalized_keywords(&["Delay", "Online"]).windows_name("StartupDelayTrigger").omitted_from_powershell(NO_GROUP_SET_CMDLETS).with_default(default_keyword("Delay")),
-        StartupCount "startup-count" => changed_with_table(UNBOUNDED_COUNT_TYPE).windows_name("StartupCount").omitted_from_powershell(NO_GROUP_SET_CMDLETS).sentinel_means("all").default_omitted_on_import(NOT_SET_SENTINEL),
-        StartupDelay "startup-delay" => changed_with_table(UNBOUNDED_SECONDS_TYPE).windows_name("StartupDelay").omitted_from_powershell(NO_GROUP_SET_CMDLETS).default_to_number(20).omit_on_import(NOT_SET_SENTINEL),
+        GroupSetRoles "groups" => changed_with_table(UnorderedList(Role)).windows_name("GroupNames").omitted_from_powershell(NO_GROUP_SET_CMDLETS_REASON),
+        GroupSetProviders "depends-on" => changed_with_table(UnorderedList(M::OtherObjectName)).windows_name("ProviderNames").omitted_from_powershell(NO_GROUP_SET_CMDLETS_REASON),
+        StartupSetting "startup-setting" => changed_with_table(NamedEnum(&[&["Delay", "1"], &["Online", "2"]])).with_unnormalized_keywords(&["Delay", "Online"]).windows_name("StartupDelayTrigger").omitted_from_powershell(NO_GROUP_SET_CMDLETS_REASON).with_default(default_keyword("Delay")),
+        StartupCount "startup-count" => changed_with_table(DWORD_COUNT_VALUE_TYPE).windows_name("StartupCount").omitted_from_powershell(NO_GROUP_SET_CMDLETS_REASON).sentinel_means("all").default_omitted_on_import(NOT_SET_SENTINEL),
+        StartupDelay "startup-delay" => changed_with_table(DWORD_SECONDS_VALUE_TYPE).windows_name("StartupDelay").omitted_from_powershell(NO_GROUP_SET_CMDLETS_REASON).default_to_number(20).omit_on_import(NOT_SET_SENTINEL),
     }
 
     AffinityRule ["affinity-rule"] in L::AffinityRules {
         AffinityRuleName "name" => changed_with_table(Text(M::OtherObjectName)),
         AffinityRuleType "type" => changed_with_table(NamedEnum(&[&["SameFaultDomain", "1"], &["SameNode", "2"], &["DifferentFaultDomain", "3"], &["DifferentNode", "4"]]))
-            .windows_name("RuleType").omitted_from_powershell(NO_GROUP_SET_CMDLETS),
-        AffinityRuleRoles "groups" => changed_with_table(UnorderedList(Role)).windows_name("Groups").omitted_from_powershell(NO_GROUP_SET_CMDLETS),
-        AffinityRuleEnabled "enabled" => changed_with_table(Flag).windows_name("Enabled").omitted_from_powershell(NO_GROUP_SET_CMDLETS).default_to_number(1),
+            .windows_name("RuleType").omitted_from_powershell(NO_GROUP_SET_CMDLETS_REASON),
+        AffinityRuleRoles "groups" => changed_with_table(UnorderedList(Role)).windows_name("Groups").omitted_from_powershell(NO_GROUP_SET_CMDLETS_REASON),
+        AffinityRuleEnabled "enabled" => changed_with_table(Flag).windows_name("Enabled").omitted_from_powershell(NO_GROUP_SET_CMDLETS_REASON).default_to_number(1),
     }
 
     Replica ["replica"] {
@@ -408,24 +411,24 @@ keys! {
 
     Directory ["directory"] {
         Domain "domain" => changed_with_table(Text(M::Domain)),
-        KdcUpdate "kdc-update" => changed_with_table(KEYWORD_STRING_TYPE).with_default(DerivedFromOtherKeys("the newest that callboard knows")),
-        DefaultEncTypes "default-domain-supported-enc-types" => changed_with_table(UNBOUNDED_COUNT_TYPE),
-        KdcEncTypes "kdc-supported-enc-types" => changed_with_table(UNBOUNDED_COUNT_TYPE),
+        KdcUpdate "kdc-update" => changed_with_table(PLAIN_TEXT_VALUE_TYPE).with_default(DerivedFromOtherKeys("the newest that callboard knows")),
+        DefaultEncTypes "default-domain-supported-enc-types" => changed_with_table(DWORD_COUNT_VALUE_TYPE),
+        KdcEncTypes "kdc-supported-enc-types" => changed_with_table(DWORD_COUNT_VALUE_TYPE),
         Ntlm "ntlm" => changed_with_table(NamedEnum(&[&["allowed"], &["blocked"]])),
         Accounts "account" => changed_with_table(Table(T::Account)),
     }
 
     Account ["account"] in L::Accounts {
         AccountName "name" => changed_with_table(Text(Account)),
-        AccountKind "kind" => changed_with_table(KEYWORD_STRING_TYPE).with_default(DerivedFromOtherKeys("from its name")),
-        UserAccountControl "user-account-control" => changed_with_table(UnorderedList(M::AccountFlag)).windows_name("userAccountControl").omitted_from_powershell(NO_DIRECTORY_CMDLETS),
-        ServicePrincipalName "service-principal-name" => changed_with_table(UnorderedList(M::HostEndpoint)).windows_name("servicePrincipalName").omitted_from_powershell(NO_DIRECTORY_CMDLETS),
-        AllowedToDelegateTo "ms-ds-allowed-to-delegate-to" => changed_with_table(UnorderedList(M::HostEndpoint)).windows_name("msDS-AllowedToDelegateTo").omitted_from_powershell(NO_DIRECTORY_CMDLETS),
+        AccountKind "kind" => changed_with_table(PLAIN_TEXT_VALUE_TYPE).with_default(DerivedFromOtherKeys("from its name")),
+        UserAccountControl "user-account-control" => changed_with_table(UnorderedList(M::AccountFlag)).windows_name("userAccountControl").omitted_from_powershell(NO_AD_CMDLETS_REASON),
+        ServicePrincipalName "service-principal-name" => changed_with_table(UnorderedList(M::HostEndpoint)).windows_name("servicePrincipalName").omitted_from_powershell(NO_AD_CMDLETS_REASON),
+        AllowedToDelegateTo "ms-ds-allowed-to-delegate-to" => changed_with_table(UnorderedList(M::HostEndpoint)).windows_name("msDS-AllowedToDelegateTo").omitted_from_powershell(NO_AD_CMDLETS_REASON),
         AllowedToAct "ms-ds-allowed-to-act-on-behalf-of-other-identity" => changed_with_table(UnorderedList(Account))
-            .windows_name("msDS-AllowedToActOnBehalfOfOtherIdentity").omitted_from_powershell(NO_DIRECTORY_CMDLETS),
-        MemberOf "member-of" => changed_with_table(UnorderedList(Account)).windows_name("memberOf").omitted_from_powershell(NO_DIRECTORY_CMDLETS)
+            .windows_name("msDS-AllowedToActOnBehalfOfOtherIdentity").omitted_from_powershell(NO_AD_CMDLETS_REASON),
+        MemberOf "member-of" => changed_with_table(UnorderedList(Account)).windows_name("memberOf").omitted_from_powershell(NO_AD_CMDLETS_REASON)
             .skipped_by_export_script("it matters for users, and the collector reads only the accounts of services and nodes"),
-        EncryptionTypes "ms-ds-supported-encryption-types" => changed_with_table(UNBOUNDED_COUNT_TYPE).windows_name("msDS-SupportedEncryptionTypes").omitted_from_powershell(NO_DIRECTORY_CMDLETS)
+        EncryptionTypes "ms-ds-supported-encryption-types" => changed_with_table(DWORD_COUNT_VALUE_TYPE).windows_name("msDS-SupportedEncryptionTypes").omitted_from_powershell(NO_AD_CMDLETS_REASON)
             .with_default(DerivedFromOtherKeys("28 for computers and managed service accounts")),
         HasAesKeys "has-aes-keys" => changed_with_table(Flag).default_to_number(1),
         TokenGroupsReadable "token-groups-readable" => changed_with_table(Flag).default_to_number(1),
@@ -450,13 +453,13 @@ keys! {
         User "user" => changed_with_table(Text(Account)),
         UserGroups "groups" => changed_with_table(UnorderedList(Account)),
         ConnectsTo "connects-to" => changed_with_table(Text(M::HostEndpoint)).with_default(DerivedFromOtherKeys("the network name in the role of SSIS")),
-        Authentication "authentication" => changed_with_table(KEYWORD_STRING_TYPE).with_default(default_keyword("negotiate")),
+        Authentication "authentication" => changed_with_table(PLAIN_TEXT_VALUE_TYPE).with_default(default_keyword("negotiate")),
         Forwardable "forwardable" => changed_with_table(Flag).default_to_number(1),
         CredentialGuard "credential-guard" => changed_with_table(Flag).default_to_number(0),
         ImpersonationLevel "impersonation-level" =>
             changed_with_table(NamedEnum(&[&["anonymous"], &["identify", "Identification"], &["impersonate", "Impersonation"], &["delegate", "Delegation"]])).with_unnormalized_keywords(&["anonymous"])
                 .with_default(default_keyword("delegate")),
-        ForwardsTicket "forwards-ticket" => changed_with_table(KEYWORD_STRING_TYPE).with_default(default_keyword("if-trusted")),
+        ForwardsTicket "forwards-ticket" => changed_with_table(PLAIN_TEXT_VALUE_TYPE).with_default(default_keyword("if-trusted")),
     }
 
     NodeDefaults ["nodes"] {
@@ -464,8 +467,8 @@ keys! {
     }
 
     Units ["capacity" | "load"] {
-        Cpu "cpu" => changed_with_table(UNBOUNDED_COUNT_TYPE),
-        Memory "memory" => changed_with_table(UNBOUNDED_COUNT_TYPE),
+        Cpu "cpu" => changed_with_table(DWORD_COUNT_VALUE_TYPE),
+        Memory "memory" => changed_with_table(DWORD_COUNT_VALUE_TYPE),
     }
 
     Timings ["timings"] {
@@ -514,29 +517,29 @@ keys! {
     }
 
     Acknowledgement ["acknowledge"] {
-        AcknowledgedRule "rule" => changed_with_table(KEYWORD_STRING_TYPE),
+        AcknowledgedRule "rule" => changed_with_table(PLAIN_TEXT_VALUE_TYPE),
         Reason "reason" => changed_with_table(Text(M::FreeText)),
-        Until "until" => changed_with_table(KEYWORD_STRING_TYPE),
+        Until "until" => changed_with_table(PLAIN_TEXT_VALUE_TYPE),
     }
 
     Promise ["promise"] {
         PromiseClient "client" => changed_with_table(Text(M::OtherObjectName)),
-        PromiseCan "can" => changed_with_table(KEYWORD_STRING_TYPE),
+        PromiseCan "can" => changed_with_table(PLAIN_TEXT_VALUE_TYPE),
         PromisePackage "package" => changed_with_table(Text(M::Package)),
         PromiseResource "resource" => changed_with_table(Text(M::Resource)),
         PromiseRole "group" => changed_with_table(Text(Role)),
-        PromiseState "is" => changed_with_table(KEYWORD_STRING_TYPE),
+        PromiseState "is" => changed_with_table(PLAIN_TEXT_VALUE_TYPE),
         PromiseWithin "within" => changed_with_table(TimeDistribution(Milliseconds)),
-        PromiseAfter "after" => changed_with_table(KEYWORD_STRING_TYPE),
+        PromiseAfter "after" => changed_with_table(PLAIN_TEXT_VALUE_TYPE),
     }
 
     CalledService ["called-service"] {
         CalledServiceName "name" => changed_with_table(Text(M::OtherObjectName)),
-        CalledServiceKind "kind" => changed_with_table(KEYWORD_STRING_TYPE),
+        CalledServiceKind "kind" => changed_with_table(PLAIN_TEXT_VALUE_TYPE),
         CalledServiceComputer "computer" => changed_with_table(Text(M::Host)),
         CalledServiceResource "resource" => changed_with_table(Text(M::Resource)),
         CalledServiceAccount "account" => changed_with_table(Text(Account)).with_default(DerivedFromOtherKeys("the computer's identity, or the account of the resource")),
-        AcceptedAuthentication "authentication" => changed_with_table(KEYWORD_STRING_TYPE).with_default(DerivedFromOtherKeys("that of its kind")),
+        AcceptedAuthentication "authentication" => changed_with_table(PLAIN_TEXT_VALUE_TYPE).with_default(DerivedFromOtherKeys("that of its kind")),
         CalledServicePort "port" => changed_with_table(PORT_NUMBER_TYPE).with_default(DerivedFromOtherKeys("that of its kind")),
         CalledServiceInstance "instance" => changed_with_table(Text(M::SqlInstance)),
         ServiceClass "service-class" => changed_with_table(Text(M::SpnServiceClass)).with_default(DerivedFromOtherKeys("that of its kind")),
@@ -549,9 +552,9 @@ keys! {
         CallTo "to" => changed_with_table(Text(M::OtherObjectName)),
         CallHost "host" => changed_with_table(Text(M::Host)).with_default(DerivedFromOtherKeys("the full name of the service's host")),
         CnameOf "cname-of" => changed_with_table(Text(M::Host)),
-        CallAs "as" => changed_with_table(KEYWORD_STRING_TYPE).with_default(DerivedFromOtherKeys("`caller`; `service` from `aspnet-core`")),
+        CallAs "as" => changed_with_table(PLAIN_TEXT_VALUE_TYPE).with_default(DerivedFromOtherKeys("`caller`; `service` from `aspnet-core`")),
         CallLogin "login" => changed_with_table(Text(Account)),
-        OfferedAuthentication "authentication" => changed_with_table(KEYWORD_STRING_TYPE).with_default(DerivedFromOtherKeys("that of the client; `negotiate` from a service")),
+        OfferedAuthentication "authentication" => changed_with_table(PLAIN_TEXT_VALUE_TYPE).with_default(DerivedFromOtherKeys("that of the client; `negotiate` from a service")),
         IncludePortInSpn "include-port-in-spn" => changed_with_table(Flag).default_to_number(0),
     }
 }

@@ -5,7 +5,7 @@ use crate::source::{Place, SourceId};
 /// A change to one file, as part of an automatic fix.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Edit {
-    /// Replaces a span of a configuration file or registry export.
+    /// Replaces a span of text in an SSIS configuration file or a registry export.
     Text {
         /// The source location of the text to replace.
         place: Place,

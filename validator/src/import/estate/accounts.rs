@@ -9,7 +9,7 @@ use callboard_sim::second_hop::names::host_spns;
 
 use super::EstateBuilder;
 use super::section::EstateSection;
-use crate::import::inventory::{DUPLICATE_SPNS, FactValue, InventoryObject};
+use crate::import::inventory::{DUPLICATE_SPNS_PROPERTY, FactValue, InventoryObject};
 use crate::import::read::directory::dns_domain;
 use crate::import::record::ObjectKind;
 use crate::words::accounts::{Account, normalize_account};
@@ -17,7 +17,7 @@ use crate::words::names::{folded, same_name, strip_prefix_ignore_case};
 
 /// The largest number of accounts that is imported in full. A larger export counts as a whole domain, and
 /// only the accounts relevant to the cluster are kept.
-const MAX_UNFILTERED_ACCOUNTS: usize = 500;
+const MAX_ACCOUNTS_IMPORTED_IN_FULL: usize = 500;
 const SPNS_KEY: &str = "service-principal-name";
 const DELEGATION_KEYS: [&str; 2] =
     ["ms-ds-allowed-to-delegate-to", "ms-ds-allowed-to-act-on-behalf-of-other-identity"];
@@ -38,7 +38,7 @@ impl EstateBuilder<'_> {
             DELEGATION_KEYS.iter().chain(&[SPNS_KEY]).all(|key| account.has_fact(key))
         };
         if accounts.is_empty() || self.lacks_a_service_account() || !accounts.iter().all(is_complete) {
-            self.sections[0].mark_unknown_if_missing(&["directory"]);
+            self.toml_sections[0].mark_unknown_if_missing(&["directory"]);
         }
         self.add_directory_table(&self.cluster_account_names());
     }
@@ -65,8 +65,8 @@ impl EstateBuilder<'_> {
         let mut directory = EstateSection::new("[directory]", "");
         let cluster_domain = self.inventory.cluster().and_then(|cluster| cluster.text_fact("Domain"));
         directory.set_text("domain", cluster_domain.or(common_domain(&accounts).as_deref()));
-        self.sections.push(directory);
-        let is_whole_domain = accounts.len() > MAX_UNFILTERED_ACCOUNTS;
+        self.toml_sections.push(directory);
+        let is_whole_domain = accounts.len() > MAX_ACCOUNTS_IMPORTED_IN_FULL;
         for account in accounts {
             if is_whole_domain && !is_relevant_account(account, used) {
                 self.notes.push_skipped_input(
@@ -77,7 +77,7 @@ impl EstateBuilder<'_> {
             }
             let mut section = EstateSection::from_object("[[directory.account]]", account);
             section.set_value("user-account-control", FactValue::List(account_control_flags(account)));
-            if account.has_fact(DUPLICATE_SPNS) && !account.has_fact(SPNS_KEY) {
+            if account.has_fact(DUPLICATE_SPNS_PROPERTY) && !account.has_fact(SPNS_KEY) {
                 section.set_value(SPNS_KEY, FactValue::List(duplicate_and_host_spns(account)));
                 let name = account.name();
                 let text = format!(
@@ -94,7 +94,7 @@ impl EstateBuilder<'_> {
                     "the logon name of `{name}` is the same as its common name (CN), which is all that the file has. If not, import the output with its command"
                 ));
             }
-            self.sections.push(section);
+            self.toml_sections.push(section);
         }
     }
 
@@ -140,15 +140,15 @@ fn is_relevant_account(account: &InventoryObject, used: &BTreeSet<String>) -> bo
             || spn::SpnParts::parse(name).is_some_and(|parts| is_used(&format!("{}$", parts.short_host())))
     };
     is_used(account.name())
-        || account.has_fact(DUPLICATE_SPNS)
+        || account.has_fact(DUPLICATE_SPNS_PROPERTY)
         || account.list_fact(SPNS_KEY).unwrap_or_default().iter().any(is_relevant_spn)
         || DELEGATION_KEYS.iter().any(|key| !account.list_fact(key).unwrap_or_default().is_empty())
 }
 
-/// Returns the SPNs of an account that appears only in `setspn -X`: its duplicates, and the `HOST/` names
-/// that every computer has.
+/// Returns the service principal names (SPNs) of an account that is known only from `setspn -X`: the
+/// duplicate SPNs listed there, and the `HOST/` names that every computer has.
 fn duplicate_and_host_spns(account: &InventoryObject) -> Vec<String> {
-    let mut spns = account.list_fact(DUPLICATE_SPNS).unwrap_or_default().to_vec();
+    let mut spns = account.list_fact(DUPLICATE_SPNS_PROPERTY).unwrap_or_default().to_vec();
     if let Some(computer) = account.name().strip_suffix('$').filter(|_| !account.has_fact("kind")) {
         let domain = account.text_fact("DistinguishedName").and_then(dns_domain);
         spns.extend(host_spns(computer, domain.as_deref()));

@@ -9,7 +9,9 @@ use super::EstateBuilder;
 use super::rights::parse_access_rules;
 use super::roles::volume_paths;
 use super::section::EstateSection;
-use crate::import::inventory::{COLLECTION_TIME, Fact, FactValue, HAS_ALL_REGISTRY_ENTRIES, InventoryObject};
+use crate::import::inventory::{
+    COLLECTION_TIME_PROPERTY, Fact, FactValue, InventoryObject, REGISTRY_FULLY_KNOWN_PROPERTY,
+};
 use crate::import::record::ObjectKind;
 use crate::source::text::{Encoding, encode};
 use crate::words::names::{folded, same_name, strip_prefix_ignore_case};
@@ -71,18 +73,18 @@ impl<'a> EstateBuilder<'a> {
         let stem: String =
             owner.chars().take(60).map(|c| if c.is_alphanumeric() { c } else { '-' }).collect();
         let mut name = format!("files/of-{stem}.{ending}").to_lowercase();
-        if self.files.contains_key(&name) {
-            name = format!("files/of-{stem}.{}.{ending}", self.files.len()).to_lowercase();
+        if self.output_files.contains_key(&name) {
+            name = format!("files/of-{stem}.{}.{ending}", self.output_files.len()).to_lowercase();
         }
-        self.files.insert(name.clone(), bytes);
+        self.output_files.insert(name.clone(), bytes);
         name
     }
 
     /// Writes a node's registry export and returns its file name, if any registry values of the node are
     /// known.
-    pub(super) fn write_registry(&mut self, node: &InventoryObject) -> Option<String> {
+    pub(super) fn write_registry_export(&mut self, node: &InventoryObject) -> Option<String> {
         let values = self.inventory.children_of(ObjectKind::RegistryValue, &[node.name()]);
-        if values.is_empty() && !node.has_fact(HAS_ALL_REGISTRY_ENTRIES) {
+        if values.is_empty() && !node.has_fact(REGISTRY_FULLY_KNOWN_PROPERTY) {
             return None;
         }
         let quoted = |text: &str| format!("\"{}\"", text.replace('\\', r"\\").replace('"', "\\\""));
@@ -113,7 +115,7 @@ impl<'a> EstateBuilder<'a> {
         // Several nodes can have a copy of a disk's file. A file that the user supplied directly wins, then
         // the newest copy.
         let collected = |file: &InventoryObject| {
-            inventory.get(ObjectKind::Node, &[file.parent_name()])?.number_fact(COLLECTION_TIME)
+            inventory.get(ObjectKind::Node, &[file.parent_name()])?.number_fact(COLLECTION_TIME_PROPERTY)
         };
         files.sort_by_key(|file| (file.has_fact("Exists"), Reverse(collected(file))));
         for file in files {
@@ -176,7 +178,8 @@ impl<'a> EstateBuilder<'a> {
         self.inventory.get(ObjectKind::Group, &[disk.text_fact("group")?])?.facts.get("owner-node")
     }
 
-    /// Returns the node, disk or share that stores a path, and whether `node` had access to it.
+    /// Returns the node, disk or share that stores a path as seen from `node`, and whether `node` had access
+    /// to that storage.
     fn find_storage_location(&self, path: &str, node: &str) -> Option<(StorageLocation, bool)> {
         let inventory = self.inventory;
         if path.starts_with(r"\\") || strip_prefix_ignore_case(path, r"C:\ClusterStorage\").is_some() {
@@ -264,8 +267,8 @@ impl<'a> EstateBuilder<'a> {
             let StorageLocation::Share(path) = location else { continue };
             let mut share = EstateSection::new("[[share]]", "");
             share.set_text("path", Some(&path));
-            self.sections[0].mark_unknown_if_missing(&["share"]);
-            self.sections.extend([share].into_iter().chain(tables));
+            self.toml_sections[0].mark_unknown_if_missing(&["share"]);
+            self.toml_sections.extend([share].into_iter().chain(tables));
         }
     }
 }

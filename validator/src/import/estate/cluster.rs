@@ -1,4 +1,4 @@
-//! Writes the top-level keys, the quorum, the networks and the nodes.
+//! Writes the top-level keys, the quorum, the networks and the nodes of an imported cluster's estate file.
 
 use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
@@ -9,7 +9,9 @@ use super::EstateBuilder;
 use super::artefacts::{FileTablesByLocation, StorageLocation};
 use super::roles::{has_known_role, instance_service_names, resource_type_of};
 use super::section::EstateSection;
-use crate::import::inventory::{FactValue, HAS_ALL_SERVICES, InventoryObject, OMITS_DEFAULTS};
+use crate::import::inventory::{
+    ALL_SERVICES_KNOWN_PROPERTY, DEFAULTS_OMITTED_PROPERTY, FactValue, InventoryObject,
+};
 use crate::import::record::ObjectKind;
 use crate::words::names::{folded, strip_prefix_ignore_case};
 use crate::words::releases;
@@ -47,11 +49,11 @@ impl EstateBuilder<'_> {
             || EstateSection::new("[cluster]", ""),
             |cluster| EstateSection::from_object("[cluster]", cluster),
         );
-        if !inventory.cluster().is_some_and(|cluster| cluster.has_fact(OMITS_DEFAULTS)) {
+        if !inventory.cluster().is_some_and(|cluster| cluster.has_fact(DEFAULTS_OMITTED_PROPERTY)) {
             cluster.mark_unknown_if_missing(&["same-subnet-threshold", "cross-subnet-threshold"]);
         }
 
-        let mut top = EstateSection::new("", &cluster.source_place);
+        let mut top = EstateSection::new("", &cluster.source_file_and_line);
         top.set_text("name", fact("name"));
         top.set_text("windows-server", self.detect_windows_version().map(WindowsVersion::name));
         let resources = inventory.objects_of_kind(ObjectKind::Resource);
@@ -78,7 +80,7 @@ impl EstateBuilder<'_> {
             }
         }
 
-        let mut quorum = EstateSection::new("[quorum]", &cluster.source_place);
+        let mut quorum = EstateSection::new("[quorum]", &cluster.source_file_and_line);
         let witness = fact("QuorumResource").and_then(|name| inventory.get(ObjectKind::Resource, &[name]));
         for (key, object, name) in [
             ("quorum-resource", inventory.cluster(), "QuorumResource"),
@@ -99,7 +101,7 @@ impl EstateBuilder<'_> {
             quorum.set_text("quorum-resource", Some(witness.name()));
         }
         quorum.mark_unknown_if_missing(&["quorum-resource"]);
-        self.sections.extend([top, cluster, quorum]);
+        self.toml_sections.extend([top, cluster, quorum]);
 
         let nodes = inventory.objects_of_kind(ObjectKind::Node);
         let has_adapters =
@@ -115,7 +117,7 @@ impl EstateBuilder<'_> {
                 section.set_value("nodes", FactValue::List(members));
             }
             section.mark_unknown_if_missing(&["nodes", "role"]);
-            self.sections.push(section);
+            self.toml_sections.push(section);
         }
     }
 
@@ -125,7 +127,10 @@ impl EstateBuilder<'_> {
         let cluster = self.inventory.cluster();
         let mut found = BTreeSet::new();
         for object in self.inventory.objects_of_kind(ObjectKind::Node).into_iter().chain(cluster) {
-            match object.text_fact("BuildNumber").map(|build| releases::windows(build).ok_or(build)) {
+            match object
+                .text_fact("BuildNumber")
+                .map(|build| releases::parse_windows_release(build).ok_or(build))
+            {
                 Some(Ok(release)) => {
                     found.insert(release);
                 }
@@ -182,23 +187,24 @@ impl EstateBuilder<'_> {
             }
             section.set_text("subnet", self.node_subnet(node).as_deref());
             section.set_text("site", self.node_site(node));
-            section.set_text("registry", self.write_registry(node).as_deref());
+            section.set_text("registry", self.write_registry_export(node).as_deref());
             section.mark_unknown_if_missing(&["node-id", "state"]);
-            for (key, is_known) in
-                [("node-weight", node.has_fact(OMITS_DEFAULTS)), ("service", node.has_fact(HAS_ALL_SERVICES))]
-            {
+            for (key, is_known) in [
+                ("node-weight", node.has_fact(DEFAULTS_OMITTED_PROPERTY)),
+                ("service", node.has_fact(ALL_SERVICES_KNOWN_PROPERTY)),
+            ] {
                 if !is_known {
                     section.mark_unknown_if_missing(&[key]);
                 }
             }
             let files =
                 contents.take_tables_for_location(&StorageLocation::Node(folded(node.name())), &mut section);
-            self.sections.push(section);
+            self.toml_sections.push(section);
             let services = inventory
                 .children_of(ObjectKind::Service, &[node.name()])
                 .into_iter()
                 .filter(|service| !clustered.contains(&folded(service.name())));
-            self.sections.extend(
+            self.toml_sections.extend(
                 services.map(|service| EstateSection::from_object("[[node.service]]", service)).chain(files),
             );
         }

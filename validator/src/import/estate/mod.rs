@@ -1,4 +1,4 @@
-//! Writes the inventory as an estate and the files that it refers to.
+//! Generates an estate file, and the files that it refers to, from the imported cluster objects.
 
 mod accounts;
 mod artefacts;
@@ -19,7 +19,7 @@ use crate::source::files::MemoryFiles;
 use section::EstateSection;
 
 /// The file name of the generated estate.
-pub const ESTATE: &str = "estate.toml";
+pub const ESTATE_FILE_NAME: &str = "estate.toml";
 
 const HEADER_COMMENT: &str = "# Written by `callboard import`. Correct it and add to it: the next import into this folder keeps your changes.";
 /// The limit on validation passes over the generated estate. Several are needed, because removing one invalid
@@ -35,8 +35,8 @@ struct EstateBuilder<'a> {
     inventory: &'a Inventory,
     notes: &'a mut Notes,
     availability_groups: Vec<replicas::ResolvedAvailabilityGroup<'a>>,
-    sections: Vec<EstateSection>,
-    files: BTreeMap<String, Vec<u8>>,
+    toml_sections: Vec<EstateSection>,
+    output_files: BTreeMap<String, Vec<u8>>,
 }
 
 /// Generates `estate.toml` and the files that it refers to. Also returns the keys that it marks as unknown.
@@ -46,8 +46,8 @@ pub(super) fn generate_estate(inventory: &Inventory, notes: &mut Notes) -> (Memo
         inventory,
         notes,
         availability_groups: replicas,
-        sections: Vec::new(),
-        files: BTreeMap::new(),
+        toml_sections: Vec::new(),
+        output_files: BTreeMap::new(),
     };
     let mut contents = draft.build_file_tables();
     draft.add_cluster();
@@ -57,7 +57,7 @@ pub(super) fn generate_estate(inventory: &Inventory, notes: &mut Notes) -> (Memo
     draft.add_replicas();
     draft.add_shares(contents);
     draft.add_accounts();
-    let EstateBuilder { mut sections, files, notes, .. } = draft;
+    let EstateBuilder { toml_sections: mut sections, output_files: files, notes, .. } = draft;
     let mut files = MemoryFiles(files);
     for round in 1..=MAX_VALIDATION_ROUNDS {
         let lines: Vec<(usize, &str, String)> = sections
@@ -68,7 +68,7 @@ pub(super) fn generate_estate(inventory: &Inventory, notes: &mut Notes) -> (Memo
             })
             .collect();
         files.0.insert(
-            ESTATE.to_owned(),
+            ESTATE_FILE_NAME.to_owned(),
             lines
                 .iter()
                 .fold(format!("{HEADER_COMMENT}\n"), |text, (.., line)| text + line + "\n")
@@ -85,7 +85,7 @@ pub(super) fn generate_estate(inventory: &Inventory, notes: &mut Notes) -> (Memo
             let name = section.keys.get("name").map_or(String::new(), |name| format!(" of {}", name.value));
             notes
                 .push_skipped_input(&fact.at, format!("`{key} = {}`{name}: {}", fact.value, finding.message));
-            if finding.severity == Severity::Error && section.allows_unknown_list() {
+            if finding.severity == Severity::Error && section.can_mark_keys_unknown() {
                 section.unknown_keys.insert(key);
             }
         }
@@ -103,20 +103,20 @@ pub(super) fn generate_directory_estate(
         inventory,
         notes,
         availability_groups: Vec::new(),
-        sections: Vec::new(),
-        files: BTreeMap::new(),
+        toml_sections: Vec::new(),
+        output_files: BTreeMap::new(),
     };
     draft.add_accounts_to_existing_estate(present);
-    let lines = draft.sections.iter().flat_map(EstateSection::to_toml_lines);
+    let lines = draft.toml_sections.iter().flat_map(EstateSection::to_toml_lines);
     let text = lines.fold(format!("{HEADER_COMMENT}\n"), |text, (_, line)| text + &line + "\n");
-    MemoryFiles(BTreeMap::from([(ESTATE.to_owned(), text.into_bytes())]))
+    MemoryFiles(BTreeMap::from([(ESTATE_FILE_NAME.to_owned(), text.into_bytes())]))
 }
 
 /// Returns the generated estate keys whose values fail validation, each with the index of its TOML table.
 /// Windows allows values outside the documented ranges, and a partial export refers to objects that it lacks.
 /// Neither is a fault of the cluster.
 fn find_invalid_keys(files: &MemoryFiles, lines: &[(usize, &str, String)]) -> Vec<(usize, String, Finding)> {
-    let report = check::estate(files, ESTATE);
+    let report = check::estate(files, ESTATE_FILE_NAME);
     let is_invalid_value = |candidate: &&Finding| {
         candidate.code == "SYN011"
             || candidate.severity == Severity::Error
@@ -127,7 +127,8 @@ fn find_invalid_keys(files: &MemoryFiles, lines: &[(usize, &str, String)]) -> Ve
         .iter()
         .filter(is_invalid_value)
         .filter_map(|finding| {
-            let place = finding.place.filter(|place| report.sources.get(place.source).name == ESTATE)?;
+            let place =
+                finding.place.filter(|place| report.sources.get(place.source).name == ESTATE_FILE_NAME)?;
             let (section, key, _) = lines.get(report.sources.position(place).line.checked_sub(2)?)?;
             (!IDENTIFYING_KEYS.contains(key)).then(|| (*section, (*key).to_owned(), finding.clone()))
         })

@@ -10,8 +10,8 @@ use super::section::EstateSection;
 use crate::import::inventory::{FactValue, Inventory, InventoryObject};
 use crate::import::notes::Notes;
 use crate::import::record::ObjectKind;
-use crate::import::replicas::{MODE_FACTS, PRIMARY_FACT, parse_keyword};
-use crate::words::names::{self, computer, folded, same_name};
+use crate::import::replicas::{PRIMARY_REPLICA_PROPERTY, REPLICA_MODE_PROPERTIES, parse_keyword};
+use crate::words::names::{self, folded, same_name, short_computer_name};
 use crate::words::resource_types::ResourceType;
 
 /// An availability group whose replicas have all been matched to SQL Server instances in the cluster.
@@ -39,7 +39,7 @@ impl ResolvedReplica<'_> {
 }
 
 fn host_of_server_name(server_name: &str) -> &str {
-    computer(server_name.split('\\').next().unwrap_or(server_name))
+    short_computer_name(server_name.split('\\').next().unwrap_or(server_name))
 }
 
 /// Matches the replicas of each availability group to the cluster, and reports a finding for each group where
@@ -112,7 +112,8 @@ fn resolve_replica<'a>(
     inventory: &'a Inventory,
     replica_object: &'a InventoryObject,
 ) -> Result<ResolvedReplica<'a>, String> {
-    let [availability, failover] = MODE_FACTS.map(|key| replica_object.text_fact(key).unwrap_or_default());
+    let [availability, failover] =
+        REPLICA_MODE_PROPERTIES.map(|key| replica_object.text_fact(key).unwrap_or_default());
     let ((availability, _), (failover, mode)) = parse_keyword(availability, AvailabilityMode::NAMED)
         .zip(parse_keyword(failover, FailoverMode::NAMED))
         .ok_or_else(|| format!("a mode of `{}` is not known", replica_object.name()))?;
@@ -159,7 +160,7 @@ fn find_clustered_instance<'a>(inventory: &'a Inventory, host: &str) -> Option<&
 
 impl ResolvedAvailabilityGroup<'_> {
     fn primary_replica(&self) -> Option<&ResolvedReplica<'_>> {
-        let name = self.group_settings?.text_fact(PRIMARY_FACT)?;
+        let name = self.group_settings?.text_fact(PRIMARY_REPLICA_PROPERTY)?;
         self.replicas.iter().find(|replica| same_name(replica.imported_replica.name(), name))
     }
 }
@@ -185,7 +186,7 @@ impl EstateBuilder<'_> {
         }) else {
             return;
         };
-        let instance = names::instance(
+        let instance = names::parse_instance_name(
             replica.imported_replica.name().split_once('\\').map_or("", |(_, instance)| instance),
         );
         for (key, name) in [("virtual-server-name", replica.host_name()), ("instance-name", instance)] {
@@ -231,7 +232,7 @@ impl EstateBuilder<'_> {
                 section.set_text("availability-mode", Some(replica.availability_and_failover_mode[0]));
                 section.set_text("failover-mode", Some(replica.availability_and_failover_mode[1]));
                 section.mark_unknown_if_missing(&["synchronization-state"]);
-                self.sections.push(section);
+                self.toml_sections.push(section);
             }
         }
     }

@@ -1,4 +1,5 @@
-//! Writes roles, resources, and the tables that refer to them.
+//! Writes the roles and resources of an imported cluster, and the TOML tables that refer to them, into its
+//! estate file.
 
 use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
@@ -7,7 +8,7 @@ use super::EstateBuilder;
 use super::artefacts::{FileTablesByLocation, StorageLocation};
 use super::section::EstateSection;
 use super::shared_volumes;
-use crate::import::inventory::{FactValue, InventoryObject, OMITS_DEFAULTS};
+use crate::import::inventory::{DEFAULTS_OMITTED_PROPERTY, FactValue, InventoryObject};
 use crate::import::record::ObjectKind;
 use crate::words::names::{folded, same_name};
 use crate::words::resource_types::ResourceType;
@@ -59,7 +60,7 @@ impl<'a> EstateBuilder<'a> {
             resource
                 .facts
                 .iter()
-                .filter(|(key, _)| *key != OMITS_DEFAULTS)
+                .filter(|(key, _)| *key != DEFAULTS_OMITTED_PROPERTY)
                 .for_each(|(key, fact)| skip(&fact.at, &format!("`{key} = {}` of ", fact.value)));
         }
         resources.sort_by_cached_key(|object| object.text_fact("group").map(folded));
@@ -97,10 +98,10 @@ impl<'a> EstateBuilder<'a> {
             }
             self.infer_owner_from_primary(role, &mut section);
             section.mark_unknown_if_missing(&["owner-node", "preferred-owners"]);
-            if !role.has_fact(OMITS_DEFAULTS) {
+            if !role.has_fact(DEFAULTS_OMITTED_PROPERTY) {
                 section.mark_unknown_if_missing(&["anti-affinity-class-names"]);
             }
-            self.sections.push(section);
+            self.toml_sections.push(section);
         }
         let standby_addresses = find_other_subnet_addresses(&resources);
         for resource in &resources {
@@ -111,13 +112,13 @@ impl<'a> EstateBuilder<'a> {
             }
             let files = contents
                 .take_tables_for_location(&StorageLocation::Disk(folded(resource.name())), &mut section);
-            self.sections.extend([section].into_iter().chain(files));
+            self.toml_sections.extend([section].into_iter().chain(files));
         }
         self.add_resource_types(&resources);
         for (kind, heading) in
             [(ObjectKind::GroupSet, "[[group-set]]"), (ObjectKind::AffinityRule, "[[affinity-rule]]")]
         {
-            self.sections.extend(
+            self.toml_sections.extend(
                 inventory
                     .objects_of_kind(kind)
                     .into_iter()
@@ -132,8 +133,8 @@ impl<'a> EstateBuilder<'a> {
         roles.find(|role| role.number_fact("GroupType") == Some(group_type)).map(InventoryObject::name)
     }
 
-    /// Whether the resource listing seems filtered: some role has no resources, although an empty role would
-    /// be Offline.
+    /// Whether the export seems to list only some of the resources: a role has none, and yet is not Offline,
+    /// as an empty role would be.
     pub(super) fn has_role_with_missing_resources(&self, resources: &[&'a InventoryObject]) -> bool {
         let with_resources = role_names_of(resources);
         let is_built_in = |role: &InventoryObject| {
@@ -213,7 +214,7 @@ impl<'a> EstateBuilder<'a> {
             _ => {}
         }
         section.mark_unknown_if_missing(&["type", "state", "depends-on", "possible-owners"]);
-        if !resource.has_fact(OMITS_DEFAULTS) {
+        if !resource.has_fact(DEFAULTS_OMITTED_PROPERTY) {
             section.mark_unknown_if_missing(if resource.has_fact("pending-timeout") {
                 &["restart-action", "deadlock-timeout"]
             } else {
@@ -266,7 +267,7 @@ impl<'a> EstateBuilder<'a> {
             .iter()
             .filter_map(|name| self.inventory.get(ObjectKind::ResourceType, &[name]))
             .map(|object| EstateSection::from_object("[[resource-type]]", object));
-        self.sections.extend(
+        self.toml_sections.extend(
             types.filter(|section| {
                 section.keys.values().any(|fact| matches!(fact.value, FactValue::Number(_)))
             }),
@@ -294,7 +295,7 @@ impl<'a> EstateBuilder<'a> {
             let mut section = EstateSection::new("[[checkpoint]]", &checkpoint.at);
             section.set_text("resource", Some(checkpoint.parent_name()));
             section.set_text("key", Some(checkpoint.name()));
-            self.sections.push(section);
+            self.toml_sections.push(section);
         }
     }
 }

@@ -26,14 +26,14 @@ pub(super) struct EstateSection {
     /// The table header, such as `[[node]]`; empty for the top of the file.
     pub(super) header: &'static str,
     /// The place in the exports that this TOML table comes from, as `file:line`.
-    pub(super) source_place: String,
+    pub(super) source_file_and_line: String,
     pub(super) keys: BTreeMap<String, Fact>,
     pub(super) unknown_keys: BTreeSet<String>,
 }
 
 impl EstateSection {
     pub(super) fn new(heading: &'static str, at: &str) -> EstateSection {
-        EstateSection { header: heading, source_place: at.to_owned(), ..EstateSection::default() }
+        EstateSection { header: heading, source_file_and_line: at.to_owned(), ..EstateSection::default() }
     }
 
     /// Creates a TOML table with a cluster object's name and those of its imported properties that are estate
@@ -47,7 +47,7 @@ impl EstateSection {
     }
 
     pub(super) fn set_value(&mut self, key: &str, value: FactValue) {
-        self.keys.insert(key.to_owned(), Fact { value, at: self.source_place.clone() });
+        self.keys.insert(key.to_owned(), Fact { value, at: self.source_file_and_line.clone() });
     }
 
     pub(super) fn set_text(&mut self, key: &str, text: Option<&str>) {
@@ -63,7 +63,7 @@ impl EstateSection {
     }
 
     /// Whether the estate format allows the key `unknown` in this TOML table.
-    pub(super) fn allows_unknown_list(&self) -> bool {
+    pub(super) fn can_mark_keys_unknown(&self) -> bool {
         ["", "[cluster]", "[quorum]", "[[network]]", "[[node]]", "[[group]]", "[[resource]]"]
             .contains(&self.header)
     }

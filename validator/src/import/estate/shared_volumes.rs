@@ -47,7 +47,7 @@ impl EstateBuilder<'_> {
             disk.unknown_keys.remove("depends-on");
             let files =
                 contents.take_tables_for_location(&StorageLocation::Disk(folded(volume.name())), &mut disk);
-            self.sections.extend([role, disk].into_iter().chain(files));
+            self.toml_sections.extend([role, disk].into_iter().chain(files));
         }
         if !volumes.is_empty() {
             let mut names: Vec<String> = volumes

@@ -3,7 +3,7 @@
 use super::{FileMerger, TRUNCATION_ADVICE};
 use crate::import::read::directory::is_account;
 use crate::import::record::{ExportRecord, ObjectKind, PropertyValue};
-use crate::words::names::computer;
+use crate::words::names::short_computer_name;
 
 impl FileMerger<'_> {
     /// Returns the kind and names of the object that a record describes.
@@ -18,11 +18,11 @@ impl FileMerger<'_> {
                 record.get_text(column).filter(|text| !self.name_index.is_unresolved_id(kind, text))?;
             Some(self.name_index.resolve_name(kind, text))
         };
-        let node = || named(ObjectKind::Node, "node").or(self.default_node.map(str::to_owned));
+        let node = || named(ObjectKind::Node, "node").or(self.fallback_node_name.map(str::to_owned));
         Some(match kind {
             ObjectKind::Cluster => (kind, Vec::new()),
             ObjectKind::Node | ObjectKind::Computer => {
-                (ObjectKind::Node, vec![computer(record.get_text("name")?).to_owned()])
+                (ObjectKind::Node, vec![short_computer_name(record.get_text("name")?).to_owned()])
             }
             ObjectKind::Interface => {
                 (kind, vec![named(ObjectKind::Node, "node")?, named(ObjectKind::Network, "network")?])
@@ -36,11 +36,11 @@ impl FileMerger<'_> {
             ObjectKind::Owners => {
                 // A listing has only roles or only resources, so the nearest unambiguous row decides.
                 let around = self
-                    .owned_kind_by_line
+                    .object_kind_by_owner_line
                     .range(..record.line)
                     .next_back()
                     .into_iter()
-                    .chain(self.owned_kind_by_line.range(record.line..).next());
+                    .chain(self.object_kind_by_owner_line.range(record.line..).next());
                 let nearest =
                     around.min_by_key(|(line, _)| line.abs_diff(record.line)).map(|(_, kind)| *kind);
                 (
@@ -60,7 +60,7 @@ impl FileMerger<'_> {
                 kind,
                 vec![
                     node().unwrap_or_default(),
-                    text("path").unwrap_or_else(|| self.export.name.replace('\\', "/")),
+                    text("path").unwrap_or_else(|| self.parsed_export.name.replace('\\', "/")),
                 ],
             ),
             ObjectKind::Account if !is_account(record) => return None,

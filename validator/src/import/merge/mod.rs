@@ -6,7 +6,7 @@ mod properties;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::inventory::{ExportCoverage, IS_SHARED_VOLUME, Inventory};
+use super::inventory::{ExportCoverage, Inventory, SHARED_VOLUME_MARKER_PROPERTY};
 use super::names::ObjectNameIndex;
 use super::notes::Notes;
 use super::record::{ExportRecord, ObjectKind, ParsedExport, is_guid};
@@ -15,8 +15,8 @@ use super::replicas;
 const TRUNCATION_ADVICE: &str =
     "is cut; export with `| Format-Table -AutoSize | Out-String -Width 999`, or as CSV";
 
-/// Combines the records of all exports into one inventory. `node` is the default node for per-node files
-/// whose names don't contain one.
+/// Combines the records of all exports into one list of cluster objects. `node` is the node that a per-node
+/// export, such as a registry export, belongs to if its file name contains none.
 pub(super) fn merge_exports(
     exports: &[ParsedExport],
     names: &ObjectNameIndex,
@@ -52,10 +52,10 @@ pub(super) fn merge_exports(
             })
             .collect();
         let mut merger = FileMerger {
-            export,
+            parsed_export: export,
             name_index: names,
-            default_node: node,
-            owned_kind_by_line: owner_kinds,
+            fallback_node_name: node,
+            object_kind_by_owner_line: owner_kinds,
             newer_export_coverage: newer,
             inventory: &mut inventory,
             notes,
@@ -75,12 +75,12 @@ pub(super) fn merge_exports(
 
 /// The state of merging one export file into the list of imported cluster objects.
 struct FileMerger<'a> {
-    export: &'a ParsedExport,
+    parsed_export: &'a ParsedExport,
     name_index: &'a ObjectNameIndex,
-    default_node: Option<&'a str>,
+    fallback_node_name: Option<&'a str>,
     /// For each line of `Get-ClusterOwnerNode` output whose object is unambiguous, whether that is a role or
     /// a resource.
-    owned_kind_by_line: BTreeMap<usize, ObjectKind>,
+    object_kind_by_owner_line: BTreeMap<usize, ObjectKind>,
     /// The parts of the cluster that newer exports list completely.
     newer_export_coverage: Option<ExportCoverage>,
     inventory: &'a mut Inventory,
@@ -88,24 +88,25 @@ struct FileMerger<'a> {
     /// The messages already reported for this file.
     reported_messages: BTreeSet<String>,
     listed_object_kinds: BTreeSet<ObjectKind>,
-    /// The kinds of object for which this file has a truncated name or an unreadable row.
+    /// The kinds of cluster object whose list in this export may be incomplete, because a name is truncated
+    /// or a row is unreadable.
     partly_listed_kinds: BTreeSet<ObjectKind>,
     /// Whether the current record is console output, where a later value replaces an earlier one.
     is_console_transcript: bool,
 }
 
 impl FileMerger<'_> {
-    fn format_place(&self, line: usize) -> String {
-        format!("{}:{line}", self.export.name)
+    fn format_file_and_line(&self, line: usize) -> String {
+        format!("{}:{line}", self.parsed_export.name)
     }
 
     fn report_skipped_line(&mut self, line: usize, text: String) {
-        self.notes.push_skipped_input(&self.format_place(line), text);
+        self.notes.push_skipped_input(&self.format_file_and_line(line), text);
     }
 
     fn report_once(&mut self, line: usize, text: String) {
         if self.reported_messages.insert(text.clone()) {
-            self.notes.push_finding(&self.format_place(line), text);
+            self.notes.push_finding(&self.format_file_and_line(line), text);
         }
     }
 
@@ -120,21 +121,21 @@ impl FileMerger<'_> {
     fn add_referenced_object(&mut self, kind: ObjectKind, name: &str, line: usize) {
         if !self.is_missing_from_newer_export(kind, &[name]) && !self.name_index.is_unresolved_id(kind, name)
         {
-            self.inventory.get_or_insert(kind, &[name], &self.format_place(line));
+            self.inventory.get_or_insert(kind, &[name], &self.format_file_and_line(line));
         }
     }
 
     /// Marks the table around an unreadable row as incomplete. The row is assumed to describe the same kind
     /// of object as the nearest record.
     fn mark_table_incomplete(&mut self, line: usize) {
-        let records = &self.export.records;
+        let records = &self.parsed_export.records;
         let next = records.partition_point(|record| record.line < line);
         let neighbors = records.iter().skip(next.saturating_sub(1)).take(2);
         let kind =
             neighbors.min_by_key(|record| record.line.abs_diff(line)).and_then(ExportRecord::infer_kind);
         if self.partly_listed_kinds.insert(kind.unwrap_or(ObjectKind::Other)) {
             let text = "a row was not read, so the estate may lack what it names; export this list as CSV";
-            self.notes.push_unreliable_data_finding(&self.format_place(line), text.to_owned());
+            self.notes.push_unreliable_data_finding(&self.format_file_and_line(line), text.to_owned());
         }
     }
 
@@ -163,12 +164,12 @@ impl FileMerger<'_> {
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
         if record_kind == ObjectKind::SharedVolume && !self.is_missing_from_newer_export(record_kind, &names)
         {
-            self.inventory.get_or_insert(kind, &names, &self.format_place(record.line));
+            self.inventory.get_or_insert(kind, &names, &self.format_file_and_line(record.line));
         }
         if self.is_missing_from_newer_export(kind, &names) {
             let text = format!("`{}` is left out, because a newer file does not have it", names.join("`, `"));
             if self.reported_messages.insert(text.clone()) {
-                self.notes.push_unreliable_data_finding(&self.format_place(record.line), text);
+                self.notes.push_unreliable_data_finding(&self.format_file_and_line(record.line), text);
             }
             return;
         }
@@ -178,7 +179,7 @@ impl FileMerger<'_> {
                 "a name has `?`: the export may have lost a letter; export with -Encoding UTF8".to_owned(),
             );
         }
-        self.inventory.get_or_insert(kind, &names, &self.format_place(record.line));
+        self.inventory.get_or_insert(kind, &names, &self.format_file_and_line(record.line));
         if record_kind == kind && !record.is_from_partial_listing {
             self.listed_object_kinds.insert(kind);
         }
@@ -193,7 +194,7 @@ impl FileMerger<'_> {
         } else if record_kind == ObjectKind::Resource
             && record.get_text("ownergroup").is_some_and(|role| !is_guid(role))
         {
-            self.remove_superseded_fact(&names, IS_SHARED_VOLUME);
+            self.remove_superseded_fact(&names, SHARED_VOLUME_MARKER_PROPERTY);
         }
         self.add_implied_facts(record_kind, kind, &names, record);
     }

@@ -2,14 +2,14 @@
 
 use super::{FileMerger, TRUNCATION_ADVICE};
 use crate::import::inventory::{
-    COLLECTION_TIME, Fact, FactValue, HAS_ALL_REGISTRY_ENTRIES, HAS_ALL_SERVICES, IS_SHARED_VOLUME,
-    OMITS_DEFAULTS,
+    ALL_SERVICES_KNOWN_PROPERTY, COLLECTION_TIME_PROPERTY, DEFAULTS_OMITTED_PROPERTY, Fact, FactValue,
+    REGISTRY_FULLY_KNOWN_PROPERTY, SHARED_VOLUME_MARKER_PROPERTY,
 };
 use crate::import::keys;
 use crate::import::record::{
     ExportRecord, ObjectKind, PropertyValue, RecordProperty, normalize_property_name,
 };
-use crate::import::states::{DOWN_REASON, down_reason};
+use crate::import::states::{NODE_DOWN_REASON_PROPERTY, parse_node_down_reason};
 
 /// Properties that identify an object or come from PowerShell remoting, and so are not reported as unread.
 const IGNORED_PROPERTIES: [&str; 17] = [
@@ -96,7 +96,7 @@ impl FileMerger<'_> {
             return;
         };
         if let (ObjectKind::Node, "State", PropertyValue::Text(state)) = (kind, key, value) {
-            let reason = down_reason(state);
+            let reason = parse_node_down_reason(state);
             self.set_down_reason(names, reason, *line);
             if reason.is_some() {
                 return self.set_fact(kind, names, key, FactValue::from_text("Down"), *line);
@@ -146,7 +146,13 @@ impl FileMerger<'_> {
     }
 
     pub(super) fn merge_shared_volume(&mut self, names: &[&str], record: &ExportRecord) {
-        self.set_fact(ObjectKind::Resource, names, IS_SHARED_VOLUME, FactValue::Number(1), record.line);
+        self.set_fact(
+            ObjectKind::Resource,
+            names,
+            SHARED_VOLUME_MARKER_PROPERTY,
+            FactValue::Number(1),
+            record.line,
+        );
         self.set_fact(
             ObjectKind::Resource,
             names,
@@ -161,7 +167,7 @@ impl FileMerger<'_> {
             self.inventory.get_or_insert(
                 ObjectKind::Volume,
                 &[names[0], &path],
-                &self.format_place(record.line),
+                &self.format_file_and_line(record.line),
             );
         }
     }
@@ -176,12 +182,13 @@ impl FileMerger<'_> {
         record: &ExportRecord,
     ) {
         let shows_all = |listed_kind| {
-            record_kind == ObjectKind::Computer && self.export.fully_listed_kinds.contains(&listed_kind)
+            record_kind == ObjectKind::Computer
+                && self.parsed_export.fully_listed_kinds.contains(&listed_kind)
         };
         for (key, holds) in [
-            (OMITS_DEFAULTS, self.export.omits_defaults),
-            (HAS_ALL_SERVICES, shows_all(ObjectKind::Service)),
-            (HAS_ALL_REGISTRY_ENTRIES, shows_all(ObjectKind::RegistryValue)),
+            (DEFAULTS_OMITTED_PROPERTY, self.parsed_export.omits_default_values),
+            (ALL_SERVICES_KNOWN_PROPERTY, shows_all(ObjectKind::Service)),
+            (REGISTRY_FULLY_KNOWN_PROPERTY, shows_all(ObjectKind::RegistryValue)),
         ] {
             if holds {
                 self.set_fact(kind, names, key, FactValue::Number(1), record.line);
@@ -190,13 +197,15 @@ impl FileMerger<'_> {
         if let Some(cluster) = record.cluster_name() {
             self.set_fact(ObjectKind::Cluster, &[], "name", FactValue::from_text(cluster), record.line);
         }
-        if let (ObjectKind::Computer, Some(time)) = (record_kind, self.export.export_time) {
-            let fact =
-                Fact { value: FactValue::Number(time.as_second()), at: self.format_place(record.line) };
+        if let (ObjectKind::Computer, Some(time)) = (record_kind, self.parsed_export.export_time) {
+            let fact = Fact {
+                value: FactValue::Number(time.as_second()),
+                at: self.format_file_and_line(record.line),
+            };
             self.inventory
                 .get_or_insert(kind, names, &fact.at)
                 .facts
-                .entry(COLLECTION_TIME.to_owned())
+                .entry(COLLECTION_TIME_PROPERTY.to_owned())
                 .or_insert(fact);
         }
         if let (ObjectKind::Interface, [node, network]) = (kind, names) {
@@ -209,8 +218,8 @@ impl FileMerger<'_> {
             for network in &networks {
                 self.merge_record(
                     &ExportRecord::new(ObjectKind::Interface, record.line)
-                        .with_text("Node", names[0])
-                        .with_text("Network", network),
+                        .with_text_property("Node", names[0])
+                        .with_text_property("Network", network),
                 );
             }
         }
@@ -226,17 +235,19 @@ impl FileMerger<'_> {
     /// Stores why a node is down (Quarantined or Isolated), or removes an earlier reason if there is none
     /// now.
     fn set_down_reason(&mut self, names: &[&str], reason: Option<&str>, line: usize) {
-        let has_reason =
-            self.inventory.get(ObjectKind::Node, names).is_some_and(|node| node.has_fact(DOWN_REASON));
+        let has_reason = self
+            .inventory
+            .get(ObjectKind::Node, names)
+            .is_some_and(|node| node.has_fact(NODE_DOWN_REASON_PROPERTY));
         if self.is_missing_from_newer_export(ObjectKind::Node, names) || reason.is_none() && !has_reason {
             return;
         }
-        let at = self.format_place(line);
+        let at = self.format_file_and_line(line);
         let facts = &mut self.inventory.get_or_insert(ObjectKind::Node, names, &at).facts;
-        facts.remove(DOWN_REASON);
-        facts.extend(
-            reason.map(|reason| (DOWN_REASON.to_owned(), Fact { value: FactValue::from_text(reason), at })),
-        );
+        facts.remove(NODE_DOWN_REASON_PROPERTY);
+        facts.extend(reason.map(|reason| {
+            (NODE_DOWN_REASON_PROPERTY.to_owned(), Fact { value: FactValue::from_text(reason), at })
+        }));
     }
 
     /// Stores one property value of an object. If another file has stated a different value, keeps that and
@@ -245,9 +256,10 @@ impl FileMerger<'_> {
         if self.is_missing_from_newer_export(kind, names) {
             return;
         }
-        let at = self.format_place(line);
-        let is_superseded = self
-            .is_from_earlier_output(self.inventory.get(kind, names).and_then(|object| object.facts.get(key)));
+        let at = self.format_file_and_line(line);
+        let is_superseded = self.is_from_earlier_in_transcript(
+            self.inventory.get(kind, names).and_then(|object| object.facts.get(key)),
+        );
         let facts = &mut self.inventory.get_or_insert(kind, names, &at).facts;
         match facts.get(key) {
             None => {
@@ -276,7 +288,7 @@ impl FileMerger<'_> {
         if self
             .inventory
             .get(ObjectKind::Resource, names)
-            .is_some_and(|resource| self.is_from_earlier_output(resource.facts.get(key)))
+            .is_some_and(|resource| self.is_from_earlier_in_transcript(resource.facts.get(key)))
         {
             self.inventory.get_or_insert(ObjectKind::Resource, names, "").facts.remove(key);
         }
@@ -284,8 +296,8 @@ impl FileMerger<'_> {
 
     /// Whether a property value comes from earlier in the same console transcript, so that the current record
     /// replaces it.
-    fn is_from_earlier_output(&self, fact: Option<&Fact>) -> bool {
+    fn is_from_earlier_in_transcript(&self, fact: Option<&Fact>) -> bool {
         let file = fact.and_then(|fact| fact.at.rsplit_once(':')).map(|(file, _)| file);
-        self.is_console_transcript && file == Some(&self.export.name)
+        self.is_console_transcript && file == Some(&self.parsed_export.name)
     }
 }

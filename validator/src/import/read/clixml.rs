@@ -6,7 +6,7 @@ use quick_xml::Reader;
 use quick_xml::escape::unescape;
 use quick_xml::events::{BytesStart, Event};
 
-use super::objects::{self, TYPE_KEY};
+use super::objects::{self, DOTNET_TYPE_NAME_KEY};
 use crate::import::record::{LineIndex, PropertyValue};
 use crate::source::{Located, Place, SourceId};
 use crate::syntax::tree::{Node, Table, Tree};
@@ -26,15 +26,16 @@ struct OpenElement {
 
 /// The objects and types read so far, which CLIXML refers to by number instead of repeating them.
 #[derive(Default)]
-struct ReferenceTable {
-    objects: HashMap<String, Node>,
-    types: HashMap<String, Node>,
+struct BackReferenceTable {
+    objects_by_ref_id: HashMap<String, Node>,
+    type_names_by_ref_id: HashMap<String, Node>,
 }
 
-pub(super) fn parse(source: SourceId, text: &str) -> Result<Tree, String> {
+pub(super) fn parse_clixml(source: SourceId, text: &str) -> Result<Tree, String> {
     let mut reader = Reader::from_str(text);
     reader.config_mut().expand_empty_elements = true;
-    let (mut open, mut earlier, mut all) = (Vec::<OpenElement>::new(), ReferenceTable::default(), Vec::new());
+    let (mut open, mut earlier, mut all) =
+        (Vec::<OpenElement>::new(), BackReferenceTable::default(), Vec::new());
     loop {
         let before = reader.buffer_position() as usize;
         match reader.read_event() {
@@ -82,9 +83,9 @@ fn close_element(
     content: &str,
     place: Place,
     siblings: &mut Table,
-    earlier: &mut ReferenceTable,
+    earlier: &mut BackReferenceTable,
 ) {
-    const ITEMS_KEY: &str = "$items";
+    const COLLECTION_ITEMS_KEY: &str = "$items";
     let (name, node) = match element.tag.as_str() {
         "Props" | "MS" | "DCT" => return siblings.append(&mut element.children),
         "En" => {
@@ -100,10 +101,10 @@ fn close_element(
                 .and_then(|(_, name)| name.text())
                 .filter(|name| name.len() <= MAX_REFERENCED_VALUE_SIZE);
             (
-                TYPE_KEY,
+                DOTNET_TYPE_NAME_KEY,
                 first.map(|name| {
                     earlier
-                        .types
+                        .type_names_by_ref_id
                         .entry(element.ref_id)
                         .insert_entry(Node::String(name.to_owned()))
                         .get()
@@ -111,13 +112,13 @@ fn close_element(
                 }),
             )
         }
-        "TNRef" => (TYPE_KEY, earlier.types.get(&element.ref_id).cloned()),
-        "Ref" => (element.name.as_str(), earlier.objects.get(&element.ref_id).cloned()),
-        "Objs" | "LST" | "IE" => (ITEMS_KEY, Some(children_to_array(element.children))),
+        "TNRef" => (DOTNET_TYPE_NAME_KEY, earlier.type_names_by_ref_id.get(&element.ref_id).cloned()),
+        "Ref" => (element.name.as_str(), earlier.objects_by_ref_id.get(&element.ref_id).cloned()),
+        "Objs" | "LST" | "IE" => (COLLECTION_ITEMS_KEY, Some(children_to_array(element.children))),
         "ToString" => (objects::TO_STRING_KEY, Some(Node::String(decode_escapes(content)))),
         "Obj" => {
             let mut object = Tree { place, node: Node::Table(element.children) };
-            let object = object.take(ITEMS_KEY).unwrap_or(object);
+            let object = object.take(COLLECTION_ITEMS_KEY).unwrap_or(object);
             let shared = match objects::convert_property_value(&object) {
                 PropertyValue::Text(text) if text.len() <= MAX_REFERENCED_VALUE_SIZE => {
                     Some(Node::String(text))
@@ -127,7 +128,7 @@ fn close_element(
                     .map(Node::String),
                 _ => None,
             };
-            earlier.objects.extend(shared.map(|node| (element.ref_id, node)));
+            earlier.objects_by_ref_id.extend(shared.map(|node| (element.ref_id, node)));
             (element.name.as_str(), Some(object.node))
         }
         // PowerShell 7 can export a property as empty although it has a value, so empty means unknown, except

@@ -1,7 +1,7 @@
 //! Reads the tables that `cluster.exe` prints. A long name pushes the other cells to the right, so rows are
 //! read from their end. The headings differ between languages, but the column widths don't.
 
-use super::console::{ConsoleLine, ListingContext, begins_listing};
+use super::console::{ConsoleLine, ConsoleParseContext, begins_listing};
 use super::known::KnownNames;
 use super::prose::is_prose;
 use super::rows::{is_damaged_row, strip_row_remark};
@@ -72,7 +72,7 @@ pub(super) fn is_listing_heading(line: &str) -> bool {
 /// Reads one table of `cluster.exe` with its title, and returns the number of lines consumed.
 pub(super) fn read_listing(
     lines: &[ConsoleLine<'_>],
-    context: &ListingContext<'_>,
+    context: &ConsoleParseContext<'_>,
     export: &mut ParsedExport,
 ) -> Option<usize> {
     let title = Some(lines[0].text)
@@ -92,8 +92,8 @@ pub(super) fn read_listing(
         && !lines[heading].text.contains("Network");
     export.format = "cluster.exe";
     if let ListingKind::Owners(kind) = listing {
-        let mut record =
-            ExportRecord::new(kind, lines[0].number).with_text("Object", subject.unwrap_or_default());
+        let mut record = ExportRecord::new(kind, lines[0].number)
+            .with_text_property("Object", subject.unwrap_or_default());
         let owners = rows.map(|row| row.text.trim().to_owned()).collect();
         record.push_property(
             "OwnerNodes",
@@ -191,8 +191,8 @@ fn parse_property_row(
     let (property, value) = rest.trim().split_once(' ').unwrap_or((rest.trim(), ""));
     Some(
         ExportRecord::new(kind, row.number)
-            .with_text("Name", object.trim())
-            .with_text(property, value.split(" (0x").next()?.trim()),
+            .with_text_property("Name", object.trim())
+            .with_text_property(property, value.split(" (0x").next()?.trim()),
     )
 }
 
@@ -214,7 +214,7 @@ fn parse_status_row(
         (TableSchema::with_fixed_columns(kind, names), strip_row_remark(row.text).trim_start());
     let by_padding = split_padded_row(kind, text).filter(|cells| {
         let checked = &cells[..cells.len() - usize::from(is_translated)];
-        schema.allows_row(checked, CellSpacing::ClearSeparators)
+        schema.allows_row(checked, CellSpacing::WideGapsTabsOrQuotes)
             && (is_translated || cells.last().is_some_and(|state| state.parse::<u8>().is_err()))
     });
     let cells = match by_padding {

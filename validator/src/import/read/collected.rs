@@ -11,7 +11,7 @@ pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut P
     let records = |part: &str| -> Vec<ExportRecord> {
         tree.get(part)
             .into_iter()
-            .flat_map(section_rows)
+            .flat_map(json_section_rows)
             .map(|row| objects::record_from_object(row, lines))
             .collect()
     };
@@ -39,12 +39,12 @@ pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut P
                 if is_whole() { export.fully_listed_kinds.insert(ObjectKind::RegistryValue); }
             }
             ("ssis_dcom", _) => match dcom_remote_accounts(&records("ssis_dcom")) {
-                Some(access) => export.records.push(ExportRecord::new(ObjectKind::Computer, line).with_text("Name", node).with_list("DcomAccess", access)),
-                None if section_rows(part).is_empty() => {}
+                Some(access) => export.records.push(ExportRecord::new(ObjectKind::Computer, line).with_text_property("Name", node).with_list_property("DcomAccess", access)),
+                None if json_section_rows(part).is_empty() => {}
                 None => export.push_skipped_item(line, "DCOM permissions that are the computer's default, deny somebody, or differ between releases"),
             },
             (_, Some(kind)) => {
-                export.records.extend(section_rows(part).iter().map(|row| record_from_row(kind, row, node, lines)));
+                export.records.extend(json_section_rows(part).iter().map(|row| record_from_row(kind, row, node, lines)));
                 if is_whole() { export.fully_listed_kinds.insert(kind); }
             }
             (other, None) => export.push_skipped_item(line, format!("the part `{other}`")),
@@ -52,7 +52,7 @@ pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut P
     }
 }
 
-fn section_rows(part: &Tree) -> &[Tree] {
+fn json_section_rows(part: &Tree) -> &[Tree] {
     match &part.node {
         Node::Array(rows) => rows,
         _ => std::slice::from_ref(part),
@@ -80,7 +80,7 @@ fn record_from_row(kind: ObjectKind, row: &Tree, node: &str, lines: &LineIndex) 
         }
     }
     if matches!(kind, ObjectKind::Service | ObjectKind::File) {
-        record.with_text("Node", node)
+        record.with_text_property("Node", node)
     } else {
         record
     }
@@ -98,10 +98,10 @@ fn registry_value_records(row: &ExportRecord, node: &str) -> Vec<ExportRecord> {
         .filter_map(|(column, name)| {
             Some(
                 ExportRecord::new(ObjectKind::RegistryValue, row.line)
-                    .with_text("Node", node)
-                    .with_text("Key", key)
-                    .with_text("Name", name)
-                    .with_text("Data", row.get_text(column)?),
+                    .with_text_property("Node", node)
+                    .with_text_property("Key", key)
+                    .with_text_property("Name", name)
+                    .with_text_property("Data", row.get_text(column)?),
             )
         })
         .collect()
@@ -109,23 +109,23 @@ fn registry_value_records(row: &ExportRecord, node: &str) -> Vec<ExportRecord> {
 
 /// Returns the accounts that may launch, activate and access the SSIS service remotely.
 fn dcom_remote_accounts(applications: &[ExportRecord]) -> Option<Vec<String>> {
-    const LEGACY_ALL_ACCESS: u32 = 1;
-    const REMOTE_EXECUTE: u32 = 4;
-    const REMOTE_ACTIVATION: u32 = 16;
+    const DCOM_LEGACY_ALL_ACCESS_MASK: u32 = 1;
+    const DCOM_REMOTE_EXECUTE_MASK: u32 = 4;
+    const DCOM_REMOTE_ACTIVATION_MASK: u32 = 16;
     let remote_accounts = |application: &ExportRecord| {
         let allowed = |column, needed: u32| -> Option<Vec<String>> {
             let entries = security::parse_allowed_sids(&parse_byte_list(application.get(column)?)?)?;
             Some(
                 entries
                     .into_iter()
-                    .filter(|(_, mask)| *mask == LEGACY_ALL_ACCESS || mask & needed == needed)
+                    .filter(|(_, mask)| *mask == DCOM_LEGACY_ALL_ACCESS_MASK || mask & needed == needed)
                     .map(|(sid, _)| sid)
                     .collect(),
             )
         };
-        let mut sids = allowed("launchpermission", REMOTE_EXECUTE | REMOTE_ACTIVATION)?;
+        let mut sids = allowed("launchpermission", DCOM_REMOTE_EXECUTE_MASK | DCOM_REMOTE_ACTIVATION_MASK)?;
         if application.get_text("accesspermission").is_some() {
-            let users = allowed("accesspermission", REMOTE_EXECUTE)?;
+            let users = allowed("accesspermission", DCOM_REMOTE_EXECUTE_MASK)?;
             let has_everybody = |sids: &[String]| sids.iter().any(|sid| security::is_all_users_sid(sid));
             match (has_everybody(&sids), has_everybody(&users)) {
                 (_, true) => {}

@@ -17,7 +17,8 @@ const FORMATTING_CMDLETS: &str = "ft fl fw format-table format-list format-wide 
 /// The commands that pass on only some of the objects they receive in a pipeline.
 const FILTERING_CMDLETS: &str = "? where where-object findstr select-string sls";
 /// Commands that print nothing.
-const SILENT_COMMANDS: [&str; 7] = ["import-module", "ipmo", "cd", "cls", "clear", "sleep", "start-sleep"];
+const COMMANDS_WITHOUT_OUTPUT: [&str; 7] =
+    ["import-module", "ipmo", "cd", "cls", "clear", "sleep", "start-sleep"];
 /// The cmdlets that print previously stored content, so that their name does not reveal the kind of output.
 const CONTENT_READING_CMDLETS: [&str; 4] = ["get-content", "get-clipboard", "get-variable", "get-history"];
 
@@ -25,7 +26,7 @@ const CONTENT_READING_CMDLETS: [&str; 4] = ["get-content", "get-clipboard", "get
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct ConsoleCommand<'a> {
     pub(super) text: &'a str,
-    pub(super) appearance: CommandAppearance,
+    pub(super) pasted_form: PastedCommandForm,
     /// The kind of object that the command prints. [`ObjectKind::Other`] for a cmdlet of another product.
     pub(super) output_object_kind: Option<ObjectKind>,
     /// Whether the command may print only some of the cluster's objects of its kind.
@@ -34,7 +35,7 @@ pub(super) struct ConsoleCommand<'a> {
 
 /// The form in which a command appears in pasted console text.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(super) enum CommandAppearance {
+pub(super) enum PastedCommandForm {
     #[default]
     AfterPrompt,
     /// The command is on a line without a prompt, as in a script.
@@ -54,21 +55,21 @@ impl<'a> ConsoleCommand<'a> {
         if line.starts_with("#TYPE") {
             return Some(ConsoleCommand {
                 text: line,
-                appearance: CommandAppearance::CsvTypeLine,
+                pasted_form: PastedCommandForm::CsvTypeLine,
                 output_object_kind: ObjectKind::from_name(line),
                 is_filtered: false,
             });
         }
         let (text, source) = match strip_prompt(line) {
-            Some(typed) => (typed, CommandAppearance::AfterPrompt),
+            Some(typed) => (typed, PastedCommandForm::AfterPrompt),
             None => parse_promptless_command(line)?,
         };
-        let (prints, is_filtered) = if source == CommandAppearance::NamedInErrorMessage {
+        let (prints, is_filtered) = if source == PastedCommandForm::NamedInErrorMessage {
             (None, false)
         } else {
             infer_statement_output(text, 0)
         };
-        Some(ConsoleCommand { text, appearance: source, output_object_kind: prints, is_filtered })
+        Some(ConsoleCommand { text, pasted_form: source, output_object_kind: prints, is_filtered })
     }
 
     /// Returns the cluster that the command addresses, unless that is a variable or this computer.
@@ -89,25 +90,26 @@ impl<'a> ConsoleCommand<'a> {
         })?;
         let name = name.trim_matches(['\'', '"', '|', ';']);
         let is_literal = name.starts_with(char::is_alphabetic) && !name.eq_ignore_ascii_case("localhost");
-        (is_literal && self.appearance != CommandAppearance::NamedInSentence && !name.contains('*'))
+        (is_literal && self.pasted_form != PastedCommandForm::NamedInSentence && !name.contains('*'))
             .then_some(name)
     }
 
-    /// Returns the property of `(Get-Cluster).Property`, which prints a bare value.
+    /// Returns the property name if the command has the form `(Get-Cluster).Property`, which prints a bare
+    /// value.
     pub(super) fn queried_cluster_property(&self) -> Option<&'a str> {
         strip_prefix_ignore_case(self.text, "(Get-Cluster).")
             .filter(|name| name.chars().all(char::is_alphanumeric))
     }
 
     /// Returns the kind of object that the command prints, if the record's properties fit that kind.
-    pub(super) fn output_kind_if_matching(&self, record: &ExportRecord) -> Option<ObjectKind> {
+    pub(super) fn output_kind_fitting_record(&self, record: &ExportRecord) -> Option<ObjectKind> {
         let kind = self.output_object_kind?;
         let is_known = |name: &str, column: &str| {
             kind_has_property(kind, column)
                 && (kind == ObjectKind::Service || !name.eq_ignore_ascii_case("Status"))
         };
         let was_asked_for = |name: &str| {
-            self.appearance == CommandAppearance::CsvTypeLine
+            self.pasted_form == PastedCommandForm::CsvTypeLine
                 || self.text.contains('*')
                 || lowercase_alphanumerics(self.text).contains(&lowercase_alphanumerics(name))
         };
@@ -121,7 +123,7 @@ impl<'a> ConsoleCommand<'a> {
             && properties().any(|field| is_known(&field.name, &field.normalized_name))
             && properties()
                 .all(|field| is_known(&field.name, &field.normalized_name) || was_asked_for(&field.name))
-            && (self.appearance != CommandAppearance::NamedInSentence
+            && (self.pasted_form != PastedCommandForm::NamedInSentence
                 || properties().any(|field| field.normalized_name != "name"));
         (fits || kind == ObjectKind::Other).then_some(kind)
     }
@@ -135,7 +137,7 @@ fn strip_prompt(line: &str) -> Option<&str> {
     Some(typed.trim_start_matches('>').trim())
 }
 
-fn parse_promptless_command(line: &str) -> Option<(&str, CommandAppearance)> {
+fn parse_promptless_command(line: &str) -> Option<(&str, PastedCommandForm)> {
     let words = || line.split(|c: char| !c.is_alphanumeric() && c != '-');
     let first = line.trim_start_matches(['(', '$', ' ']);
     if strip_prefix_ignore_case(first, "Get-").is_some()
@@ -143,14 +145,14 @@ fn parse_promptless_command(line: &str) -> Option<(&str, CommandAppearance)> {
     {
         let has_arguments = line.contains(['|', '"', '\'']) || line.contains(" -");
         let source = match split_property_line(line) {
-            Some((_, message)) if !message.is_empty() => CommandAppearance::NamedInErrorMessage,
+            Some((_, message)) if !message.is_empty() => PastedCommandForm::NamedInErrorMessage,
             _ if !has_arguments && line.split(' ').nth(2).is_some() && is_sentence(line) => {
-                CommandAppearance::NamedInSentence
+                PastedCommandForm::NamedInSentence
             }
             _ if !has_arguments && line.split(' ').nth(1).is_some_and(|word| word.ends_with([':', 's'])) => {
-                CommandAppearance::NamedInSentence
+                PastedCommandForm::NamedInSentence
             }
-            _ => CommandAppearance::WithoutPrompt,
+            _ => PastedCommandForm::WithoutPrompt,
         };
         return Some((line.trim_start_matches(['$', ' ']).trim_end_matches(':'), source));
     }
@@ -160,7 +162,7 @@ fn parse_promptless_command(line: &str) -> Option<(&str, CommandAppearance)> {
     }
     let mut cmdlets = words().filter(|word| cluster_cmdlet_noun(word).is_some());
     let (only, other) = (cmdlets.next()?, cmdlets.next());
-    Some((if other.is_none() { only } else { "" }, CommandAppearance::NamedInSentence))
+    Some((if other.is_none() { only } else { "" }, PastedCommandForm::NamedInSentence))
 }
 
 /// Returns the noun of a cmdlet of the module FailoverClusters.
@@ -172,7 +174,7 @@ fn cluster_cmdlet_noun(word: &str) -> Option<&str> {
 }
 
 /// Splits PowerShell code at each separator that is outside quotes and brackets.
-fn split_top_level(text: &str, separator: char) -> Vec<&str> {
+fn split_outside_quotes_and_brackets(text: &str, separator: char) -> Vec<&str> {
     let (mut depth, mut quote) = (0_usize, None);
     let parts = text.split(|c| {
         match (c, quote) {
@@ -189,26 +191,26 @@ fn split_top_level(text: &str, separator: char) -> Vec<&str> {
 
 /// Returns the kind of object that PowerShell statements print, and whether they print only some of them.
 fn infer_statement_output(statements: &str, depth: usize) -> (Option<ObjectKind>, bool) {
-    let outputs = split_top_level(statements, ';')
+    let outputs = split_outside_quotes_and_brackets(statements, ';')
         .into_iter()
-        .filter(|statement| !is_silent_statement(statement))
+        .filter(|statement| !statement_prints_nothing(statement))
         .map(|statement| infer_pipeline_output(statement, depth));
     outputs
         .reduce(|first, other| (first.0.filter(|_| first.0 == other.0), first.1 || other.1))
         .unwrap_or_default()
 }
 
-/// Whether a statement prints nothing, like an assignment.
-fn is_silent_statement(statement: &str) -> bool {
+/// Whether a PowerShell statement prints nothing, like an assignment.
+fn statement_prints_nothing(statement: &str) -> bool {
     let name = statement.split(' ').next().unwrap_or_default();
-    SILENT_COMMANDS.iter().any(|silent| silent.eq_ignore_ascii_case(name))
-        || split_top_level(statement, '=').len() > 1
+    COMMANDS_WITHOUT_OUTPUT.iter().any(|silent| silent.eq_ignore_ascii_case(name))
+        || split_outside_quotes_and_brackets(statement, '=').len() > 1
 }
 
 /// Returns the kind of object that a pipeline prints, and whether it is filtered. The last stage that creates
 /// objects decides.
 fn infer_pipeline_output(pipeline: &str, depth: usize) -> (Option<ObjectKind>, bool) {
-    let (stages, mut is_filtered) = (split_top_level(pipeline, '|'), false);
+    let (stages, mut is_filtered) = (split_outside_quotes_and_brackets(pipeline, '|'), false);
     for (at, stage) in stages.iter().enumerate().rev() {
         let (name, arguments) = stage.split_at(stage.find([' ', '{', '(']).unwrap_or(stage.len()));
         let (name, lower) = (name.to_lowercase(), arguments.to_lowercase());
@@ -245,7 +247,7 @@ fn infer_pipeline_output(pipeline: &str, depth: usize) -> (Option<ObjectKind>, b
 
 /// Whether a cmdlet's arguments select particular objects, rather than only the cluster.
 fn selects_specific_objects(arguments: &str) -> bool {
-    let mut words = split_top_level(arguments, ' ').into_iter();
+    let mut words = split_outside_quotes_and_brackets(arguments, ' ').into_iter();
     while let Some(word) = words.next() {
         if word.eq_ignore_ascii_case("-Cluster") {
             words.next();

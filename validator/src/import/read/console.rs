@@ -1,6 +1,6 @@
 //! Reads text as people copy it from a console: prompts, tables, lists, CSV and remarks, in any order.
 
-use super::command::{CommandAppearance, ConsoleCommand};
+use super::command::{ConsoleCommand, PastedCommandForm};
 use super::known::{KnownNames, is_default_resource_name};
 use super::{cluster_exe, cut, delimited, directory, list, paste, query, table};
 use crate::import::keys;
@@ -18,8 +18,9 @@ pub(super) struct ConsoleLine<'a> {
     pub(super) text: &'a str,
 }
 
-/// The information from the rest of a file that helps to parse one table or list.
-pub(super) struct ListingContext<'a> {
+/// Information from the rest of a pasted console text, such as the command and known names, that helps to
+/// parse one of its tables or lists.
+pub(super) struct ConsoleParseContext<'a> {
     /// The command that printed the table or list.
     pub(super) command: ConsoleCommand<'a>,
     pub(super) known_names: &'a KnownNames,
@@ -27,7 +28,7 @@ pub(super) struct ListingContext<'a> {
     unterminated_last_line: Option<usize>,
 }
 
-impl ListingContext<'_> {
+impl ConsoleParseContext<'_> {
     /// Whether a line is the file's last and has no line end, so that it may be cut off.
     pub(super) fn is_unterminated_last_line(&self, line: usize) -> bool {
         self.unterminated_last_line == Some(line)
@@ -45,7 +46,7 @@ pub(super) fn read_console_text(text: &str, export: &mut ParsedExport) {
         |record: &&ExportRecord| record.properties.iter().all(|property| Some(property.line) != unterminated);
     let known = KnownNames::new(&found.records[..found.records.iter().take_while(is_whole).count()]);
     // The names that one listing shows can settle rows of another, also of an earlier one.
-    if built_in.was_consulted() {
+    if built_in.was_any_name_looked_up() {
         found = read_command_blocks(&lines, &known, unterminated);
     }
     infer_kinds_from_names(&mut found.records, &known);
@@ -64,29 +65,29 @@ fn read_command_blocks(
     for block in lines.chunk_by(|_, next| ConsoleCommand::parse(next.text).is_none()) {
         let typed = ConsoleCommand::parse(block[0].text);
         let mut command = typed.unwrap_or_default();
-        match command.appearance {
-            CommandAppearance::NamedInErrorMessage => export
+        match command.pasted_form {
+            PastedCommandForm::NamedInErrorMessage => export
                 .findings
                 .push((block[0].number, "a command failed here, so its output is missing".to_owned())),
-            CommandAppearance::NamedInSentence => {
+            PastedCommandForm::NamedInSentence => {
                 export.push_skipped_item(block[0].number, OUTSIDE_LISTING_MESSAGE);
             }
             // A script prints its output after its last command, and it is open which command printed what.
-            CommandAppearance::WithoutPrompt if awaits_output => command.output_object_kind = None,
+            PastedCommandForm::WithoutPrompt if awaits_output => command.output_object_kind = None,
             _ => {}
         }
         let (body, first) = (&block[usize::from(typed.is_some())..], export.records.len());
         let prints_listing =
             typed.is_some_and(|typed| typed.output_object_kind.is_some_and(|kind| kind != ObjectKind::Other));
-        awaits_output = command.appearance == CommandAppearance::WithoutPrompt
+        awaits_output = command.pasted_form == PastedCommandForm::WithoutPrompt
             && (prints_listing || awaits_output)
             && body.iter().all(|line| line.text.is_empty());
         read_command_output(
             body,
-            ListingContext { command, known_names: known, unterminated_last_line: unterminated },
+            ConsoleParseContext { command, known_names: known, unterminated_last_line: unterminated },
             &mut export,
         );
-        directory::set_name_from_command(command.text, &mut export.records[first..]);
+        directory::name_account_from_command_line(command.text, &mut export.records[first..]);
         if ["Get-ClusterCheckpoint", "Get-ClusterResource | Get-ClusterCheckpoint"]
             .iter()
             .any(|all| all.eq_ignore_ascii_case(command.text))
@@ -104,7 +105,7 @@ fn read_command_blocks(
 /// output.
 fn read_command_output(
     mut rest: &[ConsoleLine<'_>],
-    mut context: ListingContext<'_>,
+    mut context: ConsoleParseContext<'_>,
     export: &mut ParsedExport,
 ) {
     let (cluster, start) = (context.command.target_cluster(), export.records.len());
@@ -145,7 +146,7 @@ fn read_command_output(
                 (above.command_output_kind, above.is_from_partial_listing, above.listing_start_line)
             }
             None => {
-                (context.command.output_kind_if_matching(sample), context.command.is_filtered, line.number)
+                (context.command.output_kind_fitting_record(sample), context.command.is_filtered, line.number)
             }
         };
         for record in &mut *records {
@@ -179,18 +180,18 @@ fn has_same_properties(above: &ExportRecord, record: &ExportRecord, is_last: boo
 /// Reads the number that `(Get-Cluster).Property` prints.
 fn read_single_property_output(
     line: &ConsoleLine<'_>,
-    context: &ListingContext<'_>,
+    context: &ConsoleParseContext<'_>,
     export: &mut ParsedExport,
 ) -> Option<usize> {
     let (name, value) = (context.command.queried_cluster_property()?, line.text.trim());
     keys::lookup_property(ObjectKind::Cluster, &normalize_property_name(name))
         .filter(|_| value.parse::<u32>().is_ok())?;
-    export.records.push(ExportRecord::new(ObjectKind::Cluster, line.number).with_text(name, value));
+    export.records.push(ExportRecord::new(ObjectKind::Cluster, line.number).with_text_property(name, value));
     Some(1)
 }
 
-/// Infers the kind of object in tables that have no command and too few columns, from the names in their
-/// rows.
+/// Infers the kind of cluster object, such as nodes or roles, that a table lists from the names in its rows.
+/// This is for tables with only `Name` and `State`, pasted without their command.
 fn infer_kinds_from_names(records: &mut [ExportRecord], known: &KnownNames) {
     for listing in records.chunk_by_mut(|item, next| item.listing_start_line == next.listing_start_line) {
         let fits = |kind| {

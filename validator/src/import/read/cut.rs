@@ -29,7 +29,7 @@ pub(super) fn check_truncated_end(
 ) {
     let [earlier @ .., last] = &mut export.records[..] else { return };
     // In a list, the properties that are missing may be those that show the kind.
-    if let Some(previous) = earlier.last().filter(|previous| is_prefix_of_record(last, previous))
+    if let Some(previous) = earlier.last().filter(|previous| looks_like_truncated_record(last, previous))
         && last.properties.last().is_some_and(|field| field.line + 1 >= last_line)
         // `Get-ADUser` omits the attributes that are not set.
         && let Some(kind) = previous.infer_kind().filter(|kind| *kind != ObjectKind::Account)
@@ -64,7 +64,7 @@ pub(super) fn check_truncated_end(
 
 /// Whether `record` has the first properties of the record `whole` but not all of them, as when a file is cut
 /// off.
-fn is_prefix_of_record(record: &ExportRecord, whole: &ExportRecord) -> bool {
+fn looks_like_truncated_record(record: &ExportRecord, whole: &ExportRecord) -> bool {
     record.kind.is_none()
         && record.properties.len() < whole.properties.len()
         && record.listing_start_line == whole.listing_start_line

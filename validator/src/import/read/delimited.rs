@@ -68,7 +68,7 @@ pub(super) fn read_delimited_table(lines: &[ConsoleLine<'_>], export: &mut Parse
         let layout = if could_be_sentence && is_sentence(text) {
             CellSpacing::SingleBlanks
         } else {
-            CellSpacing::ClearSeparators
+            CellSpacing::WideGapsTabsOrQuotes
         };
         let is_cut_off = has_open_quote && rows.peek().is_none();
         let problem = if is_cut_off

@@ -1,4 +1,4 @@
-//! Cuts lines into cells by their position on the screen.
+//! Splits the lines of a console table into cells, by the screen position of each character.
 
 use std::ops::Range;
 
@@ -7,7 +7,8 @@ use unicode_width::UnicodeWidthChar;
 /// The placeholder for the second screen column of a double-width character.
 const WIDE_CHAR_FILLER: char = '\0';
 
-/// A line with one character for each column of the screen.
+/// A line of console text, padded so that a character's index is its screen column even after double-width
+/// characters.
 pub(super) struct ScreenLine(Vec<char>);
 
 impl ScreenLine {

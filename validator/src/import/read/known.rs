@@ -16,14 +16,15 @@ const BUILT_IN_NAMES: [(ObjectKind, &[&str]); 3] = [
         &["Cluster Group", "Available Storage", "Clustergruppe", "Verfügbarer Speicher", "Groupe du cluster"],
     ),
     (ObjectKind::Resource, &CORE_RESOURCES),
-    (ObjectKind::ResourceType, &OTHER_RESOURCE_TYPES),
+    (ObjectKind::ResourceType, &UNMODELED_RESOURCE_TYPES),
 ];
 
 const CORE_RESOURCES: [&str; 4] =
     ["Cluster Name", "Cluster IP Address", "File Share Witness", "Cloud Witness"];
 
-/// Resource types beyond [`ResourceType::NAMED`], from `clusapi.h` and from SQL Server.
-const OTHER_RESOURCE_TYPES: [&str; 32] = [
+/// The names of the cluster resource types that callboard does not model (those not in
+/// [`ResourceType::NAMED`]), from `clusapi.h` and from SQL Server.
+const UNMODELED_RESOURCE_TYPES: [&str; 32] = [
     "ClusterAwareUpdatingResource",
     "DFS Replicated Folder",
     "DHCP Service",
@@ -67,7 +68,7 @@ pub(super) fn is_default_resource_name(name: &str) -> bool {
 /// The lowercase names of the nodes, roles and other objects that are known to exist, by kind.
 pub(super) struct KnownNames {
     names: BTreeSet<(ObjectKind, String)>,
-    was_consulted: Cell<bool>,
+    was_any_name_looked_up: Cell<bool>,
 }
 
 impl KnownNames {
@@ -88,17 +89,17 @@ impl KnownNames {
             ];
             names.extend(found.into_iter().filter_map(|(kind, name)| Some((kind, folded(name?)))));
         }
-        KnownNames { names, was_consulted: Cell::new(false) }
+        KnownNames { names, was_any_name_looked_up: Cell::new(false) }
     }
 
     /// Whether the parser looked up any object name here, so that parsing the file again with more known
     /// names could give another result.
-    pub(super) fn was_consulted(&self) -> bool {
-        self.was_consulted.get()
+    pub(super) fn was_any_name_looked_up(&self) -> bool {
+        self.was_any_name_looked_up.get()
     }
 
     pub(super) fn contains(&self, kind: ObjectKind, name: &str) -> bool {
-        self.was_consulted.set(true);
+        self.was_any_name_looked_up.set(true);
         // SQL Server Setup and Windows number their objects in this way.
         let inside = |start: &str, end: &str| name.strip_prefix(start)?.strip_suffix(end);
         let follows_pattern = match kind {
@@ -115,7 +116,7 @@ impl KnownNames {
 
     /// Whether the name of any known object of this kind begins with `start`.
     pub(super) fn has_name_with_prefix(&self, kind: ObjectKind, start: &str) -> bool {
-        self.was_consulted.set(true);
+        self.was_any_name_looked_up.set(true);
         let start = (kind, folded(start));
         self.names
             .range(&start..)

@@ -21,7 +21,7 @@ fn has_blank_before_colon(line: &ConsoleLine<'_>) -> bool {
 /// Removes a remark that somebody typed behind a value, as in `5   (we never changed it)` or `Up <- since
 /// Monday`.
 fn strip_value_remark(value: &str) -> &str {
-    const REMARK_MARKS: [&str; 5] = [" (", " #", " <-", " <=", " //"];
+    const TRAILING_COMMENT_MARKERS: [&str; 5] = [" (", " #", " <-", " <=", " //"];
     let is_remark = |at: &usize| {
         let (before, remark) = value.split_at(*at);
         // Names have such marks too, as in `SQL Server (INST1)`. A remark behind one has a gap and several
@@ -31,7 +31,7 @@ fn strip_value_remark(value: &str) -> &str {
         let is_number = !before.is_empty() && before.bytes().all(|byte| byte.is_ascii_digit());
         is_set_off || is_number || remark.starts_with(" <-")
     };
-    let starts = REMARK_MARKS.iter().filter_map(|mark| value.find(mark));
+    let starts = TRAILING_COMMENT_MARKERS.iter().filter_map(|mark| value.find(mark));
     starts.filter(is_remark).min().map_or(value, |at| value[..at].trim_end())
 }
 

@@ -14,8 +14,8 @@ use crate::logs::lines::for_each_line;
 /// The length limit for a resource name. Like the other limits here, it bounds memory for a log of any
 /// length.
 const MAX_NAME_BYTES: usize = 512;
-const MAX_SECTION_BYTES: usize = 4 << 20;
-const MAX_RESOURCES: usize = 30_000;
+const MAX_LOG_SECTION_BYTES: usize = 4 << 20;
+const MAX_TRACKED_RESOURCES: usize = 30_000;
 const MAX_ROLE_MOVES: usize = 20;
 const MAX_RESOURCE_STARTS_PER_MOVE: usize = 1_000;
 /// The longest plausible time to bring a resource online or take it offline. A longer one means that the log
@@ -96,7 +96,7 @@ pub(super) fn read_cluster_log(
         pending_resource_transitions: HashMap::new(),
         moves: VecDeque::new(),
         current_section: None,
-        section_bytes_left: MAX_SECTION_BYTES,
+        section_bytes_left: MAX_LOG_SECTION_BYTES,
         ignored_lines: None,
     };
     for_each_line(text, &mut |line| {
@@ -126,7 +126,8 @@ struct ClusterLogParser<'a> {
     /// The `[=== ... ===]` section of the log that is being read: the kind of object that it lists, and its
     /// lines.
     current_section: Option<(ObjectKind, Vec<(usize, String)>)>,
-    /// The number of bytes that may still be buffered from the log's sections of objects.
+    /// The number of bytes that may still be buffered from the sections of cluster.log that list cluster
+    /// objects, such as `[=== Nodes ===]`.
     section_bytes_left: usize,
     /// The numbers of the first and the last ignored log line, and the count of ignored lines.
     ignored_lines: Option<(usize, usize, usize)>,
@@ -170,15 +171,15 @@ impl ClusterLogParser<'_> {
             if let Some(build) = text.strip_prefix("Build Number") {
                 self.export.records.push(
                     ExportRecord::new(ObjectKind::Cluster, *number)
-                        .with_text("BuildNumber", build.trim_matches([' ', ':'])),
+                        .with_text_property("BuildNumber", build.trim_matches([' ', ':'])),
                 );
             } else if let Some((name, id)) =
                 text.strip_prefix("Current node: name (").and_then(|rest| rest.split_once(") id ("))
             {
                 self.export.records.push(
                     ExportRecord::new(ObjectKind::Computer, *number)
-                        .with_text("Name", name)
-                        .with_text("Id", id.trim_end_matches(')')),
+                        .with_text_property("Name", name)
+                        .with_text_property("Id", id.trim_end_matches(')')),
                 );
             } else {
                 self.count_ignored_line(*number);
@@ -234,7 +235,7 @@ impl ClusterLogParser<'_> {
         };
         match state {
             "OnlineCallIssued" | "OfflineCallIssued"
-                if self.pending_resource_transitions.len() < MAX_RESOURCES =>
+                if self.pending_resource_transitions.len() < MAX_TRACKED_RESOURCES =>
             {
                 self.pending_resource_transitions.insert(name.to_owned(), (direction, now));
                 return;
@@ -264,7 +265,7 @@ impl ClusterLogParser<'_> {
                 role_move.resource_starts.push((name.clone(), start, start + took as i64));
             }
         }
-        if self.times_and_moves.start_and_stop_durations.len() < 2 * MAX_RESOURCES {
+        if self.times_and_moves.start_and_stop_durations.len() < 2 * MAX_TRACKED_RESOURCES {
             let known =
                 self.times_and_moves.start_and_stop_durations.entry((name, direction)).or_insert_with(|| {
                     MeasuredDuration {
@@ -278,8 +279,9 @@ impl ClusterLogParser<'_> {
         }
     }
 
-    /// Records a role move from `G from N1(1) to N2(2) of type MoveType::Manual is about to succeed`. Only
-    /// the last move of a role is kept.
+    /// Records a role move from a cluster.log message such as
+    /// `Sales from N1(1) to N2(2) of type MoveType::Manual is about to succeed`. Only the last move of a role
+    /// is kept.
     fn record_move(&mut self, text: &str, at: DateTime, line: usize) -> Option<()> {
         let (rest, kind) =
             text.rsplit_once(" of type ").filter(|(_, kind)| kind.contains("about to succeed"))?;

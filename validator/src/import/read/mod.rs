@@ -30,7 +30,7 @@ use std::io::{BufRead, Read};
 
 use super::record::{ExportRecord, LineIndex, ObjectKind, ParsedExport};
 use crate::reader::recognition::looks_like_ssis_configuration;
-use crate::source::files::{Files, Origin};
+use crate::source::files::{FileNameOrigin, Files};
 use crate::source::input::{self, FileFormat};
 use crate::source::{Sources, text};
 
@@ -56,7 +56,11 @@ const EMBEDDED_FILE_MARKERS: [(&str, &str); 3] = [
 ];
 
 /// Reads the first 64 KiB of a file as text.
-pub(super) fn read_file_start(files: &dyn Files, name: &str, origin: Origin) -> Result<String, String> {
+pub(super) fn read_file_start(
+    files: &dyn Files,
+    name: &str,
+    origin: FileNameOrigin,
+) -> Result<String, String> {
     let mut start = Vec::new();
     input::stream_utf8(files, name, origin)
         .map_err(|why| why.to_string())?
@@ -66,8 +70,8 @@ pub(super) fn read_file_start(files: &dyn Files, name: &str, origin: Origin) -> 
     Ok(String::from_utf8_lossy(&start).into_owned())
 }
 
-/// Whether the start of a file shows a cluster export, rather than an estate, a stored result or a node's own
-/// file.
+/// Whether the first lines of a file look like an export of cluster settings, rather than an estate, saved
+/// callboard output, or a node's registry export or configuration file.
 pub(super) fn looks_like_export(start: &str) -> bool {
     match FileFormat::of("", start) {
         FileFormat::Registry => start.to_lowercase().contains("\"clustername\"="),
@@ -104,7 +108,7 @@ fn has_cluster_listing(text: &str) -> bool {
 pub(super) fn read_export(
     files: &dyn Files,
     name: &str,
-    origin: Origin,
+    origin: FileNameOrigin,
     history: &mut LoggedTimesAndMoves,
 ) -> Result<ParsedExport, String> {
     let mut export =
@@ -120,12 +124,12 @@ pub(super) fn read_export(
         }
         export.skipped_items.clear();
     }
-    let bytes = input::bytes(files, name, origin).map_err(|why| why.to_string())?;
+    let bytes = input::read_whole_file(files, name, origin).map_err(|why| why.to_string())?;
     if FileFormat::of("", &start) == FileFormat::Xml && looks_like_ssis_configuration(&start) {
         export.format = "SSIS configuration";
         export.records.push(
             ExportRecord::new(ObjectKind::File, 1)
-                .with_text("Content", &bytes.into_iter().map(char::from).collect::<String>()),
+                .with_text_property("Content", &bytes.into_iter().map(char::from).collect::<String>()),
         );
         return Ok(export);
     }
@@ -135,7 +139,11 @@ pub(super) fn read_export(
         FileFormat::Registry => registry::read_registry_export(source, &text, &mut export),
         FileFormat::Xml if start.contains("<Objs") => {
             export.format = "CLIXML";
-            objects::read_object_tree(&clixml::parse(source, &text)?, &LineIndex::new(&text), &mut export);
+            objects::read_object_tree(
+                &clixml::parse_clixml(source, &text)?,
+                &LineIndex::new(&text),
+                &mut export,
+            );
         }
         FileFormat::Xml if !has_cluster_listing(&start) => export.push_skipped_item(1, "the whole file"),
         FileFormat::Toml if directory::is_ldif(&start) => directory::read_ldif(&text, &mut export),
@@ -152,7 +160,7 @@ pub(super) fn read_export(
         let other = NON_EXPORT_MARKERS.iter().find(|(words, _)| start.contains(words)).map(|(_, what)| *what);
         export.format =
             other.unwrap_or(if text.trim().is_empty() { "an empty file" } else { "no known export" });
-        if origin == Origin::Typed {
+        if origin == FileNameOrigin::Typed {
             export.findings.push((1, format!("nothing was taken from it: it is {}", export.format)));
         }
     } else if !is_unicode {

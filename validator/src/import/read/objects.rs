@@ -6,7 +6,7 @@ use crate::import::record::{
 use crate::syntax::tree::{Node, Tree};
 
 /// The key under which the CLIXML reader stores an object's .NET type name.
-pub(super) const TYPE_KEY: &str = "$type";
+pub(super) const DOTNET_TYPE_NAME_KEY: &str = "$type";
 /// The key under which the CLIXML reader stores an object's `ToString` text.
 pub(super) const TO_STRING_KEY: &str = "$printed";
 
@@ -83,7 +83,7 @@ fn records_from_name_list(list: &Tree, kind: ObjectKind, lines: &LineIndex) -> O
 /// Converts an object's direct properties into a record.
 pub(super) fn record_from_object(tree: &Tree, lines: &LineIndex) -> ExportRecord {
     let kind = tree
-        .get(TYPE_KEY)
+        .get(DOTNET_TYPE_NAME_KEY)
         .and_then(Tree::text)
         .filter(|name| name.contains("FailoverClusters"))
         .and_then(ObjectKind::from_name);

@@ -1,7 +1,7 @@
 //! Distinguishes the sentences that people add to pasted output from the names in its tables.
 
 /// Words that sentences have and names rarely do, in English, German, French, Spanish and Dutch.
-const FUNCTION_WORDS: &str = "a after again all also an any anybody anyone are as at be because been before both but by came can \
+const STOP_WORDS: &str = "a after again all also an any anybody anyone are as at be because been before both but by came can \
     cannot comes could did do does else every everything for get gets go goes got had has have he here how if in is isn't it it's its \
     just keeps looks me my never no not nothing now on only our please remains says see seems she should show showing shows since so \
     stay stayed stays still that the their them then there these they this those to until was we went were what when where which while \
@@ -19,14 +19,14 @@ fn is_in_word_list(list: &str, word: &str) -> bool {
 
 /// Counts words such as "the" and "is", which indicate a sentence. A capitalized one (`IT`, `Site A`) counts
 /// only at the start of the text.
-fn count_function_words(text: &str) -> usize {
+fn count_stop_words(text: &str) -> usize {
     let words = text.split_whitespace().map(|word| word.trim_matches([',', '.', '?', '!', ':', '(', ')']));
     let is_function_word = |(at, word): &(usize, &str)| {
         let is_capitalized = word.len() > 1 && !word.chars().skip(1).any(char::is_uppercase);
         match *at == 0 && text.contains(' ') {
             true if *word == "I" => true,
-            true if is_capitalized => is_in_word_list(FUNCTION_WORDS, &word.to_lowercase()),
-            _ => !word.contains(char::is_numeric) && is_in_word_list(FUNCTION_WORDS, word),
+            true if is_capitalized => is_in_word_list(STOP_WORDS, &word.to_lowercase()),
+            _ => !word.contains(char::is_numeric) && is_in_word_list(STOP_WORDS, word),
         }
     };
     words.enumerate().filter(is_function_word).count()
@@ -51,13 +51,13 @@ pub(super) fn is_sentence(text: &str) -> bool {
         }
         _ => false,
     };
-    is_greeting || ends_like_sentence(text) || count_function_words(text) >= 2
+    is_greeting || ends_like_sentence(text) || count_stop_words(text) >= 2
 }
 
-/// Whether a cell is more likely part of a sentence than a name.
+/// Whether the text of a supposed table cell is more likely part of a sentence than a name.
 pub(super) fn is_prose(cell: &str) -> bool {
     is_sentence(cell)
-        || count_function_words(cell) > 0
+        || count_stop_words(cell) > 0
         || cell.split(' ').filter(|word| is_lowercase_word(word)).count() > 3
 }
 

@@ -7,7 +7,8 @@ use crate::import::record::{
     ExportRecord, ObjectKind, ParsedExport, PropertyValue, is_guid, lowercase_alphanumerics,
 };
 
-/// The columns of `query.sql`. Later releases of SQL Server add those of `g.*` at the end.
+/// The result columns of `query.sql`, the T-SQL query for availability replicas. Later releases of SQL Server
+/// add more columns of `sys.availability_groups` at the end.
 const QUERY_COLUMNS: [&str; 25] = [
     "replica_server_name",
     "availability_mode_desc",
@@ -41,7 +42,8 @@ const GROUP_ID_COLUMN: usize = 9;
 /// run.
 const LEGACY_QUERY_COLUMNS: [&str; 4] =
     ["name", "replica_server_name", "availability_mode_desc", "failover_mode_desc"];
-/// The possible cell separators. A blank stands for any number of blanks.
+/// The characters that can separate the cells of a pasted T-SQL result. A blank stands for any number of
+/// blanks.
 const CELL_SEPARATORS: [u8; 5] = [b'\t', b',', b';', b'|', b' '];
 const FORMAT_NAME: &str = "the query for replicas";
 
@@ -107,8 +109,8 @@ fn parse_replica_row(line: &ConsoleLine<'_>) -> Option<ExportRecord> {
     let (names, values) = CELL_SEPARATORS.into_iter().find_map(|separator| {
         let (cells, separator_text) = (split_cells(line.text, separator), char::from(separator).to_string());
         let long =
-            parse_current_query_row(&cells, &separator_text).map(|values| (&QUERY_COLUMNS[..], values));
-        long.or_else(|| Some((&LEGACY_QUERY_COLUMNS[..], parse_legacy_query_row(&cells, &separator_text)?)))
+            parse_current_format_row(&cells, &separator_text).map(|values| (&QUERY_COLUMNS[..], values));
+        long.or_else(|| Some((&LEGACY_QUERY_COLUMNS[..], parse_legacy_format_row(&cells, &separator_text)?)))
     })?;
     let mut record = ExportRecord::new(ObjectKind::Replica, line.number);
     for (name, value) in names.iter().zip(values) {
@@ -119,7 +121,7 @@ fn parse_replica_row(line: &ConsoleLine<'_>) -> Option<ExportRecord> {
 
 /// Splits a result row of `query.sql` into its values. Database and availability group names may contain the
 /// separator, so their ends are found from the neighboring cells.
-fn parse_current_query_row(cells: &[String], separator: &str) -> Option<Vec<String>> {
+fn parse_current_format_row(cells: &[String], separator: &str) -> Option<Vec<String>> {
     let id = GROUP_ID_COLUMN + cells.get(GROUP_ID_COLUMN..)?.iter().position(|cell| is_guid(cell.trim()))?;
     let is_flag = |cell: &String| {
         ["0", "1", "", "null", "true", "false", "wahr", "falsch"]
@@ -142,7 +144,7 @@ fn parse_current_query_row(cells: &[String], separator: &str) -> Option<Vec<Stri
     )
 }
 
-fn parse_legacy_query_row(cells: &[String], separator: &str) -> Option<Vec<String>> {
+fn parse_legacy_format_row(cells: &[String], separator: &str) -> Option<Vec<String>> {
     let [name @ .., replica, availability, failover] = cells else { return None };
     let is_failover_mode = ["AUTOMATIC", "MANUAL", "EXTERNAL"].contains(&failover.trim());
     (!name.is_empty() && is_availability_mode(availability.trim()) && is_failover_mode)

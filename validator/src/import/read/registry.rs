@@ -12,7 +12,8 @@ use crate::import::record::{
 use crate::source::SourceId;
 use crate::words::names::strip_prefix_ignore_case;
 
-/// The registry keys of a node that the rules and the simulation use.
+/// The registry keys that are imported from a node's registry export, because validation or simulation uses
+/// them.
 const IMPORTED_NODE_KEYS: [&str; 4] = [
     r"SOFTWARE\Microsoft\Microsoft SQL Server",
     r"SOFTWARE\WOW6432Node\Microsoft\Microsoft SQL Server",
@@ -69,7 +70,7 @@ fn record_from_key(key: &ExportedKey, lines: &LineIndex) -> ExportRecord {
 
 fn read_cluster_hive(keys: &[&ExportedKey], root: &str, lines: &LineIndex, export: &mut ParsedExport) {
     export.format = r"HKLM\Cluster";
-    export.omits_defaults = true;
+    export.omits_default_values = true;
     let mut roles: BTreeMap<String, String> = BTreeMap::new();
     for key in keys {
         let mut found = record_from_key(key, lines);
@@ -94,24 +95,24 @@ fn read_cluster_hive(keys: &[&ExportedKey], root: &str, lines: &LineIndex, expor
                         .flatten()
                         .map(|member| (member.to_lowercase(), id.to_owned())),
                 );
-                (ObjectKind::Group, found.with_text("Id", id))
+                (ObjectKind::Group, found.with_text_property("Id", id))
             }
             [list @ ("nodes" | "resources" | "networks" | "networkinterfaces" | "faultdomains"), id] => {
-                (ObjectKind::from_name(list).unwrap_or(ObjectKind::Other), found.with_text("Id", id))
+                (ObjectKind::from_name(list).unwrap_or(ObjectKind::Other), found.with_text_property("Id", id))
             }
             ["resourcetypes", _] => {
                 // The `Name` value is the display name; the type's real name is that of its key.
                 found.properties.retain(|property| property.normalized_name != "name");
                 (
                     ObjectKind::ResourceType,
-                    found.with_text("Name", key.path.value.rsplit('\\').next().unwrap_or_default()),
+                    found.with_text_property("Name", key.path.value.rsplit('\\').next().unwrap_or_default()),
                 )
             }
             ["resources", id, "parameters"] => {
                 for property in found.properties {
                     let mut parameter = ExportRecord::new(ObjectKind::Parameter, property.line)
-                        .with_text("Object", id)
-                        .with_text("Name", &property.name);
+                        .with_text_property("Object", id)
+                        .with_text_property("Name", &property.name);
                     parameter.push_property("Value", property.value, property.line);
                     export.records.push(parameter);
                 }
@@ -119,8 +120,8 @@ fn read_cluster_hive(keys: &[&ExportedKey], root: &str, lines: &LineIndex, expor
             }
             ["resources", id, "regsync"] => {
                 for property in found.properties {
-                    let mut checkpoint =
-                        ExportRecord::new(ObjectKind::Checkpoint, property.line).with_text("Resource", id);
+                    let mut checkpoint = ExportRecord::new(ObjectKind::Checkpoint, property.line)
+                        .with_text_property("Resource", id);
                     checkpoint.push_property("Name", property.value, property.line);
                     export.records.push(checkpoint);
                 }
@@ -152,7 +153,7 @@ fn read_node_key(key: &ExportedKey, lines: &LineIndex, export: &mut ParsedExport
     if !is_read && !IMPORTED_NODE_KEYS.iter().any(|read| is_at_or_below(read, path)) {
         return export.push_skipped_item(found.line, "a registry key that no rule reads");
     }
-    let value = |line| ExportRecord::new(ObjectKind::RegistryValue, line).with_text("Key", path);
+    let value = |line| ExportRecord::new(ObjectKind::RegistryValue, line).with_text_property("Key", path);
     export.records.push(value(found.line));
     for (property, exported) in found.properties.iter().zip(&key.values) {
         let is_number = matches!(exported.data.value, ExportedData::Dword(_));
@@ -167,8 +168,8 @@ fn read_node_key(key: &ExportedKey, lines: &LineIndex, export: &mut ParsedExport
             {
                 export.records.push(
                     value(property.line)
-                        .with_text("Name", &property.name)
-                        .with_text(if is_number { "Dword" } else { "Data" }, text),
+                        .with_text_property("Name", &property.name)
+                        .with_text_property(if is_number { "Dword" } else { "Data" }, text),
                 );
             }
             _ => export.push_skipped_item(

@@ -1,27 +1,32 @@
 //! Reads the lines below the heading of a table. A line is a row only if its cells fit their columns.
 
-use super::console::{ConsoleLine, ListingContext};
+use super::console::{ConsoleLine, ConsoleParseContext};
 use super::grid::ScreenLine;
 use super::prose::{is_prose, is_sentence};
 use super::query::contains_availability_mode;
 use super::schema::{CellSpacing, ColumnType, TableSchema};
 use super::table::has_wide_gap;
 use super::words::{self, split_at_gaps};
-use super::wrap::{CellPieces, ColumnWidths, has_balanced_brackets};
+use super::wrap::{ColumnWidths, WrappedCellLines, has_balanced_brackets};
 use crate::import::record::{ObjectKind, ParsedExport};
 use crate::import::states::{contains_state_name, is_state_name};
 
 const ROW_MISMATCH_MESSAGE: &str = "a row that does not fit the columns of its table";
 /// The arrows and comment marks with which people add a remark to a pasted table row.
-const REMARK_MARKS: [&str; 7] = [" <-", " <=", " <<", " \u{2190}", " <\u{2014}", " <\u{2013}", "  # "];
+const TRAILING_COMMENT_MARKERS: [&str; 7] =
+    [" <-", " <=", " <<", " \u{2190}", " <\u{2014}", " <\u{2013}", "  # "];
 
 /// Removes a remark such as `<- this one` from the end of a pasted table row.
 pub(super) fn strip_row_remark(row: &str) -> &str {
-    REMARK_MARKS.iter().filter_map(|mark| row.find(mark)).min().map_or(row, |end| row[..end].trim_end())
+    TRAILING_COMMENT_MARKERS
+        .iter()
+        .filter_map(|mark| row.find(mark))
+        .min()
+        .map_or(row, |end| row[..end].trim_end())
 }
 
 /// Whether an unreadable line in a table is more likely a damaged row than somebody's remark.
-pub(super) fn is_damaged_row(line: &ConsoleLine<'_>, context: &ListingContext<'_>) -> bool {
+pub(super) fn is_damaged_row(line: &ConsoleLine<'_>, context: &ConsoleParseContext<'_>) -> bool {
     let is_cut_off = context.is_unterminated_last_line(line.number) && !is_prose(line.text.trim());
     let has_printed_state =
         line.text.split_whitespace().any(|word| !word.starts_with(char::is_lowercase) && is_state_name(word));
@@ -36,13 +41,13 @@ pub(super) struct RowReader<'a> {
     pub(super) column_borders: Vec<usize>,
     pub(super) column_widths: ColumnWidths,
     /// Whether the table still has the blanks that align its columns.
-    pub(super) is_aligned: bool,
-    pub(super) context: &'a ListingContext<'a>,
+    pub(super) has_aligned_columns: bool,
+    pub(super) parse_context: &'a ConsoleParseContext<'a>,
 }
 
 struct TableRow {
     line: usize,
-    cells: Vec<CellPieces>,
+    cells: Vec<WrappedCellLines>,
 }
 
 impl TableRow {
@@ -55,7 +60,7 @@ impl RowReader<'_> {
     pub(super) fn read_rows(&self, lines: &[ConsoleLine<'_>], export: &mut ParsedExport) {
         let (mut rows, mut unread): (Vec<TableRow>, Vec<&ConsoleLine<'_>>) = (Vec::new(), Vec::new());
         let (mut at, mut follows_row) = (0, false);
-        let mut wraps = self.context.command.text.to_lowercase().contains(" -wrap");
+        let mut wraps = self.parse_context.command.text.to_lowercase().contains(" -wrap");
         while let Some(line) = lines.get(at) {
             let text = strip_row_remark(line.text);
             let next = lines.get(at + 1).map_or("", |next| next.text.trim_start());
@@ -74,7 +79,7 @@ impl RowReader<'_> {
             if let Some(cells) = self.split_row(text, at == 1) {
                 rows.push(TableRow::new(line, cells));
             } else if let Some(several) =
-                words::split_joined_rows(text, self.schema, self.context.known_names)
+                words::split_joined_rows(text, self.schema, self.parse_context.known_names)
             {
                 rows.extend(several.into_iter().map(|cells| TableRow::new(line, cells)));
             } else if let Some(cells) =
@@ -96,11 +101,12 @@ impl RowReader<'_> {
         let is_listing = self.schema.object_kind.is_some_and(|kind| kind != ObjectKind::Parameter)
             && (!rows.is_empty()
                 || lines.iter().any(|line| {
-                    contains_state_name(line.text) || self.context.is_unterminated_last_line(line.number)
+                    contains_state_name(line.text)
+                        || self.parse_context.is_unterminated_last_line(line.number)
                 }));
         for line in unread {
-            let is_row =
-                is_listing && is_damaged_row(line, self.context) || contains_availability_mode(line.text);
+            let is_row = is_listing && is_damaged_row(line, self.parse_context)
+                || contains_availability_mode(line.text);
             export.push_skipped_row(line.number, is_row, ROW_MISMATCH_MESSAGE);
         }
         self.add_records(&rows, export);
@@ -117,13 +123,13 @@ impl RowReader<'_> {
         let lacks_type = |row: &TableRow| types.is_some_and(|at| row.cells[at][0].is_empty());
         let has_types = !rows.iter().all(lacks_type);
         for row in rows {
-            if lacks_type(row) && (has_types || self.context.is_unterminated_last_line(row.line)) {
+            if lacks_type(row) && (has_types || self.parse_context.is_unterminated_last_line(row.line)) {
                 export.push_skipped_row(row.line, true, ROW_MISMATCH_MESSAGE);
                 continue;
             }
             let columns = self.schema.columns.iter().copied().enumerate();
             let values = columns.zip(&row.cells).map(|(column, pieces)| {
-                self.column_widths.join_wrapped_cell(column, pieces, wrapping, self.context.known_names)
+                self.column_widths.join_wrapped_cell(column, pieces, wrapping, self.parse_context.known_names)
             });
             export.records.push(self.schema.build_record(values, row.line));
         }
@@ -133,7 +139,7 @@ impl RowReader<'_> {
     fn split_row(&self, text: &str, is_first: bool) -> Option<Vec<String>> {
         let columns = &self.schema.columns;
         let layout =
-            if has_wide_gap(text) { CellSpacing::ClearSeparators } else { CellSpacing::SingleBlanks };
+            if has_wide_gap(text) { CellSpacing::WideGapsTabsOrQuotes } else { CellSpacing::SingleBlanks };
         // The cmdlets for the cluster's own settings print one row.
         if self.schema.object_kind == Some(ObjectKind::Cluster)
             && columns.len() > 1
@@ -149,10 +155,10 @@ impl RowReader<'_> {
         };
         let by_gaps: Vec<String> = split_at_gaps(text).into_iter().map(str::to_owned).collect();
         let by_content = || {
-            let split = words::split_row_by_content(text, self.schema, self.context.known_names)
-                .filter(|_| self.has_restricted_column())?;
-            (layout == CellSpacing::ClearSeparators
-                || !self.is_aligned
+            let split = words::split_row_by_content(text, self.schema, self.parse_context.known_names)
+                .filter(|_| self.has_typed_column())?;
+            (layout == CellSpacing::WideGapsTabsOrQuotes
+                || !self.has_aligned_columns
                 || is_first
                 || split.plausibility_score > 0)
                 .then_some(split.cells)
@@ -164,7 +170,7 @@ impl RowReader<'_> {
     }
 
     /// Whether any column of the table restricts its values, for example to states or node names.
-    fn has_restricted_column(&self) -> bool {
+    fn has_typed_column(&self) -> bool {
         self.schema.columns.iter().any(|column| *column != ColumnType::AnyText)
     }
 
@@ -180,7 +186,7 @@ impl RowReader<'_> {
         // Collapsed blanks can fall on the borders by chance.
         let mut cells = ScreenLine::new(text)
             .split_at_borders(&self.column_borders)
-            .filter(|_| self.is_aligned || !self.has_restricted_column())?;
+            .filter(|_| self.has_aligned_columns || !self.has_typed_column())?;
         if self.schema.columns.last() != Some(&ColumnType::AnyText) {
             // A wide gap after the last cell begins a remark.
             let last = cells.last_mut()?;
@@ -217,7 +223,7 @@ impl RowReader<'_> {
             (self.schema.columns.last(), above.cells.last_mut().map(Vec::as_mut_slice))
             && !contains_state_name(text)
             && self
-                .context
+                .parse_context
                 .known_names
                 .contains(ObjectKind::ResourceType, &format!("{start} {}", text.trim()))
         {
@@ -229,7 +235,7 @@ impl RowReader<'_> {
         let is_alone = cells[1..].iter().all(String::is_empty);
         let looks_like_name = cells[0].ends_with(')')
             && (cells[0].starts_with('(') || !has_balanced_brackets(&cells[0]))
-            || !self.context.is_unterminated_last_line(number)
+            || !self.parse_context.is_unterminated_last_line(number)
                 && (cells[0].contains(char::is_numeric) || self.column_widths.are_all_equal());
         if is_alone && (is_prose(&cells[0]) || !is_wrap_likely && !looks_like_name) {
             return false;
@@ -263,8 +269,8 @@ impl RowReader<'_> {
             false => return None,
         };
         Some(
-            words::split_row_by_content(&joined, self.schema, self.context.known_names)
-                .filter(|_| self.has_restricted_column())?
+            words::split_row_by_content(&joined, self.schema, self.parse_context.known_names)
+                .filter(|_| self.has_typed_column())?
                 .cells,
         )
     }

@@ -1,4 +1,4 @@
-//! The columns of a table, and the values that each of them allows.
+//! The columns of a table in pasted console output, and the values that each of them allows.
 
 use super::command::ConsoleCommand;
 use super::prose::{is_lowercase_word, is_prose};
@@ -26,9 +26,11 @@ pub(super) enum ColumnType {
 /// The way in which the cells of a table row are separated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum CellSpacing {
-    /// Cells are separated by wide gaps, tabs or quotes, which no sentence has.
-    ClearSeparators,
-    /// Cells are separated only by single blanks, so their content must show that the line is a row.
+    /// The cells of the table row are separated by wide gaps, tabs or quotes, so the line can't be mistaken
+    /// for a sentence.
+    WideGapsTabsOrQuotes,
+    /// Only single blanks separate the cells, so only their content can show that the line is a table row and
+    /// not a sentence.
     SingleBlanks,
 }
 
@@ -49,10 +51,10 @@ impl TableSchema {
                     "type" => "Node",
                     _ => "1",
                 };
-                record.with_text(name, value)
+                record.with_text_property(name, value)
             })
         };
-        let hint = command.output_kind_if_matching(&sample("0"));
+        let hint = command.output_kind_fitting_record(&sample("0"));
         let by_columns = ["Up", "Online"]
             .into_iter()
             .find_map(|state| ExportRecord { command_output_kind: hint, ..sample(state) }.infer_kind());
@@ -98,7 +100,7 @@ impl TableSchema {
         &self.headings[at]
     }
 
-    /// Whether every cell is empty or allowed in its column.
+    /// Whether cells can be a row of this table: each is empty or a value that its column allows.
     pub(super) fn allows_row(&self, cells: &[impl AsRef<str>], layout: CellSpacing) -> bool {
         let filled =
             || self.columns.iter().zip(cells.iter().map(AsRef::as_ref)).filter(|(_, cell)| !cell.is_empty());
@@ -112,12 +114,13 @@ impl TableSchema {
                 && cell.split(' ').all(is_lowercase_word)
         };
         filled().all(|(column, cell)| self.allows_cell(*column, cell, layout))
-            && (layout == CellSpacing::ClearSeparators
+            && (layout == CellSpacing::WideGapsTabsOrQuotes
                 || is_checked
                 || !filled().skip(1).any(continues_sentence))
     }
 
-    /// Whether a row has a label but no state and no owner, like the total below a spreadsheet.
+    /// Whether a table row is a footer, like the total below a spreadsheet: it has a label, but no state and
+    /// no owner node.
     pub(super) fn is_footer(&self, cells: &[&str]) -> bool {
         let is_required = |column: &ColumnType| {
             matches!(column, ColumnType::State | ColumnType::HostName | ColumnType::ObjectName(_))
@@ -129,7 +132,7 @@ impl TableSchema {
     }
 
     pub(super) fn allows_cell(&self, column: ColumnType, cell: &str, layout: CellSpacing) -> bool {
-        let is_separated = layout == CellSpacing::ClearSeparators;
+        let is_separated = layout == CellSpacing::WideGapsTabsOrQuotes;
         let is_word = !cell.contains(' ');
         match column {
             ColumnType::State => self.allows_state(cell, layout),
@@ -151,7 +154,7 @@ impl TableSchema {
     fn allows_state(&self, cell: &str, layout: CellSpacing) -> bool {
         // Failover Cluster Manager adds details, as in `Online (Redirected Access)`.
         let state =
-            cell.split(" (").next().filter(|_| layout == CellSpacing::ClearSeparators).unwrap_or(cell);
+            cell.split(" (").next().filter(|_| layout == CellSpacing::WideGapsTabsOrQuotes).unwrap_or(cell);
         let is_named = is_state_name(state)
             || self.object_kind.is_some_and(|kind| is_valid_state_for(kind, state))
             || ["Unknown", "Isolated", "Draining", "Inherited"].contains(&state);
@@ -162,7 +165,7 @@ impl TableSchema {
                     && state.ends_with(char::is_alphabetic)
                     && state.starts_with(char::is_alphabetic)
             }
-            CellSpacing::ClearSeparators => {
+            CellSpacing::WideGapsTabsOrQuotes => {
                 let is_truncated = !state.contains(' ')
                     && PropertyValue::from_printed_text(state) == PropertyValue::Unreadable;
                 is_named || is_truncated || state.parse::<i16>().is_ok() || !state.is_ascii()

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::console::{ConsoleLine, ListingContext, begins_listing};
+use super::console::{ConsoleLine, ConsoleParseContext, begins_listing};
 use super::grid::{self, ScreenLine};
 use super::rows::RowReader;
 use super::schema::{ColumnType, TableSchema};
@@ -14,9 +14,9 @@ use crate::import::states::contains_state_name;
 /// The length limit for a table's heading, above the width of any console and of `Out-String -Width 4096`.
 const MAX_HEADING_WIDTH: usize = 8192;
 const MAX_COLUMNS: usize = 128;
-const MAIL_LINE_WIDTH: usize = 80;
+const EMAIL_WRAP_WIDTH: usize = 80;
 /// The largest number of empty lines that forums insert between two pasted lines.
-const MAX_EMPTY_LINES: usize = 3;
+const MAX_EMPTY_LINES_BETWEEN_ROWS: usize = 3;
 
 /// Whether a line is the dashes below a heading. Word processors make long dashes of them, and Markdown
 /// escapes the first.
@@ -32,7 +32,7 @@ pub(super) fn has_wide_gap(line: &str) -> bool {
 
 /// Counts the empty lines before the next text. `None` if there are too many, or no text follows.
 pub(super) fn count_leading_empty_lines(lines: &[ConsoleLine<'_>]) -> Option<usize> {
-    lines.iter().take(MAX_EMPTY_LINES + 1).position(|line| !line.text.trim().is_empty())
+    lines.iter().take(MAX_EMPTY_LINES_BETWEEN_ROWS + 1).position(|line| !line.text.trim().is_empty())
 }
 
 /// Whether these lines begin with a table's heading and its dashes, rather than with a last row above a
@@ -50,7 +50,7 @@ pub(super) fn begins_underlined_heading(lines: &[ConsoleLine<'_>]) -> bool {
 /// Reads one table of `Format-Table` output, and returns the number of lines consumed.
 pub(super) fn read_table(
     lines: &[ConsoleLine<'_>],
-    context: &ListingContext<'_>,
+    context: &ConsoleParseContext<'_>,
     export: &mut ParsedExport,
 ) -> Option<usize> {
     let heading = TableHeading::parse(lines)?;
@@ -78,19 +78,26 @@ pub(super) fn read_table(
     }
     let rows: Vec<ConsoleLine<'_>> =
         body[..length].iter().filter(|line| !line.text.trim().is_empty()).copied().collect();
-    let borders = grid::find_column_borders(&heading.spans, rows.iter().map(|row| ScreenLine::new(row.text)));
+    let borders =
+        grid::find_column_borders(&heading.column_spans, rows.iter().map(|row| ScreenLine::new(row.text)));
     let is_aligned = has_wide_gap(lines[0].text)
         || rows.iter().take(2).any(|row| has_wide_gap(row.text) || row.text.starts_with("   "));
-    let widths = ColumnWidths::new(heading.spans[0].start, &borders);
-    RowReader { schema: &schema, column_borders: borders, column_widths: widths, is_aligned, context }
-        .read_rows(&rows, export);
+    let widths = ColumnWidths::new(heading.column_spans[0].start, &borders);
+    RowReader {
+        schema: &schema,
+        column_borders: borders,
+        column_widths: widths,
+        has_aligned_columns: is_aligned,
+        parse_context: context,
+    }
+    .read_rows(&rows, export);
     Some(heading.line_count + length)
 }
 
 /// The heading of a console table: the names and screen positions of its columns.
 struct TableHeading {
     names: Vec<String>,
-    spans: Vec<Range<usize>>,
+    column_spans: Vec<Range<usize>>,
     /// The number of lines that the heading takes, including its dashes.
     line_count: usize,
     /// Whether an empty line stands above the dashes, and so probably above every row.
@@ -117,8 +124,8 @@ impl TableHeading {
         let mut heading = TableHeading::parse_single_line(&[*first, *rule])?;
         heading.names.push(name.to_owned());
         // The last column begins where no first half of a row reaches.
-        let start = first.text.len() + MAIL_LINE_WIDTH;
-        heading.spans.push(start..start + name.len());
+        let start = first.text.len() + EMAIL_WRAP_WIDTH;
+        heading.column_spans.push(start..start + name.len());
         Some(TableHeading { line_count: 4, ..heading })
     }
 
@@ -156,7 +163,7 @@ impl TableHeading {
         }
         Some(TableHeading {
             names,
-            spans,
+            column_spans: spans,
             line_count: 1 + rule_at.unwrap_or(0),
             is_double_spaced: rule_at > Some(1),
         })

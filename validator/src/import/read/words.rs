@@ -1,4 +1,4 @@
-//! Splits a row into cells by their content, where pasting has destroyed the alignment.
+//! Splits a row of a console table into cells by their content, for when pasting has destroyed the alignment.
 
 use std::cmp::Reverse;
 
@@ -14,7 +14,7 @@ const MAX_WORDS_PER_ROW: usize = 48;
 const MAX_SEARCH_STEPS: usize = 600;
 /// The plausibility score for a table cell that is a known resource type. It is higher than that of a known
 /// object name, which may be only the start of a longer name.
-const RESOURCE_TYPE_SCORE: usize = 100;
+const RESOURCE_TYPE_MATCH_SCORE: usize = 100;
 
 /// Splits a line at tabs and at runs of blanks.
 pub(super) fn split_at_gaps(text: &str) -> Vec<&str> {
@@ -56,8 +56,8 @@ pub(super) fn split_row_by_content(text: &str, schema: &TableSchema, known: &Kno
     search.candidate_splits.into_iter().next().filter(|_| !is_tied && search.step_count <= MAX_SEARCH_STEPS)
 }
 
-/// Splits several rows that stand on one line. Only the first column may have blanks, and the rows must have
-/// states.
+/// Splits a line that holds several table rows, because pasting lost the line breaks. The table must have a
+/// state column, and only its first column may hold names with blanks.
 pub(super) fn split_joined_rows(
     text: &str,
     schema: &TableSchema,
@@ -90,7 +90,8 @@ struct RowSplitSearch<'a> {
 }
 
 impl RowSplitSearch<'_> {
-    /// Tries each run of words that begins at the word `start` as the cell of the row's next column.
+    /// One step of the search that splits a table row into cells: tries each sequence of words from index
+    /// `start` as the next cell, and recurses.
     fn fill_next_column(&mut self, start: usize, score: usize) {
         let Some(&column) = self.schema.columns.get(self.cells.len()) else {
             if start == self.words.len() && self.schema.allows_row(&self.cells, CellSpacing::SingleBlanks) {
@@ -143,7 +144,7 @@ impl RowSplitSearch<'_> {
             ColumnType::ObjectName(ObjectKind::ResourceType)
                 if self.known_names.contains(ObjectKind::ResourceType, cell) =>
             {
-                Some(RESOURCE_TYPE_SCORE + length)
+                Some(RESOURCE_TYPE_MATCH_SCORE + length)
             }
             ColumnType::ObjectName(kind) if self.is_known_name(kind, cell) => Some(length),
             // Without this, the last word of a role would become the type in a row that is cut off.
@@ -163,7 +164,7 @@ impl RowSplitSearch<'_> {
                 (!self.known_names.has_name_with_prefix(ObjectKind::Node, "")).then_some(0)
             }
             // `Partially Online` is a state, and not the node `Partially`.
-            ColumnType::State => Some((length - 1) * RESOURCE_TYPE_SCORE),
+            ColumnType::State => Some((length - 1) * RESOURCE_TYPE_MATCH_SCORE),
             _ => Some(0),
         }
     }

@@ -9,7 +9,7 @@ use super::schema::ColumnType;
 use crate::import::record::PropertyValue;
 
 /// The lines of one wrapped table cell, from top to bottom.
-pub(super) type CellPieces = Vec<String>;
+pub(super) type WrappedCellLines = Vec<String>;
 
 /// Whether a name closes every parenthesis and bracket that it opens, or is marked as truncated.
 pub(super) fn has_balanced_brackets(text: &str) -> bool {
@@ -38,7 +38,7 @@ impl ColumnWidths {
 
     /// Whether a line's cells continue the wrapped row above. A cell is wrapped only where its next word had
     /// no room.
-    pub(super) fn is_continuation(&self, above: &[CellPieces], cells: &[String]) -> bool {
+    pub(super) fn is_continuation(&self, above: &[WrappedCellLines], cells: &[String]) -> bool {
         let had_room = |at: usize| {
             let used = above[at].last().map_or(0, |piece| piece.width());
             let next = cells[at].split(' ').next().map_or(0, str::width);
@@ -47,8 +47,8 @@ impl ColumnWidths {
         !(0..cells.len()).any(|at| !cells[at].is_empty() && had_room(at))
     }
 
-    /// Whether the columns share the console's width equally. A table that is sized to its content seldom
-    /// wraps.
+    /// Whether these columns of a console table all have the same width, which suggests that cells may wrap.
+    /// A table that is sized to its content seldom wraps.
     pub(super) fn are_all_equal(&self) -> bool {
         self.0.len() > 1 && self.0.iter().all(|width| *width == self.0[0])
     }
@@ -56,7 +56,7 @@ impl ColumnWidths {
     /// Infers whether a table was wrapped between or inside words, from its unambiguous line breaks.
     pub(super) fn infer_wrap_style<'a>(
         &self,
-        rows: impl Iterator<Item = &'a [CellPieces]>,
+        rows: impl Iterator<Item = &'a [WrappedCellLines]>,
     ) -> Option<WrapStyle> {
         let mut found = None;
         for (pieces, width) in rows.flat_map(|row| row.iter().zip(&self.0)) {

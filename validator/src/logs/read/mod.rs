@@ -91,10 +91,10 @@ enum PendingRecord {
 pub(super) struct RecordReader<'a> {
     on_record: &'a mut dyn FnMut(LogRecord),
     pending_record: Option<PendingRecord>,
-    csv: Option<csv::CsvEventReader>,
-    xml: xml::XmlEventReader,
+    csv_reader: Option<csv::CsvEventReader>,
+    xml_reader: xml::XmlEventReader,
     /// The provider that `Get-WinEvent` printed above the current table.
-    table_event_provider: EventProvider,
+    provider_of_current_table: EventProvider,
 }
 
 impl<'a> RecordReader<'a> {
@@ -103,22 +103,22 @@ impl<'a> RecordReader<'a> {
         RecordReader {
             on_record: emit,
             pending_record: None,
-            csv: None,
-            xml,
-            table_event_provider: EventProvider::Unknown,
+            csv_reader: None,
+            xml_reader: xml,
+            provider_of_current_table: EventProvider::Unknown,
         }
     }
 
     pub(super) fn push_line(&mut self, line: LogLine<'_>) {
-        if self.xml.is_inside_event_or_line()
+        if self.xml_reader.has_unfinished_event_or_line()
             && !line.is_continuation
             && begins_non_xml_record(line.text.trim())
         {
-            self.xml.finish(self.on_record);
+            self.xml_reader.finish(self.on_record);
         }
-        if self.xml.accepts_line(line.text) {
+        if self.xml_reader.accepts_line(line.text) {
             self.flush();
-            return self.xml.push_line(line, self.on_record);
+            return self.xml_reader.push_line(line, self.on_record);
         }
         let text = line.text.trim().trim_start_matches(['>', ' ']);
         if line.is_continuation {
@@ -126,9 +126,9 @@ impl<'a> RecordReader<'a> {
         }
         if text.eq_ignore_ascii_case("Event Xml:") {
             // Event Viewer repeats the event that it has just printed.
-            return self.xml.skip_next_event();
+            return self.xml_reader.skip_next_event();
         }
-        match self.csv.as_mut().map(|table| table.push_line(text, line.number)) {
+        match self.csv_reader.as_mut().map(|table| table.push_line(text, line.number)) {
             Some(csv::CsvLineResult::CompleteRow(record)) => {
                 self.flush();
                 return (self.on_record)(record);
@@ -144,8 +144,8 @@ impl<'a> RecordReader<'a> {
     /// Emits the records that are still unfinished at the end of the log.
     pub(super) fn finish(mut self) {
         self.flush();
-        self.xml.finish(self.on_record);
-        self.csv.and_then(csv::CsvEventReader::finish).into_iter().for_each(self.on_record);
+        self.xml_reader.finish(self.on_record);
+        self.csv_reader.and_then(csv::CsvEventReader::finish).into_iter().for_each(self.on_record);
     }
 
     fn push_text(&mut self, text: &str, line: usize) {
@@ -160,7 +160,7 @@ impl<'a> RecordReader<'a> {
             self.push_record(record);
         } else if let Some(table) = csv::CsvEventReader::from_header(text) {
             self.flush();
-            self.csv = Some(table);
+            self.csv_reader = Some(table);
         } else {
             match &mut self.pending_record {
                 Some(PendingRecord::FromEventFields(list)) => list.append_message(text),
@@ -191,14 +191,14 @@ impl<'a> RecordReader<'a> {
                 record.is_error = record.is_error.or(start.is_error);
                 self.pending_record = None;
             }
-            Some(PendingRecord::FromEventFields(list)) => self.table_event_provider = list.provider(),
+            Some(PendingRecord::FromEventFields(list)) => self.provider_of_current_table = list.provider(),
             _ => {}
         }
         if record.kind == Some(LogKind::ClusterLog) {
-            self.csv = None;
+            self.csv_reader = None;
         }
         if record.provider == EventProvider::Unknown {
-            record.provider = self.table_event_provider;
+            record.provider = self.provider_of_current_table;
         }
         self.start_record(PendingRecord::FromLogLine(record));
     }
@@ -217,7 +217,8 @@ impl<'a> RecordReader<'a> {
     }
 }
 
-/// Whether a line can't be part of an event in XML, so that the XML before it was cut short.
+/// Whether a line begins a plain-text log record, which means that an unfinished XML event before it was cut
+/// short.
 fn begins_non_xml_record(line: &str) -> bool {
     line.starts_with("Log Name:")
         || !line.contains('<')

@@ -117,11 +117,11 @@ fn is_sql_session_id(word: &str) -> bool {
 
 /// Finds the id, the provider and the message in a row of Event Viewer, `Get-WinEvent` or `Get-EventLog`.
 fn parse_event_row<'a>(before: &str, mut rest: &'a str) -> Option<(u32, EventProvider, &'a str)> {
-    const MAX_WORDS_BEFORE_ID: usize = 5;
+    const MAX_WORDS_BEFORE_EVENT_ID: usize = 5;
     let is_level = |word: &str| EVENT_LEVELS.contains(&word);
     let mut has_level = before.split(is_separator).any(is_level);
     let mut source = String::new();
-    for _ in 0..=MAX_WORDS_BEFORE_ID {
+    for _ in 0..=MAX_WORDS_BEFORE_EVENT_ID {
         let word;
         (word, rest) = split_first_word(rest);
         if let Ok(id) = word.parse::<u32>() {

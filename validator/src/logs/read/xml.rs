@@ -6,7 +6,7 @@ use super::{LogKind, LogRecord};
 use crate::logs::lines::{LogLine, MAX_LINE_BYTES};
 use crate::logs::pattern::leading_quoted_text;
 
-const END_TAG: &str = "</Event>";
+const EVENT_END_TAG: &str = "</Event>";
 
 /// Reads `<Event>` elements from a stream of lines, buffering the XML since the last complete one.
 #[derive(Default)]
@@ -14,7 +14,7 @@ pub(super) struct XmlEventReader {
     buffer: String,
     first_line: usize,
     /// Whether the text read so far ends inside an `<Event>` element or inside a line.
-    is_inside_event_or_line: bool,
+    has_unfinished_event_or_line: bool,
     skips_next_event: bool,
 }
 
@@ -25,11 +25,11 @@ fn has_event_start_tag(text: &str) -> bool {
 impl XmlEventReader {
     /// Whether a line begins or continues an `<Event>` element.
     pub(super) fn accepts_line(&self, text: &str) -> bool {
-        self.is_inside_event_or_line || has_event_start_tag(text)
+        self.has_unfinished_event_or_line || has_event_start_tag(text)
     }
 
-    pub(super) fn is_inside_event_or_line(&self) -> bool {
-        self.is_inside_event_or_line
+    pub(super) fn has_unfinished_event_or_line(&self) -> bool {
+        self.has_unfinished_event_or_line
     }
 
     pub(super) fn skip_next_event(&mut self) {
@@ -37,33 +37,33 @@ impl XmlEventReader {
     }
 
     pub(super) fn push_line(&mut self, line: LogLine<'_>, emit: &mut dyn FnMut(LogRecord)) {
-        if !self.is_inside_event_or_line {
+        if !self.has_unfinished_event_or_line {
             self.buffer.clear();
             self.first_line = line.number;
         }
         self.buffer.push_str(line.text);
         // Only the new text can complete an event, possibly with an end tag that began in the piece before.
-        let new = self.buffer.len().saturating_sub(line.text.len() + END_TAG.len());
-        if let Some(last) = memchr::memmem::rfind(&self.buffer.as_bytes()[new..], END_TAG.as_bytes()) {
-            let rest = self.buffer.split_off(new + last + END_TAG.len());
-            for event in std::mem::replace(&mut self.buffer, rest).split_terminator(END_TAG) {
+        let new = self.buffer.len().saturating_sub(line.text.len() + EVENT_END_TAG.len());
+        if let Some(last) = memchr::memmem::rfind(&self.buffer.as_bytes()[new..], EVENT_END_TAG.as_bytes()) {
+            let rest = self.buffer.split_off(new + last + EVENT_END_TAG.len());
+            for event in std::mem::replace(&mut self.buffer, rest).split_terminator(EVENT_END_TAG) {
                 self.emit_event(event, emit);
                 self.first_line = line.number;
             }
-            self.is_inside_event_or_line =
+            self.has_unfinished_event_or_line =
                 has_event_start_tag(&self.buffer) || !line.text.ends_with(['\n', '\r']);
         } else if self.buffer.len() > 2 * MAX_LINE_BYTES {
             self.finish(emit);
-            self.is_inside_event_or_line = line.is_continuation;
+            self.has_unfinished_event_or_line = line.is_continuation;
         } else {
-            self.is_inside_event_or_line = true;
+            self.has_unfinished_event_or_line = true;
         }
     }
 
     /// Emits the buffered XML event, although it lacks its end tag.
     pub(super) fn finish(&mut self, emit: &mut dyn FnMut(LogRecord)) {
         let event = std::mem::take(&mut self.buffer);
-        self.is_inside_event_or_line = false;
+        self.has_unfinished_event_or_line = false;
         self.emit_event(&event, emit);
     }
 

@@ -16,7 +16,7 @@ use super::read::{EventProvider, LogKind, LogRecord};
 
 /// The length that a message pattern needs to match text that has no log line prefix, such as a timestamp. A
 /// shorter pattern could match somebody's remark.
-const MIN_STANDALONE_PATTERN_LENGTH: usize = 20;
+const MIN_PATTERN_LENGTH_WITHOUT_PREFIX: usize = 20;
 
 /// The lowest Windows event id that is not the Cluster service's. Ids from here on identify an event even if
 /// the log does not name its provider.
@@ -24,7 +24,7 @@ const FIRST_NON_CLUSTER_EVENT_ID: u32 = 7000;
 
 /// The strength with which a log record points to the cause of an incident.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Evidence {
+pub(super) enum CauseEvidence {
     /// The log record proves this cause of an incident.
     ProvenCause(Cause),
     /// The log record shows this cause of an incident, unless the node or SQL Server was stopped in an
@@ -33,8 +33,8 @@ pub(super) enum Evidence {
     /// The log record suggests this cause, but healthy clusters write it too. It counts only in a short,
     /// hand-picked log excerpt, or beside a failure that fits the cause.
     PossibleCause(Cause),
-    /// The log record may mark the start of an incident with this cause. It counts as evidence only if the
-    /// resource that it names fails.
+    /// The log record is an early warning, which may precede an incident with this cause. It counts as
+    /// evidence only if the resource that it names fails.
     EarlyWarning(Cause),
     /// The log record shows that something failed or moved to another node, but not why.
     UnexplainedFailure,
@@ -47,21 +47,24 @@ pub(super) enum Evidence {
     HarmlessMessage,
 }
 
-impl Evidence {
+impl CauseEvidence {
     pub(super) fn begins_incident(self) -> bool {
-        matches!(self, Evidence::ProvenCause(_) | Evidence::LikelyCause(_) | Evidence::UnexplainedFailure)
+        matches!(
+            self,
+            CauseEvidence::ProvenCause(_) | CauseEvidence::LikelyCause(_) | CauseEvidence::UnexplainedFailure
+        )
     }
 
     pub(super) fn cause(self) -> Option<Cause> {
         match self {
-            Evidence::ProvenCause(cause)
-            | Evidence::LikelyCause(cause)
-            | Evidence::PossibleCause(cause)
-            | Evidence::EarlyWarning(cause) => Some(cause),
-            Evidence::UnexplainedFailure
-            | Evidence::ErrorCode(_)
-            | Evidence::TimelineContext
-            | Evidence::HarmlessMessage => None,
+            CauseEvidence::ProvenCause(cause)
+            | CauseEvidence::LikelyCause(cause)
+            | CauseEvidence::PossibleCause(cause)
+            | CauseEvidence::EarlyWarning(cause) => Some(cause),
+            CauseEvidence::UnexplainedFailure
+            | CauseEvidence::ErrorCode(_)
+            | CauseEvidence::TimelineContext
+            | CauseEvidence::HarmlessMessage => None,
         }
     }
 }
@@ -69,24 +72,25 @@ impl Evidence {
 /// A known log message: the patterns and event ids that identify it, and what it indicates.
 #[derive(Debug)]
 pub(super) struct LogSignature {
-    pub(super) evidence: Evidence,
+    pub(super) cause_evidence: CauseEvidence,
     /// The summary of the message in an incident's timeline, with the same placeholders as the patterns.
     pub(super) summary_template: &'static str,
     /// The text patterns of the message. One must match, unless the record has one of the event ids.
     patterns: &'static [&'static str],
     event_ids: &'static [u32],
-    /// An additional pattern that the record must always match. Empty if there is none.
+    /// A text pattern that a log record must always match, in addition to one of `patterns` or `event_ids`.
+    /// Empty if there is none.
     required_pattern: &'static str,
     needs_error_level: bool,
 }
 
-const fn signature(
-    evidence: Evidence,
+const fn log_signature(
+    evidence: CauseEvidence,
     description: &'static str,
     patterns: &'static [&'static str],
 ) -> LogSignature {
     LogSignature {
-        evidence,
+        cause_evidence: evidence,
         summary_template: description,
         patterns,
         event_ids: &[],
@@ -104,7 +108,7 @@ impl LogSignature {
         LogSignature { required_pattern: subject, ..self }
     }
 
-    const fn at_error_level(self) -> LogSignature {
+    const fn requiring_error_level(self) -> LogSignature {
         LogSignature { needs_error_level: true, ..self }
     }
 }
@@ -147,7 +151,9 @@ pub(super) fn find_signature(record: &LogRecord) -> Option<(&'static LogSignatur
                 return None;
             }
             let is_allowed = |pattern: &&MessagePattern| {
-                has_prefix || subject.is_some() || pattern.literal_length() >= MIN_STANDALONE_PATTERN_LENGTH
+                has_prefix
+                    || subject.is_some()
+                    || pattern.literal_length() >= MIN_PATTERN_LENGTH_WITHOUT_PREFIX
             };
             let by_text =
                 patterns.iter().filter(is_allowed).find_map(|pattern| pattern.match_and_extract(&text));
@@ -163,7 +169,7 @@ pub(super) fn find_signature(record: &LogRecord) -> Option<(&'static LogSignatur
         },
     )?;
     names.resource = names.resource.or_else(|| parse_reporting_resource_name(&record.text));
-    (sign.evidence != Evidence::HarmlessMessage).then_some((sign, names))
+    (sign.cause_evidence != CauseEvidence::HarmlessMessage).then_some((sign, names))
 }
 
 fn contains_any_word(record: &LogRecord, words: &[&str]) -> bool {

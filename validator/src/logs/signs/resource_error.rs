@@ -1,6 +1,6 @@
 //! Recognizes the error codes that resources of any type write to cluster.log.
 
-use super::{Evidence, parse_reporting_resource_name};
+use super::{CauseEvidence, parse_reporting_resource_name};
 use crate::logs::pattern::MentionedNames;
 use crate::logs::read::LogRecord;
 
@@ -9,11 +9,11 @@ const ERROR_DESCRIPTION: &str = "{resource} reports an error";
 /// The words that precede an error code in a message of cluster.log.
 const ERROR_CODE_LABELS: [&str; 5] = ["error", "status", "code", "winerror", "hresult"];
 
-/// Returns the evidence, description and names of a record such as `[RES] Type <Name>: Failed with error
-/// 1069`.
+/// Recognizes a resource error in cluster.log, such as `[RES] Type <Name>: Failed with error 1069`. Returns
+/// its error code, a summary template and the resource's name.
 pub(in crate::logs) fn recognize_resource_error(
     record: &LogRecord,
-) -> Option<(Evidence, &'static str, MentionedNames)> {
+) -> Option<(CauseEvidence, &'static str, MentionedNames)> {
     // The numbers of ODBC are SQL states and errors of SQL Server, not errors of Windows.
     if record.is_error != Some(true) || record.text.contains("ODBC") {
         return None;
@@ -23,7 +23,7 @@ pub(in crate::logs) fn recognize_resource_error(
         ..MentionedNames::default()
     };
     let (_, message) = record.text.split_once(':')?;
-    Some((Evidence::ErrorCode(find_error_code(message)?), ERROR_DESCRIPTION, names))
+    Some((CauseEvidence::ErrorCode(find_error_code(message)?), ERROR_DESCRIPTION, names))
 }
 
 fn find_error_code(message: &str) -> Option<u32> {

@@ -1,4 +1,5 @@
-//! Lowers `[[rates.package-run]]`: SSIS packages that run on a schedule while failures are sampled.
+//! Converts `[[rates.package-run]]` to the simulator's model: SSIS packages that run on a schedule while
+//! random failures are simulated.
 
 use std::ops::RangeInclusive;
 
@@ -87,7 +88,7 @@ impl RatesLowering<'_, '_> {
             ..ScriptDocument::default()
         };
         let line = Located { value: line, place: written.place };
-        let step = script::parse_step(&line, self.survey, self.reader)?;
+        let step = script::parse_step(&line, self.resolved_estate, self.reader)?;
         match scenario::lower_action(&step, self.estate, self.ids_and_storage) {
             Action::PackageRun { service, package, .. } => {
                 Some(PackageRuns { service, package, every: every?, lasts: lasts? })

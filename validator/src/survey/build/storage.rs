@@ -39,7 +39,7 @@ impl Survey {
         let shares = document.share.iter().map(|share| (share.place, FileLocation::Share));
         let with_file_lists = disks
             .chain(shares)
-            .filter(|(place, _)| reader.tables_listing_files.contains(place))
+            .filter(|(place, _)| reader.tables_with_file_lists.contains(place))
             .map(|(_, at)| at);
         self.locations_with_file_lists = with_file_lists
             .chain(self.files.iter().map(|file| file.at))
@@ -60,7 +60,7 @@ impl Survey {
             let content = match file.value.from.located() {
                 Some(from) => {
                     let name = resolve(&reader.sources.get(from.place.source).name, from.value);
-                    reader.configuration(&name, Some(from.place))
+                    reader.load_ssis_configuration(&name, Some(from.place))
                 }
                 None => {
                     let message = format!("the file `{}` has no local copy to read", path.value);

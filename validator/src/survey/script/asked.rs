@@ -47,7 +47,7 @@ pub(crate) fn parse_actions(
     requested
         .iter()
         .zip(&spans)
-        .map(|(action, spans)| ActionWords::new(action, spans, source).to_script_steps(reader))
+        .map(|(action, spans)| CommandLineAction::new(action, spans, source).to_script_steps(reader))
         .collect()
 }
 
@@ -81,7 +81,7 @@ pub(super) fn normalize_action_words(requested: &RequestedAction, survey: &Surve
             words.push(argument);
             rest = &rest[count..];
         } else {
-            words.extend(lists::names(word, is_name).into_iter().map(str::to_owned));
+            words.extend(lists::split_name_list(word, is_name).into_iter().map(str::to_owned));
             rest = following;
         }
     }
@@ -126,14 +126,14 @@ impl WordSpans {
 }
 
 /// An action from the command line, split into targets and keys.
-struct ActionWords<'a> {
+struct CommandLineAction<'a> {
     source_location: Place,
     targets: Vec<Located<&'a str>>,
-    /// The action's verb and arguments, as the keys and values of a script step.
+    /// The verb and arguments of the command-line action, converted to the keys and values of a script step.
     key_values: Vec<(Located<&'a str>, Located<&'a str>)>,
 }
 
-impl<'a> ActionWords<'a> {
+impl<'a> CommandLineAction<'a> {
     fn new(requested: &'a RequestedAction, spans: &WordSpans, source: SourceId) -> Self {
         let place = |span: &std::ops::Range<usize>| Place::new(source, span.clone());
         let words = requested.words.iter().zip(&spans.word_ranges);
@@ -142,7 +142,7 @@ impl<'a> ActionWords<'a> {
         let (start, end) = (spans.word_ranges.first(), spans.word_ranges.last());
         let whole = start.zip(end).map_or(0..0, |(start, end)| start.start..end.end);
         let mut line =
-            ActionWords { source_location: place(&whole), targets: Vec::new(), key_values: Vec::new() };
+            CommandLineAction { source_location: place(&whole), targets: Vec::new(), key_values: Vec::new() };
         line.key_values.extend(verb.map(|verb| (Located::new("do", verb.place), verb)));
         for word in words {
             match split_argument(word) {

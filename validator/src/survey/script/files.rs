@@ -12,7 +12,7 @@ impl StepParser<'_, '_> {
             self.report_invalid_step(key.place, message).help("write it relative to HKEY_LOCAL_MACHINE");
             return None;
         }
-        let relative = registry::key(key.value);
+        let relative = registry::key_relative_to_hklm(key.value);
         let value_name =
             registry::value_name(self.step_document.value.value_name.text().unwrap_or("")).to_owned();
         let data = self.step_document.value.data.located().map(|data| data.map(Clone::clone));
@@ -46,7 +46,7 @@ impl StepParser<'_, '_> {
             None => None,
             Some(from) => {
                 let name = resolve(&self.reader.sources.get(from.place.source).name, from.value);
-                Some(self.reader.configuration(&name, Some(from.place))?)
+                Some(self.reader.load_ssis_configuration(&name, Some(from.place))?)
             }
         };
         Some(Step::FileEdit { at, path: target.value.clone(), content })

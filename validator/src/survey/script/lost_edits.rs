@@ -2,7 +2,7 @@
 
 use callboard_sim::model::version::SqlVersion;
 
-use super::{Line, ResourceTracker, Script, Step};
+use super::{ResourceStateTracker, Script, Step, TimedScriptStep};
 use crate::source::Place;
 use crate::survey::paths::canonical;
 use crate::survey::{Survey, keys};
@@ -20,9 +20,9 @@ struct CheckpointTracker<'a> {
     survey: Survey,
     ssis_resource: usize,
     sql_version: SqlVersion,
-    resource_state: ResourceTracker,
-    /// The configuration path that the checkpoint has saved. The outer `None` means that there is no
-    /// checkpoint.
+    resource_state: ResourceStateTracker,
+    /// The path of the SSIS configuration file that the registry checkpoint has saved. The outer `None` means
+    /// that there is no checkpoint.
     checkpointed_config_path: Option<Option<String>>,
     /// The registry edits made while the resource was offline, which the checkpoint has not saved.
     uncheckpointed_edits: Vec<(Place, Option<String>)>,
@@ -31,8 +31,8 @@ struct CheckpointTracker<'a> {
 
 impl<'a> CheckpointTracker<'a> {
     fn new(survey: &'a Survey, ssis: usize, version: SqlVersion) -> Self {
-        let mut state = ResourceTracker::new(survey, ssis);
-        state.owner = state.owner.or(Some(0));
+        let mut state = ResourceStateTracker::new(survey, ssis);
+        state.owner_node = state.owner_node.or(Some(0));
         let mut tracker = CheckpointTracker {
             survey: survey.clone(),
             ssis_resource: ssis,
@@ -57,9 +57,9 @@ impl<'a> CheckpointTracker<'a> {
     }
 
     fn path_on_owner_node(&self) -> Option<String> {
-        let owner = self.resource_state.owner?;
+        let owner = self.resource_state.owner_node?;
         self.survey
-            .configuration_values(self.ssis_resource, self.sql_version)
+            .configuration_path_values(self.ssis_resource, self.sql_version)
             .into_iter()
             .find(|found| found.node == owner)
             .map(|found| found.value.data.clone())
@@ -67,7 +67,7 @@ impl<'a> CheckpointTracker<'a> {
 
     /// Applies one script step. Returns the source location of an earlier registry edit that the checkpoint
     /// overwrites in this step.
-    fn apply_step(&mut self, line: &Line) -> Option<Place> {
+    fn apply_step(&mut self, line: &TimedScriptStep) -> Option<Place> {
         self.survey.apply(&line.step);
         if self.resource_state.apply_step(self.original_survey, &line.step) {
             return self.restore_checkpoint();
@@ -91,11 +91,11 @@ impl<'a> CheckpointTracker<'a> {
                 let data = data.as_ref().map(|data| data.value.clone());
                 match &mut self.checkpointed_config_path {
                     Some(saved_path)
-                        if self.resource_state.is_online && Some(*node) == self.resource_state.owner =>
+                        if self.resource_state.is_online && Some(*node) == self.resource_state.owner_node =>
                     {
                         *saved_path = data;
                     }
-                    Some(_) if Some(*node) == self.resource_state.owner => {
+                    Some(_) if Some(*node) == self.resource_state.owner_node => {
                         self.uncheckpointed_edits.push((line.place, data));
                     }
                     _ => {}

@@ -32,22 +32,22 @@ use crate::survey::files::{ConfigurationFile, FileLocation};
 use crate::survey::paths::PathKind;
 use crate::syntax::field::Field;
 use crate::syntax::nearest::nearest;
-use network::Cut;
+use network::NetworkCutScope;
 use words::{StepParser, StepSyntax};
 
 pub(crate) use lost_edits::find_overwritten_edits;
-pub(crate) use resource_tracker::ResourceTracker;
+pub(crate) use resource_tracker::ResourceStateTracker;
 
 /// The steps of a scenario, with names resolved to indexes.
 #[derive(Debug, Clone, Default)]
 pub struct Script {
     /// The script's steps, sorted by time.
-    pub lines: Vec<Line>,
+    pub lines: Vec<TimedScriptStep>,
 }
 
 /// One timed step of a script.
 #[derive(Debug, Clone)]
-pub struct Line {
+pub struct TimedScriptStep {
     /// The simulated time at which the step happens.
     pub at: SimTime,
     /// The source location of the step.
@@ -55,6 +55,11 @@ pub struct Line {
     /// The fault, command or client request that happens at this time.
     pub step: Step,
 }
+
+/// Former name of [`TimedScriptStep`].
+#[deprecated(note = "renamed: `TimedScriptStep`")]
+#[doc(hidden)]
+pub use self::TimedScriptStep as Line;
 
 /// A step of a script: a fault, command or client request with its arguments. The numbers are the indexes of
 /// nodes, roles and resources in the [`Survey`].
@@ -65,8 +70,8 @@ pub enum Step {
     NodeStop { node: usize, how: StopKind },
     NodeStart { node: usize, how: StartKind },
     NodeReboot(usize),
-    NetworkCut(Cut),
-    NetworkHeal(Cut),
+    NetworkCut(NetworkCutScope),
+    NetworkHeal(NetworkCutScope),
     Pause(usize),
     Resume { node: usize, failback: Option<ResumeFailback> },
     Drain { node: usize, to: Option<usize>, force: bool },
@@ -90,7 +95,7 @@ pub enum Step {
     Client { client: usize, action: RequestAction, store: StoreName, package: Option<String> },
     Set(setting::PropertyAssignment),
     ClusterServiceKill(usize),
-    OneWayCut(Cut),
+    OneWayCut(NetworkCutScope),
     Interruption { fault: Box<Step>, lasts: Millis },
     Failover { availability_group: usize, to: Option<usize>, allow_data_loss: bool },
     ResumeReplica { availability_group: usize, node: usize },
@@ -118,7 +123,7 @@ pub enum FaultRef {
 /// A reference to a Windows service, either through its cluster resource or on a specific node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ServiceRef {
-    /// The service that the resource with this index runs.
+    /// The Windows service that the cluster resource with this index runs.
     Resource(usize),
     /// A service on one node, as (node index, service index).
     OnNode(usize, usize),
@@ -126,12 +131,13 @@ pub enum ServiceRef {
 
 /// Parses all steps of a script. Invalid steps are reported and skipped.
 pub fn read(lines: &[Located<ScriptDocument>], survey: &Survey, reader: &mut Reader<'_>) -> Script {
-    let mut read: Vec<Line> = lines
+    let mut read: Vec<TimedScriptStep> = lines
         .iter()
         .filter_map(|line| {
-            let mut parser = StepParser { step_document: line, survey, reader, syntax: StepSyntax::File };
+            let mut parser =
+                StepParser { step_document: line, survey, reader, syntax: StepSyntax::ScenarioFile };
             let (at, step) = (parser.parse_step_time(), parser.parse_step());
-            Some(Line { at: at?, place: line.place, step: step? })
+            Some(TimedScriptStep { at: at?, place: line.place, step: step? })
         })
         .collect();
     read.sort_by_key(|line| line.at);
@@ -144,7 +150,7 @@ pub(crate) fn parse_step(
     survey: &Survey,
     reader: &mut Reader<'_>,
 ) -> Option<Step> {
-    StepParser { step_document: line, survey, reader, syntax: StepSyntax::File }.parse_step()
+    StepParser { step_document: line, survey, reader, syntax: StepSyntax::ScenarioFile }.parse_step()
 }
 
 /// Parses a step from the command line, where the time is optional. Reports an invalid step and returns

@@ -9,7 +9,7 @@ use crate::words::keywords::same_word;
 /// The network connections that a script step cuts or restores. Nodes and networks are given by their
 /// positions in the estate file.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Cut {
+pub enum NetworkCutScope {
     /// All connections in all networks.
     Everything,
     /// All connections in the network with this index.
@@ -32,6 +32,11 @@ pub enum Cut {
     },
 }
 
+/// Former name of [`NetworkCutScope`].
+#[deprecated(note = "renamed: `NetworkCutScope`")]
+#[doc(hidden)]
+pub use self::NetworkCutScope as Cut;
+
 impl StepParser<'_, '_> {
     /// Parses a `network-cut` step.
     pub(super) fn parse_network_cut(&mut self) -> Option<Step> {
@@ -41,7 +46,9 @@ impl StepParser<'_, '_> {
         }
         let step = match (self.parse_affected_connections()?, self.step_document.value.how.located()) {
             (cut, None) => Step::NetworkCut(cut),
-            (cut @ Cut::Between { .. }, Some(how)) if same_word(how.value, "one-way") => Step::OneWayCut(cut),
+            (cut @ NetworkCutScope::Between { .. }, Some(how)) if same_word(how.value, "one-way") => {
+                Step::OneWayCut(cut)
+            }
             (_, Some(how)) => {
                 self.report_invalid_step(how.place, format!("`{}` does not fit this cut", how.value)).help(
                     "with `between`, `one-way` means that only the first side stops hearing the second",
@@ -57,7 +64,7 @@ impl StepParser<'_, '_> {
         self.parse_affected_connections().map(Step::NetworkHeal)
     }
 
-    fn parse_affected_connections(&mut self) -> Option<Cut> {
+    fn parse_affected_connections(&mut self) -> Option<NetworkCutScope> {
         let on = match self.step_document.value.on.located() {
             Some(on) => Some(self.resolve_network(on)?),
             None => None,
@@ -65,7 +72,7 @@ impl StepParser<'_, '_> {
         let target = self.step_document.value.target.located();
         let Some(between) = self.step_document.value.between.located() else {
             return match target {
-                None => Some(on.map_or(Cut::Everything, Cut::Network)),
+                None => Some(on.map_or(NetworkCutScope::Everything, NetworkCutScope::Network)),
                 Some(target) => self.resolve_network_or_node(target, on),
             };
         };
@@ -82,19 +89,23 @@ impl StepParser<'_, '_> {
             self.report_invalid_step(between.place, message).help(help);
             return None;
         };
-        Some(Cut::Between {
+        Some(NetworkCutScope::Between {
             these: self.resolve_partition_side(these)?,
             those: self.resolve_partition_side(those)?,
             on: network,
         })
     }
 
-    fn resolve_network_or_node(&mut self, target: Located<&String>, on: Option<usize>) -> Option<Cut> {
+    fn resolve_network_or_node(
+        &mut self,
+        target: Located<&String>,
+        on: Option<usize>,
+    ) -> Option<NetworkCutScope> {
         if let Some(network) = self.survey.network(target.value) {
-            return Some(Cut::Network(network));
+            return Some(NetworkCutScope::Network(network));
         }
         if let Some(node) = self.survey.node(target.value) {
-            return Some(Cut::Adapters { node, on });
+            return Some(NetworkCutScope::Adapters { node, on });
         }
         let networks = self.survey.networks.iter().map(|network| network.name.value.as_str());
         let nodes = self.survey.nodes.iter().map(|node| node.name.value.as_str());

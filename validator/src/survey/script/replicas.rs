@@ -114,8 +114,8 @@ impl StepParser<'_, '_> {
         Some(Step::ModifyReplica { availability_group, node, change })
     }
 
-    /// Parses a `service-start` step for a service on a node or an availability group. Other resources need
-    /// `online`.
+    /// Parses a `service-start` script step, which targets a service on a node or an availability group. Any
+    /// other resource is reported, because it is started with `online`.
     pub(super) fn parse_service_start(&mut self, target: Located<&String>) -> Option<Step> {
         match self.resolve_service(target)? {
             ServiceRef::Resource(resource)

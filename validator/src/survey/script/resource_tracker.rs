@@ -3,24 +3,24 @@
 use super::Step;
 use crate::survey::{Survey, same_name};
 
-pub(crate) struct ResourceTracker {
+pub(crate) struct ResourceStateTracker {
     resource: usize,
     pub(crate) is_online: bool,
     /// The resource's owner node. `None` if the estate and script do not determine it.
-    pub(crate) owner: Option<usize>,
+    pub(crate) owner_node: Option<usize>,
     /// The dependency of the tracked resource that took it offline by going offline itself. The resource
     /// comes back online with that dependency.
     offline_dependency: Option<usize>,
 }
 
-impl ResourceTracker {
+impl ResourceStateTracker {
     /// Creates a tracker with the state of a resource before the first script step.
-    pub(crate) fn new(survey: &Survey, resource: usize) -> ResourceTracker {
+    pub(crate) fn new(survey: &Survey, resource: usize) -> ResourceStateTracker {
         let state = survey.document.resource[resource].value.state.text();
-        ResourceTracker {
+        ResourceStateTracker {
             resource,
             is_online: !state.is_some_and(|state| same_name(state, "Offline") || same_name(state, "Failed")),
-            owner: survey.resources[resource].group.and_then(|group| survey.groups[group].owner),
+            owner_node: survey.resources[resource].group.and_then(|group| survey.groups[group].owner),
             offline_dependency: None,
         }
     }
@@ -39,9 +39,12 @@ impl ResourceTracker {
                 return false;
             }
             Step::Move { group: role, to } if Some(role) == group => {
-                let mut others =
-                    survey.hosts_of(role).iter().copied().filter(|node| Some(*node) != self.owner);
-                self.owner = to.or_else(|| others.next().filter(|_| others.next().is_none()));
+                let mut others = survey
+                    .possible_owners_of_role(role)
+                    .iter()
+                    .copied()
+                    .filter(|node| Some(*node) != self.owner_node);
+                self.owner_node = to.or_else(|| others.next().filter(|_| others.next().is_none()));
                 return false;
             }
             _ => return false,

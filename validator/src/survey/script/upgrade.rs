@@ -8,8 +8,8 @@ use callboard_sim::world::World;
 
 use crate::survey::Survey;
 
-/// Returns the command-line words of each step of a rolling upgrade. `patch_node` gives the steps for one
-/// node. `None` if one of `names` is not a node.
+/// Returns the steps of a rolling upgrade, each as the words of a command-line action. `patch_node` gives the
+/// steps for one node. `None` if one of `names` is not a node.
 pub(super) fn rolling_upgrade_actions(
     names: &[&String],
     survey: &Survey,

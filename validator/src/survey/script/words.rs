@@ -8,7 +8,7 @@ use super::*;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum StepSyntax {
     /// The syntax of a scenario file, as in `to = "N2"`.
-    File,
+    ScenarioFile,
     /// The syntax of the command line, as in `to=N2`.
     CommandLine,
 }
@@ -16,7 +16,7 @@ pub(crate) enum StepSyntax {
 impl StepSyntax {
     fn missing_key_message(self, verb: &str, key: &str) -> String {
         match self {
-            StepSyntax::File => format!("`{verb}` needs the key `{key}`"),
+            StepSyntax::ScenarioFile => format!("`{verb}` needs the key `{key}`"),
             StepSyntax::CommandLine if key == "target" => format!("`{verb}` needs a target"),
             StepSyntax::CommandLine => format!("`{verb}` needs `{key}=...`"),
         }
@@ -25,7 +25,7 @@ impl StepSyntax {
     fn unexpected_key_message(self, info: &VerbInfo, key: &str) -> (String, String) {
         let known = info.required.iter().chain(info.optional);
         let (beside, list) = match self {
-            StepSyntax::File => ("`at` and `target`", known.copied().collect::<Vec<_>>().join(", ")),
+            StepSyntax::ScenarioFile => ("`at` and `target`", known.copied().collect::<Vec<_>>().join(", ")),
             StepSyntax::CommandLine => {
                 ("its target", known.map(|key| format!("`{key}=...`")).collect::<Vec<_>>().join(", "))
             }
@@ -35,7 +35,7 @@ impl StepSyntax {
             false => format!("besides {beside} it takes: {list}"),
         };
         let message = match self {
-            StepSyntax::File => format!("`{}` does not take the key `{key}`", info.name),
+            StepSyntax::ScenarioFile => format!("`{}` does not take the key `{key}`", info.name),
             StepSyntax::CommandLine => format!("`{}` does not take `{key}=...`", info.name),
         };
         (message, help)
@@ -44,7 +44,7 @@ impl StepSyntax {
     /// Returns the help text for a missing required key.
     fn missing_key_help(self, info: &'static VerbInfo) -> String {
         match self {
-            StepSyntax::File => info.meaning.to_owned(),
+            StepSyntax::ScenarioFile => info.meaning.to_owned(),
             StepSyntax::CommandLine => {
                 let needed: Vec<String> = info.required.iter().map(|key| format!("`{key}=...`")).collect();
                 format!("it needs {}; values with spaces go in quotes", needed.join(" and "))
@@ -55,7 +55,7 @@ impl StepSyntax {
     /// Returns the help text that shows how to name the two sides of a network cut with `between`.
     pub(super) fn partition_sides_help(self) -> &'static str {
         match self {
-            StepSyntax::File => "name two sides: `between = [\"N1\", [\"N2\", \"N3\"]]`",
+            StepSyntax::ScenarioFile => "name two sides: `between = [\"N1\", [\"N2\", \"N3\"]]`",
             StepSyntax::CommandLine => "name two sides: `'between=N1,N2+N3'`",
         }
     }

@@ -2,7 +2,7 @@
 
 use std::fmt::Write;
 
-use callboard_sim::model::decision::{Chosen, Decision};
+use callboard_sim::model::decision::{Decision, FixedRandomChoice};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::PromisesExpectation;
 use callboard_sim::model::fault_class::FaultClass;
@@ -38,7 +38,7 @@ pub fn render_scenario(
             let _ = writeln!(text, "{key} = {}", toml_string(&value));
         }
     }
-    for Chosen { number, decision } in &scenario.choices {
+    for FixedRandomChoice { number, decision } in &scenario.choices {
         let (site, takes) = match decision {
             Decision::Picked(site, option) => (site, *option as u64),
             Decision::Lasted(site, lasted) => (site, lasted.0),

@@ -8,19 +8,19 @@ use crate::source::{Located, Place};
 type KeyPositions = HashMap<String, usize>;
 
 /// An ordered list of entries with lookup by key.
-pub(super) struct KeyedList<T> {
+pub(super) struct InsertionOrderMap<T> {
     pub(super) entries: Vec<(Located<String>, T)>,
     /// A hash index from key to list position, built only when there are many entries.
     positions_by_key: Option<Box<KeyPositions>>,
 }
 
-impl<T> Default for KeyedList<T> {
+impl<T> Default for InsertionOrderMap<T> {
     fn default() -> Self {
-        KeyedList { entries: Vec::new(), positions_by_key: None }
+        InsertionOrderMap { entries: Vec::new(), positions_by_key: None }
     }
 }
 
-impl<T> KeyedList<T> {
+impl<T> InsertionOrderMap<T> {
     const HASH_INDEX_THRESHOLD: usize = 24;
 
     pub(super) fn position(&self, key: &str) -> Option<usize> {
@@ -48,9 +48,9 @@ pub(super) struct TableBuilder {
     pub(super) place: Place,
     /// Whether the table was only created as a parent, as `a` is by the header `[a.b]`.
     pub(super) is_implicit_parent: bool,
-    pub(super) values: KeyedList<Tree>,
+    pub(super) values: InsertionOrderMap<Tree>,
     /// The subtables that `[header]` lines have created in this table.
-    pub(super) subtables: KeyedList<Subtable>,
+    pub(super) subtables: InsertionOrderMap<Subtable>,
 }
 
 pub(super) enum Subtable {
@@ -64,8 +64,8 @@ impl TableBuilder {
         TableBuilder {
             place,
             is_implicit_parent: implicit,
-            values: KeyedList::default(),
-            subtables: KeyedList::default(),
+            values: InsertionOrderMap::default(),
+            subtables: InsertionOrderMap::default(),
         }
     }
 
@@ -119,8 +119,8 @@ mod tests {
     #[test]
     fn every_key_is_found_however_many_there_are() {
         let place = Place::from_parts(0, 0, 0);
-        let mut keyed = KeyedList::default();
-        for count in 0..3 * KeyedList::<()>::HASH_INDEX_THRESHOLD {
+        let mut keyed = InsertionOrderMap::default();
+        for count in 0..3 * InsertionOrderMap::<()>::HASH_INDEX_THRESHOLD {
             keyed.push(Located::new(count.to_string(), place), ());
             let found: Vec<_> = (0..=count).map(|key| keyed.position(&key.to_string())).collect();
             assert_eq!(found, (0..=count).map(Some).collect::<Vec<_>>());

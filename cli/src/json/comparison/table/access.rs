@@ -9,24 +9,23 @@ use callboard_sim::trade_off::TradeOffMeasurements;
 use callboard_sim::trade_off::access::{ClientLocation, MsdbAccess};
 use callboard_sim::trade_off::subject::Ssis;
 
-use super::{run_assumption_inputs, run_label, run_label_with_time};
-use crate::json::comparison::{CellV1, InputV1, PartV1, ValueV1};
+use super::{assumptions_used_by_runs, node_loss_label, node_loss_label_with_time};
+use crate::json::comparison::{CellV1, MeasurementDetailV1, MeasurementInputV1, ValueV1};
 
 /// Builds the table cell for access to msdb. Its value is the verdict for clients outside the cluster; its
 /// individual measurements cover every client.
 pub(super) fn msdb_access_cell(measured: &TradeOffMeasurements) -> CellV1 {
     let estate = measured.estate();
     let before = &measured.access[0];
-    let reasons: BTreeSet<&str> =
-        third_computer_accesses(before).map(|access| access.answer.detail).collect();
+    let reasons: BTreeSet<&str> = remote_client_accesses(before).map(|access| access.answer.detail).collect();
     let connects: BTreeSet<&str> =
-        third_computer_accesses(before).map(|access| access.answer.connect.name()).collect();
+        remote_client_accesses(before).map(|access| access.answer.connect.name()).collect();
     let parts = measured.courses.iter().zip(&measured.access).flat_map(|(run, accesses)| {
-        let when = run_label(estate, run);
+        let when = node_loss_label(estate, run);
         accesses.iter().map(move |access| msdb_access_measurement(estate, when.clone(), access))
     });
     CellV1 {
-        value: ValueV1::Word(third_computer_verdicts(before)),
+        value: ValueV1::Word(remote_client_verdicts(before)),
         unit: "verdict",
         assumed: measured.seats.third_is_assumed,
         detail: format!("connect {}: {}", comma_separated(&connects), comma_separated(&reasons)),
@@ -36,20 +35,20 @@ pub(super) fn msdb_access_cell(measured: &TradeOffMeasurements) -> CellV1 {
     }
 }
 
-fn third_computer_accesses(accesses: &[MsdbAccess]) -> impl Iterator<Item = &MsdbAccess> {
+fn remote_client_accesses(accesses: &[MsdbAccess]) -> impl Iterator<Item = &MsdbAccess> {
     accesses.iter().filter(|access| access.seat == ClientLocation::ThirdComputer)
 }
 
-fn third_computer_verdicts(accesses: &[MsdbAccess]) -> String {
-    comma_separated(&third_computer_accesses(accesses).map(|access| access.answer.verdict.name()).collect())
+fn remote_client_verdicts(accesses: &[MsdbAccess]) -> String {
+    comma_separated(&remote_client_accesses(accesses).map(|access| access.answer.verdict.name()).collect())
 }
 
 fn comma_separated(words: &BTreeSet<&str>) -> String {
     words.iter().copied().collect::<Vec<_>>().join(", ")
 }
 
-fn msdb_access_measurement(estate: &Estate, when: String, access: &MsdbAccess) -> PartV1 {
-    PartV1 {
+fn msdb_access_measurement(estate: &Estate, when: String, access: &MsdbAccess) -> MeasurementDetailV1 {
+    MeasurementDetailV1 {
         when,
         what: format!("{} {}", access.seat.name(), client_names(estate, &access.clients)),
         value: ValueV1::Word(access.answer.verdict.name().to_owned()),
@@ -61,36 +60,38 @@ fn msdb_access_measurement(estate: &Estate, when: String, access: &MsdbAccess) -
 
 /// Lists the first few client names, and counts the rest.
 fn client_names(estate: &Estate, clients: &[ClientId]) -> String {
-    const MAX_NAMES: usize = 8;
+    const MAX_LISTED_CLIENT_NAMES: usize = 8;
     let mut named: Vec<&str> = Vec::new();
     for client in clients {
         let name = estate.clients[*client].name.as_str();
-        if !named.contains(&name) && named.len() < MAX_NAMES {
+        if !named.contains(&name) && named.len() < MAX_LISTED_CLIENT_NAMES {
             named.push(name);
         }
     }
     match clients.len().saturating_sub(named.len()) {
-        more if more > 0 && named.len() == MAX_NAMES => format!("{} and {more} more", named.join(", ")),
+        more if more > 0 && named.len() == MAX_LISTED_CLIENT_NAMES => {
+            format!("{} and {more} more", named.join(", "))
+        }
         _ => named.join(", "),
     }
 }
 
 fn msdb_access_conditions(measured: &TradeOffMeasurements) -> Vec<String> {
     let estate = measured.estate();
-    let before = third_computer_verdicts(&measured.access[0]);
+    let before = remote_client_verdicts(&measured.access[0]);
     let mut conditions = Vec::new();
     for (run, accesses) in measured.courses.iter().zip(&measured.access).skip(1) {
-        if third_computer_verdicts(accesses) != before {
+        if remote_client_verdicts(accesses) != before {
             let after = comma_separated(
-                &third_computer_accesses(accesses)
+                &remote_client_accesses(accesses)
                     .map(|access| access.answer.verdict.human_readable())
                     .collect(),
             );
-            conditions.push(format!("changes {}: {after}", run_label_with_time(estate, run)));
+            conditions.push(format!("changes {}: {after}", node_loss_label_with_time(estate, run)));
         }
     }
     let has =
-        |verdict| third_computer_accesses(&measured.access[0]).any(|access| access.answer.verdict == verdict);
+        |verdict| remote_client_accesses(&measured.access[0]).any(|access| access.answer.verdict == verdict);
     if has(RequestVerdict::Allowed) {
         conditions.push("applies while both are in one role and the user has DCOM access to SSIS".to_owned());
     }
@@ -107,10 +108,10 @@ fn msdb_access_conditions(measured: &TradeOffMeasurements) -> Vec<String> {
     conditions
 }
 
-fn msdb_access_assumptions(measured: &TradeOffMeasurements) -> Vec<InputV1> {
+fn msdb_access_assumptions(measured: &TradeOffMeasurements) -> Vec<MeasurementInputV1> {
     let mut inputs = Vec::new();
     let mut assumed = |name: &str, value: String| {
-        inputs.push(InputV1 { name: name.to_owned(), value, assumed: true });
+        inputs.push(MeasurementInputV1 { name: name.to_owned(), value, assumed: true });
     };
     if measured.seats.third_is_assumed {
         assumed(
@@ -128,6 +129,6 @@ fn msdb_access_assumptions(measured: &TradeOffMeasurements) -> Vec<InputV1> {
     if measured.access.iter().flatten().any(|access| access.answer.dcom_not_stated) {
         assumed("DCOM permissions", "not stated, so callboard assumes that every user has access".to_owned());
     }
-    inputs.extend(run_assumption_inputs(measured));
+    inputs.extend(assumptions_used_by_runs(measured));
     inputs
 }

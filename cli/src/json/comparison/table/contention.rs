@@ -5,22 +5,23 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::*;
 use callboard_sim::trade_off::TradeOffMeasurements;
 use callboard_sim::trade_off::contention::{
-    ASSUMED_CAPACITY, ASSUMED_SQL_LOAD, ASSUMED_SSIS_LOAD, Contention, NodeLoad, is_assumed,
+    ASSUMED_CAPACITY, ASSUMED_SQL_LOAD, ASSUMED_SSIS_LOAD, Contention, NodeLoad, uses_default_loads,
 };
 use callboard_sim::trade_off::subject::Ssis;
 
-use super::{node_name, node_names, run_assumption_inputs, run_label, run_label_with_time};
-use crate::json::comparison::{CellV1, InputV1, PartV1, ValueV1};
+use super::{assumptions_used_by_runs, node_loss_label, node_loss_label_with_time, node_name, node_names};
+use crate::json::comparison::{CellV1, MeasurementDetailV1, MeasurementInputV1, ValueV1};
 
 /// Builds the table cell for load above capacity. Its value is the worst overload without a fault; its
 /// individual measurements cover every node in every simulated run.
 pub(super) fn overload_cell(measured: &TradeOffMeasurements) -> CellV1 {
     let estate = measured.estate();
     let parts = measured.courses.iter().zip(&measured.contention).flat_map(|(run, contention)| {
-        let when = run_label(estate, run);
+        let when = node_loss_label(estate, run);
         contention.wanted.iter().map(move |wanted| node_load_measurement(estate, when.clone(), wanted))
     });
-    let figures = if is_assumed(estate) { assumed_load_inputs() } else { configured_load_inputs(measured) };
+    let figures =
+        if uses_default_loads(estate) { assumed_load_inputs() } else { configured_load_inputs(measured) };
     CellV1 {
         value: match lacks_capacity(&measured.contention[0]) {
             true => ValueV1::Word("unknown".into()),
@@ -29,14 +30,14 @@ pub(super) fn overload_cell(measured: &TradeOffMeasurements) -> CellV1 {
         unit: "% beyond capacity",
         assumed: figures.iter().any(|figure| figure.assumed),
         detail: describe_overload(measured),
-        conditions: overload_conditions(measured),
+        conditions: node_losses_affecting_load(measured),
         inputs: append_run_assumptions(measured, figures),
         parts: parts.collect(),
     }
 }
 
-fn node_load_measurement(estate: &Estate, when: String, load: &NodeLoad) -> PartV1 {
-    PartV1 {
+fn node_load_measurement(estate: &Estate, when: String, load: &NodeLoad) -> MeasurementDetailV1 {
+    MeasurementDetailV1 {
         when,
         what: node_name(estate, load.node).to_owned(),
         value: ValueV1::Number(load.wanted),
@@ -91,15 +92,16 @@ fn describe_placement(measured: &TradeOffMeasurements, contention: &Contention, 
     }
 }
 
-/// Lists the node losses that change the overload, or change whether SSIS and SQL Server share a node.
-fn overload_conditions(measured: &TradeOffMeasurements) -> Vec<String> {
+/// Lists the node losses that change the load above the nodes' capacity, or change whether SSIS and SQL
+/// Server share a node.
+fn node_losses_affecting_load(measured: &TradeOffMeasurements) -> Vec<String> {
     let (estate, before) = (measured.estate(), &measured.contention[0]);
     let mut conditions = Vec::new();
     for (index, after) in measured.contention.iter().enumerate().skip(1) {
         if (after.share_a_node, after.worst()) != (before.share_a_node, before.worst()) {
             conditions.push(format!(
                 "changes {}: {}, {} % above capacity",
-                run_label_with_time(estate, &measured.courses[index]),
+                node_loss_label_with_time(estate, &measured.courses[index]),
                 describe_placement(measured, after, index),
                 after.worst()
             ));
@@ -111,13 +113,16 @@ fn overload_conditions(measured: &TradeOffMeasurements) -> Vec<String> {
     conditions
 }
 
-fn append_run_assumptions(measured: &TradeOffMeasurements, mut inputs: Vec<InputV1>) -> Vec<InputV1> {
-    inputs.extend(run_assumption_inputs(measured));
+fn append_run_assumptions(
+    measured: &TradeOffMeasurements,
+    mut inputs: Vec<MeasurementInputV1>,
+) -> Vec<MeasurementInputV1> {
+    inputs.extend(assumptions_used_by_runs(measured));
     inputs
 }
 
-fn assumed_load_inputs() -> Vec<InputV1> {
-    let figure = |name: &str, amount: u32| InputV1 {
+fn assumed_load_inputs() -> Vec<MeasurementInputV1> {
+    let figure = |name: &str, amount: u32| MeasurementInputV1 {
         name: name.to_owned(),
         value: format!("{amount} cpu, {amount} memory"),
         assumed: true,
@@ -129,7 +134,7 @@ fn assumed_load_inputs() -> Vec<InputV1> {
     ]
 }
 
-fn configured_load_inputs(measured: &TradeOffMeasurements) -> Vec<InputV1> {
+fn configured_load_inputs(measured: &TradeOffMeasurements) -> Vec<MeasurementInputV1> {
     let (estate, subject) = (measured.estate(), &measured.subject);
     let amounts = |units: &Units| {
         let amount = |(unit, of): (&'static str, _)| {
@@ -142,7 +147,7 @@ fn configured_load_inputs(measured: &TradeOffMeasurements) -> Vec<InputV1> {
     let mut inputs = Vec::new();
     for node in estate.cluster.nodes.iter() {
         let value = amounts(&node.capacity);
-        inputs.push(InputV1 {
+        inputs.push(MeasurementInputV1 {
             name: format!("capacity of {}", node.name),
             assumed: value.is_none(),
             value: value.unwrap_or("not stated, so unlimited".to_owned()),
@@ -151,7 +156,7 @@ fn configured_load_inputs(measured: &TradeOffMeasurements) -> Vec<InputV1> {
     let mut load = |name: &str, value: Option<String>| {
         let assumed = value.is_none();
         let value = value.unwrap_or("not stated, so 0".to_owned());
-        inputs.push(InputV1 { name: format!("load of {name}"), value, assumed });
+        inputs.push(MeasurementInputV1 { name: format!("load of {name}"), value, assumed });
     };
     let of = |resource: ResourceId| amounts(&estate.resources[resource].load);
     load(&estate.resources[subject.sql].name, of(subject.sql));

@@ -19,7 +19,7 @@ use callboard_sim::trade_off::subject::Ssis;
 
 use crate::json::comparison::*;
 
-/// The measurements of one estate, which make one column of the table.
+/// The measurements of one estate, which make one column of the table that compares where SSIS runs.
 #[derive(Debug)]
 pub struct Column {
     /// The path of the estate file.
@@ -29,7 +29,7 @@ pub struct Column {
 }
 
 /// The topics that the comparison does not cover.
-const NOT_MODELLED: [&str; 4] = [
+const UNMODELED_TOPICS: [&str; 4] = [
     "network traffic between the client and SSIS",
     "the time that SQL Server and SSIS need to process a package",
     "how much an overloaded node slows down",
@@ -47,7 +47,7 @@ const TRADE_OFF_ROWS: [RowDefinition; 5] = [
 ];
 
 /// Builds the trade-off table from the measurements of all estates.
-pub fn table(columns: &ColumnsV1<Column>) -> ComparisonV1 {
+pub fn table(columns: &ValuePerEstateV1<Column>) -> ComparisonV1 {
     let timings = timings::describe_timing_differences(columns);
     let row = |(number, (title, cell)): (u8, RowDefinition)| {
         let cells = columns.map(|column| cell(&column.measured));
@@ -63,7 +63,7 @@ pub fn table(columns: &ColumnsV1<Column>) -> ComparisonV1 {
         estates: columns.map(estate_to_json),
         notes: comparison_notes(columns).into_iter().chain(timings.iter().cloned()).collect(),
         rows: (1..).zip(TRADE_OFF_ROWS).map(row).collect(),
-        not_modelled: NOT_MODELLED.to_vec(),
+        not_modelled: UNMODELED_TOPICS.to_vec(),
     }
 }
 
@@ -98,9 +98,9 @@ fn ssis_placement_name(measured: &TradeOffMeasurements) -> &'static str {
     }
 }
 
-/// Returns notes on estates whose SSIS placement does not match their column, and on resources that were not
-/// measured.
-fn comparison_notes(columns: &ColumnsV1<Column>) -> Vec<String> {
+/// Returns notes on estates in which SSIS does not run where their column of the comparison table says, and
+/// on resources that were not measured.
+fn comparison_notes(columns: &ValuePerEstateV1<Column>) -> Vec<String> {
     let wanted = ["same-group", "different-group", "stand-alone"];
     let mut notes = Vec::new();
     for ((name, column), wanted) in columns.named().zip(wanted) {
@@ -161,34 +161,34 @@ fn node_name(estate: &Estate, node: NodeId) -> &str {
 }
 
 /// Labels a simulated run: `before` if it has no fault, or else "after the loss of NODE".
-fn run_label(estate: &Estate, run: &MeasuredRun) -> String {
+fn node_loss_label(estate: &Estate, run: &MeasuredRun) -> String {
     match run.lost {
         None => "before".to_owned(),
         Some(node) => format!("after the loss of {}", node_name(estate, node)),
     }
 }
 
-/// Labels a run like [`run_label`], and adds the time at which SSIS and SQL Server started or stopped sharing
-/// a node.
-fn run_label_with_time(estate: &Estate, run: &MeasuredRun) -> String {
+/// Labels a run like [`node_loss_label`], and adds the time at which SSIS and SQL Server started or stopped
+/// sharing a node.
+fn node_loss_label_with_time(estate: &Estate, run: &MeasuredRun) -> String {
     let turned = run.turned_at.map_or(String::new(), |at| format!(" (from {} on)", at.human_readable()));
-    format!("{}{turned}", run_label(estate, run))
+    format!("{}{turned}", node_loss_label(estate, run))
 }
 
 /// Lists the values that callboard assumed, as the inputs that a cell of the comparison table depends on.
-fn assumption_inputs<'a>(
+fn assumptions_to_cell_inputs<'a>(
     estate: &Estate,
     sets: impl IntoIterator<Item = &'a BTreeSet<Assumption>>,
-) -> Vec<InputV1> {
+) -> Vec<MeasurementInputV1> {
     let all: BTreeSet<Assumption> = sets.into_iter().flatten().copied().collect();
     let input = |assumption: &Assumption| {
         let (name, value) = record_text::assumption_text(estate, *assumption);
-        InputV1 { name: name.to_owned(), value, assumed: true }
+        MeasurementInputV1 { name: name.to_owned(), value, assumed: true }
     };
     all.iter().map(input).collect()
 }
 
 /// Lists the assumed values that influenced the run without a fault, or any run in which a node is lost.
-fn run_assumption_inputs(measured: &TradeOffMeasurements) -> Vec<InputV1> {
-    assumption_inputs(measured.estate(), measured.courses.iter().map(|run| &run.knobs))
+fn assumptions_used_by_runs(measured: &TradeOffMeasurements) -> Vec<MeasurementInputV1> {
+    assumptions_to_cell_inputs(measured.estate(), measured.courses.iter().map(|run| &run.knobs))
 }

@@ -6,8 +6,8 @@ use callboard_sim::trade_off::subject::Ssis;
 use callboard_sim::trade_off::{RUN_LENGTH, TradeOffMeasurements};
 
 use super::overlap::start_stop_time_inputs;
-use super::{assumption_inputs, node_name, service_node_names};
-use crate::json::comparison::{CellV1, PartV1, ValueV1};
+use super::{assumptions_to_cell_inputs, node_name, service_node_names};
+use crate::json::comparison::{CellV1, MeasurementDetailV1, ValueV1};
 
 /// Builds the table cell for the time to move SSIS. Its value is the time of the first successful move; its
 /// individual measurements cover every target node.
@@ -31,16 +31,18 @@ pub(super) fn move_time_cell(measured: &TradeOffMeasurements) -> CellV1 {
     };
     let mut inputs = start_stop_time_inputs(measured);
     let assumed = measured.moves.is_some() && inputs.iter().any(|input| input.assumed);
-    inputs
-        .extend(assumption_inputs(measured.estate(), measured.moves.iter().flatten().map(|one| &one.knobs)));
+    inputs.extend(assumptions_to_cell_inputs(
+        measured.estate(),
+        measured.moves.iter().flatten().map(|one| &one.knobs),
+    ));
     CellV1 { value, unit: "ms", assumed, detail, conditions, inputs, parts }
 }
 
-type CellContent = (ValueV1, String, Vec<String>, Vec<PartV1>);
+type CellContent = (ValueV1, String, Vec<String>, Vec<MeasurementDetailV1>);
 
 fn cell_content_from_moves(measured: &TradeOffMeasurements, moves: &[Move]) -> CellContent {
     let estate = measured.estate();
-    let parts = moves.iter().map(|attempt| PartV1 {
+    let parts = moves.iter().map(|attempt| MeasurementDetailV1 {
         when: "an administrator moves the role of SSIS".to_owned(),
         what: format!("to {}", node_name(estate, attempt.to)),
         value: move_time_value(attempt),
@@ -48,7 +50,7 @@ fn cell_content_from_moves(measured: &TradeOffMeasurements, moves: &[Move]) -> C
         of: None,
         detail: describe_move(measured, attempt),
     });
-    let parts: Vec<PartV1> = parts.collect();
+    let parts: Vec<MeasurementDetailV1> = parts.collect();
     let Some(first) = moves.iter().find(|attempt| attempt.took.is_some()) else {
         let why = moves
             .first()

@@ -7,8 +7,8 @@ use callboard_sim::trade_off::overlap::FailureImpact;
 use callboard_sim::trade_off::subject::Ssis;
 use callboard_sim::trade_off::{RUN_LENGTH, TradeOffMeasurements};
 
-use super::{assumption_inputs, node_name};
-use crate::json::comparison::{CellV1, InputV1, PartV1, ValueV1};
+use super::{assumptions_to_cell_inputs, node_name};
+use crate::json::comparison::{CellV1, MeasurementDetailV1, MeasurementInputV1, ValueV1};
 
 /// Builds the table cell for how long SSIS runs without SQL Server after one SQL Server failure, and why.
 pub(super) fn ssis_without_sql_cell(measured: &TradeOffMeasurements) -> CellV1 {
@@ -25,13 +25,13 @@ pub(super) fn ssis_without_sql_cell(measured: &TradeOffMeasurements) -> CellV1 {
     let sets = std::iter::once(overlap).chain(&measured.reverse).map(|overlap| &overlap.knobs);
     let mut inputs = start_stop_time_inputs(measured);
     let assumed = inputs.iter().any(|input| input.assumed);
-    inputs.extend(assumption_inputs(estate, sets));
+    inputs.extend(assumptions_to_cell_inputs(estate, sets));
     CellV1 {
         value,
         unit: "ms",
         assumed,
         detail,
-        conditions: dependency_conditions(measured),
+        conditions: ssis_sql_dependency_conditions(measured),
         inputs,
         parts: single_failure_measurements(measured),
     }
@@ -78,7 +78,7 @@ fn describe_sql_recovery(measured: &TradeOffMeasurements) -> String {
     format!("{back} (SQL Server downtime {}){meanwhile}", down.human_readable())
 }
 
-fn single_failure_measurements(measured: &TradeOffMeasurements) -> Vec<PartV1> {
+fn single_failure_measurements(measured: &TradeOffMeasurements) -> Vec<MeasurementDetailV1> {
     let mut parts = duration_measurements("SQL Server fails once", &measured.overlap);
     if let Some(reverse) = &measured.reverse {
         parts.extend(duration_measurements("SSIS fails once", reverse));
@@ -86,8 +86,8 @@ fn single_failure_measurements(measured: &TradeOffMeasurements) -> Vec<PartV1> {
     parts
 }
 
-fn duration_measurements(when: &str, overlap: &FailureImpact) -> Vec<PartV1> {
-    let part = |what: &str, time: Millis| PartV1 {
+fn duration_measurements(when: &str, overlap: &FailureImpact) -> Vec<MeasurementDetailV1> {
+    let part = |what: &str, time: Millis| MeasurementDetailV1 {
         when: when.to_owned(),
         what: what.to_owned(),
         value: ValueV1::Number(time.0),
@@ -104,7 +104,7 @@ fn duration_measurements(when: &str, overlap: &FailureImpact) -> Vec<PartV1> {
 
 /// Lists the conditions for SSIS and SQL Server to go offline and online together, each marked as met or
 /// missing.
-fn dependency_conditions(measured: &TradeOffMeasurements) -> Vec<String> {
+fn ssis_sql_dependency_conditions(measured: &TradeOffMeasurements) -> Vec<String> {
     let Ssis::Clustered(ssis) = measured.subject.ssis else {
         return vec!["missing: SSIS is not a cluster resource, so it cannot depend on SQL Server".to_owned()];
     };
@@ -140,13 +140,14 @@ fn dependency_conditions(measured: &TradeOffMeasurements) -> Vec<String> {
     conditions
 }
 
-/// Lists the start and stop times of SQL Server and SSIS, as inputs of a cell.
-pub(super) fn start_stop_time_inputs(measured: &TradeOffMeasurements) -> Vec<InputV1> {
+/// Lists the start and stop times of SQL Server and SSIS, as the inputs that a cell of the comparison table
+/// depends on.
+pub(super) fn start_stop_time_inputs(measured: &TradeOffMeasurements) -> Vec<MeasurementInputV1> {
     let estate = measured.estate();
     let input = |id: ResourceId| {
         let resource = &estate.resources[id];
         let (online, offline) = (resource.online_time.nominal(), resource.offline_time.nominal());
-        InputV1 {
+        MeasurementInputV1 {
             name: format!("times of {}", resource.name),
             value: format!("online {}, offline {}", online.human_readable(), offline.human_readable()),
             assumed: resource.times_are_assumed,

@@ -6,7 +6,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Timing;
 
 use super::Column;
-use crate::json::comparison::ColumnsV1;
+use crate::json::comparison::ValuePerEstateV1;
 
 /// Maps each resource type to the start and stop times of its first resource.
 fn timings_by_resource_type(estate: &Estate) -> BTreeMap<String, (&str, Timing, Timing)> {
@@ -20,7 +20,7 @@ fn timings_by_resource_type(estate: &Estate) -> BTreeMap<String, (&str, Timing, 
 
 /// Lists where the other estates differ from the first in Windows release, or in the times of a resource
 /// type.
-pub(super) fn describe_timing_differences(columns: &ColumnsV1<Column>) -> Vec<String> {
+pub(super) fn describe_timing_differences(columns: &ValuePerEstateV1<Column>) -> Vec<String> {
     let first = columns.same.measured.estate();
     let own = timings_by_resource_type(first);
     let mut found = Vec::new();

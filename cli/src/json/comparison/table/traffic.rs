@@ -6,15 +6,15 @@ use callboard_sim::model::transfer::{NumberOrDefault, Transfer};
 use callboard_sim::trade_off::TradeOffMeasurements;
 use callboard_sim::trade_off::traffic::PackageTransfer;
 
-use super::{node_name, run_assumption_inputs, run_label, run_label_with_time};
-use crate::json::comparison::{CellV1, InputV1, PartV1, ValueV1};
+use super::{assumptions_used_by_runs, node_loss_label, node_loss_label_with_time, node_name};
+use crate::json::comparison::{CellV1, MeasurementDetailV1, MeasurementInputV1, ValueV1};
 
 /// Builds the table cell for network traffic. Its value is the bytes per package load or save without a
 /// fault; its individual measurements cover every simulated run.
 pub(super) fn traffic_cell(measured: &TradeOffMeasurements) -> CellV1 {
     let estate = measured.estate();
     let all = measured.courses.iter().zip(&measured.traffic).flat_map(|(run, carried)| {
-        let when = run_label(estate, run);
+        let when = node_loss_label(estate, run);
         carried.iter().flat_map(move |carried| transfer_measurements(estate, &when, carried))
     });
     CellV1 {
@@ -49,12 +49,12 @@ fn is_traffic_assumed(measured: &TradeOffMeasurements) -> bool {
 }
 
 /// Returns the size and duration of loading or saving an SSIS package, or the reason why that failed.
-fn transfer_measurements(estate: &Estate, when: &str, carried: &PackageTransfer) -> Vec<PartV1> {
+fn transfer_measurements(estate: &Estate, when: &str, carried: &PackageTransfer) -> Vec<MeasurementDetailV1> {
     let action = match carried.action {
         RequestAction::Save => "save",
         RequestAction::Load | RequestAction::List => "load",
     };
-    let part = |value, unit, detail| PartV1 {
+    let part = |value, unit, detail| MeasurementDetailV1 {
         when: when.to_owned(),
         what: format!("{action} by SSIS on {}", node_name(estate, carried.ssis)),
         value,
@@ -110,7 +110,7 @@ fn traffic_caveats(measured: &TradeOffMeasurements) -> Vec<String> {
     for (run, carried) in measured.courses.iter().zip(&measured.traffic).skip(1) {
         let after = traffic_cell_value(carried);
         if after != before {
-            let when = run_label_with_time(estate, run);
+            let when = node_loss_label_with_time(estate, run);
             conditions.push(format!("changes {when}: {}", describe_traffic(estate, carried)));
         }
     }
@@ -129,10 +129,10 @@ fn traffic_caveats(measured: &TradeOffMeasurements) -> Vec<String> {
     conditions
 }
 
-fn traffic_measurement_inputs(measured: &TradeOffMeasurements) -> Vec<InputV1> {
+fn traffic_measurement_inputs(measured: &TradeOffMeasurements) -> Vec<MeasurementInputV1> {
     let estate = measured.estate();
     let transfer = &estate.transfer;
-    let input = |name: &str, figure: NumberOrDefault, unit: &str| InputV1 {
+    let input = |name: &str, figure: NumberOrDefault, unit: &str| MeasurementInputV1 {
         name: name.to_owned(),
         value: format!("{}{unit}", figure.value),
         assumed: figure.assumed,
@@ -143,6 +143,6 @@ fn traffic_measurement_inputs(measured: &TradeOffMeasurements) -> Vec<InputV1> {
         input("round-trips", transfer.round_trips, ""),
         input("round-trip-time", transfer.round_trip_time, " ms"),
     ];
-    inputs.extend(run_assumption_inputs(measured));
+    inputs.extend(assumptions_used_by_runs(measured));
     inputs
 }

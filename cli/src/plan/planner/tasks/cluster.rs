@@ -3,31 +3,34 @@
 use callboard_validator::change::{Key, Kind, LiveCluster, Setting, Value, Witness};
 use callboard_validator::words::names::same_name;
 
-use super::Milestone::*;
+use super::PlanMilestone::*;
 use super::disks::DiskChanges;
 use super::regrouping::temporary_owner_nodes;
-use super::{Task, is_store_only_setting, setting_task};
+use super::{PlanTask, is_plain_stored_setting, setting_task};
 use crate::plan::planner::addresses::nodes_of_network;
 use crate::plan::planner::differences::ClusterDifferences;
-use crate::plan::planner::step::EffectOnObject;
+use crate::plan::planner::step::ObjectLifecycleEffect;
 
-pub(super) fn addition_tasks(differences: &ClusterDifferences<'_>, disks: &DiskChanges) -> Vec<Task> {
+pub(super) fn object_addition_tasks(
+    differences: &ClusterDifferences<'_>,
+    disks: &DiskChanges,
+) -> Vec<PlanTask> {
     let mut tasks = Vec::new();
     for (setting, to) in &differences.pending_changes {
         let is_new = differences.current_cluster.read(setting) == Value::None;
         tasks.push(match setting {
-            Setting::Node(node) if is_new => Task::new(format!("Add the node {node}"))
-                .with_write(setting.clone(), Value::UP)
-                .with_implied_writes(network_changes_of_node(differences, node))
-                .with_writes(
-                    differences.changes_of_object(Kind::Node, node, &is_store_only_setting),
-                    EffectOnObject::Created,
+            Setting::Node(node) if is_new => PlanTask::new(format!("Add the node {node}"))
+                .with_setting_write(setting.clone(), Value::UP)
+                .with_implied_settings(network_changes_of_node(differences, node))
+                .with_setting_writes(
+                    differences.changes_of_object(Kind::Node, node, &is_plain_stored_setting),
+                    ObjectLifecycleEffect::Created,
                 )
                 .requires_milestone(NetworksConnected, "")
                 .provides_milestone(NodeJoined, node)
                 .provides_milestone(NodesAdded, ""),
-            Setting::Node(node) if *to == Value::UP => Task::new(format!("Bring {node} back"))
-                .with_write(setting.clone(), Value::UP)
+            Setting::Node(node) if *to == Value::UP => PlanTask::new(format!("Bring {node} back"))
+                .with_setting_write(setting.clone(), Value::UP)
                 .provides_milestone(NodesAdded, ""),
             Setting::Role(role) if is_new => {
                 // Windows chooses the first owner, so the plan sets it at once.
@@ -36,15 +39,15 @@ pub(super) fn addition_tasks(differences: &ClusterDifferences<'_>, disks: &DiskC
                     .copied()
                     .or(differences.desired_cluster.owner(role))
                     .unwrap_or_default();
-                Task::new(format!("Create the role {role} on {node}"))
-                    .with_write(setting.clone(), to.clone())
-                    .with_writes(
+                PlanTask::new(format!("Create the role {role} on {node}"))
+                    .with_setting_write(setting.clone(), to.clone())
+                    .with_setting_writes(
                         vec![(Setting::Owner(role.clone()), Value::Text(node.to_owned()))],
-                        EffectOnObject::Created,
+                        ObjectLifecycleEffect::Created,
                     )
-                    .with_writes(
-                        differences.changes_of_object(Kind::Role, role, &is_store_only_setting),
-                        EffectOnObject::Created,
+                    .with_setting_writes(
+                        differences.changes_of_object(Kind::Role, role, &is_plain_stored_setting),
+                        ObjectLifecycleEffect::Created,
                     )
                     .requires_milestone(NodesAdded, "")
                     .provides_milestone(RoleCreated, role)
@@ -55,24 +58,24 @@ pub(super) fn addition_tasks(differences: &ClusterDifferences<'_>, disks: &DiskC
                 continue;
             }
             Setting::Other { name, key: "", .. } if is_new => {
-                Task::new(format!("Connect the network {name}"))
-                    .with_write(setting.clone(), to.clone())
+                PlanTask::new(format!("Connect the network {name}"))
+                    .with_setting_write(setting.clone(), to.clone())
                     .provides_milestone(NetworksConnected, "")
             }
-            Setting::Other { name, key: "", .. } => Task::new(format!("Disconnect the network {name}"))
-                .with_write(setting.clone(), to.clone())
+            Setting::Other { name, key: "", .. } => PlanTask::new(format!("Disconnect the network {name}"))
+                .with_setting_write(setting.clone(), to.clone())
                 .requires_milestone(NodesRemoved, ""),
             Setting::Other { kind: Kind::Resource, .. } if setting.when_effective().needs_restart() => {
                 continue;
             }
             Setting::Other { name, .. }
-                if setting.key() == Some(Key::Volumes) && disks.changes_letter(name) =>
+                if setting.key() == Some(Key::Volumes) && disks.changes_drive_letter(name) =>
             {
                 continue;
             }
             Setting::Other { name, .. } => {
-                let task = Task::new(setting.to_string().replacen("The", "Change the", 1))
-                    .with_write(setting.clone(), to.clone());
+                let task = PlanTask::new(setting.to_string().replacen("The", "Change the", 1))
+                    .with_setting_write(setting.clone(), to.clone());
                 let cuts_a_node_off = setting.key() == Some(Key::NetworkNodes)
                     && nodes_of_network(differences.current_cluster, name)
                         .iter()
@@ -121,32 +124,36 @@ fn network_changes_of_node(differences: &ClusterDifferences<'_>, node: &str) -> 
 
 /// Builds the task that sets the witness. Setting a share or cloud witness also creates its resource, and
 /// replacing it removes that.
-fn witness_task(differences: &ClusterDifferences<'_>, to: &Value) -> Task {
+fn witness_task(differences: &ClusterDifferences<'_>, to: &Value) -> PlanTask {
     let title =
         if *to == Value::None { "Remove the witness".to_owned() } else { format!("Make {to} the witness") };
-    let mut task = Task::new(title).requires_milestone(NodesAdded, "").provides_milestone(WitnessSet, "");
+    let mut task = PlanTask::new(title).requires_milestone(NodesAdded, "").provides_milestone(WitnessSet, "");
     if let Value::Witness(Witness::Share(_) | Witness::Cloud, old) =
         differences.current_cluster.read(&Setting::Witness)
         && !differences.exists_in_both(Kind::Resource, &old)
     {
         task = task
-            .with_writes(differences.settings_lost_on_removal(Kind::Resource, &old), EffectOnObject::Removed)
+            .with_setting_writes(
+                differences.settings_lost_on_removal(Kind::Resource, &old),
+                ObjectLifecycleEffect::Removed,
+            )
             .provides_milestone(ResourceRemoved, &old);
     }
-    task = task.with_write(Setting::Witness, to.clone());
+    task = task.with_setting_write(Setting::Witness, to.clone());
     match to {
         Value::Witness(Witness::Disk | Witness::DiskOnly, disk) => {
             task.requires_milestone(ResourceStarted, disk)
         }
-        Value::Witness(_, new) if !differences.exists_in_both(Kind::Resource, new) => task.with_writes(
-            differences.changes_of_object(Kind::Resource, new, &is_store_only_setting),
-            EffectOnObject::Created,
-        ),
+        Value::Witness(_, new) if !differences.exists_in_both(Kind::Resource, new) => task
+            .with_setting_writes(
+                differences.changes_of_object(Kind::Resource, new, &is_plain_stored_setting),
+                ObjectLifecycleEffect::Created,
+            ),
         _ => task,
     }
 }
 
-pub(super) fn setting_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
+pub(super) fn cluster_setting_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
     let mut tasks = Vec::new();
     for kind in [Kind::Cluster, Kind::Network, Kind::Node, Kind::Role] {
         for name in differences
@@ -157,9 +164,9 @@ pub(super) fn setting_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
             .filter(|name| differences.exists_in_both(kind, name))
         {
             tasks.push(
-                setting_task(name, differences.changes_of_object(kind, name, &is_store_only_setting))
+                setting_task(name, differences.changes_of_object(kind, name, &is_plain_stored_setting))
                     .requires_milestone(NodesAdded, "")
-                    .provides_milestone(NodesReadyToLeave, ""),
+                    .provides_milestone(NodesReadyForDrainOrEviction, ""),
             );
         }
     }
@@ -176,7 +183,7 @@ pub(super) fn setting_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
 
 /// Builds the tasks that move each role to its desired node, or back after a temporary move. Availability
 /// groups are handled in `replicas`.
-pub(super) fn move_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
+pub(super) fn role_move_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
     let mut tasks = Vec::new();
     for role in differences.desired_cluster.description().names(Kind::Role) {
         if differences.current_cluster.availability_group_in_role(&role).is_some() {
@@ -191,39 +198,42 @@ pub(super) fn move_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
         };
         if let Some(node) = differences.desired_value(&owner).cloned().or_else(original_owner) {
             tasks.push(
-                Task::new(format!("Move the role {role} to {node}"))
-                    .with_write(owner, node)
+                PlanTask::new(format!("Move the role {role} to {node}"))
+                    .with_setting_write(owner, node)
                     .requires_milestone(RoleCreated, &role)
                     .requires_milestone(RoleResourcesMoved, &role)
                     .provides_milestone(RoleOnFinalNode, &role)
-                    .provides_milestone(NodesReadyToLeave, ""),
+                    .provides_milestone(NodesReadyForDrainOrEviction, ""),
             );
         }
     }
     tasks
 }
 
-pub(super) fn removal_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
+pub(super) fn object_removal_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
     let mut tasks = Vec::new();
     for (setting, to) in &differences.pending_changes {
         let task = match (setting, to) {
-            (Setting::Role(role), Value::None) => Task::new(format!("Remove the role {role}"))
-                .with_writes(differences.settings_lost_on_removal(Kind::Role, role), EffectOnObject::Removed)
+            (Setting::Role(role), Value::None) => PlanTask::new(format!("Remove the role {role}"))
+                .with_setting_writes(
+                    differences.settings_lost_on_removal(Kind::Role, role),
+                    ObjectLifecycleEffect::Removed,
+                )
                 .requires_milestone(RoleEmptied, role)
-                .provides_milestone(NodesReadyToLeave, ""),
+                .provides_milestone(NodesReadyForDrainOrEviction, ""),
             (Setting::Node(node), _) if *to != Value::UP => match to {
-                Value::None => Task::new(format!("Evict the node {node}"))
-                    .with_writes(
+                Value::None => PlanTask::new(format!("Evict the node {node}"))
+                    .with_setting_writes(
                         differences.settings_lost_on_removal(Kind::Node, node),
-                        EffectOnObject::Removed,
+                        ObjectLifecycleEffect::Removed,
                     )
                     .requires_milestone(InstancesRemoved, node)
                     .provides_milestone(NodesRemoved, ""),
-                _ if *to == Value::PAUSED => Task::new(format!("Drain {node}")),
-                _ => Task::new(format!("Stop the Cluster service on {node}")),
+                _ if *to == Value::PAUSED => PlanTask::new(format!("Drain {node}")),
+                _ => PlanTask::new(format!("Stop the Cluster service on {node}")),
             }
             .requires_milestone(NodesAdded, "")
-            .requires_milestone(NodesReadyToLeave, "")
+            .requires_milestone(NodesReadyForDrainOrEviction, "")
             .requires_milestone(WitnessSet, ""),
             _ => continue,
         };
@@ -232,7 +242,7 @@ pub(super) fn removal_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
         } else {
             Vec::new()
         };
-        tasks.push(task.with_write(setting.clone(), to.clone()).with_implied_writes(networks));
+        tasks.push(task.with_setting_write(setting.clone(), to.clone()).with_implied_settings(networks));
     }
     tasks
 }

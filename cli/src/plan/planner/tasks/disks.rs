@@ -10,10 +10,10 @@ use callboard_sim::impact::services;
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting, Value, Volume};
 use callboard_validator::words::names::same_name;
 
-use super::Milestone::*;
+use super::PlanMilestone::*;
 use super::resources::{contains_name, transitive_dependencies};
-use super::{Task, setting_task};
-use crate::plan::planner::differences::{ClusterDifferences, stored_value};
+use super::{PlanTask, setting_task};
+use crate::plan::planner::differences::{ClusterDifferences, read_setting_even_offline};
 use crate::plan::planner::services::is_sql_instance;
 
 /// The file migrations and drive letter changes that a plan needs.
@@ -68,7 +68,7 @@ fn disk_dependents(cluster: &LiveCluster, disk: &str) -> Vec<String> {
 
 /// Returns true if the desired disk `new` takes over a drive letter or mount point from the current disk
 /// `old`.
-pub(in crate::plan::planner) fn takes_over_letter(
+pub(in crate::plan::planner) fn takes_over_drive_letter(
     differences: &ClusterDifferences<'_>,
     new: &str,
     old: &str,
@@ -84,7 +84,7 @@ pub(in crate::plan::planner) fn takes_over_letter(
             .any(|wanted| held.contains(wanted))
 }
 
-fn is_database(cluster: &LiveCluster, name: &str) -> bool {
+fn is_sql_server_resource(cluster: &LiveCluster, name: &str) -> bool {
     cluster.resource(name).is_ok_and(|id| is_sql_instance(&cluster.estate().resources[id]))
 }
 
@@ -120,17 +120,18 @@ fn plan_file_migration(differences: &ClusterDifferences<'_>, disk: &str) -> Opti
         stays_in_role(user) && !contains_name(&required_disks(&differences.desired_cluster, user), disk)
     });
     if !is_undeclared
-        && !users.iter().any(|user| is_retired || is_database(differences.current_cluster, user))
+        && !users.iter().any(|user| is_retired || is_sql_server_resource(differences.current_cluster, user))
     {
         return None;
     }
 
     let mut targets: Vec<String> =
-        added.iter().filter(|one| takes_over_letter(differences, one, disk)).cloned().collect();
+        added.iter().filter(|one| takes_over_drive_letter(differences, one, disk)).cloned().collect();
     if targets.is_empty() {
         targets = added;
         targets.retain(|one| {
-            !disk_names(differences.current_cluster).any(|other| takes_over_letter(differences, one, other))
+            !disk_names(differences.current_cluster)
+                .any(|other| takes_over_drive_letter(differences, one, other))
         });
     }
     if targets.is_empty() {
@@ -157,14 +158,14 @@ impl DiskChanges {
                 differences.desired_value(&volumes_setting(disk)).is_some()
                     && !differences.current_cluster.description().mount_points(disk).is_empty()
             }
-            false => {
-                disk_names(differences.current_cluster).any(|old| takes_over_letter(differences, disk, old))
-            }
+            false => disk_names(differences.current_cluster)
+                .any(|old| takes_over_drive_letter(differences, disk, old)),
         };
         let with_users = |disk: &String| {
             let mut users = disk_dependents(differences.current_cluster, disk);
-            let replaced =
-                migrations.iter().filter(|migration| takes_over_letter(differences, disk, &migration.disk));
+            let replaced = migrations
+                .iter()
+                .filter(|migration| takes_over_drive_letter(differences, disk, &migration.disk));
             users.extend(replaced.flat_map(|one| one.dependents.clone()));
             DriveLetterChange { disk: disk.clone(), dependents: users }
         };
@@ -185,7 +186,7 @@ impl DiskChanges {
             .chain(self.letter_changes.iter().flat_map(|letter_change| &letter_change.dependents))
     }
 
-    pub(super) fn changes_letter(&self, disk: &str) -> bool {
+    pub(super) fn changes_drive_letter(&self, disk: &str) -> bool {
         self.letter_changes.iter().any(|letter_change| same_name(&letter_change.disk, disk))
     }
 
@@ -193,10 +194,12 @@ impl DiskChanges {
         self.migrations.iter().any(|migration| same_name(&migration.disk, disk))
     }
 
-    pub(super) fn build_tasks(&self, differences: &ClusterDifferences<'_>) -> Vec<Task> {
-        let databases: BTreeSet<&String> =
-            self.resources_to_stop().filter(|user| is_database(differences.current_cluster, user)).collect();
-        let mut tasks: Vec<Task> =
+    pub(super) fn build_tasks(&self, differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
+        let databases: BTreeSet<&String> = self
+            .resources_to_stop()
+            .filter(|user| is_sql_server_resource(differences.current_cluster, user))
+            .collect();
+        let mut tasks: Vec<PlanTask> =
             databases.into_iter().flat_map(|sql| self.database_path_tasks(differences, sql)).collect();
         for FileMigration { disk, target_disks: targets, dependents: users } in &self.migrations {
             let place = if targets.is_empty() { "another place".to_owned() } else { targets.join(" and ") };
@@ -205,14 +208,14 @@ impl DiskChanges {
             });
             // The dependents stop only after the target disks are ready, to keep the outage short.
             tasks.push(
-                Task::ordering_barrier()
+                PlanTask::ordering_barrier()
                     .requires_milestone_for_each(ResourceStarted, targets)
                     .requires_milestone_for_each(ResourceInFinalRole, targets)
                     .provides_milestone_for_each(ResourceReadyToStop, &Vec::from_iter(prepared)),
             );
             tasks.push(
-                Task::new(format!("Move the files from {disk} to {place}"))
-                    .with_write(
+                PlanTask::new(format!("Move the files from {disk} to {place}"))
+                    .with_setting_write(
                         Setting::DiskFilesMoved { from: disk.clone(), to: targets.clone() },
                         Value::DONE,
                     )
@@ -233,7 +236,7 @@ impl DiskChanges {
 
     /// Builds the tasks that add the new disks as dependencies and then change the database file paths. SQL
     /// Server accepts a path only on a disk that it depends on, and uses it from its next start.
-    fn database_path_tasks(&self, differences: &ClusterDifferences<'_>, sql: &str) -> Vec<Task> {
+    fn database_path_tasks(&self, differences: &ClusterDifferences<'_>, sql: &str) -> Vec<PlanTask> {
         let (before, after) = (
             required_disks(differences.current_cluster, sql),
             required_disks(&differences.desired_cluster, sql),
@@ -260,8 +263,8 @@ impl DiskChanges {
                 .requires_milestone_for_each(ResourceStarted, &added)
                 .requires_milestone_for_each(ResourceInFinalRole, &added)
                 .provides_milestone(DisksAdded, sql),
-            Task::new(format!("Give {sql} the new paths of its database files"))
-                .with_write(Setting::SqlFilePathsUpdated(sql.to_owned()), Value::DONE)
+            PlanTask::new(format!("Give {sql} the new paths of its database files"))
+                .with_setting_write(Setting::SqlFilePathsUpdated(sql.to_owned()), Value::DONE)
                 .requires_milestone(DisksAdded, sql)
                 .provides_milestone_for_each(ResourceReadyToStop, &stopping),
         ]
@@ -271,24 +274,24 @@ impl DiskChanges {
         &self,
         differences: &ClusterDifferences<'_>,
         DriveLetterChange { disk, dependents: users }: &DriveLetterChange,
-    ) -> Task {
+    ) -> PlanTask {
         let to = differences.desired_cluster.read(&volumes_setting(disk));
         let holders: Vec<String> = disk_names(differences.current_cluster)
-            .filter(|old| takes_over_letter(differences, disk, old))
+            .filter(|old| takes_over_drive_letter(differences, disk, old))
             .cloned()
             .collect();
         let replaced: Vec<String> = holders.iter().filter(|old| self.migrates_disk(old)).cloned().collect();
         // The files that the estate lists have been moved along with all others.
-        let contents = replaced
-            .iter()
-            .flat_map(|old| differences.current_cluster.description().contents(&Volume::Disk(old.clone())));
+        let contents = replaced.iter().flat_map(|old| {
+            differences.current_cluster.description().file_and_folder_settings(&Volume::Disk(old.clone()))
+        });
         let moved = contents.map(|content| {
-            let value = stored_value(differences.current_cluster, &content);
+            let value = read_setting_even_offline(differences.current_cluster, &content);
             (with_path_on_disk(content, disk), value)
         });
-        Task::new(format!("Give {disk} the drive letter {to}"))
-            .with_write(volumes_setting(disk), to)
-            .with_implied_writes(moved.collect())
+        PlanTask::new(format!("Give {disk} the drive letter {to}"))
+            .with_setting_write(volumes_setting(disk), to)
+            .with_implied_settings(moved.collect())
             .requires_milestone_for_each(ResourceStopped, users)
             .requires_milestone(ResourceStarted, disk)
             .requires_milestone(FilesMoved, disk)

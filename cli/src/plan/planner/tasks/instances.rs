@@ -4,8 +4,8 @@
 
 use callboard_validator::change::{Kind, LiveCluster, Setting, Value};
 
-use super::Milestone::*;
-use super::Task;
+use super::PlanMilestone::*;
+use super::PlanTask;
 use crate::plan::planner::differences::ClusterDifferences;
 use crate::plan::planner::services::is_sql_instance;
 
@@ -19,7 +19,7 @@ fn instances_on_node(differences: &ClusterDifferences<'_>, cluster: &LiveCluster
         .collect()
 }
 
-pub(super) fn sql_setup_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
+pub(super) fn sql_setup_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
     let mut tasks = Vec::new();
     for (setting, to) in &differences.pending_changes {
         let Setting::Node(node) = setting else { continue };
@@ -31,8 +31,8 @@ pub(super) fn sql_setup_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task>
         if from == Value::None {
             tasks.extend(instances_on_node(differences, &differences.desired_cluster, node).iter().map(
                 |resource| {
-                    Task::new(format!("Add {node} to {resource} with SQL Server Setup"))
-                        .with_write(instance(resource), Value::PRESENT)
+                    PlanTask::new(format!("Add {node} to {resource} with SQL Server Setup"))
+                        .with_setting_write(instance(resource), Value::PRESENT)
                         .requires_milestone(NodeJoined, node)
                         .provides_milestone(NodesAdded, "")
                 },
@@ -40,10 +40,10 @@ pub(super) fn sql_setup_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task>
         } else if *to == Value::None && from != Value::DOWN {
             tasks.extend(instances_on_node(differences, differences.current_cluster, node).iter().map(
                 |resource| {
-                    Task::new(format!("Remove {node} from {resource} with SQL Server Setup"))
-                        .with_write(instance(resource), Value::None)
+                    PlanTask::new(format!("Remove {node} from {resource} with SQL Server Setup"))
+                        .with_setting_write(instance(resource), Value::None)
                         .requires_milestone(NodesAdded, "")
-                        .requires_milestone(NodesReadyToLeave, "")
+                        .requires_milestone(NodesReadyForDrainOrEviction, "")
                         .requires_milestone(WitnessSet, "")
                         .provides_milestone(InstancesRemoved, node)
                 },

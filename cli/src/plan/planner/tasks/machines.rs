@@ -8,11 +8,11 @@ use callboard_validator::change::{LiveCluster, Setting, Value, Volume, parent_of
 use callboard_validator::survey::paths::{canonical, file_name};
 use callboard_validator::words::names::same_name;
 
-use super::Milestone::*;
-use super::Task;
-use crate::plan::planner::differences::{ClusterDifferences, stored_value};
-use crate::plan::planner::services::{ServiceClass, resources_of_service};
-use crate::plan::planner::step::EffectOnObject;
+use super::PlanMilestone::*;
+use super::PlanTask;
+use crate::plan::planner::differences::{ClusterDifferences, read_setting_even_offline};
+use crate::plan::planner::services::{WindowsServiceKind, resources_of_service};
+use crate::plan::planner::step::ObjectLifecycleEffect;
 
 /// A Windows service on one node.
 #[derive(Clone, Copy)]
@@ -70,7 +70,7 @@ fn reconfigured_services<'a>(
 ) -> impl Iterator<Item = NodeService<'a>> {
     differences.pending_changes.iter().flat_map(|(setting, _)| match setting {
         Setting::ServiceAccount { node, service }
-            if differences.service_class(service) != ServiceClass::NotSimulated =>
+            if differences.service_class(service) != WindowsServiceKind::NotSimulated =>
         {
             vec![NodeService { node, service }]
         }
@@ -82,7 +82,8 @@ pub(super) fn resources_to_restart(differences: &ClusterDifferences<'_>) -> Vec<
     reconfigured_services(differences)
         .flat_map(|one| {
             // The SQL Server tools stop a clustered instance, no matter which node they run on.
-            let stops_anywhere = differences.service_class(one.service) == ServiceClass::ClusteredSqlInstance;
+            let stops_anywhere =
+                differences.service_class(one.service) == WindowsServiceKind::ClusteredSqlInstance;
             resources_of_service(differences.current_cluster, one.service).into_iter().filter(
                 move |resource| {
                     stops_anywhere || node_owns_resource(differences.current_cluster, one.node, resource)
@@ -94,10 +95,10 @@ pub(super) fn resources_to_restart(differences: &ClusterDifferences<'_>) -> Vec<
 
 /// Orders a task after the stop, and before the start, of every service that reads its setting.
 fn schedule_while_services_stopped(
-    mut task: Task,
+    mut task: PlanTask,
     differences: &ClusterDifferences<'_>,
     setting: &Setting,
-) -> Task {
+) -> PlanTask {
     for one in services_reading_setting(differences.current_cluster, setting) {
         task = task.requires_milestone(ServiceStopped, &one.label()).requires_milestone_for_each(
             ResourceStopped,
@@ -113,8 +114,8 @@ fn schedule_while_services_stopped(
     task.requires_milestone(ServicesInstalled, "")
 }
 
-/// Returns the services that the plan changes. Those on their resource's owner node come last, so that ending
-/// the outage does not depend on another node.
+/// Returns the services that the plan changes. A service on the node that owns its cluster resource comes
+/// last, so that ending the outage does not depend on another node.
 fn changed_services<'a>(differences: &'a ClusterDifferences<'_>) -> Vec<NodeService<'a>> {
     let changed = differences.pending_changes.iter().filter_map(|(setting, _)| match setting {
         Setting::StartType { node, service }
@@ -135,20 +136,20 @@ fn changed_services<'a>(differences: &'a ClusterDifferences<'_>) -> Vec<NodeServ
     services
 }
 
-pub(super) fn service_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
+pub(super) fn service_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
     let (mut tasks, restarted) =
         (Vec::new(), reconfigured_services(differences).map(NodeService::label).collect::<Vec<_>>());
     for one in changed_services(differences) {
         let (name, node, service) = (one.label(), one.node.to_owned(), one.service.to_owned());
         let task = |title| {
-            Task::new(title).provides_milestone(ServiceConfigured, &name).provides_milestone_for_each(
+            PlanTask::new(title).provides_milestone(ServiceConfigured, &name).provides_milestone_for_each(
                 ResourceConfigured,
                 &resources_of_service(&differences.desired_cluster, one.service),
             )
         };
         let start_type = Setting::StartType { node: node.clone(), service: service.clone() };
         let class = differences.service_class(one.service);
-        let stops = class != ServiceClass::ClusteredSqlInstance
+        let stops = class != WindowsServiceKind::ClusteredSqlInstance
             && differences.current_cluster.read(&one.state_setting()) == Value::RUNNING
             && (differences.desired_value(&one.state_setting()) == Some(&Value::STOPPED)
                 || restarted.iter().any(|other| same_name(other, &name)));
@@ -157,7 +158,7 @@ pub(super) fn service_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
             None => {}
             Some(Value::None) => tasks.push(
                 task(format!("Uninstall {name}"))
-                    .with_write(start_type, Value::None)
+                    .with_setting_write(start_type, Value::None)
                     .requires_milestone(ServiceStopped, &name)
                     .requires_milestone_for_each(
                         ResourceStopped,
@@ -167,16 +168,17 @@ pub(super) fn service_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
             Some(to) if differences.current_cluster.read(&start_type) == Value::None => {
                 tasks.push(
                     task(format!("Install {name}"))
-                        .with_write(start_type, to)
+                        .with_setting_write(start_type, to)
                         .provides_milestone(ServicesInstalled, ""),
                 );
             }
             Some(to) if stops => {
-                stop = task(format!("Stop {name}, with the start type {to}")).with_write(start_type, to);
+                stop =
+                    task(format!("Stop {name}, with the start type {to}")).with_setting_write(start_type, to);
             }
             Some(to) => tasks.push(
                 task(format!("Set the start type of {name} to {to}"))
-                    .with_write(start_type, to)
+                    .with_setting_write(start_type, to)
                     .requires_milestone_for_each(
                         ResourceStopped,
                         &resources_of_service(differences.current_cluster, one.service),
@@ -184,13 +186,14 @@ pub(super) fn service_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
             ),
         }
         tasks.extend(stops.then(|| {
-            stop.with_write(one.state_setting(), Value::STOPPED).provides_milestone(ServiceStopped, &name)
+            stop.with_setting_write(one.state_setting(), Value::STOPPED)
+                .provides_milestone(ServiceStopped, &name)
         }));
         let account = Setting::ServiceAccount { node, service };
         tasks.extend(differences.desired_value(&account).map(|to| {
-            let task = task(format!("Run {name} as {to}")).with_write(account.clone(), to.clone());
+            let task = task(format!("Run {name} as {to}")).with_setting_write(account.clone(), to.clone());
             match class {
-                ServiceClass::NotSimulated => task,
+                WindowsServiceKind::NotSimulated => task,
                 _ => task.requires_milestone(ServiceStopped, &name).requires_milestone_for_each(
                     ResourceStopped,
                     &resources_of_service(differences.current_cluster, one.service),
@@ -201,7 +204,7 @@ pub(super) fn service_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
     tasks
 }
 
-pub(super) fn service_start_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
+pub(super) fn service_start_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
     let runs = |one: &NodeService<'_>| {
         differences
             .desired_value(&one.state_setting())
@@ -214,13 +217,13 @@ pub(super) fn service_start_tasks(differences: &ClusterDifferences<'_>) -> Vec<T
         .filter(|one| {
             matches!(
                 differences.service_class(one.service),
-                ServiceClass::Simulated | ServiceClass::NotSimulated
+                WindowsServiceKind::Simulated | WindowsServiceKind::NotSimulated
             )
         })
         .filter(runs)
         .map(|one| {
-            Task::new(format!("Start {}", one.label()))
-                .with_write(one.state_setting(), Value::RUNNING)
+            PlanTask::new(format!("Start {}", one.label()))
+                .with_setting_write(one.state_setting(), Value::RUNNING)
                 .requires_milestone(ServiceConfigured, &one.label())
                 .requires_milestone_for_each(
                     ResourceStopped,
@@ -230,7 +233,7 @@ pub(super) fn service_start_tasks(differences: &ClusterDifferences<'_>) -> Vec<T
         .collect()
 }
 
-pub(super) fn registry_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
+pub(super) fn registry_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
     let mut tasks = Vec::new();
     for (setting, to) in &differences.pending_changes {
         let Setting::RegistryValue { node, key, name } = setting else { continue };
@@ -251,8 +254,8 @@ pub(super) fn registry_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> 
                 .map(|(resource, ..)| resource.to_owned())
                 .collect()
         };
-        let task = Task::new(title)
-            .with_write(setting.clone(), to.clone())
+        let task = PlanTask::new(title)
+            .with_setting_write(setting.clone(), to.clone())
             .requires_milestone_for_each(
                 CheckpointRemoved,
                 &checkpointing_resources(differences.current_cluster),
@@ -266,7 +269,7 @@ pub(super) fn registry_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> 
     tasks
 }
 
-pub(super) fn file_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
+pub(super) fn file_and_folder_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
     let mut tasks = Vec::new();
     for (setting, to) in &differences.pending_changes {
         let (Setting::Folder(volume, path)
@@ -283,9 +286,12 @@ pub(super) fn file_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
         let parents: Vec<String> =
             std::iter::successors(parent_of(path), |folder| parent_of(folder)).map(str::to_owned).collect();
         let create = |title| {
-            Task::new(title)
-                .with_writes(missing_folders(differences, volume, &parents), EffectOnObject::Kept)
-                .with_write(setting.clone(), to.clone())
+            PlanTask::new(title)
+                .with_setting_writes(
+                    missing_folders(differences, volume, &parents),
+                    ObjectLifecycleEffect::Kept,
+                )
+                .with_setting_write(setting.clone(), to.clone())
                 .requires_milestone_for_each(FolderCreated, &parents)
         };
         let task = match (setting, to) {
@@ -293,29 +299,29 @@ pub(super) fn file_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
                 let rights = differences
                     .current_cluster
                     .description()
-                    .contents(volume)
+                    .file_and_folder_settings(volume)
                     .into_iter()
                     .filter(is_folder_right)
                     .map(|one| (one, Value::None));
-                Task::new(format!("Delete the empty folder {place}"))
-                    .with_writes(rights.collect(), EffectOnObject::Removed)
-                    .with_write(setting.clone(), Value::None)
+                PlanTask::new(format!("Delete the empty folder {place}"))
+                    .with_setting_writes(rights.collect(), ObjectLifecycleEffect::Removed)
+                    .with_setting_write(setting.clone(), Value::None)
                     .requires_milestone(FolderEmptied, path)
                     .provides_milestone_for_each(FolderEmptied, &parents)
             }
             (Setting::Folder(..), _) => create(format!("Create the folder {place}, with its rights"))
-                .with_writes(
+                .with_setting_writes(
                     differences.changes_of_object(volume.kind(), volume.name(), &is_folder_right),
-                    EffectOnObject::Created,
+                    ObjectLifecycleEffect::Created,
                 )
                 .provides_milestone(FolderCreated, path),
             (Setting::Rights { account, .. }, _) => {
-                Task::new(format!("Set the rights of {account} in {place}"))
-                    .with_write(setting.clone(), to.clone())
+                PlanTask::new(format!("Set the rights of {account} in {place}"))
+                    .with_setting_write(setting.clone(), to.clone())
                     .requires_milestone(FolderCreated, path)
             }
-            (_, Value::None) => Task::new(format!("Delete {place}"))
-                .with_write(setting.clone(), Value::None)
+            (_, Value::None) => PlanTask::new(format!("Delete {place}"))
+                .with_setting_write(setting.clone(), Value::None)
                 .provides_milestone_for_each(FolderEmptied, &parents),
             _ => create(format!("Write {place}")),
         };
@@ -342,7 +348,7 @@ fn missing_folders(
         .take_while(|folder| matches!(volume, Volume::Disk(_)) && !roots.contains(&canonical(folder)));
     let mut missing: Vec<_> = inside
         .map(|folder| Setting::Folder(volume.clone(), folder.clone()))
-        .filter(|folder| stored_value(differences.current_cluster, folder) == Value::None)
+        .filter(|folder| read_setting_even_offline(differences.current_cluster, folder) == Value::None)
         .map(|folder| (folder, Value::PRESENT))
         .collect();
     missing.reverse();

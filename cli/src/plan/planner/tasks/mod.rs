@@ -1,5 +1,5 @@
-//! Turns differences into tasks. A task declares only its hard prerequisites; `order` decides the rest by
-//! simulating.
+//! Turns the differences between two estates into tasks, the unordered steps of a change plan. A task
+//! declares only its hard prerequisites; the module `order` decides the rest of the order by simulating.
 
 mod cluster;
 pub(super) mod disks;
@@ -17,18 +17,18 @@ use callboard_validator::words::names::same_name;
 
 use self::disks::DiskChanges;
 use super::differences::ClusterDifferences;
-use super::step::{EffectOnObject, owning_object};
+use super::step::{ObjectLifecycleEffect, owning_object};
 
 /// A point of progress that a plan task can wait for. For a given object name, it is reached when all tasks
 /// that provide it are done.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Milestone {
+pub(super) enum PlanMilestone {
     NetworksConnected,
     NodeJoined,
     /// Reached when the new nodes have joined the cluster, and have the software for their roles.
     NodesAdded,
     /// Reached when no role or resource needs the nodes that will be drained or evicted.
-    NodesReadyToLeave,
+    NodesReadyForDrainOrEviction,
     /// Reached when SQL Server Setup has removed a node from its failover cluster instances.
     InstancesRemoved,
     NodesRemoved,
@@ -67,106 +67,116 @@ pub(super) enum Milestone {
     FolderCreated,
     FolderEmptied,
     RegistryEdited,
-    /// Reached when the task at a given position of a fixed sequence is done.
-    SequenceTaskDone,
+    /// A plan milestone that is reached when one task of a fixed sequence is done, so that the next one can
+    /// start.
+    TaskInSequenceDone,
 }
 
-/// A plan step that is not ordered yet: the settings that it writes, and the milestones that it requires and
-/// provides.
+/// A plan step that is not ordered yet: the settings that it writes, and the points of progress (milestones)
+/// that it requires and provides.
 #[derive(Debug, Clone)]
-pub(super) struct Task {
+pub(super) struct PlanTask {
     pub(super) title: String,
-    pub(super) setting_writes: Vec<(Setting, Value, EffectOnObject)>,
-    /// The settings that change implicitly, keyed by the index of the write that causes them.
-    pub(super) implied_writes: BTreeMap<usize, Vec<(Setting, Value)>>,
-    pub(super) provided_milestones: Vec<(Milestone, String)>,
-    pub(super) required_milestones: Vec<(Milestone, String)>,
+    pub(super) setting_writes: Vec<(Setting, Value, ObjectLifecycleEffect)>,
+    /// The settings that change without a command of their own, keyed by the index in `setting_writes` of the
+    /// change that causes them.
+    pub(super) implied_setting_changes: BTreeMap<usize, Vec<(Setting, Value)>>,
+    pub(super) provided_milestones: Vec<(PlanMilestone, String)>,
+    pub(super) required_milestones: Vec<(PlanMilestone, String)>,
     /// A setting and value that make the task unnecessary: it is skipped if the setting already has the
     /// value.
     pub(super) skip_if_already_set: Option<(Setting, Value)>,
 }
 
-impl Task {
-    fn new(title: String) -> Task {
-        Task {
+impl PlanTask {
+    fn new(title: String) -> PlanTask {
+        PlanTask {
             title,
             setting_writes: Vec::new(),
-            implied_writes: BTreeMap::new(),
+            implied_setting_changes: BTreeMap::new(),
             provided_milestones: Vec::new(),
             required_milestones: Vec::new(),
             skip_if_already_set: None,
         }
     }
 
-    /// Creates a task without writes, whose only purpose is to make one milestone wait for others.
-    fn ordering_barrier() -> Task {
-        Task::new(String::new())
+    /// Creates a plan task that changes no setting. Its only purpose is to make one point of progress
+    /// (milestone) wait for others.
+    fn ordering_barrier() -> PlanTask {
+        PlanTask::new(String::new())
     }
 
-    /// Adds settings that change implicitly with the task's most recently added write.
-    fn with_implied_writes(mut self, settings: Vec<(Setting, Value)>) -> Task {
-        self.implied_writes.insert(self.setting_writes.len() - 1, settings);
+    /// Adds settings that change without a command of their own, as a result of the setting change that was
+    /// last added to this plan task.
+    fn with_implied_settings(mut self, settings: Vec<(Setting, Value)>) -> PlanTask {
+        self.implied_setting_changes.insert(self.setting_writes.len() - 1, settings);
         self
     }
 
-    fn with_write(self, setting: Setting, to: Value) -> Task {
-        self.with_writes(vec![(setting, to)], EffectOnObject::Kept)
+    fn with_setting_write(self, setting: Setting, to: Value) -> PlanTask {
+        self.with_setting_writes(vec![(setting, to)], ObjectLifecycleEffect::Kept)
     }
 
-    fn with_writes(mut self, writes: Vec<(Setting, Value)>, lifecycle: EffectOnObject) -> Task {
+    fn with_setting_writes(
+        mut self,
+        writes: Vec<(Setting, Value)>,
+        lifecycle: ObjectLifecycleEffect,
+    ) -> PlanTask {
         self.setting_writes.extend(writes.into_iter().map(|(setting, to)| (setting, to, lifecycle)));
         self
     }
 
-    fn provides_milestone(mut self, milestone: Milestone, name: &str) -> Task {
+    fn provides_milestone(mut self, milestone: PlanMilestone, name: &str) -> PlanTask {
         self.provided_milestones.push((milestone, folded(name)));
         self
     }
 
-    fn requires_milestone(mut self, milestone: Milestone, name: &str) -> Task {
+    fn requires_milestone(mut self, milestone: PlanMilestone, name: &str) -> PlanTask {
         self.required_milestones.push((milestone, folded(name)));
         self
     }
 
-    fn provides_milestone_for_each(self, milestone: Milestone, names: &[String]) -> Task {
+    fn provides_milestone_for_each(self, milestone: PlanMilestone, names: &[String]) -> PlanTask {
         names.iter().fold(self, |task, name| task.provides_milestone(milestone, name))
     }
 
-    fn requires_milestone_for_each(self, milestone: Milestone, names: &[String]) -> Task {
+    fn requires_milestone_for_each(self, milestone: PlanMilestone, names: &[String]) -> PlanTask {
         names.iter().fold(self, |task, name| task.requires_milestone(milestone, name))
     }
 }
 
 /// Builds all tasks, in order of preference. Tasks that end an outage come first. The rest follows
 /// Microsoft's SSIS procedure: the resource, its checkpoint, folders and files, then the registry.
-pub(super) fn build_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
+pub(super) fn build_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
     let disks = DiskChanges::from_differences(differences);
     let stopped = resources::resources_to_stop(differences, &disks);
     let mut tasks = [
-        resources::start_tasks(differences, &stopped),
+        resources::resource_start_tasks(differences, &stopped),
         machines::service_start_tasks(differences),
-        cluster::addition_tasks(differences, &disks),
+        cluster::object_addition_tasks(differences, &disks),
         instances::sql_setup_tasks(differences),
-        resources::creation_tasks(differences, &disks),
-        cluster::setting_tasks(differences),
-        resources::setting_tasks(differences),
+        resources::resource_creation_tasks(differences, &disks),
+        cluster::cluster_setting_tasks(differences),
+        resources::resource_setting_tasks(differences),
         resources::checkpoint_tasks(differences, &stopped),
-        machines::file_tasks(differences),
+        machines::file_and_folder_tasks(differences),
         machines::service_tasks(differences),
         machines::registry_tasks(differences),
         disks.build_tasks(differences),
-        resources::stop_tasks(differences, &stopped),
+        resources::resource_stop_tasks(differences, &stopped),
         regrouping::transfer_tasks(differences, &disks),
-        cluster::move_tasks(differences),
+        cluster::role_move_tasks(differences),
         replicas::availability_group_tasks(differences),
-        resources::removal_tasks(differences),
-        cluster::removal_tasks(differences),
+        resources::resource_removal_tasks(differences),
+        cluster::object_removal_tasks(differences),
     ]
     .concat();
     tasks.retain(|task| !task.setting_writes.is_empty() || task.title.is_empty());
 
     tasks.sort_by_key(|task| {
-        task.setting_writes.last().is_some_and(|(setting, to, _)| differences.should_defer(setting, to))
+        task.setting_writes
+            .last()
+            .is_some_and(|(setting, to, _)| differences.should_defer_change(setting, to))
     });
     tasks
 }
@@ -174,7 +184,7 @@ pub(super) fn build_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
 /// Builds the tasks that patch one node after the other. Nodes with the fewest resources go first, so that
 /// most resources move only once, to an updated node. Availability groups use the rolling upgrade order
 /// instead.
-pub(super) fn patch_tasks(cluster: &LiveCluster) -> Vec<Task> {
+pub(super) fn rolling_patch_tasks(cluster: &LiveCluster) -> Vec<PlanTask> {
     if !cluster.estate().availability_groups.is_empty() {
         return order_sequentially("patch", replicas::rolling_upgrade_tasks(cluster));
     }
@@ -191,27 +201,28 @@ pub(super) fn patch_tasks(cluster: &LiveCluster) -> Vec<Task> {
 }
 
 /// Builds the drain, update and resume tasks for one node; none if the node is down.
-fn node_patch_tasks(cluster: &LiveCluster, node: &str) -> Vec<Task> {
+fn node_patch_tasks(cluster: &LiveCluster, node: &str) -> Vec<PlanTask> {
     let state = Setting::Node(node.to_owned());
     match cluster.read(&state) {
         was if was == Value::DOWN => Vec::new(),
         was => vec![
-            Task::new(format!("Drain {node}")).with_write(state.clone(), Value::PAUSED),
-            Task::new(format!("Update and restart {node}"))
-                .with_write(Setting::Update(node.to_owned()), Value::DONE),
-            Task::new(format!("Resume {node}")).with_write(state, was),
+            PlanTask::new(format!("Drain {node}")).with_setting_write(state.clone(), Value::PAUSED),
+            PlanTask::new(format!("Update and restart {node}"))
+                .with_setting_write(Setting::Update(node.to_owned()), Value::DONE),
+            PlanTask::new(format!("Resume {node}")).with_setting_write(state, was),
         ],
     }
 }
 
-/// Makes each task wait for the one before it. Sequences of different names are independent.
-fn order_sequentially(name: &str, tasks: Vec<Task>) -> Vec<Task> {
+/// Chains plan tasks into a named sequence, in which each waits for the one before it. Sequences with
+/// different names do not wait for each other.
+fn order_sequentially(name: &str, tasks: Vec<PlanTask>) -> Vec<PlanTask> {
     tasks
         .into_iter()
         .zip(1..)
         .map(|(task, position)| {
-            task.requires_milestone(Milestone::SequenceTaskDone, &format!("{name} {}", position - 1))
-                .provides_milestone(Milestone::SequenceTaskDone, &format!("{name} {position}"))
+            task.requires_milestone(PlanMilestone::TaskInSequenceDone, &format!("{name} {}", position - 1))
+                .provides_milestone(PlanMilestone::TaskInSequenceDone, &format!("{name} {position}"))
         })
         .collect()
 }
@@ -239,7 +250,7 @@ impl ClusterDifferences<'_> {
     /// reverse order.
     fn settings_lost_on_removal(&self, kind: Kind, name: &str) -> Vec<(Setting, Value)> {
         let all = self.current_cluster.settings_of(kind, name).into_iter().rev();
-        all.filter(|setting| is_store_only_setting(setting) || matches!(setting, Setting::Owner(_)))
+        all.filter(|setting| is_plain_stored_setting(setting) || matches!(setting, Setting::Owner(_)))
             .map(|setting| (setting, Value::None))
             .collect()
     }
@@ -248,7 +259,7 @@ impl ClusterDifferences<'_> {
     ///
     /// Removals are deferred so that they do not prolong an outage. A new OR dependency starts only after its
     /// dependent refers to it, because the undo can remove it only while it is offline.
-    fn should_defer(&self, setting: &Setting, to: &Value) -> bool {
+    fn should_defer_change(&self, setting: &Setting, to: &Value) -> bool {
         match setting {
             Setting::State(name) if *to == Value::ONLINE => {
                 self.desired_value(setting).is_some()
@@ -268,8 +279,9 @@ impl ClusterDifferences<'_> {
     }
 }
 
-/// Returns true for properties, owner lists and dependencies, which are simply stored.
-fn is_store_only_setting(setting: &Setting) -> bool {
+/// Returns true for properties, owner lists and dependencies, which are values stored on a cluster object,
+/// unlike its state or its owner node.
+fn is_plain_stored_setting(setting: &Setting) -> bool {
     matches!(
         setting,
         Setting::Property(..)
@@ -280,7 +292,7 @@ fn is_store_only_setting(setting: &Setting) -> bool {
 }
 
 /// Builds one task that changes several settings of one object.
-fn setting_task(name: &str, writes: Vec<(Setting, Value)>) -> Task {
+fn setting_task(name: &str, writes: Vec<(Setting, Value)>) -> PlanTask {
     let label = |(setting, _): &(Setting, Value)| match setting {
         Setting::Property(_, property) => property.name.to_owned(),
         Setting::PreferredOwners(_) => "the preferred owners".to_owned(),
@@ -288,7 +300,7 @@ fn setting_task(name: &str, writes: Vec<(Setting, Value)>) -> Task {
         _ => "the dependencies".to_owned(),
     };
     let name = if name.is_empty() { "the cluster" } else { name };
-    Task::new(match &writes[..] {
+    PlanTask::new(match &writes[..] {
         [one @ (Setting::Property(_, property), _)] if property.may_hold_password() => {
             format!("Set {} of {name}", label(one))
         }
@@ -296,5 +308,5 @@ fn setting_task(name: &str, writes: Vec<(Setting, Value)>) -> Task {
         [one, other] => format!("Set {} and {} of {name}", label(one), label(other)),
         all => format!("Change {} settings of {name}", all.len()),
     })
-    .with_writes(writes, EffectOnObject::Kept)
+    .with_setting_writes(writes, ObjectLifecycleEffect::Kept)
 }

@@ -4,10 +4,10 @@
 use callboard_validator::change::{AVAILABLE_STORAGE, Kind, Setting, Value};
 use callboard_validator::words::names::same_name;
 
-use super::Milestone::*;
+use super::PlanMilestone::*;
 use super::disks::DiskChanges;
 use super::resources::witness_kind;
-use super::{Task, order_sequentially};
+use super::{PlanTask, order_sequentially};
 use crate::plan::planner::differences::ClusterDifferences;
 
 /// The move of a resource from one role to another.
@@ -92,7 +92,7 @@ pub(super) fn owner_nodes_during_plan(differences: &ClusterDifferences<'_>, reso
     if nodes.len() > 1 { nodes } else { Vec::new() }
 }
 
-pub(super) fn transfer_tasks(differences: &ClusterDifferences<'_>, disks: &DiskChanges) -> Vec<Task> {
+pub(super) fn transfer_tasks(differences: &ClusterDifferences<'_>, disks: &DiskChanges) -> Vec<PlanTask> {
     let mut tasks = Vec::new();
     let mut regroupings = resource_transfers(differences);
     // An old disk leaves the role only after the disk that gets its files has arrived.
@@ -104,7 +104,7 @@ pub(super) fn transfer_tasks(differences: &ClusterDifferences<'_>, disks: &DiskC
         );
         // The resource may already have moved along with one of its dependencies.
         let ready = |title| {
-            Task { skip_if_already_set: Some((setting.clone(), wanted.clone())), ..Task::new(title) }
+            PlanTask { skip_if_already_set: Some((setting.clone(), wanted.clone())), ..PlanTask::new(title) }
                 .requires_milestone(RoleCreated, to)
                 .requires_milestone(ResourceStopped, resource)
                 .requires_milestone(FilesMoved, resource)
@@ -115,16 +115,16 @@ pub(super) fn transfer_tasks(differences: &ClusterDifferences<'_>, disks: &DiskC
         if let Some(TemporaryMove { moving_role: guest, stationary_role: host, node }) = visit {
             tasks.push(
                 ready(format!("Move the role {host} to {node}"))
-                    .with_write(Setting::Owner(host.to_owned()), Value::Text(node.to_owned())),
+                    .with_setting_write(Setting::Owner(host.to_owned()), Value::Text(node.to_owned())),
             );
             tasks.push(
                 ready(format!("Move the role {guest} to {node}, where {host} is"))
-                    .with_write(Setting::Owner(guest.to_owned()), Value::Text(node.to_owned())),
+                    .with_setting_write(Setting::Owner(guest.to_owned()), Value::Text(node.to_owned())),
             );
         }
         tasks.push(
             ready(format!("Move {resource} into the role {to}"))
-                .with_write(setting.clone(), wanted.clone())
+                .with_setting_write(setting.clone(), wanted.clone())
                 .provides_milestone(ResourceInFinalRole, resource)
                 .provides_milestone(ResourceConfigured, resource)
                 .provides_milestone(RoleEmptied, from)

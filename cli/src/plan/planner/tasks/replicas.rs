@@ -8,20 +8,26 @@ use callboard_sim::model::availability_group::{
 use callboard_sim::model::ids::ReplicaId;
 use callboard_validator::change::{Key, LiveCluster, ReplicaOperation, ReplicaTask, Setting, Value};
 
-use super::Milestone::*;
-use super::{Task, node_patch_tasks, order_sequentially};
+use super::PlanMilestone::*;
+use super::{PlanTask, node_patch_tasks, order_sequentially};
 use crate::plan::planner::differences::ClusterDifferences;
 use crate::plan::planner::replicas::{
-    availability_groups, group_name, group_role_name, manually_changed_replica_keys, matching_replica,
+    availability_group_name, availability_groups, group_role_name, manually_changed_replica_keys,
+    matching_replica,
 };
 
-const SYNCHRONOUS: ModeChange = ModeChange::Availability(AvailabilityMode::SynchronousCommit);
-const ASYNCHRONOUS: ModeChange = ModeChange::Availability(AvailabilityMode::AsynchronousCommit);
-const AUTOMATIC: ModeChange = ModeChange::Failover(FailoverMode::Automatic);
-const MANUAL: ModeChange = ModeChange::Failover(FailoverMode::Manual);
+const TO_SYNCHRONOUS_COMMIT: ModeChange = ModeChange::Availability(AvailabilityMode::SynchronousCommit);
+const TO_ASYNCHRONOUS_COMMIT: ModeChange = ModeChange::Availability(AvailabilityMode::AsynchronousCommit);
+const TO_AUTOMATIC_FAILOVER: ModeChange = ModeChange::Failover(FailoverMode::Automatic);
+const TO_MANUAL_FAILOVER: ModeChange = ModeChange::Failover(FailoverMode::Manual);
 
-fn replica_task(group: AvailabilityGroupView<'_>, replica: ReplicaId, operation: ReplicaOperation) -> Task {
-    let (replica, group) = (group.estate.replicas[replica].server_name.clone(), group_name(group).to_owned());
+fn replica_task(
+    group: AvailabilityGroupView<'_>,
+    replica: ReplicaId,
+    operation: ReplicaOperation,
+) -> PlanTask {
+    let (replica, group) =
+        (group.estate.replicas[replica].server_name.clone(), availability_group_name(group).to_owned());
     let title = match &operation {
         ReplicaOperation::SetMode { to, .. } => {
             format!("Set the replica {replica} of {group} to {}", to.key_and_value().1)
@@ -35,25 +41,25 @@ fn replica_task(group: AvailabilityGroupView<'_>, replica: ReplicaId, operation:
         ReplicaOperation::Add(_) => format!("Add the replica {replica} to {group}"),
         ReplicaOperation::Remove(_) => format!("Remove the replica {replica} from {group}"),
     };
-    Task::new(title).with_write(
+    PlanTask::new(title).with_setting_write(
         Setting::ReplicaTaskDone(Box::new(ReplicaTask { availability_group: group, replica, operation })),
         Value::DONE,
     )
 }
 
-fn set_mode_task(group: AvailabilityGroupView<'_>, replica: ReplicaId, to: ModeChange) -> Task {
+fn set_mode_task(group: AvailabilityGroupView<'_>, replica: ReplicaId, to: ModeChange) -> PlanTask {
     let from = match to {
-        SYNCHRONOUS => ASYNCHRONOUS,
-        ASYNCHRONOUS => SYNCHRONOUS,
-        AUTOMATIC => MANUAL,
-        MANUAL => AUTOMATIC,
+        TO_SYNCHRONOUS_COMMIT => TO_ASYNCHRONOUS_COMMIT,
+        TO_ASYNCHRONOUS_COMMIT => TO_SYNCHRONOUS_COMMIT,
+        TO_AUTOMATIC_FAILOVER => TO_MANUAL_FAILOVER,
+        TO_MANUAL_FAILOVER => TO_AUTOMATIC_FAILOVER,
     };
     replica_task(group, replica, ReplicaOperation::SetMode { from, to })
 }
 
-fn failover_task(group: AvailabilityGroupView<'_>, node: &str) -> Task {
-    Task::new(format!("Fail {} over to {node}", group_name(group)))
-        .with_write(Setting::Owner(group_role_name(group).to_owned()), Value::Text(node.to_owned()))
+fn failover_task(group: AvailabilityGroupView<'_>, node: &str) -> PlanTask {
+    PlanTask::new(format!("Fail {} over to {node}", availability_group_name(group)))
+        .with_setting_write(Setting::Owner(group_role_name(group).to_owned()), Value::Text(node.to_owned()))
 }
 
 fn replica_node_name(group: AvailabilityGroupView<'_>, replica: ReplicaId) -> &str {
@@ -61,7 +67,7 @@ fn replica_node_name(group: AvailabilityGroupView<'_>, replica: ReplicaId) -> &s
 }
 
 /// Builds the tasks of a rolling upgrade, with the same steps as `what-if patch` (`ag:AG-100`).
-pub(super) fn rolling_upgrade_tasks(cluster: &LiveCluster) -> Vec<Task> {
+pub(super) fn rolling_upgrade_tasks(cluster: &LiveCluster) -> Vec<PlanTask> {
     let (estate, world) = (cluster.estate(), cluster.simulation().world());
     let group_of = |replica: ReplicaId| {
         availability_groups(cluster)
@@ -83,8 +89,8 @@ pub(super) fn rolling_upgrade_tasks(cluster: &LiveCluster) -> Vec<Task> {
             UpgradeStep::MoveClusteredInstance(role, node) => {
                 let (role, node) = (&estate.groups[role].name, &estate.cluster.nodes[node].name);
                 tasks.push(
-                    Task::new(format!("Move the role {role} to {node}"))
-                        .with_write(Setting::Owner(role.clone()), Value::Text(node.clone())),
+                    PlanTask::new(format!("Move the role {role} to {node}"))
+                        .with_setting_write(Setting::Owner(role.clone()), Value::Text(node.clone())),
                 );
             }
             UpgradeStep::PatchNode(node) => {
@@ -96,10 +102,10 @@ pub(super) fn rolling_upgrade_tasks(cluster: &LiveCluster) -> Vec<Task> {
 }
 
 /// Builds the tasks for all availability groups, as one sequence.
-pub(super) fn availability_group_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
+pub(super) fn availability_group_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
     let mut tasks = Vec::new();
     for old in availability_groups(differences.current_cluster) {
-        if differences.desired_cluster.resource(group_name(old)).is_ok() {
+        if differences.desired_cluster.resource(availability_group_name(old)).is_ok() {
             tasks.extend(AvailabilityGroupChange::new(differences, old).build_tasks());
         } else {
             tasks.extend(
@@ -108,7 +114,7 @@ pub(super) fn availability_group_tasks(differences: &ClusterDifferences<'_>) -> 
         }
     }
     for new in availability_groups(&differences.desired_cluster)
-        .filter(|new| differences.current_cluster.resource(group_name(*new)).is_err())
+        .filter(|new| differences.current_cluster.resource(availability_group_name(*new)).is_err())
     {
         tasks.extend(
             [new.primary()]
@@ -127,7 +133,7 @@ fn replica_settings(
 ) -> serde_json::Value {
     cluster
         .description()
-        .replica_table(group_name(group), &group.estate.replicas[replica].server_name)
+        .replica_table(availability_group_name(group), &group.estate.replicas[replica].server_name)
         .clone()
 }
 
@@ -135,34 +141,34 @@ fn add_replica_task(
     differences: &ClusterDifferences<'_>,
     new: AvailabilityGroupView<'_>,
     replica: ReplicaId,
-) -> Task {
+) -> PlanTask {
     replica_task(
         new,
         replica,
         ReplicaOperation::Add(replica_settings(&differences.desired_cluster, new, replica)),
     )
     .requires_milestone(NodesAdded, "")
-    .requires_milestone(ResourceCreated, group_name(new))
+    .requires_milestone(ResourceCreated, availability_group_name(new))
 }
 
 fn remove_replica_task(
     differences: &ClusterDifferences<'_>,
     old: AvailabilityGroupView<'_>,
     replica: ReplicaId,
-) -> Task {
+) -> PlanTask {
     replica_task(
         old,
         replica,
         ReplicaOperation::Remove(replica_settings(differences.current_cluster, old, replica)),
     )
-    .provides_milestone(NodesReadyToLeave, "")
+    .provides_milestone(NodesReadyForDrainOrEviction, "")
 }
 
 /// The planned change of one replica, which may also be new or removed.
 #[derive(Clone, Copy)]
 struct ReplicaChange<'a> {
-    /// The availability group that the replica's `id` belongs to: that of the current estate, unless the
-    /// replica is new.
+    /// The availability group in which this replica's `id` is valid: the group in the current estate, or in
+    /// the desired estate if the replica is new.
     group: AvailabilityGroupView<'a>,
     id: ReplicaId,
     is_new: bool,
@@ -194,7 +200,7 @@ struct AvailabilityGroupChange<'a> {
 
 impl<'a> AvailabilityGroupChange<'a> {
     fn new(differences: &'a ClusterDifferences<'a>, old: AvailabilityGroupView<'a>) -> Self {
-        let new = differences.desired_cluster.availability_group(group_name(old));
+        let new = differences.desired_cluster.availability_group(availability_group_name(old));
         let unchanged = |group: AvailabilityGroupView<'a>, id: ReplicaId| {
             let modes = group.estate.replicas[id].modes;
             ReplicaChange {
@@ -265,26 +271,26 @@ impl<'a> AvailabilityGroupChange<'a> {
     /// Orders the group's tasks. Only a synchronous replica can be AUTOMATIC (`ag:AG-04`), so MANUAL is set
     /// first and AUTOMATIC last. An old synchronous replica is dropped after the new ones are added, unless
     /// the replica limits forbid having both.
-    fn build_tasks(&self) -> Vec<Task> {
+    fn build_tasks(&self) -> Vec<PlanTask> {
         let is_full = self.exceeds_replica_limits();
         let goes_first = |one: &ReplicaChange<'_>| is_full && !one.is_in_failover;
-        let set = |to: ModeChange, is_due: fn(&ReplicaChange<'_>) -> bool| -> Vec<Task> {
+        let set = |to: ModeChange, is_due: fn(&ReplicaChange<'_>) -> bool| -> Vec<PlanTask> {
             self.replicas
                 .iter()
                 .filter(|replica| is_due(replica))
                 .map(|replica| set_mode_task(replica.group, replica.id, to))
                 .collect()
         };
-        let demote_or_remove = |is_early: bool| -> Vec<Task> {
+        let demote_or_remove = |is_early: bool| -> Vec<PlanTask> {
             let task = |one: &ReplicaChange<'_>| match one.is_removed {
                 true => Some(remove_replica_task(self.differences, one.group, one.id)),
                 false => (one.is_ever_synchronous() && !one.new_modes.is_synchronous())
-                    .then(|| set_mode_task(one.group, one.id, ASYNCHRONOUS)),
+                    .then(|| set_mode_task(one.group, one.id, TO_ASYNCHRONOUS_COMMIT)),
             };
             self.replicas.iter().filter(|replica| goes_first(replica) == is_early).filter_map(task).collect()
         };
         [
-            set(MANUAL, |one| one.old_modes.is_automatic() && !one.new_modes.is_automatic()),
+            set(TO_MANUAL_FAILOVER, |one| one.old_modes.is_automatic() && !one.new_modes.is_automatic()),
             demote_or_remove(true),
             self.replicas
                 .iter()
@@ -292,15 +298,15 @@ impl<'a> AvailabilityGroupChange<'a> {
                 .map(|replica| add_replica_task(self.differences, replica.group, replica.id))
                 .collect(),
             self.current_group.group.replicas.iter().flat_map(|id| self.replica_setting_tasks(*id)).collect(),
-            set(SYNCHRONOUS, |one| one.is_ever_synchronous() && !one.old_modes.is_synchronous()),
+            set(TO_SYNCHRONOUS_COMMIT, |one| one.is_ever_synchronous() && !one.old_modes.is_synchronous()),
             self.failover_tasks(),
             demote_or_remove(false),
-            set(AUTOMATIC, |one| !one.old_modes.is_automatic() && one.new_modes.is_automatic()),
+            set(TO_AUTOMATIC_FAILOVER, |one| !one.old_modes.is_automatic() && one.new_modes.is_automatic()),
         ]
         .concat()
     }
 
-    fn replica_setting_tasks(&self, replica: ReplicaId) -> Vec<Task> {
+    fn replica_setting_tasks(&self, replica: ReplicaId) -> Vec<PlanTask> {
         let (old, desired) = (self.current_group, &self.differences.desired_cluster);
         let Some(id) = matching_replica(old, replica, desired) else { return Vec::new() };
         let (from, to) = (
@@ -318,7 +324,7 @@ impl<'a> AvailabilityGroupChange<'a> {
 
     /// Builds the failover tasks. They wait for the moves of failover cluster instances, because the group
     /// follows its instance automatically (`ag:AG-92`).
-    fn failover_tasks(&self) -> Vec<Task> {
+    fn failover_tasks(&self) -> Vec<PlanTask> {
         let Some(node) = &self.new_owner else { return Vec::new() };
         let (estate, role) = (self.current_group.estate, group_role_name(self.current_group));
         let role_of_instance = |id: &ReplicaId| match estate.replicas[*id].instance {
@@ -333,7 +339,7 @@ impl<'a> AvailabilityGroupChange<'a> {
             .into_iter()
             .chain([failover_task(self.current_group, node)
                 .provides_milestone(RoleOnFinalNode, role)
-                .provides_milestone(NodesReadyToLeave, "")])
+                .provides_milestone(NodesReadyForDrainOrEviction, "")])
             .map(|task| task.requires_milestone_for_each(RoleOnFinalNode, &instances))
             .collect()
     }

@@ -7,12 +7,12 @@ use callboard_sim::model::resource::{Resource, ResourceKind};
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting, Value, Witness};
 use callboard_validator::words::names::same_name;
 
-use super::Milestone::*;
+use super::PlanMilestone::*;
 use super::disks::{DiskChanges, volumes_setting};
 use super::regrouping::owner_nodes_during_plan;
-use super::{Task, is_store_only_setting, machines, setting_task};
+use super::{PlanTask, is_plain_stored_setting, machines, setting_task};
 use crate::plan::planner::differences::ClusterDifferences;
-use crate::plan::planner::step::EffectOnObject;
+use crate::plan::planner::step::ObjectLifecycleEffect;
 use crate::plan::planner::{addresses, services};
 
 pub(super) fn contains_name(names: &[String], name: &str) -> bool {
@@ -40,8 +40,8 @@ pub(super) fn transitive_dependencies<'a>(
     seen.into_iter().map(|one| &resources[one])
 }
 
-/// Returns true if an instance loses all network names, or all addresses, that it listens on. It binds new
-/// ones only at startup.
+/// Returns true if a SQL Server instance loses all network names, or all addresses, that it listens on. It
+/// binds new ones only at startup.
 fn loses_all_names_or_addresses(differences: &ClusterDifferences<'_>, instance: &str) -> bool {
     let kinds: [fn(&Resource) -> bool; 2] = [
         |one| matches!(one.kind, ResourceKind::NetworkName { .. }),
@@ -89,7 +89,7 @@ pub(super) fn witness_kind(cluster: &LiveCluster, resource: &str) -> Option<Witn
 
 /// Returns the resources that exist only in `cluster`, except the witnesses that `Set-ClusterQuorum` creates
 /// and removes.
-fn resources_only_in(differences: &ClusterDifferences<'_>, cluster: &LiveCluster) -> Vec<String> {
+fn resources_unique_to_cluster(differences: &ClusterDifferences<'_>, cluster: &LiveCluster) -> Vec<String> {
     let names = differences
         .pending_changes
         .iter()
@@ -109,9 +109,13 @@ fn needs_restart(setting: &Setting) -> bool {
         && setting.when_effective().needs_restart()
 }
 
-/// Returns true if a resource loses an OR dependency that is online. Windows refuses that while the resource
-/// runs (`wsfc:W-DEP-10`).
-fn loses_online_or_dependency(differences: &ClusterDifferences<'_>, name: &str, to: &Value) -> bool {
+/// Returns true if a resource stops depending on an online resource that is one alternative of an OR
+/// dependency. Windows refuses that while the resource runs (`wsfc:W-DEP-10`).
+fn loses_running_alternative_dependency(
+    differences: &ClusterDifferences<'_>,
+    name: &str,
+    to: &Value,
+) -> bool {
     differences
         .current_cluster
         .description()
@@ -126,7 +130,8 @@ fn loses_online_or_dependency(differences: &ClusterDifferences<'_>, name: &str, 
         })
 }
 
-/// Returns true if `provider` goes offline permanently while another OR dependency keeps `dependent` online.
+/// Returns true if the resource `provider` goes offline permanently, while another alternative of the same OR
+/// dependency keeps `dependent` online.
 fn can_stop_before_dependent(differences: &ClusterDifferences<'_>, dependent: &str, provider: &str) -> bool {
     let stays_online = |other: &String| {
         differences.exists_in_both(Kind::Resource, other)
@@ -145,7 +150,7 @@ fn can_stop_before_dependent(differences: &ClusterDifferences<'_>, dependent: &s
 
 /// Returns the online resources that must stop, temporarily or permanently, including their dependents.
 pub(super) fn resources_to_stop(differences: &ClusterDifferences<'_>, disks: &DiskChanges) -> Vec<String> {
-    let mut queue = resources_only_in(differences, differences.current_cluster);
+    let mut queue = resources_unique_to_cluster(differences, differences.current_cluster);
     queue.extend(machines::resources_to_restart(differences));
     queue.extend(disks.resources_to_stop().cloned());
     queue.extend(instances_needing_restart(differences));
@@ -155,7 +160,7 @@ pub(super) fn resources_to_stop(differences: &ClusterDifferences<'_>, disks: &Di
             Setting::Property(name, _) | Setting::Other { name, .. } if needs_restart(setting) => {
                 queue.push(name.clone());
             }
-            Setting::Dependencies(name) if loses_online_or_dependency(differences, name, to) => {
+            Setting::Dependencies(name) if loses_running_alternative_dependency(differences, name, to) => {
                 queue.push(name.clone());
             }
             _ => {}
@@ -182,7 +187,7 @@ pub(super) fn resources_to_stop(differences: &ClusterDifferences<'_>, disks: &Di
     stopped
 }
 
-pub(super) fn stop_tasks(differences: &ClusterDifferences<'_>, stopped: &[String]) -> Vec<Task> {
+pub(super) fn resource_stop_tasks(differences: &ClusterDifferences<'_>, stopped: &[String]) -> Vec<PlanTask> {
     stopped
         .iter()
         .map(|name| {
@@ -196,8 +201,8 @@ pub(super) fn stop_tasks(differences: &ClusterDifferences<'_>, stopped: &[String
                         && !can_stop_before_dependent(differences, one, name)
                 })
                 .collect();
-            let task = Task::new(format!("Take {name} offline"))
-                .with_write(Setting::State(name.clone()), Value::OFFLINE)
+            let task = PlanTask::new(format!("Take {name} offline"))
+                .with_setting_write(Setting::State(name.clone()), Value::OFFLINE)
                 .requires_milestone_for_each(ResourceStopped, &stopping)
                 .requires_milestone(ResourceReadyToStop, name)
                 .requires_milestone(FilesMoved, name)
@@ -212,7 +217,10 @@ pub(super) fn stop_tasks(differences: &ClusterDifferences<'_>, stopped: &[String
         .collect()
 }
 
-pub(super) fn start_tasks(differences: &ClusterDifferences<'_>, stopped: &[String]) -> Vec<Task> {
+pub(super) fn resource_start_tasks(
+    differences: &ClusterDifferences<'_>,
+    stopped: &[String],
+) -> Vec<PlanTask> {
     let mut tasks = Vec::new();
     for name in differences
         .desired_cluster
@@ -230,8 +238,8 @@ pub(super) fn start_tasks(differences: &ClusterDifferences<'_>, stopped: &[Strin
         {
             continue;
         }
-        let task = Task::new(format!("Bring {name} online"))
-            .with_write(state, Value::ONLINE)
+        let task = PlanTask::new(format!("Bring {name} online"))
+            .with_setting_write(state, Value::ONLINE)
             .requires_milestone(ResourceCreated, name)
             .requires_milestone(ResourceStopped, name)
             .requires_milestone(ResourceConfigured, name)
@@ -252,8 +260,11 @@ pub(super) fn start_tasks(differences: &ClusterDifferences<'_>, stopped: &[Strin
 
 /// Builds the tasks that create resources. Policies are set in the same step, because by default a failing
 /// resource fails over its whole role.
-pub(super) fn creation_tasks(differences: &ClusterDifferences<'_>, disks: &DiskChanges) -> Vec<Task> {
-    resources_only_in(differences, &differences.desired_cluster)
+pub(super) fn resource_creation_tasks(
+    differences: &ClusterDifferences<'_>,
+    disks: &DiskChanges,
+) -> Vec<PlanTask> {
+    resources_unique_to_cluster(differences, &differences.desired_cluster)
         .iter()
         .map(|name| {
             let role = if witness_kind(&differences.desired_cluster, name).is_some() {
@@ -268,18 +279,18 @@ pub(super) fn creation_tasks(differences: &ClusterDifferences<'_>, disks: &DiskC
             let providers = direct_dependencies(&differences.desired_cluster, name);
             let limited_later = !possible_owner_tasks(differences, name).is_empty();
             let is_set_at_once = |setting: &Setting| {
-                is_store_only_setting(setting)
+                is_plain_stored_setting(setting)
                     && !(limited_later && matches!(setting, Setting::PossibleOwners(_)))
             };
-            Task::new(format!("Create the resource {name} in the role {role}, offline"))
-                .with_write(Setting::Resource(name.clone()), resource)
+            PlanTask::new(format!("Create the resource {name} in the role {role}, offline"))
+                .with_setting_write(Setting::Resource(name.clone()), resource)
                 // The new disk has no letter yet, because the old disk still holds it.
-                .with_implied_writes(Vec::from_iter(
-                    disks.changes_letter(name).then(|| (volumes_setting(name), Value::None)),
+                .with_implied_settings(Vec::from_iter(
+                    disks.changes_drive_letter(name).then(|| (volumes_setting(name), Value::None)),
                 ))
-                .with_writes(
+                .with_setting_writes(
                     differences.changes_of_object(Kind::Resource, name, &is_set_at_once),
-                    EffectOnObject::Created,
+                    ObjectLifecycleEffect::Created,
                 )
                 .requires_milestone(RoleCreated, role)
                 .requires_milestone(ResourceRemoved, name)
@@ -292,8 +303,8 @@ pub(super) fn creation_tasks(differences: &ClusterDifferences<'_>, disks: &DiskC
         .collect()
 }
 
-pub(super) fn removal_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
-    resources_only_in(differences, differences.current_cluster)
+pub(super) fn resource_removal_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
+    resources_unique_to_cluster(differences, differences.current_cluster)
         .iter()
         .map(|name| {
             let (old, providers) = (
@@ -307,12 +318,12 @@ pub(super) fn removal_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
                         differences.desired_cluster.description().role_of(provider),
                     )
             });
-            let task = Task::new(format!("Remove the resource {name}"))
-                .with_writes(
+            let task = PlanTask::new(format!("Remove the resource {name}"))
+                .with_setting_writes(
                     differences.settings_lost_on_removal(Kind::Resource, name),
-                    EffectOnObject::Removed,
+                    ObjectLifecycleEffect::Removed,
                 )
-                .with_write(Setting::Resource(name.clone()), Value::None)
+                .with_setting_write(Setting::Resource(name.clone()), Value::None)
                 .requires_milestone(ResourceStopped, name)
                 .requires_milestone(ResourceUnreferenced, name)
                 .requires_milestone(CheckpointRemoved, name)
@@ -320,7 +331,7 @@ pub(super) fn removal_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
                 .provides_milestone(ResourceRemoved, name)
                 .provides_milestone_for_each(ResourceUnreferenced, &providers)
                 .provides_milestone(RoleEmptied, old.role_of(name))
-                .provides_milestone(NodesReadyToLeave, "");
+                .provides_milestone(NodesReadyForDrainOrEviction, "");
             if is_in_the_way {
                 task.provides_milestone(CrossRoleDependenciesRemoved, old.role_of(name))
             } else {
@@ -330,8 +341,8 @@ pub(super) fn removal_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
         .collect()
 }
 
-pub(super) fn setting_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
-    let mut tasks: Vec<Task> = resources_only_in(differences, &differences.desired_cluster)
+pub(super) fn resource_setting_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
+    let mut tasks: Vec<PlanTask> = resources_unique_to_cluster(differences, &differences.desired_cluster)
         .iter()
         .flat_map(|name| possible_owner_tasks(differences, name))
         .collect();
@@ -356,7 +367,7 @@ pub(super) fn setting_tasks(differences: &ClusterDifferences<'_>) -> Vec<Task> {
 }
 
 /// Builds the tasks for the settings that take effect only at the resource's next start.
-fn tasks_effective_on_restart(differences: &ClusterDifferences<'_>, name: &str) -> Vec<Task> {
+fn tasks_effective_on_restart(differences: &ClusterDifferences<'_>, name: &str) -> Vec<PlanTask> {
     let (mut properties, by_person): (Vec<_>, Vec<_>) = differences
         .changes_of_object(Kind::Resource, name, &needs_restart)
         .into_iter()
@@ -370,11 +381,12 @@ fn tasks_effective_on_restart(differences: &ClusterDifferences<'_>, name: &str) 
                     .into_iter()
                     .map(|account| (account, to.clone()))
                     .collect();
-                Task::new(format!("Let {name} log on as {to}"))
-                    .with_write(setting, to)
-                    .with_implied_writes(on_nodes)
+                PlanTask::new(format!("Let {name} log on as {to}"))
+                    .with_setting_write(setting, to)
+                    .with_implied_settings(on_nodes)
             }
-            _ => Task::new(setting.to_string().replacen("The", "Change the", 1)).with_write(setting, to),
+            _ => PlanTask::new(setting.to_string().replacen("The", "Change the", 1))
+                .with_setting_write(setting, to),
         });
     }
     tasks
@@ -386,7 +398,7 @@ fn subnet_change_task(
     differences: &ClusterDifferences<'_>,
     name: &str,
     properties: &mut Vec<(Setting, Value)>,
-) -> Option<Task> {
+) -> Option<PlanTask> {
     let address = addresses::property_setting(name, Key::Address);
     let to = differences.desired_value(&address)?.clone();
     let companions =
@@ -410,9 +422,9 @@ fn subnet_change_task(
         .map(|network| format!(" in {network}"))
         .unwrap_or_default();
     Some(
-        Task::new(format!("Give {name} the address {to}{network}"))
-            .with_write(address, to)
-            .with_implied_writes(stated.collect()),
+        PlanTask::new(format!("Give {name} the address {to}{network}"))
+            .with_setting_write(address, to)
+            .with_implied_settings(stated.collect()),
     )
 }
 
@@ -438,7 +450,7 @@ fn service_account_settings(differences: &ClusterDifferences<'_>, instance: &str
 
 /// Builds the tasks that set a resource's possible owners. It must be allowed on every node that its role
 /// visits, so the list may first grow and then shrink.
-fn possible_owner_tasks(differences: &ClusterDifferences<'_>, name: &str) -> Vec<Task> {
+fn possible_owner_tasks(differences: &ClusterDifferences<'_>, name: &str) -> Vec<PlanTask> {
     let (setting, visited) =
         (Setting::PossibleOwners(name.to_owned()), owner_nodes_during_plan(differences, name));
     let (mut widened, wanted) = (
@@ -448,7 +460,7 @@ fn possible_owner_tasks(differences: &ClusterDifferences<'_>, name: &str) -> Vec
     let task = |nodes| {
         setting_task(name, vec![(setting.clone(), Value::Set(nodes))])
             .requires_milestone(NodesAdded, "")
-            .provides_milestone(NodesReadyToLeave, "")
+            .provides_milestone(NodesReadyForDrainOrEviction, "")
     };
     if let Some(wanted) =
         wanted.clone().filter(|wanted| visited.iter().all(|node| contains_name(wanted, node)))
@@ -478,7 +490,7 @@ fn possible_owner_tasks(differences: &ClusterDifferences<'_>, name: &str) -> Vec
     first.into_iter().chain(last).collect()
 }
 
-fn dependency_tasks(differences: &ClusterDifferences<'_>, name: &str) -> Vec<Task> {
+fn dependency_tasks(differences: &ClusterDifferences<'_>, name: &str) -> Vec<PlanTask> {
     let (old, new, setting) = (
         differences.current_cluster.description(),
         differences.desired_cluster.description(),
@@ -541,12 +553,12 @@ fn dependency_tasks(differences: &ClusterDifferences<'_>, name: &str) -> Vec<Tas
     tasks
 }
 
-pub(super) fn checkpoint_tasks(differences: &ClusterDifferences<'_>, stopped: &[String]) -> Vec<Task> {
+pub(super) fn checkpoint_tasks(differences: &ClusterDifferences<'_>, stopped: &[String]) -> Vec<PlanTask> {
     let setting =
         |name: &str, key: &str| Setting::Checkpoint { resource: name.to_owned(), key: key.to_owned() };
     let add = |name: &str, key: &str| {
-        Task::new(format!("Save the registry key with the resource {name}"))
-            .with_write(setting(name, key), Value::PRESENT)
+        PlanTask::new(format!("Save the registry key with the resource {name}"))
+            .with_setting_write(setting(name, key), Value::PRESENT)
             .requires_milestone(ResourceCreated, name)
             .requires_milestone(CheckpointRemoved, name)
             .provides_milestone(ResourceConfigured, name)
@@ -554,7 +566,7 @@ pub(super) fn checkpoint_tasks(differences: &ClusterDifferences<'_>, stopped: &[
     let mut tasks = Vec::new();
     for (name, key, _) in differences.current_cluster.description().checkpoints() {
         let is_removed = differences.desired_value(&setting(name, key)) == Some(&Value::None)
-            || contains_name(&resources_only_in(differences, differences.current_cluster), name);
+            || contains_name(&resources_unique_to_cluster(differences, differences.current_cluster), name);
         // A checkpoint does not track edits while its resource is offline, so it must be removed and added
         // again.
         let is_renewed = (contains_name(stopped, name) || !is_online(differences.current_cluster, name))
@@ -567,8 +579,8 @@ pub(super) fn checkpoint_tasks(differences: &ClusterDifferences<'_>, stopped: &[
             });
         if is_removed || is_renewed {
             tasks.push(
-                Task::new(format!("Remove the registry checkpoint of {name}"))
-                    .with_write(setting(name, key), Value::None)
+                PlanTask::new(format!("Remove the registry checkpoint of {name}"))
+                    .with_setting_write(setting(name, key), Value::None)
                     .requires_milestone(ResourceStopped, name)
                     .provides_milestone(CheckpointRemoved, name),
             );

@@ -30,7 +30,7 @@ pub(crate) fn group_of_replica<'a>(cx: &StepContext<'a>, replica: ReplicaId) -> 
 pub(crate) fn update_replicas(cx: &mut StepContext<'_>) {
     instance::forget_crashes_of_restarted_instances(cx);
     for group in &cx.estate.availability_groups {
-        primary::promote_if_online(cx, group);
+        primary::promote_replica_if_group_online(cx, group);
         instance::monitor_primary_instance(cx, group);
         sessions::update_sessions(cx, group);
     }

@@ -19,7 +19,7 @@ pub(crate) fn on_cluster_formed(cx: &mut StepContext<'_>, by_force: bool) {
 }
 
 /// Promotes the replica on whose node the availability group has just come online.
-pub(super) fn promote_if_online(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
+pub(super) fn promote_replica_if_group_online(cx: &mut StepContext<'_>, group: &AvailabilityGroup) {
     let (view, resource) = (availability_group_view(cx, group), &cx.world.resources[group.resource]);
     if resource.state != ResourceState::Online || resource.since != cx.world.now || resource.broken {
         return;
@@ -49,7 +49,7 @@ fn promote_to_primary(
         needs_forced_failover: false,
         failover_request: None,
         primary_was_available: true,
-        returns_to_primary: false,
+        is_move_to_primary_pending: false,
     };
     let old = cx.world.replica_mut(from);
     (old.has_diverged, old.is_excluded_from_owners) = (can_lose_data, was_lost);

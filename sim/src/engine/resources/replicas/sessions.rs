@@ -36,8 +36,8 @@ pub(super) fn update_sessions(cx: &mut StepContext<'_>, group: &AvailabilityGrou
         }
     }
     let blocks = availability_group_view(cx, group).blocks_commits();
-    if blocks != cx.world.resources[group.resource].faults.blocks_commits {
-        cx.world.resources[group.resource].faults.blocks_commits = blocks;
+    if blocks != cx.world.resources[group.resource].faults.is_commit_blocked {
+        cx.world.resources[group.resource].faults.is_commit_blocked = blocks;
         if is_active {
             let required = group.required_synchronized_secondaries;
             let what = RecordKind::CommitsBlocked { resource: group.resource, blocked: blocks };
@@ -55,7 +55,10 @@ fn update_session(cx: &mut StepContext<'_>, group: &AvailabilityGroup, replica: 
         (ReplicaSessionState::Unresponsive, true) => connect_session(cx, replica),
         (ReplicaSessionState::Connected, false) => {
             cx.world.replica_mut(replica).session = ReplicaSessionState::Unresponsive;
-            cx.schedule_after(cx.estate.replicas[replica].session_timeout, Event::SessionTimedOut(replica));
+            cx.schedule_after(
+                cx.estate.replicas[replica].session_timeout,
+                Event::ReplicaSessionTimedOut(replica),
+            );
         }
         (ReplicaSessionState::CatchingUp, false) => disconnect_session(cx, replica),
         (ReplicaSessionState::Connected | ReplicaSessionState::CatchingUp, true)
@@ -69,7 +72,7 @@ pub(super) fn cancel_session_timers(cx: &mut StepContext<'_>, replica: ReplicaId
         ReplicaSessionState::Unresponsive | ReplicaSessionState::CatchingUp
     ) {
         cx.world.queue.cancel_all(
-            |event| matches!(event, Event::SessionTimedOut(of) | Event::CaughtUp(of) if of == replica),
+            |event| matches!(event, Event::ReplicaSessionTimedOut(of) | Event::ReplicaCaughtUp(of) if of == replica),
         );
     }
 }
@@ -100,7 +103,7 @@ fn begin_catch_up(cx: &mut StepContext<'_>, replica: ReplicaId) {
     state.stopped_since_last_session = false;
     if time > Millis::ZERO {
         state.session = ReplicaSessionState::CatchingUp;
-        cx.schedule_after(time, Event::CaughtUp(replica));
+        cx.schedule_after(time, Event::ReplicaCaughtUp(replica));
     }
     let node = availability_group_view(cx, group).replica_node(replica);
     cx.record(
@@ -133,7 +136,7 @@ pub(crate) fn on_session_timed_out(cx: &mut StepContext<'_>, replica: ReplicaId)
     cx.record(Some(node), what, Reason::SessionTimeout { after });
 }
 
-pub(crate) fn on_caught_up(cx: &mut StepContext<'_>, replica: ReplicaId) {
+pub(crate) fn on_replica_caught_up(cx: &mut StepContext<'_>, replica: ReplicaId) {
     cx.world.replica_mut(replica).session = ReplicaSessionState::Connected;
 }
 

@@ -28,7 +28,7 @@ pub(crate) fn initialize_replicas(estate: &Estate, world: &mut World) {
         let view = AvailabilityGroupView { estate, world, group };
         let (is_available, is_blocked) = (view.is_primary_available(), view.blocks_commits());
         world.availability_group_mut(group.resource).primary_was_available = is_available;
-        world.resources[group.resource].faults.blocks_commits = is_blocked;
+        world.resources[group.resource].faults.is_commit_blocked = is_blocked;
     }
 }
 
@@ -41,7 +41,7 @@ fn initial_group_state(estate: &Estate, group: &AvailabilityGroup) -> Availabili
         needs_forced_failover: false,
         failover_request: None,
         primary_was_available: false,
-        returns_to_primary: false,
+        is_move_to_primary_pending: false,
     }
 }
 

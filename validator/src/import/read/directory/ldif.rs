@@ -69,7 +69,7 @@ fn read_entry(entry: &[(usize, String)], export: &mut ParsedExport) {
         }
     }
     let lists = MULTI_VALUED_ATTRIBUTES.iter().zip(lists).filter(|(_, items)| !items.is_empty());
-    export.records.push(lists.fold(record, |record, (name, items)| record.with_list(name, items)));
+    export.records.push(lists.fold(record, |record, (name, items)| record.with_list_property(name, items)));
 }
 
 /// Decodes the text after the colon of an LDIF attribute. A second colon marks a value in Base64.

@@ -58,7 +58,7 @@ fn is_managed_account_class(class: &str) -> bool {
 
 /// Gives the only unnamed record below a command such as `setspn -L NAME` or `Get-ADUser NAME` the name that
 /// was typed.
-pub(super) fn set_name_from_command(typed: &str, records: &mut [ExportRecord]) {
+pub(super) fn name_account_from_command_line(typed: &str, records: &mut [ExportRecord]) {
     let ([record, others @ ..], Some((program, identity))) = (records, parse_queried_account(typed)) else {
         return;
     };

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use super::{common_name, set_name_from_command};
-use crate::import::inventory::DUPLICATE_SPNS;
+use super::{common_name, name_account_from_command_line};
+use crate::import::inventory::DUPLICATE_SPNS_PROPERTY;
 use crate::import::read::console::ConsoleLine;
 use crate::import::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue};
 use crate::words::names::{same_name, strip_prefix_ignore_case};
@@ -27,7 +27,7 @@ pub(in crate::import::read) fn read_setspn(
         // The command was copied without its prompt.
         let taken = read_account(lines.get(1..).filter(|rest| !rest.is_empty())?, export)?;
         let last = export.records.len() - 1;
-        set_name_from_command(first, &mut export.records[last..]);
+        name_account_from_command_line(first, &mut export.records[last..]);
         return Some(1 + taken);
     }
     let is_progress = PROGRESS_PREFIXES.iter().any(|start| first.starts_with(start))
@@ -43,7 +43,7 @@ fn read_account(lines: &[ConsoleLine<'_>], export: &mut ParsedExport) -> Option<
     }
     let account = first[first.find("CN=")?..].trim_end_matches([':', '"', ' ']);
     let is_spn = |text: &str| text.contains('/') && !text.contains("CN=") && !text.ends_with(':');
-    let spns = take_following_lines(lines, |text| {
+    let spns = take_following_lines_while(lines, |text| {
         is_spn(text) && strip_prefix_ignore_case(text, "setspn").is_none()
     });
     let count = spns.len();
@@ -51,26 +51,31 @@ fn read_account(lines: &[ConsoleLine<'_>], export: &mut ParsedExport) -> Option<
         return None;
     }
     export.format = "setspn";
-    let record =
-        ExportRecord::new(ObjectKind::Account, lines[0].number).with_text("DistinguishedName", account);
-    export.records.push(record.with_list("ServicePrincipalName", spns));
+    let record = ExportRecord::new(ObjectKind::Account, lines[0].number)
+        .with_text_property("DistinguishedName", account);
+    export.records.push(record.with_list_property("ServicePrincipalName", spns));
     Some(1 + count)
 }
 
 /// Reads one duplicate SPN from `setspn -X`, with the accounts that have it.
 fn read_duplicate_spn(lines: &[ConsoleLine<'_>], export: &mut ParsedExport) -> Option<usize> {
     let spn = lines[0].text.trim().strip_suffix(" is registered on these accounts:")?;
-    let accounts = take_following_lines(lines, |text| text.starts_with("CN="));
+    let accounts = take_following_lines_while(lines, |text| text.starts_with("CN="));
     let (line, count) = (lines[0].number, accounts.len());
     let finding = format!("the SPN `{spn}` is registered on {count} accounts, so Kerberos fails for it");
     export.findings.push((line, format!("{finding}: {}", accounts.join("; "))));
     export.format = "setspn";
     let host = spn.split(['/', '.', ':']).nth(1).unwrap_or_default();
     for account in &accounts {
-        let record = ExportRecord::new(ObjectKind::Account, line).with_text("DistinguishedName", account);
-        let record = record.with_list(DUPLICATE_SPNS, vec![spn.to_owned()]);
+        let record =
+            ExportRecord::new(ObjectKind::Account, line).with_text_property("DistinguishedName", account);
+        let record = record.with_list_property(DUPLICATE_SPNS_PROPERTY, vec![spn.to_owned()]);
         let is_host = common_name(account).is_some_and(|name| same_name(&name, host));
-        export.records.push(if is_host { record.with_text("ObjectClass", "computer") } else { record });
+        export.records.push(if is_host {
+            record.with_text_property("ObjectClass", "computer")
+        } else {
+            record
+        });
     }
     Some(1 + count)
 }
@@ -79,7 +84,8 @@ fn read_duplicate_spn(lines: &[ConsoleLine<'_>], export: &mut ParsedExport) -> O
 pub(super) fn group_duplicates_by_account(records: &mut [ExportRecord]) {
     let mut by_account: BTreeMap<String, (usize, Vec<String>)> = BTreeMap::new();
     for (at, record) in records.iter_mut().enumerate() {
-        let Some(found) = record.properties.iter().position(|property| property.name == DUPLICATE_SPNS)
+        let Some(found) =
+            record.properties.iter().position(|property| property.name == DUPLICATE_SPNS_PROPERTY)
         else {
             continue;
         };
@@ -89,13 +95,13 @@ pub(super) fn group_duplicates_by_account(records: &mut [ExportRecord]) {
     }
     for (at, spns) in by_account.into_values() {
         let record = &mut records[at];
-        record.push_property(DUPLICATE_SPNS, PropertyValue::List(spns), record.line);
+        record.push_property(DUPLICATE_SPNS_PROPERTY, PropertyValue::List(spns), record.line);
     }
 }
 
 /// Returns the lines below the first line of `setspn` output, for as long as they satisfy the predicate
 /// `belongs`.
-fn take_following_lines(lines: &[ConsoleLine<'_>], belongs: impl Fn(&str) -> bool) -> Vec<String> {
+fn take_following_lines_while(lines: &[ConsoleLine<'_>], belongs: impl Fn(&str) -> bool) -> Vec<String> {
     lines[1..]
         .iter()
         .map(|line| line.text.trim())

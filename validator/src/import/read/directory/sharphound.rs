@@ -30,6 +30,8 @@ pub(in crate::import::read) fn read_sharphound(tree: &Tree, lines: &LineIndex, e
                 record.push_property(name, objects::convert_property_value(found), record.line);
             }
         }
-        export.records.push(record.with_text("ObjectClass", kind.unwrap_or_default().trim_end_matches('s')));
+        export
+            .records
+            .push(record.with_text_property("ObjectClass", kind.unwrap_or_default().trim_end_matches('s')));
     }
 }
