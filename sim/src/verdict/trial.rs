@@ -34,7 +34,7 @@ pub(super) struct EvaluatedOutcome {
 
 impl EvaluatedOutcome {
     /// Simulates a sequence of steps under one set of random choices. Returns `None` if the steps overlap in
-    /// time, or if `ran_before` disagrees with whether the cluster is up before them.
+    /// time, or if the cluster is down before them although `ran_before` says that it was up.
     pub(super) fn simulate(
         initial: &InitialState,
         chain: &mut WhatIfSequence,
@@ -44,7 +44,7 @@ impl EvaluatedOutcome {
     ) -> Option<EvaluatedOutcome> {
         let mut again = choices.clone();
         let simulated = chain::simulate_from_state(initial.clone(), chain, choices).ok()?;
-        (simulated.before.working_members().is_empty() != ran_before)
+        (!ran_before || !simulated.before.working_members().is_empty())
             .then(|| EvaluatedOutcome::from_run(initial, chain, &simulated, &mut again, suspects, false))
     }
 

@@ -100,9 +100,8 @@ impl OutcomeComparison<'_> {
         let changes_votes =
             scenario.script.iter().any(|step| affects_membership(&scenario.estate, &step.action));
         for (number, combination) in combinations.iter().enumerate() {
-            let may_avoid_stop = self.reported_outcome.stops_cluster() && !self.can_end_without_harm;
-            if !(self.can_verdict_be_yes() || changes_votes && (self.may_run_be_harmless() || may_avoid_stop))
-            {
+            let looks_certain = self.may_run_be_harmless() || !self.can_end_without_harm;
+            if !(self.can_verdict_be_yes() || changes_votes && looks_certain) {
                 return;
             }
             if number < self.max_runs() {

@@ -287,6 +287,33 @@ fn unread_facts_that_do_harm_only_together_leave_the_answer_unknown() {
 }
 
 #[test]
+fn harm_that_other_unread_votes_avoid_is_no_definite_no() {
+    let node = |state, has_vote, has_service| Node { state, has_vote, has_service };
+    let first = node("Up", true, true);
+    let cases = [
+        // With the default weight of N3, the cluster would have two of four votes before anything happens.
+        (
+            vec![first.clone(), node("Up", true, false), node("Down", false, false)],
+            "Offline",
+            "N3.node-weight",
+        ),
+        // With either default, the cluster runs on and leaves the role on N2, where its service is missing.
+        (vec![first, node("Up", false, false)], "Online", "node-weight dynamic-quorum"),
+    ];
+    for (nodes, witness, hidden) in cases {
+        let cluster = Untidy {
+            nodes,
+            witness: Some(witness),
+            dynamic_quorum: false,
+            owner_of_b: 0,
+            ..missing_on_the_third_node()
+        };
+        assert_eq!(verdict(&what_if(&cluster.text(""), &["reboot", "N1"])), "yes");
+        assert_eq!(verdict(&what_if(&cluster.text(hidden), &["reboot", "N1"])), "unknown", "{hidden}");
+    }
+}
+
+#[test]
 fn an_assumption_counts_in_every_spelling_that_is_accepted() {
     let outage = |assumption: &str| {
         let estate = format!(
@@ -309,10 +336,16 @@ proptest! {
     fn reading_less_never_improves_a_verdict(
         cluster in untidy(), hidden in hidden_keys(), steps in prop::sample::select(&STEPS[..]),
     ) {
-        let (full, less) = (what_if(&cluster.text(""), steps), what_if(&cluster.text(&hidden), steps));
+        let mut result = ask(&cluster.text(""), &["what-if"], steps);
+        // Nodes that are Up and have no quorum can't have been read from a cluster, so no unread fact is assumed
+        // to have such a value.
+        if result["before"]["quorum"]["held"] == false {
+            return Ok(());
+        }
+        let (full, less) = (result["answer"].take(), what_if(&cluster.text(&hidden), steps));
         let rank = |answer| ["yes", "yes-if", "unknown", "no"].iter().position(|one| *one == verdict(answer)).unwrap();
         // `no` may become `unknown`: that is no improvement, only less knowledge.
-        prop_assert!(rank(&less) >= rank(&full).min(2), "{full:#}\n{less:#}\n{}", cluster.text(""));
+        prop_assert!(rank(&less) >= rank(&full).min(2), "{full}\n{less}\n{}", cluster.text(""));
         prop_assert!(verdict(&less) != "no" || verdict(&full) == "no", "a false alarm: {less:#}\n{}", cluster.text(""));
         if verdict(&less) == "unknown" {
             prop_assert!(has_reason(&less, &["missing-fact", "random-choice", "not-simulated"]), "{less:#}");
