@@ -6,7 +6,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use super::availability::unknown_settings_with_replica_states;
 use super::unread::{SettingInfluence, UnknownSetting};
-use super::variants::combinations::{combine_failover_restrictions, list_vote_combinations};
+use super::variants::combinations::{MAX_COMBINATIONS, list_setting_combinations};
 use super::variants::{
     UnknownSettingVariant, has_alternative_values, is_setting_unknown, list_setting_variants,
 };
@@ -155,13 +155,12 @@ impl SweepComparison<'_> {
     /// availability requirement still looks certain.
     fn vary_setting_combinations(&mut self) {
         let estate = &self.scenario_with_faults.estate;
-        let restrictions = combine_failover_restrictions(estate, NodeSet::EMPTY);
-        let votes = list_vote_combinations(estate, self.varied_nodes(), NodeSet::EMPTY);
-        for combination in restrictions.into_iter().chain(votes) {
+        let combinations = list_setting_combinations(estate, self.varied_nodes(), NodeSet::EMPTY, true);
+        for (number, combination) in combinations.into_iter().enumerate() {
             if !self.result_changing_settings.is_empty() && self.is_every_promise_uncertain() {
                 return;
             }
-            match self.sweep_with_other_values(&combination) {
+            match (number < MAX_COMBINATIONS).then(|| self.sweep_with_other_values(&combination)).flatten() {
                 Some(difference) if !self.adds_uncertainty(&difference) => {}
                 Some(difference) => {
                     let needed = combination.minimize(|smaller| {
@@ -269,9 +268,9 @@ fn count_permanent_outages(estate: &Estate, found: &Exploration) -> BTreeMap<Gro
     by_role
 }
 
-/// Returns the roles that have more permanent outages when an unknown setting gets another value. Fewer
-/// outages count too, but only for quorum vote settings: any other value has fewer only because it makes a
-/// fault impossible, such as the loss of a node that is already down.
+/// Returns the roles that have more permanent outages under other values of unknown settings. If a quorum
+/// setting is varied, roles with fewer outages are returned too. For other settings, fewer outages only mean
+/// that some faults became impossible, such as the loss of a node that is down.
 fn roles_affected_by_variant(
     variant: &UnknownSettingVariant,
     stated: &BTreeMap<GroupId, usize>,

@@ -10,7 +10,7 @@ use crate::verdict::availability::{SYNCHRONIZATION_STATE_KEY, unknown_settings_w
 use crate::verdict::outcomes::OutcomeEnumerator;
 use crate::verdict::trial::EvaluatedOutcome;
 use crate::verdict::unread::{SettingInfluence, affects_membership};
-use crate::verdict::variants::combinations::{combine_failover_restrictions, list_vote_combinations};
+use crate::verdict::variants::combinations::{MAX_COMBINATIONS, list_setting_combinations};
 use crate::verdict::variants::{UnknownSettingVariant, list_setting_variants};
 
 impl OutcomeComparison<'_> {
@@ -60,12 +60,12 @@ impl OutcomeComparison<'_> {
                 self.try_setting_variant(&variant, chain);
             }
         }
-        if self.may_run_be_harmless()
-            && let Some(restrictions) = combine_failover_restrictions(estate, targets).and_then(relevant)
-        {
-            self.try_failover_restrictions(restrictions, chain);
+        let changes_votes = chain.scenario.script.iter().any(|step| affects_membership(estate, &step.action));
+        let varies_votes = changes_votes || self.can_verdict_be_yes();
+        if self.looks_definite() {
+            let combinations = list_setting_combinations(estate, varied_nodes, targets, varies_votes);
+            self.try_setting_combinations(combinations.into_iter().filter_map(relevant), chain);
         }
-        self.try_vote_combinations(&list_vote_combinations(estate, varied_nodes, targets), chain);
     }
 
     /// Returns whether the reported run does no harm, and no unknown setting is yet known to change that.
@@ -82,37 +82,38 @@ impl OutcomeComparison<'_> {
             && self.further_failure_risks.is_empty()
     }
 
-    fn try_failover_restrictions(&mut self, restrictions: UnknownSettingVariant, chain: &WhatIfSequence) {
-        let is_harmful = |variant: &UnknownSettingVariant| {
-            let (_, trials) = self.simulate_setting_variant(variant, chain);
-            trials.iter().any(|other| !other.ends_without_harm())
-        };
-        if is_harmful(&restrictions) {
-            self.try_setting_variant(&restrictions.minimize(is_harmful), chain);
-        } else if self.can_verdict_be_yes() {
-            self.try_setting_variant(&restrictions, chain);
-        }
+    /// Returns whether no value of an unknown setting is yet known to turn a harmless run into a harmful one,
+    /// or the reverse.
+    fn looks_definite(&self) -> bool {
+        self.may_run_be_harmless() || !self.can_end_without_harm
     }
 
-    /// Tries combinations of unknown votes for as long as one of them could change the verdict.
-    fn try_vote_combinations(&mut self, combinations: &[UnknownSettingVariant], chain: &WhatIfSequence) {
-        let scenario = &chain.scenario;
-        let changes_votes =
-            scenario.script.iter().any(|step| affects_membership(&scenario.estate, &step.action));
-        for (number, combination) in combinations.iter().enumerate() {
-            let looks_certain = self.may_run_be_harmless() || !self.can_end_without_harm;
-            if !(self.can_verdict_be_yes() || changes_votes && looks_certain) {
+    /// Tries values for several unknown keys at once, until one combination puts the verdict in doubt.
+    fn try_setting_combinations(
+        &mut self,
+        combinations: impl Iterator<Item = UnknownSettingVariant>,
+        chain: &WhatIfSequence,
+    ) {
+        let is_harmless = self.reported_outcome.ends_without_harm();
+        for (number, combination) in combinations.enumerate() {
+            if !self.looks_definite() {
                 return;
             }
-            if number < self.max_runs() {
-                self.try_setting_variant(combination, chain);
-            } else {
+            if number == self.max_runs().min(MAX_COMBINATIONS) {
                 // What the budget leaves untried is not known to be harmless.
-                self.record_setting_influence(
-                    combination.varied_settings(),
-                    SettingInfluence::DecidesVerdict,
-                );
+                let untried = combination.varied_settings().filter(|_| is_harmless);
+                self.record_setting_influence(untried, SettingInfluence::DecidesVerdict);
                 return;
+            }
+            let changes_result = |variant: &UnknownSettingVariant| {
+                let (_, trials) = self.simulate_setting_variant(variant, chain);
+                trials.iter().any(|other| other.ends_without_harm() != is_harmless)
+            };
+            if changes_result(&combination) {
+                self.try_setting_variant(&combination.minimize(changes_result), chain);
+            } else if self.can_verdict_be_yes() {
+                // One more failure may do harm only under this combination.
+                self.try_setting_variant(&combination, chain);
             }
         }
     }

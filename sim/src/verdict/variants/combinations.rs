@@ -1,47 +1,54 @@
 //! Alternative values for several unknown settings at once.
 //!
 //! Two settings can each be harmless and still do harm together: an offline witness keeps its vote only
-//! without dynamic quorum, and a role with two other nodes survives a restriction on either one. Trying every
-//! combination would cost too much, so two kinds are listed. More or fewer votes can each help or harm, so all
-//! combinations of them are tried. A restriction on failover can only harm, so all restrictions are tried in
-//! one run.
+//! without dynamic quorum, and a role with two other nodes survives a restriction on either one. Votes and the
+//! choice of an owner node can help or harm, so each of their values is combined with all others. Restrictions
+//! on restarts and failover add up, so they are tried all at once.
+
+use std::collections::VecDeque;
 
 use super::{UnknownSettingValue, UnknownSettingVariant, VariedKey, alternative_values_by_key};
 use crate::model::estate::Estate;
 use crate::model::ids::NodeSet;
 
-/// Lists the combinations of two or more unknown settings that affect quorum, those of fewer keys first.
-pub(in crate::verdict) fn list_vote_combinations(
+/// The most combinations of unknown settings that are simulated for one question.
+pub(in crate::verdict) const MAX_COMBINATIONS: usize = 256;
+
+/// Lists combinations of values for two or more unknown keys, the simplest first. If there are more than
+/// [`MAX_COMBINATIONS`], the list ends with the first one that is too many.
+pub(in crate::verdict) fn list_setting_combinations(
     estate: &Estate,
     varied_nodes: NodeSet,
     fixed_nodes: NodeSet,
+    varies_votes: bool,
 ) -> Vec<UnknownSettingVariant> {
-    let mut all: Vec<Vec<VariedKey>> = vec![Vec::new()];
-    for alternatives in alternative_values_by_key(estate, varied_nodes, fixed_nodes) {
-        let without_this_key = all.len();
-        for one in alternatives.iter().filter(|one| one.value.affects_quorum()) {
-            for index in 0..without_this_key {
-                if !(one.value.adds_witness() && all[index].iter().any(|other| other.value.adds_witness())) {
-                    all.push([all[index].as_slice(), std::slice::from_ref(one)].concat());
-                }
-            }
+    // With no node to vary by itself, each value is listed once, for all objects.
+    let restrictions = alternative_values_by_key(estate, NodeSet::EMPTY, fixed_nodes).into_iter().flatten();
+    let restrictions: Vec<VariedKey> = restrictions.filter(|one| one.value.restricts_failover()).collect();
+    let is_combined =
+        |one: &VariedKey| one.value.selects_owner() || varies_votes && one.value.affects_quorum();
+    let mut keys = alternative_values_by_key(estate, varied_nodes, fixed_nodes);
+    keys.iter_mut().for_each(|alternatives| alternatives.retain(is_combined));
+
+    // A breadth-first search. Each entry is a combination, and the index of the first key that may extend it.
+    let mut queue: VecDeque<(Vec<&VariedKey>, usize)> = VecDeque::from([(Vec::new(), 0)]);
+    let mut all = Vec::new();
+    while all.len() <= MAX_COMBINATIONS
+        && let Some((chosen, first_key)) = queue.pop_front()
+    {
+        let unrestricted: Vec<VariedKey> = chosen.iter().copied().cloned().collect();
+        let restricted = (!restrictions.is_empty()).then(|| [&unrestricted[..], &restrictions].concat());
+        let combinations = [unrestricted].into_iter().chain(restricted).filter(|keys| keys.len() > 1);
+        all.extend(combinations.map(|varied_keys| UnknownSettingVariant { varied_keys }));
+
+        let has_witness = chosen.iter().any(|one| one.value.adds_witness());
+        for (index, alternatives) in keys.iter().enumerate().skip(first_key) {
+            let fitting = alternatives.iter().filter(|one| !(has_witness && one.value.adds_witness()));
+            queue.extend(fitting.map(|one| ([&chosen[..], &[one]].concat(), index + 1)));
         }
     }
-    all.retain(|keys| keys.len() > 1);
-    all.sort_by_key(Vec::len);
-    all.into_iter().map(|varied_keys| UnknownSettingVariant { varied_keys }).collect()
-}
-
-/// Returns values for all unknown settings that restrict restarts and failover as far as possible, or `None`
-/// if fewer than two estate keys can restrict them.
-pub(in crate::verdict) fn combine_failover_restrictions(
-    estate: &Estate,
-    fixed_nodes: NodeSet,
-) -> Option<UnknownSettingVariant> {
-    // With no node to vary by itself, each value is listed once, for all objects.
-    let all = alternative_values_by_key(estate, NodeSet::EMPTY, fixed_nodes).into_iter().flatten();
-    let varied_keys: Vec<VariedKey> = all.filter(|one| one.value.restricts_failover()).collect();
-    (varied_keys.len() > 1).then_some(UnknownSettingVariant { varied_keys })
+    all.truncate(MAX_COMBINATIONS + 1);
+    all
 }
 
 impl UnknownSettingVariant {
@@ -51,16 +58,16 @@ impl UnknownSettingVariant {
         (!self.varied_keys.is_empty()).then_some(self)
     }
 
-    /// Reduces a harmful set of trial values to those that are needed to cause the harm, so that the user is
-    /// asked only for the settings that matter.
+    /// Removes every key that is not needed for `changes_result` to hold, so that the user is asked only for
+    /// the settings that matter.
     pub(in crate::verdict) fn minimize(
         mut self,
-        mut is_harmful: impl FnMut(&UnknownSettingVariant) -> bool,
+        mut changes_result: impl FnMut(&UnknownSettingVariant) -> bool,
     ) -> UnknownSettingVariant {
         for index in (0..self.varied_keys.len()).rev() {
             let mut smaller = self.clone();
             smaller.varied_keys.remove(index);
-            if !smaller.varied_keys.is_empty() && is_harmful(&smaller) {
+            if !smaller.varied_keys.is_empty() && changes_result(&smaller) {
                 self = smaller;
             }
         }
@@ -83,6 +90,10 @@ impl UnknownSettingValue {
                     | Self::NodeWithoutVote
                     | Self::NodeDown
             )
+    }
+
+    fn selects_owner(self) -> bool {
+        matches!(self, Self::OwnerNode(_) | Self::PreferredOwner(_))
     }
 
     fn restricts_failover(self) -> bool {

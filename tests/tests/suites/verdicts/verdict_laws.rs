@@ -286,6 +286,18 @@ fn unread_facts_that_do_harm_only_together_leave_the_answer_unknown() {
     }
 }
 
+/// The cluster stops while N1 restarts. `A` then starts on N2 only if it prefers N2, or if a witness keeps N2 running.
+#[test]
+fn an_unread_service_counts_where_another_unread_fact_sends_the_role() {
+    let mut cluster = missing_on_the_third_node();
+    cluster.nodes.remove(1);
+    (cluster.witness, cluster.dynamic_quorum, cluster.owner_of_b) = (None, false, 0);
+    let verdict_without = |hidden| verdict(&what_if(&cluster.text(hidden), &["reboot", "N1"])).to_owned();
+    assert_eq!(verdict_without("N2.service"), "yes");
+    assert_eq!(verdict_without("N2.service preferred-owners"), "unknown");
+    assert_eq!(verdict_without("N2.service quorum-resource"), "unknown");
+}
+
 #[test]
 fn harm_that_other_unread_votes_avoid_is_no_definite_no() {
     let node = |state, has_vote, has_service| Node { state, has_vote, has_service };
