@@ -5,16 +5,20 @@
 //! choice of an owner node can help or harm, so each of their values is combined with all others. Restrictions
 //! on restarts and failover add up, so they are tried all at once.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
-use super::{UnknownSettingValue, UnknownSettingVariant, VariedKey, alternative_values_by_key};
+use super::{
+    UnknownSettingValue, UnknownSettingVariant, VariedKey, alternative_values_by_key, is_setting_unknown,
+};
 use crate::model::estate::Estate;
 use crate::model::ids::NodeSet;
+use crate::model::object::Object;
+use crate::model::unknown::UnknownFact;
 
 /// The most combinations of unknown settings that are simulated for one question.
 pub(in crate::verdict) const MAX_COMBINATIONS: usize = 256;
 
-/// Lists combinations of values for two or more unknown keys, the simplest first. If there are more than
+/// Lists combinations of values for unknown keys, the simplest first. If there are more than
 /// [`MAX_COMBINATIONS`], the list ends with the first one that is too many.
 pub(in crate::verdict) fn list_setting_combinations(
     estate: &Estate,
@@ -29,6 +33,11 @@ pub(in crate::verdict) fn list_setting_combinations(
         |one: &VariedKey| one.value.selects_owner() || varies_votes && one.value.affects_quorum();
     let mut keys = alternative_values_by_key(estate, varied_nodes, fixed_nodes);
     keys.iter_mut().for_each(|alternatives| alternatives.retain(is_combined));
+    let single_roles: Vec<_> =
+        keys.iter_mut().flat_map(|key| split_off_competing_roles(estate, key)).collect();
+    // A single key was tried before, unless it is now varied role by role.
+    let min_keys = if single_roles.is_empty() { 2 } else { 1 };
+    keys.extend(single_roles);
 
     // A breadth-first search. Each entry is a combination, and the index of the first key that may extend it.
     let mut queue: VecDeque<(Vec<&VariedKey>, usize)> = VecDeque::from([(Vec::new(), 0)]);
@@ -38,7 +47,7 @@ pub(in crate::verdict) fn list_setting_combinations(
     {
         let unrestricted: Vec<VariedKey> = chosen.iter().copied().cloned().collect();
         let restricted = (!restrictions.is_empty()).then(|| [&unrestricted[..], &restrictions].concat());
-        let combinations = [unrestricted].into_iter().chain(restricted).filter(|keys| keys.len() > 1);
+        let combinations = [unrestricted].into_iter().chain(restricted).filter(|keys| keys.len() >= min_keys);
         all.extend(combinations.map(|varied_keys| UnknownSettingVariant { varied_keys }));
 
         let has_witness = chosen.iter().any(|one| one.value.adds_witness());
@@ -49,6 +58,29 @@ pub(in crate::verdict) fn list_setting_combinations(
     }
     all.truncate(MAX_COMBINATIONS + 1);
     all
+}
+
+/// Moves each role that competes with others for nodes out of the alternatives of a key, into alternatives of
+/// its own. Such roles may suffer only if their owners differ.
+fn split_off_competing_roles(estate: &Estate, alternatives: &mut Vec<VariedKey>) -> Vec<Vec<VariedKey>> {
+    let competes = |fact: &UnknownFact| {
+        let Object::Group(role) = fact.of else { return false };
+        let has_classes = !estate.groups[role].anti_affinity_class_names.is_empty();
+        match estate.cluster.enforced_anti_affinity {
+            true => has_classes || is_setting_unknown(estate, fact.of, "anti-affinity-class-names"),
+            false => {
+                has_classes && is_setting_unknown(estate, Object::Cluster, "cluster-enforced-anti-affinity")
+            }
+        }
+    };
+    let mut by_role: BTreeMap<UnknownFact, Vec<VariedKey>> = BTreeMap::new();
+    for VariedKey { settings, value } in alternatives.iter_mut() {
+        for fact in settings.extract_if(.., |fact| competes(fact)) {
+            by_role.entry(fact).or_default().push(VariedKey { settings: vec![fact], value: *value });
+        }
+    }
+    alternatives.retain(|one| !one.settings.is_empty());
+    by_role.into_values().collect()
 }
 
 impl UnknownSettingVariant {

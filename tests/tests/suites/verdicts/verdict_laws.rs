@@ -298,6 +298,17 @@ fn an_unread_service_counts_where_another_unread_fact_sends_the_role() {
     assert_eq!(verdict_without("N2.service quorum-resource"), "unknown");
 }
 
+/// When the cluster starts again, `A` waits for its preferred owner N3, and `B` takes the only node that `A` may use.
+#[test]
+fn roles_that_are_kept_apart_may_differ_in_an_unread_key() {
+    let mut cluster = missing_on_the_third_node();
+    (cluster.nodes[1].has_vote, cluster.nodes[2].state) = (false, "Down");
+    let cluster =
+        Untidy { witness: None, barred: Some(1), prefers_last_node: true, kept_apart: true, ..cluster };
+    assert_eq!(verdict(&what_if(&cluster.text(""), &["reboot", "N1"])), "no");
+    assert_eq!(verdict(&what_if(&cluster.text("preferred-owners"), &["reboot", "N1"])), "unknown");
+}
+
 #[test]
 fn harm_that_other_unread_votes_avoid_is_no_definite_no() {
     let node = |state, has_vote, has_service| Node { state, has_vote, has_service };
