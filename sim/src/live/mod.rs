@@ -145,7 +145,7 @@ impl Simulation {
                 return Err(Reason::ServiceDisabled);
             }
             self.run_engine_command(&|cx| {
-                services::start_service_outside_cluster(cx, service, Reason::Script)
+                services::start_service_outside_cluster(cx, service, Reason::Script);
             });
         }
         Ok(())

@@ -132,13 +132,13 @@ fn normalize_by_string_kind(meaning: StringKind, value: &mut Tree) {
         }),
         StringKind::Account => map_string_value(value, &accounts::normalize_account),
         StringKind::SqlInstance => {
-            map_string_value(value, &|written| names::parse_instance_name(written).to_owned())
+            map_string_value(value, &|written| names::parse_instance_name(written).to_owned());
         }
         StringKind::NetworkName => {
-            map_string_value(value, &|written| names::short_computer_name(written).to_owned())
+            map_string_value(value, &|written| names::short_computer_name(written).to_owned());
         }
         StringKind::Package => {
-            map_string_value(value, &|written| names::strip_dtsx_extension(written).to_owned())
+            map_string_value(value, &|written| names::strip_dtsx_extension(written).to_owned());
         }
         StringKind::Path | StringKind::RegistryFile | StringKind::ConfigurationFile => {
             map_string_value(value, &|written| names::strip_path_quotes(written).to_owned());

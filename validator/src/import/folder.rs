@@ -208,7 +208,7 @@ fn merge_estate_file(
         );
     }
     removals.into_iter().for_each(|removal| {
-        notes.push_finding(&format!("{ESTATE_FILE_NAME}:{}", removal.line), removal.message)
+        notes.push_finding(&format!("{ESTATE_FILE_NAME}:{}", removal.line), removal.message);
     });
     Some(encode(&if file.text.contains("\r\n") { text.replace('\n', "\r\n") } else { text }, file.encoding))
 }

@@ -132,7 +132,7 @@ fn group_into_actions(words: Vec<ActionArgumentToken>) -> Vec<RequestedAction> {
         let last = actions.last_mut().expect("one was just pushed");
         match word {
             ActionArgumentToken::NextVerb(word) | ActionArgumentToken::TargetOrArgument(word) => {
-                last.words.push(word)
+                last.words.push(word);
             }
             ActionArgumentToken::StartTime(at) if last.at.is_none() => last.at = Some(at),
             ActionArgumentToken::StartTime(at) => last.words.push(format!("at={at}")),
