@@ -31,6 +31,13 @@ impl Restarts {
         }
     }
 
+    /// Former name of [`Self::drop_expired`].
+    #[deprecated(note = "renamed: `drop_expired`")]
+    #[doc(hidden)]
+    pub fn forget_before(&mut self, now: SimTime, period: Millis) {
+        self.drop_expired(now, period);
+    }
+
     /// Counts the restarts in a sliding window of the last `period`. One exactly `period` ago no longer
     /// counts.
     pub fn count_in_sliding_window(&mut self, now: SimTime, period: Millis) -> u32 {

@@ -64,7 +64,7 @@ impl OutcomeComparison<'_> {
         let varies_votes = changes_votes || self.can_verdict_be_yes();
         if self.looks_definite() {
             let combinations = list_setting_combinations(estate, varied_nodes, targets, varies_votes);
-            self.try_setting_combinations(combinations.into_iter().filter_map(relevant), chain);
+            self.try_setting_combinations(combinations, chain, relevant);
         }
     }
 
@@ -91,11 +91,12 @@ impl OutcomeComparison<'_> {
     /// Tries values for several unknown keys at once, until one combination puts the verdict in doubt.
     fn try_setting_combinations(
         &mut self,
-        combinations: impl Iterator<Item = UnknownSettingVariant>,
+        combinations: Vec<UnknownSettingVariant>,
         chain: &WhatIfSequence,
+        relevant_part: impl Fn(UnknownSettingVariant) -> Option<UnknownSettingVariant>,
     ) {
         let is_harmless = self.reported_outcome.ends_without_harm();
-        for (number, combination) in combinations.enumerate() {
+        for (number, combination) in combinations.into_iter().enumerate() {
             if !self.looks_definite() {
                 return;
             }
@@ -105,6 +106,7 @@ impl OutcomeComparison<'_> {
                 self.record_setting_influence(untried, SettingInfluence::DecidesVerdict);
                 return;
             }
+            let Some(combination) = relevant_part(combination) else { continue };
             let changes_result = |variant: &UnknownSettingVariant| {
                 let (_, trials) = self.simulate_setting_variant(variant, chain);
                 trials.iter().any(|other| other.ends_without_harm() != is_harmless)
