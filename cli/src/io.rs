@@ -37,13 +37,6 @@ pub struct Io<'a> {
 }
 
 impl<'a> Io<'a> {
-    /// Former name of [`Io::for_current_process`].
-    #[deprecated(note = "renamed: `for_current_process`")]
-    #[doc(hidden)]
-    pub fn process(out: &'a mut dyn Write, err: &'a mut dyn Write) -> Self {
-        Self::for_current_process(out, err)
-    }
-
     /// Creates the environment of the real process, and detects its terminal.
     pub fn for_current_process(out: &'a mut dyn Write, err: &'a mut dyn Write) -> Self {
         let watched = io::stderr().is_terminal();
@@ -107,24 +100,12 @@ impl<'a> Io<'a> {
         });
     }
 
-    /// Former name of [`Io::cache_standard_input`].
-    #[deprecated(note = "renamed: `cache_standard_input`")]
-    #[doc(hidden)]
-    pub fn keep_input(&mut self) {
-        self.cache_standard_input();
-    }
-
     /// Caches standard input, for commands that read a file more than once.
     pub fn cache_standard_input(&mut self) {
         let files = std::mem::replace(&mut self.files, Box::new(DiskFiles));
         self.files = Box::new(CachedInput::new(files));
     }
 }
-
-/// Former name of [`IgnoreBrokenPipe`].
-#[deprecated(note = "renamed: `IgnoreBrokenPipe`")]
-#[doc(hidden)]
-pub use self::IgnoreBrokenPipe as UntilClosed;
 
 /// A writer that discards output after the pipe is closed, as with `| head`. The command then finishes its
 /// work and keeps its normal exit code.
@@ -167,6 +148,8 @@ impl<W: Write> Write for IgnoreBrokenPipe<W> {
         self.write_unless_closed((), Write::flush)
     }
 }
+
+renamed! { UntilClosed => IgnoreBrokenPipe }
 
 #[cfg(test)]
 mod tests {

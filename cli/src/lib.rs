@@ -16,7 +16,11 @@ use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 // The layers from the top down: a module uses only those below it.
 
 // The subcommands, which parse arguments, run an analysis and choose an output format.
+#[macro_use(renamed, renamed_methods)]
+extern crate callboard_sim;
+
 pub mod commands;
+mod compat;
 
 // The simulated cluster that answers PowerShell.
 mod server;
@@ -58,13 +62,6 @@ pub use analysis::{counter_example, difference, lessons, outcome};
 pub use commands::options::selection;
 pub use json::comparison::table as comparison;
 pub use reference::{citations, coverage, fidelity, messages, source_page as seed};
-
-#[deprecated = "renamed to `formats`"]
-#[doc(hidden)]
-pub use formats as export;
-#[deprecated = "renamed to `json`"]
-#[doc(hidden)]
-pub use json as output;
 
 /// Monte Carlo sampling of availability, as `callboard sample` does it.
 pub mod sampling {
@@ -220,3 +217,5 @@ fn print_usage(usage: &clap::Error, arguments: &[OsString], io: &mut Io<'_>) -> 
         _ => Exit::CouldNot,
     }
 }
+
+renamed! { export => formats, output => json }

@@ -28,11 +28,6 @@ const RENAMED_FOLDERS: [(&str, &str); 6] = [
     ("trade-off", "ssis/same-or-separate-role/row-"),
 ];
 
-/// Former name of [`BuiltInFileReader`].
-#[deprecated(note = "renamed: `BuiltInFileReader`")]
-#[doc(hidden)]
-pub use self::BuiltInFileReader as Library;
-
 /// A file reader for the built-in files, named as `shipped:k2d` or as `scenarios/estates/k2d.toml`.
 #[derive(Debug, Clone, Copy)]
 pub struct BuiltInFileReader;
@@ -313,11 +308,6 @@ fn short_file_name(path: &str) -> &str {
     name.strip_suffix(".toml").unwrap_or(name)
 }
 
-/// Former name of [`cited_sources_per_scenario`].
-#[deprecated(note = "renamed: `cited_sources_per_scenario`")]
-#[doc(hidden)]
-pub use self::cited_sources_per_scenario as sources;
-
 /// Returns the path and the `sources` list of each built-in scenario and lesson that has one.
 pub fn cited_sources_per_scenario() -> Vec<(String, Vec<String>)> {
     callboard_scenarios::files().iter().filter_map(read_cited_source_ids).collect()
@@ -330,3 +320,5 @@ fn read_cited_source_ids(file: &callboard_scenarios::File) -> Option<(String, Ve
     let sources = sources.iter().filter_map(Tree::text).map(str::to_owned).collect();
     Some((format!("{LIBRARY_FOLDER}/{}", file.path), sources))
 }
+
+renamed! { Library => BuiltInFileReader, sources => cited_sources_per_scenario }

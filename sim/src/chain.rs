@@ -211,42 +211,8 @@ fn is_script_step_next(world: &World) -> bool {
     matches!(world.queue.peek(), Some((_, Event::ScriptStepDue(_))))
 }
 
-/// Former name of [`WhatIfSequenceOutcome`].
-#[deprecated(note = "renamed: `WhatIfSequenceOutcome`")]
-#[doc(hidden)]
-pub type Played = WhatIfSequenceOutcome;
-
-/// Former name of [`simulate`].
-#[deprecated(note = "renamed: `simulate`")]
-#[doc(hidden)]
-pub use self::simulate as play;
-
-/// Former name of [`MissedStartError`].
-#[deprecated(note = "renamed: `MissedStartError`")]
-#[doc(hidden)]
-pub use self::MissedStartError as Overtaken;
-
-/// Former name of [`WhatIfSequenceOutcome`].
-#[deprecated(note = "renamed: `WhatIfSequenceOutcome`")]
-#[doc(hidden)]
-pub use self::WhatIfSequenceOutcome as ChainOutcome;
-
-/// Former name of [`StopCondition`].
-#[deprecated(note = "renamed: `StopCondition`")]
-#[doc(hidden)]
-pub use self::StopCondition as Ends;
-
-/// Former name of [`BatchStartTime`].
-#[deprecated(note = "renamed: `BatchStartTime`")]
-#[doc(hidden)]
-pub use self::BatchStartTime as Start;
-
-/// Former name of [`ScriptStepBatch`].
-#[deprecated(note = "renamed: `ScriptStepBatch`")]
-#[doc(hidden)]
-pub use self::ScriptStepBatch as Turn;
-
-/// Former name of [`WhatIfSequence`].
-#[deprecated(note = "renamed: `WhatIfSequence`")]
-#[doc(hidden)]
-pub use self::WhatIfSequence as Chain;
+renamed! {
+    Chain => WhatIfSequence, ChainOutcome => WhatIfSequenceOutcome, Ends => StopCondition,
+    Overtaken => MissedStartError, Played => WhatIfSequenceOutcome, Start => BatchStartTime,
+    Turn => ScriptStepBatch, play => simulate,
+}

@@ -19,8 +19,12 @@
 //! entry points drive one transition function, [`step::step`]. Nothing here reads a file, a clock or the
 //! environment, and nothing prints.
 
+#[macro_use]
+mod renamed;
+
 pub mod call_chain;
 pub mod chain;
+mod compat;
 pub mod containers;
 pub mod decisions;
 pub mod delegation;
@@ -52,7 +56,4 @@ pub use world::{
     choices, connectivity, diagnostics, event, failovers, faults, links, partition, queue, reason, restarts,
 };
 
-/// Former name of [`record_text`].
-#[deprecated(note = "renamed: `record_text`")]
-#[doc(hidden)]
-pub use self::record_text as telling;
+renamed! { telling => record_text }

@@ -3,10 +3,6 @@
 
 use std::collections::BTreeSet;
 
-/// Former name of [`SplitBrainPeriod`].
-#[deprecated(note = "renamed: `SplitBrainPeriod`")]
-#[doc(hidden)]
-pub use self::SplitBrainPeriod as Overlap;
 use crate::containers::shared::CowIdVec;
 use crate::engine::step::step_into;
 use crate::history::failovers::FailoverLog;
@@ -97,13 +93,6 @@ impl Run {
             RecordKind::PackageLost { package, since } => Some((record, package, since)),
             _ => None,
         })
-    }
-
-    /// Former name of [`Self::interrupted_packages`].
-    #[deprecated(note = "renamed: `interrupted_packages`")]
-    #[doc(hidden)]
-    pub fn lost_work(&self) -> impl Iterator<Item = (&Record, PackageId, SimTime)> {
-        self.interrupted_packages()
     }
 }
 
@@ -337,7 +326,4 @@ impl OutageTracker {
     }
 }
 
-/// Former name of [`RunVerdict`].
-#[deprecated(note = "renamed: `RunVerdict`")]
-#[doc(hidden)]
-pub use self::RunVerdict as Verdict;
+renamed! { Overlap => SplitBrainPeriod, Verdict => RunVerdict }

@@ -19,9 +19,13 @@
 //! This crate never touches a disk. Files come from a [`files::Files`]: a function that reads them,
 //! [`files::MemoryFiles`], or `callboard::files()`. `docs/library.md` has a complete program for each use.
 
+#[macro_use(renamed, renamed_methods)]
+extern crate callboard_sim;
+
 pub mod artefact;
 pub mod change;
 pub mod check;
+mod compat;
 pub mod document;
 pub mod finding;
 pub mod import;

@@ -1,5 +1,5 @@
-//! Saves a counter-example (a fault sequence that violates an availability promise of the estate) as a
-//! scenario file that reproduces it.
+//! Saves a counter-example (a fault sequence that violates a promise of the estate) as a scenario file that
+//! reproduces it.
 
 use std::path::{Component, Path, PathBuf};
 
@@ -13,8 +13,8 @@ use crate::disk::portable_file_name;
 use crate::disk::write::{PendingWrite, WriteError, read_file_to_replace, write_atomically};
 use crate::error::Error;
 
-/// Returns the TOML text of a scenario that reproduces a counter-example (a fault sequence that breaks an
-/// availability promise). The scenario will be stored at `path`, and refers to the estate file `estate`.
+/// Returns the TOML text of a scenario that reproduces a counter-example (a fault sequence that breaks a
+/// promise). The scenario will be stored at `path`, and refers to the estate file `estate`.
 pub fn text(files: &dyn Files, example: &CounterExample, estate: &str, path: &Path) -> String {
     let estate_path = match estate.starts_with(BUILT_IN_FILE_PREFIX) {
         true => estate.to_owned(),
@@ -77,11 +77,6 @@ fn relative_path(folder: &Path, file: &Path) -> String {
     portable_file_name(&path)
 }
 
-/// Former name of [`numbered_path`].
-#[deprecated(note = "renamed: `numbered_path`")]
-#[doc(hidden)]
-pub use self::numbered_path as numbered;
-
 /// Returns the path of the scenario file with this index: `path` for the first, then `NAME-2.toml` and so on.
 pub fn numbered_path(path: &Path, number: usize) -> PathBuf {
     if number == 0 {
@@ -117,6 +112,8 @@ pub(crate) fn save_all_files(paths: &[PathBuf], texts: &[String], force: bool) -
     }
     Ok(write_atomically(&files)?)
 }
+
+renamed! { numbered => numbered_path }
 
 #[cfg(test)]
 mod tests {

@@ -13,18 +13,6 @@ use callboard_validator::check::{
 use callboard_validator::files::Files;
 use callboard_validator::finding::{Report, Severity};
 
-#[deprecated(note = "renamed to `SimulationResult`")]
-#[doc(hidden)]
-pub use SimulationResult as Course;
-
-#[deprecated(note = "renamed to `SimulatedScenario`")]
-#[doc(hidden)]
-pub use SimulatedScenario as Played;
-
-#[deprecated(note = "renamed to `RunOptions`")]
-#[doc(hidden)]
-pub use RunOptions as Terms;
-
 /// The result of validating and simulating one scenario file.
 #[derive(Debug)]
 pub struct Outcome {
@@ -190,3 +178,5 @@ impl SimulatedScenario {
         }
     }
 }
+
+renamed! { Course => SimulationResult, Played => SimulatedScenario, Terms => RunOptions }

@@ -1,5 +1,4 @@
-//! The result of a sweep, which tests the availability promises of an estate against every sequence of
-//! faults.
+//! The result of a sweep, which tests the promises of an estate against every sequence of faults.
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -33,7 +32,7 @@ pub struct SweepResult {
     /// The additional harm that the loss of a site would do if the file share witness, whose site the estate
     /// does not state, were in that site.
     pub witness_site_risk: WitnessSiteRisk,
-    /// The faults that interrupt a role, and the broken availability promises, that the sweep found.
+    /// The faults that interrupt a role, and the broken promises, that the sweep found.
     pub found: Exploration,
     /// The facts that are missing from the estate, and on which the sweep's result depends.
     pub evidence: SweepUncertainty,
@@ -41,12 +40,12 @@ pub struct SweepResult {
     pub availability_groups: AvailabilityGroupSweep,
     /// The chains of service calls (such as client, web server, SQL Server) that a failover breaks.
     pub chains: CallChainSweep,
-    /// A sequence of faults for each broken availability promise that shows how it breaks.
+    /// A sequence of faults for each broken promise that shows how it breaks.
     pub examples: Vec<CounterExample>,
     /// The TOML text of a scenario file for each counter-example, which reproduces the broken promise.
     pub scenarios: Vec<String>,
-    /// Whether the availability promises also hold with other values of the assumptions (values that
-    /// Microsoft does not document); `None` unless `--assumptions` was given.
+    /// Whether the promises also hold with other values of the assumptions (values that Microsoft does not
+    /// document); `None` unless `--assumptions` was given.
     pub varied: Option<AssumptionSensitivity>,
 }
 
@@ -57,8 +56,8 @@ pub struct WitnessSiteRisk {
     /// Whether more resources would stay offline, or more promises would be broken, if the witness share were
     /// in the lost site.
     pub worsens_result: bool,
-    /// The indexes of the estate's availability promises that are violated only if the file share witness is
-    /// in the lost site.
+    /// The indexes of the estate's promises that are violated only if the file share witness is in the lost
+    /// site.
     pub broken_promises: BTreeSet<usize>,
 }
 

@@ -111,8 +111,8 @@ pub(crate) fn risk_sentences(plan: &Plan) -> Vec<String> {
     of_moves.filter(|sentence| seen.insert(sentence.clone())).collect()
 }
 
-/// Adds a change plan's caveats to its summary: irreversible steps, temporarily violated availability
-/// promises, warnings, and remaining validation errors.
+/// Adds a change plan's caveats to its summary: irreversible steps, temporarily violated promises, warnings,
+/// and remaining validation errors.
 fn add_warnings(answer: &mut AnswerV1, plan: &Plan, document: &PlanV1) {
     answer.sentences.extend(
         format_step_numbers(document, |step| step.no_way_back.is_some())

@@ -91,8 +91,8 @@ pub(crate) fn what_if_command(sweep: &SweepResult, fault: &Action) -> String {
     format!("callboard what-if {} {}", quote_argument(&sweep.path), fault_arguments(sweep, fault))
 }
 
-/// Returns the `callboard what-if` command line that reproduces the first violated availability promise of
-/// the estate; `None` if that needs no fault, or needs random choices that `what-if` does not make.
+/// Returns the `callboard what-if` command line that reproduces the first violated promise of the estate;
+/// `None` if that needs no fault, or needs random choices that `what-if` does not make.
 fn first_broken_promise_command(sweep: &SweepResult) -> Option<String> {
     let (broken, example) = (sweep.found.broken.first()?, sweep.examples.first()?);
     let estate = &sweep.vocabulary.estate;
@@ -209,8 +209,8 @@ fn add_promise_results(answer: &mut AnswerV1, sweep: &SweepResult, result: &Swee
     }
 }
 
-/// Returns, for each availability promise of the estate that is violated, its index and a clause that names
-/// the faults that violate it.
+/// Returns, for each promise of the estate that is violated, its index and a clause that names the faults
+/// that violate it.
 pub(crate) fn describe_broken_promises(sweep: &SweepResult) -> impl Iterator<Item = (usize, String)> {
     let estate = &sweep.vocabulary.estate;
     sweep.found.broken.iter().zip(&sweep.examples).map(move |(broken, example)| {

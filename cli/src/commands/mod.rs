@@ -39,9 +39,6 @@ use crate::io::Io;
 use crate::render;
 use crate::text::printable;
 
-#[deprecated(note = "moved to `options::verbs`")]
-#[doc(hidden)]
-pub use options::verbs as asked;
 pub use options::{FailOn, Format};
 pub use validate::{show_harm, suggest};
 
@@ -155,3 +152,5 @@ fn write_files_to_folder(
     }
     Ok(write::write_atomically(&changed)?)
 }
+
+renamed! { asked => options::verbs }

@@ -32,11 +32,7 @@ use callboard_sim::verdict::availability::AvailabilityGroupSweep;
 
 const DEFAULT_MAX_STATES: usize = 1_000_000;
 
-#[deprecated(note = "renamed to `SweepResult`")]
-#[doc(hidden)]
-pub use crate::analysis::sweep::SweepResult as Swept;
-
-/// Find the faults that hurt most, and test your recovery promises
+/// Find the faults that hurt most, and test your promises
 ///
 /// Each next fault is tried at every step of the recovery, and again after it, with every random outcome. A
 /// broken promise comes with the shortest sequence that breaks it.
@@ -106,10 +102,10 @@ impl ValueEnum for FaultClassOption {
     }
 }
 
-/// A result that makes `sweep` fail, in addition to a broken recovery promise.
+/// A result that makes `sweep` fail, in addition to a broken promise.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum SweepFailOn {
-    /// Some faults were skipped, or a recovery promise could not be fully tested.
+    /// Some faults were skipped, or a promise could not be fully tested.
     Incomplete,
 }
 
@@ -311,8 +307,8 @@ fn search_settings(args: &Args, estate: &Estate) -> Settings {
     }
 }
 
-/// Returns the largest number of faults that any `[[promise]]` (a recovery guarantee) of the estate claims to
-/// survive. A promise without a limit counts as two.
+/// Returns the largest number of faults that any `[[promise]]` of the estate claims to survive. A promise
+/// without a limit counts as two.
 fn max_faults_in_promises(estate: &Estate) -> usize {
     const DEFAULT_FAULTS_PER_PROMISE: usize = 2;
     estate
@@ -342,7 +338,7 @@ fn injectable_faults(
     Ok((scenario, left_out))
 }
 
-/// Returns the text of a scenario file for each fault sequence that breaks a recovery promise.
+/// Returns the text of a scenario file for each fault sequence that breaks a promise.
 fn counter_example_scenarios(
     args: &Args,
     estate: &str,
@@ -356,3 +352,5 @@ fn counter_example_scenarios(
     };
     examples.iter().enumerate().map(scenario).collect()
 }
+
+renamed! { Swept => crate::analysis::sweep::SweepResult }

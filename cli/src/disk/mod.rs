@@ -16,10 +16,6 @@ use callboard_validator::source::input;
 
 pub use names::portable_file_name;
 
-/// Former name of [`portable_file_name`].
-#[deprecated(note = "renamed: `portable_file_name`")]
-#[doc(hidden)]
-pub use self::portable_file_name as name_of;
 pub(crate) use names::{canonical_path, path_from_portable_name};
 
 /// The file name that stands for standard input.
@@ -76,11 +72,6 @@ impl Files for DiskFiles {
 pub(crate) fn read_to_end(files: &dyn Files, name: &str, origin: FileNameOrigin) -> Result<Vec<u8>, String> {
     input::read_whole_file(files, name, origin).map_err(|error| error.to_string())
 }
-
-/// Former name of [`CachedInput`].
-#[deprecated(note = "renamed: `CachedInput`")]
-#[doc(hidden)]
-pub use self::CachedInput as KeptInput;
 
 /// A file reader that caches standard input and pipes, so that they can be read more than once.
 pub struct CachedInput<'a> {
@@ -181,6 +172,8 @@ pub fn files_below(folder: &Path, extensions: &[&str]) -> Vec<PathBuf> {
 fn is_dangling_link(path: &Path) -> bool {
     fs::metadata(path).is_err_and(|error| error.kind() == std::io::ErrorKind::NotFound)
 }
+
+renamed! { KeptInput => CachedInput, name_of => portable_file_name }
 
 #[cfg(test)]
 mod tests {

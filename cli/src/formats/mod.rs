@@ -24,10 +24,6 @@ use crate::json::findings::FindingsV1;
 use crate::json::write_json;
 use crate::render;
 
-#[deprecated(note = "renamed to `FindingsFormat`")]
-#[doc(hidden)]
-pub use FindingsFormat as Format;
-
 /// The output formats of `validate`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
 pub enum FindingsFormat {
@@ -47,11 +43,6 @@ pub enum FindingsFormat {
     /// Only the answer, in at most 30 lines.
     Brief,
 }
-
-/// Former name of [`ValidationResults`].
-#[deprecated(note = "renamed: `ValidationResults`")]
-#[doc(hidden)]
-pub use self::ValidationResults as Checked;
 
 /// The inputs and results of one `validate` call.
 #[derive(Debug, Clone, Copy)]
@@ -131,3 +122,5 @@ fn strip_dot_slash(path: &str) -> &str {
 fn repository_path(path: &str) -> String {
     repository::path_in_repository(path).unwrap_or_else(|| strip_dot_slash(path).to_owned())
 }
+
+renamed! { Checked => ValidationResults, Format => FindingsFormat }

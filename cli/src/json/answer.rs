@@ -88,11 +88,6 @@ impl Verdict {
     }
 }
 
-/// Former name of [`InterruptedRoleV1`].
-#[deprecated(note = "renamed: `InterruptedRoleV1`")]
-#[doc(hidden)]
-pub use self::InterruptedRoleV1 as RoleV1;
-
 /// A role (resource group) whose service to clients is interrupted.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 #[schemars(rename = "RoleV1")]
@@ -159,11 +154,6 @@ impl AnswerV1 {
     }
 }
 
-/// Former name of [`WithAnswer`].
-#[deprecated(note = "renamed: `WithAnswer`")]
-#[doc(hidden)]
-pub use self::WithAnswer as Answered;
-
 /// The full result of a command, together with its short answer.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "{T}")]
@@ -174,3 +164,5 @@ pub struct WithAnswer<'a, T> {
     #[serde(flatten)]
     pub result: T,
 }
+
+renamed! { Answered => WithAnswer, RoleV1 => InterruptedRoleV1 }

@@ -13,10 +13,6 @@ use crate::analysis::difference::chains::CallChainDifference;
 use crate::analysis::difference::compare::{Change, Difference, Outage};
 use crate::analysis::difference::comparison::Comparison;
 
-#[deprecated(note = "renamed to `OutageChangeV1`")]
-#[doc(hidden)]
-pub use OutageChangeV1 as AwayV1;
-
 /// The differences between two estates or two sets of runs.
 #[derive(Debug, Default, Serialize, JsonSchema)]
 pub struct DiffV1 {
@@ -88,11 +84,6 @@ impl CallChainDifferenceV1 {
         }
     }
 }
-
-/// Former name of [`SettingDifferenceV1`].
-#[deprecated(note = "renamed: `SettingDifferenceV1`")]
-#[doc(hidden)]
-pub use self::SettingDifferenceV1 as SettingV1;
 
 /// A setting that differs between two estates.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -212,3 +203,5 @@ impl DifferenceV1 {
         }
     }
 }
+
+renamed! { AwayV1 => OutageChangeV1, SettingV1 => SettingDifferenceV1 }

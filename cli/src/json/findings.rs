@@ -49,11 +49,6 @@ pub struct FindingV1 {
     pub has_suggestion: bool,
 }
 
-/// Former name of [`RelatedLocationV1`].
-#[deprecated(note = "renamed: `RelatedLocationV1`")]
-#[doc(hidden)]
-pub use self::RelatedLocationV1 as RelatedV1;
-
 /// A further place in a file that is relevant to a finding.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 #[schemars(rename = "RelatedV1")]
@@ -67,11 +62,6 @@ pub struct RelatedLocationV1 {
     /// A note on how this location relates to the finding.
     pub label: String,
 }
-
-/// Former name of [`SkippedRuleV1`].
-#[deprecated(note = "renamed: `SkippedRuleV1`")]
-#[doc(hidden)]
-pub use self::SkippedRuleV1 as NotCheckedV1;
 
 /// A rule that was not checked.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -164,3 +154,5 @@ fn skipped_rule_to_json(not_checked: &NotChecked) -> SkippedRuleV1 {
         detail: not_checked.detail.clone(),
     }
 }
+
+renamed! { NotCheckedV1 => SkippedRuleV1, RelatedV1 => RelatedLocationV1 }

@@ -5,11 +5,6 @@ use serde::Serialize;
 
 use crate::reference::coverage::Source;
 
-/// Former name of [`GradedRuleV1`].
-#[deprecated(note = "renamed: `GradedRuleV1`")]
-#[doc(hidden)]
-pub use self::GradedRuleV1 as GradedV1;
-
 /// A rule of cluster behavior, with the strength of its evidence.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 #[schemars(rename = "GradedV1")]
@@ -21,21 +16,11 @@ pub struct GradedRuleV1 {
     pub grade: Option<&'static str>,
 }
 
-/// Former name of [`grade_rules`].
-#[deprecated(note = "renamed: `grade_rules`")]
-#[doc(hidden)]
-pub use self::grade_rules as graded;
-
 /// Looks up the evidence grade of each rule.
 pub fn grade_rules(rules: &[&'static str]) -> Vec<GradedRuleV1> {
     let grade = |rule: &str| Some(Source::named(rule)?.grade?.name());
     rules.iter().map(|rule| GradedRuleV1 { rule, grade: grade(rule) }).collect()
 }
-
-/// Former name of [`format_graded_rules`].
-#[deprecated(note = "renamed: `format_graded_rules`")]
-#[doc(hidden)]
-pub use self::format_graded_rules as in_brackets;
 
 /// Formats rules as `[wsfc:W-PLC-05 documented]` with a leading space. Returns an empty string if there are
 /// none.
@@ -49,3 +34,5 @@ pub fn format_graded_rules(rules: &[GradedRuleV1]) -> String {
         false => format!(" [{}]", texts.collect::<Vec<_>>().join(", ")),
     }
 }
+
+renamed! { GradedV1 => GradedRuleV1, graded => grade_rules, in_brackets => format_graded_rules }

@@ -42,11 +42,6 @@ pub struct HopsV1 {
     pub chains: Vec<ChainV1>,
 }
 
-/// Former name of [`DoubleHopConditionsV1`].
-#[deprecated(note = "renamed: `DoubleHopConditionsV1`")]
-#[doc(hidden)]
-pub use self::DoubleHopConditionsV1 as ConditionsV1;
-
 /// The verdicts for one package store under Microsoft's two conditions for a double hop: SSIS and SQL Server
 /// are separate (virtual) servers, and the client is on neither of them.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -58,11 +53,6 @@ pub struct DoubleHopConditionsV1 {
     /// the client runs on one of them or on neither.
     pub cells: Vec<DoubleHopVerdictV1>,
 }
-
-/// Former name of [`DoubleHopVerdictV1`].
-#[deprecated(note = "renamed: `DoubleHopVerdictV1`")]
-#[doc(hidden)]
-pub use self::DoubleHopVerdictV1 as CellV1;
 
 /// The verdict for one combination of Microsoft's two conditions for a double hop: separate servers for SSIS
 /// and SQL Server, and a client that runs on neither.
@@ -78,11 +68,6 @@ pub struct DoubleHopVerdictV1 {
     /// The ids of the rules that determined the verdict.
     pub rules: Vec<&'static str>,
 }
-
-/// Former name of [`PackageStoreRequestV1`].
-#[deprecated(note = "renamed: `PackageStoreRequestV1`")]
-#[doc(hidden)]
-pub use self::PackageStoreRequestV1 as HopV1;
 
 /// The result of one client's request to one SSIS package store.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
@@ -122,11 +107,6 @@ pub struct PackageStoreRequestV1 {
     pub kdc_only: Vec<RemedyV1>,
 }
 
-/// Former name of [`ProtocolExchangeV1`].
-#[deprecated(note = "renamed: `ProtocolExchangeV1`")]
-#[doc(hidden)]
-pub use self::ProtocolExchangeV1 as StepV1;
-
 /// One protocol exchange in a double hop, such as a Kerberos ticket request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 #[schemars(rename = "StepV1")]
@@ -152,11 +132,6 @@ pub struct ProtocolExchangeV1 {
     /// The ids of the authentication rules that decided whether this protocol exchange succeeds.
     pub rules: Vec<&'static str>,
 }
-
-/// Former name of [`ErrorMessageV1`].
-#[deprecated(note = "renamed: `ErrorMessageV1`")]
-#[doc(hidden)]
-pub use self::ErrorMessageV1 as SeenV1;
 
 /// An error message that a failed double hop causes, and where it appears.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
@@ -365,4 +340,9 @@ fn error_messages(estate: &Estate, followed: &StoreAccess) -> Vec<ErrorMessageV1
 
 fn remedy_to_json(Remedy { change, effect }: &Remedy) -> RemedyV1 {
     RemedyV1 { change: change.clone(), effect: effect.clone() }
+}
+
+renamed! {
+    CellV1 => DoubleHopVerdictV1, ConditionsV1 => DoubleHopConditionsV1, HopV1 => PackageStoreRequestV1,
+    SeenV1 => ErrorMessageV1, StepV1 => ProtocolExchangeV1,
 }

@@ -31,11 +31,6 @@ pub struct SummaryV1 {
     pub questions: usize,
 }
 
-/// Former name of [`FullLessonV1`].
-#[deprecated(note = "renamed: `FullLessonV1`")]
-#[doc(hidden)]
-pub use self::FullLessonV1 as WholeV1;
-
 /// The full content of a lesson: its terms, steps and questions.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "WholeV1")]
@@ -120,11 +115,6 @@ pub struct AnswerV1 {
     pub rules: Vec<CitedRuleV1>,
 }
 
-/// Former name of [`LessonEventV1`].
-#[deprecated(note = "renamed: `LessonEventV1`")]
-#[doc(hidden)]
-pub use self::LessonEventV1 as FactV1;
-
 /// One simulated event in the timeline of a lesson.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "FactV1")]
@@ -141,11 +131,6 @@ pub struct LessonEventV1 {
     /// The ids of the rules that caused the event.
     pub rules: Vec<String>,
 }
-
-/// Former name of [`CitedRuleV1`].
-#[deprecated(note = "renamed: `CitedRuleV1`")]
-#[doc(hidden)]
-pub use self::CitedRuleV1 as CitedV1;
 
 /// A rule of cluster behavior, or a statement from documentation, that a lesson's answer cites.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -169,13 +154,6 @@ impl LessonV1 {
             questions: lesson.steps.iter().filter(|step| step.question.is_some()).count(),
         };
         LessonV1 { schema: "lesson/1", lessons: lessons.map(summary).collect(), lesson: None }
-    }
-
-    /// Former name of [`Self::from_lesson`].
-    #[deprecated(note = "renamed: `from_lesson`")]
-    #[doc(hidden)]
-    pub fn whole(name: &str, lesson: &Lesson, answers: &[Option<Answer>], shown: bool) -> LessonV1 {
-        LessonV1::from_lesson(name, lesson, answers, shown)
     }
 
     /// Creates the output for one lesson. The answers to its questions are included if `show_answers` is
@@ -250,3 +228,5 @@ fn cited_rule_to_json(id: &str) -> CitedRuleV1 {
         grade: cited.and_then(|cited| cited.grade).map(Grade::name),
     }
 }
+
+renamed! { CitedV1 => CitedRuleV1, FactV1 => LessonEventV1, WholeV1 => FullLessonV1 }

@@ -5,11 +5,6 @@ use callboard_sim::run::SplitBrainPeriod;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-/// Former name of [`OwnershipOverlapV1`].
-#[deprecated(note = "renamed: `OwnershipOverlapV1`")]
-#[doc(hidden)]
-pub use self::OwnershipOverlapV1 as OverlapV1;
-
 /// A period in which an isolated node kept running a role that the cluster had moved to another node.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 #[schemars(rename = "OverlapV1")]
@@ -38,3 +33,5 @@ impl OwnershipOverlapV1 {
         }
     }
 }
+
+renamed! { OverlapV1 => OwnershipOverlapV1 }

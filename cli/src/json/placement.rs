@@ -43,11 +43,6 @@ pub struct PlacementV1 {
     pub moves: Vec<RecordV1>,
 }
 
-/// Former name of [`NodeEvaluationV1`].
-#[deprecated(note = "renamed: `NodeEvaluationV1`")]
-#[doc(hidden)]
-pub use self::NodeEvaluationV1 as ConsideredV1;
-
 /// The evaluation of one node as the next owner of a role.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "ConsideredV1")]
@@ -63,11 +58,6 @@ pub struct NodeEvaluationV1 {
     /// The rules of cluster behavior that the node's evaluation is based on.
     pub rules: Vec<GradedRuleV1>,
 }
-
-/// Former name of [`AlternativeMoveV1`].
-#[deprecated(note = "renamed: `AlternativeMoveV1`")]
-#[doc(hidden)]
-pub use self::AlternativeMoveV1 as OtherwiseV1;
 
 /// The node that would take over a role if the role moved for another cause than the requested one.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -206,3 +196,5 @@ fn describe_node_exclusion(estate: &Estate, exclusion: Exclusion) -> String {
         }
     }
 }
+
+renamed! { ConsideredV1 => NodeEvaluationV1, OtherwiseV1 => AlternativeMoveV1 }

@@ -107,11 +107,6 @@ pub struct ExpectationV1 {
     pub detail: String,
 }
 
-/// Former name of [`ClientRequestV1`].
-#[deprecated(note = "renamed: `ClientRequestV1`")]
-#[doc(hidden)]
-pub use self::ClientRequestV1 as ClientV1;
-
 /// A client's request to an SSIS package store, with its result.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "ClientV1")]
@@ -165,11 +160,6 @@ pub struct RoleOutageV1 {
     /// The end of the outage; null if it lasts to the end of the run.
     pub to_ms: Option<u64>,
 }
-
-/// Former name of [`AbortedPackageV1`].
-#[deprecated(note = "renamed: `AbortedPackageV1`")]
-#[doc(hidden)]
-pub use self::AbortedPackageV1 as LostWorkV1;
 
 /// An SSIS package that was aborted while it ran.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -283,12 +273,6 @@ fn outcome_to_json(outcome: &Outcome) -> RunV1<'_> {
 }
 
 impl<'a> RunV1<'a> {
-    #[deprecated(note = "renamed to `with_simulation`")]
-    #[doc(hidden)]
-    pub fn with_course(self, scenario: &'a Scenario, run: &Run) -> Self {
-        self.with_simulation(scenario, run)
-    }
-
     /// Fills in the fields that describe the simulation: trace, outages and final state.
     pub fn with_simulation(self, scenario: &'a Scenario, run: &Run) -> Self {
         let estate = &scenario.estate;
@@ -427,11 +411,6 @@ fn aborted_package_to_json(
     }
 }
 
-/// Former name of [`trace_record_to_json`].
-#[deprecated(note = "renamed: `trace_record_to_json`")]
-#[doc(hidden)]
-pub use self::trace_record_to_json as record;
-
 /// Converts a trace record to JSON, with ids resolved to names.
 pub fn trace_record_to_json(estate: &Estate, record: &Record) -> RecordV1 {
     let node_name = |node: NodeId| estate.cluster.nodes[node].name.clone();
@@ -452,3 +431,5 @@ pub fn trace_record_to_json(estate: &Estate, record: &Record) -> RecordV1 {
             .collect(),
     }
 }
+
+renamed! { ClientV1 => ClientRequestV1, LostWorkV1 => AbortedPackageV1, record => trace_record_to_json }

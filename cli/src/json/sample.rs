@@ -12,14 +12,6 @@ use serde::Serialize;
 use crate::json::runs::{NOT_MODELLED, RecordV1, trace_record_to_json};
 use crate::json::shard::SampleParametersV1;
 
-#[deprecated(note = "renamed to `SingleRunV1`")]
-#[doc(hidden)]
-pub use SingleRunV1 as LifeV1;
-
-#[deprecated(note = "renamed to `SingleRunPackageV1`")]
-#[doc(hidden)]
-pub use SingleRunPackageV1 as LifePackageV1;
-
 const ONE_YEAR: Millis = Millis::hours(24 * 365);
 
 /// Availability statistics over all runs of a Monte Carlo simulation.
@@ -62,11 +54,6 @@ pub struct SampleV1 {
     /// The topics that the simulation does not cover.
     pub not_modelled: Vec<&'static str>,
 }
-
-/// Former name of [`RareOutageEstimateV1`].
-#[deprecated(note = "renamed: `RareOutageEstimateV1`")]
-#[doc(hidden)]
-pub use self::RareOutageEstimateV1 as RareV1;
 
 /// The result of `sample --rare`, which estimates rare outages by simulating with raised failure rates.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -248,11 +235,6 @@ pub struct IntervalV1 {
     pub confidence: f64,
 }
 
-/// Former name of [`OutagePercentilesV1`].
-#[deprecated(note = "renamed: `OutagePercentilesV1`")]
-#[doc(hidden)]
-pub use self::OutagePercentilesV1 as OutageV1;
-
 /// The distribution of outage lengths, in milliseconds.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 #[schemars(rename = "OutageV1")]
@@ -279,11 +261,6 @@ pub struct CauseV1 {
     /// The mean length of the outages with this cause.
     pub mean_ms: u64,
 }
-
-/// Former name of [`PackageStatisticsV1`].
-#[deprecated(note = "renamed: `PackageStatisticsV1`")]
-#[doc(hidden)]
-pub use self::PackageStatisticsV1 as PackageV1;
 
 /// Yearly statistics for a recurring SSIS package.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
@@ -401,4 +378,9 @@ fn outage_causes(study: &SampleParametersV1, tally: &Tally) -> Vec<CauseV1> {
         .collect();
     causes.sort_by_key(|(cause_ms, _)| std::cmp::Reverse(*cause_ms));
     causes.into_iter().map(|(_, cause)| cause).collect()
+}
+
+renamed! {
+    LifePackageV1 => SingleRunPackageV1, LifeV1 => SingleRunV1, OutageV1 => OutagePercentilesV1,
+    PackageV1 => PackageStatisticsV1, RareV1 => RareOutageEstimateV1,
 }

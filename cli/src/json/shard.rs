@@ -47,11 +47,6 @@ pub struct ShardV1 {
     pub work: Vec<PackageTotalsV1>,
 }
 
-/// Former name of [`PackageTotalsV1`].
-#[deprecated(note = "renamed: `PackageTotalsV1`")]
-#[doc(hidden)]
-pub use self::PackageTotalsV1 as WorkLineV1;
-
 /// The totals of one recurring SSIS package, over the runs of one part (shard) of a sample.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
@@ -94,11 +89,6 @@ impl PackageTotalsV1 {
 fn parse_sum_and_squares(sum: &str, squares: &str) -> Option<Moments> {
     Some(Moments { sum: sum.parse().ok()?, squares: squares.parse().ok()? })
 }
-
-/// Former name of [`SampleParametersV1`].
-#[deprecated(note = "renamed: `SampleParametersV1`")]
-#[doc(hidden)]
-pub use self::SampleParametersV1 as StudyV1;
 
 /// The parameters of a Monte Carlo sample, which all its parts (shards) share.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
@@ -187,3 +177,5 @@ impl ShardV1 {
         })
     }
 }
+
+renamed! { StudyV1 => SampleParametersV1, WorkLineV1 => PackageTotalsV1 }

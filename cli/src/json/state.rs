@@ -45,11 +45,6 @@ pub struct StateV1 {
     pub told: Vec<String>,
 }
 
-/// Former name of [`StateReasonV1`].
-#[deprecated(note = "renamed: `StateReasonV1`")]
-#[doc(hidden)]
-pub use self::StateReasonV1 as BecauseV1;
-
 /// One reason why a node, role or resource stays in its state.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "BecauseV1")]
@@ -112,3 +107,5 @@ fn related_objects(estate: &Estate, subject: Subject) -> Vec<Object> {
         }
     }
 }
+
+renamed! { BecauseV1 => StateReasonV1 }

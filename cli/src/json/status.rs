@@ -55,11 +55,6 @@ pub struct ResourceV1<'a> {
     pub in_force: Option<LoadedConfigurationV1<'a>>,
 }
 
-/// Former name of [`LoadedConfigurationV1`].
-#[deprecated(note = "renamed: `LoadedConfigurationV1`")]
-#[doc(hidden)]
-pub use self::LoadedConfigurationV1 as InForceV1;
-
 /// The configuration that a running SSIS service has loaded.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 #[schemars(rename = "InForceV1")]
@@ -182,3 +177,5 @@ fn loaded_configuration(estate: &Estate, loaded: LoadedSsisConfig) -> LoadedConf
         store_paths: store_paths.collect(),
     }
 }
+
+renamed! { InForceV1 => LoadedConfigurationV1 }

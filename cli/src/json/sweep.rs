@@ -15,8 +15,7 @@ use super::chains::BrokenChainV1;
 use super::runs::{NOT_MODELLED, RecordV1, trace_record_to_json};
 use crate::analysis::sweep::SweepResult;
 
-/// The result of `sweep`: the faults that cause outages, and the recovery promises that fault sequences
-/// break.
+/// The result of `sweep`: the faults that cause outages, and the promises that fault sequences break.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct SweepV1 {
     /// The format identifier, always `sweep/1`.
@@ -54,7 +53,7 @@ pub struct SweepV1 {
     /// The roles that affect each other, and had too many combinations of random outcomes to simulate them
     /// all.
     pub coupled_roles: Vec<String>,
-    /// The test result for each recovery promise that the estate states.
+    /// The test result for each promise that the estate states.
     pub promises: Vec<RecoveryPromiseResultV1>,
     /// The outages that single faults cause, the worst first.
     pub points_of_failure: Vec<PointOfFailureV1>,
@@ -67,7 +66,7 @@ pub struct SweepV1 {
     pub broken_chains: Vec<BrokenChainV1>,
     /// The values that Microsoft does not document, and that were assumed in this search of fault sequences.
     pub assumptions: Vec<&'static str>,
-    /// The assumed values for which another value changes whether a recovery promise is kept; null without
+    /// The assumed values for which another value changes whether a promise is kept; null without
     /// `--assumptions`.
     pub assumptions_that_matter: Option<Vec<&'static str>>,
     /// How many combinations of values for undocumented behavior (assumptions) were simulated and skipped;
@@ -77,42 +76,36 @@ pub struct SweepV1 {
     pub not_modelled: Vec<String>,
 }
 
-/// Former name of [`RecoveryPromiseResultV1`].
-#[deprecated(note = "renamed: `RecoveryPromiseResultV1`")]
-#[doc(hidden)]
-pub use self::RecoveryPromiseResultV1 as PromiseV1;
-
-/// A recovery promise of the estate (what must work again, and how soon, after faults), with its test result.
+/// A promise of the estate (what must work again, and how soon, after faults), with its test result.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "PromiseV1")]
 pub struct RecoveryPromiseResultV1 {
-    /// The text of the recovery guarantee (promise): what must work again after faults, and how soon.
+    /// The text of the promise: what must work again after faults, and how soon.
     pub promise: String,
-    /// Whether the estate's recovery guarantee (promise) was met; null if it was not broken, but could not be
-    /// fully tested.
+    /// Whether the estate's promise was met; null if it was not broken, but could not be fully tested.
     pub held: Option<bool>,
-    /// The length of the longest fault sequences that the recovery guarantee (promise) was tested with.
+    /// The length of the longest fault sequences that the promise was tested with.
     pub tried: usize,
-    /// The shortest fault sequence that breaks the recovery guarantee (promise).
+    /// The shortest fault sequence that breaks the promise.
     pub counterexample: Option<CounterExampleV1>,
 }
 
-/// A fault sequence that breaks a recovery promise of the estate.
+/// A fault sequence that breaks a promise of the estate.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct CounterExampleV1 {
     /// The injected faults, in order.
     pub faults: Vec<FaultV1>,
-    /// The simulated time at which the fault sequence breaks the estate's recovery guarantee (promise).
+    /// The simulated time at which the fault sequence breaks the estate's promise.
     pub broken_at_ms: u64,
-    /// A description of the simulated cluster state that violates the estate's recovery guarantee.
+    /// A description of the simulated cluster state that violates the estate's promise.
     pub instead: String,
-    /// The simulated events from the first fault until the estate's recovery guarantee (promise) is broken.
+    /// The simulated events from the first fault until the estate's promise is broken.
     pub facts: Vec<RecordV1>,
     /// The text of a scenario file that reproduces the fault sequence.
     pub scenario: String,
 }
 
-/// One fault in a sequence that breaks a recovery promise.
+/// One fault in a sequence that breaks a promise.
 #[derive(Debug, Serialize, JsonSchema)]
 pub struct FaultV1 {
     /// The simulated time at which the fault is injected.
@@ -122,11 +115,6 @@ pub struct FaultV1 {
     /// The ids of the rules of cluster behavior by which the fault is simulated.
     pub rules: Vec<&'static str>,
 }
-
-/// Former name of [`PointOfFailureV1`].
-#[deprecated(note = "renamed: `PointOfFailureV1`")]
-#[doc(hidden)]
-pub use self::PointOfFailureV1 as PointV1;
 
 /// The effect of a single fault on one resource.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -149,11 +137,6 @@ pub struct PointOfFailureV1 {
     /// The ids of the rules of cluster behavior by which the fault is simulated.
     pub rules: Vec<&'static str>,
 }
-
-/// Former name of [`AssumptionCombinationsV1`].
-#[deprecated(note = "renamed: `AssumptionCombinationsV1`")]
-#[doc(hidden)]
-pub use self::AssumptionCombinationsV1 as CombinationsV1;
 
 /// The numbers of simulated and skipped combinations of assumption values in a search of fault sequences
 /// (`sweep`).
@@ -242,8 +225,8 @@ fn describe_skipped_search(sweep: &SweepResult) -> Vec<String> {
     items.chain(interrupted).collect()
 }
 
-/// Returns the length of the longest fault sequences that a recovery promise was tested with; 0 if none of
-/// the tried faults applies to it.
+/// Returns the length of the longest fault sequences that a promise was tested with; 0 if none of the tried
+/// faults applies to it.
 fn max_faults_tried(sweep: &SweepResult, promise: &Promise) -> usize {
     let covered = sweep.vocabulary.script.iter().any(|step| match FaultClass::of(&step.action) {
         Some(FaultClass::Sites) => promise.after.is_site_loss,
@@ -293,13 +276,8 @@ fn counter_example_to_json(example: &CounterExample, scenario: &str) -> CounterE
     }
 }
 
-/// Former name of [`counter_example_events`].
-#[deprecated(note = "renamed: `counter_example_events`")]
-#[doc(hidden)]
-pub use self::counter_example_events as facts;
-
-/// Returns the trace records from the first fault of a sequence until it breaks a recovery promise. Only
-/// records that cite a rule of cluster behavior are included, and not the injected faults themselves.
+/// Returns the trace records from the first fault of a sequence until it breaks a promise. Only records that
+/// cite a rule of cluster behavior are included, and not the injected faults themselves.
 pub fn counter_example_events(example: &CounterExample) -> impl Iterator<Item = &Record> {
     let first = example.scenario.script.first().map(|step| step.at);
     let is_shown = move |record: &&Record| {
@@ -326,4 +304,9 @@ fn points_of_failure_to_json(sweep: &SweepResult) -> Vec<PointOfFailureV1> {
         }
     });
     items.collect()
+}
+
+renamed! {
+    CombinationsV1 => AssumptionCombinationsV1, PointV1 => PointOfFailureV1,
+    PromiseV1 => RecoveryPromiseResultV1, facts => counter_example_events,
 }

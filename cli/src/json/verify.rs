@@ -6,11 +6,6 @@ use callboard_validator::recorded::{CaseTable, Difference, Mismatch, Tally, Veri
 use schemars::JsonSchema;
 use serde::Serialize;
 
-/// Former name of [`DelegationVerificationV1`].
-#[deprecated(note = "renamed: `DelegationVerificationV1`")]
-#[doc(hidden)]
-pub use self::DelegationVerificationV1 as VerifyV1;
-
 /// The result of comparing simulated delegation with a table of recorded cases.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "VerifyV1")]
@@ -120,3 +115,5 @@ fn mismatch_to_json(table: &CaseTable, mismatch: &Mismatch) -> DelegationCaseMis
 fn difference_to_json(Difference { what, expected, came }: &Difference) -> CaseDifferenceV1 {
     CaseDifferenceV1 { what: what.clone(), expected: expected.clone(), came: came.clone() }
 }
+
+renamed! { VerifyV1 => DelegationVerificationV1 }

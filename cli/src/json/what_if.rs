@@ -9,17 +9,9 @@ use serde::Serialize;
 
 pub use super::due::PendingEventV1;
 
-/// Former name of [`PendingEventV1`].
-#[deprecated(note = "renamed: `PendingEventV1`")]
-#[doc(hidden)]
-pub use super::due::PendingEventV1 as DueV1;
 use super::runs::RunV1;
 use super::status::StatusV1;
 use crate::text::quoted_words;
-
-#[deprecated(note = "renamed to `RequestedActionV1`")]
-#[doc(hidden)]
-pub use RequestedActionV1 as AskedV1;
 
 /// The result of a `what-if` simulation.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -50,11 +42,6 @@ pub struct RequestedActionV1 {
     /// Whether the action waited until the cluster was stable.
     pub once_settled: bool,
 }
-
-/// Former name of [`SimulationEndV1`].
-#[deprecated(note = "renamed: `SimulationEndV1`")]
-#[doc(hidden)]
-pub use self::SimulationEndV1 as EndV1;
 
 /// The time at which a `what-if` simulation ended, and what was still pending then.
 #[derive(Debug, Serialize, JsonSchema)]
@@ -105,11 +92,6 @@ impl<'a> WhatIfV1<'a> {
     }
 }
 
-/// Former name of [`requested_actions`].
-#[deprecated(note = "renamed: `requested_actions`")]
-#[doc(hidden)]
-pub use requested_actions as asked;
-
 /// Pairs each requested action with the time at which it was simulated.
 pub fn requested_actions(
     asked: &[RequestedAction],
@@ -137,4 +119,9 @@ fn simulation_end_to_json(chain: &WhatIfSequence, outcome: &WhatIfSequenceOutcom
         },
         due: due.iter().map(|due| PendingEventV1::of(estate, due)).collect(),
     }
+}
+
+renamed! {
+    AskedV1 => RequestedActionV1, DueV1 => super::due::PendingEventV1, EndV1 => SimulationEndV1,
+    asked => requested_actions,
 }

@@ -15,22 +15,7 @@ pub const PAGE_TOPIC_TYPE: &str = "article";
 /// release (`seed:002`).
 pub const PAGE_PRODUCT_TAG: &str = "SQL Server 2016";
 
-/// Former name of [`PAGE_ASSET_ID`].
-#[deprecated(note = "renamed: `PAGE_ASSET_ID`")]
-#[doc(hidden)]
-pub use self::PAGE_ASSET_ID as ASSET;
-
-/// Former name of [`PAGE_TECHNOLOGY_TAG`].
-#[deprecated(note = "renamed: `PAGE_TECHNOLOGY_TAG`")]
-#[doc(hidden)]
-pub use self::PAGE_TECHNOLOGY_TAG as TECHNOLOGY;
-
-/// Former name of [`PAGE_TOPIC_TYPE`].
-#[deprecated(note = "renamed: `PAGE_TOPIC_TYPE`")]
-#[doc(hidden)]
-pub use self::PAGE_TOPIC_TYPE as TOPIC;
-
-/// Former name of [`PAGE_PRODUCT_TAG`].
-#[deprecated(note = "renamed: `PAGE_PRODUCT_TAG`")]
-#[doc(hidden)]
-pub use self::PAGE_PRODUCT_TAG as PRODUCT;
+renamed! {
+    ASSET => PAGE_ASSET_ID, PRODUCT => PAGE_PRODUCT_TAG, TECHNOLOGY => PAGE_TECHNOLOGY_TAG,
+    TOPIC => PAGE_TOPIC_TYPE,
+}

@@ -26,11 +26,6 @@ pub fn list<'a>(lessons: impl Iterator<Item = (&'a str, &'a Lesson)>, out: &mut 
     writeln!(out, "For the lab in a browser: callboard lesson double-hop --format html -o lab.html")
 }
 
-/// Former name of [`print_introduction`].
-#[deprecated(note = "renamed: `print_introduction`")]
-#[doc(hidden)]
-pub use self::print_introduction as opening;
-
 /// Writes the beginning of a lesson: its title, introduction and glossary.
 pub fn print_introduction(lesson: &Lesson, out: &mut dyn Write) -> io::Result<()> {
     LessonWriter::new(out, None).write_introduction(lesson)
@@ -227,3 +222,5 @@ fn format_event_with_node(fact: &TimelineEntry) -> String {
     let node = if fact.node.is_empty() { String::new() } else { format!("{}: ", fact.node) };
     format!("{}{}", printable(&node), printable(&fact.text))
 }
+
+renamed! { opening => print_introduction }

@@ -12,10 +12,6 @@ use crate::json::shard::SampleParametersV1;
 use crate::text::phrases::display_duration;
 use crate::text::{count_with_noun, printable};
 
-#[deprecated(note = "renamed to `print_single_run`")]
-#[doc(hidden)]
-pub use print_single_run as life;
-
 /// The section names that `--show` accepts.
 pub(crate) const SECTION_NAMES: &[&str] = &["statistics", "causes", "packages", "timeline", "limits"];
 
@@ -64,11 +60,6 @@ fn print_statistics(sample: &SampleV1, out: &mut dyn Write) -> io::Result<()> {
     }
     print_outages(sample, out)
 }
-
-/// Former name of [`print_rare_outage_statistics`].
-#[deprecated(note = "renamed: `print_rare_outage_statistics`")]
-#[doc(hidden)]
-pub use self::print_rare_outage_statistics as rare;
 
 /// Prints the availability that `sample --rare` estimates for a cluster whose outages are rare.
 pub fn print_rare_outage_statistics(rare: &RareOutageEstimateV1, out: &mut dyn Write) -> io::Result<()> {
@@ -216,3 +207,5 @@ fn format_yearly_downtime(share: f64) -> String {
     let lost = share * Millis::hours(24 * 365).0 as f64;
     display_duration(Millis(lost.round() as u64))
 }
+
+renamed! { life => print_single_run, rare => print_rare_outage_statistics }

@@ -108,8 +108,8 @@ fn promise_verdict_label(promise: &RecoveryPromiseResultV1) -> String {
     }
 }
 
-/// Prints the timeline of the faults that break an availability promise of the estate. Each line has a time,
-/// an event, and the rules behind it.
+/// Prints the timeline of the faults that break a promise of the estate. Each line has a time, an event, and
+/// the rules behind it.
 fn print_counterexample(
     found: &CounterExampleV1,
     example: &CounterExample,
@@ -188,8 +188,8 @@ fn print_assumptions(sweep: &SweepResult, answer: &SweepV1, out: &mut dyn Write)
     writeln!(out, "  {} of assumptions tried{left_out}", count_with_noun(combinations.played, "combination"))
 }
 
-/// Prints `sweep --format lines`: one line of `key=value` pairs per availability promise, fault and single
-/// point of failure.
+/// Prints `sweep --format lines`: one line of `key=value` pairs per promise, fault and single point of
+/// failure.
 pub fn lines(sweep: &SweepResult, out: &mut dyn Write) -> io::Result<()> {
     let answer = SweepV1::of(sweep);
     for promise in &answer.promises {

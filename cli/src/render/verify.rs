@@ -8,11 +8,6 @@ use callboard_validator::syntax::Complaint;
 
 use crate::text::printable;
 
-/// Former name of [`print_case_file_problems`].
-#[deprecated(note = "renamed: `print_case_file_problems`")]
-#[doc(hidden)]
-pub use self::print_case_file_problems as complaints;
-
 /// Prints the notes and errors from reading a file of recorded Kerberos test cases, each with its position.
 pub fn print_case_file_problems(table: &CaseTable, err: &mut dyn Write) -> io::Result<()> {
     let mut print = |severity: &str, complaint: &Complaint| {
@@ -69,3 +64,5 @@ fn print_mismatch(table: &CaseTable, mismatch: &Mismatch, out: &mut dyn Write) -
     }
     writeln!(out)
 }
+
+renamed! { complaints => print_case_file_problems }

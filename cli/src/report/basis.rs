@@ -1,5 +1,4 @@
-//! The report sections on the availability promises (requirements that the estate states), and on the facts
-//! and assumptions that the results rest on.
+//! The report sections on the promises, and on the facts and assumptions that the results rest on.
 
 use std::collections::BTreeMap;
 
@@ -17,20 +16,19 @@ use crate::text::phrases::to_sentence;
 /// Maximum entries in each of the report's lists of skipped checks and of things that are not simulated.
 const MAX_LISTED_CAVEATS: usize = 20;
 
-/// An availability promise of the estate, with the verdict of `sweep` on it.
+/// A promise of the estate, with the verdict of `sweep` on it.
 #[derive(Serialize, JsonSchema)]
 pub(super) struct PromiseResultV1 {
-    /// The availability promise in words, with its time limit.
+    /// The promise in words, with its time limit.
     text: String,
-    /// Whether the cluster keeps the availability promise; null if that is unknown.
+    /// Whether the cluster keeps the promise; null if that is unknown.
     pub(super) held: Option<bool>,
     /// The faults that break the promise, such as `not if N1 loses power`.
     broken_by: Option<String>,
 }
 
 impl PromiseResultV1 {
-    /// Returns whether the cluster meets each availability promise (a requirement that the estate states), in
-    /// the estate's order.
+    /// Returns whether the cluster meets each promise, in the estate's order.
     pub(super) fn from_sweep(swept: &SweepResult, result: &SweepV1) -> Vec<PromiseResultV1> {
         let estate = &swept.vocabulary.estate;
         let mut breaches: BTreeMap<usize, String> = answer::sweep::describe_broken_promises(swept).collect();

@@ -58,8 +58,8 @@ struct PlanStepV1 {
     no_way_back: Option<String>,
     /// The result of each failure that was simulated during the step, and of undoing the step.
     failures: Vec<String>,
-    /// The errors, broken availability promises and refused clients that the cluster has after this step, but
-    /// not before the plan.
+    /// The errors, broken promises and refused clients that the cluster has after this step, but not before
+    /// the plan.
     checks: Vec<String>,
     changes: Vec<SettingChangeV1>,
 }

@@ -164,10 +164,7 @@ impl<I: Id, T: fmt::Debug> fmt::Debug for CowIdVec<I, T> {
     }
 }
 
-/// Former name of [`CowIdVec`].
-#[deprecated(note = "renamed: `CowIdVec`")]
-#[doc(hidden)]
-pub use self::CowIdVec as Shared;
+renamed! { Shared => CowIdVec }
 
 #[cfg(test)]
 mod tests {

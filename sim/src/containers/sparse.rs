@@ -94,7 +94,4 @@ impl<I, T> Default for SparseIdMap<I, T> {
     }
 }
 
-/// Former name of [`SparseIdMap`].
-#[deprecated(note = "renamed: `SparseIdMap`")]
-#[doc(hidden)]
-pub use self::SparseIdMap as Sparse;
+renamed! { Sparse => SparseIdMap }

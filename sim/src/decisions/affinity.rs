@@ -83,12 +83,4 @@ fn is_group_awaiting_start(world: &World, group: GroupId) -> bool {
         || world.waiting.get(group).is_some_and(|wait| wait.stage >= StartStage::Sets)
 }
 
-/// Former name of [`anti_affinity_conflicts`].
-#[deprecated(note = "renamed: `anti_affinity_conflicts`")]
-#[doc(hidden)]
-pub use self::anti_affinity_conflicts as separated;
-
-/// Former name of [`affinity_conflicts`].
-#[deprecated(note = "renamed: `affinity_conflicts`")]
-#[doc(hidden)]
-pub use self::affinity_conflicts as parted;
+renamed! { parted => affinity_conflicts, separated => anti_affinity_conflicts }

@@ -91,13 +91,6 @@ impl RequestVerdict {
             RequestVerdict::Unknown => "unknown",
         }
     }
-
-    /// Former name of [`Self::human_readable`].
-    #[deprecated(note = "renamed: `human_readable`")]
-    #[doc(hidden)]
-    pub fn spoken(self) -> &'static str {
-        self.human_readable()
-    }
 }
 
 /// The result of a client's request to the SSIS service, with its explanation.
@@ -141,13 +134,6 @@ impl Answer {
             other => other.human_readable(),
         };
         format!("{verdict}, because {}", self.detail)
-    }
-
-    /// Former name of [`Self::human_readable`].
-    #[deprecated(note = "renamed: `human_readable`")]
-    #[doc(hidden)]
-    pub fn spoken(&self) -> String {
-        self.human_readable()
     }
 }
 
@@ -623,32 +609,7 @@ fn rights_permit_action(rights: Rights, action: RequestAction) -> bool {
     }
 }
 
-/// Former name of [`RequestedStore`].
-#[deprecated(note = "renamed: `RequestedStore`")]
-#[doc(hidden)]
-pub use self::RequestedStore as Meant;
-
-/// Former name of [`RequestVerdict`].
-#[deprecated(note = "renamed: `RequestVerdict`")]
-#[doc(hidden)]
-pub use self::RequestVerdict as Verdict;
-
-/// Former name of [`ConnectOutcome`].
-#[deprecated(note = "renamed: `ConnectOutcome`")]
-#[doc(hidden)]
-pub use self::ConnectOutcome as Connect;
-
-/// Former name of [`evaluate_client_request`].
-#[deprecated(note = "renamed: `evaluate_client_request`")]
-#[doc(hidden)]
-pub use self::evaluate_client_request as ask;
-
-/// Former name of [`evaluate_request_to_store`].
-#[deprecated(note = "renamed: `evaluate_request_to_store`")]
-#[doc(hidden)]
-pub use self::evaluate_request_to_store as ask_for;
-
-/// Former name of [`ssis_service_on_node`].
-#[deprecated(note = "renamed: `ssis_service_on_node`")]
-#[doc(hidden)]
-pub use self::ssis_service_on_node as ssis_on;
+renamed! {
+    Connect => ConnectOutcome, Meant => RequestedStore, Verdict => RequestVerdict,
+    ask => evaluate_client_request, ask_for => evaluate_request_to_store, ssis_on => ssis_service_on_node,
+}

@@ -329,27 +329,7 @@ pub fn choose_at_cold_start(estate: &Estate, world: &World, group: GroupId) -> C
     }
 }
 
-/// Former name of [`NodeEvaluation`].
-#[deprecated(note = "renamed: `NodeEvaluation`")]
-#[doc(hidden)]
-pub use self::NodeEvaluation as Standing;
-
-/// Former name of [`ExplainedPlacement`].
-#[deprecated(note = "renamed: `ExplainedPlacement`")]
-#[doc(hidden)]
-pub use self::ExplainedPlacement as Explained;
-
-/// Former name of [`choose_at_cold_start`].
-#[deprecated(note = "renamed: `choose_at_cold_start`")]
-#[doc(hidden)]
-pub use self::choose_at_cold_start as cold;
-
-/// Former name of [`is_forbidden_by_anti_affinity`].
-#[deprecated(note = "renamed: `is_forbidden_by_anti_affinity`")]
-#[doc(hidden)]
-pub use self::is_forbidden_by_anti_affinity as forbidden;
-
-/// Former name of [`ColdStartPlacement`].
-#[deprecated(note = "renamed: `ColdStartPlacement`")]
-#[doc(hidden)]
-pub use self::ColdStartPlacement as ColdPlacement;
+renamed! {
+    ColdPlacement => ColdStartPlacement, Explained => ExplainedPlacement, Standing => NodeEvaluation,
+    cold => choose_at_cold_start, forbidden => is_forbidden_by_anti_affinity,
+}

@@ -14,11 +14,6 @@ pub use crate::world::diagnostics::{HealthCheckMode, HealthCheckResults};
 use crate::world::reason::Reason;
 use crate::world::{ResourceState, World};
 
-/// Former name of [`HealthCheckMode`].
-#[deprecated(note = "renamed: `HealthCheckMode`")]
-#[doc(hidden)]
-pub use self::HealthCheckMode as Polls;
-
 /// Returns whether a resource gets health checks: it is Online on a running cluster member, and not in a
 /// maintenance mode that takes it offline internally (2) or releases it (3).
 fn gets_health_checks(estate: &Estate, world: &World, resource: ResourceId) -> bool {
@@ -274,22 +269,7 @@ pub(crate) fn update_poll_results(
     HealthCheckResults { result, stuck_since: seen.stuck_since.or(stuck) }
 }
 
-/// Former name of [`PollResults`].
-#[deprecated(note = "renamed: `PollResults`")]
-#[doc(hidden)]
-pub use self::HealthCheckResults as Seen;
-
-/// Former name of [`failure_detected_at`].
-#[deprecated(note = "renamed: `failure_detected_at`")]
-#[doc(hidden)]
-pub use self::failure_detected_at as found_at;
-
-/// Former name of [`next_detection_time`].
-#[deprecated(note = "renamed: `next_detection_time`")]
-#[doc(hidden)]
-pub use self::next_detection_time as next_finding;
-
-/// Former name of [`hung_health_check_start`].
-#[deprecated(note = "renamed: `hung_health_check_start`")]
-#[doc(hidden)]
-pub use self::hung_health_check_start as stuck_since;
+renamed! {
+    Polls => HealthCheckMode, Seen => HealthCheckResults, found_at => failure_detected_at,
+    next_finding => next_detection_time, stuck_since => hung_health_check_start,
+}

@@ -155,12 +155,4 @@ pub(crate) fn assert_resource_may_run(estate: &Estate, world: &World, resource: 
     assert!(has_dependencies, "`{}` came online before its dependencies", name());
 }
 
-/// Former name of [`INVARIANTS`].
-#[deprecated(note = "renamed: `INVARIANTS`")]
-#[doc(hidden)]
-pub use self::INVARIANTS as ALWAYS;
-
-/// Former name of [`Invariant`].
-#[deprecated(note = "renamed: `Invariant`")]
-#[doc(hidden)]
-pub use self::Invariant as Property;
+renamed! { ALWAYS => INVARIANTS, Property => Invariant }

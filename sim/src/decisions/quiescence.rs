@@ -39,7 +39,4 @@ pub(crate) fn activity_level_of_event(event: Event) -> Quiescence {
     }
 }
 
-/// Former name of [`remaining_activity`].
-#[deprecated(note = "renamed: `remaining_activity`")]
-#[doc(hidden)]
-pub use self::remaining_activity as of;
+renamed! { of => remaining_activity }

@@ -268,13 +268,6 @@ impl WitnessState {
             VoteResult::Lost
         }
     }
-
-    /// Former name of [`Self::decide_quorum`].
-    #[deprecated(note = "renamed: `decide_quorum`")]
-    #[doc(hidden)]
-    pub fn count(self, partition: Partition, members: NodeSet) -> VoteResult {
-        self.decide_quorum(partition, members)
-    }
 }
 
 /// Decides whether `members` of a partition have quorum, given the current state of the witness.
@@ -282,27 +275,7 @@ pub fn decide_quorum(estate: &Estate, world: &World, partition: Partition, membe
     WitnessState::of(estate, world).decide_quorum(partition, members)
 }
 
-/// Former name of [`VoteAssignment`].
-#[deprecated(note = "renamed: `VoteAssignment`")]
-#[doc(hidden)]
-pub type Weighing = VoteAssignment;
-
-/// Former name of [`VoteResult`].
-#[deprecated(note = "renamed: `VoteResult`")]
-#[doc(hidden)]
-pub use self::VoteResult as Count;
-
-/// Former name of [`assign_votes`].
-#[deprecated(note = "renamed: `assign_votes`")]
-#[doc(hidden)]
-pub use self::assign_votes as weigh;
-
-/// Former name of [`WitnessState`].
-#[deprecated(note = "renamed: `WitnessState`")]
-#[doc(hidden)]
-pub use self::WitnessState as WitnessStanding;
-
-/// Former name of [`decide_quorum`].
-#[deprecated(note = "renamed: `decide_quorum`")]
-#[doc(hidden)]
-pub use self::decide_quorum as count;
+renamed! {
+    Count => VoteResult, Weighing => VoteAssignment, WitnessStanding => WitnessState, count => decide_quorum,
+    weigh => assign_votes,
+}

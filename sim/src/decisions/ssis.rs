@@ -287,42 +287,9 @@ fn config_refers_to_folder(configuration: &Configuration, node: NodeId, wanted: 
     })
 }
 
-/// Former name of [`EffectiveConfig`].
-#[deprecated(note = "renamed: `EffectiveConfig`")]
-#[doc(hidden)]
-pub use self::EffectiveConfig as Effective;
-
-/// Former name of [`MissingInformation`].
-#[deprecated(note = "renamed: `MissingInformation`")]
-#[doc(hidden)]
-pub use self::MissingInformation as Gap;
-
-/// Former name of [`missing_config_information`].
-#[deprecated(note = "renamed: `missing_config_information`")]
-#[doc(hidden)]
-pub use self::missing_config_information as gap;
-
-/// Former name of [`missing_information_on_any_owner`].
-#[deprecated(note = "renamed: `missing_information_on_any_owner`")]
-#[doc(hidden)]
-pub use self::missing_information_on_any_owner as gap_on_any_owner;
-
-/// Former name of [`config_if_started_now`].
-#[deprecated(note = "renamed: `config_if_started_now`")]
-#[doc(hidden)]
-pub use self::config_if_started_now as would_read;
-
-/// Former name of [`running_service_and_config`].
-#[deprecated(note = "renamed: `running_service_and_config`")]
-#[doc(hidden)]
-pub use self::running_service_and_config as running;
-
-/// Former name of [`effective_config`].
-#[deprecated(note = "renamed: `effective_config`")]
-#[doc(hidden)]
-pub use self::effective_config as effective;
-
-/// Former name of [`is_loaded_config_stale`].
-#[deprecated(note = "renamed: `is_loaded_config_stale`")]
-#[doc(hidden)]
-pub use self::is_loaded_config_stale as stale;
+renamed! {
+    Effective => EffectiveConfig, Gap => MissingInformation, effective => effective_config,
+    gap => missing_config_information, gap_on_any_owner => missing_information_on_any_owner,
+    running => running_service_and_config, stale => is_loaded_config_stale,
+    would_read => config_if_started_now,
+}

@@ -57,10 +57,7 @@ fn is_dependency_or_node_loss(reason: Reason) -> bool {
     )
 }
 
-/// Former name of [`is_legal_transition`].
-#[deprecated(note = "renamed: `is_legal_transition`")]
-#[doc(hidden)]
-pub use self::is_legal_transition as may_go;
+renamed! { may_go => is_legal_transition }
 
 #[cfg(test)]
 mod tests {

@@ -401,12 +401,4 @@ impl StateReasonCollector<'_> {
     }
 }
 
-/// Former name of [`StateReason`].
-#[deprecated(note = "renamed: `StateReason`")]
-#[doc(hidden)]
-pub use self::StateReason as Because;
-
-/// Former name of [`reasons_for_state`].
-#[deprecated(note = "renamed: `reasons_for_state`")]
-#[doc(hidden)]
-pub use self::reasons_for_state as of;
+renamed! { Because => StateReason, of => reasons_for_state }

@@ -182,11 +182,4 @@ impl Account {
             || self.groups.iter().any(|group| group.eq_ignore_ascii_case(trustee))
             || (self.protected && trustee.eq_ignore_ascii_case("Protected Users"))
     }
-
-    /// Former name of [`Self::matches_trustee`].
-    #[deprecated(note = "renamed: `matches_trustee`")]
-    #[doc(hidden)]
-    pub fn answers_to(&self, trustee: &str) -> bool {
-        self.matches_trustee(trustee)
-    }
 }

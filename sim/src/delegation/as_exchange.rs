@@ -82,7 +82,4 @@ impl Kdc<'_> {
     }
 }
 
-/// Former name of [`TgtForwardability`].
-#[deprecated(note = "renamed: `TgtForwardability`")]
-#[doc(hidden)]
-pub use self::TgtForwardability as Forwardable;
+renamed! { Forwardable => TgtForwardability }

@@ -68,13 +68,6 @@ impl Directory {
         Directory { accounts: self.accounts.iter().filter(matters).cloned().collect() }
     }
 
-    /// Former name of [`Self::with_only_accounts`].
-    #[deprecated(note = "renamed: `with_only_accounts`")]
-    #[doc(hidden)]
-    pub fn about(&self, accounts: &[&str], spns: &[&str]) -> Directory {
-        self.with_only_accounts(accounts, spns)
-    }
-
     /// Looks up the owner of an SPN. A name without a slash is taken as the name of a service account.
     pub fn owner(&self, name: &str, mode: KdcMode) -> SpnOwner<'_> {
         if !name.contains('/') {
@@ -125,7 +118,4 @@ fn is_named_after_host(account: &Account, host: &str) -> bool {
     account.name.trim_end_matches('$').eq_ignore_ascii_case(host)
 }
 
-/// Former name of [`SpnOwner`].
-#[deprecated(note = "renamed: `SpnOwner`")]
-#[doc(hidden)]
-pub use self::SpnOwner as Owner;
+renamed! { Owner => SpnOwner }

@@ -103,7 +103,4 @@ impl Kdc<'_> {
     }
 }
 
-/// Former name of [`TgtWithheldReason`].
-#[deprecated(note = "renamed: `TgtWithheldReason`")]
-#[doc(hidden)]
-pub use self::TgtWithheldReason as Withheld;
+renamed! { Withheld => TgtWithheldReason }

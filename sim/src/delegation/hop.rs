@@ -218,17 +218,4 @@ impl Hop {
     }
 }
 
-/// Former name of [`MiddleService`].
-#[deprecated(note = "renamed: `MiddleService`")]
-#[doc(hidden)]
-pub type Front = MiddleService;
-
-/// Former name of [`TargetService`].
-#[deprecated(note = "renamed: `TargetService`")]
-#[doc(hidden)]
-pub type Back = TargetService;
-
-/// Former name of [`ClientSettings`].
-#[deprecated(note = "renamed: `ClientSettings`")]
-#[doc(hidden)]
-pub use self::ClientSettings as Client;
+renamed! { Back => TargetService, Client => ClientSettings, Front => MiddleService }

@@ -69,11 +69,4 @@ impl<'a> Kdc<'a> {
     pub fn allows_forwardable_tickets_to(self, service: &Account) -> bool {
         !(self.mode.is_samba() && service.is_sensitive())
     }
-
-    /// Former name of [`Kdc::allows_forwardable_tickets_to`].
-    #[deprecated(note = "renamed: `allows_forwardable_tickets_to`")]
-    #[doc(hidden)]
-    pub fn lets_tickets_to_be_forwardable(self, service: &Account) -> bool {
-        self.allows_forwardable_tickets_to(service)
-    }
 }

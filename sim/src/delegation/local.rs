@@ -44,12 +44,4 @@ pub fn check_local_connection(
     }
 }
 
-/// Former name of [`LocalConnectionResult`].
-#[deprecated(note = "renamed: `LocalConnectionResult`")]
-#[doc(hidden)]
-pub use self::LocalConnectionResult as Local;
-
-/// Former name of [`check_local_connection`].
-#[deprecated(note = "renamed: `check_local_connection`")]
-#[doc(hidden)]
-pub use self::check_local_connection as local;
+renamed! { Local => LocalConnectionResult, local => check_local_connection }

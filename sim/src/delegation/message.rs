@@ -104,19 +104,7 @@ fn user_visible_error(
     }
 }
 
-/// The former name of [`access_denied`].
-#[deprecated(note = "renamed: `access_denied`")]
-#[doc(hidden)]
-pub fn of_a_locked_door() -> Message {
-    access_denied()
-}
-
-/// The former name of [`server_unavailable`].
-#[deprecated(note = "renamed: `server_unavailable`")]
-#[doc(hidden)]
-pub fn of_silence() -> Message {
-    server_unavailable()
-}
+renamed! { of_a_locked_door => access_denied, of_silence => server_unavailable }
 
 #[cfg(test)]
 mod tests {

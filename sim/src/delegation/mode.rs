@@ -36,7 +36,4 @@ impl KdcMode {
     }
 }
 
-/// Former name of [`KdcMode`].
-#[deprecated(note = "renamed: `KdcMode`")]
-#[doc(hidden)]
-pub use self::KdcMode as Mode;
+renamed! { Mode => KdcMode }

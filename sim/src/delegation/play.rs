@@ -304,17 +304,4 @@ impl<'a> HopInProgress<'a> {
     }
 }
 
-/// Former name of [`simulate_hop`].
-#[deprecated(note = "renamed: `simulate_hop`")]
-#[doc(hidden)]
-pub use self::simulate_hop as play;
-
-/// Former name of [`simulate_local_connection`].
-#[deprecated(note = "renamed: `simulate_local_connection`")]
-#[doc(hidden)]
-pub use self::simulate_local_connection as play_local;
-
-/// Former name of [`simulate_single_hop`].
-#[deprecated(note = "renamed: `simulate_single_hop`")]
-#[doc(hidden)]
-pub use self::simulate_single_hop as play_single;
+renamed! { play => simulate_hop, play_local => simulate_local_connection, play_single => simulate_single_hop }

@@ -43,25 +43,10 @@ impl HopTrace {
         self.failed_step_index.map(|index| &self.steps[index])
     }
 
-    /// Former name of [`HopTrace::failed_step`].
-    #[deprecated(note = "renamed: `failed_step`")]
-    #[doc(hidden)]
-    pub fn failed(&self) -> Option<&HopStep> {
-        self.failed_step()
-    }
-
     /// Returns the first protocol exchange of the given kind, if the double hop has one.
     pub fn step(&self, kind: StepKind) -> Option<&HopStep> {
         self.steps.iter().find(|step| step.kind == kind)
     }
 }
 
-/// Former name of [`HopTrace`].
-#[deprecated(note = "renamed: `HopTrace`")]
-#[doc(hidden)]
-pub use self::HopTrace as Played;
-
-/// Former name of [`IdentityAtTarget`].
-#[deprecated(note = "renamed: `IdentityAtTarget`")]
-#[doc(hidden)]
-pub use self::IdentityAtTarget as Arrival;
+renamed! { Arrival => IdentityAtTarget, Played => HopTrace }

@@ -174,12 +174,4 @@ pub const CALL_CHAIN_RULES: &[DelegationRule] = &[
     new_delegation_rule("chains:C-73", Documented, Decides, "a reverse proxy that gets no ticket refuses the user instead of connecting anonymously"),
 ];
 
-/// Former name of [`RuleEvidence`].
-#[deprecated(note = "renamed: `RuleEvidence`")]
-#[doc(hidden)]
-pub use self::RuleEvidence as Mark;
-
-/// Former name of [`DelegationRuleCoverage`].
-#[deprecated(note = "renamed: `DelegationRuleCoverage`")]
-#[doc(hidden)]
-pub use self::DelegationRuleCoverage as Standing;
+renamed! { Mark => RuleEvidence, Standing => DelegationRuleCoverage }

@@ -180,12 +180,4 @@ impl<'a> Kdc<'a> {
     }
 }
 
-/// Former name of [`DelegationPermission`].
-#[deprecated(note = "renamed: `DelegationPermission`")]
-#[doc(hidden)]
-pub use self::DelegationPermission as Policy;
-
-/// Former name of [`delegation_permission`].
-#[deprecated(note = "renamed: `delegation_permission`")]
-#[doc(hidden)]
-pub use self::delegation_permission as policy;
+renamed! { Policy => DelegationPermission, policy => delegation_permission }

@@ -36,13 +36,6 @@ impl S4u2SelfForwardability {
         matches!(self, S4u2SelfForwardability::Trusted | S4u2SelfForwardability::NoList)
     }
 
-    /// Former name of [`S4u2SelfForwardability::is_forwardable`].
-    #[deprecated(note = "renamed: `is_forwardable`")]
-    #[doc(hidden)]
-    pub fn is_set(self) -> bool {
-        self.is_forwardable()
-    }
-
     /// Returns the ids of the rules that decide whether the S4U2Self ticket is forwardable.
     pub fn rules(self) -> &'static [&'static str] {
         match self {
@@ -151,7 +144,4 @@ impl<'a> Kdc<'a> {
     }
 }
 
-/// Former name of [`S4u2SelfForwardability`].
-#[deprecated(note = "renamed: `S4u2SelfForwardability`")]
-#[doc(hidden)]
-pub use self::S4u2SelfForwardability as Forwardable;
+renamed! { Forwardable => S4u2SelfForwardability }

@@ -137,25 +137,10 @@ pub fn sql_server_spn(fqdn: &str, endpoint: SqlEndpoint<'_>) -> String {
     }
 }
 
-/// Former name of [`dcom_spn`].
-#[deprecated(note = "renamed: `dcom_spn`")]
-#[doc(hidden)]
-pub use self::dcom_spn as of_dcom;
-
-/// Former name of [`file_server_spn`].
-#[deprecated(note = "renamed: `file_server_spn`")]
-#[doc(hidden)]
-pub use self::file_server_spn as of_file_server;
-
-/// Former name of [`sql_server_spn`].
-#[deprecated(note = "renamed: `sql_server_spn`")]
-#[doc(hidden)]
-pub use self::sql_server_spn as of_sql_server;
-
-/// Former name of [`covering_host_spn`].
-#[deprecated(note = "renamed: `covering_host_spn`")]
-#[doc(hidden)]
-pub use self::covering_host_spn as host_form;
+renamed! {
+    host_form => covering_host_spn, of_dcom => dcom_spn, of_file_server => file_server_spn,
+    of_sql_server => sql_server_spn,
+}
 
 #[cfg(test)]
 mod tests {

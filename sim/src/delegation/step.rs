@@ -185,7 +185,4 @@ impl HopStep {
     }
 }
 
-/// Former name of [`HopStep`].
-#[deprecated(note = "renamed: `HopStep`")]
-#[doc(hidden)]
-pub type Step = HopStep;
+renamed! { Step => HopStep }

@@ -52,16 +52,6 @@ impl Ticket {
     pub fn is_issued_for(&self, account: &str) -> bool {
         matches!(&self.target, TicketTarget::Account(owner) if owner.eq_ignore_ascii_case(account))
     }
-
-    /// Former name of [`Self::is_issued_for`].
-    #[deprecated(note = "renamed: `is_issued_for`")]
-    #[doc(hidden)]
-    pub fn is_made_out_to(&self, account: &str) -> bool {
-        self.is_issued_for(account)
-    }
 }
 
-/// Former name of [`TicketTarget`].
-#[deprecated(note = "renamed: `TicketTarget`")]
-#[doc(hidden)]
-pub use self::TicketTarget as Target;
+renamed! { Target => TicketTarget }

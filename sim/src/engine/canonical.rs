@@ -200,10 +200,7 @@ pub(crate) fn timer_field_for_event(world: &mut World, event: Event) -> Option<&
     kept.is_some().then_some(kept)
 }
 
-/// Former name of [`depends_on_time_of_day`].
-#[deprecated(note = "renamed: `depends_on_time_of_day`")]
-#[doc(hidden)]
-pub use self::depends_on_time_of_day as tells_time;
+renamed! { tells_time => depends_on_time_of_day }
 
 #[cfg(test)]
 mod tests {

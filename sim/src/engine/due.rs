@@ -172,7 +172,4 @@ pub fn rules(event: Event) -> &'static [&'static str] {
     }
 }
 
-/// Former name of [`UpcomingEvent`].
-#[deprecated(note = "renamed: `UpcomingEvent`")]
-#[doc(hidden)]
-pub use self::UpcomingEvent as Due;
+renamed! { Due => UpcomingEvent }

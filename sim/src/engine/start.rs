@@ -70,13 +70,6 @@ impl World {
         world
     }
 
-    /// Former name of [`World::with_every_health_check`].
-    #[deprecated(note = "renamed: `with_every_health_check`")]
-    #[doc(hidden)]
-    pub fn with_every_poll(scenario: &Scenario) -> World {
-        World::with_every_health_check(scenario)
-    }
-
     fn without_health_checks(scenario: &Scenario) -> World {
         let estate = &scenario.estate;
         let mut world = World {

@@ -13,10 +13,6 @@ use crate::engine::resources::{
     checkpoints, health, lease, monitors, offline, online, packages, pending, restart, services,
 };
 pub use crate::history::record::StepOutput;
-/// Former name of [`StepOutput`].
-#[deprecated(note = "renamed: `StepOutput`")]
-#[doc(hidden)]
-pub use crate::history::record::StepOutput as Step;
 use crate::model::scenario::Scenario;
 use crate::model::time::SimTime;
 use crate::world::World;
@@ -58,19 +54,6 @@ pub fn simulate_script_step_at(
 ) {
     world.now = at;
     simulate_event(scenario, world, choices, output, Event::ScriptStepDue(line));
-}
-
-/// Former name of [`simulate_script_step_at`].
-#[deprecated(note = "renamed: `simulate_script_step_at`")]
-#[doc(hidden)]
-pub fn strike(
-    scenario: &Scenario,
-    world: &mut World,
-    line_and_moment: (u16, SimTime),
-    choices: &mut impl Choices,
-    output: &mut StepOutput,
-) {
-    simulate_script_step_at(scenario, world, line_and_moment, choices, output);
 }
 
 fn simulate_event(
@@ -186,7 +169,7 @@ fn dispatch_event(cx: &mut StepContext<'_>, event: Event) {
     }
 }
 
-/// Former name of [`simulate_script_step_at`].
-#[deprecated(note = "renamed: `simulate_script_step_at`")]
-#[doc(hidden)]
-pub use self::simulate_script_step_at as play_line_at;
+renamed! {
+    Step => crate::history::record::StepOutput, play_line_at => simulate_script_step_at,
+    strike => simulate_script_step_at,
+}

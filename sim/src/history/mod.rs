@@ -6,7 +6,4 @@ pub mod record;
 pub mod record_text;
 pub mod windows_events;
 
-/// Former name of [`record_text`].
-#[deprecated(note = "renamed: `record_text`")]
-#[doc(hidden)]
-pub use self::record_text as telling;
+renamed! { telling => record_text }

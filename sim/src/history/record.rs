@@ -80,13 +80,6 @@ impl StepOutput {
         StepOutput { trace_detail: detail, ..StepOutput::default() }
     }
 
-    /// Former name of [`Self::with_detail`].
-    #[deprecated(note = "renamed: `with_detail`")]
-    #[doc(hidden)]
-    pub fn telling(detail: TraceDetailLevel) -> StepOutput {
-        Self::with_detail(detail)
-    }
-
     /// Empties the output, so that it can be reused for the next simulation step.
     pub(crate) fn clear(&mut self) {
         self.records.clear();
@@ -560,17 +553,4 @@ pub enum RecordKind {
     },
 }
 
-/// Former name of [`RecordKind`].
-#[deprecated(note = "renamed: `RecordKind`")]
-#[doc(hidden)]
-pub use self::RecordKind as What;
-
-/// Former name of [`StepOutput`].
-#[deprecated(note = "renamed: `StepOutput`")]
-#[doc(hidden)]
-pub use self::StepOutput as Step;
-
-/// Former name of [`TraceDetailLevel`].
-#[deprecated(note = "renamed: `TraceDetailLevel`")]
-#[doc(hidden)]
-pub use self::TraceDetailLevel as Detail;
+renamed! { Detail => TraceDetailLevel, Step => StepOutput, What => RecordKind }

@@ -122,13 +122,6 @@ pub fn describe(estate: &Estate, record: &Record) -> RecordText {
     record_template(estate, record).text
 }
 
-/// Former name of [`describe`].
-#[deprecated(note = "renamed: `describe`")]
-#[doc(hidden)]
-pub fn tell(estate: &Estate, record: &Record) -> RecordText {
-    describe(estate, record)
-}
-
 /// Formats a trace record as one sentence, without its time, node and rules.
 pub fn sentence(estate: &Estate, record: &Record) -> String {
     record_template(estate, record).render_sentence(record.reason)
@@ -553,17 +546,7 @@ pub fn assumption_text(estate: &Estate, assumption: Assumption) -> (&'static str
     (assumption.name(), estate.assumptions.text(assumption))
 }
 
-/// Former name of [`RecordText`].
-#[deprecated(note = "renamed: `RecordText`")]
-#[doc(hidden)]
-pub type Telling = RecordText;
-
-/// Former name of [`assumption_text`].
-#[deprecated(note = "renamed: `assumption_text`")]
-#[doc(hidden)]
-pub use self::assumption_text as knob_text;
-
-/// Former name of [`ssis_configuration_text`].
-#[deprecated(note = "renamed: `ssis_configuration_text`")]
-#[doc(hidden)]
-pub use self::ssis_configuration_text as values_text;
+renamed! {
+    Telling => RecordText, knob_text => assumption_text, tell => describe,
+    values_text => ssis_configuration_text,
+}

@@ -1,5 +1,5 @@
-//! The consequences of a run that are found by replaying it step by step: broken availability promises, wrong
-//! SSIS configurations, overloads, and later recovery.
+//! The consequences of a run that are found by replaying it step by step: broken promises, wrong SSIS
+//! configurations, overloads, and later recovery.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -27,9 +27,9 @@ const LATE_RECOVERY_WINDOW: Millis = Millis::hours(6);
 /// The consequences of a run: broken promises, wrong configurations, overloads and later recovery.
 #[derive(Debug, Clone, Default)]
 pub struct RunConsequences {
-    /// The results of the availability promises that the run broke.
+    /// The results of the promises that the run broke.
     pub broken_promises: Vec<Judgement>,
-    /// The indexes, in the estate's list, of the availability promises that the run broke.
+    /// The indexes, in the estate's list, of the promises that the run broke.
     pub broken_promise_indexes: BTreeSet<usize>,
     /// The SSIS services that started with a wrong configuration at any time in the run, each with its node
     /// and the way in which the configuration is wrong.

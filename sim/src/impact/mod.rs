@@ -13,17 +13,4 @@ pub use roles::{
     wrong_configurations,
 };
 
-/// Former name of [`RunConsequences`].
-#[deprecated(note = "renamed: `RunConsequences`")]
-#[doc(hidden)]
-pub use self::RunConsequences as Aftermath;
-
-/// Former name of [`downtime_per_role`].
-#[deprecated(note = "renamed: `downtime_per_role`")]
-#[doc(hidden)]
-pub use self::downtime_per_role as roles;
-
-/// Former name of [`is_needed_by_clients`].
-#[deprecated(note = "renamed: `is_needed_by_clients`")]
-#[doc(hidden)]
-pub use self::is_needed_by_clients as is_used;
+renamed! { Aftermath => RunConsequences, is_used => is_needed_by_clients, roles => downtime_per_role }

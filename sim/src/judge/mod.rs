@@ -184,8 +184,8 @@ impl<'a> ExpectationChecker<'a> {
     }
 }
 
-/// Checks a scenario's expectation about the estate's availability promises. It fails if no promise applies
-/// to the scenario's faults.
+/// Checks a scenario's expectation about the estate's promises. It fails if no promise applies to the
+/// scenario's faults.
 fn judge_promises(
     expected: Option<PromisesExpectation>,
     watches: Vec<promise::ScenarioPromiseChecker<'_>>,

@@ -19,8 +19,7 @@ use crate::model::time::SimTime;
 use crate::world::World;
 use crate::world::event::Event;
 
-/// Whether all conditions of an availability promise, such as a role being online, hold in this simulation
-/// state.
+/// Whether all conditions of a promise, such as a role being online, hold in this simulation state.
 pub fn holds(estate: &Estate, world: &World, promise: &Promise) -> bool {
     promise.conditions.iter().all(|condition| is_condition_met(estate, world, condition))
 }
@@ -40,9 +39,9 @@ fn is_condition_met(estate: &Estate, world: &World, condition: &Condition) -> bo
     }
 }
 
-/// Returns the role that a condition of an availability promise expects to be Online, which there means
-/// usable by clients. The state that Windows reports can differ: a role with an IP address in each subnet is
-/// PartialOnline, and one with a hung service is Online.
+/// Returns the role that a condition of a promise expects to be Online, which there means usable by clients.
+/// The state that Windows reports can differ: a role with an IP address in each subnet is PartialOnline, and
+/// one with a hung service is Online.
 fn role_promised_online(estate: &Estate, expected: &StateExpectation) -> Option<GroupId> {
     let Subject::Group(role) = expected.subject else { return None };
     (expected.pattern.state == GroupState::Online.name() && !estate.groups[role].resources.is_empty())
@@ -53,8 +52,8 @@ fn first_unavailable_resource(estate: &Estate, world: &World, role: GroupId) -> 
     estate.required_resources(role).find(|one| !world.serving(estate, *one))
 }
 
-/// Whether an availability promise depends on an SSIS configuration that the estate doesn't include. A
-/// simulation can show that such a promise is broken, but never that it is kept.
+/// Whether a promise depends on an SSIS configuration that the estate doesn't include. A simulation can show
+/// that such a promise is broken, but never that it is kept.
 pub fn depends_on_unknown_config(estate: &Estate, world: &World, promise: &Promise) -> bool {
     let has_gap = |resource| ssis::missing_information_on_any_owner(estate, world, resource).is_some();
     promise.conditions.iter().any(|condition| match condition {
@@ -70,7 +69,7 @@ pub fn depends_on_unknown_config(estate: &Estate, world: &World, promise: &Promi
     })
 }
 
-/// Describes the conditions of an availability promise that do not hold in this simulation state.
+/// Describes the conditions of a promise that do not hold in this simulation state.
 pub fn describe_violation(estate: &Estate, world: &World, promise: &Promise) -> String {
     let unmet = promise.conditions.iter().filter(|condition| !is_condition_met(estate, world, condition));
     let descriptions = unmet.map(|condition| match condition {
@@ -92,7 +91,7 @@ pub fn describe_violation(estate: &Estate, world: &World, promise: &Promise) -> 
     descriptions.collect::<Vec<_>>().join("; ")
 }
 
-/// A summary of the faults in a script, for deciding which availability promises apply to it.
+/// A summary of the faults in a script, for deciding which promises apply to it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct ScriptFaults {
     /// The number of faults in the scenario's script.
@@ -121,7 +120,7 @@ impl ScriptFaults {
         faults
     }
 
-    /// Whether an availability promise applies after this number and kind of faults.
+    /// Whether a promise applies after this number and kind of faults.
     pub fn are_covered_by_promise(self, promise: &Promise) -> bool {
         match self.has_site_loss {
             true => promise.after.is_site_loss && self.count == 1,
@@ -130,11 +129,11 @@ impl ScriptFaults {
     }
 }
 
-/// Checks one availability promise of the estate during a run.
+/// Checks one promise of the estate during a run.
 #[derive(Debug, Clone)]
 pub(crate) struct ScenarioPromiseChecker<'a> {
     promise: &'a Promise,
-    /// The index of the availability promise in the estate's list.
+    /// The index of the promise in the estate's list.
     pub(crate) promise_index: usize,
     scenario: &'a Scenario,
     deadline: Option<SimTime>,
@@ -147,7 +146,7 @@ pub(crate) struct ScenarioPromiseChecker<'a> {
 }
 
 impl<'a> ScenarioPromiseChecker<'a> {
-    /// Creates a checker for each availability promise that applies to the faults of a scenario.
+    /// Creates a checker for each promise that applies to the faults of a scenario.
     pub(crate) fn all_for_scenario(scenario: &'a Scenario) -> Vec<ScenarioPromiseChecker<'a>> {
         let faults = ScriptFaults::of(scenario);
         let covers = |(_, promise): &(usize, &Promise)| faults.are_covered_by_promise(promise);
@@ -168,8 +167,8 @@ impl<'a> ScenarioPromiseChecker<'a> {
             .collect()
     }
 
-    /// Checks the availability promise after a simulation step. If the previous state violated it, that
-    /// violation counts as lasting until now.
+    /// Checks the promise after a simulation step. If the previous state violated it, that violation counts
+    /// as lasting until now.
     pub(crate) fn observe(&mut self, estate: &Estate, world: &World) {
         self.check_deadline(world.now);
         self.current_violation = match holds(estate, world, self.promise) {
@@ -194,9 +193,9 @@ impl<'a> ScenarioPromiseChecker<'a> {
             && !world.queue.has(is_to_come)
     }
 
-    /// Whether a script step ends a temporary fault. The search over fault sequences (`sweep`) checks an
-    /// availability promise only once such a fault has ended, so a scenario that replays a sequence from that
-    /// search must wait too.
+    /// Whether a script step ends a temporary fault. The search over fault sequences (`sweep`) checks a
+    /// promise only once such a fault has ended, so a scenario that replays a sequence from that search must
+    /// wait too.
     fn ends_temporary_fault(&self, line: u16) -> bool {
         let (script, cluster) = (&self.scenario.script, &self.scenario.estate.cluster);
         let end = &script[usize::from(line)];
@@ -215,7 +214,7 @@ impl<'a> ScenarioPromiseChecker<'a> {
         }
     }
 
-    /// Returns whether the availability promise was kept, at the end of the run.
+    /// Returns whether the promise was kept, at the end of the run.
     pub(crate) fn into_judgement(mut self, end: SimTime) -> Judgement {
         self.check_deadline(SimTime(u64::MAX));
         let broken = match self.deadline {
@@ -242,17 +241,6 @@ impl<'a> ScenarioPromiseChecker<'a> {
     }
 }
 
-/// Former name of [`ScriptFaults`].
-#[deprecated(note = "renamed: `ScriptFaults`")]
-#[doc(hidden)]
-pub use self::ScriptFaults as Faults;
-
-/// Former name of [`describe_violation`].
-#[deprecated(note = "renamed: `describe_violation`")]
-#[doc(hidden)]
-pub use self::describe_violation as what_instead;
-
-/// Former name of [`depends_on_unknown_config`].
-#[deprecated(note = "renamed: `depends_on_unknown_config`")]
-#[doc(hidden)]
-pub use self::depends_on_unknown_config as rests_on_unknown;
+renamed! {
+    Faults => ScriptFaults, rests_on_unknown => depends_on_unknown_config, what_instead => describe_violation,
+}

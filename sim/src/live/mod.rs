@@ -131,13 +131,6 @@ impl Simulation {
             .map_or(Ok(()), Err)
     }
 
-    /// Former name of [`Self::start_action`].
-    #[deprecated(note = "renamed: `start_action`")]
-    #[doc(hidden)]
-    pub fn order(&mut self, action: &Action) -> Result<(), Reason> {
-        self.start_action(action)
-    }
-
     /// Starts a Windows service, like `Start-Service`.
     pub fn start_service(&mut self, service: ServiceId) -> Result<(), Reason> {
         if self.world.services[service].is_none() {
@@ -173,18 +166,6 @@ impl Simulation {
     ) -> Result<(), Reason> {
         settings::resource_change_refusal_reason(self.estate(), &self.world, resource, depends_on, owners)
             .map_or(Ok(()), Err)
-    }
-
-    /// Former name of [`Simulation::check_resource_change`].
-    #[deprecated(note = "renamed: `check_resource_change`")]
-    #[doc(hidden)]
-    pub fn may_change(
-        &self,
-        resource: ResourceId,
-        depends_on: &DependencyExpression,
-        owners: NodeSet,
-    ) -> Result<(), Reason> {
-        self.check_resource_change(resource, depends_on, owners)
     }
 
     /// Renames objects in the current estate, so that [`Simulation::reconfigure`] can match them by name.
@@ -273,12 +254,4 @@ impl Simulation {
     }
 }
 
-/// Former name of [`WorkloadAvailability`].
-#[deprecated(note = "renamed: `WorkloadAvailability`")]
-#[doc(hidden)]
-pub use self::WorkloadAvailability as Availability;
-
-/// Former name of [`SETTLE_TIMEOUT`].
-#[deprecated(note = "renamed: `SETTLE_TIMEOUT`")]
-#[doc(hidden)]
-pub use self::SETTLE_TIMEOUT as PATIENCE;
+renamed! { Availability => WorkloadAvailability, PATIENCE => SETTLE_TIMEOUT }

@@ -257,30 +257,10 @@ impl Assumptions {
     }
 }
 
-/// Former name of [`Assumption`].
-#[deprecated(note = "renamed: `Assumption`")]
-#[doc(hidden)]
-pub use self::Assumption as Knob;
-
-/// Former name of [`AssumptionInfo`].
-#[deprecated(note = "renamed: `AssumptionInfo`")]
-#[doc(hidden)]
-pub type KnobInfo = AssumptionInfo;
-
-/// Former name of [`AssumptionSet`].
-#[deprecated(note = "renamed: `AssumptionSet`")]
-#[doc(hidden)]
-pub type Knobs = AssumptionSet;
-
-/// Former name of [`AllowedValues`].
-#[deprecated(note = "renamed: `AllowedValues`")]
-#[doc(hidden)]
-pub use self::AllowedValues as Domain;
-
-/// Former name of [`ASSUMPTIONS`].
-#[deprecated(note = "renamed: `ASSUMPTIONS`")]
-#[doc(hidden)]
-pub use self::ASSUMPTIONS as KNOBS;
+renamed! {
+    Domain => AllowedValues, KNOBS => ASSUMPTIONS, Knob => Assumption, KnobInfo => AssumptionInfo,
+    Knobs => AssumptionSet,
+}
 
 #[cfg(test)]
 mod tests {

@@ -18,7 +18,4 @@ impl Units {
         [("cpu", |units| units.cpu), ("memory", |units| units.memory)];
 }
 
-/// Former name of [`CpuOrMemoryGetter`].
-#[deprecated(note = "renamed: `CpuOrMemoryGetter`")]
-#[doc(hidden)]
-pub use self::CpuOrMemoryGetter as UnitOf;
+renamed! { UnitOf => CpuOrMemoryGetter }

@@ -120,23 +120,9 @@ impl Heartbeat {
         (self.threshold * 2).div_ceil(5)
     }
 
-    /// Former name of [`Heartbeat::missed_beats_until_warning`].
-    #[deprecated(note = "renamed: `missed_beats_until_warning`")]
-    #[doc(hidden)]
-    pub fn warning(self) -> u64 {
-        self.missed_beats_until_warning()
-    }
-
     /// Returns the longest time until a crashed node is detected (`wsfc:W-HB-02`).
     pub fn max_crash_detection_time(self) -> Millis {
         self.delay.times(self.threshold)
-    }
-
-    /// Former name of [`Heartbeat::max_crash_detection_time`].
-    #[deprecated(note = "renamed: `max_crash_detection_time`")]
-    #[doc(hidden)]
-    pub fn detection(self) -> Millis {
-        self.max_crash_detection_time()
     }
 }
 

@@ -65,12 +65,4 @@ pub struct FixedRandomChoice {
     pub decision: Decision,
 }
 
-/// Former name of [`ChoicePoint`].
-#[deprecated(note = "renamed: `ChoicePoint`")]
-#[doc(hidden)]
-pub use self::ChoicePoint as Site;
-
-/// Former name of [`FixedRandomChoice`].
-#[deprecated(note = "renamed: `FixedRandomChoice`")]
-#[doc(hidden)]
-pub use self::FixedRandomChoice as Chosen;
+renamed! { Chosen => FixedRandomChoice, Site => ChoicePoint }

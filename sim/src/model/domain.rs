@@ -73,27 +73,10 @@ impl Domain {
         self.directory_cache.get_or_init(make)
     }
 
-    /// Former name of [`Self::full_directory`].
-    #[deprecated(note = "renamed: `full_directory`")]
-    #[doc(hidden)]
-    pub fn known(&self, make: impl FnOnce() -> DirectoryWithDefaults) -> &DirectoryWithDefaults {
-        self.full_directory(make)
-    }
-
     /// Discards the cached directory of accounts. Call it after the estate has changed.
     pub fn clear_directory_cache(&mut self) {
         self.directory_cache = OnceLock::new();
     }
-
-    /// Former name of [`Self::clear_directory_cache`].
-    #[deprecated(note = "renamed: `clear_directory_cache`")]
-    #[doc(hidden)]
-    pub fn forget(&mut self) {
-        self.clear_directory_cache();
-    }
 }
 
-/// Former name of [`DirectoryWithDefaults`].
-#[deprecated(note = "renamed: `DirectoryWithDefaults`")]
-#[doc(hidden)]
-pub use self::DirectoryWithDefaults as Known;
+renamed! { Known => DirectoryWithDefaults }

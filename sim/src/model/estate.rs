@@ -78,7 +78,7 @@ pub struct Estate {
     /// The SSIS package size and network speed, which determine how long a package takes to load from or save
     /// to msdb.
     pub transfer: Transfer,
-    /// The recovery guarantees that the estate claims.
+    /// The promises that the estate claims.
     pub promises: Vec<Promise>,
     /// The values that are assumed for undocumented behavior of Windows and SQL Server.
     pub assumptions: Assumptions,
@@ -133,13 +133,6 @@ impl Estate {
     /// Returns the intended configuration of a resource, if it is a clustered SSIS service.
     pub fn intended_config(&self, resource: ResourceId) -> Option<&IntendedConfig> {
         self.intended.iter().find(|intended| intended.resource == resource)
-    }
-
-    /// Former name of [`Self::intended_config`].
-    #[deprecated(note = "renamed: `intended_config`")]
-    #[doc(hidden)]
-    pub fn intended(&self, resource: ResourceId) -> Option<&IntendedConfig> {
-        self.intended_config(resource)
     }
 
     /// Returns whether a resource appears only in OR dependencies, so that none of its dependents needs this
@@ -199,13 +192,6 @@ impl Estate {
             .filter(move |resource| !self.is_alternative(*resource) && !is_switched_off(*resource))
     }
 
-    /// Former name of [`Self::required_resources`].
-    #[deprecated(note = "renamed: `required_resources`")]
-    #[doc(hidden)]
-    pub fn needed_in(&self, role: GroupId) -> impl Iterator<Item = ResourceId> {
-        self.required_resources(role)
-    }
-
     /// Returns the dependency path from `dependent` (exclusive) down to `provider`. It is empty if
     /// `dependent` can be online without `provider`.
     pub fn dependency_path(&self, dependent: ResourceId, provider: ResourceId) -> Vec<ResourceId> {
@@ -225,13 +211,6 @@ impl Estate {
         }
         let next = |resource: &ResourceId| requires_via[*resource].filter(|_| *resource != provider);
         std::iter::successors(Some(dependent), next).skip(1).collect()
-    }
-
-    /// Former name of [`Self::dependency_path`].
-    #[deprecated(note = "renamed: `dependency_path`")]
-    #[doc(hidden)]
-    pub fn requirement(&self, dependent: ResourceId, provider: ResourceId) -> Vec<ResourceId> {
-        self.dependency_path(dependent, provider)
     }
 
     /// Returns the Windows services that are installed on a node.

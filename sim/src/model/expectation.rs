@@ -45,7 +45,7 @@ pub struct Expectations {
     pub clients: Vec<ClientExpectation>,
     /// The expected outages of resources.
     pub outages: Vec<OutageExpectation>,
-    /// Whether the recovery guarantees that the estate claims (its promises) are expected to hold.
+    /// Whether the estate's promises are expected to hold.
     pub promises: Option<PromisesExpectation>,
     /// The Windows events that nodes are expected to log.
     pub events: Vec<EventExpectation>,
@@ -95,18 +95,18 @@ pub struct JudgedFinding {
     pub detail: String,
 }
 
-/// The expected result of the estate's promises (recovery guarantees) that cover a scenario's faults.
+/// The expected result of the estate's promises that cover a scenario's faults.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PromisesExpectation {
-    /// Every recovery guarantee of the estate is expected to hold.
+    /// Every promise of the estate is expected to hold.
     Kept,
-    /// At least one recovery guarantee of the estate is expected to be broken.
+    /// At least one promise of the estate is expected to be broken.
     Broken,
 }
 
 impl PromisesExpectation {
-    /// The two results that a scenario can expect of the estate's availability promises, `kept` and `broken`,
-    /// each with its keyword.
+    /// The two results that a scenario can expect of the estate's promises, `kept` and `broken`, each with
+    /// its keyword.
     pub const NAMED: [(&'static str, PromisesExpectation); 2] =
         [("kept", PromisesExpectation::Kept), ("broken", PromisesExpectation::Broken)];
 }
@@ -222,7 +222,4 @@ pub struct OutageExpectation {
     pub text: String,
 }
 
-/// Former name of [`TimeConstraint`].
-#[deprecated(note = "renamed: `TimeConstraint`")]
-#[doc(hidden)]
-pub use self::TimeConstraint as When;
+renamed! { When => TimeConstraint }

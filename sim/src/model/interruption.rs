@@ -17,13 +17,6 @@ impl Action {
         }
     }
 
-    /// Former name of [`Action::action_ending_fault`].
-    #[deprecated(note = "renamed: `action_ending_fault`")]
-    #[doc(hidden)]
-    pub fn end(&self) -> Option<Action> {
-        self.action_ending_fault()
-    }
-
     /// Returns how long a fault lasts when the search over all faults (a sweep) tries it as a temporary one.
     /// All faults but a frozen machine end before a heartbeat threshold is reached.
     pub(crate) fn temporary_fault_duration(&self, cluster: &Cluster) -> Option<Millis> {

@@ -76,7 +76,4 @@ impl LinkSelection {
     }
 }
 
-/// Former name of [`LinkSelection`].
-#[deprecated(note = "renamed: `LinkSelection`")]
-#[doc(hidden)]
-pub use self::LinkSelection as Reach;
+renamed! { Reach => LinkSelection }

@@ -1,25 +1,25 @@
-//! Promises: recovery guarantees that an estate claims, and the faults that they cover.
+//! The promises of an estate, and the faults that they cover.
 
 use super::expectation::StateExpectation;
 use super::ids::ClientId;
 use super::scenario::Request;
 use super::time::Millis;
 
-/// A recovery guarantee: conditions that must hold again within a time limit after certain faults.
+/// A promise: conditions that must hold again within a time limit after certain faults.
 #[derive(Debug, Clone)]
 pub struct Promise {
-    /// A sentence that describes the recovery guarantee, built from its settings in the estate file.
+    /// A sentence that describes the promise, built from its settings in the estate file.
     pub text: String,
-    /// The conditions that must all hold for the recovery guarantee to be met.
+    /// The conditions that must all hold for the promise to be met.
     pub conditions: Vec<Condition>,
     /// The time after the last fault by which the conditions must hold; `None` means once the cluster has
     /// settled.
     pub within: Option<Millis>,
-    /// The faults after which the recovery guarantee must hold.
+    /// The faults after which the promise must hold.
     pub after: CoveredFaults,
 }
 
-/// One condition of a recovery guarantee ([`Promise`]).
+/// One condition of a [`Promise`].
 #[derive(Debug, Clone)]
 pub enum Condition {
     /// The condition that a client's request to the SSIS service is allowed.
@@ -33,23 +33,22 @@ pub enum Condition {
     Is(StateExpectation),
 }
 
-/// The number and kind of faults after which a promise (a recovery guarantee) must hold.
+/// The number and kind of faults after which a promise must hold.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct CoveredFaults {
     /// The keyword for these faults in estate files, such as `any-one-loss`.
     pub word: &'static str,
-    /// Whether the recovery guarantee covers only node losses, rather than any fault.
+    /// Whether the promise covers only node losses, rather than any fault.
     pub only_losses: bool,
-    /// The maximum number of faults after which the recovery guarantee must hold; `None` is unlimited.
+    /// The maximum number of faults after which the promise must hold; `None` is unlimited.
     pub most: Option<usize>,
-    /// Whether the recovery guarantee covers exactly the loss of one site. No other kind of guarantee
-    /// covers that.
+    /// Whether the promise covers exactly the loss of one site. No other kind of promise covers that.
     pub is_site_loss: bool,
 }
 
 impl CoveredFaults {
-    /// Every set of faults after which a recovery guarantee can be required to hold, except `site-loss`.
-    /// The length is part of the public API.
+    /// Every set of faults after which a promise can be required to hold, except `site-loss`. The length is
+    /// part of the public API.
     pub const ALL: [CoveredFaults; 6] = [
         CoveredFaults { word: "any-one-loss", only_losses: true, most: Some(1), is_site_loss: false },
         CoveredFaults { word: "any-two-losses", only_losses: true, most: Some(2), is_site_loss: false },
@@ -59,8 +58,7 @@ impl CoveredFaults {
         CoveredFaults { word: "any-faults", only_losses: false, most: None, is_site_loss: false },
     ];
 
-    /// Every set of faults after which a recovery guarantee can be required to hold, including
-    /// `site-loss`.
+    /// Every set of faults after which a promise can be required to hold, including `site-loss`.
     pub const ALL_WITH_SITES: [CoveredFaults; 7] = {
         let [a, b, c, d, e, f] = Self::ALL;
         [
@@ -74,13 +72,13 @@ impl CoveredFaults {
         ]
     };
 
-    /// Looks up the faults that a recovery guarantee covers by their keyword, such as `any-one-loss`.
+    /// Looks up the faults that a promise covers by their keyword, such as `any-one-loss`.
     pub fn named(word: &str) -> Option<CoveredFaults> {
         Self::ALL_WITH_SITES.into_iter().find(|after| after.word == word)
     }
 
-    /// Returns whether a recovery guarantee applies after a sequence of this many faults, given that
-    /// none is a site loss. Zero faults are never covered.
+    /// Returns whether a promise applies after a sequence of this many faults, given that none is a site
+    /// loss. Zero faults are never covered.
     pub fn covers(self, faults: usize, only_losses: bool) -> bool {
         !self.is_site_loss
             && faults > 0
@@ -89,10 +87,7 @@ impl CoveredFaults {
     }
 }
 
-/// Former name of [`CoveredFaults`].
-#[deprecated(note = "renamed: `CoveredFaults`")]
-#[doc(hidden)]
-pub use self::CoveredFaults as After;
+renamed! { After => CoveredFaults }
 
 #[cfg(test)]
 mod tests {

@@ -14,11 +14,6 @@ impl Chance {
     /// The number of millionths in a probability of 1.
     pub const MILLIONTHS_IN_ONE: u32 = 1_000_000;
 
-    /// Former name of [`Self::MILLIONTHS_IN_ONE`].
-    #[deprecated(note = "renamed: `MILLIONTHS_IN_ONE`")]
-    #[doc(hidden)]
-    pub const WHOLE: u32 = Self::MILLIONTHS_IN_ONE;
-
     /// Creates a probability from millionths; `None` if it exceeds 1.
     pub fn of_millionths(millionths: u32) -> Option<Chance> {
         (millionths <= Self::MILLIONTHS_IN_ONE).then_some(Chance(millionths))

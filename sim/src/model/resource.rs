@@ -267,13 +267,6 @@ impl Resource {
         time <= limit || self.reports_progress_every.is_some_and(|every| every <= limit)
     }
 
-    /// Former name of [`Self::completes_in_time`].
-    #[deprecated(note = "renamed: `completes_in_time`")]
-    #[doc(hidden)]
-    pub fn is_patient(&self, time: Millis) -> bool {
-        self.completes_in_time(time)
-    }
-
     /// Returns the health check settings of a failover cluster instance, or of an availability group with
     /// listed replicas.
     pub fn sql_health(&self) -> Option<SqlHealth> {
@@ -288,13 +281,6 @@ impl Resource {
         matches!(self.kind, ResourceKind::SqlServer { .. }) || self.is_availability_group()
     }
 
-    /// Former name of [`Self::is_sql_instance_or_availability_group`].
-    #[deprecated(note = "renamed: `is_sql_instance_or_availability_group`")]
-    #[doc(hidden)]
-    pub fn is_database(&self) -> bool {
-        self.is_sql_instance_or_availability_group()
-    }
-
     /// Returns whether the resource is an availability group, the only type with a lease.
     pub fn is_availability_group(&self) -> bool {
         self.lease_timeout.is_some()
@@ -307,10 +293,7 @@ impl Resource {
     }
 }
 
-/// Former name of [`DiagnosticsComponentErrors`].
-#[deprecated(note = "renamed: `DiagnosticsComponentErrors`")]
-#[doc(hidden)]
-pub use self::DiagnosticsComponentErrors as Components;
+renamed! { Components => DiagnosticsComponentErrors }
 
 #[cfg(test)]
 mod tests {

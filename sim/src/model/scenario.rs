@@ -54,13 +54,6 @@ impl Scenario {
         }
     }
 
-    /// Former name of [`Self::without_script`].
-    #[deprecated(note = "renamed: `without_script`")]
-    #[doc(hidden)]
-    pub fn of_nothing(estate: Estate) -> Scenario {
-        Self::without_script(estate)
-    }
-
     /// Returns a version of the scenario's estate: the initial one for id 0, or one after a property change.
     pub fn estate_version(&self, estate: EstateId) -> &Estate {
         match estate.index() {
@@ -68,16 +61,6 @@ impl Scenario {
             index => &self.later[index - 1],
         }
     }
-
-    /// Former name of [`Self::estate_version`].
-    #[deprecated(note = "renamed: `estate_version`")]
-    #[doc(hidden)]
-    pub fn in_force(&self, estate: EstateId) -> &Estate {
-        self.estate_version(estate)
-    }
 }
 
-/// Former name of [`SettingTarget`].
-#[deprecated(note = "renamed: `SettingTarget`")]
-#[doc(hidden)]
-pub use self::SettingTarget as Settable;
+renamed! { Settable => SettingTarget }

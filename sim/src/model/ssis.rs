@@ -118,7 +118,4 @@ pub fn built_in_defaults() -> ContentId {
     super::ids::Id::from_index(0)
 }
 
-/// Former name of [`IntendedConfig`].
-#[deprecated(note = "renamed: `IntendedConfig`")]
-#[doc(hidden)]
-pub use self::IntendedConfig as Intended;
+renamed! { Intended => IntendedConfig }

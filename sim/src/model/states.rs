@@ -137,13 +137,6 @@ impl NodeStatus {
     pub fn can_own_groups(self) -> bool {
         !matches!(self, NodeStatus::Isolated | NodeStatus::Quarantined)
     }
-
-    /// Former name of [`Self::can_own_groups`].
-    #[deprecated(note = "renamed: `can_own_groups`")]
-    #[doc(hidden)]
-    pub fn takes_groups(self) -> bool {
-        self.can_own_groups()
-    }
 }
 
 #[cfg(test)]

@@ -77,7 +77,4 @@ pub enum StoreKind {
     LocalMsdb(ServiceId),
 }
 
-/// Former name of [`ResolvedPath`].
-#[deprecated(note = "renamed: `ResolvedPath`")]
-#[doc(hidden)]
-pub use self::ResolvedPath as Located;
+renamed! { Located => ResolvedPath }

@@ -46,13 +46,6 @@ impl Millis {
         ];
         parts.into_iter().flatten().collect::<Vec<_>>().join(" ")
     }
-
-    /// Former name of [`Self::human_readable`].
-    #[deprecated(note = "renamed: `human_readable`")]
-    #[doc(hidden)]
-    pub fn spoken(self) -> String {
-        self.human_readable()
-    }
 }
 
 impl Add for Millis {
@@ -111,13 +104,6 @@ impl SimTime {
     pub fn human_readable(self) -> String {
         Millis(self.0).human_readable()
     }
-
-    /// Former name of [`Self::human_readable`].
-    #[deprecated(note = "renamed: `human_readable`")]
-    #[doc(hidden)]
-    pub fn spoken(self) -> String {
-        self.human_readable()
-    }
 }
 
 impl Add<Millis> for SimTime {
@@ -166,13 +152,6 @@ impl Timing {
     pub fn typical_duration(self) -> TypicalDuration {
         TypicalDuration { time: self.nominal(), varies: !matches!(self, Timing::Fixed(_)) }
     }
-
-    /// Former name of [`Self::typical_duration`].
-    #[deprecated(note = "renamed: `typical_duration`")]
-    #[doc(hidden)]
-    pub fn usual(self) -> TypicalDuration {
-        self.typical_duration()
-    }
 }
 
 /// The typical value of a duration, and whether the duration is random.
@@ -191,10 +170,7 @@ impl fmt::Display for TypicalDuration {
     }
 }
 
-/// Former name of [`TypicalDuration`].
-#[deprecated(note = "renamed: `TypicalDuration`")]
-#[doc(hidden)]
-pub use self::TypicalDuration as Usual;
+renamed! { Usual => TypicalDuration }
 
 #[cfg(test)]
 mod tests {

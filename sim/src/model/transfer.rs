@@ -16,13 +16,6 @@ impl NumberOrDefault {
     pub fn from_stated_or_default(stated: Option<u64>, default: u64) -> NumberOrDefault {
         NumberOrDefault { value: stated.unwrap_or(default), assumed: stated.is_none() }
     }
-
-    /// Former name of [`Self::from_stated_or_default`].
-    #[deprecated(note = "renamed: `from_stated_or_default`")]
-    #[doc(hidden)]
-    pub fn or_assumed(stated: Option<u64>, default: u64) -> NumberOrDefault {
-        Self::from_stated_or_default(stated, default)
-    }
 }
 
 /// The `[transfer]` table of an estate: package size and network speed.
@@ -48,10 +41,7 @@ impl Transfer {
     }
 }
 
-/// Former name of [`NumberOrDefault`].
-#[deprecated(note = "renamed: `NumberOrDefault`")]
-#[doc(hidden)]
-pub use self::NumberOrDefault as Figure;
+renamed! { Figure => NumberOrDefault }
 
 #[cfg(test)]
 mod tests {

@@ -521,10 +521,7 @@ impl Action {
     }
 }
 
-/// Former name of [`SettingTarget`].
-#[deprecated(note = "renamed: `SettingTarget`")]
-#[doc(hidden)]
-pub use self::SettingTarget as Settable;
+renamed! { Settable => SettingTarget }
 
 #[cfg(test)]
 mod tests {

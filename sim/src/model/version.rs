@@ -225,13 +225,6 @@ impl SqlVersion {
         SSIS_RELEASE_NAMES.iter().find(|row| row.version == self).expect("every release has a row")
     }
 
-    /// Former name of [`Self::ssis_names`].
-    #[deprecated(note = "renamed: `ssis_names`")]
-    #[doc(hidden)]
-    pub fn literals(self) -> &'static SsisReleaseNames {
-        self.ssis_names()
-    }
-
     /// Returns the path of the SSIS configuration file that setup installs, with `%ProgramFiles%` expanded.
     pub fn default_configuration_file(self) -> String {
         format!(
@@ -264,15 +257,7 @@ impl fmt::Display for SqlVersion {
     }
 }
 
-/// Former name of [`SsisReleaseNames`].
-#[deprecated(note = "renamed: `SsisReleaseNames`")]
-#[doc(hidden)]
-pub use self::SsisReleaseNames as Literals;
-
-/// Former name of [`SSIS_RELEASE_NAMES`].
-#[deprecated(note = "renamed: `SSIS_RELEASE_NAMES`")]
-#[doc(hidden)]
-pub use self::SSIS_RELEASE_NAMES as LITERALS;
+renamed! { LITERALS => SSIS_RELEASE_NAMES, Literals => SsisReleaseNames }
 
 #[cfg(test)]
 mod tests {

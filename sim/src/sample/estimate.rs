@@ -29,13 +29,6 @@ impl Confidence {
         }
     }
 
-    /// Former name of [`Self::as_fraction`].
-    #[deprecated(note = "renamed: `as_fraction`")]
-    #[doc(hidden)]
-    pub fn share(self) -> f64 {
-        self.as_fraction()
-    }
-
     /// Returns the two-sided critical value of the normal distribution at this confidence level.
     pub fn normal_critical_value(self) -> f64 {
         match self {
@@ -44,13 +37,6 @@ impl Confidence {
             Confidence::P99 => 2.575_829_303_549,
             Confidence::P999 => 3.290_526_731_492,
         }
-    }
-
-    /// Former name of [`Self::normal_critical_value`].
-    #[deprecated(note = "renamed: `normal_critical_value`")]
-    #[doc(hidden)]
-    pub fn normal(self) -> f64 {
-        self.normal_critical_value()
     }
 
     /// Returns the two-sided critical value of Student's t-distribution, computed as a series in the inverse
@@ -66,13 +52,6 @@ impl Confidence {
         ];
         let weighted = terms.iter().zip(1..).map(|(term, power)| term / freedom.powi(power));
         z * (1.0 + weighted.sum::<f64>())
-    }
-
-    /// Former name of [`Self::student_critical_value`].
-    #[deprecated(note = "renamed: `student_critical_value`")]
-    #[doc(hidden)]
-    pub fn student(self, freedom: f64) -> f64 {
-        self.student_critical_value(freedom)
     }
 }
 
@@ -147,15 +126,7 @@ fn wilson_interval(successes: u64, trials: u64, confidence: Confidence) -> Inter
     Interval { mean, low: (centre - half_width).max(0.0), high: (centre + half_width).min(1.0) }
 }
 
-/// Former name of [`share_with_outage`].
-#[deprecated(note = "renamed: `share_with_outage`")]
-#[doc(hidden)]
-pub use self::share_with_outage as flawed;
-
-/// Former name of [`package_interruption_rate`].
-#[deprecated(note = "renamed: `package_interruption_rate`")]
-#[doc(hidden)]
-pub use self::package_interruption_rate as lost_runs;
+renamed! { flawed => share_with_outage, lost_runs => package_interruption_rate }
 
 #[cfg(test)]
 mod tests {

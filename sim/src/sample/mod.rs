@@ -21,12 +21,4 @@ pub mod simulated_run;
 pub mod tally;
 pub mod watch;
 
-/// Former name of [`sampled_estate`].
-#[deprecated(note = "renamed: `sampled_estate`")]
-#[doc(hidden)]
-pub use self::sampled_estate as study;
-
-/// Former name of [`simulated_run`].
-#[deprecated(note = "renamed: `simulated_run`")]
-#[doc(hidden)]
-pub use self::simulated_run as life;
+renamed! { life => simulated_run, study => sampled_estate }

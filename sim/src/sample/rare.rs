@@ -251,21 +251,6 @@ impl RareTally {
         let error = (squares.max(0.0) / (runs - 1.0) * runs).sqrt() / time;
         Some((share / whole, error / whole))
     }
-
-    /// Former name of [`Self::unavailability`].
-    #[deprecated(note = "renamed: `unavailability`")]
-    #[doc(hidden)]
-    pub fn share(&self, parts: u16) -> Option<(f64, f64)> {
-        self.unavailability(parts)
-    }
 }
 
-/// Former name of [`RUN_TIME_LIMIT`].
-#[deprecated(note = "renamed: `RUN_TIME_LIMIT`")]
-#[doc(hidden)]
-pub use self::RUN_TIME_LIMIT as LENGTH;
-
-/// Former name of [`RareOutageSimulator`].
-#[deprecated(note = "renamed: `RareOutageSimulator`")]
-#[doc(hidden)]
-pub use self::RareOutageSimulator as Cycles;
+renamed! { Cycles => RareOutageSimulator, LENGTH => RUN_TIME_LIMIT }

@@ -86,13 +86,6 @@ impl SampledEstate {
     pub fn failure_names(&self) -> impl Iterator<Item = &str> {
         self.scenario.estate.rates.failures.iter().map(|failure| failure.name.as_str())
     }
-
-    /// Former name of [`Self::failure_names`].
-    #[deprecated(note = "renamed: `failure_names`")]
-    #[doc(hidden)]
-    pub fn causes(&self) -> impl Iterator<Item = &str> {
-        self.failure_names()
-    }
 }
 
 #[derive(Default)]
@@ -134,12 +127,4 @@ impl ScriptBuilder {
     }
 }
 
-/// Former name of [`SampledEstate`].
-#[deprecated(note = "renamed: `SampledEstate`")]
-#[doc(hidden)]
-pub type Study = SampledEstate;
-
-/// Former name of [`CannotSample`].
-#[deprecated(note = "renamed: `CannotSample`")]
-#[doc(hidden)]
-pub use self::CannotSample as Unfit;
+renamed! { Study => SampledEstate, Unfit => CannotSample }

@@ -70,13 +70,6 @@ impl<'a> RunSimulator<'a> {
         }
     }
 
-    /// Former name of [`Self::uncached`].
-    #[deprecated(note = "renamed: `uncached`")]
-    #[doc(hidden)]
-    pub fn played(sampled: &'a SampledEstate) -> RunSimulator<'a> {
-        Self::uncached(sampled)
-    }
-
     /// Simulates one sampled run. `seed` and the run's index `number` determine its random numbers.
     pub fn simulate(&mut self, seed: u64, number: u64) -> RunTally {
         self.outcome_memo.take_if(|memo| memo.is_thrashing());
@@ -119,20 +112,6 @@ impl<'a> RunSimulator<'a> {
             packages: work,
             ..SimulatedRun::new(self.sampled_estate, self.initial_world.clone(), seed, number, stop)
         }
-    }
-
-    /// Former name of [`RunSimulator::simulate`].
-    #[deprecated(note = "renamed: `simulate`")]
-    #[doc(hidden)]
-    pub fn live(&mut self, seed: u64, number: u64) -> RunTally {
-        self.simulate(seed, number)
-    }
-
-    /// Former name of [`RunSimulator::simulate_with_trace`].
-    #[deprecated(note = "renamed: `simulate_with_trace`")]
-    #[doc(hidden)]
-    pub fn retell(&self, seed: u64, number: u64) -> (RunTally, Vec<Record>, World) {
-        self.simulate_with_trace(seed, number)
     }
 
     /// Returns an upper bound on the memory used by the cache, in bytes.
@@ -486,7 +465,4 @@ impl<'a> SimulatedRun<'a> {
     }
 }
 
-/// Former name of [`RunSimulator`].
-#[deprecated(note = "renamed: `RunSimulator`")]
-#[doc(hidden)]
-pub type Lives<'a> = RunSimulator<'a>;
+renamed! { Lives => RunSimulator }

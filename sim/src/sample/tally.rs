@@ -93,13 +93,6 @@ impl Tally {
         Tally { causes, work: vec![PackageExecutionTotals::default(); packages], ..Tally::default() }
     }
 
-    /// Former name of [`Self::empty`].
-    #[deprecated(note = "renamed: `empty`")]
-    #[doc(hidden)]
-    pub fn of_nothing(failures: usize, packages: usize) -> Tally {
-        Self::empty(failures, packages)
-    }
-
     /// Adds the results of one sampled run to the totals.
     pub fn add(&mut self, run: &RunTally) {
         self.lives += 1;
@@ -162,20 +155,7 @@ impl Tally {
     }
 }
 
-/// Former name of [`RunTally`].
-#[deprecated(note = "renamed: `RunTally`")]
-#[doc(hidden)]
-pub use self::RunTally as LifeTally;
-
-/// Former name of [`PackageCounts`].
-#[deprecated(note = "renamed: `PackageCounts`")]
-#[doc(hidden)]
-pub use self::PackageCounts as LifeWork;
-
-/// Former name of [`PackageExecutionTotals`].
-#[deprecated(note = "renamed: `PackageExecutionTotals`")]
-#[doc(hidden)]
-pub use self::PackageExecutionTotals as WorkTally;
+renamed! { LifeTally => RunTally, LifeWork => PackageCounts, WorkTally => PackageExecutionTotals }
 
 #[cfg(test)]
 mod tests {

@@ -74,12 +74,4 @@ fn availability_of_resources(estate: &Estate, world: &World, resources: &[Resour
     AvailabilityLevel { lacking: u16::from(looks_well), looks_well }
 }
 
-/// Former name of [`Availability`].
-#[deprecated(note = "renamed: `Availability`")]
-#[doc(hidden)]
-pub use self::Availability as Watch;
-
-/// Former name of [`AvailabilityLevel`].
-#[deprecated(note = "renamed: `AvailabilityLevel`")]
-#[doc(hidden)]
-pub use self::AvailabilityLevel as Level;
+renamed! { Level => AvailabilityLevel, Watch => Availability }

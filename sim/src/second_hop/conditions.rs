@@ -68,12 +68,4 @@ fn find_clustered_ssis(estate: &Estate, world: &World) -> Option<(ResourceId, No
     estate.cluster.nodes.ids().find_map(|node| Some((ssis_service_on_node(estate, world, node)?.1.by?, node)))
 }
 
-/// Former name of [`DoubleHopCase`].
-#[deprecated(note = "renamed: `DoubleHopCase`")]
-#[doc(hidden)]
-pub use self::DoubleHopCase as Cell;
-
-/// Former name of [`simulate_double_hop_cases`].
-#[deprecated(note = "renamed: `simulate_double_hop_cases`")]
-#[doc(hidden)]
-pub use self::simulate_double_hop_cases as cells;
+renamed! { Cell => DoubleHopCase, cells => simulate_double_hop_cases }

@@ -224,7 +224,4 @@ fn normalize_name(name: &str) -> String {
     name.trim().to_lowercase()
 }
 
-/// Former name of [`directory_with_assumptions`].
-#[deprecated(note = "renamed: `directory_with_assumptions`")]
-#[doc(hidden)]
-pub use self::directory_with_assumptions as known;
+renamed! { known => directory_with_assumptions }

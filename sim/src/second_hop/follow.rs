@@ -59,13 +59,6 @@ impl CredentialPath {
     pub fn reaches_package_store(&self) -> bool {
         self.played.is_ok()
     }
-
-    /// Former name of [`Self::reaches_package_store`].
-    #[deprecated(note = "renamed: `reaches_package_store`")]
-    #[doc(hidden)]
-    pub fn arrives(&self) -> bool {
-        self.reaches_package_store()
-    }
 }
 
 /// Simulates a client's request to list the packages in a store.
@@ -224,27 +217,7 @@ fn store_target_service(
     }
 }
 
-/// Former name of [`StoreAccess`].
-#[deprecated(note = "renamed: `StoreAccess`")]
-#[doc(hidden)]
-pub type Followed = StoreAccess;
-
-/// Former name of [`CredentialPath`].
-#[deprecated(note = "renamed: `CredentialPath`")]
-#[doc(hidden)]
-pub type Way = CredentialPath;
-
-/// Former name of [`CredentialPathKind`].
-#[deprecated(note = "renamed: `CredentialPathKind`")]
-#[doc(hidden)]
-pub use self::CredentialPathKind as WayKind;
-
-/// Former name of [`simulate_store_access`].
-#[deprecated(note = "renamed: `simulate_store_access`")]
-#[doc(hidden)]
-pub use self::simulate_store_access as follow;
-
-/// Former name of [`credential_path`].
-#[deprecated(note = "renamed: `credential_path`")]
-#[doc(hidden)]
-pub use self::credential_path as way;
+renamed! {
+    Followed => StoreAccess, Way => CredentialPath, WayKind => CredentialPathKind,
+    follow => simulate_store_access, way => credential_path,
+}

@@ -151,7 +151,4 @@ fn ssis_network_accounts(denied: DeniedRequest<'_>) -> Vec<String> {
     accounts
 }
 
-/// Former name of [`find_kdc_remedies`].
-#[deprecated(note = "renamed: `find_kdc_remedies`")]
-#[doc(hidden)]
-pub use self::find_kdc_remedies as kdc_only;
+renamed! { kdc_only => find_kdc_remedies }

@@ -65,17 +65,4 @@ fn is_default_instance(instance: &str) -> bool {
     instance.eq_ignore_ascii_case("MSSQLSERVER")
 }
 
-/// Former name of [`host_spns`].
-#[deprecated(note = "renamed: `host_spns`")]
-#[doc(hidden)]
-pub use self::host_spns as of_host;
-
-/// Former name of [`instance_spns`].
-#[deprecated(note = "renamed: `instance_spns`")]
-#[doc(hidden)]
-pub use self::instance_spns as of_instance;
-
-/// Former name of [`requested_sql_spn`].
-#[deprecated(note = "renamed: `requested_sql_spn`")]
-#[doc(hidden)]
-pub use self::requested_sql_spn as asked_for;
+renamed! { asked_for => requested_sql_spn, of_host => host_spns, of_instance => instance_spns }

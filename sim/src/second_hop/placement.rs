@@ -96,7 +96,4 @@ fn candidate_owners(estate: &Estate, group: GroupId) -> Vec<NodeId> {
     std::iter::once(owner).chain(others).collect()
 }
 
-/// Former name of [`RolePlacement`].
-#[deprecated(note = "renamed: `RolePlacement`")]
-#[doc(hidden)]
-pub use self::RolePlacement as Placement;
+renamed! { Placement => RolePlacement }

@@ -56,12 +56,4 @@ fn set_all_server_names(estate: &mut Estate, typed: &ConnectName) {
     }
 }
 
-/// Former name of [`with_ssis_in_sql_role`].
-#[deprecated(note = "renamed: `with_ssis_in_sql_role`")]
-#[doc(hidden)]
-pub use self::with_ssis_in_sql_role as together;
-
-/// Former name of [`with_ssis_in_own_role`].
-#[deprecated(note = "renamed: `with_ssis_in_own_role`")]
-#[doc(hidden)]
-pub use self::with_ssis_in_own_role as apart;
+renamed! { apart => with_ssis_in_own_role, together => with_ssis_in_sql_role }

@@ -137,7 +137,4 @@ fn remedy_if_allowed(followed: &StoreAccess, change: String, side_effects: &str)
     })
 }
 
-/// Former name of [`DeniedRequest`].
-#[deprecated(note = "renamed: `DeniedRequest`")]
-#[doc(hidden)]
-pub use self::DeniedRequest as Denied;
+renamed! { Denied => DeniedRequest }

@@ -62,14 +62,4 @@ pub(crate) fn copy_client_permissions(estate: &mut Estate, first: Option<ClientI
     }
 }
 
-/// Former name of [`with_client_on_each_node`].
-#[deprecated(note = "renamed: `with_client_on_each_node`")]
-#[doc(hidden)]
-pub fn with_node_seats(estate: Estate) -> Estate {
-    with_client_on_each_node(estate)
-}
-
-/// Former name of [`add_client`].
-#[deprecated(note = "renamed: `add_client`")]
-#[doc(hidden)]
-pub use self::add_client as add;
+renamed! { add => add_client, with_node_seats => with_client_on_each_node }

@@ -86,7 +86,4 @@ pub fn table(estate: &Estate, mode: KdcMode, selection: &Selection) -> Option<Ve
     Some(rows)
 }
 
-/// Former name of [`MAX_ROWS`].
-#[deprecated(note = "renamed: `MAX_ROWS`")]
-#[doc(hidden)]
-pub use self::MAX_ROWS as MOST_ROWS;
+renamed! { MOST_ROWS => MAX_ROWS }

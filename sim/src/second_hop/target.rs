@@ -67,13 +67,6 @@ impl StoreTarget {
         }
     }
 
-    /// Former name of [`Self::requested_store`].
-    #[deprecated(note = "renamed: `requested_store`")]
-    #[doc(hidden)]
-    pub fn meant(self) -> (StoreName, RequestedStore) {
-        self.requested_store()
-    }
-
     /// Describes the package store for users, such as `msdb of SQL1`.
     pub fn name(self, estate: &Estate) -> String {
         match self {
@@ -169,7 +162,4 @@ fn is_named_in_configuration(estate: &Estate, store: StoreId) -> bool {
         })
 }
 
-/// Former name of [`StoreTarget`].
-#[deprecated(note = "renamed: `StoreTarget`")]
-#[doc(hidden)]
-pub use self::StoreTarget as Target;
+renamed! { Target => StoreTarget }

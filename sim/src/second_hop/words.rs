@@ -77,12 +77,4 @@ pub fn explain_local_connection(path: &CredentialPath) -> Option<String> {
     })
 }
 
-/// Former name of [`describe_kdc_result`].
-#[deprecated(note = "renamed: `describe_kdc_result`")]
-#[doc(hidden)]
-pub use self::describe_kdc_result as kdc;
-
-/// Former name of [`explain_local_connection`].
-#[deprecated(note = "renamed: `explain_local_connection`")]
-#[doc(hidden)]
-pub use self::explain_local_connection as token_path;
+renamed! { kdc => describe_kdc_result, token_path => explain_local_connection }

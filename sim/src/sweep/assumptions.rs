@@ -1,5 +1,5 @@
-//! Finds out which assumptions about undocumented behavior decide whether a recovery guarantee holds, by
-//! repeating the fault search for every combination of their values.
+//! Finds out which assumptions about undocumented behavior decide whether a promise holds, by repeating the
+//! fault search for every combination of their values.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,11 +11,10 @@ pub const MAX_COMBINATIONS: usize = 256;
 /// A value for each assumption (a behavior that Microsoft does not document) that is varied.
 pub type Combination = BTreeMap<Assumption, String>;
 
-/// The result of one fault search: the violated recovery guarantees, and the assumptions that affected
-/// it.
+/// The result of one fault search: the violated promises, and the assumptions that affected it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Verdicts {
-    /// For each recovery guarantee of the estate, whether a fault sequence violates it.
+    /// For each promise of the estate, whether a fault sequence violates it.
     pub broken: Vec<bool>,
     /// The assumptions that affected the sweep.
     pub knobs: BTreeSet<Assumption>,
@@ -24,23 +23,17 @@ pub struct Verdicts {
 /// The results of a sweep under all combinations of assumption values.
 #[derive(Debug, Clone, Default)]
 pub struct AssumptionSensitivity {
-    /// Every simulated combination of assumption values, with whether each of the estate's availability
-    /// guarantees is violated under it.
+    /// Every simulated combination of assumption values, with whether each of the estate's promises is
+    /// violated under it.
     pub played: BTreeMap<Combination, Vec<bool>>,
     /// The assumptions that were varied.
     pub knobs: BTreeSet<Assumption>,
-    /// The assumptions for which a change of that one value can change whether a recovery guarantee is
-    /// violated.
+    /// The assumptions for which a change of that one value can change whether a promise is violated.
     pub that_matter: BTreeSet<Assumption>,
     /// The number of combinations of assumption values that were skipped: beyond the limit, or invalid for
     /// the estate.
     pub left_out: usize,
 }
-
-/// Former name of [`AssumptionSensitivity`].
-#[deprecated(note = "renamed: `AssumptionSensitivity`")]
-#[doc(hidden)]
-pub use self::AssumptionSensitivity as Varied;
 
 /// Returns the values to try for an assumption, the estate's own first. A duration is also tried as zero and
 /// doubled.
@@ -123,8 +116,7 @@ fn values_differing_from_estate(stated: &Assumptions, combination: &Combination)
     combination.iter().filter(differs).map(|(assumption, value)| (*assumption, value.clone())).collect()
 }
 
-/// Returns whether changing only this assumption's value ever changes which recovery guarantees are
-/// violated.
+/// Returns whether changing only this assumption's value ever changes which promises are violated.
 fn changes_verdict(results: &BTreeMap<Combination, Vec<bool>>, assumption: Assumption) -> bool {
     let mut without: BTreeMap<Combination, &Vec<bool>> = BTreeMap::new();
     results.iter().any(|(combination, broken)| {
@@ -134,10 +126,7 @@ fn changes_verdict(results: &BTreeMap<Combination, Vec<bool>>, assumption: Assum
     })
 }
 
-/// Former name of [`MAX_COMBINATIONS`].
-#[deprecated(note = "renamed: `MAX_COMBINATIONS`")]
-#[doc(hidden)]
-pub use self::MAX_COMBINATIONS as MOST_COMBINATIONS;
+renamed! { MOST_COMBINATIONS => MAX_COMBINATIONS, Varied => AssumptionSensitivity }
 
 #[cfg(test)]
 mod tests {

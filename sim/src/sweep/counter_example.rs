@@ -1,4 +1,4 @@
-//! Turns a fault sequence that violates a recovery guarantee into a scenario that users can replay.
+//! Turns a fault sequence that violates a promise into a scenario that users can replay.
 
 use super::path::{Path, SweepInitialState};
 use super::{BrokenPromise, Exploration};
@@ -9,23 +9,23 @@ use crate::model::time::{Millis, SimTime};
 use crate::run::{self, Run};
 use crate::world::choices::FixedChoices;
 
-/// A scenario that reproduces a violated recovery guarantee (promise), with its simulated run.
+/// A scenario that reproduces a violated promise, with its simulated run.
 #[derive(Debug, Clone)]
 pub struct CounterExample {
     /// The scenario that reproduces the violation: the timed faults, the random choices, and the expectation
-    /// that the estate's recovery guarantees hold.
+    /// that the estate's promises hold.
     pub scenario: Scenario,
-    /// The simulated run of the counterexample's scenario, in which the recovery guarantee is violated.
+    /// The simulated run of the counterexample's scenario, in which the promise is violated.
     pub run: Run,
-    /// The time at which the recovery guarantee is violated.
+    /// The time at which the promise is violated.
     pub broken_at: SimTime,
-    /// A description of the cluster state that violates the recovery guarantee.
+    /// A description of the cluster state that violates the promise.
     pub instead: String,
 }
 
 impl CounterExample {
-    /// Builds and runs the scenario that reproduces a violation of a recovery guarantee, from the fault
-    /// sequence that the search found.
+    /// Builds and runs the scenario that reproduces a violation of a promise, from the fault sequence that
+    /// the search found.
     pub fn of(
         fault_list: &Scenario,
         typical_only: bool,
@@ -45,8 +45,7 @@ impl CounterExample {
         CounterExample { run, scenario, broken_at: broken.breach.at, instead: broken.breach.instead.clone() }
     }
 
-    /// Returns whether the replayed scenario violates the recovery guarantee, as the fault search
-    /// predicted.
+    /// Returns whether the replayed scenario violates the promise, as the fault search predicted.
     pub fn is_confirmed(&self, promise: &Promise) -> bool {
         let text = format!("promise: {}", promise.text);
         self.run.judgements.iter().any(|judgement| judgement.text == text && !judgement.held)

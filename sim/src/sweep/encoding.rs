@@ -75,13 +75,6 @@ impl<'a> StateEncoder<'a> {
         (parts.encoded_state, without.encoded_state)
     }
 
-    /// Former name of [`Self::encode_with_and_without_history`].
-    #[deprecated(note = "renamed: `encode_with_and_without_history`")]
-    #[doc(hidden)]
-    pub fn encode_both(&self, world: &World) -> (Encoded, Encoded) {
-        self.encode_with_and_without_history(world)
-    }
-
     /// Encodes a simulation state without its history, and returns when each resource entered its state.
     fn encode_without_history(&self, world: &World) -> (StateChunkWriter, Vec<StateEntryTime>) {
         let mut parts = StateChunkWriter::default();
@@ -432,10 +425,7 @@ impl Hasher for StateChunkWriter {
     }
 }
 
-/// Former name of [`StateEncoder`].
-#[deprecated(note = "renamed: `StateEncoder`")]
-#[doc(hidden)]
-pub use self::StateEncoder as Encoding;
+renamed! { Encoding => StateEncoder }
 
 #[cfg(test)]
 mod tests {

@@ -57,13 +57,6 @@ impl Exhaustive {
         Exhaustive { textbook: typical_only, forced_options: options.to_vec(), ..Exhaustive::default() }
     }
 
-    /// Former name of [`Self::with_prefix`].
-    #[deprecated(note = "renamed: `with_prefix`")]
-    #[doc(hidden)]
-    pub fn given(typical_only: bool, options: &[u32]) -> Self {
-        Self::with_prefix(typical_only, options)
-    }
-
     /// Creates an enumerator that varies only some kinds of random choice, and takes the default outcome of
     /// all others.
     pub(super) fn for_choice_points(sites: fn(ChoicePoint) -> bool) -> Self {
@@ -96,13 +89,6 @@ impl Exhaustive {
         self.forced_options.extend_from_slice(options);
     }
 
-    /// Former name of [`Self::extend_prefix`].
-    #[deprecated(note = "renamed: `extend_prefix`")]
-    #[doc(hidden)]
-    pub fn go_on_with(&mut self, options: &[u32]) {
-        self.extend_prefix(options);
-    }
-
     /// Returns the option taken at each random choice that had several.
     pub fn options(&self) -> Vec<u32> {
         self.taken_options.iter().map(|taken| taken.option_index).collect()
@@ -113,35 +99,14 @@ impl Exhaustive {
         self.taken_options.len()
     }
 
-    /// Former name of [`Self::branching_count`].
-    #[deprecated(note = "renamed: `branching_count`")]
-    #[doc(hidden)]
-    pub fn several(&self) -> usize {
-        self.branching_count()
-    }
-
     /// Returns the number of random choices whose option was fixed before the run began.
     pub fn prefix_len(&self) -> usize {
         self.forced_options.len()
     }
 
-    /// Former name of [`Self::prefix_len`].
-    #[deprecated(note = "renamed: `prefix_len`")]
-    #[doc(hidden)]
-    pub fn given_count(&self) -> usize {
-        self.prefix_len()
-    }
-
     /// Returns the number of random choices made so far, including those with only one option.
     pub fn choice_count(&self) -> usize {
         self.choice_count
-    }
-
-    /// Former name of [`Self::choice_count`].
-    #[deprecated(note = "renamed: `choice_count`")]
-    #[doc(hidden)]
-    pub fn calls(&self) -> usize {
-        self.choice_count()
     }
 
     /// Returns each random choice of the run that did not take its first option or nominal duration, with its

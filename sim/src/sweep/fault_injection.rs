@@ -25,7 +25,7 @@ use crate::world::World;
 pub(super) struct FaultInjectionResults {
     /// The new states at which another fault may be injected.
     pub new_states: Vec<ReachedState>,
-    /// The violated recovery guarantees, each with the fault and random choices that violated it.
+    /// The violated promises, each with the fault and random choices that violated it.
     pub promise_violations: Vec<(PromiseViolation, FaultSequenceStep)>,
     /// The outages and wrong configurations that each injected fault caused, per resource.
     pub weak_points: Vec<WeakPoint>,
@@ -54,7 +54,7 @@ pub(super) struct FaultInjectionResults {
     pub work_units_used: u64,
     /// The memory used by the job's newly found states, in bytes.
     new_states_bytes: usize,
-    /// The number of times that any recovery guarantee was violated, including repeats that are not kept.
+    /// The number of times that any promise was violated, including repeats that are not kept.
     promise_violation_count: u64,
     /// The results of simulated faults that can be reused from the cache, each with the index of its fault.
     pub(super) cacheable_outcomes: Vec<(u16, FaultOutcome)>,
@@ -94,8 +94,7 @@ pub(super) struct FaultInjectionContext<'a> {
     pub fault_timing: FaultTiming,
     /// The number of earlier faults in the sequence.
     pub earlier_fault_count: usize,
-    /// Whether every earlier fault in the sequence was the loss of a node. Some recovery guarantees cover
-    /// only those.
+    /// Whether every earlier fault in the sequence was the loss of a node. Some promises cover only those.
     pub are_all_faults_node_losses: bool,
     /// The number of interchangeable faults that the injected fault represents, itself included.
     pub equivalent_fault_count: usize,
@@ -104,7 +103,7 @@ pub(super) struct FaultInjectionContext<'a> {
 }
 
 /// Injects one fault and simulates every random outcome of the recovery. Returns the outcome if it can be
-/// cached: it is the only one, violates no recovery guarantee, and does not depend on past events.
+/// cached: it is the only one, violates no promise, and does not depend on past events.
 pub(super) fn inject_fault(
     sweep: &Sweep<'_>,
     point: &FaultInjectionContext<'_>,
@@ -153,7 +152,7 @@ pub(super) fn inject_fault(
 
 /// The extent to which the random outcomes of a fault were simulated.
 enum OutcomeCoverage {
-    /// The fault led to no random choice and violated no recovery guarantee, so one run covers it.
+    /// The fault led to no random choice and violated no promise, so one run covers it.
     SingleOutcome(FaultOutcome),
     Complete,
     /// Only some random outcomes were simulated. The field lists the roles, if any, that affect each other
@@ -280,8 +279,8 @@ impl<'a> FaultInjection<'a> {
         Ok(())
     }
 
-    /// Checks recovery guarantees and tracks outages, after all events of one point in time were
-    /// simulated. Returns whether the run can end.
+    /// Checks promises and tracks outages, after all events of one point in time were simulated. Returns
+    /// whether the run can end.
     fn observe_state(
         &self,
         run: &SweepRun<'_>,
@@ -329,8 +328,8 @@ impl<'a> FaultInjection<'a> {
         at_rest && observed.promise_checker.is_checking_finished(run.world.queue.next_due())
     }
 
-    /// Returns the indexes of the recovery guarantees to check: those not violated yet that apply after
-    /// the faults so far, this one included.
+    /// Returns the indexes of the promises to check: those not violated yet that apply after the faults so
+    /// far, this one included.
     fn applicable_promises(&self) -> impl Iterator<Item = usize> {
         let covers = |promise: &usize| {
             let stated = &self.sweep.scenario.estate.promises[*promise];
@@ -429,7 +428,7 @@ impl<'a> FaultInjection<'a> {
     }
 }
 
-/// The observers of one simulated run, which check recovery guarantees and track outages.
+/// The observers of one simulated run, which check promises and track outages.
 struct RunObserver<'a> {
     promise_checker: PromiseChecker,
     outage_tracker: Option<OutageWatch<'a>>,
@@ -447,7 +446,7 @@ pub(super) fn visited_state_tag(stage: RecoveryStage, only_losses: bool) -> u32 
 }
 
 /// Returns whether the search has already reached this simulation state, with the same timing of the next
-/// fault and with at least the same recovery guarantees left to check.
+/// fault and with at least the same promises left to check.
 pub(super) fn is_visited(
     visited: &Visited,
     state: &Encoded,
@@ -457,8 +456,8 @@ pub(super) fn is_visited(
     visited.contains(state, &[visited_state_tag(stage, true), visited_state_tag(stage, only_losses)])
 }
 
-/// Adds a violation of a recovery guarantee to `kept`, together with its cause from `how`, unless that
-/// guarantee already has one that is at least as early.
+/// Adds a violation of a promise to `kept`, together with its cause from `how`, unless that promise already
+/// has one that is at least as early.
 pub(super) fn keep_earliest_violation<T>(
     kept: &mut Vec<(PromiseViolation, T)>,
     breach: PromiseViolation,

@@ -56,13 +56,6 @@ impl InterchangeableParts {
         self.node_representatives.iter().enumerate().all(|(index, first)| own(index, first.index()))
             && self.group_representatives.iter().enumerate().all(|(index, first)| own(index, first.index()))
     }
-
-    /// Former name of [`Self::has_no_symmetry`].
-    #[deprecated(note = "renamed: `has_no_symmetry`")]
-    #[doc(hidden)]
-    pub fn are_none(&self) -> bool {
-        self.has_no_symmetry()
-    }
 }
 
 /// The equivalence classes of nodes and groups in one state: interchangeable parts whose runtime state is
@@ -104,13 +97,6 @@ impl<'a> Classes<'a> {
         node.is_none_or(is_first_node) && group.is_none_or(is_first)
     }
 
-    /// Former name of [`Self::is_representative`].
-    #[deprecated(note = "renamed: `is_representative`")]
-    #[doc(hidden)]
-    pub fn stands_for_itself(&self, action: &Action) -> bool {
-        self.is_representative(action)
-    }
-
     /// Returns the number of equivalent faults that a fault represents, itself included.
     pub fn represented_count(&self, action: &Action) -> usize {
         let (node, group) = self.fault_target(action);
@@ -119,13 +105,6 @@ impl<'a> Classes<'a> {
         let groups = group
             .map_or(1, |group| self.group_representatives.iter().filter(|first| **first == group).count());
         nodes.max(1) * groups.max(1)
-    }
-
-    /// Former name of [`Self::represented_count`].
-    #[deprecated(note = "renamed: `represented_count`")]
-    #[doc(hidden)]
-    pub fn stands_for(&self, action: &Action) -> usize {
-        self.represented_count(action)
     }
 
     /// Returns the node and the group that a fault targets.
@@ -161,7 +140,4 @@ fn find_representatives<I: Id, K: Ord>(
         .collect()
 }
 
-/// Former name of [`InterchangeableParts`].
-#[deprecated(note = "renamed: `InterchangeableParts`")]
-#[doc(hidden)]
-pub type Twins = InterchangeableParts;
+renamed! { Twins => InterchangeableParts }

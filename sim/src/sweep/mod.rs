@@ -1,5 +1,5 @@
-//! Model checking: a *sweep* tries every sequence of up to N faults, and checks the estate's availability
-//! guarantees (promises) after each.
+//! Model checking: a *sweep* tries every sequence of up to N faults, and checks the estate's promises after
+//! each.
 //!
 //! It injects each fault at each state that earlier faults lead to, after or during their recovery, tries
 //! every outcome of every random choice, and visits each state once. [`vocabulary`] lists the faults,
@@ -118,7 +118,7 @@ pub(crate) struct Sweep<'a> {
     interchangeable_parts: interchangeable::InterchangeableParts,
     role_coupling: coupling::RoleCoupling,
     state_encoder: StateEncoder<'a>,
-    /// For each recovery guarantee of the estate, whether no shorter fault sequence has violated it.
+    /// For each promise of the estate, whether no shorter fault sequence has violated it.
     unbroken_promise_flags: Vec<bool>,
 }
 
@@ -128,19 +128,14 @@ impl Sweep<'_> {
     }
 }
 
-/// A violated recovery guarantee (promise), with the fault sequence that violates it.
+/// A violated promise, with the fault sequence that violates it.
 #[derive(Debug, Clone)]
 pub struct BrokenPromise {
-    /// The recovery guarantee that is violated, with the time and a description of the violation.
+    /// The promise that is violated, with the time and a description of the violation.
     pub breach: PromiseViolation,
     /// The fault sequence that leads to the violation.
     pub path: Path,
 }
-
-/// Former name of [`BrokenPromise`].
-#[deprecated(note = "renamed: `BrokenPromise`")]
-#[doc(hidden)]
-pub use self::BrokenPromise as Broken;
 
 /// The results and statistics of a sweep, an exhaustive search over fault sequences.
 #[derive(Debug, Clone, Default)]
@@ -148,8 +143,8 @@ pub struct Exploration {
     /// The simulation states from which the search starts: one for each random outcome of the cluster's
     /// startup.
     pub starts: Vec<SweepInitialState>,
-    /// For each violated recovery guarantee, one fault sequence that violates it: with the fewest faults,
-    /// and then the earliest violation.
+    /// For each violated promise, one fault sequence that violates it: with the fewest faults, and then the
+    /// earliest violation.
     pub broken: Vec<BrokenPromise>,
     /// The outages that single faults cause, the worst first.
     pub weak_points: Vec<WeakPoint>,
@@ -188,14 +183,12 @@ impl Exploration {
         self.unvisited == 0 && self.cut == 0 && self.restless == 0 && !self.interrupted
     }
 
-    /// Returns the fault sequence that violates the estate's recovery guarantee with this index, if one
-    /// was found.
+    /// Returns the fault sequence that violates the estate's promise with this index, if one was found.
     pub fn breach_of(&self, promise: usize) -> Option<&BrokenPromise> {
         self.broken.iter().find(|broken| broken.breach.promise == promise)
     }
 
-    /// Adds newly found violations of recovery guarantees to the results, keeping them in the estate's
-    /// order.
+    /// Adds newly found violations of promises to the results, keeping them in the estate's order.
     fn add_broken_promises(&mut self, found: Vec<BrokenPromise>) {
         self.broken.extend(found);
         self.broken.sort_by_key(|broken| broken.breach.promise);
@@ -213,8 +206,8 @@ pub fn explore(scenario: &Scenario, settings: &Settings, stop: &AtomicBool) -> E
     run_sweep(scenario, settings, RequestedResults::Everything, stop, &|_| {})
 }
 
-/// Searches all fault sequences only for violations of recovery guarantees. It omits the outages of
-/// single faults and an exact count of what is skipped, which take half of the time in a large cluster.
+/// Searches all fault sequences only for violations of promises. It omits the outages of single faults and an
+/// exact count of what is skipped, which take half of the time in a large cluster.
 pub fn explore_promises(scenario: &Scenario, settings: &Settings) -> Exploration {
     run_sweep(scenario, settings, RequestedResults::PromisesOnly, &AtomicBool::new(false), &|_| {})
 }
@@ -237,11 +230,6 @@ pub fn explore_with_observer(
     let settings = Settings { remember: false, varies_independent_roles_together: false, ..settings.clone() };
     run_sweep(scenario, &settings, RequestedResults::Everything, stop, observer)
 }
-
-/// Former name of [`explore_with_observer`].
-#[deprecated(note = "renamed: `explore_with_observer`")]
-#[doc(hidden)]
-pub use self::explore_with_observer as explore_and_look;
 
 fn run_sweep(
     scenario: &Scenario,
@@ -276,17 +264,7 @@ fn run_sweep(
     explore::run_search(&mut sweep)
 }
 
-/// Former name of [`sweep_run`].
-#[deprecated(note = "renamed: `sweep_run`")]
-#[doc(hidden)]
-pub use self::sweep_run as course;
-
-/// Former name of [`promise_checker`].
-#[deprecated(note = "renamed: `promise_checker`")]
-#[doc(hidden)]
-pub use self::promise_checker as judging;
-
-/// Former name of [`interchangeable`].
-#[deprecated(note = "renamed: `interchangeable`")]
-#[doc(hidden)]
-pub use self::interchangeable as twins;
+renamed! {
+    Broken => BrokenPromise, course => sweep_run, explore_and_look => explore_with_observer,
+    judging => promise_checker, twins => interchangeable,
+}

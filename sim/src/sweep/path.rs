@@ -31,13 +31,6 @@ impl RecoveryStage {
             RecoveryStage::Rest => FaultTiming::AtRest,
         }
     }
-
-    /// Former name of [`Self::fault_timing`].
-    #[deprecated(note = "renamed: `fault_timing`")]
-    #[doc(hidden)]
-    pub fn strikes(self) -> FaultTiming {
-        self.fault_timing()
-    }
 }
 
 /// One step of a fault sequence: a fault, the random choices after it, and how far its recovery is simulated.
@@ -198,13 +191,6 @@ impl Path {
         }
         replayed_path
     }
-
-    /// Former name of [`Self::replay`].
-    #[deprecated(note = "renamed: `replay`")]
-    #[doc(hidden)]
-    pub fn play(&self, scenario: &Scenario, starts: &[SweepInitialState], textbook: bool) -> ReplayedPath {
-        self.replay(scenario, starts, textbook)
-    }
 }
 
 /// Continues a run from one stage of the recovery to a later one.
@@ -257,32 +243,7 @@ impl ReplayedPath {
     }
 }
 
-/// Former name of [`ReplayedPath`].
-#[deprecated(note = "renamed: `ReplayedPath`")]
-#[doc(hidden)]
-pub type Played = ReplayedPath;
-
-/// Former name of [`SweepInitialState`].
-#[deprecated(note = "renamed: `SweepInitialState`")]
-#[doc(hidden)]
-pub use self::SweepInitialState as Start;
-
-/// Former name of [`ReplayedPath`].
-#[deprecated(note = "renamed: `ReplayedPath`")]
-#[doc(hidden)]
-pub use self::ReplayedPath as PlayedPath;
-
-/// Former name of [`RecoveryStage`].
-#[deprecated(note = "renamed: `RecoveryStage`")]
-#[doc(hidden)]
-pub use self::RecoveryStage as Stage;
-
-/// Former name of [`FaultSequenceStep`].
-#[deprecated(note = "renamed: `FaultSequenceStep`")]
-#[doc(hidden)]
-pub use self::FaultSequenceStep as Link;
-
-/// Former name of [`SearchNode`].
-#[deprecated(note = "renamed: `SearchNode`")]
-#[doc(hidden)]
-pub use self::SearchNode as Point;
+renamed! {
+    Link => FaultSequenceStep, Played => ReplayedPath, PlayedPath => ReplayedPath, Point => SearchNode,
+    Stage => RecoveryStage, Start => SweepInitialState,
+}

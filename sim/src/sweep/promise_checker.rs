@@ -1,24 +1,23 @@
-//! Checks an estate's recovery guarantees (promises) after a simulated fault: each from its time limit
-//! until the cluster has settled.
+//! Checks an estate's promises after a simulated fault: each from its time limit until the cluster has
+//! settled.
 
 use super::sweep_run::SweepRun;
 use crate::judge::promise::{describe_violation, holds};
 use crate::model::estate::Estate;
 use crate::model::time::SimTime;
 
-/// A violation of one of the estate's recovery guarantees (promises).
+/// A violation of one of the estate's promises.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PromiseViolation {
-    /// The index of the violated recovery guarantee in the estate's list of promises.
+    /// The index of the violated promise in the estate's list of promises.
     pub promise: usize,
-    /// The time at which the recovery guarantee was violated.
+    /// The time at which the promise was violated.
     pub at: SimTime,
-    /// A description of the cluster state that violates the recovery guarantee.
+    /// A description of the cluster state that violates the promise.
     pub instead: String,
 }
 
-/// Checks, during one simulated run, the estate's recovery guarantees (promises) that apply after its
-/// faults.
+/// Checks, during one simulated run, the estate's promises that apply after its faults.
 #[derive(Debug, Clone)]
 pub struct PromiseChecker {
     unbroken_promises: Vec<(usize, Option<SimTime>)>,
@@ -26,8 +25,8 @@ pub struct PromiseChecker {
 }
 
 impl PromiseChecker {
-    /// Starts checking the estate's recovery guarantees with these indexes. Their time limits count from
-    /// `fault`, the time of the last fault.
+    /// Starts checking the estate's promises with these indexes. Their time limits count from `fault`, the
+    /// time of the last fault.
     pub fn after(estate: &Estate, promises: impl Iterator<Item = usize>, fault: SimTime) -> Self {
         let limit = |promise: usize| estate.promises[promise].within.map(|within| fault + within);
         PromiseChecker {
@@ -36,26 +35,19 @@ impl PromiseChecker {
         }
     }
 
-    /// Returns whether checking can stop in a settled cluster: no recovery guarantee still has a time
-    /// limit at or after `next`, the time of the next scheduled event.
+    /// Returns whether checking can stop in a settled cluster: no promise still has a time limit at or after
+    /// `next`, the time of the next scheduled event.
     pub fn is_checking_finished(&self, next: Option<SimTime>) -> bool {
         self.latest_deadline().is_none_or(|limit| next.is_none_or(|next| next > limit))
     }
 
-    /// Former name of [`Self::is_checking_finished`].
-    #[deprecated(note = "renamed: `is_checking_finished`")]
-    #[doc(hidden)]
-    pub fn is_over(&self, next: Option<SimTime>) -> bool {
-        self.is_checking_finished(next)
-    }
-
-    /// Returns the latest deadline among the recovery guarantees that are not violated yet.
+    /// Returns the latest deadline among the promises that are not violated yet.
     pub(super) fn latest_deadline(&self) -> Option<SimTime> {
         self.unbroken_promises.iter().filter_map(|(_, limit)| *limit).max()
     }
 
-    /// Checks the recovery guarantees that are due against the current simulation state, which lasts
-    /// until the next event. Returns the new violations.
+    /// Checks the promises that are due against the current simulation state, which lasts until the next
+    /// event. Returns the new violations.
     pub fn observe(&mut self, estate: &Estate, run: &SweepRun<'_>, at_rest: bool) -> Vec<PromiseViolation> {
         let (world, next) = (&run.world, run.world.queue.next_due());
         let has_just_settled = at_rest && !self.has_cluster_settled;
@@ -81,29 +73,14 @@ impl PromiseChecker {
         breaches
     }
 
-    /// Returns the index of each recovery guarantee that is not violated yet, with the milliseconds until
-    /// its deadline. Two runs count as duplicates only if they agree in this too.
+    /// Returns the index of each promise that is not violated yet, with the milliseconds until its deadline.
+    /// Two runs count as duplicates only if they agree in this too.
     pub fn time_left_per_promise(&self, now: SimTime) -> Vec<(usize, Option<u64>)> {
         self.unbroken_promises
             .iter()
             .map(|(promise, limit)| (*promise, limit.map(|limit| limit.since(now).0)))
             .collect()
     }
-
-    /// Former name of [`Self::time_left_per_promise`].
-    #[deprecated(note = "renamed: `time_left_per_promise`")]
-    #[doc(hidden)]
-    pub fn remaining(&self, now: SimTime) -> Vec<(usize, Option<u64>)> {
-        self.time_left_per_promise(now)
-    }
 }
 
-/// Former name of [`PromiseChecker`].
-#[deprecated(note = "renamed: `PromiseChecker`")]
-#[doc(hidden)]
-pub use self::PromiseChecker as Judging;
-
-/// Former name of [`PromiseViolation`].
-#[deprecated(note = "renamed: `PromiseViolation`")]
-#[doc(hidden)]
-pub use self::PromiseViolation as Breach;
+renamed! { Breach => PromiseViolation, Judging => PromiseChecker }

@@ -39,11 +39,6 @@ pub enum EarlyEnd {
     Restless,
 }
 
-/// Former name of [`EarlyEnd`].
-#[deprecated(note = "renamed: `EarlyEnd`")]
-#[doc(hidden)]
-pub use self::EarlyEnd as Ended;
-
 /// One simulation in a sweep: a fault and the recovery from it, under one combination of random choices.
 #[derive(Debug, Clone)]
 pub struct SweepRun<'a> {
@@ -112,13 +107,6 @@ impl<'a> SweepRun<'a> {
         if refused { Err(EarlyEnd::Refused) } else { Ok(at) }
     }
 
-    /// Former name of [`Self::inject`].
-    #[deprecated(note = "renamed: `inject`")]
-    #[doc(hidden)]
-    pub fn strike(&mut self, fault: u16, strikes: FaultTiming) -> Result<SimTime, EarlyEnd> {
-        self.inject(fault, strikes)
-    }
-
     /// Returns whether a health check is still scheduled at or before `at`.
     fn is_health_check_due_by(&self, at: SimTime) -> bool {
         let is_check = |event| matches!(event, Event::HealthCheckDue(_));
@@ -136,36 +124,15 @@ impl<'a> SweepRun<'a> {
         Ok(())
     }
 
-    /// Former name of [`Self::run_events_due_now`].
-    #[deprecated(note = "renamed: `run_events_due_now`")]
-    #[doc(hidden)]
-    pub fn finish_moment(&mut self) -> Result<(), EarlyEnd> {
-        self.run_events_due_now()
-    }
-
     /// Simulates all events of the next time that has any.
     pub fn run_next_due_events(&mut self) -> Result<(), EarlyEnd> {
         self.step()?;
         self.run_events_due_now()
     }
 
-    /// Former name of [`Self::run_next_due_events`].
-    #[deprecated(note = "renamed: `run_next_due_events`")]
-    #[doc(hidden)]
-    pub fn next_moment(&mut self) -> Result<(), EarlyEnd> {
-        self.run_next_due_events()
-    }
-
     /// Returns whether the cluster has settled.
     pub fn has_cluster_settled(&self) -> bool {
         quiescence::remaining_activity(&self.world) <= Quiescence::Waiting
-    }
-
-    /// Former name of [`Self::has_cluster_settled`].
-    #[deprecated(note = "renamed: `has_cluster_settled`")]
-    #[doc(hidden)]
-    pub fn is_at_rest(&self) -> bool {
-        self.has_cluster_settled()
     }
 
     /// Simulates until the cluster has settled.
@@ -175,13 +142,6 @@ impl<'a> SweepRun<'a> {
             self.run_next_due_events()?;
         }
         Ok(())
-    }
-
-    /// Former name of [`Self::run_until_settled`].
-    #[deprecated(note = "renamed: `run_until_settled`")]
-    #[doc(hidden)]
-    pub fn come_to_rest(&mut self) -> Result<(), Ended> {
-        self.run_until_settled()
     }
 
     fn step(&mut self) -> Result<(), EarlyEnd> {
@@ -203,12 +163,4 @@ impl<'a> SweepRun<'a> {
     }
 }
 
-/// Former name of [`FaultTiming`].
-#[deprecated(note = "renamed: `FaultTiming`")]
-#[doc(hidden)]
-pub use self::FaultTiming as Strikes;
-
-/// Former name of [`SweepRun`].
-#[deprecated(note = "renamed: `SweepRun`")]
-#[doc(hidden)]
-pub use self::SweepRun as Course;
+renamed! { Course => SweepRun, Ended => EarlyEnd, Strikes => FaultTiming }

@@ -34,8 +34,8 @@ pub(super) struct Timeline {
     background_timer_times: Vec<SimTime>,
     /// The time at which the cluster first settled.
     settled_at: SimTime,
-    /// The latest deadline of a recovery guarantee, and the time at which the run ended; `None` if no
-    /// guarantee has a time limit.
+    /// The latest deadline of a promise, and the time at which the run ended; `None` if no promise has a
+    /// time limit.
     promise_deadline_and_run_end: Option<(SimTime, SimTime)>,
 }
 

@@ -19,11 +19,6 @@ pub const MAX_FAULTS: usize = 60_000;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct TooManyFaults(pub usize);
 
-/// Former name of [`TooManyFaults`].
-#[deprecated(note = "renamed: `TooManyFaults`")]
-#[doc(hidden)]
-pub use self::TooManyFaults as TooMany;
-
 /// Lists every permanent fault of the given classes, in class order. Fails if there are too many.
 pub fn faults(estate: &Estate, classes: &[FaultClass]) -> Result<Vec<Action>, TooManyFaults> {
     check_fault_limit(permanent_faults(estate, classes))
@@ -186,12 +181,6 @@ fn network_cuts(estate: &Estate) -> Vec<Action> {
     whole.chain(nodes).map(Action::NetworkCut).collect()
 }
 
-/// Former name of [`MAX_FAULTS`].
-#[deprecated(note = "renamed: `MAX_FAULTS`")]
-#[doc(hidden)]
-pub use self::MAX_FAULTS as MOST_FAULTS;
-
-/// Former name of [`scenario_with_temporary_faults`].
-#[deprecated(note = "renamed: `scenario_with_temporary_faults`")]
-#[doc(hidden)]
-pub use self::scenario_with_temporary_faults as with_interruptions;
+renamed! {
+    MOST_FAULTS => MAX_FAULTS, TooMany => TooManyFaults, with_interruptions => scenario_with_temporary_faults,
+}

@@ -49,13 +49,6 @@ impl WeakPoint {
             .filter(|_| outage.is_none());
         WeakPoint { outage, outage_until_retry: until_retry, wrong: self.wrong.max(other.wrong), ..self }
     }
-
-    /// Former name of [`Self::merge_keeping_worst`].
-    #[deprecated(note = "renamed: `merge_keeping_worst`")]
-    #[doc(hidden)]
-    pub fn or_worse(self, other: WeakPoint) -> WeakPoint {
-        self.merge_keeping_worst(other)
-    }
 }
 
 /// Reduces a list of outages and wrong configurations to the worst entry for each pair of fault and resource.
@@ -195,13 +188,6 @@ impl<'a> OutageWatch<'a> {
         points
     }
 
-    /// Former name of [`Self::weak_points`].
-    #[deprecated(note = "renamed: `weak_points`")]
-    #[doc(hidden)]
-    pub fn conclude(&self, estate: &Estate, fault: u16, alike: usize, run: &SweepRun<'_>) -> Vec<WeakPoint> {
-        self.weak_points(estate, fault, alike, run)
-    }
-
     /// Simulates ahead until all pending timers, such as retries, have fired, with default random choices.
     /// Returns a copy of this outage tracker as it would be then.
     fn clone_after_pending_timers(&self, estate: &Estate, run: &SweepRun<'_>) -> Self {
@@ -240,21 +226,6 @@ impl<'a> OutageWatch<'a> {
             .map(|state| (state.was_ever_up, state.down_since.map(|since| now.since(since).0)))
             .collect()
     }
-
-    /// Former name of [`Self::ongoing_outages`].
-    #[deprecated(note = "renamed: `ongoing_outages`")]
-    #[doc(hidden)]
-    pub fn open(&self, now: SimTime) -> Vec<(bool, Option<u64>)> {
-        self.ongoing_outages(now)
-    }
 }
 
-/// Former name of [`OutageWatch`].
-#[deprecated(note = "renamed: `OutageWatch`")]
-#[doc(hidden)]
-pub type Watch<'a> = OutageWatch<'a>;
-
-/// Former name of [`resources_to_watch`].
-#[deprecated(note = "renamed: `resources_to_watch`")]
-#[doc(hidden)]
-pub use self::resources_to_watch as watched;
+renamed! { Watch => OutageWatch, watched => resources_to_watch }

@@ -79,17 +79,4 @@ pub fn measure_msdb_access(
     by_answer.into_values().collect()
 }
 
-/// Former name of [`ClientLocation`].
-#[deprecated(note = "renamed: `ClientLocation`")]
-#[doc(hidden)]
-pub use self::ClientLocation as Seat;
-
-/// Former name of [`MsdbAccess`].
-#[deprecated(note = "renamed: `MsdbAccess`")]
-#[doc(hidden)]
-pub use self::MsdbAccess as Access;
-
-/// Former name of [`measure_msdb_access`].
-#[deprecated(note = "renamed: `measure_msdb_access`")]
-#[doc(hidden)]
-pub use self::measure_msdb_access as ask;
+renamed! { Access => MsdbAccess, Seat => ClientLocation, ask => measure_msdb_access }

@@ -121,12 +121,4 @@ impl LoadModel<'_> {
     }
 }
 
-/// Former name of [`NodeLoad`].
-#[deprecated(note = "renamed: `NodeLoad`")]
-#[doc(hidden)]
-pub use self::NodeLoad as Wanted;
-
-/// Former name of [`uses_default_loads`].
-#[deprecated(note = "renamed: `uses_default_loads`")]
-#[doc(hidden)]
-pub use self::uses_default_loads as is_assumed;
+renamed! { Wanted => NodeLoad, is_assumed => uses_default_loads }

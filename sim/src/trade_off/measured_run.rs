@@ -55,7 +55,4 @@ impl MeasuredRun {
     }
 }
 
-/// Former name of [`MeasuredRun`].
-#[deprecated(note = "renamed: `MeasuredRun`")]
-#[doc(hidden)]
-pub type Course = MeasuredRun;
+renamed! { Course => MeasuredRun }

@@ -93,22 +93,6 @@ fn single_action_scenario(estate: &Estate, action: Option<Action>) -> Scenario {
     }
 }
 
-/// Former name of [`RUN_LENGTH`].
-#[deprecated(note = "renamed: `RUN_LENGTH`")]
-#[doc(hidden)]
-pub use self::RUN_LENGTH as PLAYED;
-
-/// Former name of [`measured_run`].
-#[deprecated(note = "renamed: `measured_run`")]
-#[doc(hidden)]
-pub use self::measured_run as course;
-
-/// Former name of [`probe_clients`].
-#[deprecated(note = "renamed: `probe_clients`")]
-#[doc(hidden)]
-pub use self::probe_clients as seats;
-
-/// Former name of [`TradeOffMeasurements`].
-#[deprecated(note = "renamed: `TradeOffMeasurements`")]
-#[doc(hidden)]
-pub use self::TradeOffMeasurements as Measured;
+renamed! {
+    Measured => TradeOffMeasurements, PLAYED => RUN_LENGTH, course => measured_run, seats => probe_clients,
+}

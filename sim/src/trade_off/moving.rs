@@ -71,7 +71,4 @@ fn simulate_move(estate: &Estate, subject: &MeasuredPair, ssis: ResourceId, to: 
     }
 }
 
-/// Former name of [`simulate_ssis_moves`].
-#[deprecated(note = "renamed: `simulate_ssis_moves`")]
-#[doc(hidden)]
-pub use self::simulate_ssis_moves as all;
+renamed! { all => simulate_ssis_moves }

@@ -126,12 +126,4 @@ impl UptimeTracker<'_> {
     }
 }
 
-/// Former name of [`FailureImpact`].
-#[deprecated(note = "renamed: `FailureImpact`")]
-#[doc(hidden)]
-pub use self::FailureImpact as Overlap;
-
-/// Former name of [`simulate_failure`].
-#[deprecated(note = "renamed: `simulate_failure`")]
-#[doc(hidden)]
-pub use self::simulate_failure as fail;
+renamed! { Overlap => FailureImpact, fail => simulate_failure }

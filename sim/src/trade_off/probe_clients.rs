@@ -105,7 +105,4 @@ fn default_server_name(estate: &Estate, subject: &MeasuredPair) -> Option<Connec
     Some(ConnectName { name: dns_name.clone(), target: NameTarget::NetworkName(name) })
 }
 
-/// Former name of [`ProbeClients`].
-#[deprecated(note = "renamed: `ProbeClients`")]
-#[doc(hidden)]
-pub use self::ProbeClients as Seats;
+renamed! { Seats => ProbeClients }

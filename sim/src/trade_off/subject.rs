@@ -154,12 +154,4 @@ fn sql_instance_used_by_ssis(estate: &Estate, ssis: &Ssis) -> Option<ResourceId>
     }
 }
 
-/// Former name of [`MeasuredPair`].
-#[deprecated(note = "renamed: `MeasuredPair`")]
-#[doc(hidden)]
-pub type Subject = MeasuredPair;
-
-/// Former name of [`MissingComponent`].
-#[deprecated(note = "renamed: `MissingComponent`")]
-#[doc(hidden)]
-pub use self::MissingComponent as Lacks;
+renamed! { Lacks => MissingComponent, Subject => MeasuredPair }

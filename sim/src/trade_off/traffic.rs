@@ -64,12 +64,4 @@ fn measure_transfer(
     }
 }
 
-/// Former name of [`PackageTransfer`].
-#[deprecated(note = "renamed: `PackageTransfer`")]
-#[doc(hidden)]
-pub use self::PackageTransfer as Carried;
-
-/// Former name of [`measure_transfers`].
-#[deprecated(note = "renamed: `measure_transfers`")]
-#[doc(hidden)]
-pub use self::measure_transfers as carry;
+renamed! { Carried => PackageTransfer, carry => measure_transfers }

@@ -96,8 +96,8 @@ pub struct RunEffects {
     pub availability_group_effects: AvailabilityGroupEffects,
     /// The reasons why the simulation cannot tell whether some parts of the cluster work after the run.
     pub missing_evidence: Vec<MissingEvidence>,
-    /// The problems that remain after the run: wrong SSIS configurations, overloaded nodes, broken
-    /// availability requirements, and risks from one more failure.
+    /// The problems that remain after the run: wrong SSIS configurations, overloaded nodes, broken promises,
+    /// and risks from one more failure.
     pub lasting_consequences: RunConsequences,
     /// The chains of service calls that worked before the run and are broken or unknown at its end, the
     /// broken ones first.

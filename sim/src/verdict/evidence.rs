@@ -36,8 +36,8 @@ pub struct SweepUncertainty {
     /// The unknown settings, the strongest influence first. A setting is decisive if another value changes
     /// which faults leave a role offline or breaks a promise, or if there was no budget left to try that.
     pub unknown_settings: Vec<UnknownSetting>,
-    /// The indexes of the availability requirements that no simulated fault broke, but that could still break
-    /// because of an unknown setting or a role that may not work on another node.
+    /// The indexes of the promises that no simulated fault broke, but that could still break because of an
+    /// unknown setting or a role that may not work on another node.
     pub uncertain_promises: BTreeSet<usize>,
 }
 
@@ -115,14 +115,13 @@ struct SweepComparison<'a> {
     /// The number of permanent outages of each role, found by simulating every fault with the settings as
     /// written.
     outages_by_role: BTreeMap<GroupId, usize>,
-    /// The indexes of the availability requirements that no fault broke with the settings as written.
+    /// The indexes of the promises that no fault broke with the settings as written.
     kept_promises: Vec<usize>,
     result_changing_settings: BTreeSet<UnknownFact>,
     uncertain_promises: BTreeSet<usize>,
 }
 
-/// The broken availability requirements and changed outages that appear only when unknown settings get other
-/// values.
+/// The broken promises and changed outages that appear only when unknown settings get other values.
 #[derive(Default, PartialEq)]
 struct SweepDifference {
     broken_promises: Vec<usize>,
@@ -152,7 +151,7 @@ impl SweepComparison<'_> {
     }
 
     /// Tries other values for several unknown settings at once, for as long as the overall result or some
-    /// availability requirement still looks certain.
+    /// promise still looks certain.
     fn vary_setting_combinations(&mut self) {
         let estate = &self.scenario_with_faults.estate;
         let combinations = list_setting_combinations(estate, self.varied_nodes(), NodeSet::EMPTY, true);
@@ -200,8 +199,8 @@ impl SweepComparison<'_> {
         })
     }
 
-    /// Records which unknown settings and availability requirements `difference` makes uncertain. `None`
-    /// means that the values in `variant` were not simulated, so they may change anything.
+    /// Records which unknown settings and promises `difference` makes uncertain. `None` means that the values
+    /// in `variant` were not simulated, so they may change anything.
     fn record_difference(&mut self, variant: &UnknownSettingVariant, difference: Option<SweepDifference>) {
         match difference {
             None => {

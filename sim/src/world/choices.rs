@@ -8,10 +8,6 @@ use std::ops::RangeInclusive;
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha12Rng;
 
-/// Former name of [`FixedRandomChoice`].
-#[deprecated(note = "renamed: `FixedRandomChoice`")]
-#[doc(hidden)]
-pub use self::FixedRandomChoice as Chosen;
 pub use crate::model::decision::{ChoicePoint, Decision, FixedRandomChoice};
 use crate::model::ids::GroupId;
 use crate::model::time::Millis;
@@ -235,20 +231,9 @@ impl Choices for FixedChoices<'_> {
     }
 }
 
-/// Former name of [`ChoicePoint`].
-#[deprecated(note = "renamed: `ChoicePoint`")]
-#[doc(hidden)]
-pub use self::ChoicePoint as Site;
-
-/// Former name of [`FixedChoices`].
-#[deprecated(note = "renamed: `FixedChoices`")]
-#[doc(hidden)]
-pub use self::FixedChoices as Stated;
-
-/// Former name of [`BorrowedRngChoices`].
-#[deprecated(note = "renamed: `BorrowedRngChoices`")]
-#[doc(hidden)]
-pub use self::BorrowedRngChoices as Drawn;
+renamed! {
+    Chosen => FixedRandomChoice, Drawn => BorrowedRngChoices, Site => ChoicePoint, Stated => FixedChoices,
+}
 
 #[cfg(test)]
 mod tests {

@@ -100,13 +100,6 @@ impl Diagnostics {
         self.recovered_at = now;
     }
 
-    /// Former name of [`Self::recover`].
-    #[deprecated(note = "renamed: `recover`")]
-    #[doc(hidden)]
-    pub fn mend(&mut self, now: SimTime) {
-        self.recover(now);
-    }
-
     /// Changes the component errors that `sp_server_diagnostics` reports from `now` on.
     pub fn set_component_errors(
         &mut self,
@@ -120,19 +113,6 @@ impl Diagnostics {
             self.component_errors = components;
             self.errors_changed_at = now;
         }
-    }
-
-    /// Former name of [`Self::set_component_errors`].
-    #[deprecated(note = "renamed: `set_component_errors`")]
-    #[doc(hidden)]
-    pub fn restate(
-        &mut self,
-        phase: SimTime,
-        interval: Millis,
-        now: SimTime,
-        components: DiagnosticsComponentErrors,
-    ) {
-        self.set_component_errors(phase, interval, now, components);
     }
 }
 
@@ -155,20 +135,7 @@ pub struct HealthCheckResults {
     pub stuck_since: Option<SimTime>,
 }
 
-/// Former name of [`HealthCheckResults`].
-#[deprecated(note = "renamed: `HealthCheckResults`")]
-#[doc(hidden)]
-pub use self::HealthCheckResults as Seen;
-
-/// Former name of [`HealthCheckMode`].
-#[deprecated(note = "renamed: `HealthCheckMode`")]
-#[doc(hidden)]
-pub use self::HealthCheckMode as Polls;
-
-/// Former name of [`ServerDiagnosticsResult`].
-#[deprecated(note = "renamed: `ServerDiagnosticsResult`")]
-#[doc(hidden)]
-pub use self::ServerDiagnosticsResult as ServerResult;
+renamed! { Polls => HealthCheckMode, Seen => HealthCheckResults, ServerResult => ServerDiagnosticsResult }
 
 #[cfg(test)]
 mod tests {

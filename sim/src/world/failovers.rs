@@ -82,13 +82,6 @@ impl Failovers {
         self.counts_by_cause[cause as usize]
     }
 
-    /// Former name of [`Self::count_in_period`].
-    #[deprecated(note = "renamed: `count_in_period`")]
-    #[doc(hidden)]
-    pub fn within(&mut self, now: SimTime, period: Millis, cause: MoveCause) -> u32 {
-        self.count_in_period(now, period, cause)
-    }
-
     /// Counts the consecutive failovers after resource failures, up to `now`, that were each less than
     /// `period` apart.
     pub fn count_consecutive(&self, now: SimTime, period: Millis) -> u32 {
@@ -96,13 +89,6 @@ impl Failovers {
             Some(last) if now.since(last) < period => self.consecutive_failures,
             _ => 0,
         }
-    }
-
-    /// Former name of [`Self::count_consecutive`].
-    #[deprecated(note = "renamed: `count_consecutive`")]
-    #[doc(hidden)]
-    pub fn chained(&self, now: SimTime, period: Millis) -> u32 {
-        self.count_consecutive(now, period)
     }
 }
 

@@ -27,11 +27,4 @@ impl Faults {
     pub fn would_pass_health_check(&self, owner: NodeId) -> bool {
         self.dll_hangs.is_none() && !self.no_path.contains(owner) && !self.corrupt
     }
-
-    /// Former name of [`Self::would_pass_health_check`].
-    #[deprecated(note = "renamed: `would_pass_health_check`")]
-    #[doc(hidden)]
-    pub fn are_harmless(&self, owner: NodeId) -> bool {
-        self.would_pass_health_check(owner)
-    }
 }

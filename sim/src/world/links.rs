@@ -25,13 +25,6 @@ impl Links {
             && self.frozen_nodes.is_empty()
     }
 
-    /// Former name of [`Self::is_intact`].
-    #[deprecated(note = "renamed: `is_intact`")]
-    #[doc(hidden)]
-    pub fn whole(&self) -> bool {
-        self.is_intact()
-    }
-
     /// Whether `self` and `other` have the same disconnected links within one cluster network.
     pub fn has_same_cuts_in(&self, other: &Links, network: NetworkId) -> bool {
         let of = |links: &Links| -> (bool, Vec<NodeId>, Vec<Route>) {
@@ -40,13 +33,6 @@ impl Links {
             (links.cut_networks.contains(&network), adapters.collect(), routes.collect())
         };
         of(self) == of(other)
-    }
-
-    /// Former name of [`Self::has_same_cuts_in`].
-    #[deprecated(note = "renamed: `has_same_cuts_in`")]
-    #[doc(hidden)]
-    pub fn same_on(&self, other: &Links, network: NetworkId) -> bool {
-        self.has_same_cuts_in(other, network)
     }
 
     /// Disconnects the network links within the scope `reach`, such as a whole network or one node's adapter.
@@ -88,13 +74,6 @@ impl Links {
         }
     }
 
-    /// Former name of [`Self::reconnect`].
-    #[deprecated(note = "renamed: `reconnect`")]
-    #[doc(hidden)]
-    pub fn heal(&mut self, cluster: &Cluster, reach: &LinkSelection) {
-        self.reconnect(cluster, reach);
-    }
-
     /// Whether a route carries heartbeats.
     fn carries_heartbeats(&self, cluster: &Cluster, route: Route) -> bool {
         let attached = |node, network| {
@@ -124,23 +103,9 @@ impl Links {
         if shared.peek().is_none() { carries(None) } else { shared.any(|network| carries(Some(network))) }
     }
 
-    /// Former name of [`Self::can_communicate`].
-    #[deprecated(note = "renamed: `can_communicate`")]
-    #[doc(hidden)]
-    pub fn connect(&self, cluster: &Cluster, a: NodeId, b: NodeId) -> bool {
-        self.can_communicate(cluster, a, b)
-    }
-
     /// Returns the nodes in `among` that `from` can reach over the network, including itself.
     pub fn reachable_nodes(&self, cluster: &Cluster, from: NodeId, among: NodeSet) -> NodeSet {
         among.iter().filter(|node| self.can_communicate(cluster, from, *node)).collect()
-    }
-
-    /// Former name of [`Self::reachable_nodes`].
-    #[deprecated(note = "renamed: `reachable_nodes`")]
-    #[doc(hidden)]
-    pub fn reached(&self, cluster: &Cluster, from: NodeId, among: NodeSet) -> NodeSet {
-        self.reachable_nodes(cluster, from, among)
     }
 
     /// Whether a node has a working adapter left (`wsfc:W-NODE-14`).

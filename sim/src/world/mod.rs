@@ -310,13 +310,6 @@ impl ResourceWorld {
         self.faults.lease_expired = false;
         self.diagnostics.hung = false;
     }
-
-    /// Former name of [`Self::clear_process_faults`].
-    #[deprecated(note = "renamed: `clear_process_faults`")]
-    #[doc(hidden)]
-    pub fn process_is_gone(&mut self) {
-        self.clear_process_faults();
-    }
 }
 
 /// The state of a cluster network, as the cluster's nodes have detected it.
@@ -406,25 +399,11 @@ impl World {
         self.missed.get(node).copied().unwrap_or_default()
     }
 
-    /// Former name of [`Self::peers_with_missed_heartbeats`].
-    #[deprecated(note = "renamed: `peers_with_missed_heartbeats`")]
-    #[doc(hidden)]
-    pub fn missed(&self, node: NodeId) -> NodeSet {
-        self.peers_with_missed_heartbeats(node)
-    }
-
     /// Records that `nodes` no longer receive heartbeats from `silent`.
     pub fn record_missed_heartbeats(&mut self, nodes: NodeSet, silent: NodeId) {
         for node in nodes.iter() {
             self.missed.entry(node).insert(silent);
         }
-    }
-
-    /// Former name of [`Self::record_missed_heartbeats`].
-    #[deprecated(note = "renamed: `record_missed_heartbeats`")]
-    #[doc(hidden)]
-    pub fn miss(&mut self, nodes: NodeSet, silent: NodeId) {
-        self.record_missed_heartbeats(nodes, silent);
     }
 
     /// Records that `nodes` no longer miss the heartbeats of `others`, because those are back or were removed
@@ -436,13 +415,6 @@ impl World {
             }
             !missed.is_empty()
         });
-    }
-
-    /// Former name of [`Self::clear_missed_heartbeats`].
-    #[deprecated(note = "renamed: `clear_missed_heartbeats`")]
-    #[doc(hidden)]
-    pub fn hear(&mut self, nodes: NodeSet, others: NodeSet) {
-        self.clear_missed_heartbeats(nodes, others);
     }
 
     /// Returns the side of a network split that a running node is on; `None` if the node is not a cluster
@@ -471,13 +443,6 @@ impl World {
             }
         }
         self.others.retain(|partition| !partition.nodes.is_empty());
-    }
-
-    /// Former name of [`Self::remove_from_other_partitions`].
-    #[deprecated(note = "renamed: `remove_from_other_partitions`")]
-    #[doc(hidden)]
-    pub fn leave_others(&mut self, node: NodeId) {
-        self.remove_from_other_partitions(node);
     }
 
     /// The nodes that are members of the running cluster, and whose Cluster service really runs.
@@ -611,13 +576,6 @@ impl World {
             .satisfied(|provider| self.resources[provider].state == ResourceState::Online)
     }
 
-    /// Former name of [`Self::are_dependencies_online`].
-    #[deprecated(note = "renamed: `are_dependencies_online`")]
-    #[doc(hidden)]
-    pub fn providers_online(&self, estate: &Estate, resource: ResourceId) -> bool {
-        self.are_dependencies_online(estate, resource)
-    }
-
     /// Whether a volume can be read on a node (`wsfc:W-DISK-01`).
     pub fn can_read_volume(&self, estate: &Estate, node: NodeId, volume: Volume) -> bool {
         match volume {
@@ -630,13 +588,6 @@ impl World {
             }
             Volume::Share => true,
         }
-    }
-
-    /// Former name of [`Self::can_read_volume`].
-    #[deprecated(note = "renamed: `can_read_volume`")]
-    #[doc(hidden)]
-    pub fn reaches(&self, estate: &Estate, node: NodeId, volume: Volume) -> bool {
-        self.can_read_volume(estate, node, volume)
     }
 
     /// The cluster's local time of day.
@@ -663,27 +614,7 @@ impl World {
     }
 }
 
-/// Former name of [`SsisConfigOrigin`].
-#[deprecated(note = "renamed: `SsisConfigOrigin`")]
-#[doc(hidden)]
-pub use self::SsisConfigOrigin as LoadedFrom;
-
-/// Former name of [`LoadedSsisConfig`].
-#[deprecated(note = "renamed: `LoadedSsisConfig`")]
-#[doc(hidden)]
-pub use self::LoadedSsisConfig as Loaded;
-
-/// Former name of [`GroupMoveInProgress`].
-#[deprecated(note = "renamed: `GroupMoveInProgress`")]
-#[doc(hidden)]
-pub use self::GroupMoveInProgress as Moving;
-
-/// Former name of [`SavedCheckpoints`].
-#[deprecated(note = "renamed: `SavedCheckpoints`")]
-#[doc(hidden)]
-pub use self::SavedCheckpoints as SavedCopies;
-
-/// Former name of [`CleanStopKind`].
-#[deprecated(note = "renamed: `CleanStopKind`")]
-#[doc(hidden)]
-pub use self::CleanStopKind as StopClass;
+renamed! {
+    Loaded => LoadedSsisConfig, LoadedFrom => SsisConfigOrigin, Moving => GroupMoveInProgress,
+    SavedCopies => SavedCheckpoints, StopClass => CleanStopKind,
+}

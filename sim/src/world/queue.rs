@@ -267,10 +267,7 @@ impl Hash for Queue {
     }
 }
 
-/// Former name of [`MAX_EVENT_TIME`].
-#[deprecated(note = "renamed: `MAX_EVENT_TIME`")]
-#[doc(hidden)]
-pub use self::MAX_EVENT_TIME as LAST;
+renamed! { LAST => MAX_EVENT_TIME }
 
 #[cfg(test)]
 mod tests {

@@ -381,13 +381,6 @@ impl Reason {
         matches!(self, Reason::RestartsExhausted { .. } | Reason::RetryUsedUp | Reason::AlternativeNotNeeded)
     }
 
-    /// Former name of [`Self::is_due_to_restart_policy`].
-    #[deprecated(note = "renamed: `is_due_to_restart_policy`")]
-    #[doc(hidden)]
-    pub fn is_policy(self) -> bool {
-        self.is_due_to_restart_policy()
-    }
-
     /// The ids of the Windows events that report this reason for a state change in the situation `trigger`,
     /// such as a failed resource.
     pub(crate) fn events_for_trigger(self, trigger: EventTrigger) -> &'static [u16] {

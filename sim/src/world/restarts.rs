@@ -31,25 +31,11 @@ impl Restarts {
         }
     }
 
-    /// Former name of [`Self::drop_expired`].
-    #[deprecated(note = "renamed: `drop_expired`")]
-    #[doc(hidden)]
-    pub fn forget_before(&mut self, now: SimTime, period: Millis) {
-        self.drop_expired(now, period);
-    }
-
     /// Counts the restarts in a sliding window of the last `period`. One exactly `period` ago no longer
     /// counts.
     pub fn count_in_sliding_window(&mut self, now: SimTime, period: Millis) -> u32 {
         self.drop_expired(now, period);
         u32::try_from(self.recent_restart_times.len()).unwrap_or(u32::MAX)
-    }
-
-    /// Former name of [`Self::count_in_sliding_window`].
-    #[deprecated(note = "renamed: `count_in_sliding_window`")]
-    #[doc(hidden)]
-    pub fn sliding(&mut self, now: SimTime, period: Millis) -> u32 {
-        self.count_in_sliding_window(now, period)
     }
 
     /// Counts the restarts in a fixed window of length `period` that began with the first restart.
@@ -58,13 +44,6 @@ impl Restarts {
             Some(first) if now.since(first) < period => self.count_in_window,
             _ => 0,
         }
-    }
-
-    /// Former name of [`Self::count_in_fixed_window`].
-    #[deprecated(note = "renamed: `count_in_fixed_window`")]
-    #[doc(hidden)]
-    pub fn anchored(&self, now: SimTime, period: Millis) -> u32 {
-        self.count_in_fixed_window(now, period)
     }
 
     /// Drops the entries that have expired by `now`, and maps the remaining times through `rebase_time`.

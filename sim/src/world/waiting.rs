@@ -91,12 +91,4 @@ pub struct GroupSetWorld {
     pub timer: Option<Timer>,
 }
 
-/// Former name of [`UndrainableGroup`].
-#[deprecated(note = "renamed: `UndrainableGroup`")]
-#[doc(hidden)]
-pub use self::UndrainableGroup as Stuck;
-
-/// Former name of [`AntiAffinityBlock`].
-#[deprecated(note = "renamed: `AntiAffinityBlock`")]
-#[doc(hidden)]
-pub use self::AntiAffinityBlock as Blocked;
+renamed! { Blocked => AntiAffinityBlock, Stuck => UndrainableGroup }

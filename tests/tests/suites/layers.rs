@@ -7,6 +7,7 @@ use callboard_tests::workspace;
 
 /// The folders and files of `sim/src`, from the top down.
 const SIM: &[&str] = &[
+    "compat",
     "live",
     "verdict",
     "trade_off",
@@ -30,12 +31,13 @@ const SIM: &[&str] = &[
     "containers",
     "model",
     "delegation",
+    "renamed",
 ];
 
 /// The folders of `validator/src`, from the top down.
 const VALIDATOR: &[&str] = &[
-    "import", "logs", "redact", "change", "settings", "check", "lower", "rules", "survey", "reader",
-    "recorded", "finding", "document", "artefact", "syntax", "source", "words",
+    "compat", "import", "logs", "redact", "change", "settings", "check", "lower", "rules", "survey",
+    "reader", "recorded", "finding", "document", "artefact", "syntax", "source", "words",
 ];
 
 #[test]
@@ -50,6 +52,7 @@ fn nothing_in_validator_calls_a_layer_above() {
 
 /// The folders and files of `cli/src`, from the top down.
 const CLI: &[&str] = &[
+    "compat",
     "commands",
     "commands/options",
     "server",

@@ -54,7 +54,4 @@ pub enum ProblemClass {
     Suspicious,
 }
 
-/// The former name of [`ProblemClass`].
-#[deprecated = "use `ProblemClass`"]
-#[doc(hidden)]
-pub use ProblemClass as Class;
+renamed! { Class => ProblemClass }

@@ -27,13 +27,6 @@ impl RegistryValue {
     pub fn has_key_and_name(&self, key: &str, name: &str) -> bool {
         self.key.eq_ignore_ascii_case(key) && self.name.eq_ignore_ascii_case(name)
     }
-
-    /// Former name of [`Self::has_key_and_name`].
-    #[deprecated(note = "renamed: `has_key_and_name`")]
-    #[doc(hidden)]
-    pub fn is(&self, key: &str, name: &str) -> bool {
-        self.has_key_and_name(key, name)
-    }
 }
 
 const HKLM_PREFIXES: [&str; 2] = [r"HKEY_LOCAL_MACHINE\", r"HKLM\"];
@@ -66,11 +59,6 @@ impl RegistryValues {
         key.match_indices('\\').any(|(end, _)| self.keys.contains(&key[..end])).then_some(false)
     }
 }
-
-/// The former name of [`RegistryValues`].
-#[deprecated = "use `RegistryValues`"]
-#[doc(hidden)]
-pub type Values = RegistryValues;
 
 impl Deref for RegistryValues {
     type Target = Vec<RegistryValue>;
@@ -153,6 +141,8 @@ pub(crate) fn data_as_text(data: &ExportedData) -> Option<String> {
         ExportedData::Deleted => None,
     }
 }
+
+renamed! { Values => RegistryValues }
 
 #[cfg(test)]
 mod tests {

@@ -126,13 +126,6 @@ impl LiveCluster {
         &self.spare
     }
 
-    /// Former name of [`Self::addable_objects`].
-    #[deprecated(note = "renamed: `addable_objects`")]
-    #[doc(hidden)]
-    pub fn spare(&self) -> &ClusterDescription {
-        self.addable_objects()
-    }
-
     /// Returns the running simulation, for reading its state.
     pub fn simulation(&self) -> &Simulation {
         &self.simulation
@@ -152,13 +145,6 @@ impl LiveCluster {
             self.copy_registries_from_simulation();
         }
         result
-    }
-
-    /// Stores an unsimulated value with an object. `key` must begin with a capital letter.
-    #[deprecated = "use `unsimulated_state_mut`"]
-    #[doc(hidden)]
-    pub fn note(&mut self, kind: Kind, name: &str, key: &str, value: Json) {
-        Arc::make_mut(&mut self.description).table_mut(kind, name)[key] = value;
     }
 
     /// Returns the Windows state of an object that commands can set but that the simulation ignores, for
@@ -311,15 +297,8 @@ impl LiveCluster {
         LiveCluster::new(placed, ClusterDescription::clone(&self.spare))
     }
 
-    /// Former name of [`Self::with_owner_nodes_from`].
-    #[deprecated(note = "renamed: `with_owner_nodes_from`")]
-    #[doc(hidden)]
-    pub fn placed_like(&self, other: &LiveCluster) -> Result<LiveCluster, Refusal> {
-        self.with_owner_nodes_from(other)
-    }
-
     /// Copies the estate keys that are not Windows settings, such as timings, loads and clients, from
-    /// `other`. The availability requirements (`promise` tables) of both are merged.
+    /// `other`. The promises of both are merged.
     pub fn copy_annotations_from(&mut self, other: &ClusterDescription) -> Result<(), Refusal> {
         let mut next = self.snapshot();
         let mut promises = list_items(next.value("", Key::Promises)).to_vec();
@@ -347,13 +326,6 @@ impl LiveCluster {
         promises.retain(|promise| !all.contains(promise));
         all.extend(promises);
         self.commit_description(next)
-    }
-
-    /// Former name of [`Self::copy_annotations_from`].
-    #[deprecated(note = "renamed: `copy_annotations_from`")]
-    #[doc(hidden)]
-    pub fn annotate_like(&mut self, other: &ClusterDescription) -> Result<(), Refusal> {
-        self.copy_annotations_from(other)
     }
 
     /// Applies a change of several steps to a copy, so that a refusal leaves the cluster as it was.
@@ -431,5 +403,14 @@ impl LiveCluster {
                 }
             }
         }
+    }
+}
+
+impl LiveCluster {
+    /// Stores an unsimulated value with an object. `key` must begin with a capital letter.
+    #[deprecated = "use `unsimulated_state_mut`"]
+    #[doc(hidden)]
+    pub fn note(&mut self, kind: Kind, name: &str, key: &str, value: Json) {
+        Arc::make_mut(&mut self.description).table_mut(kind, name)[key] = value;
     }
 }

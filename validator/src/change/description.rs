@@ -56,13 +56,6 @@ impl Kind {
         }
     }
 
-    /// Former name of [`Self::display_name`].
-    #[deprecated(note = "renamed: `display_name`")]
-    #[doc(hidden)]
-    pub fn word(self) -> &'static str {
-        self.display_name()
-    }
-
     /// Returns the top-level estate key that holds objects of this kind, such as `node`.
     pub(super) fn table_key(self) -> Option<Key> {
         Some(match self {
@@ -92,8 +85,7 @@ impl Kind {
     ///
     /// # Panics
     ///
-    /// If the key belongs to a nested table, such as that of a service or an availability requirement
-    /// (`promise`).
+    /// If the key belongs to a nested table, such as that of a service or a promise.
     pub fn from_key(key: Key) -> Kind {
         Kind::from_table(key.row().table).expect("the key is not that of an inner table")
     }
@@ -343,13 +335,6 @@ impl ClusterDescription {
         reduced
     }
 
-    /// Former name of [`Self::without_unneeded_secrets`].
-    #[deprecated(note = "renamed: `without_unneeded_secrets`")]
-    #[doc(hidden)]
-    pub fn reduced_for(&self, other: &ClusterDescription) -> ClusterDescription {
-        self.without_unneeded_secrets(other)
-    }
-
     /// Drops all registry keys except those of SSIS, and those that a checkpoint in `estates` saves.
     pub fn with_relevant_registry_keys(mut self, estates: &[&ClusterDescription]) -> ClusterDescription {
         let saved: Vec<&str> =
@@ -366,13 +351,6 @@ impl ClusterDescription {
                 .retain_keys(&|key| is_of_ssis(key) || saved.iter().any(|root| is_at_or_below(key, root)));
         }
         self
-    }
-
-    /// Former name of [`Self::with_relevant_registry_keys`].
-    #[deprecated(note = "renamed: `with_relevant_registry_keys`")]
-    #[doc(hidden)]
-    pub fn with_keys_of(self, estates: &[&ClusterDescription]) -> ClusterDescription {
-        self.with_relevant_registry_keys(estates)
     }
 
     pub(super) fn object(&self, kind: Kind, name: &str) -> Option<&ClusterObject> {

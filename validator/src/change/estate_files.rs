@@ -36,8 +36,8 @@ struct EstateWriter<'a> {
 }
 
 impl ClusterDescription {
-    /// Writes the estate and the files that it refers to. Availability requirements (`promise` tables),
-    /// clients and the like are omitted while they name a missing object.
+    /// Writes the estate and the files that it refers to. Promises (`promise` tables), clients and the like
+    /// are omitted while they name a missing object.
     pub fn files(&self) -> MemoryFiles {
         self.write_and_validate(check::build_model_without_rules).0
     }

@@ -31,13 +31,6 @@ impl LiveCluster {
         }
     }
 
-    /// Former name of [`Self::require_powered_on`].
-    #[deprecated(note = "renamed: `require_powered_on`")]
-    #[doc(hidden)]
-    pub fn reach(&self, name: &str) -> Result<NodeId, Refusal> {
-        self.require_powered_on(name)
-    }
-
     /// Sets the start type or account of a service. Setting a start type installs the service, and
     /// `Value::None` uninstalls it.
     pub(super) fn configure_service(

@@ -34,12 +34,4 @@ pub use replicas::{ReplicaOperation, ReplicaTask};
 pub use setting::{Dependencies, Setting, TextFile, Value, Volume, Witness, dependencies_of_expression};
 pub use storage::{format_icacls_rights, parent_of};
 
-/// Former name of [`format_icacls_rights`].
-#[deprecated(note = "renamed: `format_icacls_rights`")]
-#[doc(hidden)]
-pub use self::format_icacls_rights as rights_in_letters;
-
-/// Former name of [`ClusterDescription`].
-#[deprecated(note = "renamed: `ClusterDescription`")]
-#[doc(hidden)]
-pub use self::ClusterDescription as Description;
+renamed! { Description => ClusterDescription, rights_in_letters => format_icacls_rights }

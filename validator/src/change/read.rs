@@ -310,11 +310,4 @@ impl LiveCluster {
             Setting::Other { name, .. } => setting.key().is_some_and(|key| has(name, key)),
         }
     }
-
-    /// Former name of [`Self::is_known`].
-    #[deprecated(note = "renamed: `is_known`")]
-    #[doc(hidden)]
-    pub fn knows(&self, setting: &Setting) -> bool {
-        self.is_known(setting)
-    }
 }

@@ -138,13 +138,6 @@ impl Registry {
             })
     }
 
-    /// Former name of [`Self::has_same_values`].
-    #[deprecated(note = "renamed: `has_same_values`")]
-    #[doc(hidden)]
-    pub fn has_values_of(&self, other: &Registry) -> bool {
-        self.has_same_values(other)
-    }
-
     pub(super) fn create_key(&mut self, key: &str) {
         self.0
             .entry(key.to_lowercase())

@@ -278,13 +278,6 @@ impl Value {
         self == other || same_name(&self.to_string(), &other.to_string())
     }
 
-    /// Former name of [`Self::is_equivalent_to`].
-    #[deprecated(note = "renamed: `is_equivalent_to`")]
-    #[doc(hidden)]
-    pub fn means(&self, other: &Value) -> bool {
-        self.is_equivalent_to(other)
-    }
-
     /// Returns the node or resource names in a list or a dependency expression. Empty for any other value.
     pub fn names(&self) -> Vec<String> {
         match self {

@@ -138,13 +138,6 @@ impl ClusterDescription {
         all
     }
 
-    /// Former name of [`Self::file_and_folder_settings`].
-    #[deprecated(note = "renamed: `file_and_folder_settings`")]
-    #[doc(hidden)]
-    pub fn contents(&self, volume: &Volume) -> Vec<Setting> {
-        self.file_and_folder_settings(volume)
-    }
-
     /// Returns the value of a folder, file or folder rights setting from
     /// [`ClusterDescription::file_and_folder_settings`], whether or not its disk is online.
     pub fn file_or_folder_value(&self, setting: &Setting) -> Option<Value> {
@@ -166,13 +159,6 @@ impl ClusterDescription {
             }
             _ => None,
         }
-    }
-
-    /// Former name of [`Self::file_or_folder_value`].
-    #[deprecated(note = "renamed: `file_or_folder_value`")]
-    #[doc(hidden)]
-    pub fn content(&self, setting: &Setting) -> Option<Value> {
-        self.file_or_folder_value(setting)
     }
 
     pub(super) fn are_folder_rights_known(&self, volume: &Volume, path: &str) -> bool {

@@ -77,13 +77,6 @@ impl LiveCluster {
         Ok(self.simulate(|simulation| simulation.start_action(action))?)
     }
 
-    /// Former name of [`Self::start_action`].
-    #[deprecated(note = "renamed: `start_action`")]
-    #[doc(hidden)]
-    pub fn order(&mut self, action: &Action) -> Result<(), Refusal> {
-        self.start_action(action)
-    }
-
     /// Sets an estate key on the named object, with the same checks and side effects as the `set` action in a
     /// scenario's script.
     fn set_key(&mut self, name: &str, key: Key, value: Json) -> Result<(), Refusal> {

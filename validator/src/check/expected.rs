@@ -13,13 +13,6 @@ impl LoadedScenario {
     pub fn simulate(&self) -> Run {
         run::run(&self.scenario, &mut Nominal)
     }
-
-    /// The former name of [`Self::simulate`].
-    #[deprecated = "use `simulate`"]
-    #[doc(hidden)]
-    pub fn play(&self) -> Run {
-        self.simulate()
-    }
 }
 
 /// The codes of the validation errors that a scenario need not list as expected, because its simulation shows

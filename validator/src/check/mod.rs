@@ -64,11 +64,6 @@ pub struct RejectedScenario {
     pub lesson: Option<String>,
 }
 
-/// The former name of [`RejectedScenario`].
-#[deprecated = "use `RejectedScenario`"]
-#[doc(hidden)]
-pub use RejectedScenario as Refusal;
-
 /// The result of loading a scenario file.
 #[derive(Debug, Clone)]
 pub enum ScenarioLoadResult {
@@ -79,11 +74,6 @@ pub enum ScenarioLoadResult {
     /// The scenario file has errors, which the report lists.
     Unreadable,
 }
-
-/// Former name of [`ScenarioLoadResult`].
-#[deprecated(note = "renamed: `ScenarioLoadResult`")]
-#[doc(hidden)]
-pub use self::ScenarioLoadResult as Stage;
 
 /// A finding that a scenario expects, written as `CODE:severity` in `[expect] validate`.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -126,11 +116,6 @@ pub fn check_as_of(files: &dyn Files, name: &str, today: Option<Date>) -> Report
     }
 }
 
-/// Former name of [`check_as_of`].
-#[deprecated(note = "renamed: `check_as_of`")]
-#[doc(hidden)]
-pub use self::check_as_of as check_on;
-
 /// Compares the configuration files and registry exports among `names`, as if they came from the nodes of one
 /// cluster. Problems within a single file are not reported.
 pub fn compare_node_files(files: &dyn Files, names: &[String]) -> Report {
@@ -169,11 +154,6 @@ pub fn try_load_scenario(files: &dyn Files, name: &str) -> (Report, ScenarioLoad
         None => (build_report(reader, None, None), ScenarioLoadResult::Unreadable),
     }
 }
-
-/// Former name of [`try_load_scenario`].
-#[deprecated(note = "renamed: `try_load_scenario`")]
-#[doc(hidden)]
-pub use self::try_load_scenario as stage;
 
 /// Validates a file that must be an estate. The report includes the model if it can be simulated.
 pub fn estate(files: &dyn Files, name: &str) -> Report {
@@ -248,11 +228,6 @@ pub fn is_input_file(name: &str, bytes: Vec<u8>) -> bool {
         }
     }
 }
-
-/// Former name of [`is_input_file`].
-#[deprecated(note = "renamed: `is_input_file`")]
-#[doc(hidden)]
-pub use self::is_input_file as is_ours;
 
 /// Whether a file is an estate, scenario, SSIS configuration or registry export, and not a saved result.
 pub fn describes_cluster(name: &str, bytes: Vec<u8>) -> bool {
@@ -542,17 +517,8 @@ pub(crate) fn build_model_without_rules(files: &dyn Files, name: &str) -> Report
     }
 }
 
-/// Former name of [`LoadedScenario`].
-#[deprecated(note = "renamed: `LoadedScenario`")]
-#[doc(hidden)]
-pub use self::LoadedScenario as Rehearsal;
-
-/// Former name of [`compare_node_files`].
-#[deprecated(note = "renamed: `compare_node_files`")]
-#[doc(hidden)]
-pub use self::compare_node_files as check_together;
-
-/// Former name of [`check_with_overrides`].
-#[deprecated(note = "renamed: `check_with_overrides`")]
-#[doc(hidden)]
-pub use self::check_with_overrides as check_patched;
+renamed! {
+    Refusal => RejectedScenario, Rehearsal => LoadedScenario, Stage => ScenarioLoadResult,
+    check_on => check_as_of, check_patched => check_with_overrides, check_together => compare_node_files,
+    is_ours => is_input_file, stage => try_load_scenario,
+}

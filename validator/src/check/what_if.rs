@@ -41,11 +41,6 @@ pub enum WhatIfError {
     Estate(Box<Report>),
 }
 
-/// The former name of [`WhatIfError`].
-#[deprecated = "use `WhatIfError`"]
-#[doc(hidden)]
-pub use WhatIfError as Refusal;
-
 /// An error in the command-line arguments of a what-if.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct InvalidArgument {
@@ -54,11 +49,6 @@ pub struct InvalidArgument {
     /// Advice on how to fix the error.
     pub help: Option<String>,
 }
-
-/// The former name of [`InvalidArgument`].
-#[deprecated = "use `InvalidArgument`"]
-#[doc(hidden)]
-pub type Misspoken = InvalidArgument;
 
 impl InvalidArgument {
     /// Creates an error from a message and a help text.
@@ -75,11 +65,6 @@ pub struct EndTimeOption<'a> {
     /// The unparsed duration, such as `6h`.
     pub text: &'a str,
 }
-
-/// Former name of [`EndTimeOption`].
-#[deprecated(note = "renamed: `EndTimeOption`")]
-#[doc(hidden)]
-pub use self::EndTimeOption as Until;
 
 /// Loads an estate and parses the actions to simulate on it. Without `until`, the simulation ends when the
 /// cluster is stable.
@@ -340,12 +325,7 @@ fn simulation_end_time(
     }
 }
 
-/// Former name of [`ValidatedWhatIf`].
-#[deprecated(note = "renamed: `ValidatedWhatIf`")]
-#[doc(hidden)]
-pub use self::ValidatedWhatIf as Question;
-
-/// Former name of [`read_and_validate`].
-#[deprecated(note = "renamed: `read_and_validate`")]
-#[doc(hidden)]
-pub use self::read_and_validate as question;
+renamed! {
+    Misspoken => InvalidArgument, Question => ValidatedWhatIf, Refusal => WhatIfError, Until => EndTimeOption,
+    question => read_and_validate,
+}

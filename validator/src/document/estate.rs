@@ -87,7 +87,7 @@ pub struct EstateDocument {
     pub assumptions: Entries<Quantity>,
     /// Validation warnings that you know and accept.
     pub acknowledge: Vec<Located<AcknowledgeDocument>>,
-    /// Availability requirements that must hold after faults.
+    /// Promises that must hold after faults.
     pub promise: Vec<Located<PromiseDocument>>,
     /// The keys of this table whose values were not read from the real cluster. A result that depends on one
     /// of them says so.
@@ -113,8 +113,8 @@ pub struct AcknowledgeDocument {
     pub until: Field<String>,
 }
 
-/// An availability requirement: what a client can do, or the state of a role or resource, or both. `sweep`
-/// looks for faults that break it, and `run` checks it if the scenario has `promises` in `[expect]`.
+/// A promise: what a client can do, or the state of a role or resource, or both. `sweep` looks for faults
+/// that break it, and `run` checks it if the scenario has `promises` in `[expect]`.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct PromiseDocument {
@@ -141,12 +141,4 @@ pub struct PromiseDocument {
     pub after: Field<String>,
 }
 
-/// Former name of [`CpuAndMemoryDocument`].
-#[deprecated(note = "renamed: `CpuAndMemoryDocument`")]
-#[doc(hidden)]
-pub use self::CpuAndMemoryDocument as UnitsDocument;
-
-/// Former name of [`IntendedSsisConfigDocument`].
-#[deprecated(note = "renamed: `IntendedSsisConfigDocument`")]
-#[doc(hidden)]
-pub use self::IntendedSsisConfigDocument as IntendedDocument;
+renamed! { IntendedDocument => IntendedSsisConfigDocument, UnitsDocument => CpuAndMemoryDocument }

@@ -219,7 +219,4 @@ pub struct SpecifiedResultDocument {
     pub agrees: Field<AnyValue>,
 }
 
-/// Former name of [`SpecifiedResultDocument`].
-#[deprecated(note = "renamed: `SpecifiedResultDocument`")]
-#[doc(hidden)]
-pub use self::SpecifiedResultDocument as WindowsDocument;
+renamed! { WindowsDocument => SpecifiedResultDocument }

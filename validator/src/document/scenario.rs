@@ -80,13 +80,6 @@ impl ExpectDocument {
 }
 
 impl ScenarioDocument {
-    /// Former name of [`Self::needs_simulation`].
-    #[deprecated(note = "renamed: `needs_simulation`")]
-    #[doc(hidden)]
-    pub fn wants_run(&self) -> bool {
-        self.needs_simulation()
-    }
-
     /// Whether the scenario has a script, or an expectation that only a simulation can check.
     pub fn needs_simulation(&self) -> bool {
         let ExpectDocument {
@@ -122,11 +115,6 @@ impl ScenarioDocument {
 /// by `path`). `remove = true` deletes an entry, and `unset = ["key"]` deletes keys.
 #[derive(Debug, Clone, Default)]
 pub struct EstateOverrides;
-
-/// The former name of [`EstateOverrides`].
-#[deprecated = "use `EstateOverrides`"]
-#[doc(hidden)]
-pub use EstateOverrides as Change;
 
 impl JsonSchema for EstateOverrides {
     fn schema_name() -> Cow<'static, str> {
@@ -230,9 +218,8 @@ pub struct ExpectDocument {
     pub client: Vec<Located<ClientExpectDocument>>,
     /// The expected interruptions of resources.
     pub outage: Vec<Located<OutageDocument>>,
-    /// Whether the estate's availability requirements (`[[promise]]`) for the script's faults are all "kept",
-    /// or one is "broken". Their time limits count from the last fault. The expectation fails if no promise
-    /// applies to those faults.
+    /// Whether the estate's promises for the script's faults are all "kept", or one is "broken". Their time
+    /// limits count from the last fault. The expectation fails if no promise applies to those faults.
     pub promises: Field<String>,
     /// Windows events or SQL Server messages that a node must log.
     pub event: Vec<Located<EventDocument>>,
@@ -281,11 +268,6 @@ pub struct TimedStateDocument {
     pub tolerance: Field<Quantity>,
 }
 
-/// Former name of [`TimedStateDocument`].
-#[deprecated(note = "renamed: `TimedStateDocument`")]
-#[doc(hidden)]
-pub use self::TimedStateDocument as ByDocument;
-
 /// A state that a node, role or resource must never have for longer than an instant.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
@@ -296,11 +278,6 @@ pub struct ForbiddenStateDocument {
     /// The state that must not occur, such as `Failed`.
     pub state: Field<String>,
 }
-
-/// Former name of [`ForbiddenStateDocument`].
-#[deprecated(note = "renamed: `ForbiddenStateDocument`")]
-#[doc(hidden)]
-pub use self::ForbiddenStateDocument as NeverDocument;
 
 /// The expected answer to a client request of the script.
 #[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
@@ -356,4 +333,8 @@ pub struct EventDocument {
 pub struct LessonDocument {
     /// The takeaway of the scenario, in one sentence.
     pub text: Field<String>,
+}
+
+renamed! {
+    ByDocument => TimedStateDocument, Change => EstateOverrides, NeverDocument => ForbiddenStateDocument,
 }

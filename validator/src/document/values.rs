@@ -86,11 +86,6 @@ pub enum TimeDistribution {
     Exponential(Quantity),
 }
 
-/// Former name of [`TimeDistribution`].
-#[deprecated(note = "renamed: `TimeDistribution`")]
-#[doc(hidden)]
-pub use self::TimeDistribution as Spread;
-
 impl TimeDistribution {
     /// Converts the value to the time that a resource needs to start or stop: a plain duration is fixed, and
     /// a bare number is milliseconds.
@@ -105,13 +100,6 @@ impl TimeDistribution {
             TimeDistribution::Plain(mean) => mean.time(Unit::Hours).map(Timing::Exponential),
             _ => self.to_timing_with_unit(Unit::Hours),
         }
-    }
-
-    /// Former name of [`Self::to_failure_or_repair_time`].
-    #[deprecated(note = "renamed: `to_failure_or_repair_time`")]
-    #[doc(hidden)]
-    pub fn rate(&self) -> Option<Timing> {
-        self.to_failure_or_repair_time()
     }
 
     /// Interprets the value as the interval or the length of scheduled SSIS package runs: a plain duration is
@@ -136,11 +124,6 @@ impl TimeDistribution {
 /// A probability, written as 0.99 or "99%", and stored in millionths.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Probability(pub u32);
-
-/// Former name of [`Probability`].
-#[deprecated(note = "renamed: `Probability`")]
-#[doc(hidden)]
-pub use self::Probability as Share;
 
 impl<'de> Deserialize<'de> for Probability {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
@@ -419,6 +402,8 @@ impl JsonSchema for Dependencies {
         json_schema!({"anyOf": [{"type": "string"}, {"type": "array", "items": {"type": "string"}}]})
     }
 }
+
+renamed! { Share => Probability, Spread => TimeDistribution }
 
 #[cfg(test)]
 mod tests {

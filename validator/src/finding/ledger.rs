@@ -11,11 +11,6 @@ use crate::syntax::nearest::nearest;
 
 pub use crate::source::limits::MAX_FINDINGS;
 
-/// The former name of [`MAX_FINDINGS`].
-#[deprecated = "use `MAX_FINDINGS`"]
-#[doc(hidden)]
-pub use MAX_FINDINGS as MOST_FINDINGS;
-
 /// The maximum total number of name comparisons for "did you mean" hints.
 const MAX_NAME_COMPARISONS: usize = 500_000;
 /// The length in bytes at which messages and object names are truncated.
@@ -34,11 +29,6 @@ pub struct FindingCollector {
     last_dropped_finding: Option<(RuleAndFile, Finding)>,
     name_comparison_count: usize,
 }
-
-/// Former name of [`FindingCollector`].
-#[deprecated(note = "renamed: `FindingCollector`")]
-#[doc(hidden)]
-pub use self::FindingCollector as Ledger;
 
 /// How many findings of one rule in one file were kept, and how many were dropped for exceeding the limit.
 #[derive(Debug, Default)]
@@ -162,6 +152,8 @@ fn truncate_message(text: &mut String) {
         text.push('…');
     }
 }
+
+renamed! { Ledger => FindingCollector, MOST_FINDINGS => MAX_FINDINGS }
 
 #[cfg(test)]
 mod tests {

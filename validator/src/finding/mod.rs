@@ -135,13 +135,6 @@ impl Finding {
         self
     }
 
-    /// Former name of [`Self::add_related`].
-    #[deprecated(note = "renamed: `add_related`")]
-    #[doc(hidden)]
-    pub fn also(&mut self, place: impl Into<Option<Place>>, label: impl Into<String>) -> &mut Self {
-        self.add_related(place, label)
-    }
-
     /// Adds a file edit to the automatic fix. All edits of a finding are applied together.
     pub fn suggest(&mut self, edit: impl Into<Option<Edit>>) -> &mut Self {
         self.suggestion.extend(edit.into());
@@ -171,11 +164,6 @@ pub enum SkipReason {
     /// The rule needs an estate file, but only a configuration file or registry export was given.
     NeedsAnEstate,
 }
-
-/// The former name of [`SkipReason`].
-#[deprecated = "use `SkipReason`"]
-#[doc(hidden)]
-pub use SkipReason as Why;
 
 impl SkipReason {
     /// Returns the skip reason's lowercase name, which all output formats use.
@@ -312,13 +300,6 @@ impl Report {
         self.not_checked.extend(other.not_checked);
     }
 
-    /// The former name of [`Self::merge`].
-    #[deprecated = "use `merge`"]
-    #[doc(hidden)]
-    pub fn take_in(&mut self, other: Report) {
-        self.merge(other);
-    }
-
     /// Returns the highest severity among the findings.
     pub fn worst(&self) -> Option<Severity> {
         self.findings.iter().map(|finding| finding.severity).max()
@@ -329,3 +310,5 @@ impl Report {
         self.findings.iter().filter(|finding| finding.severity == severity).count()
     }
 }
+
+renamed! { Why => SkipReason }

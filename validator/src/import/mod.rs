@@ -34,26 +34,6 @@ pub use folder::{OutputFolderReader, STATE_FILE_NAME};
 pub use notes::{Note, Notes};
 pub use report::notes_to_report;
 
-/// Former name of [`OutputFolderReader`].
-#[deprecated(note = "renamed: `OutputFolderReader`")]
-#[doc(hidden)]
-pub use self::OutputFolderReader as Present;
-
-/// Former name of [`ESTATE_FILE_NAME`].
-#[deprecated(note = "renamed: `ESTATE_FILE_NAME`")]
-#[doc(hidden)]
-pub use self::ESTATE_FILE_NAME as ESTATE;
-
-/// Former name of [`STATE_FILE_NAME`].
-#[deprecated(note = "renamed: `STATE_FILE_NAME`")]
-#[doc(hidden)]
-pub use self::STATE_FILE_NAME as LAST_IMPORT;
-
-/// Former name of [`EXPORT_SCRIPT_TEXT`].
-#[deprecated(note = "renamed: `EXPORT_SCRIPT_TEXT`")]
-#[doc(hidden)]
-pub use self::EXPORT_SCRIPT_TEXT as COLLECTOR;
-
 use crate::source::files::{FileNameOrigin, Files, MemoryFiles};
 use crate::source::text::decode;
 use folder::LastImport;
@@ -260,4 +240,9 @@ fn describes_cluster(inventory: &Inventory, exports: &[ParsedExport]) -> bool {
         || [ObjectKind::Node, ObjectKind::Network, ObjectKind::Interface]
             .into_iter()
             .any(|kind| inventory.listed_object_kinds.contains(&kind) || has_any(kind) && is_described(kind))
+}
+
+renamed! {
+    COLLECTOR => EXPORT_SCRIPT_TEXT, ESTATE => ESTATE_FILE_NAME, LAST_IMPORT => STATE_FILE_NAME,
+    Present => OutputFolderReader,
 }

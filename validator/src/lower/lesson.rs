@@ -38,11 +38,6 @@ pub struct LessonStep {
     pub question: Option<Question>,
 }
 
-/// The former name of [`LessonStep`].
-#[deprecated = "use `LessonStep`"]
-#[doc(hidden)]
-pub type Step = LessonStep;
-
 /// A multiple-choice question whose answer comes from a simulation.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Question {
@@ -94,11 +89,6 @@ pub enum QuestionKind {
         change: String,
     },
 }
-
-/// Former name of [`QuestionKind`].
-#[deprecated(note = "renamed: `QuestionKind`")]
-#[doc(hidden)]
-pub use self::QuestionKind as Asks;
 
 /// One possible answer to a lesson's multiple-choice question.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -247,6 +237,8 @@ impl LessonReader<'_> {
         }
     }
 }
+
+renamed! { Asks => QuestionKind, Step => LessonStep }
 
 #[cfg(test)]
 mod tests {

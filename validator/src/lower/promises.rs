@@ -1,5 +1,5 @@
-//! Converts the estate's availability requirements (`[[promise]]`) to the simulator's model. Each is a
-//! condition that must hold within a time limit after faults.
+//! Converts the estate's promises to the simulator's model. Each is a condition that must hold within a time
+//! limit after faults.
 
 use callboard_sim::model::expectation::{ConfigurationPattern, StateExpectation, StatePattern, Subject};
 use callboard_sim::model::promise::{Condition, CoveredFaults, Promise};
@@ -30,8 +30,7 @@ const SSIS_INTENDED_CONFIG_KEYWORD: &str = "as-intended";
 const MAX_TIME_LIMIT_HOURS: u64 = 24 * 366;
 
 impl Lowering<'_, '_> {
-    /// Converts the availability requirements (`[[promise]]`) to the simulator's model, in file order.
-    /// Invalid ones are reported and skipped.
+    /// Converts the promises to the simulator's model, in file order. Invalid ones are reported and skipped.
     pub(super) fn lower_promises(&mut self) -> Vec<Promise> {
         self.resolved_estate
             .document
@@ -77,8 +76,8 @@ impl Lowering<'_, '_> {
         self.reader.report("SYN005", "promise", place, message).help("see docs/sweep.md");
     }
 
-    /// Parses the state that an availability requirement (`[[promise]]`) demands of a role or resource.
-    /// `Some(None)` if it demands none, and `None` after an error.
+    /// Parses the state that a promise demands of a role or resource. `Some(None)` if it demands none, and
+    /// `None` after an error.
     fn parse_state_condition(
         &mut self,
         document: &PromiseDocument,
@@ -136,8 +135,8 @@ impl Lowering<'_, '_> {
         Some(StatePattern { state: "Online".to_owned(), node: None, configuration, status: None })
     }
 
-    /// Parses the client request that an availability requirement (`[[promise]]`) demands to succeed.
-    /// `Some(None)` if it has none, and `None` after an error.
+    /// Parses the client request that a promise demands to succeed. `Some(None)` if it has none, and `None`
+    /// after an error.
     fn parse_client_condition(
         &mut self,
         document: &PromiseDocument,

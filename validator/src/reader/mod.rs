@@ -99,13 +99,6 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// Former name of [`Self::report_complaints`].
-    #[deprecated(note = "renamed: `report_complaints`")]
-    #[doc(hidden)]
-    pub fn complain(&mut self, complaints: Vec<Complaint>) {
-        self.report_complaints(complaints);
-    }
-
     /// Loads a file as text, or reports why that failed. `asked_at` is the location in another file that
     /// refers to it.
     pub fn load_text(&mut self, name: &str, asked_at: Option<Place>) -> Option<SourceId> {
@@ -115,13 +108,6 @@ impl<'a> Reader<'a> {
         let source = self.load_and_decode(name, asked_at);
         self.loaded_files.insert(name.to_owned(), source);
         source
-    }
-
-    /// Former name of [`Self::load_text`].
-    #[deprecated(note = "renamed: `load_text`")]
-    #[doc(hidden)]
-    pub fn text(&mut self, name: &str, asked_at: Option<Place>) -> Option<SourceId> {
-        self.load_text(name, asked_at)
     }
 
     fn load_and_decode(&mut self, name: &str, asked_at: Option<Place>) -> Option<SourceId> {
@@ -199,13 +185,6 @@ impl<'a> Reader<'a> {
         readable.then_some(tree)
     }
 
-    /// Former name of [`Self::load_toml`].
-    #[deprecated(note = "renamed: `load_toml`")]
-    #[doc(hidden)]
-    pub fn toml(&mut self, name: &str, asked_at: Option<Place>) -> Option<Tree> {
-        self.load_toml(name, asked_at)
-    }
-
     /// Parses a registry export, and reports its errors as SYN010.
     pub fn load_registry_export(&mut self, name: &str, asked_at: Option<Place>) -> Option<RegistryExport> {
         let source = self.load_text(name, asked_at)?;
@@ -226,13 +205,6 @@ impl<'a> Reader<'a> {
             self.report_file_problem("SYN010", name, problem);
         }
         Some(export)
-    }
-
-    /// Former name of [`Self::load_registry_export`].
-    #[deprecated(note = "renamed: `load_registry_export`")]
-    #[doc(hidden)]
-    pub fn registry(&mut self, name: &str, asked_at: Option<Place>) -> Option<RegistryExport> {
-        self.load_registry_export(name, asked_at)
     }
 
     /// Parses a registry export and returns its values. The result is cached.
@@ -272,13 +244,6 @@ impl<'a> Reader<'a> {
         });
         self.ssis_configuration_cache.insert(name.to_owned(), file.clone());
         file
-    }
-
-    /// Former name of [`Self::load_ssis_configuration`].
-    #[deprecated(note = "renamed: `load_ssis_configuration`")]
-    #[doc(hidden)]
-    pub fn configuration(&mut self, name: &str, asked_at: Option<Place>) -> Option<ConfigurationFile> {
-        self.load_ssis_configuration(name, asked_at)
     }
 
     fn report_file_problem(&mut self, code: &str, name: &str, problem: Problem) {

@@ -29,11 +29,6 @@ pub struct CaseTable {
     pub cases: Vec<Case>,
 }
 
-/// The former name of [`CaseTable`].
-#[deprecated = "use `CaseTable`"]
-#[doc(hidden)]
-pub type Table = CaseTable;
-
 /// One recorded Kerberos delegation test case.
 #[derive(Debug, Clone)]
 pub struct Case {
@@ -109,22 +104,7 @@ pub struct DocumentedResult {
     pub cipher: Option<String>,
 }
 
-/// Former name of [`ExpectedResult`].
-#[deprecated(note = "renamed: `ExpectedResult`")]
-#[doc(hidden)]
-pub use self::ExpectedResult as Recorded;
-
-/// Former name of [`ObservedResult`].
-#[deprecated(note = "renamed: `ObservedResult`")]
-#[doc(hidden)]
-pub use self::ObservedResult as Observed;
-
-/// Former name of [`DocumentedResult`].
-#[deprecated(note = "renamed: `DocumentedResult`")]
-#[doc(hidden)]
-pub use self::DocumentedResult as Published;
-
-/// Former name of [`VerificationReport`].
-#[deprecated(note = "renamed: `VerificationReport`")]
-#[doc(hidden)]
-pub use self::VerificationReport as Verified;
+renamed! {
+    Observed => ObservedResult, Published => DocumentedResult, Recorded => ExpectedResult, Table => CaseTable,
+    Verified => VerificationReport,
+}

@@ -19,10 +19,6 @@ mod windows_names;
 
 use std::collections::HashMap;
 
-/// Former name of [`CopyFidelity`].
-#[deprecated(note = "renamed: `CopyFidelity`")]
-#[doc(hidden)]
-pub use likeness::CopyFidelity as Likeness;
 pub use likeness::CopyFidelity;
 pub use private_list::{PrivateList, Replacement};
 
@@ -40,11 +36,6 @@ use stand_ins::Pseudonyms;
 
 /// The file name of the estate in a redacted copy.
 pub const ESTATE_FILE_NAME: &str = "estate.toml";
-
-/// Former name of [`ESTATE_FILE_NAME`].
-#[deprecated(note = "renamed: `ESTATE_FILE_NAME`")]
-#[doc(hidden)]
-pub use self::ESTATE_FILE_NAME as ESTATE;
 
 /// An anonymized copy of an estate, with the mapping back to the original names.
 #[derive(Debug, Clone)]
@@ -131,3 +122,5 @@ fn redact_referenced_file(id: SourceId, source: &Source, stand_ins: &mut Pseudon
 fn keep_only_line_breaks(text: &str) -> String {
     text.matches(['\r', '\n']).collect()
 }
+
+renamed! { ESTATE => ESTATE_FILE_NAME, Likeness => likeness::CopyFidelity }

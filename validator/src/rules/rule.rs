@@ -155,17 +155,4 @@ impl Finding {
     }
 }
 
-/// Former name of [`ScenarioWithRun`].
-#[deprecated(note = "renamed: `ScenarioWithRun`")]
-#[doc(hidden)]
-pub use self::ScenarioWithRun as Rehearsed;
-
-/// Former name of [`HarmDemonstration`].
-#[deprecated(note = "renamed: `HarmDemonstration`")]
-#[doc(hidden)]
-pub use self::HarmDemonstration as Harm;
-
-/// Former name of [`FilesWithoutEstate`].
-#[deprecated(note = "renamed: `FilesWithoutEstate`")]
-#[doc(hidden)]
-pub use self::FilesWithoutEstate as Artefacts;
+renamed! { Artefacts => FilesWithoutEstate, Harm => HarmDemonstration, Rehearsed => ScenarioWithRun }

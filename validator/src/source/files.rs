@@ -6,19 +6,9 @@ use std::io::{Cursor, Read};
 /// The maximum size of an estate, scenario or configuration file, in bytes.
 pub const MAX_FILE_SIZE: usize = 32 * 1024 * 1024;
 
-/// The former name of [`MAX_FILE_SIZE`].
-#[deprecated = "use `MAX_FILE_SIZE`"]
-#[doc(hidden)]
-pub use MAX_FILE_SIZE as LARGEST_FILE;
-
 /// The prefix that marks a file name as that of a file built into the program. Paths in such a file also
 /// resolve to built-in files.
 pub const BUILT_IN_FILE_PREFIX: &str = "shipped:";
-
-/// Former name of [`BUILT_IN_FILE_PREFIX`].
-#[deprecated(note = "renamed: `BUILT_IN_FILE_PREFIX`")]
-#[doc(hidden)]
-pub use self::BUILT_IN_FILE_PREFIX as SHIPPED;
 
 /// A source of file contents, such as a disk or a map in memory.
 pub trait Files {
@@ -49,11 +39,6 @@ pub enum FileNameOrigin {
     /// The user did not type the file name: another file refers to the file, or it was found in a folder.
     Named,
 }
-
-/// Former name of [`FileNameOrigin`].
-#[deprecated(note = "renamed: `FileNameOrigin`")]
-#[doc(hidden)]
-pub use self::FileNameOrigin as Origin;
 
 /// A file that is open for streaming, positioned at its start.
 pub struct OpenFile<'a> {
@@ -116,6 +101,8 @@ pub fn resolve(base: &str, relative: &str) -> String {
     }
     format!("{library}{root}{}", parts.join("/"))
 }
+
+renamed! { LARGEST_FILE => MAX_FILE_SIZE, Origin => FileNameOrigin, SHIPPED => BUILT_IN_FILE_PREFIX }
 
 #[cfg(test)]
 mod tests {

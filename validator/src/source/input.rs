@@ -120,11 +120,6 @@ pub fn read_whole_file(files: &dyn Files, name: &str, origin: FileNameOrigin) ->
     if size.max(bytes.len()) > format.limit() { Err(ReadError::TooLarge(format)) } else { Ok(bytes) }
 }
 
-/// Former name of [`read_whole_file`].
-#[deprecated(note = "renamed: `read_whole_file`")]
-#[doc(hidden)]
-pub use self::read_whole_file as bytes;
-
 /// Streams a file of any size as UTF-8. Invalid bytes become U+FFFD.
 pub fn stream_utf8<'a>(
     files: &'a dyn Files,
@@ -137,7 +132,4 @@ pub fn stream_utf8<'a>(
     Ok(BufReader::new(decoder.build(Cursor::new(start).chain(file.bytes))))
 }
 
-/// Former name of [`stream_utf8`].
-#[deprecated(note = "renamed: `stream_utf8`")]
-#[doc(hidden)]
-pub use self::stream_utf8 as pieces;
+renamed! { bytes => read_whole_file, pieces => stream_utf8 }

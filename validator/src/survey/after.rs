@@ -18,13 +18,6 @@ impl Survey {
         survey
     }
 
-    /// Former name of [`Self::with_script_applied`].
-    #[deprecated(note = "renamed: `with_script_applied`")]
-    #[doc(hidden)]
-    pub fn after(&self, script: &Script) -> Survey {
-        self.with_script_applied(script)
-    }
-
     /// Applies a script step's changes to the registry values, files, checkpoints or replica modes of this
     /// estate. Other steps are ignored.
     pub fn apply(&mut self, step: &Step) {

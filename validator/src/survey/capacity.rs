@@ -1,9 +1,5 @@
 //! The capacity of nodes and the load of resources, in units of the user's choice.
 
-/// Former name of [`CpuOrMemoryGetter`].
-#[deprecated(note = "renamed: `CpuOrMemoryGetter`")]
-#[doc(hidden)]
-pub use self::CpuOrMemoryGetter as UnitOf;
 pub use callboard_sim::model::capacity::{CpuOrMemoryGetter, Units};
 
 use super::Survey;
@@ -52,13 +48,6 @@ impl Survey {
         any_capacity && (0..self.resources.len()).any(|resource| self.load_of(resource) != Units::default())
     }
 
-    /// Former name of [`Self::has_capacity_and_load`].
-    #[deprecated(note = "renamed: `has_capacity_and_load`")]
-    #[doc(hidden)]
-    pub fn states_capacity(&self) -> bool {
-        self.has_capacity_and_load()
-    }
-
     /// Returns the capacity of a node, falling back to the default in `[nodes]`.
     pub fn capacity_of(&self, node: usize) -> Units {
         let own = to_capacity_units(&self.document.node[node].value.capacity);
@@ -78,3 +67,5 @@ impl NodeDocument {
         self.capacity.cpu.place().or(self.capacity.memory.place())
     }
 }
+
+renamed! { UnitOf => CpuOrMemoryGetter }

@@ -30,11 +30,6 @@ pub struct DependencyRef {
     pub resource: Option<usize>,
 }
 
-/// Former name of [`DependencyRef`].
-#[deprecated(note = "renamed: `DependencyRef`")]
-#[doc(hidden)]
-pub use self::DependencyRef as Provider;
-
 impl Expression {
     /// Iterates over the resources that a dependency expression names, in written order.
     pub fn providers(&self) -> impl Iterator<Item = &DependencyRef> {
@@ -329,6 +324,8 @@ impl Survey {
         order
     }
 }
+
+renamed! { Provider => DependencyRef }
 
 #[cfg(test)]
 mod tests {

@@ -16,11 +16,6 @@ pub enum FileLocation {
     Share,
 }
 
-/// The former name of [`FileLocation`].
-#[deprecated = "use `FileLocation`"]
-#[doc(hidden)]
-pub use FileLocation as Where;
-
 /// An SSIS configuration file on a node, disk or share.
 #[derive(Debug, Clone)]
 pub struct FileFacts {
@@ -52,3 +47,5 @@ pub struct FolderFacts {
     /// The folder's permissions as (account, rights). `None` if the estate states none.
     pub grants: Option<Vec<(String, Vec<String>)>>,
 }
+
+renamed! { Where => FileLocation }

@@ -61,11 +61,6 @@ pub struct SsisNameProfile {
     pub configuration_key: &'static str,
 }
 
-/// Former name of [`SsisNameProfile`].
-#[deprecated(note = "renamed: `SsisNameProfile`")]
-#[doc(hidden)]
-pub use self::SsisNameProfile as Profile;
-
 /// The SSIS service name and registry key exactly as Microsoft's original procedure for clustering SSIS gives
 /// them, whichever release is installed.
 pub const ORIGINAL_PROCEDURE_PROFILE: SsisNameProfile = SsisNameProfile {
@@ -74,11 +69,6 @@ pub const ORIGINAL_PROCEDURE_PROFILE: SsisNameProfile = SsisNameProfile {
     number: "100",
     configuration_key: r"SOFTWARE\Microsoft\Microsoft SQL Server\100\SSIS\ServiceConfigFile",
 };
-
-/// Former name of [`ORIGINAL_PROCEDURE_PROFILE`].
-#[deprecated(note = "renamed: `ORIGINAL_PROCEDURE_PROFILE`")]
-#[doc(hidden)]
-pub use self::ORIGINAL_PROCEDURE_PROFILE as SEED_STRICT;
 
 /// Returns the SSIS service name and registry key that validation rules expect for a SQL Server release.
 pub fn ssis_profile_for_release(version: SqlVersion) -> SsisNameProfile {
@@ -97,11 +87,6 @@ pub fn ssis_profile_for_release(version: SqlVersion) -> SsisNameProfile {
     let SsisReleaseNames { number, service_name, configuration_key, .. } = *version.ssis_names();
     SsisNameProfile { name: PROFILE_NAMES[version as usize], service_name, number, configuration_key }
 }
-
-/// Former name of [`ssis_profile_for_release`].
-#[deprecated(note = "renamed: `ssis_profile_for_release`")]
-#[doc(hidden)]
-pub use self::ssis_profile_for_release as profile_of;
 
 /// An estate file after name resolution: objects refer to each other by index, and referenced files are
 /// loaded.
@@ -222,11 +207,6 @@ pub struct NodeFacts {
 /// The name of the default network, which connects all nodes if an estate lists no networks.
 pub const DEFAULT_NETWORK_NAME: &str = "Cluster Network 1";
 
-/// Former name of [`DEFAULT_NETWORK_NAME`].
-#[deprecated(note = "renamed: `DEFAULT_NETWORK_NAME`")]
-#[doc(hidden)]
-pub use self::DEFAULT_NETWORK_NAME as ONLY_NETWORK;
-
 /// A cluster network, with its nodes resolved.
 #[derive(Debug, Clone)]
 pub struct NetworkFacts {
@@ -268,11 +248,6 @@ impl GroupFacts {
 /// with default owners can share it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct PossibleOwnerNodes(Arc<[usize]>);
-
-/// Former name of [`PossibleOwnerNodes`].
-#[deprecated(note = "renamed: `PossibleOwnerNodes`")]
-#[doc(hidden)]
-pub use self::PossibleOwnerNodes as Owners;
 
 impl PossibleOwnerNodes {
     fn ptr_eq(&self, other: &PossibleOwnerNodes) -> bool {
@@ -320,11 +295,6 @@ pub struct ResourceFacts {
     pub depends_on: Expression,
 }
 
-/// The former name of [`ResourceType`].
-#[deprecated = "use `ResourceType`"]
-#[doc(hidden)]
-pub use ResourceType as Kind;
-
 /// A user on a client computer, with defaults filled in.
 #[derive(Debug, Clone)]
 pub struct ClientFacts {
@@ -349,13 +319,6 @@ impl ClientFacts {
     pub fn matches_principal(&self, name: &str) -> bool {
         accounts::acl_entry_covers_account(name, &self.user)
             || self.principals.iter().any(|group| accounts::acl_entry_names_account(name, group))
-    }
-
-    /// Former name of [`Self::matches_principal`].
-    #[deprecated(note = "renamed: `matches_principal`")]
-    #[doc(hidden)]
-    pub fn is_meant_by(&self, name: &str) -> bool {
-        self.matches_principal(name)
     }
 }
 
@@ -395,25 +358,11 @@ impl Survey {
         self.clients.iter().zip(&self.document.client).filter(stated).map(|(client, _)| client)
     }
 
-    /// Former name of [`Self::clients_with_explicit_user`].
-    #[deprecated(note = "renamed: `clients_with_explicit_user`")]
-    #[doc(hidden)]
-    pub fn stated_users(&self) -> impl Iterator<Item = &ClientFacts> {
-        self.clients_with_explicit_user()
-    }
-
     /// Lists the client computers that are not cluster nodes, for use in a message.
     pub fn describe_client_computers(&self) -> String {
         let non_nodes = self.clients.iter().filter(|client| client.node.is_none());
         let names: Vec<&str> = non_nodes.map(|client| client.name.value.as_str()).collect();
         if names.is_empty() { "any client computer".to_owned() } else { names.join(", ") }
-    }
-
-    /// The former name of [`Self::describe_client_computers`].
-    #[deprecated = "use `describe_client_computers`"]
-    #[doc(hidden)]
-    pub fn third_computers(&self) -> String {
-        self.describe_client_computers()
     }
 
     /// Finds the index of a client by name.
@@ -431,23 +380,9 @@ impl Survey {
         (0..self.resources.len()).filter(move |resource| self.resources[*resource].kind == kind)
     }
 
-    /// Former name of [`Self::resources_of_type`].
-    #[deprecated(note = "renamed: `resources_of_type`")]
-    #[doc(hidden)]
-    pub fn of_kind(&self, kind: ResourceType) -> impl Iterator<Item = usize> {
-        self.resources_of_type(kind)
-    }
-
     /// Returns the nodes that are possible owners of every resource in a role.
     pub fn possible_owners_of_role(&self, group: usize) -> &[usize] {
         &self.groups[group].common_possible_owners
-    }
-
-    /// Former name of [`Self::possible_owners_of_role`].
-    #[deprecated(note = "renamed: `possible_owners_of_role`")]
-    #[doc(hidden)]
-    pub fn hosts_of(&self, group: usize) -> &[usize] {
-        self.possible_owners_of_role(group)
     }
 
     fn find_common_owners(&self, group: usize) -> PossibleOwnerNodes {
@@ -473,23 +408,15 @@ impl Survey {
         }
     }
 
-    /// The former name of [`Self::describe_possible_owners`].
-    #[deprecated = "use `describe_possible_owners`"]
-    #[doc(hidden)]
-    pub fn may_run_on(&self, resource: usize) -> String {
-        self.describe_possible_owners(resource)
-    }
-
     /// Whether all names are unique and all dependencies are valid, so that the estate can be converted to
     /// the simulator's model.
     pub fn is_structurally_valid(&self) -> bool {
         self.name_problems.is_empty() && self.dependency_problems.is_empty()
     }
+}
 
-    /// Former name of [`Self::is_structurally_valid`].
-    #[deprecated(note = "renamed: `is_structurally_valid`")]
-    #[doc(hidden)]
-    pub fn is_sound(&self) -> bool {
-        self.is_structurally_valid()
-    }
+renamed! {
+    Kind => ResourceType, ONLY_NETWORK => DEFAULT_NETWORK_NAME, Owners => PossibleOwnerNodes,
+    Profile => SsisNameProfile, SEED_STRICT => ORIGINAL_PROCEDURE_PROFILE,
+    profile_of => ssis_profile_for_release,
 }

@@ -53,11 +53,6 @@ pub fn normalize_volume_path(written: &str) -> String {
     if is_letter { format!("{path}:") } else { path }
 }
 
-/// Former name of [`normalize_volume_path`].
-#[deprecated(note = "renamed: `normalize_volume_path`")]
-#[doc(hidden)]
-pub use self::normalize_volume_path as volume;
-
 /// Expands a leading `%ProgramFiles%`, `%ProgramW6432%` or `%SystemDrive%` in a path, ignoring case.
 pub fn expand(path: &str) -> String {
     let trimmed = path.trim();
@@ -109,6 +104,8 @@ pub fn unc_host(path: &str) -> Option<String> {
 pub fn file_name(path: &str) -> &str {
     path.trim_end_matches(['\\', '/']).rsplit(['\\', '/']).next().unwrap_or("")
 }
+
+renamed! { volume => normalize_volume_path }
 
 #[cfg(test)]
 mod tests {

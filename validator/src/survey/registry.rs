@@ -3,10 +3,6 @@
 use crate::finding::suggestion::{Edit, EstateTable};
 use crate::source::Located;
 
-#[allow(deprecated, reason = "the former name stays")]
-#[deprecated = "use `RegistryValues`"]
-#[doc(hidden)]
-pub use crate::artefact::registry_values::Values;
 pub use crate::artefact::registry_values::{RegistryValue, RegistryValues, relative_to_hklm, values};
 
 /// A registry checkpoint, with its resource resolved.
@@ -28,11 +24,6 @@ impl CheckpointFacts {
     pub fn edit_to_change_key(&self, key: &str) -> Option<Edit> {
         Some(Edit::set(EstateTable::Listed("checkpoint", self.position?), "key", key))
     }
-
-    /// Former name of [`Self::edit_to_change_key`].
-    #[deprecated(note = "renamed: `edit_to_change_key`")]
-    #[doc(hidden)]
-    pub fn with_key(&self, key: &str) -> Option<Edit> {
-        self.edit_to_change_key(key)
-    }
 }
+
+renamed! { Values => RegistryValues }

@@ -41,13 +41,6 @@ impl Rights {
         self.list && self.write
     }
 
-    /// Former name of [`Self::can_list_and_write`].
-    #[deprecated(note = "renamed: `can_list_and_write`")]
-    #[doc(hidden)]
-    pub fn lists_and_writes(self) -> bool {
-        self.can_list_and_write()
-    }
-
     /// Describes which of List Folders and Write are missing, for a message.
     pub fn describe_missing(self) -> &'static str {
         match (self.list, self.write) {
@@ -58,23 +51,9 @@ impl Rights {
         }
     }
 
-    /// Former name of [`Self::describe_missing`].
-    #[deprecated(note = "renamed: `describe_missing`")]
-    #[doc(hidden)]
-    pub fn lacking(self) -> &'static str {
-        self.describe_missing()
-    }
-
     /// Whether a permission entry applies to an account, directly or through a group such as `Everyone`.
     pub fn entry_applies_to(name: &str, account: &str) -> bool {
         accounts::acl_entry_covers_account(name, account)
-    }
-
-    /// Former name of [`Self::entry_applies_to`].
-    #[deprecated(note = "renamed: `entry_applies_to`")]
-    #[doc(hidden)]
-    pub fn is_for(name: &str, account: &str) -> bool {
-        Self::entry_applies_to(name, account)
     }
 }
 

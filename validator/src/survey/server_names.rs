@@ -73,10 +73,7 @@ pub fn server_name_matches(server_name: &str, name: &str, instance: &str) -> boo
     !name.is_empty() && same_name(&host, name) && same_instance
 }
 
-/// Former name of [`server_name_matches`].
-#[deprecated(note = "renamed: `server_name_matches`")]
-#[doc(hidden)]
-pub use self::server_name_matches as server_name_means;
+renamed! { server_name_means => server_name_matches }
 
 #[cfg(test)]
 mod tests {

@@ -18,23 +18,9 @@ impl Survey {
         self.installations_of(name.value).iter().filter(|(node, _)| owners.contains(node)).copied().collect()
     }
 
-    /// Former name of [`Self::installations_on_owners`].
-    #[deprecated(note = "renamed: `installations_on_owners`")]
-    #[doc(hidden)]
-    pub fn service_on_owners(&self, resource: usize) -> Vec<(usize, usize)> {
-        self.installations_on_owners(resource)
-    }
-
     /// Returns (node index, service index) for each node that has the named service, in file order.
     pub fn installations_of(&self, service: &str) -> &[(usize, usize)] {
         self.service_installations.get(&folded(service)).map_or(&[], Vec::as_slice)
-    }
-
-    /// Former name of [`Self::installations_of`].
-    #[deprecated(note = "renamed: `installations_of`")]
-    #[doc(hidden)]
-    pub fn installed(&self, service: &str) -> &[(usize, usize)] {
-        self.installations_of(service)
     }
 
     /// Returns the distinct accounts under which the service of a resource runs on its possible owners.
@@ -67,13 +53,6 @@ impl Survey {
             !value.data.trim().is_empty()
                 && entries.iter().any(|(key, name)| value.has_key_and_name(key, name))
         })
-    }
-
-    /// Former name of [`Self::unclustered_ssis_path_value`].
-    #[deprecated(note = "renamed: `unclustered_ssis_path_value`")]
-    #[doc(hidden)]
-    pub fn stand_alone_entry(&self, node: usize) -> Option<&RegistryValue> {
-        self.unclustered_ssis_path_value(node)
     }
 
     /// Returns the configuration file of a node's unclustered SSIS service: the one that the registry names,

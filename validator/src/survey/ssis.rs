@@ -27,11 +27,6 @@ pub struct ConfigurationPathValue<'a> {
     pub named: bool,
 }
 
-/// Former name of [`ConfigurationPathValue`].
-#[deprecated(note = "renamed: `ConfigurationPathValue`")]
-#[doc(hidden)]
-pub use self::ConfigurationPathValue as ConfigurationValue;
-
 impl Survey {
     /// Returns the Windows service name of a Generic Service resource.
     pub fn service_name(&self, resource: usize) -> Option<Located<&String>> {
@@ -272,13 +267,6 @@ impl Survey {
             .or_else(|| self.configured_sql_servers(ssis).first().copied())
     }
 
-    /// Former name of [`Self::sql_server_for_ssis`].
-    #[deprecated(note = "renamed: `sql_server_for_ssis`")]
-    #[doc(hidden)]
-    pub fn sql_for(&self, ssis: usize) -> Option<usize> {
-        self.sql_server_for_ssis(ssis)
-    }
-
     /// Returns the SQL Server resources that the configuration of an SSIS resource names, in file order.
     pub fn configured_sql_servers(&self, ssis: usize) -> Vec<usize> {
         let folders = self.shared_configurations(ssis).flat_map(|file| file.folders(FolderKind::SqlServer));
@@ -289,26 +277,12 @@ impl Survey {
         named
     }
 
-    /// Former name of [`Self::configured_sql_servers`].
-    #[deprecated(note = "renamed: `configured_sql_servers`")]
-    #[doc(hidden)]
-    pub fn sql_named_for(&self, ssis: usize) -> Vec<usize> {
-        self.configured_sql_servers(ssis)
-    }
-
     /// Returns the two (key, value name) pairs under which the registry can hold the path of the SSIS
     /// configuration file of a SQL Server release.
     pub fn configuration_path_entries(version: SqlVersion) -> [(String, String); 2] {
         let key = version.ssis_names().configuration_key;
         let (parent, name) = key.rsplit_once('\\').expect("every configuration key has a parent");
         [(key.to_owned(), String::new()), (parent.to_owned(), name.to_owned())]
-    }
-
-    /// Former name of [`Self::configuration_path_entries`].
-    #[deprecated(note = "renamed: `configuration_path_entries`")]
-    #[doc(hidden)]
-    pub fn configuration_entries(version: SqlVersion) -> [(String, String); 2] {
-        Self::configuration_path_entries(version)
     }
 
     /// Returns the registry value with the path of the configuration file, for each possible owner that has
@@ -336,13 +310,6 @@ impl Survey {
             .collect()
     }
 
-    /// Former name of [`Self::configuration_path_values`].
-    #[deprecated(note = "renamed: `configuration_path_values`")]
-    #[doc(hidden)]
-    pub fn configuration_values(&self, ssis: usize, version: SqlVersion) -> Vec<ConfigurationPathValue<'_>> {
-        self.configuration_path_values(ssis, version)
-    }
-
     /// Finds registry values on a node that could be mistaken for the SSIS configuration path at `key`, such
     /// as one in the 32-bit registry or of another release. Each comes with a label that says why it does not
     /// count.
@@ -364,13 +331,6 @@ impl Survey {
             }
         };
         self.nodes[node].registry.iter().filter_map(|value| Some((value, label(value)?))).collect()
-    }
-
-    /// Former name of [`Self::misplaced_path_values`].
-    #[deprecated(note = "renamed: `misplaced_path_values`")]
-    #[doc(hidden)]
-    pub fn entries_elsewhere(&self, node: usize, key: &str) -> Vec<(&RegistryValue, &'static str)> {
-        self.misplaced_path_values(node, key)
     }
 
     /// Classifies a path as local, on a clustered disk, on a share, and so on.
@@ -397,13 +357,6 @@ impl Survey {
         SSIS_RELEASE_NAMES
             .iter()
             .find(|row| paths::canonical(&row.version.default_configuration_file()) == canonical)
-    }
-
-    /// Former name of [`Self::release_of_default_file`].
-    #[deprecated(note = "renamed: `release_of_default_file`")]
-    #[doc(hidden)]
-    pub fn is_default_configuration_file(path: &str) -> Option<&'static SsisReleaseNames> {
-        Self::release_of_default_file(path)
     }
 
     /// Returns the configuration files on shared storage that an SSIS resource should read. These are the
@@ -462,13 +415,6 @@ impl Survey {
         copies.flatten().find(|value| entries.iter().any(|(key, name)| value.has_key_and_name(key, name)))
     }
 
-    /// The former name of [`Self::checkpointed_path_value`].
-    #[deprecated = "use `checkpointed_path_value`"]
-    #[doc(hidden)]
-    pub fn saved_copy(&self, ssis: usize, version: SqlVersion) -> Option<&RegistryValue> {
-        self.checkpointed_path_value(ssis, version)
-    }
-
     /// Finds a registry checkpoint that covers the key for the path of the SSIS configuration file, but has
     /// not saved that path.
     pub fn checkpoint_without_path_value(
@@ -484,13 +430,6 @@ impl Survey {
         self.checkpoints_of(ssis).find(covering).filter(|_| has_none)
     }
 
-    /// The former name of [`Self::checkpoint_without_path_value`].
-    #[deprecated = "use `checkpoint_without_path_value`"]
-    #[doc(hidden)]
-    pub fn copy_without_entry(&self, ssis: usize, version: SqlVersion) -> Option<&CheckpointFacts> {
-        self.checkpoint_without_path_value(ssis, version)
-    }
-
     /// Iterates over the registry checkpoints of a resource.
     pub fn checkpoints_of(&self, resource: usize) -> impl Iterator<Item = &CheckpointFacts> {
         self.checkpoints.iter().filter(move |checkpoint| checkpoint.resource == Some(resource))
@@ -501,3 +440,5 @@ impl Survey {
         self.shared_configuration_files(ssis).into_iter().filter_map(|file| file.content.as_ref())
     }
 }
+
+renamed! { ConfigurationValue => ConfigurationPathValue }

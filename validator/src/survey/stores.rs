@@ -102,13 +102,6 @@ impl Survey {
         format!("no clustered disk has `{drive}` among its volumes")
     }
 
-    /// The former name of [`Self::describe_missing_volume`].
-    #[deprecated = "use `describe_missing_volume`"]
-    #[doc(hidden)]
-    pub fn no_disk_has(&self, path: &str) -> String {
-        self.describe_missing_volume(path)
-    }
-
     /// Returns the path of the configuration file on the disks of an SSIS resource's role, if there is
     /// exactly one.
     pub fn only_configuration_file(&self, ssis: usize) -> Option<&str> {

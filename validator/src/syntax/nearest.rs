@@ -64,11 +64,6 @@ pub fn join_names<'a>(mut names: impl Iterator<Item = &'a str>) -> String {
     join_names_dyn(&mut names)
 }
 
-/// Former name of [`join_names`].
-#[deprecated(note = "renamed: `join_names`")]
-#[doc(hidden)]
-pub use self::join_names as listed;
-
 fn join_names_dyn(names: &mut dyn Iterator<Item = &str>) -> String {
     let mut list = String::new();
     let (mut listed, mut more) = (0, 0);
@@ -86,6 +81,8 @@ fn join_names_dyn(names: &mut dyn Iterator<Item = &str>) -> String {
     }
     list
 }
+
+renamed! { listed => join_names }
 
 #[cfg(test)]
 mod tests {

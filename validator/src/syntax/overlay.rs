@@ -23,11 +23,6 @@ pub fn merge_overrides(base: &mut Tree, change: Tree) -> Vec<Complaint> {
     complaints.into_list()
 }
 
-/// Former name of [`merge_overrides`].
-#[deprecated(note = "renamed: `merge_overrides`")]
-#[doc(hidden)]
-pub use self::merge_overrides as lay_over;
-
 fn merge_value(base: &mut Tree, change: Tree, complaints: &mut Complaints) {
     match (&mut base.node, change.node) {
         (Node::Table(into), Node::Table(from)) => merge_table(into, from, complaints),
@@ -128,6 +123,8 @@ fn remove_unset_directive(mut tree: Tree) -> Tree {
     }
     tree
 }
+
+renamed! { lay_over => merge_overrides }
 
 #[cfg(test)]
 mod tests {

@@ -110,11 +110,6 @@ pub fn normalize_account(written: &str) -> String {
     }
 }
 
-/// Former name of [`normalize_account`].
-#[deprecated(note = "renamed: `normalize_account`")]
-#[doc(hidden)]
-pub use self::normalize_account as plain_spelling;
-
 /// Returns the SID of a built-in account, which is the same in every language.
 pub fn built_in_sid(written: &str) -> Option<&'static str> {
     let english = Account::of(written).built_in_name()?;
@@ -129,11 +124,6 @@ pub fn split_accounts(written: &str) -> Vec<&str> {
         None => lists::items(written),
     }
 }
-
-/// Former name of [`split_accounts`].
-#[deprecated(note = "renamed: `split_accounts`")]
-#[doc(hidden)]
-pub use self::split_accounts as several;
 
 /// Whether two spellings name one account: `DOMAIN\user` and `user@domain.example` do.
 pub fn same_account(a: &str, b: &str) -> bool {
@@ -166,10 +156,9 @@ pub fn acl_entry_covers_account(entry: &str, account: &str) -> bool {
     }
 }
 
-/// Former name of [`acl_entry_covers_account`].
-#[deprecated(note = "renamed: `acl_entry_covers_account`")]
-#[doc(hidden)]
-pub use self::acl_entry_covers_account as includes;
+renamed! {
+    includes => acl_entry_covers_account, plain_spelling => normalize_account, several => split_accounts,
+}
 
 #[cfg(test)]
 mod tests {

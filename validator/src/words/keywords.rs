@@ -20,11 +20,6 @@ pub fn find_keyword<'a>(written: &str, words: &[&'a str]) -> Option<&'a str> {
     words.iter().copied().find(|word| same_word(word, written))
 }
 
-/// Former name of [`find_keyword`].
-#[deprecated(note = "renamed: `find_keyword`")]
-#[doc(hidden)]
-pub use self::find_keyword as one_of;
-
 /// Groups of equivalent keywords. The first of each group is the canonical one.
 pub type Synonyms = &'static [&'static [&'static str]];
 
@@ -36,22 +31,12 @@ pub fn canonical_keyword(written: &str, synonyms: Synonyms) -> Option<&'static s
     as_written.or_else(|| synonyms.iter().find(|row| find_keyword(written, row).is_some()).map(|row| row[0]))
 }
 
-/// Former name of [`canonical_keyword`].
-#[deprecated(note = "renamed: `canonical_keyword`")]
-#[doc(hidden)]
-pub use self::canonical_keyword as plain;
-
 /// Parses a boolean such as `true`, `1`, `yes`, `off` or `disabled`.
 pub fn parse_bool(written: &str) -> Option<bool> {
     const BOOLEAN_WORDS: Synonyms =
         &[&["true", "1", "yes", "y", "on", "enabled"], &["false", "0", "no", "n", "off", "disabled"]];
     canonical_keyword(written, BOOLEAN_WORDS).map(|word| word == "true")
 }
-
-/// Former name of [`parse_bool`].
-#[deprecated(note = "renamed: `parse_bool`")]
-#[doc(hidden)]
-pub use self::parse_bool as yes_or_no;
 
 /// Parses an integer, also as the registry editor and `cluster.exe` show it: `0x00000005 (5)`, `5 (0x5)`.
 pub fn number(written: &str) -> Option<i64> {
@@ -78,11 +63,6 @@ pub fn property_to_key(property: &str) -> String {
     }
     key
 }
-
-/// Former name of [`property_to_key`].
-#[deprecated(note = "renamed: `property_to_key`")]
-#[doc(hidden)]
-pub use self::property_to_key as key;
 
 /// The names of service start types in `services.msc`, `sc qc`, `sc config`, WMI and the registry.
 pub const START_TYPES: Synonyms = &[
@@ -154,3 +134,7 @@ pub const QUORUM_TYPES: Synonyms = &[
     &["Majority"],
     &["DiskOnly", "No Majority: Disk Only"],
 ];
+
+renamed! {
+    key => property_to_key, one_of => find_keyword, plain => canonical_keyword, yes_or_no => parse_bool,
+}

@@ -16,12 +16,9 @@ pub fn split_name_list(written: &str, is_known: impl Fn(&str) -> bool) -> Vec<&s
     if is_known(written) || !items.iter().any(|item| is_known(item)) { vec![written] } else { items }
 }
 
-/// Former name of [`split_name_list`].
-#[deprecated(note = "renamed: `split_name_list`")]
-#[doc(hidden)]
-pub use self::split_name_list as names;
-
 fn strip_delimiters<'a>(text: &'a str, pairs: &[(&str, &str)]) -> &'a str {
     let text = text.trim();
     pairs.iter().find_map(|(open, close)| text.strip_prefix(open)?.strip_suffix(close)).unwrap_or(text)
 }
+
+renamed! { names => split_name_list }

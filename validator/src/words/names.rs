@@ -37,11 +37,6 @@ pub fn strip_prefix_ignore_case<'a>(text: &'a str, start: &str) -> Option<&'a st
     first.eq_ignore_ascii_case(start).then_some(rest)
 }
 
-/// Former name of [`strip_prefix_ignore_case`].
-#[deprecated(note = "renamed: `strip_prefix_ignore_case`")]
-#[doc(hidden)]
-pub use self::strip_prefix_ignore_case as after;
-
 /// Returns the name of an SSIS package without the extension `.dtsx`.
 pub fn strip_dtsx_extension(written: &str) -> &str {
     match written.trim().rsplit_once('.') {
@@ -49,11 +44,6 @@ pub fn strip_dtsx_extension(written: &str) -> &str {
         _ => written.trim(),
     }
 }
-
-/// Former name of [`strip_dtsx_extension`].
-#[deprecated(note = "renamed: `strip_dtsx_extension`")]
-#[doc(hidden)]
-pub use self::strip_dtsx_extension as package;
 
 /// Extracts the SQL Server instance name from `INSTANCE`, `SERVER\INSTANCE` or `MSSQL$INSTANCE`.
 pub fn parse_instance_name(written: &str) -> &str {
@@ -64,11 +54,6 @@ pub fn parse_instance_name(written: &str) -> &str {
     if is_default { DEFAULT_INSTANCE } else { name }
 }
 
-/// Former name of [`parse_instance_name`].
-#[deprecated(note = "renamed: `parse_instance_name`")]
-#[doc(hidden)]
-pub use self::parse_instance_name as instance;
-
 /// Extracts the short computer name from `\\N1` or `n1.contoso.com`. An IP address is returned unchanged.
 pub fn short_computer_name(written: &str) -> &str {
     let name = written.trim().trim_start_matches('\\');
@@ -77,20 +62,10 @@ pub fn short_computer_name(written: &str) -> &str {
     name.split('.').next().filter(|host| is_dns_name && !host.is_empty()).unwrap_or(name)
 }
 
-/// Former name of [`short_computer_name`].
-#[deprecated(note = "renamed: `short_computer_name`")]
-#[doc(hidden)]
-pub use self::short_computer_name as computer;
-
 /// Removes the quotes that "Copy as path" puts around a path.
 pub fn strip_path_quotes(written: &str) -> &str {
     written.trim().strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(written)
 }
-
-/// Former name of [`strip_path_quotes`].
-#[deprecated(note = "renamed: `strip_path_quotes`")]
-#[doc(hidden)]
-pub use self::strip_path_quotes as path;
 
 /// Strips the prefix `role:` or `group:`, which distinguishes a role from a resource of the same name.
 pub fn strip_role_prefix(written: &str) -> Option<&str> {
@@ -98,30 +73,15 @@ pub fn strip_role_prefix(written: &str) -> Option<&str> {
         .or_else(|| strip_prefix_ignore_case(written.trim_start(), "group:"))
 }
 
-/// Former name of [`strip_role_prefix`].
-#[deprecated(note = "renamed: `strip_role_prefix`")]
-#[doc(hidden)]
-pub use self::strip_role_prefix as of_role;
-
 /// Strips the prefix `resource:`, which distinguishes a resource from a role of the same name.
 pub fn strip_resource_prefix(written: &str) -> Option<&str> {
     strip_prefix_ignore_case(written.trim_start(), "resource:")
 }
 
-/// Former name of [`strip_resource_prefix`].
-#[deprecated(note = "renamed: `strip_resource_prefix`")]
-#[doc(hidden)]
-pub use self::strip_resource_prefix as of_resource;
-
 /// Whether `written` refers to the role named `role`, with or without the prefix `role:`.
 pub fn refers_to_role(written: &str, role: &str) -> bool {
     same_name(written, role) || strip_role_prefix(written).is_some_and(|name| same_name(name, role))
 }
-
-/// Former name of [`refers_to_role`].
-#[deprecated(note = "renamed: `refers_to_role`")]
-#[doc(hidden)]
-pub use self::refers_to_role as means_role;
 
 /// Whether `written` refers to the resource named `resource`, with or without the prefix `resource:`.
 pub fn refers_to_resource(written: &str, resource: &str) -> bool {
@@ -129,7 +89,8 @@ pub fn refers_to_resource(written: &str, resource: &str) -> bool {
         || strip_resource_prefix(written).is_some_and(|name| same_name(name, resource))
 }
 
-/// Former name of [`refers_to_resource`].
-#[deprecated(note = "renamed: `refers_to_resource`")]
-#[doc(hidden)]
-pub use self::refers_to_resource as means_resource;
+renamed! {
+    after => strip_prefix_ignore_case, computer => short_computer_name, instance => parse_instance_name,
+    means_resource => refers_to_resource, means_role => refers_to_role, of_resource => strip_resource_prefix,
+    of_role => strip_role_prefix, package => strip_dtsx_extension, path => strip_path_quotes,
+}

@@ -19,14 +19,11 @@ pub fn key_relative_to_hklm(written: &str) -> String {
     parts[hive.map_or(0, |hive| hive + 1)..].join("\\")
 }
 
-/// Former name of [`key_relative_to_hklm`].
-#[deprecated(note = "renamed: `key_relative_to_hklm`")]
-#[doc(hidden)]
-pub use self::key_relative_to_hklm as key;
-
 /// Normalizes the name of a registry value: `@`, `(Default)` and its translations become the empty name.
 pub fn value_name(written: &str) -> &str {
     const DEFAULT_VALUE_NAMES: [&str; 7] =
         ["@", "(Default)", "(Standard)", "(par défaut)", "(Predeterminado)", "(Predefinito)", "(Standaard)"];
     if DEFAULT_VALUE_NAMES.iter().any(|name| same_name(name, written)) { "" } else { written }
 }
+
+renamed! { key => key_relative_to_hklm }

@@ -24,11 +24,6 @@ pub fn parse_windows_release(written: &str) -> Option<WindowsVersion> {
     WindowsVersion::named(&release).or(by_build.map(|(windows, ..)| *windows))
 }
 
-/// Former name of [`parse_windows_release`].
-#[deprecated(note = "renamed: `parse_windows_release`")]
-#[doc(hidden)]
-pub use self::parse_windows_release as windows;
-
 /// Parses a SQL Server release from `SQL Server 2016 SP2`, `13.0.5026.0` or the result of `SELECT @@VERSION`.
 pub fn parse_sql_release(written: &str) -> Option<SqlVersion> {
     let release = first_version_number(written, "win")?;
@@ -41,11 +36,6 @@ pub fn parse_sql_release(written: &str) -> Option<SqlVersion> {
         .find(|row| row.number == major || row.number.strip_suffix('0') == Some(major));
     SqlVersion::named(&release).or(by_number.map(|row| row.version))
 }
-
-/// Former name of [`parse_sql_release`].
-#[deprecated(note = "renamed: `parse_sql_release`")]
-#[doc(hidden)]
-pub use self::parse_sql_release as sql_server;
 
 /// Extracts the first version number from a product name, with a suffix such as `R2`. Returns `None` if the
 /// text names `other_product` before that number.
@@ -60,3 +50,5 @@ fn first_version_number(written: &str, other_product: &str) -> Option<String> {
     let revision = revision.map_or(String::new(), |revision| format!(" R{revision}"));
     (!product.contains(other_product)).then(|| format!("{number}{revision}"))
 }
+
+renamed! { sql_server => parse_sql_release, windows => parse_windows_release }

@@ -8,10 +8,6 @@ use callboard_validator::words::names::{folded, same_name};
 
 use super::{EndState, FinalResourceState};
 
-#[deprecated(note = "renamed to `unmatched_keys`")]
-#[doc(hidden)]
-pub use unmatched_keys as alone;
-
 /// The differences between the end states of two runs.
 #[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Difference {
@@ -155,3 +151,5 @@ pub fn unmatched_keys<'m, V>(
     };
     (only(a, b), only(b, a))
 }
+
+renamed! { alone => unmatched_keys }

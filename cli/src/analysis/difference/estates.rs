@@ -15,24 +15,6 @@ use super::compare::common_entries;
 use super::comparison::{Comparison, UnmatchedItemKind};
 use super::outcomes::{self, DifferingEndStates, EstatePair};
 
-#[deprecated(note = "renamed to `simulate_fault`")]
-#[doc(hidden)]
-pub use simulate_fault as course;
-
-#[deprecated(note = "renamed to `NO_FAULT`")]
-#[doc(hidden)]
-pub use NO_FAULT as NOTHING;
-
-/// Former name of [`simulate_fault`].
-#[deprecated(note = "renamed: `simulate_fault`")]
-#[doc(hidden)]
-pub use self::simulate_fault as after;
-
-/// Former name of [`idle_simulation`].
-#[deprecated(note = "renamed: `idle_simulation`")]
-#[doc(hidden)]
-pub use self::idle_simulation as idle;
-
 /// Compares two estates after each fault that applies to both.
 pub fn compare(a: Estate, b: Estate) -> Result<Comparison, TooManyFaults> {
     compare_ignoring(a, b, &[])
@@ -108,3 +90,5 @@ pub fn simulate_fault(chain: &mut WhatIfSequence, fault: Option<&Action>) -> End
     let end = outcomes::simulate_once(InitialState::new(&chain.scenario), chain, fault, &mut Nominal);
     end.to_end_state(&chain.scenario.estate)
 }
+
+renamed! { NOTHING => NO_FAULT, after => simulate_fault, course => simulate_fault, idle => idle_simulation }

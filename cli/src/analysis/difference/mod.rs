@@ -17,10 +17,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::availability_group::DataLoss;
 
-#[deprecated(note = "renamed to `EndState`")]
-#[doc(hidden)]
-pub use EndState as Course;
-
 /// The state at the end of a run, keyed by name so that different estates can be compared.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct EndState {
@@ -38,11 +34,6 @@ pub struct EndState {
     /// subnet.
     pub alternatives: BTreeSet<String>,
 }
-
-/// Former name of [`FinalResourceState`].
-#[deprecated(note = "renamed: `FinalResourceState`")]
-#[doc(hidden)]
-pub use self::FinalResourceState as Resource;
 
 /// The state of a resource at the end of a run.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -83,3 +74,5 @@ impl EndState {
         *known = known.zip(length_ms).map(|(known, more)| known.saturating_add(more));
     }
 }
+
+renamed! { Course => EndState, Resource => FinalResourceState }

@@ -70,10 +70,6 @@ struct StoredOutage {
     to_ms: Option<u64>,
 }
 
-#[deprecated(note = "renamed to `end_states`")]
-#[doc(hidden)]
-pub use end_states as courses;
-
 /// Pairs runs by title, then the remaining ones by file name, and compares each pair.
 pub fn compare(mut a: BTreeMap<String, EndState>, mut b: BTreeMap<String, EndState>) -> Comparison {
     // If each side has only one run, the two are paired even if their titles differ.
@@ -165,3 +161,5 @@ fn to_end_state(run: StoredRun) -> EndState {
     }
     end
 }
+
+renamed! { courses => end_states }

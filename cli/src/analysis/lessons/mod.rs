@@ -15,45 +15,7 @@ use crate::library;
 
 pub use answer::{Answer, LessonMismatch, answer};
 pub use cited::{CitedStatement, find_citation};
-#[deprecated(note = "renamed to `QuestionSetup`")]
-#[doc(hidden)]
-pub use facts::QuestionSetup as Stage;
 pub use facts::{QuestionSetup, TimelineEntry};
-
-/// Former name of [`QuestionSetup`].
-#[deprecated(note = "renamed: `QuestionSetup`")]
-#[doc(hidden)]
-pub use self::QuestionSetup as Situation;
-
-/// Former name of [`LessonMismatch`].
-#[deprecated(note = "renamed: `LessonMismatch`")]
-#[doc(hidden)]
-pub use self::LessonMismatch as Disagreement;
-
-/// Former name of [`CitedStatement`].
-#[deprecated(note = "renamed: `CitedStatement`")]
-#[doc(hidden)]
-pub use self::CitedStatement as Cited;
-
-/// Former name of [`TimelineEntry`].
-#[deprecated(note = "renamed: `TimelineEntry`")]
-#[doc(hidden)]
-pub use self::TimelineEntry as Fact;
-
-/// Former name of [`UnreadableLesson`].
-#[deprecated(note = "renamed: `UnreadableLesson`")]
-#[doc(hidden)]
-pub use self::UnreadableLesson as Unreadable;
-
-/// Former name of [`load_lesson`].
-#[deprecated(note = "renamed: `load_lesson`")]
-#[doc(hidden)]
-pub use self::load_lesson as named;
-
-/// Former name of [`find_citation`].
-#[deprecated(note = "renamed: `find_citation`")]
-#[doc(hidden)]
-pub use self::find_citation as cited;
 
 /// The names of the built-in lessons, in the recommended order.
 const LESSON_NAMES: [&str; 6] =
@@ -105,4 +67,10 @@ impl fmt::Display for UnreadableLesson {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.why.join("; "))
     }
+}
+
+renamed! {
+    Cited => CitedStatement, Disagreement => LessonMismatch, Fact => TimelineEntry,
+    Situation => QuestionSetup, Stage => facts::QuestionSetup, Unreadable => UnreadableLesson,
+    cited => find_citation, named => load_lesson,
 }

@@ -10,16 +10,6 @@ pub mod worker_pool;
 use callboard_sim::sample::rare::RareTally;
 use callboard_sim::sample::tally::Tally;
 
-#[deprecated(note = "renamed to `shard_range`")]
-#[doc(hidden)]
-pub use shard_range as part;
-#[deprecated(note = "renamed to `simulate`")]
-#[doc(hidden)]
-pub use simulate as drawing;
-#[deprecated(note = "renamed to `worker_pool`")]
-#[doc(hidden)]
-pub use worker_pool as crowd;
-
 impl worker_pool::RunAccumulator for Tally {
     fn merge(&mut self, other: &Tally) {
         Tally::merge(self, other);
@@ -39,3 +29,5 @@ impl worker_pool::RunAccumulator for RareTally {
         self.runs
     }
 }
+
+renamed! { crowd => worker_pool, drawing => simulate, part => shard_range }

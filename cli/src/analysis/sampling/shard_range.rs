@@ -4,11 +4,6 @@ use std::ops::Range;
 
 use crate::error::Error;
 
-/// Former name of [`runs_of_shard`].
-#[deprecated(note = "renamed: `runs_of_shard`")]
-#[doc(hidden)]
-pub use self::runs_of_shard as share;
-
 /// Returns the consecutive run numbers that one shard simulates. The sizes of shards differ by at most one.
 pub fn runs_of_shard(runs: u64, [shard, shard_count]: [u64; 2]) -> Range<u64> {
     let bound = |part: u64| {
@@ -39,3 +34,5 @@ pub fn parse(text: &str) -> Result<[u64; 2], Error> {
         _ => Err(usage_error("parts count from 0: the last of 8 is 7/8")),
     }
 }
+
+renamed! { share => runs_of_shard }

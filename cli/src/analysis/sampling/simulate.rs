@@ -14,13 +14,6 @@ use crate::error::Error;
 use crate::io::Io;
 use crate::progress::ProgressLine;
 
-#[deprecated(note = "renamed to `SamplingOptions`")]
-#[doc(hidden)]
-pub use SamplingOptions as Terms;
-#[deprecated(note = "renamed to `runs`")]
-#[doc(hidden)]
-pub use runs as lives;
-
 /// Maximum threads per core. Each thread has its own cache, so more would only cost memory.
 const THREADS_PER_CORE: usize = 4;
 
@@ -69,11 +62,6 @@ pub fn runs(
         Tally::empty(sampled.failure_names().count(), sampled.scenario.estate.rates.package_runs.len());
     run_worker_pool(options, &WorkerPool { nothing, worker: &worker, is_enough: &is_enough, stop }, cache, io)
 }
-
-/// Former name of [`sample_rare_outages`].
-#[deprecated(note = "renamed: `sample_rare_outages`")]
-#[doc(hidden)]
-pub use self::sample_rare_outages as cycles;
 
 /// Estimates rare outages by importance sampling: simulates failure-and-repair cycles with raised failure
 /// rates.
@@ -136,3 +124,5 @@ fn run_worker_pool<S: RunAccumulator>(
     let result = pool.run(&request, |simulated| progress.set_position(simulated - start, end - start));
     Ok(PoolResult { cache_bytes: cache.0.load(Ordering::Relaxed), ..result })
 }
+
+renamed! { Terms => SamplingOptions, cycles => sample_rare_outages, lives => runs }

@@ -14,11 +14,6 @@ const QUORUM_KEYWORD: &str = "quorum";
 /// The `--of` keyword that measures the fraction of nodes that are up.
 const NODES_KEYWORD: &str = "nodes";
 
-/// Former name of [`AvailabilitySubject`].
-#[deprecated(note = "renamed: `AvailabilitySubject`")]
-#[doc(hidden)]
-pub use self::AvailabilitySubject as Subject;
-
 /// The roles, resources, quorum or nodes whose availability `callboard sample` estimates.
 #[derive(Debug, Clone)]
 pub struct AvailabilitySubject {
@@ -74,11 +69,6 @@ fn split_quoted_names<'a>(mut text: &'a str, separator: &str) -> Vec<&'a str> {
     }
     names
 }
-
-/// Former name of [`resolve_availability_subject`].
-#[deprecated(note = "renamed: `resolve_availability_subject`")]
-#[doc(hidden)]
-pub use self::resolve_availability_subject as subject;
 
 /// Resolves role and resource names, `quorum` or `nodes`. No names means every role except the core group.
 /// With `any`, one of them being online is enough.
@@ -155,3 +145,5 @@ fn resolve_name(estate: &Estate, name: &str) -> Result<NameWithResourceIds, Erro
         },
     })
 }
+
+renamed! { Subject => AvailabilitySubject, subject => resolve_availability_subject }

@@ -15,21 +15,6 @@ const RUNS_BEFORE_PRECISION_CHECK: u64 = 256;
 /// The longest time between two progress reports.
 const PROGRESS_INTERVAL: Duration = Duration::from_millis(250);
 
-#[deprecated(note = "renamed to `PoolResult`")]
-#[doc(hidden)]
-pub use PoolResult as Drawn;
-#[deprecated(note = "renamed to `RunBatchRequest`")]
-#[doc(hidden)]
-pub use RunBatchRequest as Asked;
-#[deprecated(note = "renamed to `WorkerPool`")]
-#[doc(hidden)]
-pub use WorkerPool as Crowd;
-
-/// Former name of [`RunBatchRequest`].
-#[deprecated(note = "renamed: `RunBatchRequest`")]
-#[doc(hidden)]
-pub use self::RunBatchRequest as Request;
-
 /// The runs that a worker pool should simulate, and on how many threads.
 #[derive(Debug, Clone)]
 pub struct RunBatchRequest {
@@ -51,11 +36,6 @@ pub struct PoolResult<S> {
     /// The peak memory of the workers' caches. The pool leaves it 0 for the caller to fill in.
     pub cache_bytes: usize,
 }
-
-/// Former name of [`RunAccumulator`].
-#[deprecated(note = "renamed: `RunAccumulator`")]
-#[doc(hidden)]
-pub use self::RunAccumulator as Sum;
 
 /// An accumulator of run results. Merging must give the same result in any order.
 pub trait RunAccumulator: Clone + Send {
@@ -81,12 +61,6 @@ pub struct WorkerPool<'a, 'w, S> {
 }
 
 impl<S: RunAccumulator> WorkerPool<'_, '_, S> {
-    #[deprecated(note = "renamed to `run`")]
-    #[doc(hidden)]
-    pub fn draw(&self, request: &RunBatchRequest, on_progress: impl FnMut(u64)) -> PoolResult<S> {
-        self.run(request, on_progress)
-    }
-
     /// Simulates until all requested runs are done, the stopping rule is met, or the user interrupts. Calls
     /// `on_progress` with the run count a few times per second.
     pub fn run(&self, request: &RunBatchRequest, mut on_progress: impl FnMut(u64)) -> PoolResult<S> {
@@ -144,4 +118,9 @@ impl<S: RunAccumulator> WorkerPool<'_, '_, S> {
         });
         sum.into_inner().expect("no thread panics while it adds")
     }
+}
+
+renamed! {
+    Asked => RunBatchRequest, Crowd => WorkerPool, Drawn => PoolResult, Request => RunBatchRequest,
+    Sum => RunAccumulator,
 }

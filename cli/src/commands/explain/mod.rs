@@ -15,12 +15,6 @@ use crate::io::Io;
 pub use code_or_message::rule;
 
 // Earlier names.
-#[deprecated(note = "renamed to `code_or_message`")]
-#[doc(hidden)]
-pub use code_or_message as words;
-#[deprecated(note = "renamed to `moment`")]
-#[doc(hidden)]
-pub use moment as played;
 
 /// Explain a message, a code or a rule, or find the first cause of a failover in logs
 ///
@@ -50,3 +44,5 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         None => code_or_message::run(&args.words, io),
     }
 }
+
+renamed! { played => moment, words => code_or_message }

@@ -3,24 +3,10 @@
 use callboard_validator::asked::RequestedAction;
 use clap::{Arg, ArgAction, ArgMatches, Command, Error, FromArgMatches};
 
-/// Former name of [`ActionArgs`].
-#[deprecated(note = "renamed: `ActionArgs`")]
-#[doc(hidden)]
-pub use self::ActionArgs as Verbs;
-
 /// The faults and actions to simulate, as given on the command line:
 /// `VERB [TARGET]... [KEY=VALUE]... [--at T] [--then VERB ...]...`
 #[derive(Debug, Clone, Default)]
 pub struct ActionArgs(pub Vec<RequestedAction>);
-
-#[deprecated(note = "renamed to `FollowUpActionArgs`")]
-#[doc(hidden)]
-pub use FollowUpActionArgs as Thens;
-
-/// Former name of [`FollowUpActionArgs`].
-#[deprecated(note = "renamed: `FollowUpActionArgs`")]
-#[doc(hidden)]
-pub use self::FollowUpActionArgs as FollowingVerbs;
 
 /// The faults and actions to simulate, for a command that takes each of them after `--then`:
 /// `[--then VERB ...]...`
@@ -140,3 +126,5 @@ fn group_into_actions(words: Vec<ActionArgumentToken>) -> Vec<RequestedAction> {
     }
     actions
 }
+
+renamed! { FollowingVerbs => FollowUpActionArgs, Thens => FollowUpActionArgs, Verbs => ActionArgs }

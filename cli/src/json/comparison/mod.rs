@@ -22,11 +22,6 @@ pub struct ComparisonV1 {
     pub not_modelled: Vec<&'static str>,
 }
 
-/// Former name of [`ValuePerEstateV1`].
-#[deprecated(note = "renamed: `ValuePerEstateV1`")]
-#[doc(hidden)]
-pub use self::ValuePerEstateV1 as ColumnsV1;
-
 /// One value for each of the estates that `callboard compare` shows as table columns.
 #[derive(Debug, Serialize, JsonSchema)]
 #[schemars(rename = "ColumnsV1")]
@@ -97,11 +92,6 @@ pub enum ValueV1 {
     Word(String),
 }
 
-/// Former name of [`MeasurementInputV1`].
-#[deprecated(note = "renamed: `MeasurementInputV1`")]
-#[doc(hidden)]
-pub use self::MeasurementInputV1 as InputV1;
-
 /// An input value that a measurement depends on.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 #[schemars(rename = "InputV1")]
@@ -113,11 +103,6 @@ pub struct MeasurementInputV1 {
     /// Whether callboard assumed the value because the estate does not state it.
     pub assumed: bool,
 }
-
-/// Former name of [`MeasurementDetailV1`].
-#[deprecated(note = "renamed: `MeasurementDetailV1`")]
-#[doc(hidden)]
-pub use self::MeasurementDetailV1 as PartV1;
 
 /// One of the individual measurements behind a cell of the comparison table, such as the load of one node.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
@@ -153,3 +138,5 @@ impl<T> ValuePerEstateV1<T> {
         }
     }
 }
+
+renamed! { ColumnsV1 => ValuePerEstateV1, InputV1 => MeasurementInputV1, PartV1 => MeasurementDetailV1 }

@@ -41,8 +41,8 @@ pub(crate) struct SimulatedPlanStepV1 {
     pub(crate) now: String,
     /// The usual cause if the step fails.
     pub(crate) risk: &'static str,
-    /// The problems after this step that did not exist before the plan: validation errors, broken recovery
-    /// guarantees and lost client access.
+    /// The problems after this step that did not exist before the plan: validation errors, broken promises
+    /// and lost client access.
     pub(crate) checks: Vec<String>,
     /// The result of each failure that was simulated during the step, and the result of undoing the step.
     pub(crate) failures: Vec<String>,

@@ -126,8 +126,7 @@ fn step_to_json(
     }
 }
 
-/// Returns a sentence for each validation error, broken recovery guarantee and refused client request after a
-/// plan step.
+/// Returns a sentence for each validation error, broken promise and refused client request after a plan step.
 fn describe_problems_after_step(checks: &StateCheckResults) -> Vec<String> {
     let errors = checks.findings.iter().filter(|finding| finding.severity == Severity::Error);
     errors

@@ -1,5 +1,4 @@
-//! Checks one state of a cluster: validation findings, the estate's recovery guarantees (promises), client
-//! access and quorum votes.
+//! Checks one state of a cluster: validation findings, the estate's promises, client access and quorum votes.
 
 use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
@@ -21,29 +20,28 @@ use callboard_validator::words::names::same_name;
 use super::step::PlanStep;
 use crate::analysis::findings::roles_with_unsimulated_problems;
 
-/// How thoroughly the planner tests an estate's recovery guarantees (promises).
+/// How thoroughly the planner tests an estate's promises.
 #[derive(Clone, Copy)]
 pub(super) enum PromiseTestDepth<'a> {
-    /// Tests the estate's recovery guarantees against each single fault, with typical durations. With a role
-    /// name, tests only that role's guarantees, and skips resource faults in unrelated roles.
+    /// Tests the estate's promises against each single fault, with typical durations. With a role name, tests
+    /// only that role's promises, and skips resource faults in unrelated roles.
     SingleFaults(Option<&'a str>),
-    /// Tests the estate's recovery guarantees against sequences of up to two faults, if a guarantee covers
-    /// that many.
+    /// Tests the estate's promises against sequences of up to two faults, if a promise covers that many.
     FaultSequences,
-    /// Skips the test of the estate's recovery guarantees.
+    /// Skips the test of the estate's promises.
     Skipped,
 }
 
-/// The validation findings, tests of recovery guarantees, client access and quorum votes of a cluster at one
-/// point of a plan.
+/// The validation findings, tests of promises, client access and quorum votes of a cluster at one point of a
+/// plan.
 #[derive(Default)]
 pub(crate) struct StateCheckResults {
     /// The errors and warnings of validation.
     pub(crate) findings: Vec<Finding>,
     pub(crate) kept_promises: BTreeSet<String>,
     pub(crate) broken_promises: BTreeSet<String>,
-    /// The estate's recovery guarantees that are not fully tested, because they cover longer fault sequences
-    /// than were tried or depend on facts that the estate lacks.
+    /// The estate's promises that are not fully tested, because they cover longer fault sequences than were
+    /// tried or depend on facts that the estate lacks.
     pub(crate) unproven_promises: BTreeSet<String>,
     /// A sentence for each client request that is refused.
     pub(crate) client_refusals: BTreeSet<String>,
@@ -145,8 +143,8 @@ impl StateCheckResults {
             .collect()
     }
 
-    /// Removes the findings, broken recovery guarantees and refused client requests that the earlier state
-    /// `before` already had.
+    /// Removes the findings, broken promises and refused client requests that the earlier state `before`
+    /// already had.
     pub(super) fn without_preexisting_problems(mut self, before: &StateCheckResults) -> StateCheckResults {
         // A message can change when it contains a name. So findings are matched by identical message first,
         // and then by object.
@@ -166,12 +164,12 @@ impl StateCheckResults {
     }
 }
 
-/// The work limit for testing recovery guarantees against pairs of faults, as states × faults × resources. It
-/// keeps planning within seconds; `sweep` searches further.
+/// The work limit for testing promises against pairs of faults, as states × faults × resources. It keeps
+/// planning within seconds; `sweep` searches further.
 const FAULT_SEARCH_WORK_LIMIT: usize = 4_000_000;
 
-/// Tests the estate's recovery guarantees (promises) against every single fault and, if needed, every pair of
-/// faults. Also returns the indexes of the promises whose result depends on facts that the estate lacks.
+/// Tests the estate's promises against every single fault and, if needed, every pair of faults. Also returns
+/// the indexes of the promises whose result depends on facts that the estate lacks.
 fn test_promises_against_faults(
     estate: &Estate,
     depth: PromiseTestDepth<'_>,
@@ -223,7 +221,7 @@ fn test_promises_against_faults(
     (found, open)
 }
 
-/// Returns the roles whose state decides whether one of the estate's recovery guarantees holds.
+/// Returns the roles whose state decides whether one of the estate's promises holds.
 fn roles_covered_by_promise(estate: &Estate, promise: &Promise) -> BTreeSet<GroupId> {
     let mut roles: BTreeSet<GroupId> = estate.core_group().into_iter().collect();
     for condition in &promise.conditions {

@@ -20,29 +20,6 @@ use crate::reference::messages;
 
 pub use page::page;
 
-#[deprecated(note = "renamed to `Evidence`")]
-#[doc(hidden)]
-pub use Evidence as Carrier;
-#[deprecated(note = "renamed to `EvidenceIndex`")]
-#[doc(hidden)]
-pub use EvidenceIndex as Carriers;
-#[deprecated(note = "renamed to `StatementKind`")]
-#[doc(hidden)]
-pub use StatementKind as Kind;
-
-/// Former name of [`PageConflict`].
-#[deprecated(note = "renamed: `PageConflict`")]
-#[doc(hidden)]
-pub use self::PageConflict as Tension;
-/// Former name of [`page_conflicts`].
-#[deprecated(note = "renamed: `page_conflicts`")]
-#[doc(hidden)]
-pub use self::page_conflicts as tensions;
-/// Former name of [`uncovered_statements`].
-#[deprecated(note = "renamed: `uncovered_statements`")]
-#[doc(hidden)]
-pub use self::uncovered_statements as awaited;
-
 /// The way in which callboard must cover a statement of Microsoft's page on clustering SSIS.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum StatementKind {
@@ -282,4 +259,9 @@ impl Default for EvidenceIndex {
     fn default() -> Self {
         EvidenceIndex::new()
     }
+}
+
+renamed! {
+    Carrier => Evidence, Carriers => EvidenceIndex, Kind => StatementKind, Tension => PageConflict,
+    awaited => uncovered_statements, tensions => page_conflicts,
 }

@@ -14,15 +14,6 @@ use callboard_validator::rules::RULES;
 
 pub use page::page;
 
-#[deprecated(note = "renamed to `RuleCoverage`")]
-#[doc(hidden)]
-pub use RuleCoverage as Fate;
-
-/// Former name of [`ClusteringRule`].
-#[deprecated(note = "renamed: `ClusteringRule`")]
-#[doc(hidden)]
-pub use self::ClusteringRule as Claim;
-
 /// A rule of Windows clustering or availability groups, and how callboard covers it.
 #[derive(Debug)]
 pub struct ClusteringRule {
@@ -77,11 +68,6 @@ const RULES_BY_TOPIC: [(&str, &[ClusteringRule]); 6] = [
     ("Dependencies, checkpoints and resource types", types::CLUSTERING_RULES),
     ("Availability groups", availability_groups::CLUSTERING_RULES),
 ];
-
-/// Former name of [`clustering_rules`].
-#[deprecated(note = "renamed: `clustering_rules`")]
-#[doc(hidden)]
-pub use self::clustering_rules as claims;
 
 /// Returns every clustering rule, grouped by topic.
 pub fn clustering_rules() -> impl Iterator<Item = &'static ClusteringRule> {
@@ -143,3 +129,5 @@ impl ClusteringRule {
         RULES.iter().filter(move |rule| rule.sources.iter().any(is_this_rule)).map(|rule| rule.code)
     }
 }
+
+renamed! { Claim => ClusteringRule, Fate => RuleCoverage, claims => clustering_rules }

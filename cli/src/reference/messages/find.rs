@@ -11,11 +11,6 @@ use super::{Entry, contexts, entries, keywords, texts};
 /// "Access is denied".
 pub const MAX_MATCHES: usize = 5;
 
-/// Former name of [`MAX_MATCHES`].
-#[deprecated(note = "renamed: `MAX_MATCHES`")]
-#[doc(hidden)]
-pub use self::MAX_MATCHES as MOST;
-
 const MAX_SIMILAR_MESSAGES: usize = 3;
 
 /// Maximum words of a query in which typing errors are corrected.
@@ -143,3 +138,5 @@ fn find_by_text_and_code(query: &[MessageWord<'_>]) -> MessageSearchResult {
         &matched_words,
     )
 }
+
+renamed! { MOST => MAX_MATCHES }

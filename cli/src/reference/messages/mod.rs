@@ -123,13 +123,6 @@ impl Code {
         }
     }
 
-    /// Former name of [`Self::event_source`].
-    #[deprecated(note = "renamed: `event_source`")]
-    #[doc(hidden)]
-    pub fn source(self) -> Option<&'static str> {
-        self.event_source()
-    }
-
     /// Returns the numeric value of the code; `None` for a symbolic name.
     fn number(self) -> Option<u32> {
         match self {
@@ -144,10 +137,6 @@ impl Code {
         }
     }
 }
-
-#[deprecated(note = "renamed to `SECTIONS`")]
-#[doc(hidden)]
-pub use SECTIONS as ROOMS;
 
 /// The known messages, grouped into sections that are named after their subject, such as `kerberos`.
 pub const SECTIONS: [(&str, &[Entry]); 11] = include!(concat!(env!("OUT_DIR"), "/messages.rs"));
@@ -167,3 +156,5 @@ pub(crate) fn find_by_status_code(value: u32) -> Option<&'static Entry> {
     };
     entries().find(|entry| entry.refines.is_empty() && entry.codes.iter().any(is_meant))
 }
+
+renamed! { ROOMS => SECTIONS }

@@ -27,8 +27,8 @@ pub(super) fn group_representatives(estate: &Estate) -> Vec<GroupId> {
     })
 }
 
-/// Returns whether a group is plain enough to be swapped with an identical one in a fault search: no
-/// recovery guarantee, client or file refers to it, and it has no special resources or policies.
+/// Returns whether a group is plain enough to be swapped with an identical one in a fault search: no promise,
+/// client or file refers to it, and it has no special resources or policies.
 fn is_group_unreferenced(estate: &Estate, group: GroupId) -> bool {
     let info = &estate.groups[group];
     let own = |resource: ResourceId| estate.resources[resource].group == group;

@@ -385,8 +385,8 @@ impl<'a> OutcomeComparison<'a> {
         }
     }
 
-    /// Collects the violated recovery guarantees, node overloads and missing evidence of a run with other
-    /// random choices. They are reported, but do not decide the verdict by themselves.
+    /// Collects the violated promises, node overloads and missing evidence of a run with other random
+    /// choices. They are reported, but do not decide the verdict by themselves.
     fn collect_secondary_findings(&mut self, other: &RunEffects) {
         let reported = &self.reported_outcome.effects.lasting_consequences;
         self.promises_at_risk.extend(

@@ -109,13 +109,6 @@ impl Edit {
         Edit::set(EstateTable::Listed("resource", resource), key, text)
     }
 
-    /// Former name of [`Self::set_resource_key`].
-    #[deprecated(note = "renamed: `set_resource_key`")]
-    #[doc(hidden)]
-    pub fn of_resource(resource: usize, key: &'static str, text: impl Into<String>) -> Edit {
-        Self::set_resource_key(resource, key, text)
-    }
-
     /// Creates an edit that makes a resource also depend on the resource named `on`.
     pub fn depend(resource: usize, on: impl Into<String>) -> Edit {
         Edit::Estate(EstateEdit::Depend { resource, on: on.into() })

@@ -7,12 +7,4 @@ mod estate;
 pub use corrected::{Corrected, corrected};
 pub use edit::{Edit, EstateEdit, EstateTable, EstateValue};
 
-/// The former name of [`EstateTable`].
-#[deprecated = "use `EstateTable`"]
-#[doc(hidden)]
-pub use EstateTable as Table;
-
-/// The former name of [`EstateValue`].
-#[deprecated = "use `EstateValue`"]
-#[doc(hidden)]
-pub use EstateValue as Value;
+renamed! { Table => EstateTable, Value => EstateValue }

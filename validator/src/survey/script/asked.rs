@@ -24,11 +24,6 @@ pub struct RequestedAction {
     pub at: Option<String>,
 }
 
-/// The former name of [`RequestedAction`].
-#[deprecated = "use `RequestedAction`"]
-#[doc(hidden)]
-pub type Asked = RequestedAction;
-
 /// The command-line arguments whose values are parsed as TOML instead of being taken as strings.
 const TOML_VALUED_KEYS: [&str; 4] = ["allow-data-loss", "between", "force", "value"];
 
@@ -241,3 +236,5 @@ fn parse_partition_sides(sides: &str, place: Place) -> Node {
     };
     Node::Array(sides.split(',').map(side).collect())
 }
+
+renamed! { Asked => RequestedAction }

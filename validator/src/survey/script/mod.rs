@@ -56,11 +56,6 @@ pub struct TimedScriptStep {
     pub step: Step,
 }
 
-/// Former name of [`TimedScriptStep`].
-#[deprecated(note = "renamed: `TimedScriptStep`")]
-#[doc(hidden)]
-pub use self::TimedScriptStep as Line;
-
 /// A step of a script: a fault, command or client request with its arguments. The numbers are the indexes of
 /// nodes, roles and resources in the [`Survey`].
 #[derive(Debug, Clone)]
@@ -353,3 +348,5 @@ pub(crate) fn parse_sim_time(reader: &mut Reader<'_>, field: &Field<Quantity>) -
     }
     time.map(|time| SimTime(time.0))
 }
+
+renamed! { Line => TimedScriptStep }

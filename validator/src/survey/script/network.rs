@@ -32,11 +32,6 @@ pub enum NetworkCutScope {
     },
 }
 
-/// Former name of [`NetworkCutScope`].
-#[deprecated(note = "renamed: `NetworkCutScope`")]
-#[doc(hidden)]
-pub use self::NetworkCutScope as Cut;
-
 impl StepParser<'_, '_> {
     /// Parses a `network-cut` step.
     pub(super) fn parse_network_cut(&mut self) -> Option<Step> {
@@ -140,3 +135,5 @@ impl StepParser<'_, '_> {
         Some(nodes)
     }
 }
+
+renamed! { Cut => NetworkCutScope }

@@ -25,11 +25,6 @@ pub struct PropertyAssignment {
     pub consequence: SettingSideEffects,
 }
 
-/// The former name of [`PropertyAssignment`].
-#[deprecated = "use `PropertyAssignment`"]
-#[doc(hidden)]
-pub use PropertyAssignment as Setting;
-
 /// An object whose properties the script step `set` can change. The numbers are positions in the estate's
 /// lists of nodes, roles and resources.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -40,11 +35,6 @@ pub enum PropertyOwner {
     Group(usize),
     Resource(usize),
 }
-
-/// Former name of [`PropertyOwner`].
-#[deprecated(note = "renamed: `PropertyOwner`")]
-#[doc(hidden)]
-pub use self::PropertyOwner as Settable;
 
 impl PropertyOwner {
     /// Finds an estate key of this cluster, node, role or resource by name. The keys of `[quorum]` belong to
@@ -183,3 +173,5 @@ impl StepParser<'_, '_> {
         }
     }
 }
+
+renamed! { Settable => PropertyOwner, Setting => PropertyAssignment }

@@ -57,11 +57,6 @@ pub fn render_scenario(
     text
 }
 
-/// Former name of [`render_scenario`].
-#[deprecated(note = "renamed: `render_scenario`")]
-#[doc(hidden)]
-pub use self::render_scenario as scenario;
-
 fn toml_string(text: &str) -> String {
     toml_edit::Value::from(text).to_string()
 }
@@ -98,11 +93,6 @@ pub fn fault_step_keys(estate: &Estate, action: &Action) -> Vec<(&'static str, S
     keys
 }
 
-/// Former name of [`fault_step_keys`].
-#[deprecated(note = "renamed: `fault_step_keys`")]
-#[doc(hidden)]
-pub use self::fault_step_keys as words;
-
 /// Describes a fault on one line, such as `node-power-off N1`.
 pub fn describe_fault(estate: &Estate, action: &Action) -> String {
     let parts = fault_step_keys(estate, action).into_iter().map(|(key, value)| match key {
@@ -112,7 +102,4 @@ pub fn describe_fault(estate: &Estate, action: &Action) -> String {
     parts.collect::<Vec<_>>().join(" ")
 }
 
-/// Former name of [`describe_fault`].
-#[deprecated(note = "renamed: `describe_fault`")]
-#[doc(hidden)]
-pub use self::describe_fault as line;
+renamed! { line => describe_fault, scenario => render_scenario, words => fault_step_keys }
