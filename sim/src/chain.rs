@@ -6,12 +6,16 @@
 
 use crate::decisions::quiescence::{self, Quiescence};
 pub use crate::engine::start::InitialState;
+use crate::model::estate::Estate;
 use crate::model::scenario::{Scenario, ScriptStep};
 use crate::model::time::{Millis, SimTime};
 use crate::run::{Run, RunInProgress};
 use crate::world::World;
 use crate::world::choices::Choices;
 use crate::world::event::Event;
+
+/// The simulated time that the cluster gets to settle after the last action.
+pub const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 
 /// The input of a what-if simulation: script steps (commands and faults), grouped into batches that run one
 /// after another.
@@ -27,6 +31,13 @@ pub struct WhatIfSequence {
 }
 
 impl WhatIfSequence {
+    /// Returns a what-if in which nothing happens.
+    pub fn idle(estate: Estate) -> WhatIfSequence {
+        let scenario =
+            Scenario { horizon: SimTime::START + SETTLE_TIMEOUT, ..Scenario::without_script(estate) };
+        WhatIfSequence { scenario, turns: Vec::new(), ends: StopCondition::AtRest }
+    }
+
     /// Returns the script with absolute times, sorted by time, given the time at which each batch of steps
     /// started.
     pub fn script(&self, starts: &[SimTime]) -> Vec<ScriptStep> {
@@ -103,32 +114,32 @@ pub struct MissedStartError {
 
 /// Simulates a what-if, running its batches of script steps in order.
 pub fn simulate(
-    chain: &WhatIfSequence,
+    what_if: &WhatIfSequence,
     choices: &mut impl Choices,
 ) -> Result<WhatIfSequenceOutcome, MissedStartError> {
-    simulate_from_state(InitialState::new(&chain.scenario), chain, choices)
+    simulate_from_state(InitialState::new(&what_if.scenario), what_if, choices)
 }
 
 /// Simulates a what-if like [`simulate`], but from a precomputed initial state of its estate.
 pub fn simulate_from_state(
     initial: InitialState,
-    chain: &WhatIfSequence,
+    what_if: &WhatIfSequence,
     choices: &mut impl Choices,
 ) -> Result<WhatIfSequenceOutcome, MissedStartError> {
-    let mut world = initial.into_world_with_script(&chain.scenario);
+    let mut world = initial.into_world_with_script(&what_if.scenario);
     let waits = |line: u16| {
-        chain.turns.iter().any(|turn| turn.start == BatchStartTime::Settled && turn.lines.contains(&line))
+        what_if.turns.iter().any(|turn| turn.start == BatchStartTime::Settled && turn.lines.contains(&line))
     };
     world.queue.cancel_all(|event| matches!(event, Event::ScriptStepDue(line) if waits(line)));
-    let mut simulation = RunInProgress::new(world, &chain.scenario);
+    let mut simulation = RunInProgress::new(world, &what_if.scenario);
     let (mut before, mut starts) = (None, Vec::new());
     loop {
-        start_ready_batches(chain, &mut simulation.world, &mut starts)?;
+        start_ready_batches(what_if, &mut simulation.world, &mut starts)?;
         if before.is_none() && is_script_step_next(&simulation.world) {
             before = Some(simulation.world.clone());
         }
-        let is_over = starts.len() == chain.turns.len() && is_settled(&simulation.world);
-        if (is_over && chain.ends == StopCondition::AtRest) || !simulation.step(choices) {
+        let is_over = starts.len() == what_if.turns.len() && is_settled(&simulation.world);
+        if (is_over && what_if.ends == StopCondition::AtRest) || !simulation.step(choices) {
             break;
         }
     }
@@ -140,17 +151,17 @@ pub fn simulate_from_state(
 /// Records the start of each batch of script steps whose time is now known, and schedules a batch that was
 /// waiting for the cluster to settle.
 fn start_ready_batches(
-    chain: &WhatIfSequence,
+    what_if: &WhatIfSequence,
     world: &mut World,
     starts: &mut Vec<SimTime>,
 ) -> Result<(), MissedStartError> {
-    while let Some(turn) = chain.turns.get(starts.len()) {
+    while let Some(turn) = what_if.turns.get(starts.len()) {
         let at = match turn.start {
             BatchStartTime::At(at) => at,
-            BatchStartTime::Settled if is_settled_before_batch(chain, world, starts.len()) => {
-                schedule_batch(chain, turn, world)
+            BatchStartTime::Settled if is_settled_before_batch(what_if, world, starts.len()) => {
+                schedule_batch(what_if, turn, world)
             }
-            BatchStartTime::Settled => return check_later_batches_on_time(chain, world, starts.len()),
+            BatchStartTime::Settled => return check_later_batches_on_time(what_if, world, starts.len()),
         };
         if starts.last().is_some_and(|last| *last > at) {
             return Err(MissedStartError { turn: starts.len(), at });
@@ -163,11 +174,11 @@ fn start_ready_batches(
 /// Fails if a later batch of script steps has a fixed start time that would pass while the batch at index
 /// `waiting` still waits for the cluster to settle.
 fn check_later_batches_on_time(
-    chain: &WhatIfSequence,
+    what_if: &WhatIfSequence,
     world: &World,
     waiting: usize,
 ) -> Result<(), MissedStartError> {
-    let stated = chain.turns.iter().enumerate().skip(waiting).find_map(|(turn, later)| match later.start {
+    let stated = what_if.turns.iter().enumerate().skip(waiting).find_map(|(turn, later)| match later.start {
         BatchStartTime::At(at) => Some(MissedStartError { turn, at }),
         BatchStartTime::Settled => None,
     });
@@ -179,8 +190,8 @@ fn check_later_batches_on_time(
 
 /// Schedules a batch of script steps and returns its start time. It picks a time at which no other event is
 /// due, so that the result equals that of a script with these steps in it from the start.
-fn schedule_batch(chain: &WhatIfSequence, turn: &ScriptStepBatch, world: &mut World) -> SimTime {
-    let after = |line: &u16| Millis(chain.scenario.script[usize::from(*line)].at.0);
+fn schedule_batch(what_if: &WhatIfSequence, turn: &ScriptStepBatch, world: &mut World) -> SimTime {
+    let after = |line: &u16| Millis(what_if.scenario.script[usize::from(*line)].at.0);
     let others = world.queue.find(|_| true);
     let is_free = |start: &SimTime| {
         let moments = turn.lines.iter().map(|line| *start + after(line));
@@ -201,8 +212,8 @@ fn is_settled(world: &World) -> bool {
 }
 
 /// Whether the cluster has settled and no script step of a batch before the one at index `turn` is pending.
-fn is_settled_before_batch(chain: &WhatIfSequence, world: &World, turn: usize) -> bool {
-    let earlier = |line: u16| chain.turns[..turn].iter().any(|turn| turn.lines.contains(&line));
+fn is_settled_before_batch(what_if: &WhatIfSequence, world: &World, turn: usize) -> bool {
+    let earlier = |line: u16| what_if.turns[..turn].iter().any(|turn| turn.lines.contains(&line));
     quiescence::remaining_activity(world) < Quiescence::UnderWay
         && !world.queue.has(|event| matches!(event, Event::ScriptStepDue(line) if earlier(line)))
 }

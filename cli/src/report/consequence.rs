@@ -6,65 +6,61 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, ResourceId};
+use callboard_sim::verdict::survival::worst_damage_and_outage;
+use callboard_sim::verdict::trial::Harm;
 
-use super::failures::{FailingComponent, RoleDamageKind, worst_damage_and_outage};
 use super::roles;
+use super::survival::Component;
 use crate::text::phrases::{display_duration, join_list, quoted_name, singular_or_plural};
 
 /// Describes the worst effect of the components' failures as a clause, such as `"Sales" stays offline until
 /// somebody acts`.
-pub(super) fn describe_worst_effect(estate: &Estate, parts: &[&FailingComponent<'_>]) -> String {
-    let Some(damage) = parts.iter().filter_map(|part| worst_damage_and_outage(&part.role_damage).0).max()
-    else {
+pub(super) fn describe_worst_effect(estate: &Estate, parts: &[&Component<'_>]) -> String {
+    let Some(damage) = parts.iter().filter_map(|part| worst_damage_and_outage(&part.damage).0).max() else {
         return "no role is interrupted".to_owned();
     };
     let longest = display_duration(
-        parts.iter().map(|part| worst_damage_and_outage(&part.role_damage).1).max().unwrap_or_default(),
+        parts.iter().map(|part| worst_damage_and_outage(&part.damage).1).max().unwrap_or_default(),
     );
     let (victims, count) = describe_affected_roles(estate, parts, damage);
     let [stay, run, are] = [("stays", "stay"), ("runs", "run"), ("is", "are")]
         .map(|(one, several)| singular_or_plural(count, one, several));
-    let mut resources =
-        parts.iter().flat_map(|part| part.role_damage.values()).flat_map(|hit| &hit.affected_resources);
+    let mut resources = parts.iter().flat_map(|part| part.damage.values()).flat_map(|hit| &hit.resources);
     match damage {
-        RoleDamageKind::Outage
+        Harm::Outage
             if resources.any(|one| estate.resources[*one].is_sql_instance_or_availability_group()) =>
         {
             format!("everything runs again within {longest}; databases may need longer to recover")
         }
-        RoleDamageKind::Outage => format!("everything runs again within {longest}"),
-        RoleDamageKind::UntilRetry => {
+        Harm::Outage => format!("everything runs again within {longest}"),
+        Harm::UntilRetry => {
             format!("{victims} {stay} offline for up to {longest}, until the cluster tries again")
         }
-        RoleDamageKind::Wrong => format!(
+        Harm::WrongConfiguration => format!(
             "everything looks fine again within {longest}, but {victims} {run} with the wrong configuration"
         ),
-        RoleDamageKind::Offline if parts.iter().all(|part| leaves_role_unresponsive(estate, part)) => {
+        Harm::Offline | Harm::DataLoss if parts.iter().all(|part| leaves_role_unresponsive(estate, part)) => {
             format!("{victims} {are} unusable until somebody acts, yet shown as Online")
         }
-        RoleDamageKind::Offline => format!("{victims} {stay} offline until somebody acts"),
+        Harm::Offline | Harm::DataLoss => format!("{victims} {stay} offline until somebody acts"),
     }
 }
 
-fn leaves_role_unresponsive(estate: &Estate, part: &FailingComponent<'_>) -> bool {
-    part.worst_what_if_result().is_some_and(|one| {
-        part.role_damage.keys().any(|role| one.timeline.role_ends_unresponsive(&estate.groups[*role].name))
+fn leaves_role_unresponsive(estate: &Estate, part: &Component<'_>) -> bool {
+    part.worst_replay().is_some_and(|one| {
+        part.damage.keys().any(|role| one.kept.role_ends_unresponsive(&estate.groups[*role].name))
     })
 }
 
 /// Returns a sentence subject that names the roles which suffer `damage`, or a role's service if only that is
 /// affected. Also returns a count, to choose a singular or plural verb.
-fn describe_affected_roles(
-    estate: &Estate,
-    parts: &[&FailingComponent<'_>],
-    damage: RoleDamageKind,
-) -> (String, usize) {
+fn describe_affected_roles(estate: &Estate, parts: &[&Component<'_>], damage: Harm) -> (String, usize) {
     let mut by_role: BTreeMap<GroupId, BTreeSet<ResourceId>> = BTreeMap::new();
     let mut counts = Vec::new();
     for part in parts {
-        let hits = part.role_damage.iter().filter(|(_, hit)| hit.kind == damage);
+        let hits = part.damage.iter().filter(|(_, hit)| hit.harm == damage);
         counts.push(hits.clone().count());
-        hits.for_each(|(role, hit)| by_role.entry(*role).or_default().extend(&hit.affected_resources));
+        hits.for_each(|(role, hit)| by_role.entry(*role).or_default().extend(&hit.resources));
     }
     let only_service = |role: GroupId, resources: &BTreeSet<ResourceId>| {
         resources

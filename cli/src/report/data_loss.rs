@@ -6,7 +6,6 @@ use callboard_sim::verdict::availability::AvailabilityGroupDowntime;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::survival::SweepUncertainty;
 use crate::analysis::sweep::SweepResult;
 use crate::answer::availability::sweep::{describe_data_loss, describe_faults};
 use crate::text::count_with_noun;
@@ -27,7 +26,7 @@ pub(super) struct DataLossRiskV1 {
 }
 
 impl DataLossRiskV1 {
-    pub(super) fn from_sweep(swept: &SweepResult, doubts: &SweepUncertainty) -> DataLossRiskV1 {
+    pub(super) fn from_sweep(swept: &SweepResult, is_uncertain: bool) -> DataLossRiskV1 {
         let estate = &swept.vocabulary.estate;
         let role = |group| quoted_name(&estate.groups[estate.resources[group].group].name);
         let risky: Vec<&AvailabilityGroupDowntime> = swept
@@ -57,7 +56,7 @@ impl DataLossRiskV1 {
             Some(format!(
                 "It is unknown whether a failover of {groups} loses data: the estate states no replicas."
             ))
-        } else if doubts.affects_all_roles || swept.availability_groups.skipped_sequence_count > 0 {
+        } else if is_uncertain || swept.availability_groups.skipped_sequence_count > 0 {
             let which = if risky.is_empty() { "a" } else { "any other" };
             Some(format!(
                 "It is unknown whether {which} failover loses data: facts are missing, or not everything was tried."

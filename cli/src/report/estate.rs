@@ -1,14 +1,12 @@
 //! Assembles the report of one estate from its sections.
 
-use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::scenario::Scenario;
-use callboard_sim::ssis;
-use callboard_sim::sweep::{Exploration, Settings, explore};
-use callboard_sim::verdict::{Verdict, lacks_quorum};
+use callboard_sim::verdict::Verdict;
+use callboard_sim::verdict::survival::{Survival, Survives};
 use callboard_sim::world::World;
 use callboard_validator::finding::Report;
 use schemars::JsonSchema;
@@ -18,24 +16,18 @@ use super::basis::{PromiseResultV1, ReportLimitsV1};
 use super::connections::ConnectionsV1;
 use super::data_loss::DataLossRiskV1;
 use super::drawing::ClusterDrawingV1;
-use super::failures::{self, FailingComponent};
 use super::findings::FindingGroupsV1;
 use super::first_action::MostUrgentActionV1;
 use super::roles::{self, RoleSummaryV1};
 use super::statements::{self, VerdictStatementV1};
-use super::survival::{SurvivalVerdict, SweepUncertainty};
+use super::survival::{self, Component};
 use super::table::FailureTableV1;
-use super::what_ifs;
-use crate::analysis::findings::roles_with_unsimulated_problems;
 use crate::analysis::sweep::SweepResult;
 use crate::answer::{self, unknown};
 use crate::json::answer::AnswerV1;
 use crate::json::sweep::SweepV1;
 use crate::text::phrases::quoted_name;
 
-/// Maximum number of faults up to which a report simulates each of several interchangeable components, rather
-/// than one for all, so that each gets its own table row.
-const MAX_SEPARATELY_SIMULATED_FAULTS: usize = 1_500;
 const MAX_LISTED_ROLES: usize = 40;
 
 /// The results of `validate` and `sweep` for one estate.
@@ -83,19 +75,16 @@ impl EstateReportV1 {
         } = examined;
         let estate = &swept.vocabulary.estate;
         let world = World::new(&Scenario::without_script(estate.clone()));
-        let found = sweep_single_faults(swept, stop);
-        let mut parts = failures::group_by_component(&swept.vocabulary, &found);
-        what_ifs::simulate_worst_faults(&mut parts, swept, report);
-        let mut verdict = describe_caveats(swept, &found, &world);
-        let doubts = find_sweep_uncertainty(examined, &found, &world);
+        let Survival { components: parts, is_complete, is_uncertain } = survival::judge(swept, report, stop);
+        let mut verdict = describe_caveats(swept, is_complete, &world);
         let roles = roles::reported_roles(estate);
         verdict.extend(match roles.is_empty() {
             true => vec![VerdictStatementV1::new(
-                SurvivalVerdict::Unknown,
+                Survives::Unknown,
                 "Nothing to judge: the estate has no roles",
                 Vec::new(),
             )],
-            false => statements::build_survival_verdict(estate, &parts, &doubts),
+            false => statements::build_survival_verdict(estate, &parts),
         });
         let findings = FindingGroupsV1::from_validation(estate, report, &parts);
         let unknown = collect_unknown_facts(answer, &parts);
@@ -106,11 +95,11 @@ impl EstateReportV1 {
             sql_server: estate.sql_server.map(|release| release.year()),
             node_count: estate.cluster.nodes.len(),
             role_count: roles.len(),
-            data: DataLossRiskV1::from_sweep(swept, &doubts),
+            data: DataLossRiskV1::from_sweep(swept, is_uncertain),
             first: MostUrgentActionV1::choose_most_urgent(
                 estate,
                 &findings,
-                unknown.first().filter(|_| doubts.affects_all_roles),
+                unknown.first().filter(|_| is_uncertain),
                 &parts,
             ),
             verdict,
@@ -119,11 +108,11 @@ impl EstateReportV1 {
             roles: roles
                 .iter()
                 .take(MAX_LISTED_ROLES)
-                .map(|role| RoleSummaryV1::new(estate, &world, *role, &parts, &doubts))
+                .map(|role| RoleSummaryV1::new(estate, &world, *role, &parts, is_uncertain))
                 .collect(),
             promises: PromiseResultV1::from_sweep(swept, result),
             findings,
-            failures: FailureTableV1::from_components(swept, parts, &doubts),
+            failures: FailureTableV1::from_components(swept, parts, is_uncertain),
             connections: ConnectionsV1::from_estate(&swept.path, estate),
             basis: ReportLimitsV1::new(swept, result, report),
         }
@@ -144,68 +133,29 @@ impl EstateReportV1 {
     }
 }
 
-/// Returns the results of simulating each single fault. The given sweep is run again if it simulated only one
-/// of several interchangeable components, or if sequences of several faults made it incomplete.
-fn sweep_single_faults<'a>(swept: &'a SweepResult, stop: &AtomicBool) -> Cow<'a, Exploration> {
-    let unfolds = swept.found.folded > 0 && swept.vocabulary.script.len() <= MAX_SEPARATELY_SIMULATED_FAULTS;
-    if !unfolds && (swept.settings.faults == 1 || swept.found.is_complete()) {
-        return Cow::Borrowed(&swept.found);
-    }
-    Cow::Owned(explore(
-        &swept.vocabulary,
-        &Settings { faults: 1, fold: !unfolds, ..swept.settings.clone() },
-        stop,
-    ))
-}
-
-fn find_sweep_uncertainty(
-    EstateAnalysis { validation_report: report, fault_sweep_result: swept, .. }: &EstateAnalysis,
-    found: &Exploration,
-    world: &World,
-) -> SweepUncertainty {
-    let estate = &swept.vocabulary.estate;
-    let services = estate.intended.iter().map(|intended| intended.resource);
-    let at_risk = |one: &_| {
-        !estate.clients.is_empty() || ssis::missing_information_on_any_owner(estate, world, *one).is_some()
-    };
-    let resources =
-        services.filter(at_risk).chain(estate.availability_groups_with_unknown_owners.iter().copied());
-    let called = estate.call_graph.services.iter().filter_map(|service| service.role);
-    SweepUncertainty {
-        affects_all_roles: swept.evidence.decisive_unknown_settings().next().is_some()
-            || !found.is_complete()
-            || lacks_quorum(estate),
-        roles_needing_what_if: resources
-            .map(|one| estate.resources[one].group)
-            .chain(called)
-            .chain(roles_with_unsimulated_problems(estate, &report.findings))
-            .collect(),
-    }
-}
-
 /// Returns the caveats that precede the verdict: existing problems, missing facts, and an incomplete search.
-fn describe_caveats(swept: &SweepResult, found: &Exploration, world: &World) -> Vec<VerdictStatementV1> {
+fn describe_caveats(swept: &SweepResult, is_complete: bool, world: &World) -> Vec<VerdictStatementV1> {
     let estate: &Estate = &swept.vocabulary.estate;
     let mut all = Vec::new();
     let problems = answer::describe_existing_problems(estate, world);
     if !problems.is_empty() {
-        all.push(VerdictStatementV1::new(SurvivalVerdict::No, "Not everything works today", problems));
+        all.push(VerdictStatementV1::new(Survives::No, "Not everything works today", problems));
     }
     if let Some(facts) = unknown::summarize_missing_facts(estate, swept.evidence.decisive_unknown_settings())
     {
         let detail = format!("The result depends on {facts}. What follows assumes the defaults of Windows.");
         all.push(VerdictStatementV1::new(
-            SurvivalVerdict::Unknown,
+            Survives::Unknown,
             "Unknown: facts about this cluster are missing",
             vec![detail],
         ));
     }
-    if !found.is_complete() {
+    if !is_complete {
         let detail =
             "The search reached its limit or was interrupted. `callboard sweep` says what it left out."
                 .to_owned();
         all.push(VerdictStatementV1::new(
-            SurvivalVerdict::Unknown,
+            Survives::Unknown,
             "Unknown: not every failure was simulated",
             vec![detail],
         ));
@@ -215,9 +165,8 @@ fn describe_caveats(swept: &SweepResult, found: &Exploration, world: &World) -> 
 
 /// Lists the facts that are missing from the estate: first those needed to simulate all single faults, then
 /// those without which the detailed simulation of one fault has no verdict.
-fn collect_unknown_facts(sweep_answer: &AnswerV1, parts: &[FailingComponent<'_>]) -> Vec<String> {
-    let replays =
-        parts.iter().flat_map(|part| &part.faults_by_effect).filter_map(|case| case.what_if_result.as_ref());
+fn collect_unknown_facts(sweep_answer: &AnswerV1, parts: &[Component<'_>]) -> Vec<String> {
+    let replays = parts.iter().flat_map(|part| &part.cases).filter_map(|case| case.replay.as_ref());
     let open = replays.filter(|replayed| {
         replayed.assessment.verdict == Verdict::Unknown && replayed.assessment.unknown_settings.is_empty()
     });
@@ -225,6 +174,6 @@ fn collect_unknown_facts(sweep_answer: &AnswerV1, parts: &[FailingComponent<'_>]
     let subject = |fact: &String| fact.split([',', ';']).next().map(str::to_owned);
     let mut seen: BTreeSet<_> = sweep_answer.unknown.iter().map(subject).collect();
     let further =
-        open.flat_map(|replayed| &replayed.timeline.answer.unknown).filter(|fact| seen.insert(subject(fact)));
+        open.flat_map(|replayed| &replayed.kept.answer.unknown).filter(|fact| seen.insert(subject(fact)));
     sweep_answer.unknown.iter().chain(further).cloned().collect()
 }

@@ -9,7 +9,7 @@ use callboard_validator::rules::by_code;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::failures::{FailingComponent, SameEffectFaults};
+use super::survival::{Case, Component};
 use crate::analysis::findings::{finding_concerns_roles, role_of_finding};
 use crate::answer::actions;
 use crate::answer::findings::{severity_label, sorted_findings};
@@ -81,7 +81,7 @@ impl FindingGroupsV1 {
     pub(super) fn from_validation(
         estate: &Estate,
         report: &Report,
-        parts: &[FailingComponent<'_>],
+        parts: &[Component<'_>],
     ) -> FindingGroupsV1 {
         let mut by_rule: BTreeMap<_, Vec<(String, &Finding)>> = BTreeMap::new();
         for (place, finding, _) in sorted_findings(std::slice::from_ref(report)) {
@@ -107,7 +107,7 @@ impl FindingGroupV1 {
     fn from_findings(
         estate: &Estate,
         found: &[(String, &Finding)],
-        parts: &[FailingComponent<'_>],
+        parts: &[Component<'_>],
     ) -> FindingGroupV1 {
         let first = found[0].1;
         let placed = |(place, finding): &(String, &Finding)| LocatedFindingV1 {
@@ -115,7 +115,7 @@ impl FindingGroupV1 {
             place: place.clone(),
         };
         let mut cases =
-            parts.iter().filter(|part| part.kind.is_server_or_site()).flat_map(|part| &part.faults_by_effect);
+            parts.iter().filter(|part| part.kind.is_server_or_site()).flat_map(|part| &part.cases);
         FindingGroupV1 {
             rule: first.code,
             severity: severity_label(first.severity),
@@ -137,9 +137,9 @@ impl FindingGroupV1 {
 fn find_failure_for_finding(
     estate: &Estate,
     finding: &Finding,
-    case: &SameEffectFaults<'_>,
+    case: &Case<'_>,
 ) -> Option<FailureForFindingV1> {
-    let replayed = case.what_if_result.as_ref()?;
+    let replayed = case.replay.as_ref()?;
     let effects = &replayed.assessment.effects;
     let is_error = finding.severity == Severity::Error;
     let victim = if effects.cluster_stop.is_some() {
@@ -159,8 +159,8 @@ fn find_failure_for_finding(
     };
     Some(FailureForFindingV1 {
         victim: victim?,
-        fault: actions::describe_action(estate, case.representative_fault),
-        replay: replayed.timeline_number,
+        fault: actions::describe_action(estate, case.fault),
+        replay: replayed.number,
     })
 }
 

@@ -1,11 +1,12 @@
 //! Chooses the most urgent action that a report recommends.
 
 use callboard_sim::model::estate::Estate;
+use callboard_sim::verdict::survival::ComponentKind;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::failures::{ComponentKind, FailingComponent};
 use super::findings::{FindingGroupV1, FindingGroupsV1};
+use super::survival::{Component, first_recovery_advice};
 use crate::answer::actions;
 
 /// The most urgent action that the report recommends.
@@ -27,7 +28,7 @@ impl MostUrgentActionV1 {
         estate: &Estate,
         findings: &FindingGroupsV1,
         deciding_fact: Option<&String>,
-        parts: &[FailingComponent<'_>],
+        parts: &[Component<'_>],
     ) -> Option<MostUrgentActionV1> {
         let finding = |fits: fn(&FindingGroupV1) -> bool| {
             findings
@@ -71,16 +72,13 @@ impl MostUrgentActionV1 {
         }
     }
 
-    fn from_failure(estate: &Estate, part: &FailingComponent<'_>) -> Option<MostUrgentActionV1> {
+    fn from_failure(estate: &Estate, part: &Component<'_>) -> Option<MostUrgentActionV1> {
         Some(MostUrgentActionV1 {
-            goal: format!(
-                "Agree who acts if {}.",
-                actions::describe_action(estate, part.faults_by_effect[0].representative_fault)
-            ),
+            goal: format!("Agree who acts if {}.", actions::describe_action(estate, part.cases[0].fault)),
             problem: None,
             action: format!(
                 "The cluster does not recover from that by itself. {}",
-                part.first_recovery_advice()?
+                first_recovery_advice(part)?
             ),
         })
     }

@@ -12,7 +12,6 @@ mod consequence;
 mod data_loss;
 mod drawing;
 pub(crate) mod estate;
-mod failures;
 mod findings;
 mod first_action;
 pub(crate) mod html;
@@ -25,7 +24,6 @@ mod roles;
 mod statements;
 mod survival;
 mod table;
-mod what_ifs;
 
 use std::path::Path;
 

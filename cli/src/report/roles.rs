@@ -7,12 +7,13 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeSet, ResourceId};
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::verb::Action;
+use callboard_sim::verdict::survival::{ComponentKind, Survives};
+use callboard_sim::verdict::trial::Harm;
 use callboard_sim::world::World;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::failures::{ComponentKind, FailingComponent, RoleDamageKind};
-use super::survival::{SurvivalVerdict, SweepUncertainty};
+use super::survival::Component;
 use super::table::FailureCellV1;
 use crate::text::phrases::{display_host, join_list, quoted_name, singular_or_plural};
 
@@ -71,19 +72,17 @@ impl RoleSummaryV1 {
         estate: &Estate,
         world: &World,
         role: GroupId,
-        parts: &[FailingComponent<'_>],
-        doubts: &SweepUncertainty,
+        parts: &[Component<'_>],
+        is_uncertain: bool,
     ) -> Self {
         let (role_name, owner) = (&estate.groups[role].name, world.groups[role].owner);
         let loss = Action::NodePowerOff(owner);
-        let found = parts.iter().find_map(|part| {
-            Some((part, part.faults_by_effect.iter().find(|case| *case.representative_fault == loss)?))
-        });
-        let answer = found.and_then(|(_, case)| case.what_if_result.as_ref()).map(|one| &one.timeline.answer);
+        let found =
+            parts.iter().find_map(|part| Some((part, part.cases.iter().find(|case| *case.fault == loss)?)));
+        let answer = found.and_then(|(_, case)| case.replay.as_ref()).map(|one| &one.kept.answer);
         let moved = answer.and_then(|answer| answer.roles.iter().find(|one| one.role == *role_name));
-        let needed = parts.iter().filter(|part| {
-            part.role_damage.get(&role).is_some_and(|hit| hit.kind == RoleDamageKind::Offline)
-        });
+        let needed =
+            parts.iter().filter(|part| part.damage.get(&role).is_some_and(|hit| hit.harm == Harm::Offline));
         let needed: Vec<String> = needed
             .filter(|part| part.kind != ComponentKind::Program)
             .flat_map(format_component_names)
@@ -93,18 +92,16 @@ impl RoleSummaryV1 {
             kind: describe_role_purpose(estate, role),
             node: estate.cluster.nodes[owner].name.clone(),
             takes_over: moved.filter(|one| one.offline_ms.is_some()).map(|one| one.node.clone()),
-            effect: found
-                .and_then(|(_, case)| FailureCellV1::for_role(estate, role, &case.role_damage, case)),
-            is_uncertain: doubts.affects_all_roles
-                || found.is_none_or(|(part, _)| doubts.judge_survival(part) == SurvivalVerdict::Unknown),
+            effect: found.and_then(|(_, case)| FailureCellV1::for_role(estate, role, &case.damage, case)),
+            is_uncertain: is_uncertain || found.is_none_or(|(part, _)| part.survives == Survives::Unknown),
             excluded: describe_excluded_nodes(estate, world, role),
             needs: (!needed.is_empty()).then(|| join_list(needed, "and")),
         }
     }
 }
 
-fn format_component_names<'a>(part: &'a FailingComponent<'_>) -> impl Iterator<Item = String> + 'a {
-    part.component_names.iter().map(|one| match part.kind {
+fn format_component_names<'a>(part: &'a Component<'_>) -> impl Iterator<Item = String> + 'a {
+    part.names.iter().map(|one| match part.kind {
         ComponentKind::Server => format!("server {}", display_host(one)),
         ComponentKind::Site => format!("site {}", quoted_name(one)),
         _ => quoted_name(one),

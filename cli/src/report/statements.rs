@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::Verdict;
+use callboard_sim::verdict::survival::{ComponentKind, Survives, has_lasting_damage, is_power_loss};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::consequence::describe_worst_effect;
-use super::failures::{ComponentKind, FailingComponent, WhatIfResult, has_lasting_damage, is_power_loss};
-use super::survival::{SurvivalVerdict, SweepUncertainty};
+use super::survival::{Component, Replay, SurvivesV1, first_recovery_advice};
 use crate::answer::{actions, uncertainty};
 use crate::text::phrases::{display_host, join_list, quoted_name, to_sentence};
 
@@ -21,7 +21,8 @@ const MAX_SERVER_NAMES_IN_HEADING: usize = 4;
 #[derive(Serialize, JsonSchema)]
 #[schemars(rename = "StatementV1")]
 pub(super) struct VerdictStatementV1 {
-    pub(super) survives: SurvivalVerdict,
+    #[serde(with = "SurvivesV1")]
+    pub(super) survives: Survives,
     /// The verdict with its condition, such as `Yes, if one server fails`.
     pub(super) heading: String,
     /// The consequences of the failure, as sentences.
@@ -33,7 +34,7 @@ pub(super) struct VerdictStatementV1 {
 }
 
 impl VerdictStatementV1 {
-    pub(super) fn new(survives: SurvivalVerdict, heading: &str, details: Vec<String>) -> VerdictStatementV1 {
+    pub(super) fn new(survives: Survives, heading: &str, details: Vec<String>) -> VerdictStatementV1 {
         VerdictStatementV1 { survives, heading: heading.to_owned(), details, to_do: None, replay: None }
     }
 }
@@ -50,30 +51,25 @@ enum VerdictComponentGroup {
     OtherComponents,
 }
 
-pub(super) fn build_survival_verdict(
-    estate: &Estate,
-    parts: &[FailingComponent<'_>],
-    doubts: &SweepUncertainty,
-) -> Vec<VerdictStatementV1> {
-    let mut groups: BTreeMap<(VerdictComponentGroup, SurvivalVerdict, bool), Vec<&FailingComponent<'_>>> =
-        BTreeMap::new();
+pub(super) fn build_survival_verdict(estate: &Estate, parts: &[Component<'_>]) -> Vec<VerdictStatementV1> {
+    let mut groups: BTreeMap<(VerdictComponentGroup, Survives, bool), Vec<&Component<'_>>> = BTreeMap::new();
     for part in parts {
-        let survives = doubts.judge_survival(part);
+        let survives = part.survives;
         let scope = match part.kind {
-            ComponentKind::Site if survives > SurvivalVerdict::Unknown => VerdictComponentGroup::Sites,
+            ComponentKind::Site if survives > Survives::Unknown => VerdictComponentGroup::Sites,
             ComponentKind::Server | ComponentKind::Site => VerdictComponentGroup::Servers,
-            _ if has_lasting_damage(&part.role_damage) || survives > SurvivalVerdict::Unknown => {
+            _ if has_lasting_damage(&part.damage) || survives > Survives::Unknown => {
                 VerdictComponentGroup::OtherComponents
             }
             _ => continue,
         };
         // A `no` without lasting damage has a reason that only `what-if` sees, so it gets its own statement.
-        let has_other_reason = survives == SurvivalVerdict::No && !has_lasting_damage(&part.role_damage);
+        let has_other_reason = survives == Survives::No && !has_lasting_damage(&part.damage);
         groups.entry((scope, survives, has_other_reason)).or_default().push(part);
     }
     // A wrong configuration follows from the failover, whatever has caused that.
-    if groups.contains_key(&(VerdictComponentGroup::Servers, SurvivalVerdict::Wrong, false)) {
-        groups.remove(&(VerdictComponentGroup::OtherComponents, SurvivalVerdict::Wrong, false));
+    if groups.contains_key(&(VerdictComponentGroup::Servers, Survives::Wrong, false)) {
+        groups.remove(&(VerdictComponentGroup::OtherComponents, Survives::Wrong, false));
     }
     let servers = parts.iter().filter(|part| part.kind == ComponentKind::Server).count();
     groups
@@ -84,16 +80,16 @@ pub(super) fn build_survival_verdict(
 
 fn build_verdict_statement(
     estate: &Estate,
-    survives: SurvivalVerdict,
-    parts: &[&FailingComponent<'_>],
+    survives: Survives,
+    parts: &[&Component<'_>],
     all_servers: usize,
 ) -> VerdictStatementV1 {
     let answer = match survives {
-        SurvivalVerdict::Yes => "Yes",
-        SurvivalVerdict::Unknown => "Unknown",
-        SurvivalVerdict::Wrong | SurvivalVerdict::No => "No",
+        Survives::Yes => "Yes",
+        Survives::Unknown => "Unknown",
+        Survives::Wrong | Survives::No => "No",
     };
-    let by_kind: Vec<&[&FailingComponent<'_>]> = parts.chunk_by(|a, b| a.kind == b.kind).collect();
+    let by_kind: Vec<&[&Component<'_>]> = parts.chunk_by(|a, b| a.kind == b.kind).collect();
     let has_nodes = parts[0].kind.is_server_or_site();
     let (condition, details) = if has_nodes {
         (describe_node_loss(parts, all_servers), describe_verdict_details(estate, survives, parts))
@@ -101,7 +97,7 @@ fn build_verdict_statement(
         (describe_component_failure(estate, parts), describe_verdict_details(estate, survives, parts))
     } else {
         let kinds = join_list(by_kind.iter().map(|parts| plural_noun(parts[0].kind).to_owned()), "or");
-        let line = |parts: &&[&FailingComponent<'_>]| {
+        let line = |parts: &&[&Component<'_>]| {
             format!(
                 "If {}, {}.",
                 describe_component_failure(estate, parts),
@@ -114,32 +110,25 @@ fn build_verdict_statement(
         survives,
         heading: format!("{answer}, if {condition}"),
         details,
-        to_do: parts[0].first_recovery_advice().filter(|_| survives == SurvivalVerdict::No && has_nodes),
-        replay: parts
-            .iter()
-            .find_map(|part| part.worst_what_if_result())
-            .map(|replayed| replayed.timeline_number),
+        to_do: first_recovery_advice(parts[0]).filter(|_| survives == Survives::No && has_nodes),
+        replay: parts.iter().find_map(|part| part.worst_replay()).map(|replayed| replayed.number),
     }
 }
 
-fn describe_verdict_details(
-    estate: &Estate,
-    survives: SurvivalVerdict,
-    parts: &[&FailingComponent<'_>],
-) -> Vec<String> {
-    let replay = parts.iter().find_map(|part| part.worst_what_if_result());
-    let is_lasting = parts.iter().any(|part| has_lasting_damage(&part.role_damage));
+fn describe_verdict_details(estate: &Estate, survives: Survives, parts: &[&Component<'_>]) -> Vec<String> {
+    let replay = parts.iter().find_map(|part| part.worst_replay());
+    let is_lasting = parts.iter().any(|part| has_lasting_damage(&part.damage));
     let mut details = Vec::new();
     match (survives, replay) {
-        (SurvivalVerdict::Unknown, Some(replay)) => details.extend(explain_unknown_verdict(estate, replay)),
+        (Survives::Unknown, Some(replay)) => details.extend(explain_unknown_verdict(estate, replay)),
         // Only `what-if` sees this harm, such as a client that is refused after the failover.
-        (SurvivalVerdict::No, Some(replay)) if !is_lasting => {
-            return vec![replay.timeline.answer.sentences[0].clone()];
+        (Survives::No, Some(replay)) if !is_lasting => {
+            return vec![replay.kept.answer.sentences[0].clone()];
         }
         _ => {}
     }
     details.push(to_sentence(&describe_failure_outcome(estate, survives, parts)));
-    let worst_fault = parts[0].faults_by_effect[0].representative_fault;
+    let worst_fault = parts[0].cases[0].fault;
     if is_lasting && parts[0].kind.is_server_or_site() && !is_power_loss(worst_fault) {
         details.push(format!("That happens if {}.", actions::describe_action(estate, worst_fault)));
     }
@@ -147,15 +136,11 @@ fn describe_verdict_details(
 }
 
 /// Describes the consequence of the components' failures as a clause, with a qualifier if it is not certain.
-fn describe_failure_outcome(
-    estate: &Estate,
-    survives: SurvivalVerdict,
-    parts: &[&FailingComponent<'_>],
-) -> String {
-    let qualifier = match (survives, parts.iter().any(|part| has_lasting_damage(&part.role_damage))) {
-        (SurvivalVerdict::No, false) => return "clients lose access or data; the replay says how".to_owned(),
-        (SurvivalVerdict::Unknown, true) => "at worst ",
-        (SurvivalVerdict::Unknown, false) => "as far as simulated, ",
+fn describe_failure_outcome(estate: &Estate, survives: Survives, parts: &[&Component<'_>]) -> String {
+    let qualifier = match (survives, parts.iter().any(|part| has_lasting_damage(&part.damage))) {
+        (Survives::No, false) => return "clients lose access or data; the replay says how".to_owned(),
+        (Survives::Unknown, true) => "at worst ",
+        (Survives::Unknown, false) => "as far as simulated, ",
         _ => "",
     };
     format!("{qualifier}{}", describe_worst_effect(estate, parts))
@@ -165,7 +150,7 @@ fn describe_failure_outcome(
 /// facts are the reason, which the page lists separately.
 fn explain_unknown_verdict(
     estate: &Estate,
-    WhatIfResult { assessment, timeline: replay, .. }: &WhatIfResult,
+    Replay { assessment, kept: replay, .. }: &Replay,
 ) -> Option<String> {
     match &assessment.deciding_random_choice {
         _ if assessment.verdict != Verdict::Unknown
@@ -179,9 +164,8 @@ fn explain_unknown_verdict(
 }
 
 /// Describes the failure of servers or sites as a clause that can follow "if".
-fn describe_node_loss(parts: &[&FailingComponent<'_>], all_servers: usize) -> String {
-    let names =
-        |kind| parts.iter().filter(move |part| part.kind == kind).map(|part| &part.component_names[0]);
+fn describe_node_loss(parts: &[&Component<'_>], all_servers: usize) -> String {
+    let names = |kind| parts.iter().filter(move |part| part.kind == kind).map(|part| &part.names[0]);
     let mut servers: Vec<String> = names(ComponentKind::Server).map(|one| display_host(one)).collect();
     servers.sort();
     let servers = match servers.len() {
@@ -200,14 +184,11 @@ fn describe_node_loss(parts: &[&FailingComponent<'_>], all_servers: usize) -> St
 
 /// Describes the failure of components of one kind, other than servers and sites, as a clause that can follow
 /// "if".
-fn describe_component_failure(estate: &Estate, parts: &[&FailingComponent<'_>]) -> String {
-    match parts.iter().map(|part| part.component_names.len()).sum::<usize>() {
-        count @ ..=2 if count == parts.len() => join_list(
-            parts
-                .iter()
-                .map(|part| actions::describe_action(estate, part.faults_by_effect[0].representative_fault)),
-            "or",
-        ),
+fn describe_component_failure(estate: &Estate, parts: &[&Component<'_>]) -> String {
+    match parts.iter().map(|part| part.names.len()).sum::<usize>() {
+        count @ ..=2 if count == parts.len() => {
+            join_list(parts.iter().map(|part| actions::describe_action(estate, part.cases[0].fault)), "or")
+        }
         count => format!("one of {count} {} fails", plural_noun(parts[0].kind)),
     }
 }

@@ -1,27 +1,58 @@
-//! Decides whether the cluster survives the failure of a component, from the verdicts of `what-if` and the
-//! result of `sweep`.
+//! The report's view of [`Survival`]: its replays, and the words that `report/1` has for its results.
 
-use std::collections::BTreeSet;
+use std::sync::atomic::AtomicBool;
 
-use callboard_sim::model::ids::GroupId;
-use callboard_sim::verdict::Verdict;
+use callboard_sim::verdict::survival::{self, ComponentKind, Survival, Survives, Swept};
+use callboard_sim::verdict::trial::Harm;
+use callboard_validator::finding::Report;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::failures::{
-    FailingComponent, RoleDamageKind, SameEffectFaults, WhatIfResult, has_lasting_damage,
-    worst_damage_and_outage,
-};
+use super::replay::{FailureTimelineV1, WhatIfSimulation};
+use crate::analysis::findings::roles_with_unsimulated_problems;
+use crate::analysis::sweep::SweepResult;
+use crate::answer::what_if::what_if_answer;
 
 /// Maximum length of the recovery advice in a report's summary, in bytes. Longer advice contains commands,
 /// and is shown only with the failure's timeline.
 const MAX_ADVICE_LENGTH: usize = 160;
 
+pub(super) type Component<'a> = survival::Component<'a, FailureTimelineV1>;
+pub(super) type Case<'a> = survival::Case<'a, FailureTimelineV1>;
+pub(super) type Replay = survival::Replay<FailureTimelineV1>;
+
+pub(super) fn judge<'a>(
+    sweep: &'a SweepResult,
+    report: &Report,
+    stop: &AtomicBool,
+) -> Survival<'a, FailureTimelineV1> {
+    let SweepResult { vocabulary: faults, settings, found, evidence, .. } = sweep;
+    let suspects = roles_with_unsimulated_problems(&faults.estate, &report.findings);
+    Survival::judge(
+        Swept { faults, settings, found, evidence },
+        &suspects,
+        stop,
+        |what_if, outcome, assessment| {
+            FailureTimelineV1::from_run(
+                &WhatIfSimulation { action_sequence: what_if, outcome, assessment, seed: None },
+                what_if_answer(&sweep.path, what_if, outcome, assessment, report, &[]),
+            )
+        },
+    )
+}
+
+/// Returns the first advice of the replay, if the failure leaves a role offline and the advice is short.
+pub(super) fn first_recovery_advice(part: &Component<'_>) -> Option<String> {
+    let ends_badly = |replay: &&Replay| replay.assessment.effects.is_anything_offline();
+    let first = part.worst_replay().filter(ends_badly)?.kept.answer.to_do.first()?;
+    (first.len() <= MAX_ADVICE_LENGTH).then(|| first.clone())
+}
+
 /// Whether the cluster survives every fault of a component, from the best result to the worst.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Serialize, JsonSchema)]
+#[serde(remote = "Survives", rename_all = "kebab-case")]
 #[schemars(rename = "Survival")]
-pub(super) enum SurvivalVerdict {
+pub(super) enum SurvivesV1 {
     /// The cluster survives: `what-if` answers `yes` or `yes-if`.
     Yes,
     Unknown,
@@ -30,61 +61,44 @@ pub(super) enum SurvivalVerdict {
     No,
 }
 
-/// The reasons why the cluster may not survive a failure, although the sweep (the simulation of every single
-/// fault) found no lasting damage.
-pub(super) struct SweepUncertainty {
-    /// Whether every result is uncertain, because it depends on missing facts, the search is incomplete, or
-    /// the cluster has no quorum from the start.
-    pub(super) affects_all_roles: bool,
-    /// The roles whose failover can go wrong in a way that only the detailed `what-if` simulation of a fault
-    /// detects.
-    pub(super) roles_needing_what_if: BTreeSet<GroupId>,
+/// The kinds of components that can fail, in the order of the failure table.
+#[derive(Serialize, JsonSchema)]
+#[serde(remote = "ComponentKind", rename_all = "kebab-case")]
+#[schemars(rename = "PartKind")]
+pub(super) enum ComponentKindV1 {
+    /// A node that loses power or freezes.
+    Server,
+    Site,
+    /// A cluster network, the adapters of a node, the witness, DNS or the domain controllers.
+    Network,
+    Disk,
+    Program,
+    /// An IP address or a network name.
+    Address,
 }
 
-impl SweepUncertainty {
-    /// Decides whether the cluster survives a component's failure, from the sweep (the simulation of every
-    /// single fault) and from the detailed `what-if` simulations of some of those faults.
-    pub(super) fn judge_survival(&self, part: &FailingComponent<'_>) -> SurvivalVerdict {
-        let verdict = |case: &SameEffectFaults<'_>| {
-            case.what_if_result.as_ref().map(|replayed| replayed.assessment.verdict)
-        };
-        let is_open = part.faults_by_effect.iter().any(|case| verdict(case) == Some(Verdict::Unknown));
-        let lacks_evidence = part.kind.is_server_or_site()
-            && part.worst_what_if_result().is_none()
-            && part.role_damage.keys().any(|role| self.roles_needing_what_if.contains(role));
-        let case_survival = |case: &SameEffectFaults<'_>| {
-            let no = if worst_damage_and_outage(&case.role_damage).0 == Some(RoleDamageKind::Wrong) {
-                SurvivalVerdict::Wrong
-            } else {
-                SurvivalVerdict::No
-            };
-            match (verdict(case), has_lasting_damage(&case.role_damage)) {
-                (Some(Verdict::No), _) => no,
-                _ if self.affects_all_roles || is_open => SurvivalVerdict::Unknown,
-                // The replay ends well, so the sweep has found a worse moment for the fault.
-                (Some(_), true) => SurvivalVerdict::Unknown,
-                (None, true) => no,
-                (_, false) if lacks_evidence => SurvivalVerdict::Unknown,
-                (_, false) => SurvivalVerdict::Yes,
-            }
-        };
-        part.faults_by_effect.iter().map(case_survival).max().unwrap_or(SurvivalVerdict::Unknown)
-    }
+/// The effect of a fault on a role, from the mildest to the worst.
+#[derive(Serialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+#[schemars(rename = "Damage")]
+pub(super) enum HarmV1 {
+    /// The role comes back online by itself.
+    Outage,
+    /// The role stays failed until the cluster's later retry succeeds.
+    UntilRetry,
+    /// The role comes back with a wrong configuration.
+    Wrong,
+    /// The role stays offline until somebody acts.
+    Offline,
 }
 
-impl FailingComponent<'_> {
-    /// Returns the `what-if` result with the worst verdict among the component's faults; the first if several
-    /// tie.
-    pub(super) fn worst_what_if_result(&self) -> Option<&WhatIfResult> {
-        let replays = self.faults_by_effect.iter().filter_map(|case| case.what_if_result.as_ref());
-        replays.rev().max_by_key(|replayed| replayed.assessment.verdict.max(Verdict::YesUnlessAnotherFailure))
-    }
-
-    /// Returns the first recovery advice from the `what-if` simulation if the component's failure leaves a
-    /// role offline; `None` if that advice is too long for a summary.
-    pub(super) fn first_recovery_advice(&self) -> Option<String> {
-        let ends_badly = |replayed: &&WhatIfResult| replayed.assessment.effects.is_anything_offline();
-        let first = self.worst_what_if_result().filter(ends_badly)?.timeline.answer.to_do.first()?;
-        (first.len() <= MAX_ADVICE_LENGTH).then(|| first.clone())
+impl From<Harm> for HarmV1 {
+    fn from(harm: Harm) -> Self {
+        match harm {
+            Harm::Outage => HarmV1::Outage,
+            Harm::UntilRetry => HarmV1::UntilRetry,
+            Harm::WrongConfiguration => HarmV1::Wrong,
+            Harm::Offline | Harm::DataLoss => HarmV1::Offline,
+        }
     }
 }

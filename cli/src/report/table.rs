@@ -7,17 +7,17 @@ use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::time::Millis;
+use callboard_sim::verdict::survival::{
+    ComponentKind, DamageByRole, RoleDamage, Survives, has_lasting_damage, worst_damage_and_outage,
+};
+use callboard_sim::verdict::trial::Harm;
 use callboard_validator::written;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::failures::{
-    ComponentKind, DamageByRole, FailingComponent, RoleDamage, RoleDamageKind, SameEffectFaults,
-    has_lasting_damage, worst_damage_and_outage,
-};
 use super::replay::FailureTimelineV1;
 use super::roles;
-use super::survival::{SurvivalVerdict, SweepUncertainty};
+use super::survival::{Case, Component, ComponentKindV1, HarmV1, SurvivesV1, first_recovery_advice};
 use crate::analysis::sweep::SweepResult;
 use crate::answer::{self, actions};
 use crate::text::phrases::to_sentence;
@@ -56,6 +56,7 @@ pub(super) struct FailureTableV1 {
 #[derive(Serialize, JsonSchema)]
 #[schemars(rename = "RowV1")]
 struct FailureRowV1 {
+    #[serde(with = "ComponentKindV1")]
     kind: ComponentKind,
     /// The names of the first few components in the row.
     names: Vec<String>,
@@ -64,7 +65,8 @@ struct FailureRowV1 {
     faults: Vec<String>,
     /// The number of the components' faults that interrupt a role, including interchangeable faults.
     fault_count: usize,
-    survives: SurvivalVerdict,
+    #[serde(with = "SurvivesV1")]
+    survives: Survives,
     /// Whether the page shows the row only on request, because other rows matter more.
     is_minor: bool,
     /// The worst effect on each role that is interrupted, the worst first.
@@ -82,7 +84,7 @@ struct FailureRowV1 {
 #[schemars(rename = "CellV1")]
 pub(super) struct FailureCellV1 {
     role: String,
-    damage: RoleDamageKind,
+    damage: HarmV1,
     /// The longest outage of any of the role's services, in milliseconds; null if the role stays offline.
     offline_ms: Option<u64>,
     /// The resources that the failure affects worst, if the role's other services are less affected.
@@ -110,28 +112,27 @@ struct RepresentativeFaultV1 {
 impl FailureTableV1 {
     pub(super) fn from_components(
         swept: &SweepResult,
-        parts: Vec<FailingComponent<'_>>,
-        doubts: &SweepUncertainty,
+        parts: Vec<Component<'_>>,
+        is_uncertain: bool,
     ) -> FailureTableV1 {
         let estate = &swept.vocabulary.estate;
         let servers = parts.iter().filter(|part| part.kind == ComponentKind::Server);
         let server_outage =
-            servers.map(|part| worst_damage_and_outage(&part.role_damage).1).max().unwrap_or(Millis::ZERO);
+            servers.map(|part| worst_damage_and_outage(&part.damage).1).max().unwrap_or(Millis::ZERO);
         let faults = swept.vocabulary.script.len() + swept.skipped_path_faults;
-        let interrupting = parts.iter().map(FailingComponent::fault_count).sum();
+        let interrupting = parts.iter().map(Component::fault_count).sum();
         let mut rows: Vec<FailureRowV1> = Vec::new();
         let mut left_out = 0;
         for part in parts {
             let rank = rows.iter().rev().take_while(|row| row.kind == part.kind).count();
             let is_small = !part.kind.is_server_or_site()
-                && !has_lasting_damage(&part.role_damage)
-                && worst_damage_and_outage(&part.role_damage).1 <= server_outage;
+                && !has_lasting_damage(&part.damage)
+                && worst_damage_and_outage(&part.damage).1 <= server_outage;
             match rank {
                 MAX_ROWS_PER_COMPONENT_KIND.. => left_out += part.fault_count(),
                 _ => rows.push(FailureRowV1::from_component(
                     swept,
                     part,
-                    doubts,
                     is_small || rank >= MAX_INITIALLY_VISIBLE_ROWS,
                 )),
             }
@@ -146,7 +147,7 @@ impl FailureTableV1 {
             interrupting,
             harmless: faults.saturating_sub(interrupting),
             left_out,
-            is_uncertain: doubts.affects_all_roles,
+            is_uncertain,
             columns: columns.collect(),
             rows,
         }
@@ -154,29 +155,17 @@ impl FailureTableV1 {
 }
 
 impl FailureRowV1 {
-    fn from_component(
-        swept: &SweepResult,
-        part: FailingComponent<'_>,
-        doubts: &SweepUncertainty,
-        is_minor: bool,
-    ) -> FailureRowV1 {
-        let survives = doubts.judge_survival(&part);
+    fn from_component(swept: &SweepResult, part: Component<'_>, is_minor: bool) -> FailureRowV1 {
         let (to_do, cells) = (
-            part.first_recovery_advice().filter(|_| survives != SurvivalVerdict::Yes),
+            first_recovery_advice(&part).filter(|_| part.survives != Survives::Yes),
             build_role_cells(&swept.vocabulary.estate, &part),
         );
         let fault_count = part.fault_count();
-        let FailingComponent {
-            kind,
-            component_names: mut names,
-            interrupting_faults: faults,
-            role_damage: hits,
-            faults_by_effect: cases,
-        } = part;
+        let Component { kind, mut names, survives, interrupting_faults: faults, damage: hits, cases } = part;
         let shown = cases
             .into_iter()
             .enumerate()
-            .filter(|(rank, case)| *rank < MAX_FAULT_GROUPS_PER_ROW || case.what_if_result.is_some());
+            .filter(|(rank, case)| *rank < MAX_FAULT_GROUPS_PER_ROW || case.replay.is_some());
         FailureRowV1 {
             kind,
             more_names: names.split_off(names.len().min(MAX_LISTED_NAMES)).len(),
@@ -196,11 +185,11 @@ impl FailureRowV1 {
     }
 }
 
-fn build_role_cells(estate: &Estate, part: &FailingComponent<'_>) -> Vec<FailureCellV1> {
-    let mut hits: Vec<(&GroupId, &RoleDamage)> = part.role_damage.iter().collect();
-    hits.sort_by_key(|(_, hit)| Reverse((hit.kind, hit.longest_outage)));
+fn build_role_cells(estate: &Estate, part: &Component<'_>) -> Vec<FailureCellV1> {
+    let mut hits: Vec<(&GroupId, &RoleDamage)> = part.damage.iter().collect();
+    hits.sort_by_key(|(_, hit)| Reverse((hit.harm, hit.longest_outage)));
     let cell = |(role, _): (&GroupId, &RoleDamage)| {
-        FailureCellV1::for_role(estate, *role, &part.role_damage, &part.faults_by_effect[0])
+        FailureCellV1::for_role(estate, *role, &part.damage, &part.cases[0])
     };
     hits.into_iter().take(MAX_ROLE_COLUMNS).filter_map(cell).collect()
 }
@@ -211,34 +200,34 @@ impl FailureCellV1 {
         estate: &Estate,
         role: GroupId,
         hits: &DamageByRole,
-        case: &SameEffectFaults<'_>,
+        case: &Case<'_>,
     ) -> Option<FailureCellV1> {
         let (hit, name) = (hits.get(&role)?, &estate.groups[role].name);
-        let is_whole = impact::services(estate, role).iter().all(|one| hit.affected_resources.contains(one));
-        let only = hit.affected_resources.iter().filter(|_| !is_whole).take(MAX_LISTED_NAMES);
-        let stays_offline = hit.kind == RoleDamageKind::Offline;
+        let is_whole = impact::services(estate, role).iter().all(|one| hit.resources.contains(one));
+        let only = hit.resources.iter().filter(|_| !is_whole).take(MAX_LISTED_NAMES);
+        let stays_offline = hit.harm == Harm::Offline;
         Some(FailureCellV1 {
             role: name.clone(),
-            damage: hit.kind,
+            damage: hit.harm.into(),
             offline_ms: (!stays_offline).then_some(hit.longest_outage.0),
             only: only.map(|one| estate.resources[*one].name.clone()).collect(),
             is_shown_online: stays_offline
-                && case.what_if_result.as_ref().is_some_and(|one| one.timeline.role_ends_unresponsive(name)),
+                && case.replay.as_ref().is_some_and(|one| one.kept.role_ends_unresponsive(name)),
         })
     }
 }
 
 impl RepresentativeFaultV1 {
-    fn from_fault_group(swept: &SweepResult, case: SameEffectFaults<'_>) -> RepresentativeFaultV1 {
+    fn from_fault_group(swept: &SweepResult, case: Case<'_>) -> RepresentativeFaultV1 {
         let estate = &swept.vocabulary.estate;
         RepresentativeFaultV1 {
-            fault: written::describe_fault(estate, case.representative_fault),
-            title: to_sentence(&actions::describe_action(estate, case.representative_fault))
+            fault: written::describe_fault(estate, case.fault),
+            title: to_sentence(&actions::describe_action(estate, case.fault))
                 .trim_end_matches('.')
                 .to_owned(),
-            command: answer::sweep::what_if_command(swept, case.representative_fault),
-            number: case.what_if_result.as_ref().map(|one| one.timeline_number),
-            replay: case.what_if_result.map(|one| one.timeline),
+            command: answer::sweep::what_if_command(swept, case.fault),
+            number: case.replay.as_ref().map(|one| one.number),
+            replay: case.replay.map(|one| one.kept),
         }
     }
 }

@@ -1,23 +1,13 @@
 //! Finds the chains of calls that a failover breaks, and the single faults that cause such a failover.
 
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::AtomicBool;
 
-use super::outcomes::OutcomeEnumerator;
+use super::trial::{Outcome, Pace, Search};
 use crate::call_chain::{ChainRegression, regressions_after_failover, regressions_on_other_owners};
-use crate::chain::{self, BatchStartTime, ScriptStepBatch, StopCondition, WhatIfSequence};
 use crate::model::object::Object;
-use crate::model::scenario::{Scenario, ScriptStep};
-use crate::model::time::{Millis, SimTime};
+use crate::model::scenario::Scenario;
 use crate::model::verb::Action;
 use crate::sweep::Settings;
-
-/// The limit on simulation runs times cluster resources, in the search for faults that break a chain of
-/// service calls.
-const MAX_RUNS_TIMES_RESOURCES: usize = 500_000;
-/// The maximum number of combinations of random choices that are simulated for one fault.
-const MAX_OUTCOMES_PER_FAULT: usize = 16;
-/// The simulated time that the cluster gets to become stable after a fault.
-const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 
 /// The effect of failovers on the chains of service calls that work before any fault.
 #[derive(Debug, Clone, Default)]
@@ -59,25 +49,15 @@ impl CallChainSweep {
         if sweep.broken_chains.is_empty() && is_complete {
             return sweep;
         }
-        let scenario =
-            Scenario { horizon: SimTime::START + SETTLE_TIMEOUT, ..Scenario::without_script(estate.clone()) };
-        let turns = vec![ScriptStepBatch { start: BatchStartTime::At(SimTime::START), lines: vec![0] }];
-        let mut chain = WhatIfSequence { scenario, turns, ends: StopCondition::AtRest };
-        let max_outcomes = if settings.textbook { 1 } else { MAX_OUTCOMES_PER_FAULT };
-        let mut runs_left = MAX_RUNS_TIMES_RESOURCES / estate.resources.len().max(1);
+        let mut search = Search::new(estate, settings, stop);
         for fault in faults_affecting_call_chains(fault_list) {
-            if runs_left == 0 || stop.load(Ordering::Relaxed) {
-                sweep.has_untried_faults = true;
-                break;
-            }
-            chain.scenario.script = vec![ScriptStep { at: SimTime::START, action: fault.clone() }];
-            OutcomeEnumerator::new(&chain.scenario, true).for_each(max_outcomes, |choices| {
-                runs_left = runs_left.saturating_sub(1);
-                let simulated = chain::simulate(&chain, choices).expect("a single turn cannot be overtaken");
+            // An outcome that is left out hides no break, only a cause of one: the placements were tried above.
+            let coverage = search.try_faults(&[fault], Pace::Together, |Outcome { simulated, .. }| {
                 for change in regressions_after_failover(estate, &simulated.before, &simulated.run.last) {
                     sweep.record_broken_chain(change, fault);
                 }
             });
+            sweep.has_untried_faults |= coverage.is_none();
         }
         sweep.broken_chains.sort_by_key(|one| {
             (one.causing_faults.is_empty(), !one.regression.outcome_after_failover.verdict.is_broken())

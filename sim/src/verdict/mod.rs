@@ -2,21 +2,24 @@
 //!
 //! [`RunEffects`] describes one run. [`Assessment`] repeats the run for the other outcomes of its random
 //! choices and for other values of the settings that were not imported ("unread"), and says `yes` only if all
-//! of them end well. Nothing here formats text.
+//! of them end well. Every search for harm runs its faults through a [`trial::Trial`], and [`survival`] sums
+//! up all single faults. Nothing here formats text.
 
 mod assessment;
 pub mod availability;
 mod causes;
 mod chain_sweep;
 mod effects;
+mod evaluated;
 mod evidence;
 mod next_failure;
 mod orders;
-mod outcomes;
+pub mod survival;
 mod takeover;
-mod trial;
+pub mod trial;
 mod unread;
 mod variants;
+mod witness_site;
 
 pub use assessment::{Assessment, AssessmentOptions, CiFailureConditions, DecidingRandomChoice};
 pub use causes::{OfflineCause, ResourceFailure};
@@ -26,6 +29,7 @@ pub use evidence::{SweepUncertainty, lacks_quorum, list_unknown_settings};
 pub use orders::{CommandFailure, CommandFailureCause, FailedCommand};
 pub use takeover::RoleTakeover;
 pub use unread::{SettingInfluence, UnknownSetting, roles_without_resources, unknown_settings_for_state};
+pub use witness_site::WitnessSiteRisk;
 
 /// Whether the cluster survives a simulated fault or command, ordered from best to worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -4,7 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::availability::groups_with_data_at_risk;
-use super::outcomes::{self, OutcomeEnumerator};
+use super::trial::outcomes::{self, OutcomeEnumerator};
+use super::trial::{Budget, Harm};
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::engine::step::{simulate_script_step_at, step_into};
 use crate::history::record::{RecordKind, StepOutput, TraceDetailLevel};
@@ -17,12 +18,13 @@ use crate::model::scenario::{Scenario, ScriptStep};
 use crate::model::time::{Millis, SimTime};
 use crate::model::verb::Action;
 use crate::run::step_limit;
+use crate::sweep::coupling::RoleCoupling;
 use crate::world::World;
 use crate::world::choices::{Choices, Nominal};
 use crate::world::event::Event;
 
-/// The maximum number of combinations of random choices that are simulated for one additional failure.
-const MAX_OUTCOMES_PER_FAILURE: usize = 16;
+/// The random outcomes that are simulated for one further failure. The run before it has varied the votes.
+const BUDGET: Budget = Budget { varies_votes: false, ..Budget::of(16) };
 
 /// Statistics of a search for harmful additional failures: the number of simulation runs, and the assumed
 /// values that they relied on.
@@ -38,27 +40,27 @@ pub(super) struct FailureSearchStats {
 #[derive(Default)]
 struct FailureDamage {
     outcome_count: usize,
-    offline_resources: BTreeMap<ResourceId, usize>,
-    misconfigured_resources: BTreeMap<ResourceId, usize>,
-    /// The availability groups that could continue only with a loss of data.
-    groups_with_data_at_risk: BTreeMap<ResourceId, usize>,
+    harmed: BTreeMap<(Harm, ResourceId), usize>,
     stops_cluster: bool,
     assumptions: AssumptionSet,
 }
 
 impl FailureDamage {
-    /// Returns the resources whose loss has become possible, or has become certain, compared with `earlier`.
-    fn losses_worse_than<'a>(
+    /// Returns the resources for which `harm` has become possible, or has become certain, since `earlier`.
+    fn worse_than<'a>(
         &'a self,
         earlier: &'a FailureDamage,
-        losses: fn(&FailureDamage) -> &BTreeMap<ResourceId, usize>,
+        harm: Harm,
     ) -> impl Iterator<Item = ResourceId> + 'a {
-        losses(self).iter().filter_map(move |(resource, count)| {
-            let is_worse = losses(earlier)
-                .get(resource)
+        self.harmed.iter().filter_map(move |(key, count)| {
+            let is_worse = (earlier.harmed.get(key))
                 .is_none_or(|before| *before < earlier.outcome_count && *count == self.outcome_count);
-            is_worse.then_some(*resource)
+            (key.0 == harm && is_worse).then_some(key.1)
         })
+    }
+
+    fn add(&mut self, harm: Harm, resources: impl Iterator<Item = ResourceId>) {
+        resources.for_each(|one| *self.harmed.entry((harm, one)).or_default() += 1);
     }
 }
 
@@ -75,25 +77,24 @@ pub(super) fn add_further_failure_risks(
     scenario.horizon = SimTime(u64::MAX);
     let before = settled_state(scenario, before);
     let usual = available_nodes(&before).union(states.last().map(available_nodes).unwrap_or_default());
-    let picks =
-        outcomes::can_placement_matter(&scenario.estate).then(|| OutcomeEnumerator::new(scenario, false));
+    let picks = outcomes::can_placement_matter(&scenario.estate)
+        .then(|| OutcomeEnumerator::new(RoleCoupling::from_scenario(scenario), &scenario.estate));
     for (from_end, state) in states.iter().rev().enumerate() {
         let state = settled_state(scenario, state);
         let away = usual.difference(available_nodes(&state));
         for fault in further_failures(scenario.estate_version(state.estate), &state) {
             scenario.script = vec![ScriptStep { at: SimTime::START, action: fault.clone() }];
             let now = simulate_damage(scenario, &state, picks.as_ref(), &mut search);
-            if now.offline_resources.is_empty() && now.misconfigured_resources.is_empty() {
+            if now.harmed.is_empty() {
                 continue;
             }
             let earlier = simulate_damage(scenario, &before, picks.as_ref(), &mut search);
             // A resource that was already offline before the run is not a new risk.
-            let lost = now
-                .losses_worse_than(&earlier, |cost| &cost.offline_resources)
-                .filter(|one| before.serving(&scenario.estate, *one));
+            let lost =
+                now.worse_than(&earlier, Harm::Offline).filter(|one| before.serving(&scenario.estate, *one));
             let offline: BTreeSet<GroupId> = lost.map(|one| scenario.estate.resources[one].group).collect();
-            let wrong = now.losses_worse_than(&earlier, |cost| &cost.misconfigured_resources).collect();
-            let at_risk = now.losses_worse_than(&earlier, |cost| &cost.groups_with_data_at_risk);
+            let wrong = now.worse_than(&earlier, Harm::WrongConfiguration).collect();
+            let at_risk = now.worse_than(&earlier, Harm::DataLoss);
             let data_loss = at_risk.map(|one| scenario.estate.resources[one].group).collect();
             merge_risk(
                 risks,
@@ -179,7 +180,8 @@ fn simulate_damage(
 ) -> FailureDamage {
     let mut damage = FailureDamage::default();
     if let Some(picks) = picks {
-        picks.for_each(MAX_OUTCOMES_PER_FAILURE, |choices| {
+        // Past the budget each role is still tried on each node, and only that makes a difference here.
+        let _ = picks.for_each(BUDGET, |choices| {
             add_outcome_damage(&mut damage, scenario, state, choices);
         });
     } else {
@@ -211,16 +213,8 @@ fn add_outcome_damage(
     let wrong = |world| -> BTreeSet<ResourceId> {
         wrong_configurations(estate, world).into_iter().map(|(resource, _)| resource).collect()
     };
-    estate
-        .resources
-        .ids()
-        .filter(is_lost)
-        .for_each(|one| *damage.offline_resources.entry(one).or_default() += 1);
-    wrong(&after)
-        .difference(&wrong(state))
-        .for_each(|one| *damage.misconfigured_resources.entry(*one).or_default() += 1);
-    groups_with_data_at_risk(estate, &after)
-        .filter(is_lost)
-        .for_each(|one| *damage.groups_with_data_at_risk.entry(one).or_default() += 1);
+    damage.add(Harm::Offline, estate.resources.ids().filter(is_lost));
+    damage.add(Harm::WrongConfiguration, wrong(&after).difference(&wrong(state)).copied());
+    damage.add(Harm::DataLoss, groups_with_data_at_risk(estate, &after).filter(is_lost));
     damage.stops_cluster |= after.working_members().is_empty();
 }

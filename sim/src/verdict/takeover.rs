@@ -4,21 +4,20 @@
 use super::Verdict;
 use super::assessment::{Assessment, AssessmentOptions};
 use super::effects::{ClusterStop, RunEffects};
+use super::evaluated::EvaluatedOutcome;
 use super::orders::{CommandFailure, FailedCommand};
-use super::trial::EvaluatedOutcome;
+use super::trial::Trial;
 use crate::chain::{
-    self, BatchStartTime, InitialState, ScriptStepBatch, StopCondition, WhatIfSequence, WhatIfSequenceOutcome,
+    self, BatchStartTime, SETTLE_TIMEOUT, ScriptStepBatch, StopCondition, WhatIfSequence,
+    WhatIfSequenceOutcome,
 };
 use crate::decisions::placement;
 use crate::model::ids::{GroupId, NodeId};
 use crate::model::scenario::ScriptStep;
-use crate::model::time::{Millis, SimTime};
+use crate::model::time::SimTime;
 use crate::model::verb::{Action, Verb};
 use crate::world::MoveCause;
 use crate::world::choices::Choices;
-
-/// The simulated time that the cluster gets to become stable after the step that moves the role.
-const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 
 /// The simulated results of a role leaving its owner node at the end of a run.
 #[derive(Debug, Clone)]
@@ -34,7 +33,7 @@ impl RoleTakeover {
     /// Simulates the event that makes a role leave its node, and a move to each candidate node. `choices`
     /// must equal those that the run was simulated with.
     pub fn simulate(
-        chain: &WhatIfSequence,
+        what_if: &WhatIfSequence,
         simulated: &WhatIfSequenceOutcome,
         (role, cause): (GroupId, MoveCause),
         choices: &(impl Choices + Clone),
@@ -49,21 +48,21 @@ impl RoleTakeover {
             _ => None,
         };
         let result = step.and_then(|step| {
-            let mut chain = with_action_appended(chain, step)?;
-            let simulated = chain::simulate(&chain, &mut choices.clone()).ok()?;
+            let mut what_if = with_action_appended(what_if, step)?;
+            let simulated = chain::simulate(&what_if, &mut choices.clone()).ok()?;
             let options =
                 AssessmentOptions { roles_with_doubtful_failover: suspects, skips_further_failures: true };
             let assessment =
-                Assessment::from_step_chain(&mut chain, &simulated, &mut choices.clone(), options);
+                Assessment::from_step_chain(&mut what_if, &simulated, &mut choices.clone(), options);
             Some((assessment, simulated.run.last.groups[role].owner))
         });
-        let estate = chain.scenario.estate_version(world.estate);
-        let initial = InitialState::new(&chain.scenario);
+        let estate = what_if.scenario.estate_version(world.estate);
         let move_to = |node: NodeId| {
-            let mut chain = with_action_appended(chain, Action::Move { group: role, to: Some(node) })?;
+            let mut trial =
+                Trial::of(with_action_appended(what_if, Action::Move { group: role, to: Some(node) })?);
             let ran_before = !simulated.before.working_members().is_empty();
             let effects =
-                EvaluatedOutcome::simulate(&initial, &mut chain, &mut choices.clone(), suspects, ran_before)?
+                EvaluatedOutcome::of(&mut trial.simulate(&mut choices.clone())?, suspects, ran_before)?
                     .effects;
             // A refused move says nothing about the node: a failover is never refused.
             let is_refused =
@@ -89,20 +88,20 @@ impl RoleTakeover {
 
 /// Returns a copy of a sequence of simulated steps with one more action at its end; `None` if it already has
 /// the maximum number of steps.
-fn with_action_appended(chain: &WhatIfSequence, action: Action) -> Option<WhatIfSequence> {
-    let mut chain = chain.clone();
-    let (start, at) = match chain.ends {
-        StopCondition::AtHorizon => (BatchStartTime::At(chain.scenario.horizon), chain.scenario.horizon),
-        StopCondition::AtRest if chain.turns.is_empty() => {
+fn with_action_appended(what_if: &WhatIfSequence, action: Action) -> Option<WhatIfSequence> {
+    let mut what_if = what_if.clone();
+    let (start, at) = match what_if.ends {
+        StopCondition::AtHorizon => (BatchStartTime::At(what_if.scenario.horizon), what_if.scenario.horizon),
+        StopCondition::AtRest if what_if.turns.is_empty() => {
             (BatchStartTime::At(SimTime::START), SimTime::START)
         }
         StopCondition::AtRest => (BatchStartTime::Settled, SimTime::START),
     };
-    chain
+    what_if
         .turns
-        .push(ScriptStepBatch { start, lines: vec![u16::try_from(chain.scenario.script.len()).ok()?] });
-    chain.scenario.script.push(ScriptStep { at, action });
-    chain.scenario.horizon = chain.scenario.horizon + SETTLE_TIMEOUT;
-    chain.ends = StopCondition::AtRest;
-    Some(chain)
+        .push(ScriptStepBatch { start, lines: vec![u16::try_from(what_if.scenario.script.len()).ok()?] });
+    what_if.scenario.script.push(ScriptStep { at, action });
+    what_if.scenario.horizon = what_if.scenario.horizon + SETTLE_TIMEOUT;
+    what_if.ends = StopCondition::AtRest;
+    Some(what_if)
 }

@@ -1,12 +1,14 @@
 //! The entry point for the `what-if` command: turns an estate and command-line actions into a sequence of
 //! steps to simulate. It fails only on errors that make a simulation impossible.
 
-use callboard_sim::chain::{self, BatchStartTime, ScriptStepBatch, StopCondition, WhatIfSequence};
+use callboard_sim::chain::{
+    self, BatchStartTime, SETTLE_TIMEOUT, ScriptStepBatch, StopCondition, WhatIfSequence,
+};
 use callboard_sim::choices::Nominal;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::Expectations;
 use callboard_sim::model::scenario::{Scenario, ScriptStep};
-use callboard_sim::model::time::{Millis, SimTime};
+use callboard_sim::model::time::SimTime;
 use callboard_sim::world::World;
 
 use super::{acknowledge, pending_restarts};
@@ -29,8 +31,6 @@ use crate::words::keywords::same_word;
 
 /// The maximum number of steps in a what-if simulation.
 const MAX_WHAT_IF_STEPS: usize = 1_000;
-/// How long the simulation waits for the cluster to become stable, if no end time is given.
-const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 
 /// The reason why a `what-if` command cannot be simulated.
 #[derive(Debug)]

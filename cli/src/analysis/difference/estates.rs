@@ -1,13 +1,15 @@
 //! Compares the end states of two estates without a fault, and after each single fault.
 
+use std::borrow::BorrowMut;
 use std::collections::BTreeMap;
 
-use callboard_sim::chain::{InitialState, WhatIfSequence};
+use callboard_sim::chain::WhatIfSequence;
 use callboard_sim::choices::Nominal;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::sweep::vocabulary::{self, MAX_FAULTS, TooManyFaults, UnusedDiskPaths};
+use callboard_sim::verdict::trial::{Pace, Trial};
 use callboard_validator::written;
 
 use super::EndState;
@@ -49,8 +51,8 @@ pub(crate) fn compare_ignoring(
             comparison.node_and_site_faults.insert(case.clone());
         }
     }
-    let [of_a, of_b] = pair.simulations_mut().map(|chain| {
-        let mut end = simulate_fault(chain, None);
+    let [of_a, of_b] = pair.trials.each_mut().map(|trial| {
+        let mut end = typical_end(trial, None);
         end.resources.retain(|name, _| !ignored.contains(name));
         end
     });
@@ -82,13 +84,18 @@ fn all_faults(estate: &Estate) -> BTreeMap<String, Option<Action>> {
 /// Returns a simulation of the estate with no faults scheduled yet, which [`simulate_fault`] reuses for each
 /// fault.
 pub fn idle_simulation(estate: Estate) -> WhatIfSequence {
-    outcomes::simulation_without_faults(estate)
+    WhatIfSequence::idle(estate)
 }
 
 /// Simulates one fault with typical durations instead of random ones, and returns the end state.
-pub fn simulate_fault(chain: &mut WhatIfSequence, fault: Option<&Action>) -> EndState {
-    let end = outcomes::simulate_once(InitialState::new(&chain.scenario), chain, fault, &mut Nominal);
-    end.to_end_state(&chain.scenario.estate)
+pub fn simulate_fault(what_if: &mut WhatIfSequence, fault: Option<&Action>) -> EndState {
+    typical_end(&mut Trial::of(what_if), fault)
+}
+
+fn typical_end(trial: &mut Trial<impl BorrowMut<WhatIfSequence>>, fault: Option<&Action>) -> EndState {
+    trial.set_up(fault, Pace::Together);
+    let run = trial.simulate(&mut Nominal).expect("no action has a stated time").simulated.run;
+    outcomes::end_of_run(trial.estate(), &run).to_end_state(trial.estate())
 }
 
 renamed! { NOTHING => NO_FAULT, after => simulate_fault, course => simulate_fault, idle => idle_simulation }

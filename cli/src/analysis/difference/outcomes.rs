@@ -6,29 +6,22 @@
 
 use std::collections::BTreeMap;
 
-use callboard_sim::chain::{
-    self, BatchStartTime, InitialState, ScriptStepBatch, StopCondition, WhatIfSequence,
-};
-use callboard_sim::choices::{ChoicePoint, Choices};
 use callboard_sim::clients::{self, RequestVerdict};
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{IdVec, NodeId, ResourceId};
 use callboard_sim::model::object::Object;
-use callboard_sim::model::scenario::{Action, Request, RequestAction, Scenario, ScriptStep, StoreName};
+use callboard_sim::model::scenario::{Action, Request, RequestAction, StoreName};
 use callboard_sim::model::states::ResourceState;
-use callboard_sim::model::time::{Millis, SimTime};
+use callboard_sim::model::time::Millis;
+use callboard_sim::run::Run;
 use callboard_sim::ssis::{self, EffectiveConfig};
-use callboard_sim::sweep::coupling::RoleCoupling;
-use callboard_sim::sweep::side_by_side::for_each_outcome;
 use callboard_sim::verdict::availability::worst_data_loss;
+use callboard_sim::verdict::trial::{Budget, Coverage, Harm, Pace, Trial};
 use callboard_validator::words::names::same_name;
 
 use super::compare::common_entries;
 use super::{EndState, FinalResourceState};
-
-/// The simulated time that the cluster gets to become stable after a fault.
-const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 
 /// Maximum number of simulations per fault, each with other random choices, such as a role's new owner node.
 const MAX_OUTCOMES_PER_FAULT: usize = 512;
@@ -53,10 +46,15 @@ struct ResourceEndState {
 
 impl ResourceEndState {
     /// Returns a sort key for a resource's end state, by which a greater value is worse.
-    fn severity_key(&self) -> (bool, DataLoss, u64) {
-        let works = self.state == ResourceState::Online
-            && !self.ssis_configuration.is_some_and(EffectiveConfig::is_wrong);
-        (!works, self.data_loss, self.outage_time.map_or(u64::MAX, |outage| outage.0))
+    fn severity_key(&self) -> (Harm, DataLoss, u64) {
+        let harm = match self.state {
+            ResourceState::Online if self.ssis_configuration.is_some_and(EffectiveConfig::is_wrong) => {
+                Harm::WrongConfiguration
+            }
+            ResourceState::Online => Harm::Outage,
+            _ => Harm::while_down(false, self.data_loss),
+        };
+        (harm, self.data_loss, self.outage_time.map_or(u64::MAX, |outage| outage.0))
     }
 
     fn add_to_end_state(&self, end: &mut EndState, estate: &Estate, id: ResourceId) {
@@ -107,28 +105,8 @@ impl IndexedEndState {
     }
 }
 
-pub(super) fn simulation_without_faults(estate: Estate) -> WhatIfSequence {
-    let scenario = Scenario { horizon: SimTime::START + SETTLE_TIMEOUT, ..Scenario::without_script(estate) };
-    WhatIfSequence { scenario, turns: Vec::new(), ends: StopCondition::AtRest }
-}
-
-/// Simulates one fault once. `choices` decides what the cluster would pick at random, such as a role's new
-/// owner node.
-pub(super) fn simulate_once(
-    initial: InitialState,
-    chain: &mut WhatIfSequence,
-    fault: Option<&Action>,
-    choices: &mut impl Choices,
-) -> IndexedEndState {
-    let at = SimTime::START;
-    chain.scenario.script =
-        fault.iter().map(|fault| ScriptStep { at, action: Action::clone(fault) }).collect();
-    chain.turns =
-        fault.iter().map(|_| ScriptStepBatch { start: BatchStartTime::At(at), lines: vec![0] }).collect();
-    let run = chain::simulate_from_state(initial, chain, choices)
-        .expect("a single turn is overtaken by no other")
-        .run;
-    let (estate, world) = (&chain.scenario.estate, &run.last);
+pub(super) fn end_of_run(estate: &Estate, run: &Run) -> IndexedEndState {
+    let world = &run.last;
     let resources = world.resources.pairs().map(|(id, resource)| ResourceEndState {
         state: resource.state,
         node: world.owner_of(estate, id),
@@ -137,7 +115,7 @@ pub(super) fn simulate_once(
         data_loss: DataLoss::None,
     });
     let mut end = IndexedEndState { resources: resources.collect(), client_verdicts: BTreeMap::new() };
-    for (group, loss) in worst_data_loss(estate, &run) {
+    for (group, loss) in worst_data_loss(estate, run) {
         end.resources[group].data_loss = loss;
     }
     for outage in &run.outages {
@@ -164,34 +142,16 @@ struct WorstAndBestStates {
     covers_all_outcomes: bool,
 }
 
-struct EstateSimulator {
-    simulation: WhatIfSequence,
-    initial_state: InitialState,
-    role_coupling: RoleCoupling,
-}
-
-impl EstateSimulator {
-    fn new(estate: Estate) -> Self {
-        let (coupling, chain) = (RoleCoupling::from_estate(&estate), simulation_without_faults(estate));
-        Self { initial_state: InitialState::new(&chain.scenario), simulation: chain, role_coupling: coupling }
-    }
-
-    fn simulate_fault(&mut self, fault: Option<&Action>) -> WorstAndBestStates {
-        let estate = &self.simulation.scenario.estate;
-        let coupling = fault.map_or_else(
-            || self.role_coupling.clone(),
-            |fault| self.role_coupling.after_action(estate, fault),
-        );
+impl WorstAndBestStates {
+    fn after(trial: &mut Trial, fault: Option<&Action>) -> WorstAndBestStates {
         // Without a witness, the failure of a resource cannot change the quorum votes.
-        let leaves_votes = estate.cluster.witness.is_none()
-            && fault.is_some_and(|fault| matches!(fault.target().0, Object::Resource(_)));
-        let sites: fn(ChoicePoint) -> bool = match leaves_votes {
-            true => |site| site == ChoicePoint::Placement,
-            false => |site| matches!(site, ChoicePoint::Placement | ChoicePoint::TieBreakerVote),
-        };
+        let varies_votes = trial.estate().cluster.witness.is_some()
+            || fault.is_none_or(|fault| !matches!(fault.target().0, Object::Resource(_)));
+        let budget = Budget { outcomes: MAX_OUTCOMES_PER_FAULT, varies_votes, tries_each_node: false };
         let mut ends: Option<(IndexedEndState, IndexedEndState)> = None;
-        let tried = for_each_outcome(&coupling, sites, MAX_OUTCOMES_PER_FAULT, |choices| {
-            let end = simulate_once(self.initial_state.clone(), &mut self.simulation, fault, choices);
+        trial.set_up(fault, Pace::Together);
+        let coverage = trial.each_outcome(budget, |outcome| {
+            let end = end_of_run(&outcome.what_if.scenario.estate, &outcome.simulated.run);
             match &mut ends {
                 None => ends = Some((end.clone(), end)),
                 Some((worst, best)) => {
@@ -201,7 +161,7 @@ impl EstateSimulator {
             }
         });
         let (worst, best) = ends.expect("the typical outcome is always tried");
-        WorstAndBestStates { worst, best, covers_all_outcomes: tried.is_ok() }
+        WorstAndBestStates { worst, best, covers_all_outcomes: coverage == Coverage::Complete }
     }
 }
 
@@ -214,7 +174,7 @@ pub(super) struct DifferingEndStates {
 
 /// Two estates, with their resources and nodes matched by name.
 pub(super) struct EstatePair {
-    simulators: [EstateSimulator; 2],
+    pub(super) trials: [Trial; 2],
     matched_resources: Vec<(ResourceId, ResourceId)>,
     /// Maps each node of the first estate to the node of the same name in the second.
     matched_nodes: IdVec<NodeId, Option<NodeId>>,
@@ -234,19 +194,14 @@ impl EstatePair {
         EstatePair {
             matched_resources: common_entries(&of_a, &of_b).map(|(_, (a, b))| (*a, *b)).collect(),
             matched_nodes: nodes.collect(),
-            simulators: [a, b].map(EstateSimulator::new),
+            trials: [a, b].map(Trial::new),
         }
-    }
-
-    pub(super) fn simulations_mut(&mut self) -> [&mut WhatIfSequence; 2] {
-        self.simulators.each_mut().map(|side| &mut side.simulation)
     }
 
     /// Simulates the same fault in both estates. `faults` has one action per estate, because their ids
     /// differ.
     pub(super) fn simulate_fault(&mut self, faults: [Option<&Action>; 2]) -> DifferingEndStates {
-        let (a, b) =
-            (self.simulators[0].simulate_fault(faults[0]), self.simulators[1].simulate_fault(faults[1]));
+        let [a, b] = [0, 1].map(|side| WorstAndBestStates::after(&mut self.trials[side], faults[side]));
         let [mut of_a, mut of_b] = [EndState::default(), EndState::default()];
         for &(in_a, in_b) in &self.matched_resources {
             let [worst, best] = [(&a.worst, &b.worst), (&a.best, &b.best)]
@@ -254,8 +209,8 @@ impl EstatePair {
             let differ = |(a, b): (ResourceEndState, ResourceEndState)| a.severity_key() != b.severity_key();
             let (one, other) = if !differ(worst) && differ(best) { best } else { worst };
             if self.matched_nodes[one.node].map(|node| ResourceEndState { node, ..one }) != Some(other) {
-                one.add_to_end_state(&mut of_a, &self.simulators[0].simulation.scenario.estate, in_a);
-                other.add_to_end_state(&mut of_b, &self.simulators[1].simulation.scenario.estate, in_b);
+                one.add_to_end_state(&mut of_a, self.trials[0].estate(), in_a);
+                other.add_to_end_state(&mut of_b, self.trials[1].estate(), in_b);
             }
         }
         for ([in_a, in_b], (one, other)) in common_entries(&a.worst.client_verdicts, &b.worst.client_verdicts)

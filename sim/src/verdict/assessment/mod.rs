@@ -2,15 +2,16 @@
 
 mod unknown_settings;
 
+use std::borrow::BorrowMut;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Verdict;
 use super::effects::{CompletedRun, HarmedObject, MissingEvidence, RunEffects};
-use super::outcomes::{self, OutcomeEnumerator};
-use super::trial::{EvaluatedOutcome, with_temporary_script};
+use super::evaluated::{EvaluatedOutcome, with_temporary_script};
+use super::trial::{Budget, Coverage, Outcome, Trial, outcomes};
 use super::unread::{self, SettingInfluence, UnknownSetting};
 use crate::chain::{
-    self, BatchStartTime, InitialState, ScriptStepBatch, StopCondition, WhatIfSequence, WhatIfSequenceOutcome,
+    self, BatchStartTime, ScriptStepBatch, StopCondition, WhatIfSequence, WhatIfSequenceOutcome,
 };
 use crate::impact::{Overload, Risk, RunConsequences};
 use crate::model::assumptions::{AllowedValues, Assumption, AssumptionSet};
@@ -102,15 +103,24 @@ impl Assessment {
     /// Computes the verdict of a simulated chain of steps (a what-if). `choices` must repeat the random
     /// choices of that simulation. The chain is modified temporarily and restored.
     pub fn from_step_chain(
-        chain: &mut WhatIfSequence,
+        what_if: &mut WhatIfSequence,
         simulated: &WhatIfSequenceOutcome,
         choices: &mut impl Choices,
         options: AssessmentOptions<'_>,
     ) -> Assessment {
-        let initial = InitialState::new(&chain.scenario);
+        Assessment::from_trial(&mut Trial::of(what_if), simulated, choices, options)
+    }
+
+    pub(super) fn from_trial(
+        trial: &mut Trial<impl BorrowMut<WhatIfSequence>>,
+        simulated: &WhatIfSequenceOutcome,
+        choices: &mut impl Choices,
+        options: AssessmentOptions<'_>,
+    ) -> Assessment {
+        let (initial, what_if) = trial.parts();
         let reported = EvaluatedOutcome::from_run(
-            &initial,
-            chain,
+            initial,
+            what_if,
             simulated,
             choices,
             options.roles_with_doubtful_failover,
@@ -119,16 +129,16 @@ impl Assessment {
         let mut comparison = OutcomeComparison::new(&reported, simulated, options);
         if comparison.should_try_further_failures() {
             let search = reported
-                .add_further_failure_risks(&mut comparison.further_failure_risks, &mut chain.scenario);
+                .add_further_failure_risks(&mut comparison.further_failure_risks, &mut what_if.scenario);
             comparison.assumptions.extend(search.assumptions);
         }
         if !simulated.run.given_up {
-            comparison.try_random_outcomes(&initial, chain);
-            comparison.try_unknown_settings(chain);
-            comparison.try_witness_in_lost_site(chain);
+            comparison.try_random_outcomes(trial);
+            comparison.try_unknown_settings(trial.what_if());
+            comparison.try_witness_in_lost_site(trial.what_if());
         }
-        let script = chain.script(&simulated.starts);
-        let listed = with_temporary_script(&mut chain.scenario, script, |scenario| {
+        let script = trial.what_if().script(&simulated.starts);
+        let listed = with_temporary_script(trial.scenario_mut(), script, |scenario| {
             unread::find_unsimulated_unknown_settings(
                 &CompletedRun { scenario, simulation_result: simulated },
                 &reported.effects,
@@ -137,7 +147,7 @@ impl Assessment {
         listed
             .into_iter()
             .for_each(|one| comparison.record_setting_influence([one.object_and_key], one.influence));
-        comparison.into_assessment(&chain.scenario)
+        comparison.into_assessment(&trial.what_if().scenario)
     }
 
     /// Computes the verdict of a scenario's run. `choices` must repeat the random choices of that run. No
@@ -150,7 +160,8 @@ impl Assessment {
     ) -> Assessment {
         let lines = (0..=u16::MAX).take(scenario.script.len()).collect();
         let turns = vec![ScriptStepBatch { start: BatchStartTime::At(SimTime::START), lines }];
-        let mut chain = WhatIfSequence { scenario: scenario.clone(), turns, ends: StopCondition::AtHorizon };
+        let mut what_if =
+            WhatIfSequence { scenario: scenario.clone(), turns, ends: StopCondition::AtHorizon };
         let simulated = WhatIfSequenceOutcome {
             before: World::new(scenario),
             starts: vec![SimTime::START],
@@ -158,7 +169,7 @@ impl Assessment {
             run: run.clone(),
         };
         Assessment::from_step_chain(
-            &mut chain,
+            &mut what_if,
             &simulated,
             choices,
             AssessmentOptions { roles_with_doubtful_failover: suspects, skips_further_failures: true },
@@ -167,11 +178,11 @@ impl Assessment {
 
     /// Simulates the steps of a what-if with typical random choices, and computes its verdict.
     pub fn simulate(
-        chain: &mut WhatIfSequence,
+        what_if: &mut WhatIfSequence,
         options: AssessmentOptions<'_>,
     ) -> Result<(WhatIfSequenceOutcome, Assessment), chain::MissedStartError> {
-        let simulated = chain::simulate(chain, &mut Nominal)?;
-        let assessment = Assessment::from_step_chain(chain, &simulated, &mut Nominal, options);
+        let simulated = chain::simulate(what_if, &mut Nominal)?;
+        let assessment = Assessment::from_step_chain(what_if, &simulated, &mut Nominal, options);
         Ok((simulated, assessment))
     }
 
@@ -220,11 +231,11 @@ impl RunConsequences {
     /// Computes the wrong configurations, overloads, broken promises and risks that a what-if leaves behind;
     /// see [`Assessment::from_step_chain`].
     pub fn of_chain(
-        chain: &mut WhatIfSequence,
+        what_if: &mut WhatIfSequence,
         simulated: &WhatIfSequenceOutcome,
         choices: &mut impl Choices,
     ) -> RunConsequences {
-        Assessment::from_step_chain(chain, simulated, choices, AssessmentOptions::default())
+        Assessment::from_step_chain(what_if, simulated, choices, AssessmentOptions::default())
             .effects
             .lasting_consequences
     }
@@ -294,19 +305,9 @@ impl<'a> OutcomeComparison<'a> {
         !self.options.skips_further_failures && !self.reported_run.run.given_up
     }
 
-    fn simulate_other_outcome(
-        &self,
-        initial: &InitialState,
-        chain: &mut WhatIfSequence,
-        choices: &mut outcomes::OutcomeChoices,
-    ) -> Option<EvaluatedOutcome> {
-        EvaluatedOutcome::simulate(
-            initial,
-            chain,
-            choices,
-            self.options.roles_with_doubtful_failover,
-            !self.reported_run.before.working_members().is_empty(),
-        )
+    fn evaluate(&self, outcome: &mut Outcome<'_>) -> Option<EvaluatedOutcome> {
+        let ran_before = !self.reported_run.before.working_members().is_empty();
+        EvaluatedOutcome::of(outcome, self.options.roles_with_doubtful_failover, ran_before)
     }
 
     fn add_further_failure_risks(&mut self, trial: &EvaluatedOutcome, scenario: &mut Scenario) {
@@ -324,33 +325,29 @@ impl<'a> OutcomeComparison<'a> {
             .clamp(self.reported_run.before.nodes.len(), MAX_RANDOM_OUTCOMES)
     }
 
-    fn try_random_outcomes(&mut self, initial: &InitialState, chain: &mut WhatIfSequence) {
-        let varies_tie_break = outcomes::includes_random_choice(
-            &self.reported_outcome.random_decisions,
-            ChoicePoint::TieBreakerVote,
-        ) && outcomes::can_quorum_tie_break_matter(self.reported_run);
-        if !varies_tie_break
-            && !outcomes::includes_random_choice(
-                &self.reported_outcome.random_decisions,
-                ChoicePoint::Placement,
-            )
-        {
+    fn try_random_outcomes(&mut self, trial: &mut Trial<impl BorrowMut<WhatIfSequence>>) {
+        let decisions = &self.reported_outcome.random_decisions;
+        let varies_votes = outcomes::includes_random_choice(decisions, ChoicePoint::TieBreakerVote)
+            && outcomes::can_quorum_tie_break_matter(self.reported_run);
+        if !varies_votes && !outcomes::includes_random_choice(decisions, ChoicePoint::Placement) {
             return;
         }
-        let nodes_differ = outcomes::can_placement_matter(&chain.scenario.estate);
-        let is_complete =
-            OutcomeEnumerator::new(&chain.scenario, varies_tie_break).for_each(self.max_runs(), |choices| {
-                let Some(other) = self.simulate_other_outcome(initial, chain, choices) else { return };
-                if other.random_decisions != self.reported_outcome.random_decisions
-                    && (varies_tie_break || nodes_differ)
-                {
-                    self.add_further_failure_risks(&other, &mut chain.scenario);
+        let nodes_differ = outcomes::can_placement_matter(trial.estate());
+        let coverage =
+            trial.each_outcome(Budget { varies_votes, ..Budget::of(self.max_runs()) }, |mut outcome| {
+                let Some(other) = self.evaluate(&mut outcome) else { return };
+                if other.random_decisions != *decisions && (varies_votes || nodes_differ) {
+                    self.add_further_failure_risks(&other, &mut outcome.what_if.scenario);
                 }
                 self.compare_outcome(other);
             });
-        let faults =
-            chain.scenario.script.iter().filter(|step| FaultClass::of(&step.action).is_some()).count();
-        if !is_complete && self.deciding_random_choice.is_none() && (nodes_differ || faults > 1) {
+        // After one fault among equal nodes, an untried placement ends like a tried one.
+        let script = &trial.what_if().scenario.script;
+        let faults = script.iter().filter(|step| FaultClass::of(&step.action).is_some()).count();
+        if coverage == Coverage::Partial
+            && self.deciding_random_choice.is_none()
+            && (nodes_differ || faults > 1)
+        {
             self.missing_evidence.push(MissingEvidence::TooManyRandomOutcomes);
         }
     }
@@ -408,21 +405,20 @@ impl<'a> OutcomeComparison<'a> {
     }
 
     /// Simulates the loss of a site again, assuming that a witness share of unknown location is in it.
-    fn try_witness_in_lost_site(&mut self, chain: &WhatIfSequence) {
-        let sites = &chain.scenario.estate.cluster.sites;
+    fn try_witness_in_lost_site(&mut self, what_if: &WhatIfSequence) {
+        let sites = &what_if.scenario.estate.cluster.sites;
         let may_have_share = |action: &Action| matches!(action, Action::SiteLoss(site) if sites[*site].hosts_witness_share.is_none());
-        if !chain.scenario.script.iter().any(|step| may_have_share(&step.action)) {
+        if !what_if.scenario.script.iter().any(|step| may_have_share(&step.action)) {
             return;
         }
-        let mut varied = chain.clone();
+        let mut varied = what_if.clone();
         for estate in std::iter::once(&mut varied.scenario.estate).chain(&mut varied.scenario.later) {
             estate.cluster.sites.iter_mut().for_each(|site| site.hosts_witness_share = Some(true));
         }
         let (reported, mut is_worse) = (self.reported_outcome, false);
-        let initial = InitialState::new(&varied.scenario);
-        OutcomeEnumerator::new(&varied.scenario, true).for_each(self.max_runs(), |choices| {
-            is_worse |= self
-                .simulate_other_outcome(&initial, &mut varied, choices)
+        // `try_random_outcomes` has already said whether there are too many outcomes.
+        let _ = Trial::of(varied).each_outcome(Budget::of(self.max_runs()), |mut outcome| {
+            is_worse |= (self.evaluate(&mut outcome))
                 .is_some_and(|other| !other.harmed_objects.is_subset(&reported.harmed_objects));
         });
         self.missing_evidence.extend(is_worse.then_some(MissingEvidence::UnknownWitnessShareSite));

@@ -3,23 +3,23 @@
 use std::collections::BTreeSet;
 
 use super::{MAX_NODES_WITH_VARIED_SETTINGS, OutcomeComparison, roles_harmed_in_one_outcome};
-use crate::chain::{InitialState, WhatIfSequence};
+use crate::chain::WhatIfSequence;
 use crate::model::ids::{GroupId, NodeSet};
 use crate::model::object::Object;
 use crate::verdict::availability::{SYNCHRONIZATION_STATE_KEY, unknown_settings_with_replica_states};
-use crate::verdict::outcomes::OutcomeEnumerator;
-use crate::verdict::trial::EvaluatedOutcome;
+use crate::verdict::evaluated::EvaluatedOutcome;
+use crate::verdict::trial::{Budget, Trial};
 use crate::verdict::unread::{SettingInfluence, affects_membership};
 use crate::verdict::variants::combinations::{MAX_COMBINATIONS, list_setting_combinations};
 use crate::verdict::variants::{UnknownSettingVariant, list_setting_variants};
 
 impl OutcomeComparison<'_> {
-    pub(super) fn try_unknown_settings(&mut self, chain: &WhatIfSequence) {
-        let estate = &chain.scenario.estate;
+    pub(super) fn try_unknown_settings(&mut self, what_if: &WhatIfSequence) {
+        let estate = &what_if.scenario.estate;
         if unknown_settings_with_replica_states(estate).is_empty() {
             return;
         }
-        let targets = chain.scenario.script.iter().filter_map(|step| match step.action.target().0 {
+        let targets = what_if.scenario.script.iter().filter_map(|step| match step.action.target().0 {
             Object::Node(node) => Some(node),
             _ => None,
         });
@@ -57,14 +57,15 @@ impl OutcomeComparison<'_> {
                         && self.unknown_settings.get(&fact) == Some(&SettingInfluence::DecidesVerdict)
                 });
             if !is_redundant {
-                self.try_setting_variant(&variant, chain);
+                self.try_setting_variant(&variant, what_if);
             }
         }
-        let changes_votes = chain.scenario.script.iter().any(|step| affects_membership(estate, &step.action));
+        let changes_votes =
+            what_if.scenario.script.iter().any(|step| affects_membership(estate, &step.action));
         let varies_votes = changes_votes || self.can_verdict_be_yes();
         if self.looks_definite() {
             let combinations = list_setting_combinations(estate, varied_nodes, targets, varies_votes);
-            self.try_setting_combinations(combinations, chain, relevant);
+            self.try_setting_combinations(combinations, what_if, relevant);
         }
     }
 
@@ -92,7 +93,7 @@ impl OutcomeComparison<'_> {
     fn try_setting_combinations(
         &mut self,
         combinations: Vec<UnknownSettingVariant>,
-        chain: &WhatIfSequence,
+        what_if: &WhatIfSequence,
         relevant_part: impl Fn(UnknownSettingVariant) -> Option<UnknownSettingVariant>,
     ) {
         let is_harmless = self.reported_outcome.ends_without_harm();
@@ -108,14 +109,14 @@ impl OutcomeComparison<'_> {
             }
             let Some(combination) = relevant_part(combination) else { continue };
             let changes_result = |variant: &UnknownSettingVariant| {
-                let (_, trials) = self.simulate_setting_variant(variant, chain);
+                let (_, trials) = self.simulate_setting_variant(variant, what_if);
                 trials.iter().any(|other| other.ends_without_harm() != is_harmless)
             };
             if changes_result(&combination) {
-                self.try_setting_variant(&combination.minimize(changes_result), chain);
+                self.try_setting_variant(&combination.minimize(changes_result), what_if);
             } else if self.can_verdict_be_yes() {
                 // One more failure may do harm only under this combination.
-                self.try_setting_variant(&combination, chain);
+                self.try_setting_variant(&combination, what_if);
             }
         }
     }
@@ -125,23 +126,21 @@ impl OutcomeComparison<'_> {
     fn simulate_setting_variant(
         &self,
         variant: &UnknownSettingVariant,
-        chain: &WhatIfSequence,
+        what_if: &WhatIfSequence,
     ) -> (WhatIfSequence, Vec<EvaluatedOutcome>) {
-        let mut chain = chain.clone();
-        let scenario = &mut chain.scenario;
+        let mut what_if = what_if.clone();
+        let scenario = &mut what_if.scenario;
         std::iter::once(&mut scenario.estate).chain(&mut scenario.later).for_each(|one| variant.apply(one));
         let mut trials = Vec::new();
         // The random choices of the varied estate count too, but the budget allows only one run per node.
-        let max_runs = chain.scenario.estate.cluster.nodes.len().min(MAX_NODES_WITH_VARIED_SETTINGS);
-        let initial = InitialState::new(&chain.scenario);
-        OutcomeEnumerator::new(&chain.scenario, true).for_each(max_runs, |choices| {
-            trials.extend(self.simulate_other_outcome(&initial, &mut chain, choices));
-        });
-        (chain, trials)
+        let max_runs = what_if.scenario.estate.cluster.nodes.len().min(MAX_NODES_WITH_VARIED_SETTINGS);
+        let _ = Trial::of(&mut what_if)
+            .each_outcome(Budget::of(max_runs), |mut outcome| trials.extend(self.evaluate(&mut outcome)));
+        (what_if, trials)
     }
 
-    fn try_setting_variant(&mut self, variant: &UnknownSettingVariant, chain: &WhatIfSequence) {
-        let (mut chain, trials) = self.simulate_setting_variant(variant, chain);
+    fn try_setting_variant(&mut self, variant: &UnknownSettingVariant, what_if: &WhatIfSequence) {
+        let (mut what_if, trials) = self.simulate_setting_variant(variant, what_if);
         let reported = self.reported_outcome;
         for (number, other) in trials.iter().enumerate() {
             let is_possible_anyway = |role: &GroupId| {
@@ -156,9 +155,9 @@ impl OutcomeComparison<'_> {
             if variant.varies_owner_or_dependencies() {
                 let more = &other.interrupted_services() - &reported.interrupted_services();
                 is_worse |= !more.is_empty();
-                roles.extend(more.iter().map(|one| chain.scenario.estate.resources[*one].group));
+                roles.extend(more.iter().map(|one| what_if.scenario.estate.resources[*one].group));
             }
-            let facts = variant.settings_of_roles(&chain.scenario.estate, &roles);
+            let facts = variant.settings_of_roles(&what_if.scenario.estate, &roles);
             let avoided = &reported.harmed_objects - &other.harmed_objects;
             self.can_end_without_harm |= other.ends_without_harm();
             if is_worse && reported.ends_without_harm() {
@@ -176,14 +175,14 @@ impl OutcomeComparison<'_> {
                 roles.extend(moved.filter(|role| other.final_owners[*role] != reported.final_owners[*role]));
                 if !roles.is_empty() {
                     self.record_setting_influence(
-                        variant.settings_of_roles(&chain.scenario.estate, &roles),
+                        variant.settings_of_roles(&what_if.scenario.estate, &roles),
                         SettingInfluence::AffectsOnlyDetails,
                     );
                 }
             }
         }
         if self.can_verdict_be_yes() {
-            trials.iter().for_each(|other| self.add_further_failure_risks(other, &mut chain.scenario));
+            trials.iter().for_each(|other| self.add_further_failure_risks(other, &mut what_if.scenario));
             let roles = self
                 .further_failure_risks
                 .iter()
@@ -191,7 +190,7 @@ impl OutcomeComparison<'_> {
                 .collect();
             if !self.further_failure_risks.is_empty() {
                 self.record_setting_influence(
-                    variant.settings_of_roles(&chain.scenario.estate, &roles),
+                    variant.settings_of_roles(&what_if.scenario.estate, &roles),
                     SettingInfluence::DecidesFurtherFailureRisk,
                 );
             }

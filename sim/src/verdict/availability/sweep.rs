@@ -4,12 +4,9 @@
 //! recovery.
 
 use std::collections::BTreeMap;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::AtomicBool;
 
 use super::{worst_data_loss, worst_failovers};
-use crate::chain::{
-    self, BatchStartTime, ScriptStepBatch, StopCondition, WhatIfSequence, WhatIfSequenceOutcome,
-};
 use crate::history::record::RecordKind;
 use crate::impact::{self, RunConsequences};
 use crate::model::availability_group::{DataLoss, ReplicaInstance};
@@ -17,22 +14,15 @@ use crate::model::estate::Estate;
 use crate::model::fault_class::FaultClass;
 use crate::model::ids::{GroupId, ResourceId};
 use crate::model::object::Object;
-use crate::model::scenario::{Scenario, ScriptStep};
-use crate::model::time::{Millis, SimTime};
+use crate::model::scenario::Scenario;
+use crate::model::time::Millis;
 use crate::model::verb::Action;
 use crate::run::Failover;
 use crate::sweep::{Mode, Settings};
 use crate::verdict::causes::{self, OfflineCause};
 use crate::verdict::effects::CompletedRun;
-use crate::verdict::outcomes::OutcomeEnumerator;
-use crate::verdict::trial::with_temporary_script;
-
-/// The limit on simulation runs times cluster resources, in the search for availability group outages.
-const MAX_RUNS_TIMES_RESOURCES: usize = 500_000;
-/// The maximum number of combinations of random choices that are simulated for one fault sequence.
-const MAX_OUTCOMES_PER_SEQUENCE: usize = 16;
-/// The simulated time that the cluster gets to become stable after a fault.
-const SETTLE_TIMEOUT: Millis = Millis::hours(24);
+use crate::verdict::evaluated::with_temporary_script;
+use crate::verdict::trial::{Coverage, Harm, Outcome, Pace, Search};
 
 /// The effects of permanent faults on the availability groups with replicas.
 #[derive(Debug, Clone, Default)]
@@ -45,6 +35,8 @@ pub struct AvailabilityGroupSweep {
     pub tried_sequence_count: usize,
     /// The number of fault sequences that were skipped, for lack of budget or because the search was stopped.
     pub skipped_sequence_count: usize,
+    /// The number of simulated sequences that have more random outcomes than were tried.
+    pub partial_sequence_count: usize,
 }
 
 /// A sequence of one or two faults.
@@ -78,21 +70,9 @@ pub struct AvailabilityGroupDowntime {
     pub depends_on_chance: bool,
 }
 
-/// The severity of an availability group staying down. Greater is worse.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum DowntimeSeverity {
-    DownUntilRetry,
-    NeedsManualRecovery,
-    DataAtRisk,
-}
-
 impl AvailabilityGroupDowntime {
-    fn severity(&self) -> DowntimeSeverity {
-        match (self.recovers_after, self.data_loss) {
-            (Some(_), _) => DowntimeSeverity::DownUntilRetry,
-            (None, DataLoss::None) => DowntimeSeverity::NeedsManualRecovery,
-            (None, _) => DowntimeSeverity::DataAtRisk,
-        }
+    fn harm(&self) -> Harm {
+        Harm::while_down(self.recovers_after.is_some(), self.data_loss)
     }
 
     /// Returns whether two downtimes concern the same availability group and need the same remedy.
@@ -105,8 +85,8 @@ impl AvailabilityGroupDowntime {
             (a, b) => a == b,
         };
         is_same_recovery
-            && (self.availability_group, self.severity(), self.depends_on_chance)
-                == (other.availability_group, other.severity(), other.depends_on_chance)
+            && (self.availability_group, self.harm(), self.depends_on_chance)
+                == (other.availability_group, other.harm(), other.depends_on_chance)
     }
 }
 
@@ -119,15 +99,9 @@ impl AvailabilityGroupSweep {
             return AvailabilityGroupSweep::default();
         }
         let faults = faults_affecting_replicas(fault_list);
-        let scenario =
-            Scenario { horizon: SimTime::START + SETTLE_TIMEOUT, ..Scenario::without_script(estate.clone()) };
-        let mut search = DowntimeSearch {
-            what_if_sequence: WhatIfSequence { scenario, turns: Vec::new(), ends: StopCondition::AtRest },
-            max_outcomes: if settings.textbook { 1 } else { MAX_OUTCOMES_PER_SEQUENCE },
-            runs_left: MAX_RUNS_TIMES_RESOURCES / estate.resources.len(),
-            stop_flag: stop,
-            result: AvailabilityGroupSweep::default(),
-        };
+        let mut search =
+            DowntimeSearch { trials: Search::new(estate, settings, stop), result: Self::default() };
+        search.trials.budget.tries_each_node = false;
         let single_fault_results: Vec<_> =
             faults.iter().map(|fault| search.try_fault_sequence(&[fault], false, &[])).collect();
         // Pairs of early faults come first, so that the budget goes to nodes and sites.
@@ -148,7 +122,7 @@ impl AvailabilityGroupSweep {
         let mut found = search.result;
         found
             .downtimes
-            .sort_by_key(|one| (one.fault_sequences[0].faults.len(), std::cmp::Reverse(one.severity())));
+            .sort_by_key(|one| (one.fault_sequences[0].faults.len(), std::cmp::Reverse(one.harm())));
         found
     }
 }
@@ -181,86 +155,73 @@ fn hosts_replicas(estate: &Estate, role: GroupId) -> bool {
     })
 }
 
-type SeverityByGroup = BTreeMap<ResourceId, DowntimeSeverity>;
+type HarmByGroup = BTreeMap<ResourceId, Harm>;
 
 struct DowntimeSearch<'a> {
-    what_if_sequence: WhatIfSequence,
-    max_outcomes: usize,
-    runs_left: usize,
-    stop_flag: &'a AtomicBool,
+    trials: Search<'a>,
     result: AvailabilityGroupSweep,
 }
 
 impl DowntimeSearch<'_> {
     /// Simulates a fault sequence, and records each availability group that it can leave worse off than each
-    /// of its faults does by itself (given in `alone`). Returns the worst severity for each group.
+    /// of its faults does by itself (given in `alone`). Returns the worst harm for each group.
     fn try_fault_sequence(
         &mut self,
         faults: &[&Action],
         at_once: bool,
-        alone: &[&SeverityByGroup],
-    ) -> SeverityByGroup {
-        if self.runs_left == 0 || self.stop_flag.load(Ordering::Relaxed) {
-            self.result.skipped_sequence_count += 1;
-            return SeverityByGroup::new();
-        }
-        self.result.tried_sequence_count += 1;
-        self.set_faults_to_simulate(faults, at_once);
+        alone: &[&HarmByGroup],
+    ) -> HarmByGroup {
         let mut outcomes: Vec<Vec<AvailabilityGroupDowntime>> = Vec::new();
-        let max_outcomes = self.max_outcomes;
-        OutcomeEnumerator::new(&self.what_if_sequence.scenario, true).for_each(max_outcomes, |choices| {
-            if outcomes.len() < max_outcomes {
-                self.runs_left = self.runs_left.saturating_sub(1);
-                let simulated = chain::simulate(&self.what_if_sequence, choices)
-                    .expect("no turn has a moment that another could pass");
-                outcomes.push(self.find_downtimes(&simulated));
+        let pace = if at_once { Pace::Together } else { Pace::InTurn };
+        match self
+            .trials
+            .try_faults(faults, pace, |outcome| outcomes.push(self.result.find_downtimes(outcome)))
+        {
+            None => self.result.skipped_sequence_count += 1,
+            Some(coverage) => {
+                self.result.tried_sequence_count += 1;
+                self.result.partial_sequence_count += usize::from(coverage == Coverage::Partial);
             }
-        });
+        }
         let mut worst: BTreeMap<ResourceId, &AvailabilityGroupDowntime> = BTreeMap::new();
         for downtime in outcomes.iter().flatten() {
             let known = worst.entry(downtime.availability_group).or_insert(downtime);
-            if downtime.severity() > known.severity() {
+            if downtime.harm() > known.harm() {
                 *known = downtime;
             }
         }
         for (group, downtime) in &worst {
-            if alone.iter().all(|known| known.get(group).copied() < Some(downtime.severity())) {
+            if alone.iter().all(|known| known.get(group).copied() < Some(downtime.harm())) {
                 let is_as_bad = |one: &AvailabilityGroupDowntime| {
-                    one.availability_group == *group && one.severity() == downtime.severity()
+                    one.availability_group == *group && one.harm() == downtime.harm()
                 };
                 let by_chance = !outcomes.iter().all(|outcome| outcome.iter().any(is_as_bad));
                 let sequence = FaultSequence {
                     faults: faults.iter().copied().cloned().collect(),
                     is_simultaneous: at_once,
                 };
-                self.record_downtime(AvailabilityGroupDowntime {
+                self.result.record_downtime(AvailabilityGroupDowntime {
                     depends_on_chance: by_chance,
                     fault_sequences: vec![sequence],
                     ..AvailabilityGroupDowntime::clone(downtime)
                 });
             }
         }
-        worst.into_iter().map(|(group, downtime)| (group, downtime.severity())).collect()
+        worst.into_iter().map(|(group, downtime)| (group, downtime.harm())).collect()
     }
+}
 
-    fn set_faults_to_simulate(&mut self, faults: &[&Action], at_once: bool) {
-        let step = |fault: &&Action| ScriptStep { at: SimTime::START, action: Action::clone(fault) };
-        self.what_if_sequence.scenario.script = faults.iter().map(step).collect();
-        let first = |lines| ScriptStepBatch { start: BatchStartTime::At(SimTime::START), lines };
-        self.what_if_sequence.turns = match faults.len() {
-            1 => vec![first(vec![0])],
-            _ if at_once => vec![first(vec![0, 1])],
-            _ => vec![first(vec![0]), ScriptStepBatch { start: BatchStartTime::Settled, lines: vec![1] }],
-        };
-    }
-
+impl AvailabilityGroupSweep {
     /// Returns the availability groups that one run leaves down; empty if one of its faults can't happen.
-    fn find_downtimes(&mut self, simulated: &WhatIfSequenceOutcome) -> Vec<AvailabilityGroupDowntime> {
+    fn find_downtimes(
+        &mut self,
+        Outcome { what_if, simulated, .. }: Outcome<'_>,
+    ) -> Vec<AvailabilityGroupDowntime> {
         let run = &simulated.run;
         if run.trace.iter().any(|record| matches!(record.what, RecordKind::Refused { .. })) {
             return Vec::new();
         }
-        let estate = &self.what_if_sequence.scenario.estate;
+        let estate = &what_if.scenario.estate;
         let mut down = Vec::new();
         for hit in impact::downtime_per_role(estate, run) {
             let group = estate
@@ -268,19 +229,19 @@ impl DowntimeSearch<'_> {
                 .filter(|group| hit.resources.contains(&group.resource));
             match (group, hit.offline) {
                 (Some(group), None) => down.push((group.resource, hit)),
-                (Some(_), outage) => self.result.longest_outage = self.result.longest_outage.max(outage),
+                (Some(_), outage) => self.longest_outage = self.longest_outage.max(outage),
                 (None, _) => {}
             }
         }
         if down.is_empty() {
             return Vec::new();
         }
-        let script = self.what_if_sequence.script(&simulated.starts);
-        with_temporary_script(&mut self.what_if_sequence.scenario, script, |scenario| {
+        let script = what_if.script(&simulated.starts);
+        with_temporary_script(&mut what_if.scenario, script, |scenario| {
             let mut aftermath = RunConsequences::default();
             aftermath.observe_later_recovery(scenario, run);
             let (observed, failovers) =
-                (CompletedRun { scenario, simulation_result: simulated }, worst_failovers(run));
+                (CompletedRun { scenario, simulation_result: &simulated }, worst_failovers(run));
             let losses = worst_data_loss(&scenario.estate, run);
             let downtime = |(group, hit): (ResourceId, impact::RoleImpact)| {
                 let failover =
@@ -309,7 +270,7 @@ impl DowntimeSearch<'_> {
     }
 
     fn record_downtime(&mut self, new: AvailabilityGroupDowntime) {
-        match self.result.downtimes.iter_mut().find(|known| known.has_same_remedy(&new)) {
+        match self.downtimes.iter_mut().find(|known| known.has_same_remedy(&new)) {
             Some(known) => {
                 known.fault_sequences.extend(new.fault_sequences);
                 known.recovers_after = known.recovers_after.max(new.recovers_after);
@@ -317,7 +278,7 @@ impl DowntimeSearch<'_> {
                     (known.data_loss, known.required_failover) = (new.data_loss, new.required_failover);
                 }
             }
-            None => self.result.downtimes.push(new),
+            None => self.downtimes.push(new),
         }
     }
 }

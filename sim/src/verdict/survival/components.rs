@@ -1,152 +1,144 @@
-//! Groups the faults that `callboard sweep` simulated one at a time by the component that fails.
+//! Groups the faults that a sweep simulated one at a time by the component that fails.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use callboard_sim::impact;
-use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{GroupId, ResourceId};
-use callboard_sim::model::object::Object;
-use callboard_sim::model::resource::ResourceKind;
-use callboard_sim::model::scenario::{Scenario, ScriptStep};
-use callboard_sim::model::time::Millis;
-use callboard_sim::model::verb::{Action, Fault};
-use callboard_sim::record_text::object_name;
-use callboard_sim::sweep::Exploration;
-use callboard_sim::sweep::weak_points::WeakPoint;
-use callboard_sim::verdict::Assessment;
-use schemars::JsonSchema;
-use serde::Serialize;
-
-use super::replay::FailureTimelineV1;
+use super::Survives;
+use crate::history::record_text::object_name;
+use crate::impact;
+use crate::model::estate::Estate;
+use crate::model::ids::{GroupId, ResourceId};
+use crate::model::object::Object;
+use crate::model::resource::ResourceKind;
+use crate::model::scenario::{Scenario, ScriptStep};
+use crate::model::time::Millis;
+use crate::model::verb::{Action, Fault};
+use crate::sweep::Exploration;
+use crate::sweep::weak_points::WeakPoint;
+use crate::verdict::trial::Harm;
+use crate::verdict::{Assessment, Verdict};
 
 /// The kinds of components that can fail, in the order of the failure table.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
-#[serde(rename_all = "kebab-case")]
-#[schemars(rename = "PartKind")]
-pub(super) enum ComponentKind {
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum ComponentKind {
     /// A node that loses power or freezes.
     Server,
+    /// All nodes of a site together.
     Site,
     /// A cluster network, the adapters of a node, the witness, DNS or the domain controllers.
     Network,
+    /// A shared disk, or the path to it.
     Disk,
+    /// A service or any other resource.
     Program,
     /// An IP address or a network name.
     Address,
 }
 
 impl ComponentKind {
-    pub(super) fn is_server_or_site(self) -> bool {
+    /// Returns whether its failure takes whole nodes away.
+    pub fn is_server_or_site(self) -> bool {
         self <= ComponentKind::Site
     }
 }
 
-/// The effect of a fault on a role, from the mildest to the worst.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
-#[serde(rename_all = "kebab-case")]
-#[schemars(rename = "Damage")]
-pub(super) enum RoleDamageKind {
-    /// The role comes back online by itself.
-    Outage,
-    /// The role stays failed until the cluster's later retry succeeds.
-    UntilRetry,
-    /// The role comes back with a wrong configuration.
-    Wrong,
-    /// The role stays offline until somebody acts.
-    Offline,
-}
-
-/// The worst effect of one fault on one role, over all outcomes that `callboard sweep` simulated.
+/// The worst effect of one fault on one role, over all outcomes that a sweep simulated.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct RoleDamage {
-    pub(super) kind: RoleDamageKind,
+pub struct RoleDamage {
+    /// The worst harm of any of its resources.
+    pub harm: Harm,
     /// The longest outage of the role that ends by itself; zero if the role stays offline.
-    pub(super) longest_outage: Millis,
+    pub longest_outage: Millis,
     /// The role's resources that suffer the worst damage.
-    pub(super) affected_resources: BTreeSet<ResourceId>,
+    pub resources: BTreeSet<ResourceId>,
 }
 
-pub(super) type DamageByRole = BTreeMap<GroupId, RoleDamage>;
+/// The damage to each role that is interrupted.
+pub type DamageByRole = BTreeMap<GroupId, RoleDamage>;
 
 /// A group of faults of one component that have the same effect on the roles.
-pub(super) struct SameEffectFaults<'a> {
+pub struct Case<'a, T> {
     /// The first fault of the group, which represents the others.
-    pub(super) representative_fault: &'a Action,
-    pub(super) role_damage: DamageByRole,
-    pub(super) what_if_result: Option<WhatIfResult>,
+    pub fault: &'a Action,
+    /// The effect that the faults have in common.
+    pub damage: DamageByRole,
+    /// The what-if of the first fault; `None` if the budget did not reach it.
+    pub replay: Option<Replay<T>>,
 }
 
-/// The result of simulating one fault with `what-if`.
-pub(super) struct WhatIfResult {
-    /// The number by which the report refers to this simulation's timeline, counted from 1 in each estate.
-    pub(super) timeline_number: usize,
-    pub(super) assessment: Assessment,
-    pub(super) timeline: FailureTimelineV1,
+/// The what-if of one fault.
+pub struct Replay<T> {
+    /// Its position among the replays of the estate, from 1.
+    pub number: usize,
+    /// Its verdict, with the reasons.
+    pub assessment: Assessment,
+    /// The caller's record of the run.
+    pub kept: T,
 }
 
 /// A component that can fail, or several of one kind whose faults have the same worst effect.
-pub(super) struct FailingComponent<'a> {
-    pub(super) kind: ComponentKind,
-    pub(super) component_names: Vec<String>,
+pub struct Component<'a, T> {
+    /// The kind of all merged components.
+    pub kind: ComponentKind,
+    /// The verdict on all of its faults.
+    pub survives: Survives,
+    /// The name of each merged component.
+    pub names: Vec<String>,
     /// The component's faults that interrupt a role. Each comes with the number of equivalent faults that it
     /// represents.
-    pub(super) interrupting_faults: Vec<(&'a Action, usize)>,
+    pub interrupting_faults: Vec<(&'a Action, usize)>,
     /// The worst effect of any of the component's faults on each role.
-    pub(super) role_damage: DamageByRole,
+    pub damage: DamageByRole,
     /// The faults of the first of the merged components, grouped by their effect on the roles, the worst
     /// first. Never empty.
-    pub(super) faults_by_effect: Vec<SameEffectFaults<'a>>,
+    pub cases: Vec<Case<'a, T>>,
 }
 
-impl<'a> FailingComponent<'a> {
+impl<'a, T> Component<'a, T> {
     fn new(kind: ComponentKind, name: &str) -> Self {
-        FailingComponent {
+        Component {
             kind,
-            component_names: vec![name.to_owned()],
+            survives: Survives::Unknown,
+            names: vec![name.to_owned()],
             interrupting_faults: Vec::new(),
-            role_damage: DamageByRole::new(),
-            faults_by_effect: Vec::new(),
+            damage: DamageByRole::new(),
+            cases: Vec::new(),
         }
     }
 
     fn add_fault(&mut self, fault: &'a Action, equivalent_count: usize, hits: DamageByRole) {
         self.interrupting_faults.extend((!hits.is_empty()).then_some((fault, equivalent_count)));
-        hits.iter().for_each(|(role, hit)| hit.clone().merge_into_damage_map(&mut self.role_damage, *role));
-        if self.faults_by_effect.iter().all(|case| case.role_damage != hits) {
-            self.faults_by_effect.push(SameEffectFaults {
-                representative_fault: fault,
-                role_damage: hits,
-                what_if_result: None,
-            });
+        hits.iter().for_each(|(role, hit)| hit.clone().merge_into_damage_map(&mut self.damage, *role));
+        if self.cases.iter().all(|case| case.damage != hits) {
+            self.cases.push(Case { fault, damage: hits, replay: None });
         }
     }
 
+    /// Returns the replay with the worst verdict; the first if several tie.
+    pub fn worst_replay(&self) -> Option<&Replay<T>> {
+        let replays = self.cases.iter().filter_map(|case| case.replay.as_ref());
+        replays.rev().max_by_key(|replay| replay.assessment.verdict.max(Verdict::YesUnlessAnotherFailure))
+    }
+
     /// Counts the component's faults that interrupt a role.
-    pub(super) fn fault_count(&self) -> usize {
+    pub fn fault_count(&self) -> usize {
         self.interrupting_faults.iter().map(|(_, alike)| alike).sum()
     }
 }
 
 impl RoleDamage {
     fn from_sweep_outcome(point: &WeakPoint) -> RoleDamage {
-        let damage = match (point.outage, point.outage_until_retry, point.wrong) {
-            (None, None, _) => RoleDamageKind::Offline,
-            (.., Some(_)) => RoleDamageKind::Wrong,
-            (None, ..) => RoleDamageKind::UntilRetry,
-            _ => RoleDamageKind::Outage,
-        };
         let longest = point.outage.or(point.outage_until_retry).unwrap_or(Millis::ZERO);
-        RoleDamage { kind: damage, longest_outage: longest, affected_resources: [point.resource].into() }
+        RoleDamage { harm: Harm::of(point), longest_outage: longest, resources: [point.resource].into() }
     }
 
     fn merge_into_damage_map(mut self, hits: &mut DamageByRole, role: GroupId) {
         if let Some(known) = hits.remove(&role) {
-            let (lesser, mut worse) = if known.kind < self.kind { (known, self) } else { (self, known) };
-            if lesser.kind == worse.kind {
-                worse.affected_resources.extend(lesser.affected_resources);
+            let (lesser, mut worse) = if known.harm < self.harm { (known, self) } else { (self, known) };
+            if lesser.harm == worse.harm {
+                worse.resources.extend(lesser.resources);
             }
-            worse.longest_outage = if worse.kind == RoleDamageKind::Offline {
+            worse.longest_outage = if worse.harm == Harm::Offline {
                 Millis::ZERO
             } else {
                 worse.longest_outage.max(lesser.longest_outage)
@@ -158,26 +150,24 @@ impl RoleDamage {
 }
 
 /// Returns the worst damage and the longest outage of any role.
-pub(super) fn worst_damage_and_outage(hits: &DamageByRole) -> (Option<RoleDamageKind>, Millis) {
+pub fn worst_damage_and_outage(hits: &DamageByRole) -> (Option<Harm>, Millis) {
     let longest = hits.values().map(|hit| hit.longest_outage).max().unwrap_or(Millis::ZERO);
-    (hits.values().map(|hit| hit.kind).max(), longest)
+    (hits.values().map(|hit| hit.harm).max(), longest)
 }
 
 /// Returns true if a role stays offline, waits for a later retry, or comes back with a wrong configuration.
-pub(super) fn has_lasting_damage(hits: &DamageByRole) -> bool {
-    worst_damage_and_outage(hits).0 > Some(RoleDamageKind::Outage)
+pub fn has_lasting_damage(hits: &DamageByRole) -> bool {
+    worst_damage_and_outage(hits).0.is_some_and(Harm::lasts)
 }
 
-pub(super) fn is_power_loss(fault: &Action) -> bool {
+/// Returns whether a fault turns a node or site off.
+pub fn is_power_loss(fault: &Action) -> bool {
     matches!(fault, Action::NodePowerOff(_) | Action::SiteLoss(_))
 }
 
 /// Groups simulated faults by the component that fails: those that interrupt a role, and every loss of a node
 /// or site. Within each kind, the component with the worst effect comes first.
-pub(super) fn group_by_component<'a>(
-    vocabulary: &'a Scenario,
-    found: &Exploration,
-) -> Vec<FailingComponent<'a>> {
+pub(super) fn group<'a, T>(vocabulary: &'a Scenario, found: &Exploration) -> Vec<Component<'a, T>> {
     let estate = &vocabulary.estate;
     let mut by_fault: BTreeMap<usize, (usize, DamageByRole)> = BTreeMap::new();
     for point in found.weak_points.iter().filter(|point| impact::is_needed_by_clients(estate, point.resource))
@@ -192,38 +182,38 @@ pub(super) fn group_by_component<'a>(
     let nodes_are_folded = by_fault
         .iter()
         .any(|(line, (alike, _))| *alike > 1 && is_power_loss(&vocabulary.script[*line].action));
-    let mut by_part: BTreeMap<(ComponentKind, String), FailingComponent<'a>> = BTreeMap::new();
+    let mut by_part: BTreeMap<(ComponentKind, String), Component<'a, T>> = BTreeMap::new();
     for (line, ScriptStep { action: fault, .. }) in vocabulary.script.iter().enumerate() {
         let harmless = (is_power_loss(fault) && !nodes_are_folded).then(|| (0, DamageByRole::new()));
         let Some((alike, hits)) = by_fault.remove(&line).or(harmless) else { continue };
         let part = by_part
             .entry(failing_component(estate, fault))
-            .or_insert_with_key(|(kind, name)| FailingComponent::new(*kind, name));
+            .or_insert_with_key(|(kind, name)| Component::new(*kind, name));
         part.add_fault(fault, alike, hits);
     }
     let mut parts = merge_equivalent_components(by_part.into_values());
-    parts.sort_by_key(|part| (part.kind, Reverse(worst_damage_and_outage(&part.role_damage))));
+    parts.sort_by_key(|part| (part.kind, Reverse(worst_damage_and_outage(&part.damage))));
     parts
 }
 
 /// Sorts each component's groups of faults, and merges components of one kind that have the same worst
 /// effect. Servers and sites are never merged.
-fn merge_equivalent_components<'a>(
-    separate: impl Iterator<Item = FailingComponent<'a>>,
-) -> Vec<FailingComponent<'a>> {
-    let (mut parts, mut positions) = (Vec::<FailingComponent<'a>>::new(), BTreeMap::new());
+fn merge_equivalent_components<'a, T>(
+    separate: impl Iterator<Item = Component<'a, T>>,
+) -> Vec<Component<'a, T>> {
+    let (mut parts, mut positions) = (Vec::<Component<'a, T>>::new(), BTreeMap::new());
     for mut part in separate {
-        part.faults_by_effect.sort_by_key(|case| {
+        part.cases.sort_by_key(|case| {
             Reverse((
-                worst_damage_and_outage(&case.role_damage).0,
-                is_power_loss(case.representative_fault),
-                worst_damage_and_outage(&case.role_damage).1,
+                worst_damage_and_outage(&case.damage).0,
+                is_power_loss(case.fault),
+                worst_damage_and_outage(&case.damage).1,
             ))
         });
-        let first = *positions.entry((part.kind, part.role_damage.clone())).or_insert(parts.len());
+        let first = *positions.entry((part.kind, part.damage.clone())).or_insert(parts.len());
         match parts.get_mut(first).filter(|_| !part.kind.is_server_or_site()) {
             Some(known) => {
-                known.component_names.append(&mut part.component_names);
+                known.names.append(&mut part.names);
                 known.interrupting_faults.append(&mut part.interrupting_faults);
             }
             None => parts.push(part),

@@ -6,7 +6,8 @@ use std::ops::RangeInclusive;
 
 use super::effects::{CompletedRun, HarmedObject, RunEffects};
 use super::next_failure::{self, FailureSearchStats};
-use crate::chain::{self, InitialState, WhatIfSequence, WhatIfSequenceOutcome};
+use super::trial::Outcome;
+use crate::chain::{InitialState, WhatIfSequence, WhatIfSequenceOutcome};
 use crate::impact::{Risk, RunConsequences};
 use crate::model::assumptions::AssumptionSet;
 use crate::model::decision::{ChoicePoint, Decision};
@@ -33,34 +34,31 @@ pub(super) struct EvaluatedOutcome {
 }
 
 impl EvaluatedOutcome {
-    /// Simulates a sequence of steps under one set of random choices. Returns `None` if the steps overlap in
-    /// time, or if the cluster is down before them although `ran_before` says that it was up.
-    pub(super) fn simulate(
-        initial: &InitialState,
-        chain: &mut WhatIfSequence,
-        choices: &mut (impl Choices + Clone),
+    /// Evaluates an outcome of a trial; `None` if the cluster is down before the first action although
+    /// `ran_before` says that it was up.
+    pub(super) fn of(
+        outcome: &mut Outcome<'_, impl Choices>,
         suspects: &[GroupId],
         ran_before: bool,
     ) -> Option<EvaluatedOutcome> {
-        let mut again = choices.clone();
-        let simulated = chain::simulate_from_state(initial.clone(), chain, choices).ok()?;
+        let Outcome { what_if, simulated, initial, choices } = outcome;
         (!ran_before || !simulated.before.working_members().is_empty())
-            .then(|| EvaluatedOutcome::from_run(initial, chain, &simulated, &mut again, suspects, false))
+            .then(|| EvaluatedOutcome::from_run(initial, what_if, simulated, choices, suspects, false))
     }
 
     /// Evaluates the effects of a run. `choices` must repeat the random choices of that run. With `waits`,
     /// the simulation continues afterwards to find what the cluster brings back by itself.
     pub(super) fn from_run(
         initial: &InitialState,
-        chain: &mut WhatIfSequence,
+        what_if: &mut WhatIfSequence,
         simulated: &WhatIfSequenceOutcome,
         choices: &mut impl Choices,
         suspects: &[GroupId],
         waits: bool,
     ) -> EvaluatedOutcome {
-        let script = chain.script(&simulated.starts);
+        let script = what_if.script(&simulated.starts);
         let mut choices = Recording::new(BorrowedChoices(choices));
-        let (effects, states) = with_temporary_script(&mut chain.scenario, script.clone(), |scenario| {
+        let (effects, states) = with_temporary_script(&mut what_if.scenario, script.clone(), |scenario| {
             let (mut aftermath, states) =
                 RunConsequences::from_replay(initial.clone(), scenario, &simulated.run, &mut choices);
             if waits {
@@ -79,7 +77,7 @@ impl EvaluatedOutcome {
         let mut assumptions = AssumptionSet::default();
         simulated.run.assumptions.iter().for_each(|one| assumptions.insert(*one));
         EvaluatedOutcome {
-            harmed_objects: effects.harmed_objects(&chain.scenario.estate),
+            harmed_objects: effects.harmed_objects(&what_if.scenario.estate),
             final_owners: simulated.run.last.groups.iter().map(|role| role.owner).collect(),
             random_decisions: choices.decisions,
             assumptions,

@@ -9,7 +9,6 @@ use crate::model::decision::{ChoicePoint, Decision};
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeSet};
 use crate::model::resource::{Resource, ResourceKind};
-use crate::model::scenario::Scenario;
 use crate::model::time::Millis;
 use crate::sweep::coupling::RoleCoupling;
 use crate::sweep::exhaustive::Exhaustive;
@@ -18,7 +17,8 @@ use crate::world::choices::Choices;
 
 /// The source of the random choices for one simulated outcome. A clone made before the run replays it.
 #[derive(Debug, Clone)]
-pub(super) enum OutcomeChoices {
+pub enum OutcomeChoices {
+    /// One combination of an enumeration of all.
     Enumerated(Exhaustive),
     /// Every random choice among nodes, such as where a role moves, takes the option with this index.
     FixedOptionIndex(usize),
@@ -52,51 +52,79 @@ impl Choices for OutcomeChoices {
 }
 
 /// Returns whether the decisions of a run include a random choice of the given kind.
-pub(super) fn includes_random_choice(decisions: &[Decision], at: ChoicePoint) -> bool {
+pub(in crate::verdict) fn includes_random_choice(decisions: &[Decision], at: ChoicePoint) -> bool {
     decisions.iter().any(|decision| matches!(decision, Decision::Picked(site, _) if *site == at))
 }
 
+/// The limits on the random outcomes of one trial.
+#[derive(Debug, Clone, Copy)]
+pub struct Budget {
+    /// The most outcomes that are enumerated.
+    pub outcomes: usize,
+    /// Whether the node that dynamic quorum takes a vote from is varied, besides the new owners of roles.
+    pub varies_votes: bool,
+    /// Whether each role is still tried on each node if there are too many outcomes.
+    pub tries_each_node: bool,
+}
+
+impl Budget {
+    /// Returns the budget that varies everything, in at most this many enumerated outcomes.
+    pub const fn of(outcomes: usize) -> Budget {
+        Budget { outcomes, varies_votes: true, tries_each_node: true }
+    }
+}
+
+/// Whether a trial simulated every random outcome.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[must_use = "an outcome that was not tried may end worse"]
+pub enum Coverage {
+    /// Every outcome was simulated.
+    Complete,
+    /// The budget ended first.
+    Partial,
+}
+
 /// An enumerator of the random outcomes that can change how a scenario ends.
-pub(super) struct OutcomeEnumerator {
-    role_coupling: RoleCoupling,
+pub(in crate::verdict) struct OutcomeEnumerator {
+    coupling: RoleCoupling,
     node_count: usize,
-    /// Whether to also try each choice of the node that dynamic quorum takes a vote from to break a tie.
-    varies_quorum_tie_break: bool,
 }
 
 impl OutcomeEnumerator {
-    pub(super) fn new(scenario: &Scenario, varies_tie_break: bool) -> OutcomeEnumerator {
-        OutcomeEnumerator {
-            role_coupling: RoleCoupling::from_scenario(scenario),
-            node_count: scenario.estate.cluster.nodes.len(),
-            varies_quorum_tie_break: varies_tie_break,
-        }
+    pub(in crate::verdict) fn new(coupling: RoleCoupling, estate: &Estate) -> OutcomeEnumerator {
+        OutcomeEnumerator { coupling, node_count: estate.cluster.nodes.len() }
     }
 
-    /// Calls `run` once for each combination of random choices, the default one first. Returns whether
-    /// `max_runs` was enough for all; if not, each role is still tried on each node.
-    pub(super) fn for_each(&self, max_runs: usize, mut run: impl FnMut(&mut OutcomeChoices)) -> bool {
-        let sites: fn(ChoicePoint) -> bool = match self.varies_quorum_tie_break {
+    /// Calls `run` once for each combination of random choices, the default one first.
+    pub(in crate::verdict) fn for_each(
+        &self,
+        budget: Budget,
+        mut run: impl FnMut(&mut OutcomeChoices),
+    ) -> Coverage {
+        let sites: fn(ChoicePoint) -> bool = match budget.varies_votes {
             true => |site| matches!(site, ChoicePoint::Placement | ChoicePoint::TieBreakerVote),
             false => |site| site == ChoicePoint::Placement,
         };
-        let enumerated = for_each_outcome(&self.role_coupling, sites, max_runs, |choices| {
+        let enumerated = for_each_outcome(&self.coupling, sites, budget.outcomes, |choices| {
             let mut outcome = OutcomeChoices::Enumerated(std::mem::take(choices));
             run(&mut outcome);
             if let OutcomeChoices::Enumerated(taken) = outcome {
                 *choices = taken;
             }
         });
-        if enumerated.is_err() {
+        if enumerated.is_ok() {
+            return Coverage::Complete;
+        }
+        if budget.tries_each_node {
             (1..self.node_count).for_each(|option| run(&mut OutcomeChoices::FixedOptionIndex(option)));
         }
-        enumerated.is_ok()
+        Coverage::Partial
     }
 }
 
 /// Returns whether the random choice of the node that loses its vote can affect a run. That needs half of the
 /// voters to be lost, counting one further failure.
-pub(super) fn can_quorum_tie_break_matter(simulated: &WhatIfSequenceOutcome) -> bool {
+pub(in crate::verdict) fn can_quorum_tie_break_matter(simulated: &WhatIfSequenceOutcome) -> bool {
     let changed = simulated.run.trace.iter().filter_map(|record| match record.what {
         RecordKind::NodeStateChanged { node, .. } => Some(node),
         _ => None,
@@ -106,7 +134,7 @@ pub(super) fn can_quorum_tie_break_matter(simulated: &WhatIfSequenceOutcome) -> 
 
 /// Returns whether a role may work on one of its possible owner nodes and not on another. If not, the random
 /// choice of a failover target cannot change whether the role comes online.
-pub(super) fn can_placement_matter(estate: &Estate) -> bool {
+pub(in crate::verdict) fn can_placement_matter(estate: &Estate) -> bool {
     let nodes = estate.cluster.all_nodes();
     let differs = |resource: &Resource| match &resource.kind {
         ResourceKind::GenericService { installed, .. } => {
