@@ -2,28 +2,22 @@
 //! simulation cannot show.
 
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::GroupId;
+use callboard_sim::model::ids::{GroupId, ResourceId};
+use callboard_sim::verdict::RunEffects;
 use callboard_validator::finding::{Finding, Severity};
-
-const MISSING_DISK_DEPENDENCY_RULE: &str = "CLU027";
-const SQL_WITHOUT_DISK_RULE: &str = "CLU035";
-const NODE_REGISTRY_MISMATCH_RULE: &str = "CLU029";
+use callboard_validator::rule::Implication;
 
 /// Returns the findings about a role that fails over successfully in the simulation but may not work on a
 /// real cluster.
 pub(crate) fn unsimulated_problems(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
     findings.iter().filter(|finding| {
-        [MISSING_DISK_DEPENDENCY_RULE, NODE_REGISTRY_MISMATCH_RULE].contains(&finding.code)
-            && finding.severity > Severity::Info
+        finding.severity > Severity::Info && finding.implies(Implication::UnsimulatedFailure)
     })
 }
 
 /// Returns true if a change that causes this finding must be refused.
-///
-/// That includes the warning about SQL Server without a disk. An estate may keep its databases on a share,
-/// but an instance that loses its last disk loses its system databases.
 pub(crate) fn is_blocking_finding(finding: &Finding) -> bool {
-    (finding.severity == Severity::Error || finding.code == SQL_WITHOUT_DISK_RULE)
+    (finding.severity == Severity::Error || finding.implies(Implication::SystemDatabasesLost))
         && finding.acknowledged.is_none()
 }
 
@@ -59,6 +53,34 @@ pub(crate) fn finding_concerns_roles(
     }
 }
 
+/// The object that a run shows to be harmed by the mistake in a finding.
+pub(crate) enum Victim {
+    Cluster,
+    Role(GroupId),
+    /// A service that comes online with a wrong configuration.
+    Service(ResourceId),
+}
+
+/// Returns the harm among a run's `effects` that `finding` explains, if any.
+pub(crate) fn victim_of_finding(estate: &Estate, finding: &Finding, effects: &RunEffects) -> Option<Victim> {
+    // Without quorum every role is offline, whatever else is wrong with it.
+    if effects.cluster_stop.is_some() {
+        return finding.implies(Implication::QuorumLoss).then_some(Victim::Cluster);
+    }
+    // Most warnings have nothing to do with an outage of their role, and must not be blamed for it.
+    let is_error = finding.severity == Severity::Error;
+    let mut lost = effects.roles_left_offline.iter().map(|lost| lost.impact.role);
+    let lost = lost.find(|role| {
+        (is_error || finding.implies(Implication::NoFailoverTarget))
+            && role_of_finding(estate, finding) == Some(*role)
+    });
+    let mut wrong = effects.lasting_consequences.wrong_starts.keys().copied();
+    let wrong = wrong.find(|service| {
+        is_error && finding_concerns_roles(estate, finding, &|role| role == estate.resources[*service].group)
+    });
+    lost.map(Victim::Role).or(wrong.map(Victim::Service))
+}
+
 /// The validation findings that only one of two compared estates has, and that simulating both would not
 /// reveal.
 #[derive(Default)]
@@ -85,8 +107,8 @@ impl FindingChanges {
         {
             for finding in unsimulated_problems(these.1).filter(|one| !is_in(one, those.1)) {
                 first.get_or_insert_with(|| finding.clone());
-                if let Some(role) =
-                    role_of_finding(those.0, finding).filter(|_| finding.code == MISSING_DISK_DEPENDENCY_RULE)
+                if let Some(role) = role_of_finding(those.0, finding)
+                    .filter(|_| finding.implies(Implication::HiddenDiskDependency))
                 {
                     let resources = those.0.groups[role].resources.iter();
                     changes

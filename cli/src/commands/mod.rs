@@ -29,6 +29,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::check;
 use callboard_validator::finding::{Report, Severity};
+use callboard_validator::rule::Implication;
 use callboard_validator::survey::ResourceType;
 
 use crate::disk::portable_file_name;
@@ -94,7 +95,7 @@ fn warn_about_unrecognized_input(report: &Report, estate: &Estate, io: &mut Io<'
     let unknown = unknown
         .map(|name| format!("the resource type `{name}` is simulated only as a start time and a stop time"));
     let doubtful = report.findings.iter().filter(|finding| {
-        finding.severity == Severity::Warning && ["SYN003", "SYN006", "SYN010"].contains(&finding.code)
+        finding.severity == Severity::Warning && finding.implies(Implication::DoubtfulInput)
     });
     let doubtful = doubtful.map(|finding| {
         let place = finding.place.map(|place| {

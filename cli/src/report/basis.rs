@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use callboard_validator::finding::Report;
+use callboard_validator::rule::Implication;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::findings::TYPE_NOT_SIMULATED_RULE;
 use crate::analysis::sweep::SweepResult;
 use crate::answer::{self, wording};
 use crate::json::sweep::SweepV1;
@@ -78,8 +78,11 @@ impl ReportLimitsV1 {
             std::slice::from_ref(&swept.path),
             std::slice::from_ref(report),
         );
-        let types =
-            report.findings.iter().filter(|one| one.code == TYPE_NOT_SIMULATED_RULE).map(|one| &one.message);
+        let types = report
+            .findings
+            .iter()
+            .filter(|one| one.implies(Implication::SimulationLimit))
+            .map(|one| &one.message);
         let untimed = estate.resources.iter().filter(|one| one.times_are_assumed);
         let times: BTreeMap<&String, u64> =
             untimed.map(|one| (&one.type_name, one.online_time.nominal().0)).collect();

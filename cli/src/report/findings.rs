@@ -5,23 +5,17 @@ use std::collections::BTreeMap;
 
 use callboard_sim::model::estate::Estate;
 use callboard_validator::finding::{Finding, Report, Severity};
+use callboard_validator::rule::Implication;
 use callboard_validator::rules::by_code;
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::survival::{Case, Component};
-use crate::analysis::findings::{finding_concerns_roles, role_of_finding};
+use crate::analysis::findings::{Victim, victim_of_finding};
 use crate::answer::actions;
 use crate::answer::findings::{severity_label, sorted_findings};
 use crate::text::phrases::{quoted_name, to_sentence};
 
-/// The code of the validation rule that reports a resource type as not simulated, which is no defect of the
-/// cluster.
-pub(super) const TYPE_NOT_SIMULATED_RULE: &str = "CLU010";
-const QUORUM_LOST_RULE: &str = "CLU007";
-/// The codes of the validation rules that warn that a role has no node, address or replica to fail over to.
-const NO_FAILOVER_TARGET_RULES: [&str; 7] =
-    ["CLU003", "CLU018", "CLU021", "CLU028", "CLU042", "CLU043", "CLU044"];
 /// Maximum findings of one rule that are listed.
 const MAX_LISTED_FINDINGS_PER_RULE: usize = 3;
 
@@ -41,7 +35,10 @@ pub(super) struct FindingGroupsV1 {
 pub(super) struct FindingGroupV1 {
     rule: &'static str,
     /// The severity of the findings: `error`, `warning` or `note`.
-    pub(super) severity: &'static str,
+    severity: &'static str,
+    /// The typed form of `severity`.
+    #[serde(skip)]
+    pub(super) level: Severity,
     /// Whether the findings are errors or warnings, not notes.
     pub(super) is_urgent: bool,
     /// The first few findings of the group.
@@ -85,20 +82,23 @@ impl FindingGroupsV1 {
     ) -> FindingGroupsV1 {
         let mut by_rule: BTreeMap<_, Vec<(String, &Finding)>> = BTreeMap::new();
         for (place, finding, _) in sorted_findings(std::slice::from_ref(report)) {
+            // The page lists these with the limits of the simulation.
+            if finding.implies(Implication::SimulationLimit) {
+                continue;
+            }
+            // An accepted finding must not hide an open one of the same rule behind its reason.
             let key = (Reverse(finding.severity), finding.code, finding.acknowledged.is_some());
             by_rule.entry(key).or_default().push((place, finding));
         }
-        by_rule.retain(|(_, code, _), _| *code != TYPE_NOT_SIMULATED_RULE);
-        let mut groups: Vec<_> = by_rule
-            .into_iter()
-            .map(|((severity, ..), found)| (severity, FindingGroupV1::from_findings(estate, &found, parts)))
-            .collect();
-        groups.sort_by_key(|(severity, group)| (*severity, group.related_failure.is_none()));
+        let mut groups: Vec<_> =
+            by_rule.values().map(|found| FindingGroupV1::from_findings(estate, found, parts)).collect();
+        // Of one severity, the findings whose harm a replay shows are the ones to fix first.
+        groups.sort_by_key(|group| (Reverse(group.level), group.related_failure.is_none()));
         FindingGroupsV1 {
             errors: report.count(Severity::Error),
             warnings: report.count(Severity::Warning),
             notes: report.count(Severity::Info),
-            groups: groups.into_iter().map(|(_, group)| group).collect(),
+            groups,
         }
     }
 }
@@ -114,14 +114,17 @@ impl FindingGroupV1 {
             message: to_sentence(&finding.message),
             place: place.clone(),
         };
+        // Any role stops with its own disk or address, so only a lost server or site shows a mistake.
         let mut cases =
             parts.iter().filter(|part| part.kind.is_server_or_site()).flat_map(|part| &part.cases);
         FindingGroupV1 {
             rule: first.code,
             severity: severity_label(first.severity),
+            level: first.severity,
             is_urgent: first.severity > Severity::Info,
             findings: found.iter().take(MAX_LISTED_FINDINGS_PER_RULE).map(placed).collect(),
             more: found.len().saturating_sub(MAX_LISTED_FINDINGS_PER_RULE),
+            // Nobody needs to be told how to fix what they have accepted.
             fix: first
                 .help
                 .as_deref()
@@ -140,25 +143,12 @@ fn find_failure_for_finding(
     case: &Case<'_>,
 ) -> Option<FailureForFindingV1> {
     let replayed = case.replay.as_ref()?;
-    let effects = &replayed.assessment.effects;
-    let is_error = finding.severity == Severity::Error;
-    let victim = if effects.cluster_stop.is_some() {
-        (finding.code == QUORUM_LOST_RULE).then(|| "the cluster".to_owned())
-    } else {
-        let mut lost = effects.roles_left_offline.iter().map(|lost| lost.impact.role);
-        let lost = lost.find(|role| {
-            (is_error || NO_FAILOVER_TARGET_RULES.contains(&finding.code))
-                && role_of_finding(estate, finding) == Some(*role)
-        });
-        let mut wrong = effects.lasting_consequences.wrong_starts.keys().map(|one| &estate.resources[*one]);
-        let wrong = wrong.find(|service| {
-            is_error && finding_concerns_roles(estate, finding, &|role| role == service.group)
-        });
-        lost.map(|role| quoted_name(&estate.groups[role].name))
-            .or_else(|| wrong.map(|service| quoted_name(&service.name)))
-    };
     Some(FailureForFindingV1 {
-        victim: victim?,
+        victim: match victim_of_finding(estate, finding, &replayed.assessment.effects)? {
+            Victim::Cluster => "the cluster".to_owned(),
+            Victim::Role(role) => quoted_name(&estate.groups[role].name),
+            Victim::Service(service) => quoted_name(&estate.resources[service].name),
+        },
         fault: actions::describe_action(estate, case.fault),
         replay: replayed.number,
     })

@@ -2,6 +2,7 @@
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::survival::ComponentKind;
+use callboard_validator::finding::Severity;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -43,7 +44,7 @@ impl MostUrgentActionV1 {
                 .filter(|part| fits(part.kind))
                 .find_map(|part| MostUrgentActionV1::from_failure(estate, part))
         };
-        finding(|group| group.severity == "error")
+        finding(|group| group.level == Severity::Error)
             .or_else(|| deciding_fact.map(|fact| MostUrgentActionV1::from_missing_fact(fact)))
             .or_else(|| finding(|group| group.related_failure.is_some()))
             .or_else(|| failure(|kind| kind == ComponentKind::Server))
@@ -54,7 +55,7 @@ impl MostUrgentActionV1 {
     fn from_finding(group: &FindingGroupV1) -> Option<MostUrgentActionV1> {
         let goal = match &group.related_failure {
             Some(failure) => format!("Fix the setup of {}: it breaks if {}.", failure.victim, failure.fault),
-            None if group.severity == "error" => "Fix an error in the setup.".to_owned(),
+            None if group.level == Severity::Error => "Fix an error in the setup.".to_owned(),
             None => "Decide about a warning on the setup.".to_owned(),
         };
         Some(MostUrgentActionV1 {

@@ -6,7 +6,7 @@ use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::paths::{PathKind, unc_host};
 use crate::survey::{ResourceType, Survey, same_name};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "DEL002",
     name: "another-second-hop",
     severity: Severity::Warning,

@@ -6,7 +6,7 @@ use crate::survey::paths::canonical;
 use crate::survey::script::{ResourceStateTracker, Script, Step, TimedScriptStep};
 use crate::survey::{Survey, keys};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "SSIS025",
     name: "change-waits-for-restart",
     severity: Severity::Warning,

@@ -5,7 +5,7 @@ use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey, same_name};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU022",
     name: "clustered-service-starts-by-itself",
     severity: Severity::Warning,

@@ -4,7 +4,7 @@ use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "SSIS001",
     name: "clustered-ssis-service",
     severity: Severity::Warning,

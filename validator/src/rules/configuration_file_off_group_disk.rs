@@ -7,7 +7,7 @@ use crate::survey::Survey;
 use crate::survey::paths::{PathKind, canonical};
 use crate::survey::ssis::ConfigurationPathValue;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "SSIS012",
     name: "configuration-file-off-group-disk",
     severity: Severity::Error,

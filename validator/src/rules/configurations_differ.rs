@@ -11,7 +11,7 @@ use crate::source::Place;
 use crate::survey::Survey;
 use crate::survey::server_names::split_server_name;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "SSIS032",
     name: "configurations-differ",
     severity: Severity::Warning,

@@ -8,7 +8,7 @@ use crate::survey::paths::PathKind;
 use crate::survey::{ResourceType, Survey};
 use crate::syntax::nearest::join_names;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU027",
     name: "disks-outside-the-role",
     severity: Severity::Warning,
@@ -18,6 +18,7 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("disks_outside_the_role.md"),
     harm: HarmDemonstration::None("an estate does not say on which disk a database is"),
     checks: &[Check::Estate(check_disks_outside_role)],
+    implies: [UnsimulatedFailure, HiddenDiskDependency],
 };
 
 fn check_disks_outside_role(survey: &Survey, findings: &mut Findings<'_>) {

@@ -5,7 +5,7 @@ use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::survey::server_names::split_server_name;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "DEL001",
     name: "double-hop",
     severity: Severity::Warning,

@@ -6,7 +6,7 @@ use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::survey::identifiers::UniqueIdentifierKind;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU032",
     name: "duplicate-address",
     severity: Severity::Error,
@@ -16,6 +16,7 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("duplicate_address.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/duplicate-address.toml"),
     checks: &[Check::Estate(check_duplicate_addresses)],
+    implies: [Unworkable, Duplicate],
 };
 
 fn check_duplicate_addresses(survey: &Survey, findings: &mut Findings<'_>) {

@@ -6,7 +6,7 @@ use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::survey::identifiers::UniqueIdentifierKind;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU034",
     name: "duplicate-dns-name",
     severity: Severity::Error,
@@ -16,6 +16,7 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("duplicate_dns_name.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/duplicate-dns-name.toml"),
     checks: &[Check::Estate(check_duplicate_dns_names)],
+    implies: [Unworkable, Duplicate],
 };
 
 fn check_duplicate_dns_names(survey: &Survey, findings: &mut Findings<'_>) {

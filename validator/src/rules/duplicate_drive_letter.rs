@@ -8,7 +8,7 @@ use crate::survey::Survey;
 use crate::survey::identifiers::{DuplicateIdentifier, UniqueIdentifierKind};
 use crate::survey::unknown::EstateTableRef;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU033",
     name: "duplicate-drive-letter",
     severity: Severity::Warning,
@@ -18,6 +18,7 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("duplicate_drive_letter.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/duplicate-drive-letter.toml"),
     checks: &[Check::Estate(check_duplicate_drive_letters)],
+    implies: [Unworkable, Duplicate],
 };
 
 fn check_duplicate_drive_letters(survey: &Survey, findings: &mut Findings<'_>) {

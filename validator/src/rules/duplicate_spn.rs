@@ -7,7 +7,7 @@ use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::directory::DeclaredSpn;
 use crate::survey::{Survey, folded, same_name};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "DEL004",
     name: "duplicate-spn",
     severity: Severity::Warning,

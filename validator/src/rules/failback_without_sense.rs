@@ -6,7 +6,7 @@ use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::source::Place;
 use crate::survey::{GroupFacts, Survey};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU006",
     name: "failback-without-sense",
     severity: Severity::Warning,

@@ -4,7 +4,7 @@
 use crate::finding::{Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "EXP001",
     name: "failed-expectation",
     severity: Severity::Error,

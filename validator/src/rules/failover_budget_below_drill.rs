@@ -7,7 +7,7 @@ use callboard_sim::record::RecordKind;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule, ScenarioWithRun};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU005",
     name: "failover-budget-below-drill",
     severity: Severity::Warning,

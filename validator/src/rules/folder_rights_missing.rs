@@ -6,7 +6,7 @@ use crate::survey::files::FolderFacts;
 use crate::survey::rights::Rights;
 use crate::survey::{ClientFacts, Survey};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "SSIS014",
     name: "folder-rights-missing",
     severity: Severity::Error,

@@ -4,7 +4,7 @@ use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU003",
     name: "group-with-one-host",
     severity: Severity::Warning,
@@ -14,6 +14,7 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("group_with_one_host.md"),
     harm: HarmDemonstration::Scenario("scenarios/failures-and-recovery/group-with-one-host.toml"),
     checks: &[Check::Estate(check_single_possible_owner)],
+    implies: [NoFailoverTarget],
 };
 
 fn check_single_possible_owner(survey: &Survey, findings: &mut Findings<'_>) {

@@ -5,7 +5,7 @@ use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "SSIS030",
     name: "instance-in-the-connect-box",
     severity: Severity::Error,

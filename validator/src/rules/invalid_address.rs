@@ -5,7 +5,7 @@ use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::survey::identifiers::AddressError;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU031",
     name: "invalid-address",
     severity: Severity::Error,
@@ -15,6 +15,7 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("invalid_address.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/invalid-address.toml"),
     checks: &[Check::Estate(check_ip_addresses)],
+    implies: [Unworkable],
 };
 
 fn check_ip_addresses(survey: &Survey, findings: &mut Findings<'_>) {

@@ -4,7 +4,7 @@
 use crate::finding::codes::SYN012;
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: SYN012.rule_code,
     name: "lapsed-acknowledgement",
     severity: SYN012.severity,

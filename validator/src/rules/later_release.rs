@@ -3,7 +3,7 @@
 use crate::finding::codes::SYN011;
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: SYN011.rule_code,
     name: "later-release",
     severity: SYN011.severity,

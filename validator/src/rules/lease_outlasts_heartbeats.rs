@@ -8,7 +8,7 @@ use crate::rules::format_exact_duration;
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU024",
     name: "lease-outlasts-heartbeats",
     severity: Severity::Warning,

@@ -3,7 +3,7 @@
 use crate::finding::codes::SYN005;
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: SYN005.rule_code,
     name: "missing-key",
     severity: SYN005.severity,

@@ -1,5 +1,8 @@
 //! The validation rules. Each has a source file, a Markdown page and an entry in [`RULES`].
 
+#[macro_use]
+pub mod rule;
+
 mod ambiguous_name;
 mod another_second_hop;
 mod change_waits_for_restart;
@@ -72,7 +75,6 @@ mod required_provider_missing;
 mod resource_not_online;
 mod retry_before_restart_period;
 mod role_without_usable_address;
-pub mod rule;
 mod same_subnet_tolerates_more;
 mod server_name_is_not_virtual;
 mod service_accounts_differ;
@@ -103,7 +105,7 @@ mod wording;
 mod wrong_resource_type;
 mod wrong_value;
 
-use rule::{Check, Rule};
+use rule::{Check, Implication, Rule};
 
 use crate::finding::{Finding, Severity};
 
@@ -225,16 +227,9 @@ pub fn by_name(name: &str) -> Option<&'static Rule> {
 /// Returns whether a change plan that introduces this finding must be rejected: any error, or a warning that
 /// the result cannot work.
 pub fn blocks_change_plan(finding: &Finding) -> bool {
-    let unworkable = [
-        &invalid_address::RULE,
-        &duplicate_address::RULE,
-        &duplicate_drive_letter::RULE,
-        &duplicate_dns_name::RULE,
-        &sql_server_without_disk::RULE,
-    ];
     match finding.severity {
         Severity::Error => true,
-        Severity::Warning => unworkable.iter().any(|rule| rule.code == finding.code),
+        Severity::Warning => finding.implies(Implication::Unworkable),
         Severity::Info => false,
     }
 }

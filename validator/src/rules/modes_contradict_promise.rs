@@ -10,7 +10,7 @@ use crate::survey::Survey;
 use crate::survey::replicas::InstanceRef;
 use crate::words::names::strip_prefix_ignore_case;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU046",
     name: "modes-contradict-promise",
     severity: Severity::Warning,

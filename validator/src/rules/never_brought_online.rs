@@ -8,7 +8,7 @@ use crate::source::Place;
 use crate::survey::script::{Step, TimedScriptStep};
 use crate::survey::{Survey, same_name};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "SSIS019",
     name: "never-brought-online",
     severity: Severity::Error,

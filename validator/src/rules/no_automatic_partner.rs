@@ -7,7 +7,7 @@ use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::replicas::{InstanceRef, ReplicaFacts};
 use crate::survey::{ResourceType, Survey};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU042",
     name: "no-automatic-partner",
     severity: Severity::Warning,
@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("no_automatic_partner.md"),
     harm: HarmDemonstration::Scenario("scenarios/availability-groups/ag-04-a-manual-primary.toml"),
     checks: &[Check::Estate(check_automatic_failover)],
+    implies: [NoFailoverTarget],
 };
 
 const SET_REPLICA_MODES_HELP: &str = "in SQL Server, give the primary and one secondary SYNCHRONOUS_COMMIT and AUTOMATIC; if manual failover is intended, acknowledge CLU042";

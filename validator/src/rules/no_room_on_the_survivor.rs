@@ -11,7 +11,7 @@ use callboard_sim::world::World;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule, ScenarioWithRun};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU008",
     name: "no-room-on-the-survivor",
     severity: Severity::Warning,

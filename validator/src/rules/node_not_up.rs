@@ -5,7 +5,7 @@ use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::survey::unknown::EstateTableRef;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU039",
     name: "node-not-up",
     severity: Severity::Warning,

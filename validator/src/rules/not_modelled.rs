@@ -4,7 +4,7 @@ use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{Survey, same_name};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU010",
     name: "not-modelled",
     severity: Severity::Warning,
@@ -14,6 +14,7 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("not_modelled.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/not-modelled.toml"),
     checks: &[Check::Estate(check_unsimulated_types)],
+    implies: [SimulationLimit],
 };
 
 fn check_unsimulated_types(survey: &Survey, findings: &mut Findings<'_>) {

@@ -3,7 +3,7 @@
 use crate::finding::codes::SYN008;
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: SYN008.rule_code,
     name: "oversized-file",
     severity: SYN008.severity,
@@ -13,4 +13,5 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("oversized_file.md"),
     harm: HarmDemonstration::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
+    implies: [UnreadableFile],
 };

@@ -11,7 +11,7 @@ use crate::source::Place;
 use crate::survey::replicas::{InstanceRef, ReplicaFacts};
 use crate::survey::{ResourceType, Survey};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU044",
     name: "owners-set-by-hand",
     severity: Severity::Warning,
@@ -21,6 +21,7 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("owners_set_by_hand.md"),
     harm: HarmDemonstration::None("`what-if ESTATE lose NODE` shows it for your own replicas"),
     checks: &[Check::Estate(check_availability_group_owners)],
+    implies: [NoFailoverTarget],
 };
 
 fn check_availability_group_owners(survey: &Survey, findings: &mut Findings<'_>) {

@@ -6,7 +6,7 @@ use crate::source::Place;
 use crate::survey::stores::StoreFolder;
 use crate::survey::{ORIGINAL_PROCEDURE_PROFILE, Survey};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "SSIS013",
     name: "packages-folder-missing",
     severity: Severity::Error,

@@ -9,7 +9,7 @@ use crate::source::Place;
 use crate::survey::{Survey, same_name};
 use crate::syntax::field::Field;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU013",
     name: "pending-timeout-is-capped",
     severity: Severity::Warning,

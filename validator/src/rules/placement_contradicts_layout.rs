@@ -6,7 +6,7 @@ use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::placement::Placement;
 use crate::survey::{ResourceType, Survey};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "SSIS003",
     name: "placement-contradicts-layout",
     severity: Severity::Error,

@@ -3,7 +3,7 @@
 use crate::finding::{Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
-pub(crate) static RULE: Rule = Rule {
+pub(crate) static RULE: Rule = rule! {
     code: "CLU041",
     name: "problem-in-export",
     severity: Severity::Warning,

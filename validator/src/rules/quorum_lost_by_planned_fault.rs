@@ -12,7 +12,7 @@ use crate::rules::rule::{Check, HarmDemonstration, Rule, ScenarioWithRun, VotesA
 use crate::source::Place;
 use crate::survey::same_name;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU007",
     name: "quorum-lost-by-planned-fault",
     severity: Severity::Warning,
@@ -24,6 +24,7 @@ pub(super) static RULE: Rule = Rule {
         "scenarios/ssis/keeping-quorum/s22-static-votes-lose-the-exercise.toml",
     ),
     checks: &[Check::Rehearsal(check_quorum_loss)],
+    implies: [QuorumLoss],
 };
 
 fn check_quorum_loss(rehearsed: &ScenarioWithRun<'_>, findings: &mut Findings<'_>) {

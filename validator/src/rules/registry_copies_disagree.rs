@@ -11,7 +11,7 @@ use crate::survey::script::{Script, find_overwritten_edits};
 use crate::survey::ssis::ConfigurationPathValue;
 use crate::survey::{Survey, keys};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "SSIS018",
     name: "registry-copies-disagree",
     severity: Severity::Error,

@@ -11,7 +11,7 @@ use crate::survey::registry::RegistryValue;
 use crate::survey::{ResourceType, Survey, folded, keys, same_name};
 use crate::words::names::{self, DEFAULT_INSTANCE, strip_prefix_ignore_case};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU029",
     name: "registry-differs-between-nodes",
     severity: Severity::Warning,
@@ -21,6 +21,7 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("registry_differs_between_nodes.md"),
     harm: HarmDemonstration::None("only the registry settings of SSIS are simulated"),
     checks: &[Check::Estate(check_registry_settings)],
+    implies: [UnsimulatedFailure],
 };
 
 /// The registry key of SQL Server's Extensible Key Management. It is created by hand, and matters even

@@ -14,7 +14,7 @@ use crate::survey::paths::{self, PathKind, Volumes, canonical, file_name};
 use crate::survey::registry::{RegistryValue, values};
 use crate::survey::ssis::ConfigurationPathValue;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "SSIS017",
     name: "registry-entry-misses-file",
     severity: Severity::Error,

@@ -4,7 +4,7 @@
 use crate::finding::codes::SYN010;
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: SYN010.rule_code,
     name: "registry-export-syntax",
     severity: SYN010.severity,
@@ -14,4 +14,5 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("registry_export_syntax.md"),
     harm: HarmDemonstration::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
+    implies: [DoubtfulInput],
 };

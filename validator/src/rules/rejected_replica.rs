@@ -8,7 +8,7 @@ use crate::survey::Survey;
 use crate::survey::replicas::{InstanceRef, ReplicaFacts};
 use crate::survey::unknown::EstateTableRef;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU047",
     name: "rejected-replica",
     severity: Severity::Warning,

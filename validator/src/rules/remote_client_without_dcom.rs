@@ -5,7 +5,7 @@ use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::server_names::split_server_name;
 use crate::survey::{ClientFacts, ResourceType, Survey, same_name};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "SSIS020",
     name: "remote-client-without-dcom",
     severity: Severity::Warning,

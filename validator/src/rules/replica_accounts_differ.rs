@@ -5,7 +5,7 @@ use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 use crate::words::accounts::same_account;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU045",
     name: "replica-accounts-differ",
     severity: Severity::Warning,

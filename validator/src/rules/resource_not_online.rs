@@ -8,7 +8,7 @@ use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::unknown::EstateTableRef;
 use crate::survey::{ResourceType, Survey};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU040",
     name: "resource-not-online",
     severity: Severity::Warning,

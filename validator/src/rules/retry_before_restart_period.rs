@@ -8,7 +8,7 @@ use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::syntax::field::Field;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU014",
     name: "retry-before-restart-period",
     severity: Severity::Warning,

@@ -7,7 +7,7 @@ use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey, same_name};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU028",
     name: "role-without-usable-address",
     severity: Severity::Error,
@@ -19,6 +19,7 @@ pub(super) static RULE: Rule = Rule {
         "scenarios/failures-and-recovery/ordinary-clusters/role-without-usable-address.toml",
     ),
     checks: &[Check::Estate(check_usable_addresses)],
+    implies: [NoFailoverTarget],
 };
 
 fn check_usable_addresses(survey: &Survey, findings: &mut Findings<'_>) {

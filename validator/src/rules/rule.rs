@@ -38,6 +38,51 @@ pub struct Rule {
     pub harm: HarmDemonstration,
     /// The check functions, one for each kind of input that the rule applies to.
     pub checks: &'static [Check],
+    /// The meaning of the rule's findings for a plan, a report or a simulation.
+    pub implies: &'static [Implication],
+}
+
+/// Builds a [`Rule`]. Only `implies` may be left out, because most rules imply nothing.
+macro_rules! rule {
+    (
+        code: $code:expr, name: $name:expr, severity: $severity:expr, summary: $summary:expr,
+        grade: $grade:expr, sources: $sources:expr, page: $page:expr, harm: $harm:expr, checks: $checks:expr,
+        $(implies: [$($implied:ident),+],)?
+    ) => {
+        Rule {
+            code: $code, name: $name, severity: $severity, summary: $summary,
+            grade: $grade, sources: $sources, page: $page, harm: $harm, checks: $checks,
+            implies: &[$($($crate::rules::rule::Implication::$implied),+)?],
+        }
+    };
+}
+
+/// A consequence of a finding that its severity does not express.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Implication {
+    /// The result can't work, so even a warning stops a plan.
+    Unworkable,
+    /// An estate may keep its databases on a share, but an instance that loses its last disk loses its system
+    /// databases. So `what-if` refuses such a change.
+    SystemDatabasesLost,
+    /// Two objects claim one address, letter or name, and collide as soon as both are online.
+    Duplicate,
+    /// A role has no node, address or replica to fail over to.
+    NoFailoverTarget,
+    /// A single fault costs quorum.
+    QuorumLoss,
+    /// A role fails over in the simulation, but may not work on a real cluster.
+    UnsimulatedFailure,
+    /// A role needs disks on which it does not depend, so it only seems to survive their loss.
+    HiddenDiskDependency,
+    /// The finding is a limit of callboard, not a defect of the cluster.
+    SimulationLimit,
+    /// The file could not be read at all, so nothing in it was checked.
+    UnreadableFile,
+    /// An SSIS configuration could not be read, so the rules about it were not checked.
+    UnreadableConfiguration,
+    /// Part of the file may not have been read as it was meant.
+    DoubtfulInput,
 }
 
 impl Rule {
@@ -152,6 +197,11 @@ impl Finding {
     /// Creates a finding with the default severity, grade and sources of `rule`.
     pub fn new(rule: &Rule, object: String, place: Option<Place>, message: String) -> Self {
         Finding::with_defaults(rule.finding_defaults(), object, place, message)
+    }
+
+    /// Returns true if the finding's rule has this implication.
+    pub fn implies(&self, implication: Implication) -> bool {
+        super::by_code(self.code).is_some_and(|rule| rule.implies.contains(&implication))
     }
 }
 

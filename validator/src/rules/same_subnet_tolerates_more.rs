@@ -10,7 +10,7 @@ use crate::source::Place;
 use crate::survey::Survey;
 use crate::syntax::field::Field;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU012",
     name: "same-subnet-tolerates-more",
     severity: Severity::Warning,

@@ -9,7 +9,7 @@ use crate::survey::server_names::{Host, server_name_matches, split_server_name};
 use crate::survey::unknown::EstateTableRef;
 use crate::survey::{ResourceType, Survey, same_name};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "SSIS015",
     name: "server-name-is-not-virtual",
     severity: Severity::Error,

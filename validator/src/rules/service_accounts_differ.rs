@@ -6,7 +6,7 @@ use crate::source::Located;
 use crate::survey::Survey;
 use crate::survey::services::same_account;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "SSIS036",
     name: "service-accounts-differ",
     severity: Severity::Warning,

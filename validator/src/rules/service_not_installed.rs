@@ -4,7 +4,7 @@ use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU021",
     name: "service-not-installed",
     severity: Severity::Warning,
@@ -14,6 +14,7 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("service_not_installed.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/service-not-installed.toml"),
     checks: &[Check::Estate(check_service_installation)],
+    implies: [NoFailoverTarget],
 };
 
 fn check_service_installation(survey: &Survey, findings: &mut Findings<'_>) {

@@ -14,7 +14,7 @@ use crate::survey::directory::DeclaredSpn;
 use crate::survey::sql_hosts::{self, SqlHost};
 use crate::survey::{Survey, folded, same_name};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "DEL005",
     name: "spn-on-wrong-account",
     severity: Severity::Warning,

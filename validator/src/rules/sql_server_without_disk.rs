@@ -5,7 +5,7 @@ use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU035",
     name: "sql-server-without-disk",
     severity: Severity::Warning,
@@ -15,6 +15,7 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("sql_server_without_disk.md"),
     harm: HarmDemonstration::None("an estate does not say on which disk a database is"),
     checks: &[Check::Estate(check_sql_server_has_disk)],
+    implies: [Unworkable, SystemDatabasesLost],
 };
 
 fn check_sql_server_has_disk(survey: &Survey, findings: &mut Findings<'_>) {

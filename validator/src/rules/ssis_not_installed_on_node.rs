@@ -9,7 +9,7 @@ use crate::survey::unknown::EstateTableRef;
 use crate::survey::{Survey, same_name};
 use crate::syntax::nearest::nearest;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "SSIS002",
     name: "ssis-not-installed-on-node",
     severity: Severity::Error,

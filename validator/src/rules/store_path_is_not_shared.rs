@@ -8,7 +8,7 @@ use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 use crate::survey::paths::{PathKind, Volumes, canonical, has_drive, kind};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "SSIS016",
     name: "store-path-is-not-shared",
     severity: Severity::Error,

@@ -7,7 +7,7 @@ use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU043",
     name: "system-lacks-permissions",
     severity: Severity::Warning,
@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("system_lacks_permissions.md"),
     harm: HarmDemonstration::Scenario("scenarios/availability-groups/ag-90-system-lacks-permissions.toml"),
     checks: &[Check::Estate(check_system_permissions)],
+    implies: [NoFailoverTarget],
 };
 
 fn check_system_permissions(survey: &Survey, findings: &mut Findings<'_>) {

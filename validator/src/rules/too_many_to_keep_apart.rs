@@ -10,7 +10,7 @@ use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::source::Place;
 use crate::survey::{Survey, same_name};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU018",
     name: "too-many-to-keep-apart",
     severity: Severity::Warning,
@@ -20,6 +20,7 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("too_many_to_keep_apart.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/too-many-to-keep-apart.toml"),
     checks: &[Check::Estate(check_anti_affinity_capacity)],
+    implies: [NoFailoverTarget],
 };
 
 fn check_anti_affinity_capacity(survey: &Survey, findings: &mut Findings<'_>) {

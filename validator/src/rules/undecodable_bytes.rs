@@ -3,7 +3,7 @@
 use crate::finding::codes::SYN004;
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: SYN004.rule_code,
     name: "undecodable-bytes",
     severity: SYN004.severity,
@@ -13,4 +13,5 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("undecodable_bytes.md"),
     harm: HarmDemonstration::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
+    implies: [UnreadableFile],
 };

@@ -10,7 +10,7 @@ use crate::survey::paths::canonical;
 use crate::survey::witness::{ShareServer, unc_server_name};
 use crate::survey::{ResourceFacts, ResourceType, Survey, same_name};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "CLU017",
     name: "unfit-witness",
     severity: Severity::Warning,

@@ -3,7 +3,7 @@
 use crate::finding::codes::SYN002;
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: SYN002.rule_code,
     name: "unknown-key",
     severity: SYN002.severity,

@@ -3,7 +3,7 @@
 use crate::finding::codes::SYN006;
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: SYN006.rule_code,
     name: "unknown-name",
     severity: SYN006.severity,
@@ -13,4 +13,5 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("unknown_name.md"),
     harm: HarmDemonstration::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
+    implies: [DoubtfulInput],
 };

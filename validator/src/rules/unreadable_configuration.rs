@@ -6,7 +6,7 @@ use crate::finding::suggestion::Edit;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "SSIS021",
     name: "unreadable-configuration",
     severity: Severity::Error,
@@ -16,6 +16,7 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("unreadable_configuration.md"),
     harm: HarmDemonstration::Scenario("scenarios/ssis/configuration-file/s27-one-bracket-short.toml"),
     checks: &[Check::Configuration(check_configuration_syntax)],
+    implies: [UnreadableConfiguration],
 };
 
 fn check_configuration_syntax(file: &ConfigurationFile, findings: &mut Findings<'_>) {

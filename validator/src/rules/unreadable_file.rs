@@ -3,7 +3,7 @@
 use crate::finding::codes::SYN007;
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: SYN007.rule_code,
     name: "unreadable-file",
     severity: SYN007.severity,
@@ -13,4 +13,5 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("unreadable_file.md"),
     harm: HarmDemonstration::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
+    implies: [UnreadableFile],
 };

@@ -7,7 +7,7 @@ use crate::finding::{Findings, Grade, Severity, SkipReason};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{SsisNameProfile, Survey, keys, same_name, ssis_profile_for_release};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: "SSIS022",
     name: "version-skew",
     severity: Severity::Error,

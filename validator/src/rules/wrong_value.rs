@@ -3,7 +3,7 @@
 use crate::finding::codes::SYN003;
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 
-pub(super) static RULE: Rule = Rule {
+pub(super) static RULE: Rule = rule! {
     code: SYN003.rule_code,
     name: "wrong-value",
     severity: SYN003.severity,
@@ -13,4 +13,5 @@ pub(super) static RULE: Rule = Rule {
     page: include_str!("wrong_value.md"),
     harm: HarmDemonstration::None("the finding is about the file, not the cluster"),
     checks: &[Check::Reading],
+    implies: [DoubtfulInput],
 };

@@ -3,7 +3,7 @@
 use std::str::FromStr;
 
 use callboard_validator::finding::{Finding, Report, Severity};
-use callboard_validator::rule::{Check, Rule};
+use callboard_validator::rule::{Check, Implication, Rule};
 use callboard_validator::rules::RULES;
 use callboard_validator::syntax::nearest::nearest;
 use globset::{GlobBuilder, GlobSet};
@@ -83,15 +83,15 @@ impl Selection {
         };
         finding.severity == Severity::Error
             && (finding.code.starts_with("SYN")
-                || finding.code == "SSIS021" && RULES.iter().any(needs_configuration))
+                || finding.implies(Implication::UnreadableConfiguration)
+                    && RULES.iter().any(needs_configuration))
     }
 }
 
 /// Returns true if a finding says that a file could not be read at all. Such a finding cannot be ignored,
 /// because nothing was checked.
 fn is_unreadable_file(finding: &Finding) -> bool {
-    const UNREADABLE_FILE_CODES: [&str; 4] = ["SYN001", "SYN004", "SYN007", "SYN008"];
-    finding.severity == Severity::Error && UNREADABLE_FILE_CODES.contains(&finding.code)
+    finding.severity == Severity::Error && finding.implies(Implication::UnreadableFile)
 }
 
 /// A rule code, or a prefix of rule codes.

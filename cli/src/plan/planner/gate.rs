@@ -7,6 +7,7 @@ use callboard_sim::model::scenario::Action;
 use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::change::{Key, Kind, LiveCluster, Refusal, Setting, Value, Witness};
 use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::rule::Implication;
 use callboard_validator::rules::{blocks_change_plan, is_runtime_state_rule};
 use callboard_validator::words::names::same_name;
 
@@ -22,8 +23,6 @@ use super::step::{ObjectLifecycleEffect, PlanStep, owning_object, run_until_stab
 use super::tasks::disks::takes_over_drive_letter;
 use super::workloads::WorkloadIndex;
 
-/// The codes of the rules that detect a duplicate address, drive letter or DNS name.
-const DUPLICATE_DETECTION_RULES: [&str; 3] = ["CLU032", "CLU033", "CLU034"];
 /// The subnet mask of a load balancer's address, which is valid in any network.
 const LOAD_BALANCER_SUBNET_MASK: &str = "255.255.255.255";
 
@@ -202,7 +201,7 @@ impl SafetyGate {
         for ((step, one), checks) in (1..).zip(steps).zip(checks) {
             if one.changes.iter().any(|change| change.to == Value::ONLINE) {
                 let collisions = checks.findings.iter().filter(|finding| {
-                    DUPLICATE_DETECTION_RULES.contains(&finding.code) && is_unacknowledged_error(finding)
+                    finding.implies(Implication::Duplicate) && is_unacknowledged_error(finding)
                 });
                 let new = collisions.filter(|finding| known.insert(&finding.message));
                 self.overridable_blockers.extend(new.map(|finding| {
