@@ -59,8 +59,8 @@ mod text;
 
 // The public paths of modules inside private folders.
 pub use analysis::{counter_example, difference, lessons, outcome};
+pub use answer::compare::table as comparison;
 pub use commands::options::selection;
-pub use json::comparison::table as comparison;
 pub use reference::{citations, coverage, fidelity, messages, source_page as seed};
 
 /// Monte Carlo sampling of availability, as `callboard sample` does it.

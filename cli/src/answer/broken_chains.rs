@@ -5,35 +5,21 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::CallChainSweep;
 
 use super::actions::describe_action;
-use super::chains::describe_owner_nodes;
-use super::wording::simulation_disclaimer;
-use crate::json::answer::AnswerV1;
-use crate::json::chains::ChainV1;
-use crate::json::chains::wording::format_chain_path;
+use super::chains::wording::format_chain_path;
+use super::chains::{describe_owner_nodes, result};
+use super::{Answer, Urgency, Weight};
 use crate::json::diff::{CallChainDifferenceV1, DiffV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{join_list, quote_argument, quoted_name, singular_or_plural};
 
 const MAX_LISTED_CHAINS: usize = 2;
 
-fn chain_to_json(estate: &Estate, change: &ChainRegression) -> ChainV1 {
-    ChainV1::from_outcome(
-        estate,
-        &change.route,
-        &change.owners_after_failover,
-        &change.outcome_after_failover,
-    )
-}
-
 /// Describes a chain's result after a failover as a clause, such as `with "Sales" on N2, Anna cannot log on
 /// to "Orders"`.
 pub(crate) fn describe_chain_change(estate: &Estate, change: &ChainRegression) -> String {
-    let chain = chain_to_json(estate, change);
-    format!(
-        "with {}, {}",
-        describe_owner_nodes(&chain).unwrap_or_default(),
-        chain.summary.trim_end_matches('.')
-    )
+    let chain = result::from_regression(estate, change);
+    let owners = describe_owner_nodes(&chain).unwrap_or_default();
+    format!("with {owners}, {}", chain.summary.trim_end_matches('.'))
 }
 
 fn broken_chain_clause(change: &ChainRegression) -> &'static str {
@@ -50,7 +36,7 @@ fn fix_chain_advice(file: &str) -> String {
 
 /// Returns clauses that describe how a run affects chains of service calls, and adds the advice to `answer`.
 pub(super) fn report_chain_changes(
-    answer: &mut AnswerV1,
+    answer: &mut Answer,
     file: &str,
     estate: &Estate,
     changes: &[ChainRegression],
@@ -58,25 +44,17 @@ pub(super) fn report_chain_changes(
     let Some(first) = changes.first() else { return Vec::new() };
     let mut clauses =
         vec![format!("{}: {}", broken_chain_clause(first), describe_chain_change(estate, first))];
-    clauses.extend(chain_to_json(estate, first).causes.into_iter().take(1));
+    clauses.extend(result::from_regression(estate, first).causes.into_iter().take(1));
     if let others @ [_, ..] = &changes[1..] {
-        let paths = join_list(
-            others.iter().map(|change| format_chain_path(change.route.client_and_service_names())),
-            "and",
-        );
-        clauses.push(format!("the failover also affects {paths}"));
+        let paths = others.iter().map(|change| format_chain_path(change.route.client_and_service_names()));
+        clauses.push(format!("the failover also affects {}", join_list(paths, "and")));
     }
-    answer.to_do.push(fix_chain_advice(file));
+    answer.advise(fix_chain_advice(file));
     clauses
 }
 
 /// Adds to a sweep's answer the chains of service calls that work now but may break after a failover.
-pub(super) fn add_chains_to_sweep(
-    answer: &mut AnswerV1,
-    file: &str,
-    estate: &Estate,
-    sweep: &CallChainSweep,
-) {
+pub(super) fn add_chains_to_sweep(answer: &mut Answer, file: &str, estate: &Estate, sweep: &CallChainSweep) {
     for found in sweep.broken_chains.iter().take(MAX_LISTED_CHAINS) {
         let condition = match found.causing_faults.as_slice() {
             [] if sweep.has_untried_faults => "After a failover".to_owned(),
@@ -88,43 +66,28 @@ pub(super) fn add_chains_to_sweep(
                 count_with_noun(others.len(), "other fault")
             ),
         };
-        answer.sentences.push(format!(
+        answer.note(format!(
             "{condition}, {}: {}.",
             broken_chain_clause(&found.regression),
             describe_chain_change(estate, &found.regression)
         ));
     }
     if let more @ 1.. = sweep.broken_chains.len().saturating_sub(MAX_LISTED_CHAINS) {
-        answer.sentences.push(format!("`callboard hop` shows {}.", count_with_noun(more, "more such case")));
+        answer.note(format!("`callboard hop` shows {}.", count_with_noun(more, "more such case")));
     }
-    answer.to_do.extend((!sweep.broken_chains.is_empty()).then(|| fix_chain_advice(file)));
-    answer.unknown.extend(sweep.has_untried_placements.then(|| {
-        "whether each chain of calls works on every node; there are too many placements to try".to_owned()
-    }));
+    answer.advise_all((!sweep.broken_chains.is_empty()).then(|| fix_chain_advice(file)));
+    if sweep.has_untried_placements {
+        answer.lacks("whether each chain of calls works on every node; there are too many placements to try");
+    }
 }
 
-/// Builds the answer of `diff` for two estates of which at least one has no cluster.
-pub(crate) fn unclustered_diff_answer(diff: &DiffV1) -> AnswerV1 {
-    let (a, b) = (&diff.a, &diff.b);
-    let mut answer = AnswerV1::new(match diff.settings.is_empty() {
-        true => format!("No difference between {a} and {b}."),
-        false => format!(
-            "{b} has other settings than {a}, and the same results in {}.",
-            count_with_noun(diff.compared, "chain")
-        ),
-    });
-    answer.sentences.extend(super::diff::describe_changed_settings(&diff.settings));
-    answer.basis = simulation_disclaimer("both files");
-    answer
-}
-
-/// Prepends to the answer of `diff` the chains of service calls whose result differs.
-pub(crate) fn add_chains_to_diff(answer: &mut AnswerV1, diff: &DiffV1) {
+/// Adds to the answer of `diff` the chains of service calls whose result differs.
+pub(super) fn add_chains_to_diff(answer: &mut Answer, diff: &DiffV1) {
     const MAX_LISTED_DIFFERING_CHAINS: usize = 5;
     if diff.chains.is_empty() {
         return;
     }
-    let worse = diff.chains.iter().filter(|chain| chain.direction == "worse").count();
+    let worse = diff.chains.iter().filter(|chain| chain.is_worse).count();
     let count = diff.chains.len();
     let lead = format!(
         "Chains of calls differ between {} and {} in {}, and {worse} {} worse.",
@@ -138,15 +101,9 @@ pub(crate) fn add_chains_to_diff(answer: &mut AnswerV1, diff: &DiffV1) {
         .iter()
         .take(MAX_LISTED_DIFFERING_CHAINS)
         .map(|chain| format!("- {}", describe_chain_difference(chain)));
-    // The first sentence would otherwise say that all results are the same.
-    let replaced = usize::from(diff.differences.is_empty());
-    answer.sentences.splice(..replaced, std::iter::once(lead).chain(lines));
-    if worse > 0 {
-        answer.to_do.insert(
-            0,
-            format!("See why before you make this change: callboard hop {}", quote_argument(&diff.b)),
-        );
-    }
+    answer.say(Weight::Lead, std::iter::once(lead).chain(lines));
+    let advice = format!("See why before you make this change: callboard hop {}", quote_argument(&diff.b));
+    answer.urge(Urgency::Objection, (worse > 0).then_some(advice));
 }
 
 fn describe_chain_difference(chain: &CallChainDifferenceV1) -> String {
@@ -155,9 +112,5 @@ fn describe_chain_difference(chain: &CallChainDifferenceV1) -> String {
     let place =
         chain.placement.as_ref().map(|_| format!(", with {}", join_list(owners, "and"))).unwrap_or_default();
     let [a, b] = [chain.a, chain.b].map(|verdict| verdict.unwrap_or("no such chain").replace('-', " "));
-    format!(
-        "{}: {}{place}: {a} -> {b}",
-        chain.direction,
-        format_chain_path(chain.path.iter().map(String::as_str))
-    )
+    format!("{}: {}{place}: {a} -> {b}", chain.direction, format_chain_path(&chain.path))
 }

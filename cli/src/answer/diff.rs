@@ -1,11 +1,14 @@
 //! The answer of `diff`: which results improve and which get worse.
 
+use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
 
 use super::availability::data_loss;
 use super::wording::{format_access_verdict, simulation_disclaimer, spell_out_states};
+use super::{Answer, Weight, broken_chains, uncertainty, validation};
 use crate::analysis::difference::comparison::UnmatchedItemKind;
 use crate::analysis::difference::summary::{ChangeDirection, ChangeRow, ComparedValue, ComparisonSummary};
+use crate::analysis::findings::FindingChanges;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::diff::{DiffV1, SettingDifferenceV1};
 use crate::text::count_with_noun;
@@ -14,11 +17,17 @@ use crate::text::phrases::{display_duration, join_list, quoted_name, singular_or
 const MAX_TABLE_ROWS: usize = 14;
 const MAX_LISTED_CHANGED_SETTINGS: usize = 5;
 
-pub(crate) fn diff_answer(diff: &DiffV1, summary: &ComparisonSummary) -> AnswerV1 {
+/// Builds the answer for two clusters or two sets of runs. `unread` has the estates that lack facts.
+pub(crate) fn diff_answer(
+    diff: &DiffV1,
+    summary: &ComparisonSummary,
+    changes: &FindingChanges,
+    unread: &[(String, Box<Estate>)],
+) -> AnswerV1 {
     let compared =
         count_with_noun(diff.compared, if diff.kind == "estates" { "simulated case" } else { "run" });
     let (a, b) = (&diff.a, &diff.b);
-    let mut answer = AnswerV1::new(match (summary.better_case_count, summary.worse_case_count) {
+    let result = match (summary.better_case_count, summary.worse_case_count) {
         (0, 0) if diff.differences.is_empty() && !diff.settings.is_empty() => {
             format!("{b} has other settings than {a}, and the same results in {compared}.")
         }
@@ -35,9 +44,13 @@ pub(crate) fn diff_answer(diff: &DiffV1, summary: &ComparisonSummary) -> AnswerV
                  {worse} a loss."
             )
         }
-    });
+    };
+    let mut answer = open_answer(diff, validation::describe_finding_changes(changes, a, b), &result);
+    for (path, estate) in unread {
+        uncertainty::add_comparison_caveat(&mut answer, path, estate);
+    }
     if !diff.incomplete.is_empty() {
-        answer.sentences.push(format!(
+        answer.note(format!(
             "INCOMPLETE: not every random outcome was tried for {}.",
             count_with_noun(diff.incomplete.len(), "fault")
         ));
@@ -49,29 +62,54 @@ pub(crate) fn diff_answer(diff: &DiffV1, summary: &ComparisonSummary) -> AnswerV
         let named = named
             .iter()
             .map(|(item, item_name)| format!("{}{}", item.label_prefix(), quoted_name(item_name)));
-        answer.sentences.push(format!(
-            "Only in {file}, so not compared: {}.",
-            join_list(
-                named.chain((!faults.is_empty()).then(|| count_with_noun(faults.len(), "fault"))),
-                "and"
-            )
+        let faults = (!faults.is_empty()).then(|| count_with_noun(faults.len(), "fault"));
+        answer.note(format!("Only in {file}, so not compared: {}.", join_list(named.chain(faults), "and")));
+    }
+    answer.notes(describe_changed_settings(&diff.settings));
+    if !changes.excluded_resources.is_empty() {
+        answer.note(format!(
+            "Not compared, because one estate lacks the dependency on the disks: {}.",
+            join_list(changes.excluded_resources.iter().map(|one| quoted_name(one)), "and")
         ));
     }
-    answer.sentences.extend(describe_changed_settings(&diff.settings));
     answer.table = TableV1::of(
         &["", "WHAT", "BEFORE", "AFTER", "WHEN"],
         summary.rows.iter().map(change_table_row).collect(),
         MAX_TABLE_ROWS,
     );
     if summary.worse_case_count > 0 {
-        answer.to_do.push("Check the rows marked worse before you make this change.".to_owned());
+        answer.advise("Check the rows marked worse before you make this change.");
     }
+    answer.finish()
+}
+
+/// Builds the answer for two estates of which at least one has no cluster.
+pub(crate) fn unclustered_diff_answer(diff: &DiffV1) -> AnswerV1 {
+    let (a, b, chains) = (&diff.a, &diff.b, count_with_noun(diff.compared, "chain"));
+    let result = match diff.settings.is_empty() {
+        true => format!("No difference between {a} and {b}."),
+        false => format!("{b} has other settings than {a}, and the same results in {chains}."),
+    };
+    let mut answer = open_answer(diff, Vec::new(), &result);
+    answer.notes(describe_changed_settings(&diff.settings));
+    answer.finish()
+}
+
+/// Begins an answer with what no simulated fault shows, chains of calls and `findings`, and then the `result`.
+fn open_answer(diff: &DiffV1, findings: Vec<String>, result: &str) -> Answer {
+    let mut answer = Answer::default();
+    broken_chains::add_chains_to_diff(&mut answer, diff);
+    let apart = if findings.is_empty() { "" } else { "Apart from that: " };
+    // If only chains differ, they are the headline: it would otherwise say that all results are the same.
+    let only_chains = diff.differences.is_empty() && !diff.chains.is_empty();
+    let headlines = findings.into_iter().chain([format!("{apart}{result}")]);
+    answer.say(Weight::Headline, headlines.skip(usize::from(only_chains)));
     answer.basis = simulation_disclaimer("both files");
     answer
 }
 
 /// Returns a heading with the number of changed settings, followed by the first few of them.
-pub(super) fn describe_changed_settings(changed: &[SettingDifferenceV1]) -> Vec<String> {
+fn describe_changed_settings(changed: &[SettingDifferenceV1]) -> Vec<String> {
     let count = changed.len();
     let heading = match count {
         0 => return Vec::new(),

@@ -10,10 +10,9 @@ use callboard_sim::verdict::{UnknownSetting, lacks_quorum, list_unknown_settings
 use callboard_sim::world::World;
 use callboard_validator::finding::Report;
 
-use super::wording::{describe_wrong_configuration, format_resource};
-use super::{unknown, validation};
-use crate::json::answer::AnswerV1;
-use crate::text::phrases::{join_list, singular_or_plural};
+use super::wording::{describe_wrong_configuration, format_resource, format_resources};
+use super::{Answer, Weight, unknown, validation};
+use crate::text::phrases::singular_or_plural;
 
 const NO_QUORUM_MESSAGE: &str =
     "The cluster is down before anything fails: the nodes that the estate states as running have no quorum.";
@@ -21,32 +20,28 @@ const NO_QUORUM_MESSAGE: &str =
 /// Returns a sentence for each problem that the cluster has before any fault: no quorum, or services that are
 /// offline or wrongly configured.
 pub(crate) fn describe_existing_problems(estate: &Estate, start: &World) -> Vec<String> {
-    let mut answer = AnswerV1::default();
-    answer.sentences.extend(lacks_quorum(estate).then(|| NO_QUORUM_MESSAGE.to_owned()));
-    add_service_problems(&mut answer, estate, start, &|_| true);
-    answer.sentences
+    let no_quorum = lacks_quorum(estate).then(|| NO_QUORUM_MESSAGE.to_owned());
+    no_quorum.into_iter().chain(describe_service_problems(estate, start, &|_| true)).collect()
 }
 
 /// Adds the estate's validation errors, its missing facts, and the services that do not work in its initial
 /// state.
-pub(crate) fn add_problems_of_estate(answer: &mut AnswerV1, path: &str, estate: &Estate, report: &Report) {
+pub(crate) fn add_problems_of_estate(answer: &mut Answer, path: &str, estate: &Estate, report: &Report) {
     add_problems_and_missing_facts(answer, path, estate, report, &list_unknown_settings(estate));
 }
 
 /// Adds to an answer an estate's validation errors, the settings that it does not state (`unread`), and the
 /// services that do not work even without a fault.
-pub(crate) fn add_problems_and_missing_facts(
-    answer: &mut AnswerV1,
+pub(super) fn add_problems_and_missing_facts(
+    answer: &mut Answer,
     path: &str,
     estate: &Estate,
     report: &Report,
     unread: &[UnknownSetting],
 ) {
-    if lacks_quorum(estate) {
-        answer.sentences.insert(0, NO_QUORUM_MESSAGE.to_owned());
-    }
+    answer.say(Weight::Alarm, lacks_quorum(estate).then(|| NO_QUORUM_MESSAGE.to_owned()));
     let world = World::new(&Scenario::without_script(estate.clone()));
-    add_service_problems(answer, estate, &world, &|_| true);
+    answer.notes(describe_service_problems(estate, &world, &|_| true));
     for service in estate.intended.iter().map(|intended| intended.resource) {
         answer.unknown.extend(
             ssis::missing_information_on_any_owner(estate, &world, service)
@@ -60,7 +55,7 @@ pub(crate) fn add_problems_and_missing_facts(
 
 /// Adds the first validation error of an estate to an answer, with the advice to run `validate`. The estate
 /// need not have a cluster.
-pub(crate) fn add_errors_of_estate(answer: &mut AnswerV1, path: &str, estate: &Estate, report: &Report) {
+pub(crate) fn add_errors_of_estate(answer: &mut Answer, path: &str, estate: &Estate, report: &Report) {
     validation::add_first_error(answer, estate, &report.findings, &|_| true);
     validation::advise_validate(answer, path, &report.findings);
 }
@@ -69,46 +64,39 @@ pub(crate) fn add_errors_of_estate(answer: &mut AnswerV1, path: &str, estate: &E
 /// `callboard merge` may print them on another computer.
 pub(crate) fn existing_problems_without_paths(estate: &Estate, report: &Report) -> Vec<String> {
     const MAX_UNKNOWN_FACTS: usize = 3;
-    let mut answer = AnswerV1::default();
+    let mut answer = Answer::default();
     add_problems_of_estate(&mut answer, "", estate, report);
     if !estate.replicas.is_empty() {
-        answer.sentences.push(
+        answer.note(
             "Nobody fails an availability group over by hand here: without a synchronized automatic \
-             partner it waits for its primary."
-                .to_owned(),
+             partner it waits for its primary.",
         );
     }
-    answer
-        .sentences
-        .into_iter()
-        .chain(answer.unknown.iter().take(MAX_UNKNOWN_FACTS).map(|fact| format!("Unknown: {fact}")))
-        .collect()
+    let unknown = std::mem::take(&mut answer.unknown).into_iter().take(MAX_UNKNOWN_FACTS);
+    answer.notes(unknown.map(|fact| format!("Unknown: {}", fact.text)));
+    answer.finish().sentences
 }
 
-/// Adds to an answer the services that are offline or wrongly configured in the cluster state `world`. Skips
-/// those for which `is_unreported` is false.
-pub(super) fn add_service_problems(
-    answer: &mut AnswerV1,
+/// Describes the services that are offline or wrongly configured in the cluster state `world`. Skips those
+/// for which `is_unreported` is false.
+pub(super) fn describe_service_problems(
     estate: &Estate,
     world: &World,
     is_unreported: &dyn Fn(ResourceId) -> bool,
-) {
+) -> Vec<String> {
+    let mut sentences = Vec::new();
     for (service, effective) in
         impact::wrong_configurations(estate, world).into_iter().filter(|(service, _)| is_unreported(*service))
     {
-        answer.sentences.push(format!(
-            "{} already runs with the wrong configuration: {}.",
-            format_resource(estate, service),
-            describe_wrong_configuration(effective.name())
-        ));
+        let (service, why) = (format_resource(estate, service), describe_wrong_configuration(effective));
+        sentences.push(format!("{service} already runs with the wrong configuration: {why}."));
     }
     let services = estate.groups.ids().flat_map(|role| impact::services(estate, role));
-    let offline: Vec<String> = services
-        .filter(|service_id| !world.serving(estate, *service_id) && is_unreported(*service_id))
-        .map(|service| format_resource(estate, service))
-        .collect();
+    let offline: Vec<_> =
+        services.filter(|one| !world.serving(estate, *one) && is_unreported(*one)).collect();
     if !offline.is_empty() {
         let verb = singular_or_plural(offline.len(), "is", "are");
-        answer.sentences.push(format!("{} {verb} offline from the start.", join_list(offline, "and")));
+        sentences.push(format!("{} {verb} offline from the start.", format_resources(estate, &offline)));
     }
+    sentences
 }

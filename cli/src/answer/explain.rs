@@ -11,7 +11,7 @@ use callboard_sim::verdict::{
 };
 
 use super::wording::{self, simulation_disclaimer, spell_out_states};
-use super::{failure_causes, uncertainty, unknown};
+use super::{Answer, failure_causes, uncertainty, unknown};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::placement::{NodeEvaluationV1, PlacementV1};
 use crate::json::reasons::VerdictReasonV1;
@@ -62,7 +62,7 @@ pub(crate) fn placement_answer(
     );
     let destination =
         caveat.map_or_else(|| destination.clone(), |caveat| format!("{destination}, but {caveat}"));
-    let mut answer = AnswerV1::new(format!(
+    let mut answer = Answer::new(format!(
         "If {}, role {} {destination}. Until then it is {}.",
         result.cause,
         quoted_name(&result.group),
@@ -85,7 +85,8 @@ pub(crate) fn placement_answer(
         );
         answer.reasons = VerdictReasonV1::from_assessment(estate, assessment);
     }
-    AnswerV1 { basis: simulation_disclaimer(path), ..answer }
+    answer.basis = simulation_disclaimer(path);
+    answer.finish()
 }
 
 /// Describes, as a clause, the first problem that a simulated run causes for a role, such as a failed
@@ -138,11 +139,8 @@ pub(crate) fn explain_state_answer(
     result: &StatesV1,
     assessment: &Assessment,
 ) -> AnswerV1 {
-    let mut answer = AnswerV1 {
-        sentences: Vec::new(),
-        basis: simulation_disclaimer(path),
-        ..AnswerV1::new(String::new())
-    };
+    let mut answer = Answer::default();
+    answer.basis = simulation_disclaimer(path);
     let time = |ms| display_duration(Millis(ms));
     for (state, subject) in result.states.iter().zip(subjects) {
         let role = match *subject {
@@ -161,25 +159,21 @@ pub(crate) fn explain_state_answer(
                 .filter(|one| one.influence == SettingInfluence::DecidesVerdict),
         );
         unknown::list_missing_facts(&mut answer, estate, &unread);
-        let kind = if state.kind == "group" { "role" } else { state.kind };
+        let kind = if matches!(subject, Subject::Group(_)) { "role" } else { state.kind };
         let why = match (state.because.first(), doubt) {
             (Some(because), Some(doubt)) => format!(": {}. But {doubt}", because.text),
             (Some(because), None) => format!(": {}", because.text),
             (None, Some(doubt)) => format!(", but {doubt}"),
             (None, None) => ": no problem found".to_owned(),
         };
-        answer.sentences.push(format!(
+        answer.note(format!(
             "At {}, {kind} {} would be {}{why}.",
             time(result.at_ms),
             quoted_name(&state.name),
             spell_out_states(&state.state)
         ));
-        answer
-            .sentences
-            .extend(state.because.iter().skip(1).map(|because| format!("Also: {}.", because.text)));
-        answer
-            .sentences
-            .extend(state.due.first().map(|due| format!("Next, at {}: {}.", time(due.at_ms), due.text)));
+        answer.notes(state.because.iter().skip(1).map(|because| format!("Also: {}.", because.text)));
+        answer.notes(state.due.first().map(|due| format!("Next, at {}: {}.", time(due.at_ms), due.text)));
     }
     let facts = result.states.iter().take(1).flat_map(|state| state.facts.iter().zip(&state.told));
     answer.table = TableV1::of(
@@ -187,5 +181,5 @@ pub(crate) fn explain_state_answer(
         facts.map(|(fact, text)| vec![time(fact.t_ms), text.clone()]).collect(),
         MAX_TABLE_ROWS,
     );
-    answer
+    answer.finish()
 }

@@ -9,52 +9,45 @@ use callboard_sim::verdict::{
 use callboard_sim::world::reason::Reason;
 
 use super::availability::recovery;
-use super::wording::{format_node, format_nodes, format_resource, format_role};
-use crate::text::phrases::{display_duration, join_list, singular_or_plural};
+use super::wording::{format_node, format_nodes, format_resource, format_resources, format_role};
+use crate::text::phrases::{display_duration, singular_or_plural};
 
 pub(super) fn describe_resource_failure(estate: &Estate, failure: &ResourceFailure) -> String {
-    format!(
-        "{} fails on {} ({})",
-        format_resource(estate, failure.resource),
-        format_node(estate, failure.node),
-        failure.reason
-    )
+    let (resource, node) = (format_resource(estate, failure.resource), format_node(estate, failure.node));
+    format!("{resource} fails on {node} ({})", failure.reason)
 }
 
 /// Returns the availability group in a role. SQL Server manages its possible owners, so advice must never
 /// suggest changing them.
 pub(super) fn availability_group_of_role(estate: &Estate, role: GroupId) -> Option<ResourceId> {
-    estate.groups[role]
-        .resources
-        .iter()
-        .copied()
-        .find(|resource_id| estate.resources[*resource_id].is_availability_group())
+    estate.groups[role].resources.iter().copied().find(|one| estate.resources[*one].is_availability_group())
 }
 
 /// Describes why an administrator's action failed, and returns the advice if there is any.
 pub(super) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (String, Option<String>) {
+    let (role, node) = (|id| format_role(estate, id), |id| format_node(estate, id));
     let what = match (order.failure, &order.cause) {
         (CommandFailure::Refused(..), Some(CommandFailureCause::NotAPossibleOwner(..))) => {
             "the cluster refuses".to_owned()
         }
         (CommandFailure::Refused(verb, _), _) => format!("the cluster refuses `{}`", verb.info().name),
         (CommandFailure::DrainFailed(one), _) => {
-            format!("the drain fails: role {} can't move", format_role(estate, one))
+            format!("the drain fails: role {} can't move", role(one))
         }
         (CommandFailure::NotOnlineOnTarget(one, on), _) => {
-            format!("role {} does not come online on {}", format_role(estate, one), format_node(estate, on))
+            format!("role {} does not come online on {}", role(one), node(on))
         }
         (CommandFailure::RoleLeavesTarget(one, on), _) => {
-            format!("role {} does not stay on {}", format_role(estate, one), format_node(estate, on))
+            format!("role {} does not stay on {}", role(one), node(on))
         }
         (CommandFailure::RoleNotOnline(one), _) => {
-            format!("role {} does not come online", format_role(estate, one))
+            format!("role {} does not come online", role(one))
         }
         (CommandFailure::ResourceNotOnline(one), _) => {
             format!("{} does not come online", format_resource(estate, one))
         }
         (CommandFailure::NodeDoesNotJoin(one), _) => {
-            format!("{} does not join the cluster", format_node(estate, one))
+            format!("{} does not join the cluster", node(one))
         }
     };
     let Some(cause) = &order.cause else { return (what, None) };
@@ -74,25 +67,23 @@ pub(super) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (
         {
             group.map(|group| recovery::sql_failover_advice(estate, group))
         }
-        (CommandFailureCause::NotAPossibleOwner(to, _), _) => Some(format!(
-            "Choose another node, or prepare {} and make it a possible owner.",
-            format_node(estate, *to)
-        )),
+        (CommandFailureCause::NotAPossibleOwner(to, _), _) => {
+            Some(format!("Choose another node, or prepare {} and make it a possible owner.", node(*to)))
+        }
         (CommandFailureCause::CandidateNodesPaused(paused), _) => {
             Some(format!("First resume {}: a paused node takes no roles.", format_nodes(estate, *paused)))
         }
         (CommandFailureCause::BlockedByAntiAffinity, CommandFailure::DrainFailed(one)) => Some(format!(
             "Plan for the downtime of {}, or set ClusterEnforcedAntiAffinity to 0 first.",
-            format_role(estate, one)
+            role(one)
         )),
-        (_, CommandFailure::DrainFailed(one)) => Some(format!(
-            "Make sure that {} can move to another node, or plan for its downtime.",
-            format_role(estate, one)
-        )),
+        (_, CommandFailure::DrainFailed(one)) => {
+            Some(format!("Make sure that {} can move to another node, or plan for its downtime.", role(one)))
+        }
         (CommandFailureCause::ResourceFailed(failed), CommandFailure::RoleLeavesTarget(..)) => Some(format!(
             "Remove what makes {} fail on {}: a real failover would fail there too.",
             format_resource(estate, failed.resource),
-            format_node(estate, failed.node)
+            node(failed.node)
         )),
         _ => None,
     };
@@ -105,7 +96,7 @@ fn describe_action_failure(estate: &Estate, cause: &CommandFailureCause) -> Stri
         CommandFailureCause::NotAPossibleOwner(to, barred) => format!(
             "{} is not a possible owner of {}",
             format_node(estate, *to),
-            join_list(barred.iter().map(|resource_id| format_resource(estate, *resource_id)), "and")
+            format_resources(estate, barred)
         ),
         CommandFailureCause::CandidateNodesPaused(paused) => {
             format!(
@@ -185,7 +176,7 @@ pub(super) fn explain_offline_role(
             describe_resource_failure(estate, failed),
             format!(
                 "Remove what makes {} fail, then bring {name} online.",
-                join_list(resources.iter().map(|resource_id| format_resource(estate, *resource_id)), "and")
+                format_resources(estate, resources)
             ),
         ),
         OfflineCause::StoppedByPropertyChange(one, property) => (

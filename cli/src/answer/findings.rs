@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_validator::finding::{Finding, Report, Severity, SkipReason};
 
+use super::Answer;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::join_list;
@@ -110,15 +111,12 @@ pub(crate) fn validation_answer(names: &[String], reports: &[Report]) -> AnswerV
         [one] => one.clone(),
         _ => count_with_noun(names.len(), "file"),
     };
-    let mut answer = AnswerV1::new(format!(
-        "{errors} {}, {} in {files}.",
-        count(Severity::Warning),
-        count(Severity::Info)
-    ));
+    let mut answer =
+        Answer::new(format!("{errors} {}, {} in {files}.", count(Severity::Warning), count(Severity::Info)));
     for (name, profile) in
         names.iter().zip(reports).filter_map(|(name, report)| Some((name, report.profile?)))
     {
-        answer.sentences.push(format!("{name} is checked against the names and keys of profile {profile}."));
+        answer.note(format!("{name} is checked against the names and keys of profile {profile}."));
     }
     let rows = findings.iter().map(|(place, finding, _)| {
         vec![
@@ -129,7 +127,7 @@ pub(crate) fn validation_answer(names: &[String], reports: &[Report]) -> AnswerV
     });
     answer.table = TableV1::of(&["FINDING", "PLACE", "PROBLEM"], rows.collect(), MAX_TABLE_ROWS);
     if let fixes @ 1.. = findings.iter().filter(|(_, finding, _)| !finding.suggestion.is_empty()).count() {
-        answer.to_do.push(format!(
+        answer.advise(format!(
             "{} {} an automatic fix: add --suggest to see it.",
             count_with_noun(fixes, "finding"),
             singular_or_plural(fixes, "has", "have")
@@ -147,13 +145,13 @@ pub(crate) fn validation_answer(names: &[String], reports: &[Report]) -> AnswerV
     }
     answer.unknown = needed_by
         .into_iter()
-        .map(|(fact, codes)| format!("{fact} (needed by {})", join_list(codes, "and")))
+        .map(|(fact, codes)| format!("{fact} (needed by {})", join_list(codes, "and")).into())
         .collect();
     if skipped().any(|one| one.why == SkipReason::NeedsAnEstate) {
-        answer.unknown.push("whether the file fits its cluster; check the estate that names it".to_owned());
+        answer.lacks("whether the file fits its cluster; check the estate that names it");
     }
     answer.basis =
         "Only files were checked, not your cluster. More: -v, --show skipped, `callboard explain CODE`."
             .to_owned();
-    answer
+    answer.finish()
 }

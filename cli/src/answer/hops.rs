@@ -2,11 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::clients::RequestVerdict;
+use callboard_sim::model::client::Access;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::service::ServiceKind;
 
 use super::wording::{describe_refusal, format_access_verdict, simulation_disclaimer};
-use crate::json::answer::{AnswerV1, TableV1};
+use super::{Answer, Weight};
+use crate::json::answer::TableV1;
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
 use crate::text::phrases::{display_host, join_list, to_sentence, truncate_chars};
 
@@ -17,11 +20,10 @@ const MAX_LISTED_ITEMS: usize = 3;
 /// on other nodes.
 type PackageStoreAccessResults<'a> = &'a [PackageStoreRequestV1];
 
-pub(crate) fn package_store_access_answer(path: &str, estate: &Estate, result: &HopsV1) -> AnswerV1 {
+pub(crate) fn package_store_access_answer(path: &str, estate: &Estate, result: &HopsV1) -> Answer {
     if !estate.services.iter().any(|service| matches!(service.kind, ServiceKind::Ssis { .. })) {
-        let mut answer =
-            AnswerV1::new("The estate has no SSIS service, so there is no hop to show.".to_owned());
-        answer.to_do.push("If SSIS is installed, add it to each node as [[node.service]].".to_owned());
+        let mut answer = Answer::new("The estate has no SSIS service, so there is no hop to show.");
+        answer.advise("If SSIS is installed, add it to each node as [[node.service]].");
         answer.basis = simulation_disclaimer(path);
         return answer;
     }
@@ -44,38 +46,32 @@ pub(crate) fn package_store_access_answer(path: &str, estate: &Estate, result: &
         .collect();
     blocked.sort_by_key(|(today, _)| *today);
     let clients: BTreeSet<String> = asked.iter().map(|pair| who(&pair[0])).collect();
-    let mut answer = AnswerV1::new(to_sentence(&format!(
-        "{} can manage the packages in every store listed below",
-        join_list(clients, "and")
-    )));
+    let mut answer = Answer::default();
+    let problem = |(today, hop): &(bool, &PackageStoreRequestV1)| {
+        let (who, store, why) = (who(hop), &hop.target, denial_reason(hop));
+        to_sentence(&match today {
+            false => format!("{who} can't manage packages in {store} ({why})"),
+            true => format!(
+                "{who} can manage packages in {store} today, but not after a failover to {} ({why})",
+                hop.placement
+            ),
+        })
+    };
     if let Some((_, first)) = blocked.first() {
-        let problem = |(today, hop): &(bool, &PackageStoreRequestV1)| {
-            to_sentence(&match today {
-                false => {
-                    format!("{} can't manage packages in {} ({})", who(hop), hop.target, denial_reason(hop))
-                }
-                true => format!(
-                    "{} can manage packages in {} today, but not after a failover to {} ({})",
-                    who(hop),
-                    hop.target,
-                    hop.placement,
-                    denial_reason(hop)
-                ),
-            })
-        };
-        answer.sentences = blocked.iter().take(MAX_LISTED_ITEMS).map(problem).collect();
-        if first.verdict == "denied-double-hop" {
-            answer.sentences.push("SSIS can't pass the user's credentials on, and Microsoft supports no delegation for it. Scheduled packages still run.".to_owned());
+        answer.say(Weight::Headline, blocked.iter().take(MAX_LISTED_ITEMS).map(problem));
+        if first.outcome == RequestVerdict::DeniedDoubleHop {
+            answer.note(
+                "SSIS can't pass the user's credentials on, and Microsoft supports no delegation for it. \
+                 Scheduled packages still run.",
+            );
         }
-        answer.to_do = first
-            .remedies
-            .iter()
-            .take(MAX_LISTED_ITEMS)
-            .enumerate()
-            .map(|(at, remedy)| {
-                to_sentence(&format!("{}{}", if at == 0 { "" } else { "or " }, remedy.change))
-            })
-            .collect();
+        for (at, remedy) in first.remedies.iter().take(MAX_LISTED_ITEMS).enumerate() {
+            answer.advise(to_sentence(&format!("{}{}", if at == 0 { "" } else { "or " }, remedy.change)));
+        }
+    } else {
+        let all =
+            format!("{} can manage the packages in every store listed below", join_list(clients, "and"));
+        answer.say(Weight::Headline, [to_sentence(&all)]);
     }
     answer.table = access_table(&pairs, is_node);
     add_unknown_settings(&mut answer, estate, result);
@@ -85,23 +81,22 @@ pub(crate) fn package_store_access_answer(path: &str, estate: &Estate, result: &
 }
 
 /// Adds the DCOM and Active Directory settings that decide access, but are missing from the estate.
-fn add_unknown_settings(answer: &mut AnswerV1, estate: &Estate, result: &HopsV1) {
+fn add_unknown_settings(answer: &mut Answer, estate: &Estate, result: &HopsV1) {
     let unstated: BTreeSet<String> = result
         .dcom
         .iter()
-        .filter(|entry| entry.access == "not-stated")
+        .filter(|entry| entry.stated == Access::NotStated)
         .map(|entry| display_host(&entry.node))
         .collect();
     if !unstated.is_empty() {
-        answer.unknown.push(format!(
+        answer.lacks(format!(
             "who has DCOM access on {}; everybody is assumed until you state `dcom-access`",
             join_list(unstated, "and")
         ));
     }
     if estate.unknown.iter().any(|fact| fact.key == "directory") {
-        answer.unknown.push(
-            "the SPNs and delegation settings of some accounts; import the file that collect.ps1 writes"
-                .to_owned(),
+        answer.lacks(
+            "the SPNs and delegation settings of some accounts; import the file that collect.ps1 writes",
         );
     }
 }
@@ -148,17 +143,20 @@ pub(crate) fn describe_lost_access(change: &str, before: &HopsV1, after: &HopsV1
 /// Returns true if a client can use a package store: Microsoft's documented rule allows it, and the last
 /// authentication step succeeds.
 pub(crate) fn is_access_allowed(hop: &PackageStoreRequestV1) -> bool {
-    hop.verdict == "allowed" && hop.steps.last().is_none_or(|step| step.allowed)
+    hop.outcome == RequestVerdict::Allowed && hop.steps.last().is_none_or(|step| step.allowed)
 }
 
 pub(crate) fn denial_reason(hop: &PackageStoreRequestV1) -> &str {
-    if hop.verdict == "allowed" { "Kerberos refuses it" } else { describe_refusal(hop.verdict) }
+    match hop.outcome {
+        RequestVerdict::Allowed => "Kerberos refuses it",
+        refusal => describe_refusal(refusal),
+    }
 }
 
 fn format_access_cell(pair: PackageStoreAccessResults<'_>) -> String {
-    match (is_access_allowed(&pair[0]), pair[0].verdict) {
+    match (is_access_allowed(&pair[0]), pair[0].outcome) {
         (true, _) if !pair.iter().all(is_access_allowed) => "yes, until a failover".to_owned(),
-        (false, "allowed") => "expect no (Kerberos)".to_owned(),
-        (_, verdict) => format_access_verdict(verdict),
+        (false, RequestVerdict::Allowed) => "expect no (Kerberos)".to_owned(),
+        _ => format_access_verdict(pair[0].verdict),
     }
 }

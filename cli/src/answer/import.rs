@@ -2,6 +2,7 @@
 
 use callboard_validator::import::Imported;
 
+use super::Answer;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::import::ImportV1;
 use crate::text::count_with_noun;
@@ -22,7 +23,7 @@ pub(crate) fn import_answer(imported: &Imported, result: &ImportV1) -> AnswerV1 
         .cluster
         .as_ref()
         .map_or("a cluster".to_owned(), |name| format!("cluster {}", display_host(name)));
-    let mut answer = AnswerV1::new(match &result.estate {
+    let mut answer = Answer::new(match &result.estate {
         Some(estate) if imported.has_only_accounts => {
             format!("Imported {} into {estate}.", found.unwrap_or_default())
         }
@@ -35,26 +36,17 @@ pub(crate) fn import_answer(imported: &Imported, result: &ImportV1) -> AnswerV1 
             found.map_or(String::new(), |found| format!("have {found}, but "))
         ),
     });
-    answer.sentences.extend(
-        result
-            .findings
-            .iter()
-            .take(MAX_LISTED_FINDINGS)
-            .map(|finding| format!("Finding at {}: {}.", finding.place, truncate_chars(&finding.text, 300))),
-    );
-    if let more @ 1.. = result.findings.len().saturating_sub(MAX_LISTED_FINDINGS) {
-        answer.sentences.push(format!("{} (--show findings).", count_with_noun(more, "more finding")));
+    for finding in result.findings.iter().take(MAX_LISTED_FINDINGS) {
+        answer.note(format!("Finding at {}: {}.", finding.place, truncate_chars(&finding.text, 300)));
     }
-    answer.sentences.extend(
-        imported
-            .notes
-            .remarks
-            .iter()
-            .take(MAX_LISTED_FINDINGS)
-            .map(|remark| to_sentence(&truncate_chars(remark, 300))),
-    );
+    if let more @ 1.. = result.findings.len().saturating_sub(MAX_LISTED_FINDINGS) {
+        answer.note(format!("{} (--show findings).", count_with_noun(more, "more finding")));
+    }
+    for remark in imported.notes.remarks.iter().take(MAX_LISTED_FINDINGS) {
+        answer.note(to_sentence(&truncate_chars(remark, 300)));
+    }
     if let count @ 1.. = result.not_understood.len() {
-        answer.sentences.push(format!(
+        answer.note(format!(
             "{} in the files {} not in the estate (--show not-understood).",
             count_with_noun(count, "item"),
             singular_or_plural(count, "is", "are")
@@ -67,36 +59,34 @@ pub(crate) fn import_answer(imported: &Imported, result: &ImportV1) -> AnswerV1 
         MAX_TABLE_ROWS,
     );
     "Only files were read; your cluster was not touched.".clone_into(&mut answer.basis);
-    answer
+    answer.finish()
 }
 
-fn add_next_steps(answer: &mut AnswerV1, imported: &Imported, result: &ImportV1) {
+fn add_next_steps(answer: &mut Answer, imported: &Imported, result: &ImportV1) {
     let Some(estate) = &result.estate else {
-        return answer.to_do.push(format!("Add the output of Get-ClusterNode and Get-ClusterResource, or the file that this script writes on a node: {COLLECTOR_COMMAND}"));
+        return answer.advise(format!("Add the output of Get-ClusterNode and Get-ClusterResource, or the file that this script writes on a node: {COLLECTOR_COMMAND}"));
     };
     if imported.has_only_accounts {
-        answer.to_do.push(format!("Check the SPNs: callboard validate {}", quote_argument(estate)));
+        answer.advise(format!("Check the SPNs: callboard validate {}", quote_argument(estate)));
         return answer
-            .to_do
-            .push(format!("Follow the calls that it describes: callboard hop {}", quote_argument(estate)));
+            .advise(format!("Follow the calls that it describes: callboard hop {}", quote_argument(estate)));
     }
     if imported.counts[0] == 0 {
-        answer.to_do.push("No file names a node. Import the output of this into the same folder: Get-ClusterNode | Format-List *".to_owned());
+        answer.advise("No file names a node. Import the output of this into the same folder: Get-ClusterNode | Format-List *");
     }
     if imported.unknown.contains("windows-server") {
-        answer.to_do.push(
-            "No file names the release of Windows Server. Import again with it, as in --windows-server 2019"
-                .to_owned(),
+        answer.advise(
+            "No file names the release of Windows Server. Import again with it, as in --windows-server 2019",
         );
     }
-    if answer.to_do.is_empty() {
-        answer.to_do.push(format!("Check it: callboard validate {}", quote_argument(estate)));
+    if !answer.has_advice() {
+        answer.advise(format!("Check it: callboard validate {}", quote_argument(estate)));
     }
-    answer.to_do.extend(result.scenarios.last().map(|scenario| {
+    answer.advise_all(result.scenarios.last().map(|scenario| {
         format!("Compare a recorded failover with the simulation: callboard run {}", quote_argument(scenario))
     }));
     if !result.unknown.is_empty() {
-        answer.unknown.push(format!(
+        answer.lacks(format!(
             "{}, where the estate says so. Most is read by running this script on each node: {COLLECTOR_COMMAND}",
             join_list(result.unknown.iter().map(|key| format!("`{key}`")), "and")
         ));

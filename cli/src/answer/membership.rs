@@ -4,12 +4,12 @@ use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::version::SqlVersion;
 use std::collections::BTreeSet;
 
+use super::Answer;
 use super::impact::AssessedRun;
 use super::wording::{format_nodes, format_resource, format_role};
-use crate::json::answer::AnswerV1;
 use crate::text::phrases::{display_duration, join_list};
 
-pub(super) fn add_split_brain_note(assessed: &AssessedRun<'_>, answer: &mut AnswerV1) {
+pub(super) fn add_split_brain_note(assessed: &AssessedRun<'_>, answer: &mut Answer) {
     let (estate, overlaps) = (assessed.estate(), &assessed.run.overlaps);
     let Some(longest) = overlaps
         .iter()
@@ -19,7 +19,7 @@ pub(super) fn add_split_brain_note(assessed: &AssessedRun<'_>, answer: &mut Answ
         return;
     };
     let roles: BTreeSet<String> = overlaps.iter().map(|overlap| format_role(estate, overlap.role)).collect();
-    answer.sentences.push(format!(
+    answer.note(format!(
         "Both sides have {} {}, because the Cluster service on {} does not know of the other owner.",
         join_list(roles, "and"),
         longest.1.map_or("to the end".to_owned(), |time| format!("for {}", display_duration(time))),
@@ -27,16 +27,15 @@ pub(super) fn add_split_brain_note(assessed: &AssessedRun<'_>, answer: &mut Answ
     ));
 }
 
-pub(super) fn add_unsimulated_health_checks(assessed: &AssessedRun<'_>, answer: &mut AnswerV1) {
+pub(super) fn add_unsimulated_health_checks(assessed: &AssessedRun<'_>, answer: &mut Answer) {
     let estate = assessed.estate();
     if assessed.run.assumptions.contains(&Assumption::LostWitnessShare)
         && estate.assumptions.is(Assumption::LostWitnessShare, "fails")
         && estate.cluster.witness.is_some_and(|witness| !estate.resources[witness.resource].separate_monitor)
     {
-        answer.unknown.push(
+        answer.lacks(
             "whether the lost share hangs its health check, which restarts other roles on that node; \
-                 try `dll-hang` on the witness"
-                .to_owned(),
+                 try `dll-hang` on the witness",
         );
     }
     let Some(release) = estate.sql_server.filter(|release| *release < SqlVersion::Sql2012) else { return };
@@ -45,7 +44,7 @@ pub(super) fn add_unsimulated_health_checks(assessed: &AssessedRun<'_>, answer: 
         .pairs()
         .filter(|(one, info)| info.sql_health().is_some() && assessed.run.last.is_hung(estate, *one))
     {
-        answer.unknown.push(format!(
+        answer.lacks(format!(
             "whether the cluster detects that {} hangs; callboard does not know the health check of SQL \
              Server {release}",
             format_resource(estate, hung)

@@ -2,11 +2,11 @@
 
 pub(crate) mod actions;
 pub(crate) mod availability;
-
 pub(crate) mod broken_chains;
 pub(crate) mod chains;
 pub(crate) mod compare;
 pub(crate) mod diff;
+mod effects;
 mod existing_problems;
 pub(crate) mod explain;
 mod failure_causes;
@@ -16,6 +16,7 @@ mod impact;
 pub(crate) mod import;
 pub(crate) mod incident;
 mod membership;
+mod parts;
 pub(crate) mod plan;
 pub(crate) mod redact;
 mod risks;
@@ -31,6 +32,6 @@ pub(crate) mod what_if;
 pub(crate) mod wording;
 
 pub(crate) use existing_problems::{
-    add_errors_of_estate, add_problems_and_missing_facts, add_problems_of_estate, describe_existing_problems,
-    existing_problems_without_paths,
+    add_errors_of_estate, add_problems_of_estate, describe_existing_problems, existing_problems_without_paths,
 };
+pub(crate) use parts::{Answer, Unknown, Urgency, Weight};

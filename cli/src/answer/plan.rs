@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::verdict::{SettingInfluence, UnknownSetting};
 use callboard_validator::change::Setting;
 
-use super::{risks, unknown};
+use super::{Answer, risks, unknown};
 use crate::json::answer::{AnswerV1, InterruptedRoleV1, TableV1};
 use crate::json::availability::DataLossV1;
 use crate::json::plan::{PlanV1, SimulatedPlanStepV1};
@@ -24,7 +24,7 @@ const MAX_LISTED_PLAN_STEPS: usize = 50;
 /// Builds the answer for a plan. `next` is the advice to show if the plan is ready.
 pub(crate) fn plan_answer(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV1 {
     let steps = count_with_noun(document.steps.len(), "step");
-    let mut answer = AnswerV1::new(match (document.gate.open, document.steps.len()) {
+    let mut answer = Answer::new(match (document.gate.open, document.steps.len()) {
         (false, _) => {
             format!(
                 "Not ready: the gate is closed, for {}.",
@@ -44,22 +44,22 @@ pub(crate) fn plan_answer(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV
         }
     });
     answer.data_loss = worst_data_losses(plan);
-    answer.sentences.extend(document.safety_override_notice());
-    answer.sentences.extend(truncate_lines(document.gate.reason_texts().cloned().collect()));
+    answer.notes(document.safety_override_notice());
+    answer.notes(truncate_lines(document.gate.reason_texts().cloned().collect()));
     if document.gate.open && !document.phases.is_empty() {
-        answer.sentences.extend(document.other_orders.iter().take(1).cloned());
+        answer.notes(document.other_orders.iter().take(1).cloned());
     }
     add_warnings(&mut answer, plan, document);
     if !document.gate.open {
         let may_be_accepted = document.gate.unread.is_empty() && document.gate.obstacles.is_empty();
-        answer.to_do.push(format!(
+        answer.advise(format!(
             "Correct the estates and plan again{}",
             if may_be_accepted { ", or accept this: --override REASON" } else { "." }
         ));
     } else {
-        answer.to_do.extend(truncate_lines(document.preparations.clone()));
-        answer.to_do.extend((!document.steps.is_empty()).then(|| next.to_owned()));
-        answer.to_do.extend(truncate_lines(document.not_included.clone()));
+        answer.advise_all(truncate_lines(document.preparations.clone()));
+        answer.advise_all((!document.steps.is_empty()).then(|| next.to_owned()));
+        answer.advise_all(truncate_lines(document.not_included.clone()));
     }
     answer.table = TableV1::of(
         &["STEP", "WHO", "INTERRUPTS", "UNDO"],
@@ -76,7 +76,7 @@ pub(crate) fn plan_answer(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV
     let has_manual_steps = document.steps.iter().any(SimulatedPlanStepV1::is_manual);
     answer.verdict = Some(plan.verdict(document.gate.overridden.is_some(), has_manual_steps).into());
     if document.gate.open && !document.steps.is_empty() {
-        answer.sentences.push(format!("Hash to approve: {}", document.hash));
+        answer.note(format!("Hash to approve: {}", document.hash));
     }
     let promises = if plan.safety_gate.kept_promise_count > 0 {
         format!(" {} kept.", count_with_noun(plan.safety_gate.kept_promise_count, "promise"))
@@ -89,7 +89,7 @@ pub(crate) fn plan_answer(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV
     answer.basis = format!(
         "Simulated: each step{but}, its failures and its undo; your cluster was not touched.{promises}"
     );
-    answer
+    answer.finish()
 }
 
 /// Returns the advice to generate the script and check list from a saved plan that passed its safety checks.
@@ -113,36 +113,21 @@ pub(crate) fn risk_sentences(plan: &Plan) -> Vec<String> {
 
 /// Adds a change plan's caveats to its summary: irreversible steps, temporarily violated promises, warnings,
 /// and remaining validation errors.
-fn add_warnings(answer: &mut AnswerV1, plan: &Plan, document: &PlanV1) {
-    answer.sentences.extend(
-        format_step_numbers(document, |step| step.no_way_back.is_some())
-            .map(|steps| format!("There is no way back from {steps}.")),
-    );
-    answer.sentences.extend(
-        format_step_numbers(document, |step| {
-            plan.steps[step.id - 1]
-                .checks
-                .broken_promises
-                .iter()
-                .any(|promise| !document.gate.objections.concat().contains(promise))
-        })
-        .map(|steps| format!("After {steps} a promise is not kept for a while.")),
-    );
-    answer.sentences.extend(truncate_lines(
-        document
-            .warnings
-            .iter()
-            .map(|warning| {
-                format!("Warning{} {}", if warning.rule.is_some() { "" } else { ":" }, warning.to_line())
-            })
-            .collect(),
-    ));
+fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
+    let irreversible = format_step_numbers(document, |step| step.no_way_back.is_some());
+    answer.notes(irreversible.map(|steps| format!("There is no way back from {steps}.")));
+    let objections = document.gate.objections.concat();
+    let breaking = format_step_numbers(document, |step| {
+        plan.steps[step.id - 1].checks.broken_promises.iter().any(|promise| !objections.contains(promise))
+    });
+    answer.notes(breaking.map(|steps| format!("After {steps} a promise is not kept for a while.")));
+    let warnings = (document.warnings.iter())
+        .map(|one| format!("Warning{} {}", if one.rule.is_some() { "" } else { ":" }, one.to_line()));
+    answer.notes(truncate_lines(warnings.collect()));
     if !document.older_errors.is_empty() {
         let codes: BTreeSet<String> =
             document.older_errors.iter().flat_map(|error| error.rule).map(str::to_owned).collect();
-        answer
-            .sentences
-            .push(format!("Older errors stay, and do not close the gate: {}.", join_list(codes, "and")));
+        answer.note(format!("Older errors stay, and do not close the gate: {}.", join_list(codes, "and")));
     }
 }
 
@@ -230,7 +215,7 @@ fn interrupted_roles(plan: &Plan, document: &PlanV1) -> Vec<InterruptedRoleV1> {
     roles
 }
 
-fn add_assumptions(answer: &mut AnswerV1, plan: &Plan) {
+fn add_assumptions(answer: &mut Answer, plan: &Plan) {
     if plan.steps.is_empty() {
         return;
     }
@@ -271,26 +256,20 @@ fn add_assumptions(answer: &mut AnswerV1, plan: &Plan) {
                 )
             }),
     );
-    answer.unknown.extend(plan.safety_gate.unproven_promises.iter().map(|promise| {
-        format!(
+    for promise in &plan.safety_gate.unproven_promises {
+        answer.lacks(format!(
             "whether this holds after all that it covers: {promise}; run `callboard sweep` on the desired \
-         estate"
-        )
-    }));
+             estate"
+        ));
+    }
     unknown::list_missing_facts(answer, start.estate(), &plan.relevant_missing_facts());
 }
 
 /// Adds the risks and missing facts that `what-if` would report for the plan's role moves.
-fn add_role_move_risks(answer: &mut AnswerV1, plan: &Plan) {
+fn add_role_move_risks(answer: &mut Answer, plan: &Plan) {
     for one in &plan.assessed_moves {
-        answer.risks.extend(
-            one.assessment
-                .effects
-                .lasting_consequences
-                .risks
-                .iter()
-                .map(|risk| risks::risk_to_json(&one.estate, risk)),
-        );
+        let found = &one.assessment.effects.lasting_consequences.risks;
+        answer.risks.extend(found.iter().map(|risk| risks::risk_to_json(&one.estate, risk)));
         let reasons = VerdictReasonV1::from_assessment(&one.estate, &one.assessment).into_iter();
         answer.reasons.extend(reasons.filter(|reason| reason.kind != VerdictReasonKind::Assumption));
         answer.by_coin_toss |= one.assessment.effects.lasting_consequences.by_coin_toss;

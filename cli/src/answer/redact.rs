@@ -1,5 +1,6 @@
 //! The answer of `redact`: which files are safe to share, and which must stay private.
 
+use super::Answer;
 use crate::json::answer::AnswerV1;
 use crate::json::redact::RedactionSummaryV1;
 use crate::text::count_with_noun;
@@ -7,12 +8,12 @@ use crate::text::phrases::{join_list, quote_argument};
 
 pub(crate) fn redaction_answer(result: &RedactionSummaryV1) -> AnswerV1 {
     let RedactionSummaryV1 { folder, private_list, .. } = result;
-    let mut answer = AnswerV1::new(format!(
+    let mut answer = Answer::new(format!(
         "The folder {folder} has the copy to hand on: {} with {} replaced.",
         count_with_noun(result.files.len(), "file"),
         count_with_noun(result.replaced, "name")
     ));
-    answer.sentences.push(match (&result.rules_that_differ[..], result.findings) {
+    answer.note(match (&result.rules_that_differ[..], result.findings) {
         ([], 0) => "Like the original, it has no findings.".to_owned(),
         ([], count) => format!("It has the same {} as the original.", count_with_noun(count, "finding")),
         (rules, _) => format!(
@@ -21,18 +22,16 @@ pub(crate) fn redaction_answer(result: &RedactionSummaryV1) -> AnswerV1 {
         ),
     });
     if !result.same_order {
-        answer
-            .sentences
-            .push("Its names sort differently, so a run can break a tie the other way.".to_owned());
+        answer.note("Its names sort differently, so a run can break a tie the other way.");
     }
-    answer.to_do = vec![
+    answer.advise_all([
         format!("Keep {private_list} to yourself: it has the real names."),
         "Read the copy before you send it. Releases, layout, settings and times are still in it.".to_owned(),
         format!(
             "Translate an answer back: callboard redact --restore {} ANSWER",
             quote_argument(private_list)
         ),
-    ];
+    ]);
     "Your own files were not changed.".clone_into(&mut answer.basis);
-    answer
+    answer.finish()
 }

@@ -8,6 +8,7 @@ use callboard_validator::finding::{Report, Severity};
 
 use super::impact::AssessedRun;
 use super::wording::{simulation_disclaimer, spell_out_states};
+use super::{Answer, Urgency, Weight};
 use crate::analysis::outcome::{Outcome, SimulatedScenario, SimulationResult};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::text::count_with_noun;
@@ -23,20 +24,18 @@ pub(crate) fn scenarios_answer(
     seed: Option<u64>,
 ) -> AnswerV1 {
     match (outcomes, unreadable) {
-        ([one], []) => scenario_answer(one, seed),
-        _ => scenario_suite_answer(outcomes, unreadable),
+        ([one], []) => scenario_answer(one, seed).finish(),
+        _ => scenario_suite_answer(outcomes, unreadable).finish(),
     }
 }
 
-fn scenario_answer(outcome: &Outcome, seed: Option<u64>) -> AnswerV1 {
+fn scenario_answer(outcome: &Outcome, seed: Option<u64>) -> Answer {
     let mut answer = match &outcome.course {
         SimulationResult::Played(simulated) => {
             let findings = &outcome.report.findings;
             describe_run(&outcome.path, simulated, &simulated.assess_impact(seed, findings), findings)
         }
-        SimulationResult::Refused(_) => {
-            AnswerV1::new("Not simulated: Windows would reject this cluster.".to_owned())
-        }
+        SimulationResult::Refused(_) => Answer::new("Not simulated: Windows would reject this cluster."),
     };
     let (total, failures) = (outcome.judgements().len(), failed_expectations(outcome));
     let count = match failures.len() {
@@ -44,35 +43,24 @@ fn scenario_answer(outcome: &Outcome, seed: Option<u64>) -> AnswerV1 {
         0 => format!("{total} of {} met", count_with_noun(total, "expectation")),
         failed => format!("{failed} of {} not met", count_with_noun(total, "expectation")),
     };
-    let mut first = vec![format!(
-        "{}  {}: {count}",
-        outcome.verdict().to_uppercase(),
-        truncate_chars(outcome.title(), 160)
-    )];
-    first.extend(failures.iter().take(MAX_FAILED_EXPECTATIONS).cloned());
+    let (verdict, title) = (outcome.verdict().to_uppercase(), truncate_chars(outcome.title(), 160));
+    answer.say(Weight::Lead, [format!("{verdict}  {title}: {count}")]);
+    answer.say(Weight::Lead, failures.iter().take(MAX_FAILED_EXPECTATIONS).cloned());
     if let more @ 1.. = failures.len().saturating_sub(MAX_FAILED_EXPECTATIONS) {
-        first.push(format!("{more} more (--show expectations)"));
+        answer.say(Weight::Lead, [format!("{more} more (--show expectations)")]);
     }
-    answer.sentences.splice(..0, first);
     let errors = outcome
         .report
         .findings
         .iter()
         .filter(|finding| finding.severity == Severity::Error && outcome.expects(finding.code));
-    answer
-        .sentences
-        .extend(errors.take(2).map(|error| format!("Expected error {}: {}", error.code, error.message)));
-    answer.sentences.extend(
-        outcome
-            .lesson()
-            .map(|lesson| format!("Lesson: {}", lesson.split_whitespace().collect::<Vec<_>>().join(" "))),
-    );
+    answer.notes(errors.take(2).map(|error| format!("Expected error {}: {}", error.code, error.message)));
+    let lesson = outcome.lesson().map(|lesson| lesson.split_whitespace().collect::<Vec<_>>().join(" "));
+    answer.notes(lesson.map(|lesson| format!("Lesson: {lesson}")));
     if !failures.is_empty() {
-        answer.to_do.insert(
-            0,
-            "The file and the simulation disagree: correct the expectation, or the cluster's settings."
-                .to_owned(),
-        );
+        let advice =
+            "The file and the simulation disagree: correct the expectation, or the cluster's settings.";
+        answer.urge(Urgency::Objection, [advice.to_owned()]);
     }
     answer
 }
@@ -82,10 +70,10 @@ fn describe_run(
     simulated: &SimulatedScenario,
     assessment: &Assessment,
     findings: &[Finding],
-) -> AnswerV1 {
+) -> Answer {
     let (scenario, run) = (&simulated.rehearsal.scenario, &simulated.run);
     let steps = scenario.script.iter().map(|step| (step.at, &step.action)).collect();
-    let answer = AssessedRun {
+    let mut answer = AssessedRun {
         path,
         scenario,
         injected_actions: steps,
@@ -95,8 +83,12 @@ fn describe_run(
         findings,
     }
     .build_answer();
-    let table = if answer.table.columns.is_empty() { TableV1::default() } else { answer.table };
-    AnswerV1 { verdict: None, reasons: Vec::new(), table, ..answer }
+    // A scenario is judged by its expectations, and has its timeline in a section.
+    (answer.verdict, answer.reasons) = (None, Vec::new());
+    if answer.table.columns.is_empty() {
+        answer.table = TableV1::default();
+    }
+    answer
 }
 
 /// Describes each failed expectation, with its file and line.
@@ -121,13 +113,13 @@ fn failed_expectations(outcome: &Outcome) -> Vec<String> {
     outcome.judgements().iter().enumerate().filter(|(_, judgement)| !judgement.held).map(failure).collect()
 }
 
-fn scenario_suite_answer(outcomes: &[Outcome], unreadable: &[(String, Report)]) -> AnswerV1 {
+fn scenario_suite_answer(outcomes: &[Outcome], unreadable: &[(String, Report)]) -> Answer {
     let (passed, failed): (Vec<&Outcome>, Vec<&Outcome>) = outcomes.iter().partition(|one| one.passed());
     let total = outcomes.len() + unreadable.len();
     let verdict = if passed.len() == total { "PASS" } else { "FAIL" };
     let errors =
         if unreadable.is_empty() { String::new() } else { format!(", {} not simulated", unreadable.len()) };
-    let mut answer = AnswerV1::new(format!(
+    let mut answer = Answer::new(format!(
         "{verdict}  {}: {} passed, {} failed{errors}",
         count_with_noun(total, "scenario"),
         passed.len(),
@@ -152,7 +144,7 @@ fn scenario_suite_answer(outcomes: &[Outcome], unreadable: &[(String, Report)]) 
         MAX_LISTED_SCENARIOS,
     );
     if !failed.is_empty() {
-        answer.to_do.push(format!(
+        answer.advise(format!(
             "Run {} alone to see what happens.",
             singular_or_plural(failed.len(), "the failed scenario", "a failed scenario")
         ));

@@ -2,6 +2,7 @@
 
 use callboard_sim::model::time::Millis;
 
+use super::{Answer, Weight};
 use crate::analysis::sampling::subject::ParsedAvailabilitySubject;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::sample::{CauseV1, IntervalV1, RareOutageEstimateV1, SampleV1, SingleRunV1};
@@ -11,11 +12,11 @@ use crate::text::phrases::{display_duration, join_list, quoted_name};
 const YEAR_MS: f64 = 365.0 * 86_400_000.0;
 const MAX_TABLE_ROWS: usize = 8;
 
-pub(crate) fn sample_answer(sample: &SampleV1) -> AnswerV1 {
+pub(crate) fn sample_answer(sample: &SampleV1, caveats: &[String]) -> AnswerV1 {
     let years = sample.runs as f64 * sample.length_ms as f64 / YEAR_MS;
     let mut answer =
         yearly_downtime_answer(&sample.of, &sample.unavailability, sample.complete, &sample.path);
-    answer.sentences.push(match &sample.outage_ms {
+    answer.note(match &sample.outage_ms {
         Some(outage) => format!(
             "About {} outages a year, half of them {} or less. The longest in {} simulated years took {}.",
             format_number(sample.outages_per_year),
@@ -29,7 +30,7 @@ pub(crate) fn sample_answer(sample: &SampleV1) -> AnswerV1 {
         ),
     });
     if sample.looks_well > 0.0 {
-        answer.sentences.push(format!(
+        answer.note(format!(
             "For {} a year SSIS is online with the wrong configuration, which counts as downtime.",
             downtime_per_year(sample.looks_well)
         ));
@@ -42,7 +43,7 @@ pub(crate) fn sample_answer(sample: &SampleV1) -> AnswerV1 {
         )
     });
     if packages.len() > 0 {
-        answer.sentences.push(format!(
+        answer.note(format!(
             "Package runs that are aborted or can't start, per year: {}.",
             join_list(packages, "and")
         ));
@@ -61,17 +62,18 @@ pub(crate) fn sample_answer(sample: &SampleV1) -> AnswerV1 {
         MAX_TABLE_ROWS,
     );
     if let Some(cause) = sample.causes.first().and_then(|cause| cause.failure.as_deref()) {
-        answer.to_do.push(format!(
+        answer.advise(format!(
             "Start with the largest cause, {}: `callboard what-if` shows where the time goes.",
             quoted_name(cause)
         ));
     }
-    answer
+    answer.notes(caveats.to_vec());
+    answer.finish()
 }
 
-pub(crate) fn rare_outage_answer(rare: &RareOutageEstimateV1) -> AnswerV1 {
+pub(crate) fn rare_outage_answer(rare: &RareOutageEstimateV1, caveats: &[String]) -> AnswerV1 {
     let mut answer = yearly_downtime_answer(&rare.of, &rare.unavailability, rare.complete, &rare.path);
-    answer.sentences.push(match rare.hits {
+    answer.note(match rare.hits {
         0 => format!(
             "There was no outage in {} cycles, so there is no upper bound. Raise --runs.",
             rare.cycles
@@ -84,17 +86,17 @@ pub(crate) fn rare_outage_answer(rare: &RareOutageEstimateV1) -> AnswerV1 {
         ),
     });
     if rare.given_up > 0 {
-        answer
-            .sentences
-            .insert(0, format!("Do not use these figures: {} cycles did not finish.", rare.given_up));
-        answer.to_do.push("Run it again without --rare, which does not work with these rates.".to_owned());
+        let alarm = format!("Do not use these figures: {} cycles did not finish.", rare.given_up);
+        answer.say(Weight::Alarm, [alarm]);
+        answer.advise("Run it again without --rare, which does not work with these rates.");
     }
-    answer
+    answer.notes(caveats.to_vec());
+    answer.finish()
 }
 
 pub(crate) fn single_run_answer(run: &SingleRunV1, parts: u16) -> AnswerV1 {
     let mark = if run.complete { "" } else { "INCOMPLETE: " };
-    let mut answer = AnswerV1::new(format!(
+    let mut answer = Answer::new(format!(
         "{mark}Simulated run {} has {} of downtime in {}, over {}.",
         run.run,
         display_duration(Millis(run.down_ms / u64::from(parts))),
@@ -117,15 +119,10 @@ pub(crate) fn single_run_answer(run: &SingleRunV1, parts: u16) -> AnswerV1 {
         MAX_TABLE_ROWS,
     );
     answer.basis = failure_rate_disclaimer(&run.path);
-    answer
+    answer.finish()
 }
 
-fn yearly_downtime_answer(
-    subject: &str,
-    unavailability: &IntervalV1,
-    complete: bool,
-    path: &str,
-) -> AnswerV1 {
+fn yearly_downtime_answer(subject: &str, unavailability: &IntervalV1, complete: bool, path: &str) -> Answer {
     let what = match ParsedAvailabilitySubject::parse(subject) {
         ParsedAvailabilitySubject::Quorum => "for the cluster".to_owned(),
         ParsedAvailabilitySubject::Nodes => "for a node".to_owned(),
@@ -142,15 +139,16 @@ fn yearly_downtime_answer(
     // Show two more digits after the leading nines.
     let digits =
         if unavailability.mean > 0.0 { (-unavailability.mean.log10()).clamp(1.0, 12.0) as usize } else { 0 };
-    let mut answer = AnswerV1::new(format!(
+    let mut answer = Answer::new(format!(
         "Estimated {} of downtime a year {what}: {:.digits$} % available.",
         downtime_per_year(unavailability.mean),
         (1.0 - unavailability.mean) * 100.0
     ));
     if !complete {
-        answer.sentences.push("INCOMPLETE: the figures cover only the runs that were finished.".to_owned());
+        answer.note("INCOMPLETE: the figures cover only the runs that were finished.");
     }
-    AnswerV1 { basis: failure_rate_disclaimer(path), ..answer }
+    answer.basis = failure_rate_disclaimer(path);
+    answer
 }
 
 fn failure_rate_disclaimer(path: &str) -> String {

@@ -8,63 +8,83 @@ use callboard_sim::model::verb::Action;
 use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_sim::world::choices::FixedChoices;
 use callboard_sim::{promise, run};
-
+use callboard_validator::finding::Report;
 use callboard_validator::written;
 
 use super::actions::{describe_action, describe_action_sequence};
-use super::wording::{self, format_role};
+use super::wording::{self, format_roles};
+use super::{Answer, Weight, availability, chains, existing_problems, shared_volumes, uncertainty};
 use crate::analysis::sweep::SweepResult;
 use crate::analysis::sweep_rows::{FaultEffect, FaultTableRow, SingleFaultTable};
-use crate::json::answer::{AnswerV1, TableV1};
+use crate::json::answer::TableV1;
+use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
 use crate::json::sweep::SweepV1;
 use crate::text::count_with_noun;
-use crate::text::phrases::{display_duration, join_list, quote_argument, singular_or_plural};
+use crate::text::phrases::{display_duration, quote_argument, singular_or_plural};
 
 const MAX_TABLE_ROWS: usize = 12;
 
-pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1) -> AnswerV1 {
+/// Converts the result of a sweep to JSON, with its sentences.
+pub(crate) fn sweep_to_json(sweep: &SweepResult) -> SweepV1 {
+    let (estate, mut json) = (&sweep.vocabulary.estate, SweepV1::of(sweep));
+    json.broken_chains =
+        sweep.chains.broken_chains.iter().map(|one| chains::result::from_break(estate, one)).collect();
+    availability::sweep::add_recovery_advice(
+        &mut json.availability_groups,
+        estate,
+        &sweep.availability_groups,
+    );
+    json
+}
+
+pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1, report: &Report) -> Answer {
     let estate = &sweep.vocabulary.estate;
     let single_faults = SingleFaultTable::from_sweep(sweep);
-    let mut answer = AnswerV1::new(single_fault_headline(sweep, &single_faults));
+    let caveat = uncertainty::sweep_caveat(estate, &sweep.evidence);
+    let mut answer = Answer::new(format!(
+        "{}{}{}",
+        if caveat.is_some() { "With the defaults: " } else { "" },
+        if result.complete { "" } else { "INCOMPLETE: so far, " },
+        single_fault_headline(sweep, &single_faults)
+    ));
+    answer.say(Weight::Lead, caveat);
+    answer.reasons = (sweep.evidence.decisive_unknown_settings())
+        .map(|fact| {
+            VerdictReasonV1::new(VerdictReasonKind::MissingFact, fact.key).with_object(estate, fact.of)
+        })
+        .collect();
     if let count @ 1.. = single_faults.count_faults(FaultEffect::WrongConfiguration) {
-        answer.sentences.push(format!(
+        answer.note(format!(
             "After {} SSIS is online with the wrong configuration.",
             count_with_noun(count, "fault")
         ));
     }
     if !result.complete {
-        answer.sentences[0].insert_str(0, "INCOMPLETE: so far, ");
-        answer.sentences.push(format!("Not tried: {}.", result.not_visited.join("; ")));
+        answer.note(format!("Not tried: {}.", result.not_visited.join("; ")));
         if !sweep.found.partly_explored_roles.is_empty() {
-            let roles = join_list(
-                sweep.found.partly_explored_roles.iter().map(|role_id| format_role(estate, *role_id)),
-                "and",
-            );
-            answer.sentences.push(format!(
-                "The roles {roles} depend on each other, and their random outcomes have too many \
-                 combinations."
-            ));
+            let roles = format_roles(estate, &sweep.found.partly_explored_roles);
+            answer.note(format!(
+"The roles {roles} depend on each other, and their random outcomes have too many combinations."));
         }
-        answer.to_do.push(
+        answer.advise(
             "To try everything, raise --max-states, or narrow the question with --only, --typical or \
-                 --mode settled."
-                .to_owned(),
+                 --mode settled.",
         );
     }
     super::broken_chains::add_chains_to_sweep(&mut answer, &sweep.path, estate, &sweep.chains);
     add_promise_results(&mut answer, sweep, result);
-    super::availability::sweep::add_downtime_summary(&mut answer, estate, &sweep.availability_groups);
+    availability::sweep::add_downtime_summary(&mut answer, estate, &sweep.availability_groups);
     if let Some(names) = &result.assumptions_that_matter {
-        answer.sentences.push(match names.is_empty() {
+        answer.note(match names.is_empty() {
             true => "No other value of an assumption changes whether a promise is kept.".to_owned(),
             false => {
                 format!("Whether a promise is kept depends on what is assumed for {}.", names.join(", "))
             }
         });
     }
-    answer.unknown.extend(
-        sweep.witness_site_risk.worsens_result.then(|| super::unknown::UNKNOWN_WITNESS_SITE.to_owned()),
-    );
+    if sweep.witness_site_risk.worsens_result {
+        answer.lacks(super::unknown::UNKNOWN_WITNESS_SITE);
+    }
     let all_roles = estate.groups.ids().filter(|group| !impact::services(estate, *group).is_empty()).count();
     answer.table = TableV1::of(
         &["IF", "ROLES", "RESULT"],
@@ -73,14 +93,17 @@ pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1) -> AnswerV1 {
     );
     let promise_command = first_broken_promise_command(sweep);
     if let Some(command) = &promise_command {
-        answer.to_do.push(format!("Start with the first broken promise: {command}"));
+        answer.advise(format!("Start with the first broken promise: {command}"));
     }
     let repair_command =
         single_faults.first_fault_needing_repair().map(|worst| what_if_command(sweep, worst));
     if let Some(command) = repair_command.filter(|command| Some(command) != promise_command.as_ref()) {
         let verb = if promise_command.is_some() { "Then look at" } else { "Start with" };
-        answer.to_do.push(format!("{verb} the first fault that needs a person: {command}"));
+        answer.advise(format!("{verb} the first fault that needs a person: {command}"));
     }
+    let unread = &sweep.evidence.unknown_settings;
+    existing_problems::add_problems_and_missing_facts(&mut answer, &sweep.path, estate, report, unread);
+    answer.notes(shared_volumes::unsimulated_volume_note(&report.shared_volumes));
     answer.assumed = sweep.found.knobs.iter().map(|one| wording::format_assumption(estate, one)).collect();
     answer.basis = wording::simulation_disclaimer(&sweep.path);
     answer
@@ -158,9 +181,7 @@ fn fault_table_row(estate: &Estate, row: &FaultTableRow<'_>, all_roles: usize) -
         (Some(1), count) => format!("one of {count}"),
         (Some(most), count) => format!("up to {most} of {count}"),
         (None, count @ 3..) if count == all_roles => format!("all {count}"),
-        (None, _) => {
-            join_list(row.interrupted_roles.iter().map(|role_id| format_role(estate, *role_id)), "and")
-        }
+        (None, _) => format_roles(estate, &row.interrupted_roles),
     };
     let roles = match row.sole_interrupted_resource {
         Some(one) => format!("{} in {roles}", wording::format_resource(estate, one)),
@@ -182,7 +203,7 @@ fn fault_table_row(estate: &Estate, row: &FaultTableRow<'_>, all_roles: usize) -
     vec![describe_action(estate, row.representative_fault) + &others, roles, result]
 }
 
-fn add_promise_results(answer: &mut AnswerV1, sweep: &SweepResult, result: &SweepV1) {
+fn add_promise_results(answer: &mut Answer, sweep: &SweepResult, result: &SweepV1) {
     let estate = &sweep.vocabulary.estate;
     let count = |held| result.promises.iter().filter(|promise| promise.held == held).count();
     let all = count_with_noun(result.promises.len(), "promise");
@@ -190,12 +211,10 @@ fn add_promise_results(answer: &mut AnswerV1, sweep: &SweepResult, result: &Swee
         0 => String::new(),
         open => format!("; {open} could not be fully tested"),
     };
-    answer.sentences.push(match count(Some(false)) {
-        0 if result.promises.is_empty() => {
-            return answer
-                .to_do
-                .push("To test recovery times and double faults, add [[promise]] to the estate.".to_owned());
-        }
+    if result.promises.is_empty() {
+        return answer.advise("To test recovery times and double faults, add [[promise]] to the estate.");
+    }
+    answer.note(match count(Some(false)) {
         0 => format!(
             "{} of {all} in the file kept{open}; each covers only the faults that it names.",
             count(Some(true))
@@ -203,9 +222,7 @@ fn add_promise_results(answer: &mut AnswerV1, sweep: &SweepResult, result: &Swee
         broken => format!("{broken} of {all} {} broken{open}:", singular_or_plural(broken, "is", "are")),
     });
     for (promise, when) in describe_broken_promises(sweep) {
-        answer
-            .sentences
-            .push(format!("- {}: {when}.", wording::describe_promise(estate, &estate.promises[promise])));
+        answer.note(format!("- {}: {when}.", wording::describe_promise(estate, &estate.promises[promise])));
     }
 }
 

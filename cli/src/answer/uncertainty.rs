@@ -1,21 +1,19 @@
 //! Sentences about the causes of an uncertain verdict: random choices, facts missing from the estate, and
 //! effects that are not simulated.
 
-use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
 use callboard_sim::model::decision::ChoicePoint;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
-use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::verdict::{
     Assessment, DecidingRandomChoice, MissingEvidence, RunEffects, SettingInfluence, SweepUncertainty,
     list_unknown_settings, roles_without_resources,
 };
 
 use super::impact::AssessedRun;
+use super::parts::Topic;
 use super::wording::{self, format_node, format_resource, format_role};
-use super::{failure_causes, unknown, validation};
+use super::{Answer, Unknown, Weight, failure_causes, unknown, validation};
 use crate::analysis::findings;
-use crate::json::answer::AnswerV1;
 use crate::text::phrases::{join_list, singular_or_plural, to_sentence};
 
 const MAX_UNSIMULATED_PROBLEMS_SHOWN: usize = 2;
@@ -54,10 +52,7 @@ pub(super) fn multiple_outcomes_caveat(estate: &Estate, assessment: &Assessment)
 
 /// Describes which result depends on a random choice, as a clause.
 pub(crate) fn describe_random_choice(estate: &Estate, chance: &DecidingRandomChoice) -> String {
-    let (count, roles) = (
-        chance.affected_roles.len(),
-        join_list(chance.affected_roles.iter().map(|role_id| format_role(estate, *role_id)), "and"),
-    );
+    let (count, roles) = (chance.affected_roles.len(), wording::format_roles(estate, &chance.affected_roles));
     match (chance.choice_point, count) {
         (ChoicePoint::TieBreakerVote, _) => "a coin toss decides whether the whole cluster stops".to_owned(),
         (_, 0) => "the result depends on the node that Windows picks at random".to_owned(),
@@ -95,64 +90,57 @@ pub(super) fn describe_worst_problem(estate: &Estate, effects: &RunEffects) -> O
     })
 }
 
-/// Adds the other outcomes that a random choice of the cluster (such as a role's new owner node) can have,
-/// and advice on how to prevent them.
-pub(super) fn add_random_outcomes(answer: &mut AnswerV1, estate: &Estate, assessment: &Assessment) {
-    let Some(chance) = &assessment.deciding_random_choice else { return };
+/// Adds the advice on a random choice of the cluster, such as a role's new owner node. Returns the sentence
+/// about its worse outcome, if the run has shown the better one.
+pub(super) fn add_random_outcomes(
+    answer: &mut Answer,
+    estate: &Estate,
+    assessment: &Assessment,
+) -> Option<String> {
+    let chance = assessment.deciding_random_choice.as_ref()?;
     if chance.choice_point == ChoicePoint::TieBreakerVote {
         answer.by_coin_toss = true;
-        answer.unknown.push(
-            "which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0"
-                .to_owned(),
+        answer.lacks(
+            "which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0",
         );
-        answer.to_do.push(
-            "Give the cluster a witness that works, so that quorum does not depend on chance.".to_owned(),
-        );
-        return;
+        answer.advise("Give the cluster a witness that works, so that quorum does not depend on chance.");
+        return None;
     }
-    let worse =
-        chance.harmful_outcome_effects.as_ref().and_then(|worse| describe_worst_problem(estate, worse));
-    answer.sentences.extend(worse.map(|harm| format!("In the unlucky case {harm}.")));
-    answer
-        .unknown
-        .push("which node Windows picks; without a preferred owner it chooses at random".to_owned());
-    answer
-        .to_do
-        .push(match chance.affected_roles.iter().any(|role_id| failure_causes::availability_group_of_role(estate, *role_id).is_some()) {
-        true => "Make each possible owner able to run the role.".to_owned(),
+    answer.lacks("which node Windows picks; without a preferred owner it chooses at random");
+    let has_replicas = |role: &_| failure_causes::availability_group_of_role(estate, *role).is_some();
+    answer.advise(match chance.affected_roles.iter().any(has_replicas) {
+        true => "Make each possible owner able to run the role.",
         false => {
             "Make each possible owner able to run the role, or remove the others from its possible owners."
-                .to_owned()
         }
     });
+    let harm = describe_worst_problem(estate, chance.harmful_outcome_effects.as_ref()?)?;
+    Some(format!("In the unlucky case {harm}."))
 }
 
 /// Adds to an answer the results that the simulation cannot determine, such as how an unfinished run ends.
 /// Returns the clauses to include in the answer's list of consequences.
-pub(super) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut AnswerV1) -> Vec<String> {
+pub(super) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut Answer) -> Vec<String> {
     let estate = assessed.estate();
     let (mut clauses, mut restarted, mut unregistered) = (Vec::new(), Vec::new(), Vec::new());
     let mut unplaced = Vec::new();
     for missing in &assessed.assessment.effects.missing_evidence {
         match *missing {
             MissingEvidence::RunUnfinished => {
-                answer
-                    .unknown
-                    .push("how it ends; the cluster is still changing when the simulation stops".to_owned());
+                answer.lacks("how it ends; the cluster is still changing when the simulation stops");
             }
             MissingEvidence::UnknownWitnessShareSite => {
-                answer.unknown.push(unknown::UNKNOWN_WITNESS_SITE.to_owned());
+                answer.lacks(unknown::UNKNOWN_WITNESS_SITE);
             }
-            MissingEvidence::TooManyRandomOutcomes => answer.unknown.push(
-                "whether every combination of random choices ends well; there are too many to try".to_owned(),
-            ),
+            MissingEvidence::TooManyRandomOutcomes => answer
+                .lacks("whether every combination of random choices ends well; there are too many to try"),
             MissingEvidence::UnknownSsisConfiguration(service, gap) => {
                 answer.unknown.push(unknown::describe_unknown_configuration(estate, service, gap));
             }
             // The sentence about the client's request already says that it is unknown.
             MissingEvidence::UnknownRequestResult(_) => {}
             MissingEvidence::UnknownDcomAccess(on) => {
-                answer.unknown.push(format!(
+                answer.lacks(format!(
                     "who has DCOM access on {}; state it as `dcom-access`",
                     format_node(estate, on)
                 ));
@@ -160,7 +148,7 @@ pub(super) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut 
             MissingEvidence::SettingChangeNotSimulated(_) => {
                 let clause = "the effect of the change itself is not simulated".to_owned();
                 if !clauses.contains(&clause) {
-                    answer.unknown.push("what the change interrupts; try it on a test cluster".to_owned());
+                    answer.lacks("what the change interrupts; try it on a test cluster");
                     clauses.push(clause);
                 }
             }
@@ -168,7 +156,7 @@ pub(super) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut 
             MissingEvidence::NewValidationError => {
                 clauses.push("the cluster has a new error, for which `plan` refuses the change".to_owned());
             }
-            MissingEvidence::UnknownCallChainResult(one) => answer.unknown.push(format!(
+            MissingEvidence::UnknownCallChainResult(one) => answer.lacks(format!(
                 "whether the chains of calls through {} work on another node; `callboard hop` says why",
                 format_role(estate, one)
             )),
@@ -183,8 +171,8 @@ pub(super) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut 
                 let about = findings::unsimulated_problems(assessed.findings)
                     .filter(|it| findings::role_of_finding(estate, it) == Some(one));
                 for finding in about.take(MAX_UNSIMULATED_PROBLEMS_SHOWN.saturating_sub(clauses.len())) {
-                    let help = finding.help.as_ref().map(|help| help.replace('`', "\""));
-                    answer.to_do.extend(help.map(|help| to_sentence(&format!("first {help}"))));
+                    let help = validation::help_clause(finding);
+                    answer.advise_all(help.map(|help| to_sentence(&format!("first {help}"))));
                     let (role, node) = (format_role(estate, one), format_node(estate, on));
                     clauses.push(format!(
                         "role {role} may not work on {node}: {}",
@@ -210,35 +198,32 @@ pub(super) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut 
         ));
     }
     if !unregistered.is_empty() {
-        answer.unknown.push(format!(
+        let text = format!(
             "whether clients find {}: the new address was not registered, so DNS has it only if \
              RegisterAllProvidersIP is 1",
-            join_list(unregistered, "and")
-        ));
+            join_list(unregistered.clone(), "and")
+        );
+        answer.unknown.push(Unknown::about(Topic::DnsAddress, unregistered, text));
     }
     clauses
 }
 
 /// Adds the facts that are missing from the estate, each with the command that reads it.
-pub(super) fn add_missing_facts(answer: &mut AnswerV1, estate: &Estate, assessment: &Assessment) {
+pub(super) fn add_missing_facts(answer: &mut Answer, estate: &Estate, assessment: &Assessment) {
     let of_risks = assessment
         .unknown_settings
         .iter()
         .filter(|missing| missing.influence == SettingInfluence::DecidesFurtherFailureRisk);
     if !assessment.effects.lasting_consequences.risks.is_empty() {
         let facts = unknown::summarize_missing_facts(estate, of_risks.map(|one| one.object_and_key));
-        answer
-            .sentences
-            .extend(facts.map(|facts| format!("The cost of one more failure depends on {facts}.")));
+        answer.notes(facts.map(|facts| format!("The cost of one more failure depends on {facts}.")));
     }
     unknown::list_missing_facts(answer, estate, &assessment.unknown_settings);
 }
 
-/// Prepends a warning to a sweep's answer if the result depends on facts that are missing from the estate.
-pub(crate) fn add_sweep_caveat(answer: &mut AnswerV1, estate: &Estate, evidence: &SweepUncertainty) {
-    let Some(facts) = unknown::summarize_missing_facts(estate, evidence.decisive_unknown_settings()) else {
-        return;
-    };
+/// Returns the warning that a sweep's result depends on facts that are missing from the estate, if it does.
+pub(super) fn sweep_caveat(estate: &Estate, evidence: &SweepUncertainty) -> Option<String> {
+    let facts = unknown::summarize_missing_facts(estate, evidence.decisive_unknown_settings())?;
     let mut lead = format!("The result is unknown: it depends on {facts}.");
     let empty: Vec<String> = roles_without_resources(estate).map(|one| format_role(estate, one)).collect();
     if let count @ 1.. = empty.len() {
@@ -248,22 +233,17 @@ pub(crate) fn add_sweep_caveat(answer: &mut AnswerV1, estate: &Estate, evidence:
             join_list(empty, "and")
         );
     }
-    answer.sentences[0].insert_str(0, "With the defaults: ");
-    answer.sentences.insert(0, lead);
-    let reason = |fact: UnknownFact| {
-        VerdictReasonV1::new(VerdictReasonKind::MissingFact, fact.key).with_object(estate, fact.of)
-    };
-    answer.reasons.extend(evidence.decisive_unknown_settings().map(reason));
+    Some(lead)
 }
 
 /// Adds a warning to a comparison's answer if defaults replaced missing facts that could change the result.
-pub(crate) fn add_comparison_caveat(answer: &mut AnswerV1, path: &str, estate: &Estate) {
+pub(super) fn add_comparison_caveat(answer: &mut Answer, path: &str, estate: &Estate) {
     let mut unread = list_unknown_settings(estate);
     unread.retain(|one| one.influence == SettingInfluence::DecidesVerdict);
     if let Some(facts) =
         unknown::summarize_missing_facts(estate, unread.iter().map(|missing| missing.object_and_key))
     {
-        answer.sentences.insert(1, format!("The real result may differ: {path} has {facts}."));
+        answer.say(Weight::Caveat, [format!("The real result may differ: {path} has {facts}.")]);
         unknown::list_missing_facts(answer, estate, &unread);
         answer.unknown.sort();
         answer.unknown.dedup();

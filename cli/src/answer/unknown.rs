@@ -13,8 +13,9 @@ use callboard_sim::verdict::{SettingInfluence, UnknownSetting};
 use callboard_validator::keys::command_for_unknown_fact;
 
 use super::availability::QUERY_REPLICA_STATES_ADVICE;
+use super::parts::Topic;
 use super::wording::{format_node, format_resource};
-use crate::json::answer::AnswerV1;
+use super::{Answer, Unknown};
 use crate::text::phrases::{join_list, quoted_name};
 
 pub(super) const UNKNOWN_WITNESS_SITE: &str = "where the witness share stands. If it is in the lost site, the cluster \
@@ -24,7 +25,7 @@ pub(super) fn describe_unknown_configuration(
     estate: &Estate,
     service: ResourceId,
     gap: MissingInformation,
-) -> String {
+) -> Unknown {
     let to_do = match gap {
         MissingInformation::File(file) => {
             format!("add a copy of {} to the estate as `file`", quoted_name(&estate.files[file].path))
@@ -36,12 +37,14 @@ pub(super) fn describe_unknown_configuration(
             "add what `Get-ClusterCheckpoint` shows as `[[checkpoint]]`".to_owned()
         }
     };
-    format!("which configuration {} reads; {to_do}", format_resource(estate, service))
+    let service = format_resource(estate, service);
+    let text = format!("which configuration {service} reads; {to_do}");
+    Unknown::about(Topic::Configuration, [service], text)
 }
 
 /// Adds to an answer one line per missing estate key, with the way to find its value. The most influential
 /// come first.
-pub(crate) fn list_missing_facts(answer: &mut AnswerV1, estate: &Estate, facts: &[UnknownSetting]) {
+pub(crate) fn list_missing_facts(answer: &mut Answer, estate: &Estate, facts: &[UnknownSetting]) {
     let mut by_key: BTreeMap<(SettingInfluence, &str, Option<&str>), Vec<String>> = BTreeMap::new();
     for UnknownSetting { object_and_key: fact, influence } in facts {
         by_key
@@ -55,7 +58,7 @@ pub(crate) fn list_missing_facts(answer: &mut AnswerV1, estate: &Estate, facts: 
             Some(command) => format!("import the output of: {command}"),
             None => "state it in the estate".to_owned(),
         };
-        format!("`{key}` of {}; {to_do}", join_list(objects, "and"))
+        format!("`{key}` of {}; {to_do}", join_list(objects, "and")).into()
     }));
 }
 

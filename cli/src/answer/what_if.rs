@@ -10,10 +10,10 @@ use callboard_sim::verdict::{Assessment, Verdict};
 use callboard_validator::finding::{Finding, Report};
 use callboard_validator::words::names::same_name;
 
+use super::Answer;
 use super::impact::AssessedRun;
 use super::validation;
 use super::wording::format_nodes;
-use crate::json::answer::AnswerV1;
 use crate::text::phrases::{quote_argument, quoted_name};
 
 pub(crate) fn what_if_answer(
@@ -23,7 +23,7 @@ pub(crate) fn what_if_answer(
     assessment: &Assessment,
     report: &Report,
     new_findings: &[Finding],
-) -> AnswerV1 {
+) -> Answer {
     let (scenario, findings) = (&chain.scenario, &report.findings[..]);
     let script = chain.script(&outcome.starts);
     let steps = script.iter().map(|step| (step.at, &step.action)).collect();
@@ -39,29 +39,26 @@ pub(crate) fn what_if_answer(
     let mut answer = simulated.build_answer();
     let (estate, effects, lost_nodes) = (&scenario.estate, &assessment.effects, simulated.lost_nodes());
     if assessment.verdict == Verdict::Yes && effects.cluster_stop.is_none() {
-        answer.sentences.push(
-            "One more failure of a node or the witness would cost no more roles than it does today."
-                .to_owned(),
-        );
+        answer.note("One more failure of a node or the witness would cost no more roles than it does today.");
     }
-    if answer.to_do.is_empty() && !lost_nodes.is_empty() {
+    if !answer.has_advice() && !lost_nodes.is_empty() {
         let needs_no_help = assessment.verdict < Verdict::Unknown && !simulated.has_manual_recovery();
         let more = if needs_no_help { " The roles need no help." } else { "" };
-        answer.to_do.push(format!("Bring {} back.{more}", format_nodes(estate, lost_nodes)));
+        answer.advise(format!("Bring {} back.{more}", format_nodes(estate, lost_nodes)));
     }
     let affected_roles: BTreeSet<_> =
         outcome.run.outages.iter().map(|outage| estate.resources[outage.resource].group).collect();
     let older: Vec<Finding> =
         findings.iter().filter(|finding| !new_findings.contains(finding)).cloned().collect();
     validation::add_new_findings(&mut answer, new_findings);
-    answer.sentences.extend(script.iter().find_map(|step| delayed_setting_note(estate, &step.action)));
+    answer.notes(script.iter().find_map(|step| delayed_setting_note(estate, &step.action)));
     validation::add_first_error(&mut answer, estate, &older, &|role| affected_roles.contains(&role));
     // The advice for a wrong configuration already points to `validate`.
     if !effects.has_wrong_configuration() {
         validation::advise_validate(&mut answer, path, &older);
     }
-    answer.sentences.extend(script.iter().find_map(|step| ambiguous_name_note(estate, &step.action)));
-    answer.sentences.extend(shared_volume_caveat(estate, outcome, report));
+    answer.notes(script.iter().find_map(|step| ambiguous_name_note(estate, &step.action)));
+    answer.notes(shared_volume_caveat(estate, outcome, report));
     answer
 }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::clients::RequestVerdict;
 use callboard_sim::model::assumptions::{AllowedValues, Assumption};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::{ConfigurationPattern, Subject};
@@ -26,8 +27,16 @@ pub(super) fn format_role(estate: &Estate, role: GroupId) -> String {
     quoted_name(&estate.groups[role].name)
 }
 
+pub(super) fn format_roles<'a>(estate: &Estate, all: impl IntoIterator<Item = &'a GroupId>) -> String {
+    join_list(all.into_iter().map(|one| format_role(estate, *one)), "and")
+}
+
 pub(super) fn format_resource(estate: &Estate, resource: ResourceId) -> String {
     quoted_name(&estate.resources[resource].name)
+}
+
+pub(super) fn format_resources<'a>(estate: &Estate, all: impl IntoIterator<Item = &'a ResourceId>) -> String {
+    join_list(all.into_iter().map(|one| format_resource(estate, *one)), "and")
 }
 
 pub(super) fn package_store_name(store: StoreName) -> &'static str {
@@ -53,35 +62,36 @@ pub(crate) fn spell_out_states(text: &str) -> String {
 }
 
 /// Translates the verdict of a refused client request into a short reason.
-pub(super) fn describe_refusal(verdict: &str) -> &str {
+pub(super) fn describe_refusal(verdict: RequestVerdict) -> &'static str {
     match verdict {
-        "denied-double-hop" => "double hop",
-        "denied-dcom" => "no DCOM access",
-        "denied-permission" => "no rights on the folder",
-        "wrong-store" => "SSIS uses another store",
-        "missing-package" => "the package is not there",
-        "unavailable" => "not reachable",
-        other => other,
+        RequestVerdict::DeniedDoubleHop => "double hop",
+        RequestVerdict::DeniedDcom => "no DCOM access",
+        RequestVerdict::DeniedPermission => "no rights on the folder",
+        RequestVerdict::WrongStore => "SSIS uses another store",
+        RequestVerdict::MissingPackage => "the package is not there",
+        RequestVerdict::Unavailable => "not reachable",
+        RequestVerdict::Allowed | RequestVerdict::Unknown => verdict.name(),
     }
 }
 
-/// Formats a client's verdict as "yes", "unknown", or "no" with the reason.
+/// Formats a client's verdict, as a stored result spells it, as "yes", "unknown", or "no" with the reason.
 pub(crate) fn format_access_verdict(verdict: &str) -> String {
-    match verdict {
-        "allowed" => "yes".to_owned(),
-        "unknown" => verdict.to_owned(),
-        _ => format!("no ({})", describe_refusal(verdict)),
+    match RequestVerdict::ALL.into_iter().find(|known| known.name() == verdict) {
+        Some(RequestVerdict::Allowed) => "yes".to_owned(),
+        Some(refusal) => format!("no ({})", describe_refusal(refusal)),
+        None if verdict == RequestVerdict::Unknown.name() => verdict.to_owned(),
+        None => format!("no ({verdict})"),
     }
 }
 
-/// Translates a keyword such as `wrong-file` into a description of the SSIS configuration problem.
-pub(super) fn describe_wrong_configuration(effective: &str) -> &str {
+/// Describes what is wrong with the configuration that SSIS has loaded.
+pub(super) fn describe_wrong_configuration(effective: EffectiveConfig) -> &'static str {
     match effective {
-        "wrong-file" => "it reads another configuration file",
-        "wrong-values" => "its configuration file names another server or folder",
-        "defaults" => "it can't read its configuration file and uses defaults",
-        "default-file" => "the registry names no configuration file",
-        other => other,
+        EffectiveConfig::WrongFile => "it reads another configuration file",
+        EffectiveConfig::WrongValues => "its configuration file names another server or folder",
+        EffectiveConfig::Defaults => "it can't read its configuration file and uses defaults",
+        EffectiveConfig::DefaultFile => "the registry names no configuration file",
+        EffectiveConfig::AsIntended | EffectiveConfig::Unknown => effective.name(),
     }
 }
 
@@ -96,7 +106,7 @@ pub(super) fn describe_misconfigured_start(
         "{} comes online on {} with the wrong configuration: {}",
         format_resource(estate, service),
         format_node(estate, on),
-        describe_wrong_configuration(effective.name())
+        describe_wrong_configuration(effective)
     )
 }
 

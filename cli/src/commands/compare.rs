@@ -6,15 +6,14 @@ use callboard_sim::trade_off::TradeOffMeasurements;
 use callboard_sim::trade_off::subject::MissingComponent;
 
 use super::read_estate;
-use crate::answer;
+use crate::answer::compare::table::{Column, table};
+use crate::answer::{self, Answer};
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
-use crate::json::answer::AnswerV1;
 use crate::json::comparison::ValuePerEstateV1;
-use crate::json::comparison::table::{Column, table};
 use crate::render;
 
 /// Compare SSIS in the SQL Server role with SSIS in a separate role
@@ -39,17 +38,14 @@ pub struct Args {
 
 /// Runs `callboard compare`.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
-    let mut problems = AnswerV1::default();
+    let mut problems = Answer::default();
     let same = measure_estate(&args.same, &mut problems, io)?;
     let different = measure_estate(&args.different, &mut problems, io)?;
     let standalone =
         args.standalone.as_ref().map(|path| measure_estate(path, &mut problems, io)).transpose()?;
     let columns = ValuePerEstateV1 { same, different, standalone };
     let table = table(&columns);
-    let mut answer = answer::compare::comparison_answer(&columns, &table);
-    problems.sentences.dedup();
-    answer.sentences.extend(problems.sentences);
-    answer.to_do.splice(..0, problems.to_do);
+    let answer = answer::compare::comparison_answer(&columns, &table, problems);
     args.view.write_answer(
         args.format,
         &answer,
@@ -64,7 +60,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 
 /// Reads one estate and simulates it for the comparison. Adds the problems that it has even without a fault
 /// to `problems`.
-fn measure_estate(path: &Path, problems: &mut AnswerV1, io: &mut Io<'_>) -> Result<Column, Error> {
+fn measure_estate(path: &Path, problems: &mut Answer, io: &mut Io<'_>) -> Result<Column, Error> {
     let path = inputs::resolve_estate(path, io)?;
     let (estate, report) = read_estate(&path, io)?;
     answer::add_problems_of_estate(problems, &path, &estate, &report);

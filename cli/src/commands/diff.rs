@@ -107,12 +107,8 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         chains: chain_differences.into_iter().map(CallChainDifferenceV1::from_difference).collect(),
         ..DiffV1::of(a, b, comparison)
     };
-    let mut answer = answer::diff::diff_answer(&result, &summary);
-    for (path, estate) in with_unread.iter().rev() {
-        answer::uncertainty::add_comparison_caveat(&mut answer, path, estate);
-    }
-    answer::validation::add_finding_changes(&mut answer, &finding_changes, &result);
-    write_diff(args, answer, &result, io)
+    let answer = answer::diff::diff_answer(&result, &summary, &finding_changes, &with_unread);
+    write_diff(args, &answer, &result, io)
 }
 
 /// Compares the settings and the chains of calls of two estates. No faults are simulated, because at least
@@ -136,14 +132,13 @@ fn compare_unclustered_estates(
         b: b.0,
         ..DiffV1::default()
     };
-    write_diff(args, answer::broken_chains::unclustered_diff_answer(&result), &result, io)
+    write_diff(args, &answer::diff::unclustered_diff_answer(&result), &result, io)
 }
 
-fn write_diff(args: &Args, mut answer: AnswerV1, result: &DiffV1, io: &mut Io<'_>) -> Result<Exit, Error> {
-    answer::broken_chains::add_chains_to_diff(&mut answer, result);
+fn write_diff(args: &Args, answer: &AnswerV1, result: &DiffV1, io: &mut Io<'_>) -> Result<Exit, Error> {
     args.view.write_answer(
         args.format,
-        &answer,
+        answer,
         || result,
         (if result.settings.is_empty() { &["differences"] } else { OUTPUT_SECTIONS }, &|section, out| {
             match section {

@@ -66,7 +66,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     };
     args.view.write_answer(
         args.format,
-        &answer::sample::sample_answer(&sample).with_sentences(&study.caveats),
+        &answer::sample::sample_answer(&sample, &study.caveats),
         || &sample,
         (render::sample::SECTION_NAMES, &|name, out| render::sample::print_section(&sample, name, out)),
         io,

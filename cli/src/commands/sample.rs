@@ -146,7 +146,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             .ok_or_else(|| no_runs_error(path, io))?;
         args.view.write_answer(
             format,
-            &answer::sample::rare_outage_answer(&rare).with_sentences(&parameters.caveats),
+            &answer::sample::rare_outage_answer(&rare, &parameters.caveats),
             || &rare,
             (&["statistics"], &|_, out| render::sample::print_rare_outage_statistics(&rare, out)),
             io,
@@ -168,7 +168,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     };
     args.view.write_answer(
         format,
-        &answer::sample::sample_answer(&sample).with_sentences(&parameters.caveats),
+        &answer::sample::sample_answer(&sample, &parameters.caveats),
         || &sample,
         (render::sample::SECTION_NAMES, &|name, out| render::sample::print_section(&sample, name, out)),
         io,

@@ -23,8 +23,6 @@ use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
-use crate::json::answer::AnswerV1;
-use crate::json::sweep::SweepV1;
 use crate::progress::ProgressLine;
 use crate::render;
 use crate::report::estate::EstateAnalysis;
@@ -156,13 +154,13 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         }
         None => Ok(()),
     };
-    let result = sweep_to_json(&sweep);
+    let result = answer::sweep::sweep_to_json(&sweep);
     match args.format.answer_format() {
         None => render::sweep::lines(&sweep, io.out)?,
         Some(format) => {
             args.view.write_answer(
                 format,
-                &answer_with_caveats(&sweep, &result, &report),
+                &answer::sweep::sweep_answer(&sweep, &result, &report).finish(),
                 || &result,
                 (render::sweep::available_sections(&sweep), &|name, out| {
                     render::sweep::print_section(&sweep, &result, name, out)
@@ -195,9 +193,9 @@ pub(super) fn sweep_with_defaults(
         }
         other => other?,
     };
-    let result = sweep_to_json(&sweep);
+    let result = answer::sweep::sweep_to_json(&sweep);
     Ok(EstateAnalysis {
-        sweep_summary: answer_with_caveats(&sweep, &result, &report),
+        sweep_summary: answer::sweep::sweep_answer(&sweep, &result, &report),
         validation_report: report,
         fault_sweep_result: sweep,
         sweep_json: result,
@@ -258,33 +256,6 @@ fn run_sweep(
         scenarios,
         varied,
     })
-}
-
-fn sweep_to_json(sweep: &SweepResult) -> SweepV1 {
-    let mut result = SweepV1::of(sweep);
-    answer::availability::sweep::add_recovery_advice(
-        &mut result.availability_groups,
-        &sweep.vocabulary.estate,
-        &sweep.availability_groups,
-    );
-    result
-}
-
-/// Builds the short answer of `sweep`, with caveats: facts that are missing from the estate, and problems
-/// that it has even without a fault.
-fn answer_with_caveats(sweep: &SweepResult, result: &SweepV1, report: &Report) -> AnswerV1 {
-    let estate = &sweep.vocabulary.estate;
-    let mut answer = answer::sweep::sweep_answer(sweep, result);
-    answer::uncertainty::add_sweep_caveat(&mut answer, estate, &sweep.evidence);
-    answer::add_problems_and_missing_facts(
-        &mut answer,
-        &sweep.path,
-        estate,
-        report,
-        &sweep.evidence.unknown_settings,
-    );
-    answer.sentences.extend(answer::shared_volumes::unsimulated_volume_note(&report.shared_volumes));
-    answer
 }
 
 fn selected_fault_classes(args: &Args, estate: &Estate) -> Vec<FaultClass> {

@@ -151,7 +151,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         answer::what_if::what_if_answer(&name, &chain, &outcome, assessment, &report, &new_findings)
     };
     if let Some((format, assessment)) = args.effective_format().answer_format().zip(assessment.as_ref()) {
-        let answer = build_answer(assessment);
+        let answer = build_answer(assessment).finish();
         let section = |name: &str, out: &mut dyn Write| {
             render::what_if::print_section((&chain, &requested, &outcome), &answer.risks, name, out)
         };

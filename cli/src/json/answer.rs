@@ -147,10 +147,9 @@ impl AnswerV1 {
         AnswerV1 { schema: "answer/1", sentences: vec![sentence], ..AnswerV1::default() }
     }
 
-    /// Appends sentences to the answer.
-    pub(crate) fn with_sentences(mut self, sentences: &[String]) -> AnswerV1 {
-        self.sentences.extend_from_slice(sentences);
-        self
+    /// Returns the first sentence, which weighs most.
+    pub(crate) fn headline(&self) -> Option<&String> {
+        self.sentences.first()
     }
 }
 

@@ -65,11 +65,15 @@ pub struct CallChainDifferenceV1 {
     /// How the result of the chain of service calls in the second estate compares with that in the first:
     /// `worse`, `better` or `differs`.
     pub direction: &'static str,
+    /// Whether `direction` is `worse`.
+    #[serde(skip)]
+    pub is_worse: bool,
 }
 
 impl CallChainDifferenceV1 {
     pub(crate) fn from_difference(difference: CallChainDifference) -> Self {
-        let direction = match difference.severity_change() {
+        let change = difference.severity_change();
+        let direction = match change {
             Ordering::Greater => "worse",
             Ordering::Less => "better",
             Ordering::Equal => "differs",
@@ -81,6 +85,7 @@ impl CallChainDifferenceV1 {
             a,
             b,
             direction,
+            is_worse: change.is_gt(),
         }
     }
 }

@@ -87,6 +87,9 @@ pub struct PackageStoreRequestV1 {
     pub steps: Vec<ProtocolExchangeV1>,
     /// The result according to Microsoft's documented rules, such as `allowed` or `denied-double-hop`.
     pub verdict: &'static str,
+    /// The typed form of `verdict`.
+    #[serde(skip)]
+    pub outcome: RequestVerdict,
     /// The reason for the verdict, in words.
     pub detail: &'static str,
     /// The ids of the rules that determined the verdict.
@@ -163,6 +166,9 @@ pub struct DcomV1 {
     pub user: String,
     /// The user's DCOM access: `granted`, `denied` or `not-stated`.
     pub access: &'static str,
+    /// The typed form of `access`.
+    #[serde(skip)]
+    pub stated: Access,
 }
 
 impl HopsV1 {
@@ -225,11 +231,13 @@ fn dcom_access_to_json(estate: &Estate, rows: &[Row]) -> Vec<DcomV1> {
     let mut entries = Vec::new();
     for (id, node) in estate.cluster.nodes.pairs() {
         for client in clients.iter().filter(|client| estate.clients[**client].node != Some(id)) {
+            let stated = node.dcom[callboard_sim::model::ids::Id::index(*client)];
             entries.push(DcomV1 {
                 node: node.name.clone(),
                 client: estate.clients[*client].name.clone(),
                 user: estate.clients[*client].user.clone(),
-                access: match node.dcom[callboard_sim::model::ids::Id::index(*client)] {
+                stated,
+                access: match stated {
                     Access::Granted => "granted",
                     Access::Denied => "denied",
                     Access::NotStated => "not-stated",
@@ -254,6 +262,7 @@ fn request_to_json(estate: &Estate, row: &Row) -> PackageStoreRequestV1 {
         placement: row.placement.name(estate),
         steps: request_protocol_exchanges(estate, row),
         verdict: answer.verdict.name(),
+        outcome: answer.verdict,
         detail: answer.detail,
         rules: answer.rules.to_vec(),
         vendor: (is_double_hop || is_denied).then_some(NOT_SUPPORTED),
@@ -311,7 +320,7 @@ fn request_protocol_exchanges(estate: &Estate, row: &Row) -> Vec<ProtocolExchang
     steps
 }
 
-pub(super) fn protocol_exchange_to_json(step: &HopStep) -> ProtocolExchangeV1 {
+pub(crate) fn protocol_exchange_to_json(step: &HopStep) -> ProtocolExchangeV1 {
     ProtocolExchangeV1 {
         step: step.kind.name(),
         exchange: step.kind.exchange(),

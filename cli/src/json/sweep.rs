@@ -150,7 +150,8 @@ pub struct AssumptionCombinationsV1 {
 }
 
 impl SweepV1 {
-    /// Converts the result of a search of fault sequences (`sweep`) to JSON.
+    /// Converts the result of a search of fault sequences (`sweep`) to JSON, without the parts that
+    /// need sentences: `broken_chains`, and the advice in `availability_groups`.
     pub fn of(sweep: &SweepResult) -> Self {
         let found = &sweep.found;
         SweepV1 {
@@ -178,12 +179,7 @@ impl SweepV1 {
                 .map(|index| promise_to_json(sweep, index))
                 .collect(),
             points_of_failure: points_of_failure_to_json(sweep),
-            broken_chains: sweep
-                .chains
-                .broken_chains
-                .iter()
-                .map(|one| BrokenChainV1::from_broken_chain(&sweep.vocabulary.estate, one))
-                .collect(),
+            broken_chains: Vec::new(),
             availability_groups: sweep
                 .availability_groups
                 .downtimes

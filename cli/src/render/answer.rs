@@ -1,6 +1,7 @@
 //! Renders a command's short answer as text, and as `--format brief` for programs and assistants.
 
 use std::io::{self, Write};
+use std::mem::take;
 
 use clap::builder::styling::{AnsiColor, Style};
 
@@ -24,7 +25,7 @@ pub(crate) fn print_answer(
     sections: &[&str],
     layout: &mut LayoutWriter<'_>,
 ) -> io::Result<()> {
-    print_answer_sentences(answer, layout)?;
+    print_answer_sentences("", answer, layout)?;
     print_advice(answer, layout)?;
     if !answer.table.rows.is_empty() {
         // The 6 other lines are two empty ones, the headings, the count of further rows, and two closing
@@ -40,17 +41,21 @@ pub(crate) fn print_answer(
     print_footer(answer, sections, layout)
 }
 
-pub(super) fn print_answer_sentences(answer: &AnswerV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+/// Prints the sentences of an answer, with `label` in front of the headline.
+pub(super) fn print_answer_sentences(
+    mut label: &str,
+    answer: &AnswerV1,
+    layout: &mut LayoutWriter<'_>,
+) -> io::Result<()> {
     let color = answer.verdict.map(|verdict| match verdict {
         Verdict::Yes => AnsiColor::Green,
         Verdict::YesIf | Verdict::Unknown => AnsiColor::Yellow,
         Verdict::No => AnsiColor::Red,
     });
     let mut style = Style::new().bold().fg_color(color.map(Into::into));
-    answer
-        .sentences
-        .iter()
-        .try_for_each(|sentence| layout.print_paragraph("", std::mem::take(&mut style), sentence))
+    answer.sentences.iter().try_for_each(|sentence| {
+        layout.print_paragraph("", take(&mut style), &[take(&mut label), sentence].concat())
+    })
 }
 
 /// Prints the "To do" lines of an answer, and the first few facts that the estate lacks.
@@ -58,11 +63,12 @@ pub(super) fn print_advice(answer: &AnswerV1, layout: &mut LayoutWriter<'_>) -> 
     for (at, step) in answer.to_do.iter().enumerate() {
         layout.print_paragraph(if at == 0 { "To do: " } else { "       " }, Style::new().bold(), step)?;
     }
-    answer
-        .unknown
-        .iter()
-        .take(MAX_LISTED_MISSING_FACTS)
-        .try_for_each(|fact| layout.print_paragraph("Unknown: ", AnsiColor::Yellow.on_default(), fact))
+    print_unknown(answer, layout)
+}
+
+pub(super) fn print_unknown(answer: &AnswerV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+    let mut facts = answer.unknown.iter().take(MAX_LISTED_MISSING_FACTS);
+    facts.try_for_each(|fact| layout.print_paragraph("Unknown: ", AnsiColor::Yellow.on_default(), fact))
 }
 
 pub(super) fn print_table(table: &TableV1, max_rows: usize, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
@@ -103,19 +109,16 @@ pub(super) fn print_footer(
 /// Prints an answer in `--format brief`, with its verdict in front. To fit the size limits, it drops table
 /// rows and then truncates long lines.
 pub(crate) fn print_in_brief_format(answer: &AnswerV1, out: &mut dyn Write) -> io::Result<()> {
-    let mut answer = answer.clone();
-    if let Some(verdict) = answer.verdict {
-        answer.sentences[0].insert_str(0, &format!("{}: ", verdict.name()));
-    }
+    let verdict = answer.verdict.map(|verdict| format!("{}: ", verdict.name())).unwrap_or_default();
     let mut rows = answer.table.rows.len();
     let mut longest = MAX_BRIEF_FORMAT_CHARACTERS;
     loop {
         let mut text = Vec::new();
         let layout = &mut LayoutWriter::without_wrapping(&mut text);
-        print_answer_sentences(&answer, layout)?;
+        print_answer_sentences(&verdict, answer, layout)?;
         print_table(&answer.table, rows, layout)?;
-        print_advice(&answer, layout)?;
-        print_footer(&answer, &[], layout)?;
+        print_advice(answer, layout)?;
+        print_footer(answer, &[], layout)?;
         let text = String::from_utf8_lossy(&text);
         let lines: Vec<&str> = text.lines().collect();
         let short: String = lines

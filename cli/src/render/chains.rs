@@ -7,10 +7,10 @@ use clap::builder::styling::Style;
 
 use super::format_rule_ids;
 use super::layout::LayoutWriter;
+use crate::answer::chains::wording::format_chain_path;
 use crate::answer::chains::{chain_summary, describe_fix, describe_owner_nodes, hop_table, rank_worst_first};
 use crate::json::answer::AnswerV1;
 use crate::json::chains::ChainV1;
-use crate::json::chains::wording::format_chain_path;
 use crate::text::printable;
 
 const INDENT: &str = "       ";
@@ -24,12 +24,9 @@ pub(crate) fn print_answer(
     layout: &mut LayoutWriter<'_>,
 ) -> io::Result<()> {
     let ranked = rank_worst_first(chains);
-    super::answer::print_answer_sentences(answer, layout)?;
+    super::answer::print_answer_sentences("", answer, layout)?;
     print_fix_steps("To do: ", &answer.to_do, ranked.first().copied(), layout)?;
-    super::answer::print_advice(
-        &AnswerV1 { unknown: answer.unknown.clone(), ..AnswerV1::default() },
-        layout,
-    )?;
+    super::answer::print_unknown(answer, layout)?;
     if let Some(worst) = ranked.first() {
         if ranked.len() > 1 && !worst.causes.is_empty() {
             writeln!(layout.out)?;
@@ -65,7 +62,7 @@ pub(crate) fn print_section(chains: &[ChainV1], name: &str, out: &mut dyn Write)
 
 fn format_chain_title(chain: &ChainV1) -> String {
     let placement = describe_owner_nodes(chain).map(|placement| format!(", with {placement}"));
-    format_chain_path(chain.path.iter().map(String::as_str)) + &placement.unwrap_or_default()
+    format_chain_path(&chain.path) + &placement.unwrap_or_default()
 }
 
 fn print_chain_details(chain: &ChainV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {

@@ -25,7 +25,7 @@ pub(crate) const SECTION_NAMES: &[&str] = &["sources", "skipped"];
 pub fn render(names: &[String], reports: &[Report], io: &mut Io<'_>) -> io::Result<()> {
     let (answer, layout) =
         (short::validation_answer(names, reports), &mut LayoutWriter::for_standard_output(io));
-    super::answer::print_answer_sentences(&answer, layout)?;
+    super::answer::print_answer_sentences("", &answer, layout)?;
     for (number, ListedFinding { file_location: place, finding, omitted_findings_summary: more }) in
         short::listed_findings(reports).into_iter().enumerate()
     {

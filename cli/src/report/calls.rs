@@ -8,7 +8,7 @@ use serde::Serialize;
 use super::connections::ConnectionsV1;
 use super::estate_display_name;
 use super::findings::FindingGroupsV1;
-use crate::json::answer::AnswerV1;
+use crate::answer::Answer;
 
 /// The report of an estate without a cluster: its connections and its findings.
 #[derive(Serialize, JsonSchema)]
@@ -31,17 +31,16 @@ impl ServiceCallsReportV1 {
         }
     }
 
-    /// Returns the report's short answer: the worst connection path, with its reason and its first fix.
-    pub(super) fn short_answer(&self) -> AnswerV1 {
+    /// Adds the worst connection path to the short answer, with its reason and its first fix. `label` tells
+    /// this estate from others.
+    pub(super) fn summarize(&self, answer: &mut Answer, label: &str) {
         let Some(worst) = self.connections.paths.first() else {
-            return AnswerV1::new(
-                "The estate has no cluster, and no chain of calls from a client.".to_owned(),
-            );
+            return answer
+                .note(format!("{label}The estate has no cluster, and no chain of calls from a client."));
         };
-        let mut answer = AnswerV1::new(worst.title.clone());
-        answer.sentences.extend(worst.reason.clone());
-        answer.to_do.extend(worst.fixes.first().map(|fix| fix.change.clone()));
-        answer.unknown.clone_from(&self.connections.unknown);
-        answer
+        answer.note(format!("{label}{}", worst.title));
+        answer.notes(worst.reason.clone());
+        answer.advise_all(worst.fixes.first().map(|fix| format!("{label}{}", fix.change)));
+        self.connections.unknown.iter().for_each(|fact| answer.lacks(format!("{label}{fact}")));
     }
 }

@@ -69,7 +69,7 @@ impl ConnectionsV1 {
             ask(true)
         });
         let all: Vec<ChainV1> =
-            answers.iter().flatten().map(|answer| ChainV1::from_answer(estate, answer)).collect();
+            answers.iter().flatten().map(|answer| chains::result::from_answer(estate, answer)).collect();
         self.paths.extend(chains::rank_worst_first(&all).into_iter().map(ConnectionPathV1::from_call_chain));
         let assumed: BTreeSet<&String> = all.iter().flat_map(|chain| &chain.assumed).collect();
         self.assumed.extend(assumed.into_iter().cloned());
@@ -91,7 +91,7 @@ impl ConnectionsV1 {
         });
         let Some(rows) = rows.filter(|rows| !rows.is_empty()) else { return };
         let result = HopsV1::of(&estate, KdcMode::Windows, &rows);
-        let answer = hops::package_store_access_answer(path, &estate, &result);
+        let answer = hops::package_store_access_answer(path, &estate, &result).finish();
         self.stores = answer.table;
         self.unknown.extend(answer.unknown);
         self.assumed.extend(answer.assumed);

@@ -1,6 +1,5 @@
 //! Assembles the report of one estate from its sections.
 
-use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
 
 use callboard_sim::model::estate::Estate;
@@ -23,8 +22,7 @@ use super::statements::{self, VerdictStatementV1};
 use super::survival::{self, Component};
 use super::table::FailureTableV1;
 use crate::analysis::sweep::SweepResult;
-use crate::answer::{self, unknown};
-use crate::json::answer::AnswerV1;
+use crate::answer::{self, Answer, unknown};
 use crate::json::sweep::SweepV1;
 use crate::text::phrases::quoted_name;
 
@@ -35,7 +33,7 @@ pub(crate) struct EstateAnalysis {
     pub(crate) validation_report: Report,
     pub(crate) fault_sweep_result: SweepResult,
     pub(crate) sweep_json: SweepV1,
-    pub(crate) sweep_summary: AnswerV1,
+    pub(crate) sweep_summary: Answer,
 }
 
 /// The report of one estate that has a cluster.
@@ -118,18 +116,18 @@ impl EstateReportV1 {
         }
     }
 
-    /// Returns the report's summary as a short answer: the verdict, the risk of data loss, and the most
-    /// urgent action.
-    pub(super) fn short_answer(&self) -> AnswerV1 {
-        let mut answer = AnswerV1::new(format!("Would {} survive?", quoted_name(&self.name)));
+    /// Adds the verdict, the risk of data loss and the most urgent action to the short answer. `label` tells
+    /// this estate from others.
+    pub(super) fn summarize(&self, answer: &mut Answer, label: &str) {
+        answer.note(format!("{label}Would {} survive?", quoted_name(&self.name)));
         for statement in &self.verdict {
-            answer.sentences.push(format!("{}.", statement.heading));
-            answer.sentences.extend(statement.details.iter().map(|detail| format!("- {detail}")));
+            answer.note(format!("{}.", statement.heading));
+            answer.notes(statement.details.iter().map(|detail| format!("- {detail}")));
         }
-        answer.sentences.push(format!("Data: {}", self.data.sentences.join(" ")));
-        answer.to_do = self.first.as_ref().map(MostUrgentActionV1::to_lines).unwrap_or_default();
-        answer.unknown.clone_from(&self.unknown);
-        answer
+        answer.note(format!("Data: {}", self.data.sentences.join(" ")));
+        let lines = self.first.iter().flat_map(MostUrgentActionV1::to_lines);
+        answer.advise_all(lines.map(|line| format!("{label}{line}")));
+        self.unknown.iter().for_each(|fact| answer.lacks(format!("{label}{fact}")));
     }
 }
 
@@ -165,15 +163,16 @@ fn describe_caveats(swept: &SweepResult, is_complete: bool, world: &World) -> Ve
 
 /// Lists the facts that are missing from the estate: first those needed to simulate all single faults, then
 /// those without which the detailed simulation of one fault has no verdict.
-fn collect_unknown_facts(sweep_answer: &AnswerV1, parts: &[Component<'_>]) -> Vec<String> {
+fn collect_unknown_facts(sweep_answer: &Answer, parts: &[Component<'_>]) -> Vec<String> {
     let replays = parts.iter().flat_map(|part| &part.cases).filter_map(|case| case.replay.as_ref());
     let open = replays.filter(|replayed| {
         replayed.assessment.verdict == Verdict::Unknown && replayed.assessment.unknown_settings.is_empty()
     });
-    // Both commands word a fact alike up to its first comma or semicolon.
-    let subject = |fact: &String| fact.split([',', ';']).next().map(str::to_owned);
-    let mut seen: BTreeSet<_> = sweep_answer.unknown.iter().map(subject).collect();
-    let further =
-        open.flat_map(|replayed| &replayed.kept.answer.unknown).filter(|fact| seen.insert(subject(fact)));
-    sweep_answer.unknown.iter().chain(further).cloned().collect()
+    let mut facts: Vec<_> = sweep_answer.unknown.iter().collect();
+    for fact in open.flat_map(|replayed| &replayed.kept.unknown) {
+        if !facts.iter().any(|known| fact.repeats(known)) {
+            facts.push(fact);
+        }
+    }
+    facts.into_iter().map(|fact| fact.text.clone()).collect()
 }

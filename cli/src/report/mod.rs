@@ -39,7 +39,7 @@ use self::estate::EstateReportV1;
 use self::html::PageTemplate;
 use self::plan::PlanReportV1;
 use self::replay::{FailureTimelineV1, WhatIfSimulation};
-use crate::answer::wording;
+use crate::answer::{Answer, wording};
 use crate::json::answer::AnswerV1;
 use crate::text::phrases::join_list;
 
@@ -80,22 +80,15 @@ impl ReportV1 {
         if let Some(plan) = &self.plan {
             return plan.short_answer();
         }
-        let cluster_answers = self.estates.iter().map(|report| (&report.path, report.short_answer()));
-        let parts: Vec<_> = cluster_answers
-            .chain(self.without_cluster.iter().map(|report| (&report.path, report.short_answer())))
-            .collect();
-        let mut whole = AnswerV1 { sentences: Vec::new(), ..AnswerV1::new(String::new()) };
-        whole.basis =
-            wording::simulation_disclaimer(&join_list(parts.iter().map(|(path, _)| path.to_string()), "and"));
-        for (path, part) in &parts {
-            let with_path =
-                |line: &String| if parts.len() > 1 { format!("{path}: {line}") } else { line.clone() };
-            whole.sentences.extend(part.sentences.first().map(with_path));
-            whole.sentences.extend(part.sentences.iter().skip(1).cloned());
-            whole.to_do.extend(part.to_do.iter().map(with_path));
-            whole.unknown.extend(part.unknown.iter().map(with_path));
-        }
-        whole
+        let paths =
+            self.estates.iter().map(|one| &one.path).chain(self.without_cluster.iter().map(|one| &one.path));
+        let has_several = paths.clone().count() > 1;
+        let label = |path: &str| if has_several { format!("{path}: ") } else { String::new() };
+        let mut answer = Answer::default();
+        self.estates.iter().for_each(|one| one.summarize(&mut answer, &label(&one.path)));
+        self.without_cluster.iter().for_each(|one| one.summarize(&mut answer, &label(&one.path)));
+        answer.basis = wording::simulation_disclaimer(&join_list(paths.cloned(), "and"));
+        answer.finish()
     }
 
     pub(crate) fn to_html(&self) -> String {
@@ -117,7 +110,7 @@ pub(crate) fn render_what_if_page(
     played: &WhatIfSequenceOutcome,
     assessment: &Assessment,
     seed: Option<u64>,
-    answer: AnswerV1,
+    answer: Answer,
 ) -> String {
     #[derive(Serialize)]
     struct WhatIfPageData {

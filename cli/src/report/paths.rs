@@ -1,6 +1,7 @@
 //! The path from a client to a server as boxes and arrows: a chain of calls, or the two hops to an SSIS
 //! package store.
 
+use callboard_sim::clients::RequestVerdict;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -126,7 +127,7 @@ impl ConnectionPathV1 {
         let (client, store) = (format!("client {}", display_host(&hop.client)), &hop.target);
         let (outcome, title) = match (hops::is_access_allowed(hop), hops::is_access_allowed(&placements[0])) {
             (true, _) => (HopOutcome::Works, format!("{client} can manage packages in {store}")),
-            _ if hop.verdict == "unknown" => (
+            _ if hop.outcome == RequestVerdict::Unknown => (
                 HopOutcome::Unknown,
                 format!("It is unknown whether {client} can manage packages in {store}"),
             ),
@@ -175,7 +176,7 @@ impl ConnectionPathV1 {
             title: to_sentence(&title),
             start: HopEndpointV1 { name: hop.client.clone(), note: format!("on {}", hop.computer) },
             hops: vec![first, second],
-            reason: (fails && hop.verdict != "allowed").then(|| to_sentence(hop.detail)),
+            reason: (fails && hop.outcome != RequestVerdict::Allowed).then(|| to_sentence(hop.detail)),
             message: hop.seen.first().filter(|_| fails).map(|seen| seen.text.clone()),
             fixes: fixes.collect(),
         }

@@ -19,7 +19,7 @@ use serde::Serialize;
 
 use super::axis::{AXIS_WIDTH, TimeAxisV1};
 use super::lanes::{LabeledState, TimelineLane, TimelineLaneObject, UserVisibleState};
-use crate::answer::{actions, timeline};
+use crate::answer::{Answer, Unknown, actions, timeline};
 use crate::json::answer::AnswerV1;
 use crate::text::phrases::{display_duration, join_list, quoted_name, to_sentence};
 
@@ -42,6 +42,9 @@ pub(super) struct WhatIfSimulation<'a> {
 pub(super) struct FailureTimelineV1 {
     /// The short answer that `callboard what-if` gives for the same fault.
     pub(super) answer: AnswerV1,
+    /// The typed form of `answer.unknown`.
+    #[serde(skip)]
+    pub(super) unknown: Vec<Unknown>,
     /// A sentence that divides the outage of a role into its phases, such as detection and restart.
     phases: Option<String>,
     axis: TimeAxisV1,
@@ -83,7 +86,7 @@ struct TimelineEventV1 {
 }
 
 impl FailureTimelineV1 {
-    pub(super) fn from_run(run: &WhatIfSimulation<'_>, answer: AnswerV1) -> FailureTimelineV1 {
+    pub(super) fn from_run(run: &WhatIfSimulation<'_>, answer: Answer) -> FailureTimelineV1 {
         let estate = run.final_estate();
         let interrupted = &run.assessment.effects.interrupted_roles;
         let roles = &interrupted[..interrupted.len().min(MAX_ROLES_IN_TIMELINE)];
@@ -95,7 +98,8 @@ impl FailureTimelineV1 {
         let axis =
             TimeAxisV1::from_times(&changes.chain(events.iter().map(|(at, _)| *at)).collect::<BTreeSet<_>>());
         FailureTimelineV1 {
-            answer,
+            unknown: answer.unknown.clone(),
+            answer: answer.finish(),
             phases: lanes.iter().find_map(|lane| describe_outage_phases(estate, lane)),
             lanes: lanes.iter().map(|lane| TimelineLaneV1::from_lane(estate, lane, &axis)).collect(),
             events: events

@@ -123,7 +123,7 @@ fn describe_verdict_details(estate: &Estate, survives: Survives, parts: &[&Compo
         (Survives::Unknown, Some(replay)) => details.extend(explain_unknown_verdict(estate, replay)),
         // Only `what-if` sees this harm, such as a client that is refused after the failover.
         (Survives::No, Some(replay)) if !is_lasting => {
-            return vec![replay.kept.answer.sentences[0].clone()];
+            return Vec::from_iter(replay.kept.answer.headline().cloned());
         }
         _ => {}
     }
@@ -159,7 +159,7 @@ fn explain_unknown_verdict(
             None
         }
         Some(chance) => Some(to_sentence(&uncertainty::describe_random_choice(estate, chance))),
-        None => replay.answer.sentences.first().cloned(),
+        None => replay.answer.headline().cloned(),
     }
 }
 

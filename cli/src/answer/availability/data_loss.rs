@@ -10,6 +10,7 @@ use callboard_sim::verdict::RunEffects;
 use callboard_sim::world::World;
 
 use super::{QUERY_REPLICA_STATES_ADVICE, quoted_group_name};
+use crate::answer::parts::{Topic, Unknown};
 use crate::answer::wording::{format_node, format_nodes};
 use crate::text::phrases::{display_duration, display_host, join_list, singular_or_plural};
 
@@ -94,24 +95,23 @@ pub(in crate::answer) fn no_loss_sentence(estate: &Estate, effects: &RunEffects)
 }
 
 /// Lists the facts about data loss that the estate does not state.
-pub(in crate::answer) fn describe_missing_facts(estate: &Estate, effects: &RunEffects) -> Vec<String> {
-    let groups = |wanted: fn(&Failover) -> bool| {
-        let failovers =
-            effects.availability_group_effects.failovers.iter().filter(|failover| wanted(failover));
+pub(in crate::answer) fn describe_missing_facts(estate: &Estate, effects: &RunEffects) -> Vec<Unknown> {
+    let effects = &effects.availability_group_effects;
+    let about = |topic, wanted: fn(&Failover) -> bool, [before, after]: [&str; 2]| {
+        let failovers = effects.failovers.iter().filter(|failover| wanted(failover));
         let names: BTreeSet<String> =
             failovers.map(|failover| quoted_group_name(estate, failover.availability_group)).collect();
-        (!names.is_empty()).then(|| join_list(names, "and"))
+        let text =
+            format!("{before} {} {after}; {QUERY_REPLICA_STATES_ADVICE}", join_list(names.clone(), "and"));
+        (!names.is_empty()).then(|| Unknown::about(topic, names, text))
     };
-    let unstated =
-        groups(|one| one.replica.is_none()).map(|names| match effects.availability_group_effects.groups_moved_without_known_replicas.is_empty() {
-            true => format!(
-                "whether the failover of {names} loses data, as no replicas are stated; {QUERY_REPLICA_STATES_ADVICE}"
-            ),
-            false => format!("where {names} may fail over to, and whether that loses data; {QUERY_REPLICA_STATES_ADVICE}"),
-        });
-    let unmeasured = groups(|one| one.data_loss == DataLoss::Possible { estimate: None })
-        .map(|names| format!("how much data of {names} is at risk; {QUERY_REPLICA_STATES_ADVICE}"));
-    unstated.into_iter().chain(unmeasured).collect()
+    let (topic, words) = match effects.groups_moved_without_known_replicas.is_empty() {
+        true => (Topic::DataLoss, ["whether the failover of", "loses data, as no replicas are stated"]),
+        false => (Topic::FailoverTargets, ["where", "may fail over to, and whether that loses data"]),
+    };
+    let is_unmeasured = |one: &Failover| one.data_loss == DataLoss::Possible { estimate: None };
+    let unmeasured = about(Topic::DataAtRisk, is_unmeasured, ["how much data of", "is at risk"]);
+    about(topic, |one| one.replica.is_none(), words).into_iter().chain(unmeasured).collect()
 }
 
 /// Describes a data loss in a few words, for a table cell.

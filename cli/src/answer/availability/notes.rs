@@ -10,13 +10,13 @@ use callboard_sim::verdict::{MissingEvidence, RunEffects};
 
 use super::{data_loss, quoted_group_name, recovery};
 use crate::answer::wording::{format_nodes, format_resource};
-use crate::json::answer::AnswerV1;
+use crate::answer::{Answer, Urgency};
 use crate::json::availability::{DataLossV1, ListenerV1};
 use crate::text::phrases::{display_duration, join_list};
 
 /// Adds the side effects of the failovers to the answer, as sentences and as JSON fields.
 pub(in crate::answer) fn add_failover_side_effects(
-    answer: &mut AnswerV1,
+    answer: &mut Answer,
     estate: &Estate,
     effects: &RunEffects,
 ) {
@@ -33,7 +33,7 @@ pub(in crate::answer) fn add_failover_side_effects(
         .map(|one| quoted_group_name(estate, *one))
         .collect();
     if !blocked.is_empty() {
-        answer.sentences.push(format!(
+        answer.note(format!(
             "While too few secondaries are synchronized, the cluster shows {} as Online, but nothing can \
              be committed (988).",
             join_list(blocked, "and")
@@ -44,17 +44,15 @@ pub(in crate::answer) fn add_failover_side_effects(
         .iter()
         .map(|one| recovery::replica_repair_advice(estate, one))
         .collect();
-    answer
-        .to_do
-        .extend(restarts.into_iter().map(|remedy| format!("{remedy}: the cluster does not do that.")));
+    answer.advise_all(restarts.into_iter().map(|remedy| format!("{remedy}: the cluster does not do that.")));
     for one in &availability.suspended_replicas {
-        answer.sentences.push(format!(
+        answer.note(format!(
             "Data movement of {} to {} is suspended, so no replica can take over, and the log of the \
              primary grows.",
             quoted_group_name(estate, one.availability_group),
             format_nodes(estate, one.nodes)
         ));
-        answer.to_do.push(recovery::resume_replicas_advice(
+        answer.advise(recovery::resume_replicas_advice(
             estate,
             one.availability_group,
             one.nodes,
@@ -74,7 +72,7 @@ pub(in crate::answer) fn add_failover_side_effects(
 }
 
 /// Adds one sentence for each set of listeners whose clients see the same delay.
-fn add_listener_delays(answer: &mut AnswerV1, estate: &Estate, listeners: &[&ListenerChange]) {
+fn add_listener_delays(answer: &mut Answer, estate: &Estate, listeners: &[&ListenerChange]) {
     let mut delays: Vec<ListenerConnectionDelay> = Vec::new();
     for delay in listeners.iter().map(|change| change.reconnect_delay(false)) {
         if !delays.contains(&delay) {
@@ -87,7 +85,7 @@ fn add_listener_delays(answer: &mut AnswerV1, estate: &Estate, listeners: &[&Lis
             alike.map(|change| format_resource(estate, change.latest_registration.listener.resource)),
             "and",
         );
-        answer.sentences.push(match delay {
+        answer.note(match delay {
             ListenerConnectionDelay::None => format!("All clients of {names} connect at once."),
             ListenerConnectionDelay::TriesOfflineAddress => format!(
                 "Clients of {names} with MultiSubnetFailover=True connect at once. Others also try the \
@@ -106,22 +104,19 @@ fn add_listener_delays(answer: &mut AnswerV1, estate: &Estate, listeners: &[&Lis
     }
 }
 
-fn add_ssisdb_notes(answer: &mut AnswerV1, estate: &Estate, effects: &RunEffects) {
-    let mut at_failover = Vec::new();
+fn add_ssisdb_notes(answer: &mut Answer, estate: &Estate, effects: &RunEffects) {
+    let (mut at_failover, mut removals) = (Vec::new(), Vec::new());
     for (group, duty) in &effects.availability_group_effects.ssisdb_tasks {
         match duty {
             SsisdbTask::RemoveBeforeUpdate => {
                 let name = quoted_group_name(estate, *group);
-                answer.sentences.push(format!(
+                answer.note(format!(
                     "An update of SQL Server can't patch SSISDB inside {name}: it can fail, and the \
                      instance then does not start (912)."
                 ));
-                answer.to_do.insert(
-                    0,
-                    format!(
-                        "Take SSISDB out of {name} before the first update, and put it back after the last."
-                    ),
-                );
+                removals.push(format!(
+                    "Take SSISDB out of {name} before the first update, and put it back after the last."
+                ));
             }
             SsisdbTask::RestartPackages => at_failover.push("running packages are lost"),
             SsisdbTask::CopyAgentJobs => at_failover.push("Agent jobs do not move"),
@@ -136,12 +131,13 @@ fn add_ssisdb_notes(answer: &mut AnswerV1, estate: &Estate, effects: &RunEffects
             }
         }
     }
+    answer.urge(Urgency::Preparation, removals.into_iter().rev());
     if !at_failover.is_empty() {
         let mut seen = BTreeSet::new();
         let clauses = join_list(
             at_failover.into_iter().filter(|clause| seen.insert(*clause)).map(str::to_owned),
             "and",
         );
-        answer.sentences.push(format!("At a failover of SSISDB, {clauses}."));
+        answer.note(format!("At a failover of SSISDB, {clauses}."));
     }
 }

@@ -13,8 +13,9 @@ use callboard_sim::verdict::availability::{
 use super::{QUERY_REPLICA_STATES_ADVICE, quoted_group_name};
 use crate::answer::actions::describe_action;
 use crate::answer::failure_causes;
+use crate::answer::parts::Topic;
 use crate::answer::wording::format_node;
-use crate::json::answer::AnswerV1;
+use crate::answer::{Answer, Unknown};
 use crate::json::availability::AvailabilityGroupDowntimeV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_duration, join_list, singular_or_plural, to_sentence};
@@ -23,7 +24,7 @@ const MAX_LISTED_DOWNTIMES: usize = 4;
 
 /// Adds a count of the faults that keep an availability group down, and a summary of the first few cases.
 pub(in crate::answer) fn add_downtime_summary(
-    answer: &mut AnswerV1,
+    answer: &mut Answer,
     estate: &Estate,
     found: &AvailabilityGroupSweep,
 ) {
@@ -33,14 +34,15 @@ pub(in crate::answer) fn add_downtime_summary(
         .map(|group| quoted_group_name(estate, *group))
         .collect();
     if !unplaced.is_empty() {
-        answer.unknown.push(format!(
+        let text = format!(
             "where {} may fail over to; here every node has a synchronized replica with automatic \
              failover. To find out, {QUERY_REPLICA_STATES_ADVICE}",
-            join_list(unplaced, "and")
-        ));
+            join_list(unplaced.clone(), "and")
+        );
+        answer.unknown.push(Unknown::about(Topic::FailoverTargets, unplaced, text));
     }
     if found.skipped_sequence_count > 0 {
-        answer.sentences.push(format!(
+        answer.note(format!(
             "For the availability groups, {} of {} were not tried; choose faults with --only.",
             found.skipped_sequence_count,
             count_with_noun(found.tried_sequence_count + found.skipped_sequence_count, "sequence")
@@ -66,7 +68,7 @@ pub(in crate::answer) fn add_downtime_summary(
         return;
     }
     let has_several = estate.availability_groups.len() > 1;
-    answer.sentences.push(format!(
+    answer.note(format!(
         "{} stays down after {}; {} (--show groups):",
         if has_several {
             "An availability group".to_owned()
@@ -85,7 +87,7 @@ pub(in crate::answer) fn add_downtime_summary(
         } else {
             String::new()
         };
-        answer.sentences.push(format!(
+        answer.note(format!(
             "- If {}: {subject}{}; {}. {}",
             describe_faults(estate, downtime),
             describe_duration(downtime),

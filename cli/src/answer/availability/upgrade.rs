@@ -8,8 +8,8 @@ use callboard_sim::model::ids::{NodeId, NodeSet, ResourceId};
 use callboard_sim::verdict::availability::RollingUpgrade;
 
 use super::quoted_group_name;
+use crate::answer::Answer;
 use crate::answer::wording::{format_node, format_nodes};
-use crate::json::answer::AnswerV1;
 use crate::text::phrases::{join_list, singular_or_plural};
 use crate::text::{count_with_noun, tsql};
 
@@ -37,7 +37,7 @@ pub(in crate::answer) fn risks_beyond_manual_failover(
 }
 
 /// Adds the manual steps of an availability group's rolling upgrade to the answer, in order.
-pub(in crate::answer) fn add_upgrade_steps(answer: &mut AnswerV1, estate: &Estate, upgrade: &RollingUpgrade) {
+pub(in crate::answer) fn add_upgrade_steps(answer: &mut Answer, estate: &Estate, upgrade: &RollingUpgrade) {
     let on =
         |replicas: &[(ResourceId, NodeId)]| -> NodeSet { replicas.iter().map(|(_, node)| *node).collect() };
     let (manual, synchronous) =
@@ -48,24 +48,24 @@ pub(in crate::answer) fn add_upgrade_steps(answer: &mut AnswerV1, estate: &Estat
             .iter()
             .map(|(one, _)| quoted_group_name(estate, *one))
             .collect();
-        answer.sentences.push(format!(
+        answer.note(format!(
             "Automatic failover is off meanwhile: if the primary fails, {} {} offline until somebody acts.",
             join_list(groups.iter().cloned(), "and"),
             singular_or_plural(groups.len(), "stays", "stay")
         ));
-        answer.to_do.push(format!(
+        answer.advise(format!(
             "First set FAILOVER_MODE = MANUAL for {}, and at the end AUTOMATIC again.",
             format_nodes(estate, manual)
         ));
     }
     if !synchronous.is_empty() {
-        answer.to_do.push(format!(
+        answer.advise(format!(
             "Make {} synchronous for the failover, and at the end asynchronous again.",
             format_nodes(estate, synchronous)
         ));
     }
     for failover in upgrade.failovers.iter().take(MAX_LISTED_FAILOVERS) {
-        answer.to_do.push(format!(
+        answer.advise(format!(
             "{}, wait until {} is synchronized and run there: {}",
             failover
                 .next_patched_node
@@ -75,7 +75,7 @@ pub(in crate::answer) fn add_upgrade_steps(answer: &mut AnswerV1, estate: &Estat
         ));
     }
     if let more @ 1.. = upgrade.failovers.len().saturating_sub(MAX_LISTED_FAILOVERS) {
-        answer.to_do.push(format!(
+        answer.advise(format!(
             "`callboard plan --change patch` lists all steps, with {}.",
             count_with_noun(more, "more failover")
         ));

@@ -115,8 +115,8 @@ fn run_backend(
 ) -> Result<ApplyResultV1, Error> {
     let plan = &stored.regenerated_json;
     let folder = args.output.as_deref().or(args.plan.parent()).unwrap_or(Path::new(""));
-    let mut lines = if plan.steps.is_empty() {
-        vec!["Nothing to do: the plan has no steps.".to_owned()]
+    let (headline, details) = if plan.steps.is_empty() {
+        ("Nothing to do: the plan has no steps.".to_owned(), Vec::new())
     } else if args.backend == ApplyBackend::Rehearse {
         let first = format!(
             "Rehearsed again, and the gate is open: {}. {}.",
@@ -127,7 +127,7 @@ fn run_backend(
             "Your cluster was not touched. To write the script: callboard apply {} --backend script",
             quote_argument(&stored.file_name)
         );
-        [vec![first], plan.interruption_lines(), vec![next]].concat()
+        (first, [plan.interruption_lines(), vec![next]].concat())
     } else {
         let files = [
             (CHANGE_SCRIPT_FILE, render_script(plan)),
@@ -149,21 +149,13 @@ fn run_backend(
         if args.backend == ApplyBackend::Powershell {
             return powershell::run_change_script(&folder.join(CHANGE_SCRIPT_FILE), plan, &args.switches, io);
         }
-        vec![
-            format!(
-                "Wrote {}, with checklist.md and ansible.yml beside it.",
-                portable_file_name(&folder.join(CHANGE_SCRIPT_FILE))
-            ),
-            r"Copy it to a node, and start in Windows PowerShell with: .\apply.ps1 -WhatIf".to_owned(),
-        ]
-        .into_iter()
-        .chain(kept)
-        .collect()
+        let script = portable_file_name(&folder.join(CHANGE_SCRIPT_FILE));
+        let next = r"Copy it to a node, and start in Windows PowerShell with: .\apply.ps1 -WhatIf".to_owned();
+        (format!("Wrote {script}, with checklist.md and ansible.yml beside it."), [vec![next], kept].concat())
     };
-    lines.extend(stored.describe_new_risks());
-    if args.current.is_some() {
-        lines.insert(1, stored.describe_progress(done));
-    }
+    let progress = args.current.is_some().then(|| stored.describe_progress(done));
+    let lines: Vec<String> =
+        [headline].into_iter().chain(progress).chain(details).chain(stored.describe_new_risks()).collect();
     Ok(ApplyResultV1::without_changes(plan, done, 0, &lines))
 }
 

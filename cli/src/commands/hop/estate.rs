@@ -16,14 +16,13 @@ use clap::ValueEnum;
 use super::KdcOption;
 use super::domain_change::DomainChange;
 use super::selection::HopFilter;
-use crate::answer;
+use crate::answer::{self, Answer, Weight};
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::commands::read_estate_cluster_optional;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
-use crate::json::answer::AnswerV1;
 use crate::json::chains::ChainV1;
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
 use crate::render;
@@ -79,7 +78,7 @@ impl HopFailOn {
     }
 
     fn from_ssis_request(hop: &PackageStoreRequestV1) -> Option<HopFailOn> {
-        let is_unknown = hop.verdict == RequestVerdict::Unknown.name();
+        let is_unknown = hop.outcome == RequestVerdict::Unknown;
         (!answer::hops::is_access_allowed(hop)).then_some(if is_unknown {
             HopFailOn::Unknown
         } else {
@@ -134,7 +133,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         earlier.domain.clear_directory_cache();
         let before =
             HopsV1::of(&earlier, args.mode.0, &simulate_store_access(&earlier, &filter, args, &name)?);
-        answer.sentences.insert(0, answer::hops::describe_lost_access(&change, &before, &hops));
+        answer.say(Weight::Lead, [answer::hops::describe_lost_access(&change, &before, &hops)]);
     }
     let mut chains_answer =
         (!hops.chains.is_empty()).then(|| build_chain_answer(&name, &estate, &hops, args, baseline));
@@ -191,7 +190,7 @@ fn simulate_chains(
             format!("more than {MAX_SIMULATIONS_PER_QUERY} combinations of chain and owner nodes"),
         )
     })?;
-    Ok(answers.iter().map(|answer| ChainV1::from_answer(estate, answer)).collect())
+    Ok(answers.iter().map(|answer| answer::chains::result::from_answer(estate, answer)).collect())
 }
 
 fn build_chain_answer(
@@ -200,26 +199,19 @@ fn build_chain_answer(
     hops: &HopsV1,
     args: &Args,
     baseline: Option<DomainPolicy>,
-) -> AnswerV1 {
-    let mut answer =
-        answer::chains::chains_answer(name, &hops.chains, args.change.describe_change().as_deref());
-    let prints_fixes = args.format == HopsFormat::Text && args.view.is_section_requested("fixes");
-    if let Some(reference) = answer::chains::see_fix_list_advice(&hops.chains).filter(|_| prints_fixes) {
-        answer.to_do = vec![reference];
-    }
-    answer.unknown.extend(baseline.and_then(|policy| args.change.aes_keys_caveat(estate, policy)));
+) -> Answer {
+    let lists_fixes = args.format == HopsFormat::Text && args.view.is_section_requested("fixes");
+    let change = args.change.describe_change();
+    let mut answer = answer::chains::chains_answer(name, &hops.chains, change.as_deref(), lists_fixes);
+    answer
+        .unknown
+        .extend(baseline.and_then(|policy| args.change.aes_keys_caveat(estate, policy)).map(Into::into));
     answer
 }
 
 /// Adds to an answer the problems that the estate has even without a fault. Offline services and lost quorum
 /// count only for SSIS package stores; for chains of service calls, only validation errors do.
-fn add_estate_problems(
-    answer: &mut AnswerV1,
-    name: &str,
-    estate: &Estate,
-    report: &Report,
-    has_stores: bool,
-) {
+fn add_estate_problems(answer: &mut Answer, name: &str, estate: &Estate, report: &Report, has_stores: bool) {
     if has_stores {
         answer::add_problems_of_estate(answer, name, estate, report);
     } else {
@@ -233,7 +225,7 @@ fn write_hop_results(
     args: &Args,
     name: &str,
     hops: &HopsV1,
-    answers: (Option<AnswerV1>, Option<AnswerV1>),
+    answers: (Option<Answer>, Option<Answer>),
     io: &mut Io<'_>,
 ) -> Result<(), Error> {
     let section: render::SectionPrinter<'_> = &|name, out| render::hops::print_section(hops, name, out);
@@ -248,27 +240,28 @@ fn write_hop_results(
             let offered =
                 if stores.is_some() { &[] } else { args.view.sections_to_suggest(CALL_CHAIN_SECTIONS) };
             render::chains::print_answer(
-                &chains,
+                &chains.finish(),
                 &hops.chains,
                 offered,
                 &mut LayoutWriter::for_standard_output(io),
             )?;
             let Some(stores) = stores else { return args.view.write_sections(SECTION_NAMES, section, io) };
             writeln!(io.out)?;
-            args.view.write_answer(format, &stores, || hops, (SECTION_NAMES, section), io)
+            args.view.write_answer(format, &stores.finish(), || hops, (SECTION_NAMES, section), io)
         }
         (Some(mut chains), stores) => {
             if let Some(stores) = stores {
-                chains.sentences.extend(stores.sentences);
-                chains.to_do.extend(stores.to_do);
-                chains.unknown.extend(stores.unknown);
-                chains.assumed.extend(stores.assumed);
+                chains.append(stores);
             }
-            args.view.write_answer(format, &chains, || hops, (SECTION_NAMES, section), io)
+            args.view.write_answer(format, &chains.finish(), || hops, (SECTION_NAMES, section), io)
         }
-        (None, stores) => {
-            args.view.write_answer(format, &stores.unwrap_or_default(), || hops, (SSIS_SECTIONS, section), io)
-        }
+        (None, stores) => args.view.write_answer(
+            format,
+            &stores.unwrap_or_default().finish(),
+            || hops,
+            (SSIS_SECTIONS, section),
+            io,
+        ),
     }
 }
 

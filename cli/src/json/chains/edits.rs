@@ -31,7 +31,7 @@ pub struct EstateEditV1 {
 }
 
 /// Converts the changes of a fix to edits of the estate. `route` must already have the changes applied.
-pub(super) fn estate_edits(route: &CallRoute, changes: &[RouteChange]) -> Vec<EstateEditV1> {
+pub(crate) fn estate_edits(route: &CallRoute, changes: &[RouteChange]) -> Vec<EstateEditV1> {
     let mut edits: Vec<EstateEditV1> = Vec::new();
     for change in changes {
         let (table, name, number, values) = match change {
@@ -131,7 +131,7 @@ fn client_change_to_edit(change: &ClientChange) -> (Key, Value) {
     }
 }
 
-pub(super) fn impersonation_level_name(level: ImpersonationLevel) -> &'static str {
+pub(crate) fn impersonation_level_name(level: ImpersonationLevel) -> &'static str {
     match level {
         ImpersonationLevel::Anonymous => "anonymous",
         ImpersonationLevel::Identify => "identify",

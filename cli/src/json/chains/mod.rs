@@ -1,30 +1,17 @@
 //! The `chains` field of `hops/1`: the authentication result of each chain of calls (client to service to
 //! service), with explanations and fixes.
 
-mod causes;
-mod edits;
-mod fixes;
-mod steps;
-pub(crate) mod wording;
+pub(crate) mod edits;
 
 use std::collections::BTreeMap;
 
-use callboard_sim::call_chain::{
-    CallChainOutcome, CallRoute, ChainAnswer, ChainAssumption, ChainVerdict, HopOutcome,
-};
-use callboard_sim::delegation::hop::Mechanism;
-use callboard_sim::model::estate::Estate;
-use callboard_sim::second_hop::placement::RolePlacement;
-use callboard_sim::verdict::CallChainBreak;
-use callboard_validator::written;
+use callboard_sim::call_chain::{ChainVerdict, HopProtocol};
 use schemars::JsonSchema;
 use serde::Serialize;
 
 pub use edits::EstateEditV1;
-pub use fixes::{ChainFixV1, FixStepV1};
 
-use super::hops::{ProtocolExchangeV1, protocol_exchange_to_json};
-use wording::CallChainDescriber;
+use super::hops::ProtocolExchangeV1;
 
 /// The result of one chain of calls from a client through services, for one placement of its roles.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
@@ -90,6 +77,9 @@ pub struct ChainHopV1 {
     /// The authentication protocol: `kerberos`, `ntlm` or `credssp`. It is `none` for a web form or a SQL
     /// login, and for calls after the failing one.
     pub protocol: &'static str,
+    /// The typed form of `protocol`.
+    #[serde(skip)]
+    pub over: HopProtocol,
     /// Whether the call stays within one computer.
     pub local: bool,
     /// The kind of delegation that is used or tried: `forwarded-tgt`, `s4u2proxy` or `s4u2self+s4u2proxy`.
@@ -130,95 +120,41 @@ pub struct BrokenChainV1 {
     pub chain: ChainV1,
 }
 
-impl BrokenChainV1 {
-    pub(super) fn from_broken_chain(
-        estate: &Estate,
-        CallChainBreak { regression: change, causing_faults: faults }: &CallChainBreak,
-    ) -> BrokenChainV1 {
-        let chain = ChainV1::from_outcome(
-            estate,
-            &change.route,
-            &change.owners_after_failover,
-            &change.outcome_after_failover,
-        );
-        BrokenChainV1 {
-            faults: faults.iter().map(|fault| written::describe_fault(estate, fault)).collect(),
-            chain: ChainV1 { after_failover: true, ..chain },
-        }
-    }
+/// A set of configuration changes that makes a broken chain of calls work.
+#[derive(Debug, Clone, Serialize, JsonSchema)]
+#[schemars(rename = "FixV1")]
+pub struct ChainFixV1 {
+    /// A description of all changes of the fix, in sentences.
+    pub change: String,
+    /// The PowerShell commands of all steps; null if there are none. A command without a comment can run on
+    /// any computer that has the Active Directory module.
+    pub powershell: Option<String>,
+    /// The chain's simulated verdict after the fix.
+    pub verdict: &'static str,
+    /// The account or login that the last service sees after the fix.
+    pub arrives_as: Option<String>,
+    /// Whether the fix uses unconstrained delegation, CredSSP or RC4, or removes a protection from an
+    /// account.
+    pub weakens_security: bool,
+    /// The risks and side effects of the fix, in sentences.
+    pub cautions: Vec<String>,
+    /// The individual changes of the fix, in order.
+    pub steps: Vec<FixStepV1>,
+    /// The restarts and ticket purges that make the changes take effect.
+    pub afterwards: Option<String>,
+    /// The other chains that work now and would fail after the fix, each as the names of its client and
+    /// services.
+    pub breaks: Vec<Vec<String>>,
+    /// The changes of the fix as edits of the estate file.
+    pub edits: Vec<EstateEditV1>,
 }
 
-impl ChainV1 {
-    /// Converts the result of a chain of calls to JSON, with its sentences and fixes.
-    pub(crate) fn from_answer(estate: &Estate, answer: &ChainAnswer) -> ChainV1 {
-        let ChainAnswer { route, role_placement: placement, outcome, .. } = answer;
-        let before = answer.baseline_outcome.as_ref().map(|before| ChainBaselineV1 {
-            verdict: before.verdict.name(),
-            protocols: before.hops.iter().map(|hop| hop.protocol.name()).collect(),
-            changes: !before.same_verdict_and_protocols(outcome),
-            arrival: before.verdict,
-        });
-        // The recommended fix can rely on an SPN that the failing chain never got far enough to need.
-        let best_fix = answer.fixes.iter().flatten().next();
-        let spns_for_fix =
-            best_fix.iter().flat_map(|fix| &fix.outcome_after_fix.assumptions).filter(|assumption| {
-                matches!(assumption, ChainAssumption::AccountHasServiceSpns { .. })
-                    && !outcome.assumptions.contains(assumption)
-            });
-        let wording = CallChainDescriber { call_route: route, role_placement: placement, outcome };
-        let assumptions = outcome.assumptions.iter().chain(spns_for_fix);
-        ChainV1 {
-            assumed: assumptions.map(|assumption| wording.describe_assumption(assumption)).collect(),
-            after_failover: !answer.is_placement_from_estate,
-            fixes: answer.fixes.iter().flatten().map(|fix| ChainFixV1::from_fix(answer, fix)).collect(),
-            fixes_omitted: answer.fixes.is_none(),
-            before,
-            ..ChainV1::from_outcome(estate, route, placement, outcome)
-        }
-    }
-
-    /// Converts the simulated outcome of a chain of calls to JSON, without fixes.
-    pub(crate) fn from_outcome(
-        estate: &Estate,
-        route: &CallRoute,
-        placement: &RolePlacement,
-        outcome: &CallChainOutcome,
-    ) -> ChainV1 {
-        let wording = CallChainDescriber { call_route: route, role_placement: placement, outcome };
-        let owners = placement.0.iter();
-        let owners = owners.map(|(role, node)| {
-            (estate.groups[*role].name.clone(), estate.cluster.nodes[*node].name.clone())
-        });
-        let hop = |(index, hop): (usize, &HopOutcome)| ChainHopV1 {
-            from: route.caller_name(index).to_owned(),
-            to: route.legs[index].service.name.clone(),
-            from_computer: hop.from_computer.clone(),
-            to_computer: hop.to_computer.clone(),
-            spn: hop.spn.clone(),
-            protocol: hop.protocol.name(),
-            local: hop.is_local,
-            delegation: hop.delegation_mechanism.map(Mechanism::name),
-            arrives_as: hop.authenticated_account.clone(),
-            rules: hop.rule_ids.clone(),
-            steps: hop.auth_steps.iter().map(protocol_exchange_to_json).collect(),
-        };
-        ChainV1 {
-            path: route.client_and_service_names().map(str::to_owned).collect(),
-            placement: (!placement.0.is_empty()).then(|| owners.collect()),
-            after_failover: false,
-            verdict: outcome.verdict.name(),
-            failing_hop: outcome.failing_hop().map(|index| index + 1),
-            cause_hop: outcome.first_hop_to_repair().map(|index| index + 1),
-            summary: wording.summarize_outcome(),
-            causes: outcome.failure_causes.iter().map(|cause| wording.describe_cause(cause)).collect(),
-            hops: outcome.hops.iter().enumerate().map(hop).collect(),
-            message: outcome.error_message.clone(),
-            fixes: Vec::new(),
-            fixes_omitted: false,
-            assumed: outcome.assumptions.iter().map(|one| wording.describe_assumption(one)).collect(),
-            before: None,
-            arrival: outcome.verdict,
-            opens_no_session: wording.rejects_anonymous_session(),
-        }
-    }
+/// One configuration change in the fix for a chain of calls.
+#[derive(Debug, Clone, Serialize, JsonSchema)]
+pub struct FixStepV1 {
+    /// A description of the change, in a sentence.
+    pub change: String,
+    /// The PowerShell commands for the change, one per line; empty if it is made in a program's settings or a
+    /// file.
+    pub commands: Vec<String>,
 }

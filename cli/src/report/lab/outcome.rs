@@ -14,7 +14,6 @@ use callboard_validator::files::Files;
 use serde::Serialize;
 
 use crate::analysis::lessons::narration::{AuthExchange, AuthHopDescriber, narrate_chain};
-use crate::json::chains::ChainV1;
 use crate::json::hops::HopsV1;
 use crate::library::BuiltInFileReader;
 use crate::text::phrases::to_sentence;
@@ -80,7 +79,7 @@ fn simulate_call_chain(estate: &Estate) -> Option<LabSimulation> {
         ChainQuery { stated_owners_only: true, ..ChainQuery::default() },
     )?
     .pop()?;
-    let chain = ChainV1::from_answer(estate, &answer);
+    let chain = crate::answer::chains::result::from_answer(estate, &answer);
     let computers = chain.hops.iter().map(|hop| hop.to_computer.clone());
     let fix = chain.fixes.into_iter().next();
     let outcome = LabOutcome {

@@ -10,9 +10,9 @@ use callboard_sim::delegation::s4u2self::AUTHORIZATION_ACCESS_GROUP;
 use callboard_sim::model::call::{Authentication, CallAccount, ProcessIdentity};
 use callboard_sim::model::service_type::ServiceType;
 
-use super::edits;
-use super::fixes::{CallChainWithFix, FixStepV1};
+use super::fixes::CallChainWithFix;
 use super::wording::{display_caller, format_account, truncate_identifier};
+use crate::json::chains::{FixStepV1, edits};
 use crate::text::phrases::{display_host, join_list, quoted_name};
 use crate::text::powershell::{escape_comment, string_literal_for_console as literal};
 

@@ -6,75 +6,31 @@ use callboard_sim::call_chain::{
 };
 use callboard_sim::model::call::{computer_account, short_host_name};
 use callboard_sim::second_hop::placement::RolePlacement;
-use schemars::JsonSchema;
-use serde::Serialize;
 
-use super::edits::{self, EstateEditV1};
 use super::wording::{format_chain_path, is_computer_account};
+use crate::json::chains::{ChainFixV1, FixStepV1, edits};
 use crate::text::phrases::{display_host, join_list, quoted_name};
 
-/// A set of configuration changes that makes a broken chain of calls work.
-#[derive(Debug, Clone, Serialize, JsonSchema)]
-#[schemars(rename = "FixV1")]
-pub struct ChainFixV1 {
-    /// A description of all changes of the fix, in sentences.
-    pub change: String,
-    /// The PowerShell commands of all steps; null if there are none. A command without a comment can run on
-    /// any computer that has the Active Directory module.
-    pub powershell: Option<String>,
-    /// The chain's simulated verdict after the fix.
-    pub verdict: &'static str,
-    /// The account or login that the last service sees after the fix.
-    pub arrives_as: Option<String>,
-    /// Whether the fix uses unconstrained delegation, CredSSP or RC4, or removes a protection from an
-    /// account.
-    pub weakens_security: bool,
-    /// The risks and side effects of the fix, in sentences.
-    pub cautions: Vec<String>,
-    /// The individual changes of the fix, in order.
-    pub steps: Vec<FixStepV1>,
-    /// The restarts and ticket purges that make the changes take effect.
-    pub afterwards: Option<String>,
-    /// The other chains that work now and would fail after the fix, each as the names of its client and
-    /// services.
-    pub breaks: Vec<Vec<String>>,
-    /// The changes of the fix as edits of the estate file.
-    pub edits: Vec<EstateEditV1>,
-}
-
-/// One configuration change in the fix for a chain of calls.
-#[derive(Debug, Clone, Serialize, JsonSchema)]
-pub struct FixStepV1 {
-    /// A description of the change, in a sentence.
-    pub change: String,
-    /// The PowerShell commands for the change, one per line; empty if it is made in a program's settings or a
-    /// file.
-    pub commands: Vec<String>,
-}
-
-impl ChainFixV1 {
-    pub(super) fn from_fix(answer: &ChainAnswer, fix: &CallChainFix) -> ChainFixV1 {
-        let target =
-            CallChainWithFix { call_route: &fix.fixed_route, role_placement: &answer.role_placement };
-        let steps: Vec<FixStepV1> =
-            fix.changes.chunk_by(belong_to_same_step).map(|changes| target.describe_step(changes)).collect();
-        let commands: Vec<&str> = steps.iter().flat_map(|step| &step.commands).map(String::as_str).collect();
-        ChainFixV1 {
-            change: steps.iter().map(|step| step.change.as_str()).collect::<Vec<_>>().join(" "),
-            powershell: (!commands.is_empty()).then(|| commands.join("\n")),
-            verdict: fix.outcome_after_fix.verdict.name(),
-            arrives_as: fix.outcome_after_fix.account_at_last_service().map(str::to_owned),
-            weakens_security: fix.approach.weakens_security(),
-            cautions: target
-                .describe_remoting_conflict(&fix.changes)
-                .into_iter()
-                .chain(describe_risks(fix))
-                .collect(),
-            afterwards: target.describe_restarts_and_purges(&fix.changes),
-            breaks: fix.newly_broken_chains.clone(),
-            edits: edits::estate_edits(&fix.fixed_route, &fix.changes),
-            steps,
-        }
+pub(super) fn fix_to_json(answer: &ChainAnswer, fix: &CallChainFix) -> ChainFixV1 {
+    let target = CallChainWithFix { call_route: &fix.fixed_route, role_placement: &answer.role_placement };
+    let steps: Vec<FixStepV1> =
+        fix.changes.chunk_by(belong_to_same_step).map(|changes| target.describe_step(changes)).collect();
+    let commands: Vec<&str> = steps.iter().flat_map(|step| &step.commands).map(String::as_str).collect();
+    ChainFixV1 {
+        change: steps.iter().map(|step| step.change.as_str()).collect::<Vec<_>>().join(" "),
+        powershell: (!commands.is_empty()).then(|| commands.join("\n")),
+        verdict: fix.outcome_after_fix.verdict.name(),
+        arrives_as: fix.outcome_after_fix.account_at_last_service().map(str::to_owned),
+        weakens_security: fix.approach.weakens_security(),
+        cautions: target
+            .describe_remoting_conflict(&fix.changes)
+            .into_iter()
+            .chain(describe_risks(fix))
+            .collect(),
+        afterwards: target.describe_restarts_and_purges(&fix.changes),
+        breaks: fix.newly_broken_chains.clone(),
+        edits: edits::estate_edits(&fix.fixed_route, &fix.changes),
+        steps,
     }
 }
 
@@ -114,8 +70,7 @@ fn describe_risks(fix: &CallChainFix) -> Vec<String> {
         ),
         _ => None,
     };
-    let broken =
-        fix.newly_broken_chains.iter().map(|names| format_chain_path(names.iter().map(String::as_str)));
+    let broken = fix.newly_broken_chains.iter().map(format_chain_path);
     let breaks =
         (!fix.newly_broken_chains.is_empty()).then(|| format!("This breaks {}.", join_list(broken, "and")));
     risk.map(str::to_owned).into_iter().chain(breaks).collect()

@@ -1,12 +1,19 @@
 //! The answer of `hop` about chains of service calls: the worst chain in full, and the others in a table.
 
+mod causes;
+mod fixes;
+pub(crate) mod result;
+mod steps;
+pub(crate) mod wording;
+
 use std::collections::BTreeSet;
 
-use callboard_sim::call_chain::{ChainVerdict, MAX_FIX_SEARCHES};
+use callboard_sim::call_chain::{ChainVerdict, HopProtocol, MAX_FIX_SEARCHES};
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 
-use crate::json::answer::{AnswerV1, TableV1};
-use crate::json::chains::wording::{format_chain_path, truncate_identifier};
+use self::wording::{format_chain_path, truncate_identifier};
+use super::{Answer, Weight};
+use crate::json::answer::TableV1;
 use crate::json::chains::{ChainFixV1, ChainHopV1, ChainV1};
 use crate::text::phrases::{display_host, join_list, quote_argument, quoted_name, singular_or_plural};
 
@@ -33,12 +40,18 @@ pub(crate) fn rank_worst_first(chains: &[ChainV1]) -> Vec<&ChainV1> {
 }
 
 /// Builds the answer of `hop` for chains of service calls. `change` names the simulated change to the domain,
-/// if any, such as "With NTLM blocked".
-pub(crate) fn chains_answer(file: &str, chains: &[ChainV1], change: Option<&str>) -> AnswerV1 {
+/// if any, such as "With NTLM blocked". `lists_fixes` says that all fixes are printed below the answer.
+pub(crate) fn chains_answer(
+    file: &str,
+    chains: &[ChainV1],
+    change: Option<&str>,
+    lists_fixes: bool,
+) -> Answer {
     let ranked = rank_worst_first(chains);
     let lead = change
         .map_or_else(|| overview_sentence(chains), |change| Some(describe_domain_change(change, chains)));
-    let mut answer = AnswerV1 { sentences: Vec::from_iter(lead), ..AnswerV1::new(String::new()) };
+    let mut answer = Answer::default();
+    answer.say(Weight::Headline, lead);
     answer.basis = format!("Simulated from {file}; nothing was changed.");
     if let Some(name) = file.strip_prefix(BUILT_IN_FILE_PREFIX) {
         let short = name.rsplit('/').next().unwrap_or(name).trim_end_matches(".toml");
@@ -49,11 +62,11 @@ pub(crate) fn chains_answer(file: &str, chains: &[ChainV1], change: Option<&str>
     }
     let Some(worst) = ranked.first() else { return answer };
     if !worst.causes.is_empty() || ranked.len() == 1 {
-        answer.sentences.push(chain_summary(worst));
-        answer.sentences.extend(worst.causes.iter().take(MAX_LISTED_FAILURE_CAUSES).cloned());
+        answer.say(Weight::Headline, [chain_summary(worst)]);
+        answer.notes(worst.causes.iter().take(MAX_LISTED_FAILURE_CAUSES).cloned());
     }
-    answer.sentences.extend(ntlm_note(&ranked).filter(|_| change.is_none()));
-    answer.to_do = fix_advice(worst);
+    answer.notes(ntlm_note(&ranked).filter(|_| change.is_none()));
+    answer.advise_all(fix_advice(worst, lists_fixes));
     answer.table = if ranked.len() == 1 { hop_table(worst) } else { chain_table(&ranked) };
     let assumed: BTreeSet<&String> = ranked.iter().flat_map(|chain| &chain.assumed).collect();
     answer.assumed = assumed.into_iter().cloned().collect();
@@ -142,14 +155,17 @@ pub(crate) fn describe_owner_nodes(chain: &ChainV1) -> Option<String> {
 /// (`chains:C-04`).
 fn ntlm_note(ranked: &[&ChainV1]) -> Option<String> {
     let hops = ranked.iter().filter(|_| ranked[0].arrival.is_success()).flat_map(|chain| &chain.hops);
-    let hop = hops.into_iter().find(|hop| hop.protocol == "ntlm" && !hop.local)?;
+    let hop = hops.into_iter().find(|hop| hop.over == HopProtocol::Ntlm && !hop.local)?;
     Some(format!(
         "The call to {} uses NTLM, not Kerberos. `--ntlm blocked` shows why, and how to change that.",
         quoted_name(&hop.to)
     ))
 }
 
-fn fix_advice(chain: &ChainV1) -> Vec<String> {
+fn fix_advice(chain: &ChainV1, lists_fixes: bool) -> Vec<String> {
+    if lists_fixes && !chain.fixes.is_empty() {
+        return vec![format!("Apply Fix 1 for {}, below.", format_chain_path(&chain.path))];
+    }
     if chain.fixes_omitted {
         return vec![format!(
             "Fixes are searched for {MAX_FIX_SEARCHES} chains at most. Choose with --client and --target."
@@ -161,13 +177,6 @@ fn fix_advice(chain: &ChainV1) -> Vec<String> {
         others.iter().take(MAX_ALTERNATIVE_FIXES).map(|fix| describe_alternative_fix(chain, first, fix)),
     );
     lines
-}
-
-/// Returns the advice that points to the list of fixes printed below the answer; `None` if the worst chain
-/// has no fix.
-pub(crate) fn see_fix_list_advice(chains: &[ChainV1]) -> Option<String> {
-    let worst = *rank_worst_first(chains).first().filter(|worst| !worst.fixes.is_empty())?;
-    Some(format!("Apply Fix 1 for {}, below.", format_chain_path(worst.path.iter().map(String::as_str))))
 }
 
 /// Describes in one line another way to fix a broken chain of service calls. If it differs from the
@@ -224,13 +233,13 @@ pub(crate) fn hop_table(chain: &ChainV1) -> TableV1 {
             (None, _) if is_reached => "refused".to_owned(),
             (None, _) => "not reached".to_owned(),
         };
-        let protocol = match hop.protocol {
+        let protocol = match hop.over {
             _ if has_no_session => "-",
-            "ntlm" if hop.local => "local",
-            "kerberos" => "Kerberos",
-            "ntlm" => "NTLM",
-            "credssp" => "CredSSP",
-            _ => "-",
+            HopProtocol::Ntlm if hop.local => "local",
+            HopProtocol::Kerberos => "Kerberos",
+            HopProtocol::Ntlm => "NTLM",
+            HopProtocol::CredSsp => "CredSSP",
+            HopProtocol::None => "-",
         };
         vec![
             (index + 1).to_string(),
@@ -259,11 +268,7 @@ fn chain_table(ranked: &[&ChainV1]) -> TableV1 {
                 .map_or_else(|| "unknown".to_owned(), short_account_name),
         };
         let roles = has_roles.then(|| describe_owner_nodes(chain).unwrap_or_else(|| "-".to_owned()));
-        [format_chain_path(chain.path.iter().map(String::as_str))]
-            .into_iter()
-            .chain(roles)
-            .chain([result])
-            .collect()
+        [format_chain_path(&chain.path)].into_iter().chain(roles).chain([result]).collect()
     };
     let columns: &[&str] =
         if has_roles { &["CHAIN", "WITH", "ARRIVES AS"] } else { &["CHAIN", "ARRIVES AS"] };

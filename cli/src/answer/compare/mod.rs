@@ -1,11 +1,15 @@
 //! The answer of `compare`: the advantages of each placement of SSIS.
 
+pub mod table;
+
+use callboard_sim::clients::RequestVerdict;
 use callboard_sim::model::time::Millis;
 use callboard_sim::trade_off::TradeOffMeasurements;
 
+use self::table::Column;
 use super::wording::{format_access_verdict, simulation_disclaimer};
+use super::{Answer, Urgency, Weight};
 use crate::json::answer::{AnswerV1, TableV1};
-use crate::json::comparison::table::Column;
 use crate::json::comparison::{CellV1, ComparisonV1, ValuePerEstateV1, ValueV1};
 use crate::text::phrases::{display_duration, join_list, quoted_name};
 
@@ -26,25 +30,23 @@ const COMPARISON_ROW_LABELS: [(&str, &str); 6] = [
 /// The text of a table cell, and its score if it can be ranked. A lower score is better.
 type TableCellWithScore = (String, Option<u64>);
 
-pub(crate) fn comparison_answer(columns: &ValuePerEstateV1<Column>, result: &ComparisonV1) -> AnswerV1 {
+/// Builds the answer. `problems` are those that the estates have even without a fault.
+pub(crate) fn comparison_answer(
+    columns: &ValuePerEstateV1<Column>,
+    result: &ComparisonV1,
+    problems: Answer,
+) -> AnswerV1 {
     let mut rows: Vec<Vec<TableCellWithScore>> = result
         .rows
         .iter()
         .map(|row| row.cells.named().map(|(_, one)| table_cell_with_score(one)).collect())
         .collect();
     rows.push(columns.named().map(|(_, column)| sql_outage_cell(&column.measured)).collect());
-    let mut answer = AnswerV1::new(String::new());
-    answer.table = TableV1::of(
-        &[""],
-        rows.iter()
-            .zip(COMPARISON_ROW_LABELS)
-            .map(|(cells, (heading, _))| {
-                [heading.to_owned()].into_iter().chain(cells.iter().map(|(text, _)| text.clone())).collect()
-            })
-            .collect(),
-        COMPARISON_ROW_LABELS.len(),
-    );
-    answer.sentences.clear();
+    let mut answer = Answer::default();
+    let line = |(cells, (heading, _)): (&Vec<TableCellWithScore>, (&str, _))| {
+        [heading.to_owned()].into_iter().chain(cells.iter().map(|(text, _)| text.clone())).collect()
+    };
+    answer.table = TableV1::of(&[""], rows.iter().zip(COMPARISON_ROW_LABELS).map(line).collect(), rows.len());
     for (at, (_, estate)) in result.estates.named().enumerate() {
         let (heading, place) = match estate.placement {
             "same-group" => ("SAME ROLE", "in the role of SQL Server"),
@@ -55,25 +57,22 @@ pub(crate) fn comparison_answer(columns: &ValuePerEstateV1<Column>, result: &Com
             let ranks = || cells.iter().filter_map(|(_, rank)| *rank);
             cells[at].1 == ranks().min() && ranks().min() != ranks().max()
         };
-        let strengths = join_list(
-            rows.iter()
-                .zip(COMPARISON_ROW_LABELS)
-                .filter(|(cells, _)| is_best(cells))
-                .map(|(_, (_, strength))| strength.to_owned()),
-            "and",
-        );
-        answer.sentences.push(format!(
-            "With SSIS {place} ({}), {}.",
-            quoted_name(&estate.name),
-            if strengths.is_empty() { "nothing in this table is better" } else { &strengths }
-        ));
+        let won = rows.iter().zip(COMPARISON_ROW_LABELS).filter(|(cells, _)| is_best(cells));
+        let strengths = join_list(won.map(|(_, (_, strength))| strength.to_owned()), "and");
+        let strengths = if strengths.is_empty() { "nothing in this table is better" } else { &strengths };
+        let name = quoted_name(&estate.name);
+        answer.say(Weight::Headline, [format!("With SSIS {place} ({name}), {strengths}.")]);
         answer.table.columns.push(heading.to_owned());
     }
-    answer.sentences.extend(result.notes.iter().map(|note| format!("Note: {note}")));
-    answer.to_do.push(
+    answer.notes(result.notes.iter().map(|note| format!("Note: {note}")));
+    let AnswerV1 { mut sentences, to_do, .. } = problems.finish();
+    // The estates are variants of one cluster, so they tend to share a problem.
+    sentences.dedup();
+    answer.notes(sentences);
+    answer.urge(Urgency::Preparation, to_do);
+    answer.advise(
         "Choose by the row that matters to you. Microsoft recommends running SSIS on each node, \
-             outside the cluster."
-            .to_owned(),
+             outside the cluster.",
     );
     let inputs = result.rows.iter().flat_map(|row| row.cells.named()).flat_map(|(_, cell)| &cell.inputs);
     answer.assumed = inputs
@@ -82,17 +81,15 @@ pub(crate) fn comparison_answer(columns: &ValuePerEstateV1<Column>, result: &Com
         .collect();
     answer.assumed.sort();
     answer.assumed.dedup();
-    answer.basis = simulation_disclaimer(&join_list(
-        result.estates.named().map(|(_, estate)| estate.path.clone()),
-        "and",
-    ));
-    answer
+    let paths = result.estates.named().map(|(_, estate)| estate.path.clone());
+    answer.basis = simulation_disclaimer(&join_list(paths, "and"));
+    answer.finish()
 }
 
 fn table_cell_with_score(cell: &CellV1) -> TableCellWithScore {
     let (text, rank) = match (&cell.value, cell.unit) {
         (ValueV1::Word(verdict), "verdict") => {
-            (format_access_verdict(verdict), Some(u64::from(verdict != "allowed")))
+            (format_access_verdict(verdict), Some(u64::from(verdict != RequestVerdict::Allowed.name())))
         }
         (ValueV1::Word(word), _) => (word.replace('-', " "), None),
         (ValueV1::Number(number), unit) => (

@@ -1,7 +1,5 @@
 //! `comparison/1`: the JSON output of `compare`.
 
-pub mod table;
-
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -140,3 +138,4 @@ impl<T> ValuePerEstateV1<T> {
 }
 
 renamed! { ColumnsV1 => ValuePerEstateV1, InputV1 => MeasurementInputV1, PartV1 => MeasurementDetailV1 }
+renamed! { table => crate::comparison }

@@ -18,8 +18,8 @@ pub(crate) fn truncate_identifier(text: &str) -> String {
 }
 
 /// Joins the names of a chain's client and services, as in `Anna > Shop > Orders`.
-pub(crate) fn format_chain_path<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
-    names.into_iter().map(display_host).collect::<Vec<_>>().join(" > ")
+pub(crate) fn format_chain_path(names: impl IntoIterator<Item = impl AsRef<str>>) -> String {
+    names.into_iter().map(|name| display_host(name.as_ref())).collect::<Vec<_>>().join(" > ")
 }
 
 /// Formats an account as administrators write it: `WEB1$`, or `CONTOSO\svc-sql`.
