@@ -8,14 +8,14 @@ use callboard_sim::model::scenario::Scenario;
 use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_sim::sweep::vocabulary::{self, MAX_FAULTS, TooManyFaults};
 use callboard_sim::sweep::{Mode, Settings, explore};
-use callboard_sim::verdict::{CallChainSweep, SweepUncertainty};
+use callboard_sim::verdict::{CallChainSweep, SweepUncertainty, WitnessSiteRisk};
 use callboard_validator::finding::Report;
 use clap::ValueEnum;
 
 use super::read_estate;
 use crate::analysis::counter_example;
 use crate::analysis::findings::roles_with_unsimulated_problems;
-use crate::analysis::sweep::{SweepResult, WitnessSiteRisk, sweep_with_other_assumptions};
+use crate::analysis::sweep::{SweepResult, sweep_with_other_assumptions};
 use crate::answer;
 use crate::commands::options::view::{AnswerOrLinesFormat, VerbosityOptions, set_show_values};
 use crate::disk::{STANDARD_INPUT, portable_file_name, write};
