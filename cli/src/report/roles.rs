@@ -54,7 +54,7 @@ pub(super) fn describe_role_purpose(estate: &Estate, role: GroupId) -> String {
         let service = &estate.resources[id];
         match service.kind {
             ResourceKind::SqlServer { .. } => "SQL Server".to_owned(),
-            _ if service.is_availability_group() => "availability group".to_owned(),
+            ResourceKind::AvailabilityGroup => "availability group".to_owned(),
             _ if estate.intended_config(id).is_some() && service.name == "SSIS" => "SSIS".to_owned(),
             _ if estate.intended_config(id).is_some() => format!("SSIS {}", quoted_name(&service.name)),
             ResourceKind::GenericService { .. } => "service".to_owned(),

@@ -11,6 +11,7 @@ use callboard_validator::change::{
 };
 use callboard_validator::words::accounts::normalize_account;
 use callboard_validator::words::names::same_name;
+use callboard_validator::words::resource_types::ResourceType;
 use serde_json::{Value as Json, json};
 
 use super::instances;
@@ -36,7 +37,8 @@ pub(super) fn node_os_to_json(cluster: &LiveCluster, id: NodeId) -> Json {
             .volume_of(name, &format!("{letter}:"))
             .is_ok_and(|volume| *letter == 'C' || volume.kind() == Kind::Resource)
     });
-    let processes = running().filter(|one| estate.resources[*one].type_name == "Generic Application");
+    let processes =
+        running().filter(|one| estate.resources[*one].type_name == ResourceType::GenericApplication.name());
     let process = |one: ResourceId| {
         let (name, since) = (&estate.resources[one].name, world.resources[one].since.0);
         json!({ "Resource": name, "Since": since })

@@ -8,7 +8,7 @@ use callboard_sim::model::states::NodeStatus;
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting};
 use callboard_validator::keys::TableKind;
 use callboard_validator::words::names::same_name;
-use callboard_validator::words::resource_types::ResourceType;
+use callboard_validator::words::resource_types::{RESOURCE_TYPES, ResourceType, ResourceTypeInfo};
 use serde_json::{Map, Value as Json, json};
 
 use super::language::{WindowsLanguage, localized_role};
@@ -25,16 +25,6 @@ const WINDOWS_BUILDS: [(&str, [u32; 4]); 8] = [
     ("2019", [10, 0, 17763, 10]),
     ("2022", [10, 0, 20348, 11]),
     ("2025", [10, 0, 26100, 12]),
-];
-
-/// Maps a resource type to the `GroupType` that the wizard gives a role with such a resource.
-const GROUP_TYPE_BY_RESOURCE_TYPE: [(&str, &str); 6] = [
-    ("SQL Server", "Unknown"),
-    ("Virtual Machine", "VirtualMachine"),
-    ("File Server", "FileServer"),
-    ("Distributed Transaction Coordinator", "Dtc"),
-    ("Generic Service", "GenericService"),
-    ("Generic Application", "GenericApplication"),
 ];
 
 pub(super) fn guid_from_text(text: &str) -> String {
@@ -113,19 +103,21 @@ pub(super) fn cluster_objects(cluster: &LiveCluster) -> Map<String, Json> {
     for (id, one) in estate.resources.pairs() {
         add("ClusterResource", named(Kind::Resource, &one.name, resource_object(cluster, id)));
     }
-    let types: BTreeSet<&str> = ResourceType::NAMED
+    let types: BTreeSet<&str> = RESOURCE_TYPES
         .iter()
-        .map(|(_, name)| *name)
-        .chain(["Generic Script", "Virtual Machine"])
+        .map(|row| row.name)
         .chain(estate.resources.iter().map(|resource| resource.type_name.as_str()))
         .collect();
     for name in types {
         add("ClusterResourceType", resource_type_object(cluster, name));
     }
     let spare = cluster.addable_objects();
-    for (number, disk) in
-        (1..).zip(spare.names(Kind::Resource).iter().filter(|name| spare.type_of(name) == "Physical Disk"))
-    {
+    for (number, disk) in (1..).zip(
+        spare
+            .names(Kind::Resource)
+            .iter()
+            .filter(|name| spare.type_of(name) == ResourceType::PhysicalDisk.name()),
+    ) {
         if cluster.resource(disk).is_err() {
             add("ClusterDiskInfo", json!({ "Name": disk, "Number": number }));
         }
@@ -200,9 +192,8 @@ fn node_object(cluster: &LiveCluster, id: NodeId) -> Json {
 fn role_object(cluster: &LiveCluster, id: GroupId) -> Json {
     let (estate, world) = (cluster.estate(), cluster.simulation().world());
     let (role, state) = (&estate.groups[id], &world.groups[id]);
-    let of_type = match GROUP_TYPE_BY_RESOURCE_TYPE.iter().find(|(kind, _)| {
-        role.resources.iter().any(|resource_id| estate.resources[*resource_id].type_name == *kind)
-    }) {
+    let group_type = |id: &ResourceId| ResourceTypeInfo::named(&estate.resources[*id].type_name).group_type;
+    let of_type = match role.resources.iter().filter_map(group_type).min() {
         _ if role.core => "Cluster",
         _ if role.name == AVAILABLE_STORAGE => "AvailableStorage",
         found => found.map_or("Unknown", |(_, of_type)| of_type),
@@ -260,8 +251,9 @@ fn resource_parameters(cluster: &LiveCluster, id: ResourceId) -> Json {
     let (estate, described) = (cluster.estate(), cluster.description());
     let resource = &estate.resources[id];
     let stated = described.get(Kind::Resource, &resource.name);
-    let mut values = match (&resource.kind, resource.type_name.as_str()) {
-        (ResourceKind::IpAddress { network }, _) => {
+    let of_type = ResourceTypeInfo::named(&resource.type_name);
+    let mut values = match &resource.kind {
+        ResourceKind::IpAddress { network } => {
             let network = network
                 .map(|network| &estate.cluster.networks[network].name)
                 .filter(|_| !stated[Key::Address].is_null());
@@ -274,7 +266,7 @@ fn resource_parameters(cluster: &LiveCluster, id: ResourceId) -> Json {
                 "OverrideAddressMatch": 0,
             })
         }
-        (ResourceKind::NetworkName { dns_name }, _) => {
+        ResourceKind::NetworkName { dns_name } => {
             json!({
                 "Name": dns_name.to_uppercase(),
                 "PublishPTRRecords": 0,
@@ -283,28 +275,25 @@ fn resource_parameters(cluster: &LiveCluster, id: ResourceId) -> Json {
                 "StatusNetBIOS": 0,
             })
         }
-        (ResourceKind::SqlServer { virtual_server_name, instance_name, .. }, _) => {
+        ResourceKind::SqlServer { virtual_server_name, instance_name, .. } => {
             json!({ "VirtualServerName": virtual_server_name, "InstanceName": instance_name })
         }
-        (ResourceKind::SqlServerAgent, _) => {
+        ResourceKind::SqlServerAgent => {
             json!({
                 "VirtualServerName": stated[Key::VirtualServerName],
                 "InstanceName": stated[Key::InstanceName],
             })
         }
-        (ResourceKind::PhysicalDisk, _) => {
+        ResourceKind::PhysicalDisk => {
             json!({ "DiskIdGuid": format!("{{{}}}", object_guid(cluster, Kind::Resource, &resource.name)) })
         }
-        (_, "File Share Witness") => {
+        _ if of_type.kind == ResourceType::FileShareWitness => {
             json!({
                 "SharePath": stated[Key::SharePath],
                 "ArbitrationDelay": estate.cluster.witness.map(|witness| witness.challenge.0 / 1000),
             })
         }
-        (_, "Cloud Witness") => json!({ "AccountName": "", "EndpointInfo": "" }),
-        (_, "Generic Application") => json!({ "CurrentDirectory": "" }),
-        (_, "Generic Script") => json!({ "ScriptFilepath": "" }),
-        _ => json!({}),
+        _ => of_type.blank_properties.iter().map(|name| (*name, "")).collect(),
     };
     properties::add_properties(&mut values, cluster, Kind::Resource, &resource.name, true);
     values

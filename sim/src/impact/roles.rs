@@ -50,12 +50,8 @@ pub fn services(estate: &Estate, role: GroupId) -> Vec<ResourceId> {
         .iter()
         .copied()
         .filter(|resource| is_needed_by_clients(estate, *resource));
-    let (services, others): (Vec<_>, Vec<_>) = used.partition(|resource| {
-        matches!(
-            estate.resources[*resource].kind,
-            ResourceKind::SqlServer { .. } | ResourceKind::GenericService { .. } | ResourceKind::Other
-        )
-    });
+    let (services, others): (Vec<_>, Vec<_>) =
+        used.partition(|resource| estate.resources[*resource].is_service());
     if services.is_empty() { others } else { services }
 }
 

@@ -198,6 +198,8 @@ pub enum ResourceKind {
     },
     /// `SQL Server Agent`: the job scheduler of a failover cluster instance.
     SqlServerAgent,
+    /// `SQL Server Availability Group`: an availability group, with or without listed replicas.
+    AvailabilityGroup,
     /// A witness, or any other resource type without simulated behavior of its own.
     Other,
 }
@@ -281,9 +283,21 @@ impl Resource {
         matches!(self.kind, ResourceKind::SqlServer { .. }) || self.is_availability_group()
     }
 
-    /// Returns whether the resource is an availability group, the only type with a lease.
+    /// Returns whether the resource is an availability group.
     pub fn is_availability_group(&self) -> bool {
-        self.lease_timeout.is_some()
+        self.kind == ResourceKind::AvailabilityGroup
+    }
+
+    /// Returns whether the resource has a process that can crash or hang while its node keeps running.
+    pub(crate) fn has_process(&self) -> bool {
+        matches!(self.kind, ResourceKind::GenericService { .. } | ResourceKind::SqlServerAgent)
+            || self.is_sql_instance_or_availability_group()
+    }
+
+    /// Returns whether the resource can be what its role is for, unlike a disk, address, name or agent.
+    pub(crate) fn is_service(&self) -> bool {
+        matches!(self.kind, ResourceKind::GenericService { .. } | ResourceKind::Other)
+            || self.is_sql_instance_or_availability_group()
     }
 
     /// Returns whether the resource is a Physical Disk, which its owner node holds by a reservation

@@ -97,13 +97,7 @@ fn faults_of_class(estate: &Estate, class: FaultClass) -> Vec<Action> {
     let resources = |wanted: fn(&ResourceKind) -> bool| {
         estate.resources.ids().filter(move |resource| wanted(&estate.resources[*resource].kind))
     };
-    let processes = || {
-        estate
-            .resources
-            .pairs()
-            .filter(|(_, one)| resource_has_process(&one.kind) || one.lease_timeout.is_some())
-            .map(|(id, _)| id)
-    };
+    let processes = || estate.resources.pairs().filter(|(_, one)| one.has_process()).map(|(id, _)| id);
     match class {
         FaultClass::Nodes => estate.cluster.nodes.ids().map(Action::NodePowerOff).collect(),
         FaultClass::Resources => estate.resources.ids().map(Action::Fail).collect(),
@@ -156,14 +150,6 @@ fn secondary_replica_instances(estate: &Estate) -> impl Iterator<Item = ServiceT
         })
         .collect();
     services.into_iter().map(ServiceTarget::Service)
-}
-
-/// Returns whether a resource has a process that can crash or hang while the rest of its node keeps running.
-fn resource_has_process(kind: &ResourceKind) -> bool {
-    matches!(
-        kind,
-        ResourceKind::GenericService { .. } | ResourceKind::SqlServer { .. } | ResourceKind::SqlServerAgent
-    )
 }
 
 /// Returns the network cuts to try: each network that carries heartbeats, and all adapters of each node.

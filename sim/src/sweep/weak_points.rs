@@ -67,9 +67,9 @@ pub(super) fn keep_worst_weak_points(points: &mut Vec<WeakPoint>) {
 /// without any, it is the resources that nothing depends on.
 pub fn resources_to_watch(estate: &Estate) -> Vec<ResourceId> {
     let serves = |resource: &ResourceId| {
-        let kind = &estate.resources[*resource].kind;
-        matches!(kind, ResourceKind::SqlServer { .. } | ResourceKind::GenericService { .. })
-            || *kind == ResourceKind::Other && !estate.groups[estate.resources[*resource].group].core
+        let info = &estate.resources[*resource];
+        matches!(info.kind, ResourceKind::SqlServer { .. } | ResourceKind::GenericService { .. })
+            || info.is_service() && !estate.groups[info.group].core
     };
     let has_no_dependents = |resource: &ResourceId| estate.resources[*resource].dependents.is_empty();
     let of_group = |group: GroupId| -> Vec<ResourceId> {

@@ -14,6 +14,7 @@ use super::setting::{Setting, Value, Witness};
 use super::write::value_to_json;
 use crate::document::keys::{ChangedBy, Key, StringKind, ValueType};
 use crate::words::names::{folded, same_name};
+use crate::words::resource_types::ResourceType;
 
 impl LiveCluster {
     fn run_action_until_stable(&mut self, action: &Action) -> Result<(), Refusal> {
@@ -277,10 +278,10 @@ impl LiveCluster {
         name: &str,
     ) -> Result<&'static str, Refusal> {
         let (quorum_type, kind) = match witness {
-            Witness::Disk => ("NodeAndDiskMajority", "Physical Disk"),
-            Witness::DiskOnly => ("DiskOnly", "Physical Disk"),
-            Witness::Share(_) => ("NodeAndFileShareMajority", "File Share Witness"),
-            Witness::Cloud => ("NodeAndCloudMajority", "Cloud Witness"),
+            Witness::Disk => ("NodeAndDiskMajority", ResourceType::PhysicalDisk.name()),
+            Witness::DiskOnly => ("DiskOnly", ResourceType::PhysicalDisk.name()),
+            Witness::Share(_) => ("NodeAndFileShareMajority", ResourceType::FileShareWitness.name()),
+            Witness::Cloud => ("NodeAndCloudMajority", ResourceType::CloudWitness.name()),
         };
         if next.has(Kind::Resource, name) && next.type_of(name) != kind {
             return Err(Refusal(format!("the resource {name} is no {kind}")));

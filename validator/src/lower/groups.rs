@@ -21,6 +21,7 @@ use crate::source::Place;
 use crate::survey::same_name;
 use crate::syntax::field::Field;
 use crate::words::names::folded;
+use crate::words::resource_types::VIRTUAL_MACHINE;
 
 /// The name of the group for spare disks, in the languages of Windows Server.
 const AVAILABLE_STORAGE_NAMES: [&str; 16] = [
@@ -83,7 +84,7 @@ impl Lowering<'_, '_> {
                 .iter()
                 .any(|resource| resources[*resource].starts_online || resources[*resource].starts_failed);
         let is_machine =
-            |resource: &ResourceId| same_name(&resources[*resource].type_name, "Virtual Machine");
+            |resource: &ResourceId| same_name(&resources[*resource].type_name, VIRTUAL_MACHINE.name);
         let classes = document.anti_affinity_class_names.value().map_or(&[][..], Vec::as_slice);
         self.check_owner_is_up(index, cluster);
         Group {

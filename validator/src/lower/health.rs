@@ -25,7 +25,7 @@ impl<'a> Lowering<'a, '_> {
     /// (`wsfc:W-HP-02`).
     pub(super) fn lower_health_check_intervals(
         &mut self,
-        kind: ResourceType,
+        reports_at_once: bool,
         document: &ResourceDocument,
     ) -> HealthCheckIntervals {
         let unstated = ResourceTypeDocument::default();
@@ -35,8 +35,6 @@ impl<'a> Lowering<'a, '_> {
         let is_alive =
             self.duration_or_default(Key::TypeIsAlivePollInterval, &of_type.is_alive_poll_interval);
         let deadlock_timeout = self.duration_or_default(Key::TypeDeadlockTimeout, &of_type.deadlock_timeout);
-        // These two types were observed to report failures immediately (`observed:O-023`, `O-042`).
-        let reports_at_once = matches!(kind, ResourceType::GenericApplication | ResourceType::IpAddress);
         let polled = !self.flag_or_default(&document.asynchronous_failure_detection, reports_at_once);
         let looks_alive = self.poll_interval_or_default(
             Key::LooksAlivePollInterval,

@@ -22,6 +22,7 @@ use crate::survey::unknown::EstateTableRef;
 use crate::survey::{ResourceType, same_name};
 use crate::syntax::field::{Entries, Field};
 use crate::words::names::folded;
+use crate::words::resource_types::ResourceTypeInfo;
 
 /// The special duration that means "never" or "use the value of the resource type".
 pub(super) const INFINITE_DURATION: Quantity = Quantity::Number(NOT_SET_SENTINEL as u64);
@@ -59,11 +60,11 @@ impl Lowering<'_, '_> {
     fn lower_resource(&mut self, index: usize, assumptions: &Assumptions) -> Resource {
         let survey = self.resolved_estate;
         let document = &survey.document.resource[index].value;
-        let facts = &survey.resources[index];
+        let (facts, of_type) = (&survey.resources[index], survey.type_info(index));
         let kind = self.lower_resource_kind(index, document);
         let (restart_action, restart_action_is_assumed) =
             self.lower_restart_action(facts.kind, document, assumptions);
-        let intervals = self.lower_health_check_intervals(facts.kind, document);
+        let intervals = self.lower_health_check_intervals(of_type.reports_at_once, document);
         // Only availability groups with replicas use this key, but its range is checked for every resource.
         self.u8_or_default(
             Key::RequiredSynchronizedSecondaries,
@@ -107,8 +108,8 @@ impl Lowering<'_, '_> {
                 .u8_or_default(Key::EmbeddedFailureAction, &document.embedded_failure_action),
             load: survey.load_of(index),
             times_are_assumed: online_time.is_none() || offline_time.is_none(),
-            online_time: online_time.unwrap_or_else(|| default_online_time(facts.kind, survey.windows)),
-            offline_time: offline_time.unwrap_or_else(|| default_offline_time(facts.kind)),
+            online_time: online_time.unwrap_or_else(|| default_online_time(of_type, survey.windows)),
+            offline_time: offline_time.unwrap_or(Timing::Fixed(of_type.offline_time)),
             starts_online,
             starts_failed,
             configuration_defect: self.missing_dependency_defect(index),
@@ -197,6 +198,7 @@ impl Lowering<'_, '_> {
                 }
             }
             ResourceType::SqlServerAgent => ResourceKind::SqlServerAgent,
+            ResourceType::AvailabilityGroup => ResourceKind::AvailabilityGroup,
             // Without the service name, it is not possible to check where the service is installed.
             ResourceType::GenericService
                 if self.resolved_estate.is_unknown(EstateTableRef::Resource(index), "service-name") =>
@@ -308,23 +310,10 @@ impl Lowering<'_, '_> {
 }
 
 /// Returns the assumed time that a resource of this type needs to come online.
-fn default_online_time(kind: ResourceType, windows: Option<WindowsVersion>) -> Timing {
-    Timing::Fixed(match kind {
-        ResourceType::NetworkName => Millis::seconds(5),
-        ResourceType::PhysicalDisk | ResourceType::GenericService | ResourceType::SqlServerAgent => {
-            Millis::seconds(3)
-        }
-        ResourceType::SqlServer => Millis::seconds(15),
+fn default_online_time(of_type: &ResourceTypeInfo, windows: Option<WindowsVersion>) -> Timing {
+    Timing::Fixed(match of_type.kind {
         // Measured on this release only (`observed:O-023`).
         ResourceType::GenericApplication if windows >= Some(WindowsVersion::Ws2025) => Millis(200),
-        _ => Millis::seconds(1),
-    })
-}
-
-/// Returns the assumed time that a resource of this type needs to go offline.
-fn default_offline_time(kind: ResourceType) -> Timing {
-    Timing::Fixed(match kind {
-        ResourceType::GenericService => Millis::seconds(2),
-        _ => Millis::seconds(1),
+        _ => of_type.online_time,
     })
 }

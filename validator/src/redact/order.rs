@@ -10,7 +10,7 @@ use super::pieces::{NAME_SEPARATORS, NameKind, TextPart, is_standard_name, split
 use super::stand_ins::Pseudonyms;
 use crate::syntax::tree::{Node, Tree};
 use crate::words::names::folded;
-use crate::words::resource_types::ResourceType;
+use crate::words::resource_types::ResourceTypeInfo;
 
 /// A name to redact, and the word for its kind in the pseudonym, such as "disk".
 type NameToReplace<'a> = (&'a str, &'static str);
@@ -84,14 +84,7 @@ fn array_of_tables<'a>(parent: &'a Tree, key: &str) -> &'a [Tree] {
 }
 
 fn pseudonym_word_for_resource_type(resource: &Tree) -> &'static str {
-    match ResourceType::named(resource.get("type").and_then(Tree::text).unwrap_or_default()) {
-        ResourceType::PhysicalDisk => "disk",
-        ResourceType::IpAddress => "address",
-        ResourceType::NetworkName | ResourceType::DistributedNetworkName => "host",
-        ResourceType::FileShareWitness | ResourceType::CloudWitness => "witness",
-        ResourceType::GenericService => "service",
-        _ => "resource",
-    }
+    ResourceTypeInfo::parse(resource.get("type").and_then(Tree::text).unwrap_or_default()).noun
 }
 
 /// Splits a name that SQL Server Setup generates, such as `SQL Server (SALES)` or `MSSQL$SALES`, into its

@@ -8,13 +8,13 @@ use callboard_sim::model::version::SSIS_RELEASE_NAMES;
 use super::pieces::NAME_SEPARATORS;
 use crate::words::accounts::{BUILT_IN_ACCOUNTS, BUILT_IN_DOMAINS, DOMAIN_USERS_NAMES};
 use crate::words::names::folded;
-use crate::words::resource_types::{ResourceType, TYPE_NAME_SYNONYMS};
+use crate::words::resource_types::{RESOURCE_TYPES, ResourceType};
 
 #[rustfmt::skip]
 const STANDARD_CLUSTER_OBJECT_NAMES: &[&str] = &[
     "Cluster Group", "Clustergruppe", "Groupe du cluster", "Available Storage", "Cluster Name", "Cluster IP Address",
     "Storage Qos Resource", "Virtual Machine Cluster WMI", "Virtual Machine Configuration", "Virtual Machine Replication Broker",
-    "Generic Script", "Storage Pool", "Storage QoS Policy Manager", "Storage Replica", "Scale Out File Server", "Health Service",
+    "Storage Pool", "Storage QoS Policy Manager", "Storage Replica", "Scale Out File Server", "Health Service",
     "Task Scheduler", "DHCP Service", "MSMQ", "Network File System", "iSCSI Target Server", "Print Spooler", "SQL Server CEIP",
     "SQL Server FILESTREAM Share", "Analysis Services", "ClusterAwareUpdatingResource",
 ];
@@ -75,8 +75,7 @@ static STANDARD_NAMES: LazyLock<HashSet<String>> = LazyLock::new(|| {
         STANDARD_REGISTRY_NAMES,
     ]
     .concat();
-    names.extend(TYPE_NAME_SYNONYMS.concat());
-    names.extend(ResourceType::NAMED.map(|(_, name)| name));
+    names.extend(RESOURCE_TYPES.iter().flat_map(|row| row.synonyms.iter().chain([&row.name])));
     names.extend(
         SSIS_RELEASE_NAMES.iter().flat_map(|row| [row.number, row.service_name, row.configuration_key]),
     );

@@ -32,6 +32,9 @@ fn check_ssis_resource_type(survey: &Survey, findings: &mut Findings<'_>) {
         findings
             .report(&facts.name.value, kind.place, message)
             .help("delete the resource, and create it again as a `Generic Service`")
-            .suggest(is_named.then(|| Edit::set_resource_key(resource, "type", "Generic Service")));
+            .suggest(
+                is_named
+                    .then(|| Edit::set_resource_key(resource, "type", ResourceType::GenericService.name())),
+            );
     }
 }

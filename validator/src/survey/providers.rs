@@ -1,15 +1,13 @@
 //! The dependencies that a resource type requires (`wsfc:W-DEP-08`).
 
 use super::{ResourceType, Survey};
-
-/// Each required dependency as (dependent type, required type, display name of the required type).
-const REQUIRED_DEPENDENCIES: [(ResourceType, ResourceType, &str); 3] = [
-    (ResourceType::NetworkName, ResourceType::IpAddress, "IP Address"),
-    (ResourceType::DistributedTransactionCoordinator, ResourceType::NetworkName, "Network Name"),
-    (ResourceType::DistributedTransactionCoordinator, ResourceType::PhysicalDisk, "Physical Disk"),
-];
+use crate::words::resource_types::ResourceTypeInfo;
 
 impl Survey {
+    pub(crate) fn type_info(&self, resource: usize) -> &'static ResourceTypeInfo {
+        ResourceTypeInfo::parse(self.document.resource[resource].value.kind.text().unwrap_or_default())
+    }
+
     /// Lists the resource types that a resource must depend on, but does not. A dependency on an unknown name
     /// is given the benefit of the doubt: it may be of any type.
     pub(crate) fn missing_dependency_types(&self, resource: usize) -> impl Iterator<Item = &'static str> {
@@ -23,9 +21,7 @@ impl Survey {
                 })
             })
         };
-        REQUIRED_DEPENDENCIES
-            .into_iter()
-            .filter(move |(kind, required, _)| *kind == facts.kind && !has(*required))
-            .map(|(.., name)| name)
+        let required = self.type_info(resource).requires.iter().copied();
+        required.filter(move |required| !has(*required)).map(ResourceType::name)
     }
 }

@@ -6,6 +6,7 @@ use callboard_validator::change::{
     parent_of,
 };
 use callboard_validator::words::accounts::built_in_sid;
+use callboard_validator::words::resource_types::{ResourceType, ResourceTypeInfo};
 
 use super::SettingTransition;
 use crate::json::plan::PowerShellCall;
@@ -334,8 +335,8 @@ pub(in crate::plan) fn gui_menu_path(
             return Some("Failover Cluster Manager: Roles, Create Empty Role.".to_owned());
         }
         (Setting::Resource(_), Value::Resource { kind, role }) if *from == Value::None => {
-            return Some(match kind.as_str() {
-                "Physical Disk" => format!(
+            return Some(match ResourceTypeInfo::named(kind).kind {
+                ResourceType::PhysicalDisk => format!(
                     "Failover Cluster Manager: Storage, Disks, Add Disk. It appears in {AVAILABLE_STORAGE}."
                 ),
                 _ => format!(
@@ -407,15 +408,12 @@ pub(in crate::plan) fn usual_failure_cause(
             "the statement was not run on the primary, or a replica is disconnected."
         }
         Setting::Owner(_) => "the node is paused, or is no possible owner of one of the resources.",
-        Setting::State(name) if *to == Value::ONLINE => match after.description().type_of(name) {
-            "IP Address" => "another computer has the address, or the node is not in its network.",
-            "Network Name" => "the cluster may not create the computer object (event 1194).",
-            "Physical Disk" => "the node has no path to the disk.",
-            _ => {
+        Setting::State(name) if *to == Value::ONLINE => {
+            ResourceTypeInfo::named(after.description().type_of(name)).start_failure.unwrap_or(
                 "the service account cannot log on, or the start takes too long. See events 7000 and 7009 \
-                 in the System log."
-            }
-        },
+                 in the System log.",
+            )
+        }
         Setting::State(_) => "running work delays the stop.",
         Setting::Witness => {
             "a node cannot reach the witness, or the computer account of the cluster may not write to it."

@@ -12,16 +12,12 @@ use callboard_validator::change::{
 use callboard_validator::files::Files;
 use callboard_validator::settings;
 use callboard_validator::words::names::same_name;
+use callboard_validator::words::resource_types::{ResourceType, ResourceTypeInfo};
 
 use crate::json::plan::{PlanInputsV1, PowerShellArgument, PowerShellCall};
 use crate::plan::planner::conditions::roles_owned_by;
 use crate::plan::planner::{Plan, addresses};
 use crate::text::sha256;
-
-/// The resource types that the script can create from the estate's properties. Others need a disk, a setup
-/// program or a wizard.
-const SCRIPTABLE_RESOURCE_TYPES: [&str; 4] =
-    ["Generic Service", "Generic Application", "IP Address", "Network Name"];
 
 /// Returns the call that looks up an object by exact name. The cmdlets' own `-Name` would interpret
 /// wildcards.
@@ -369,7 +365,7 @@ fn change_resource_call(name: &str, transition: &SettingTransition<'_>) -> Power
         (Value::Resource { .. }, Value::Resource { role, .. }) => {
             PowerShellCall::new("Move-Resource").with_text("Name", name).with_text("Role", role)
         }
-        (_, Value::Resource { kind, role }) if SCRIPTABLE_RESOURCE_TYPES.contains(&kind.as_str()) => {
+        (_, Value::Resource { kind, role }) if ResourceTypeInfo::named(kind).is_scriptable => {
             object_lookup_call(Kind::Role, role)
                 .pipe_to("Add-ClusterResource")
                 .with_text("Name", name)
@@ -387,7 +383,7 @@ fn change_resource_call(name: &str, transition: &SettingTransition<'_>) -> Power
                 "Add the {kind}{volumes} to the role {role}, name its resource {name}, and leave it offline."
             ))
         }
-        (Value::Resource { kind, .. }, _) if kind.starts_with("SQL Server") => {
+        (Value::Resource { kind, .. }, _) if kind.starts_with(ResourceType::SqlServer.name()) => {
             manual_task_call(&format!("Remove {name} with the tools of SQL Server."))
         }
         _ => object_lookup_call(Kind::Resource, name).pipe_to("Remove-ClusterResource").with_switch("Force"),

@@ -13,6 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::impact::is_needed_by_clients;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, Setting, Value};
+use callboard_validator::words::resource_types::ResourceType;
 
 use super::commands;
 use crate::json::plan::{
@@ -255,7 +256,7 @@ fn manual_follow_ups(plan: &Plan, origin: &PlanInputsV1) -> Vec<String> {
     {
         match &change.setting {
             Setting::Dependencies(name)
-                if described.type_of(name) == "Network Name"
+                if described.type_of(name) == ResourceType::NetworkName.name()
                     && change.cluster_after.read(&Setting::State(name.clone())) == Value::ONLINE =>
             {
                 all.push(format!(

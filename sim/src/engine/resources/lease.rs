@@ -23,7 +23,7 @@ pub(crate) fn stop_lease_renewal(cx: &mut StepContext<'_>, resource: ResourceId)
 /// Resumes the renewal of an availability group's lease after a hang or freeze, and fails its resource if the
 /// lease expired meanwhile.
 pub(crate) fn resume_lease_renewal(cx: &mut StepContext<'_>, resource: ResourceId) {
-    if cx.estate.resources[resource].lease_timeout.is_none() || is_owner_frozen(cx, resource) {
+    if !cx.estate.resources[resource].is_availability_group() || is_owner_frozen(cx, resource) {
         return;
     }
     if cx.world.resources[resource].faults.lease_expired && is_online_on_member(cx, resource) {

@@ -144,9 +144,7 @@ fn check_online_call(cx: &mut StepContext<'_>, resource: ResourceId, owner: Node
                 .or_else(|| tries().find(|tried| *tried == Err(Reason::InterfaceFailed)))
                 .unwrap_or(Err(Reason::NetworkNotForClients))
         }
-        _ if cx.estate.resources[resource].is_availability_group() => {
-            super::replicas::instance::check_online_call(cx, resource, owner)
-        }
+        ResourceKind::AvailabilityGroup => super::replicas::instance::check_online_call(cx, resource, owner),
         _ => Ok(()),
     }
 }

@@ -15,6 +15,7 @@ use crate::import::inventory::{
 use crate::import::record::ObjectKind;
 use crate::source::text::{Encoding, encode};
 use crate::words::names::{folded, same_name, strip_prefix_ignore_case};
+use crate::words::resource_types::ResourceType;
 
 /// The node, disk or file share that stores a file, identified by its lowercase name.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -200,7 +201,7 @@ impl<'a> EstateBuilder<'a> {
             return Some((StorageLocation::Disk(folded(disk)), is_owner));
         }
         let has_volumes = |resource: &&InventoryObject| {
-            resource.text_fact("type").is_some_and(|kind| kind != "Physical Disk")
+            resource.text_fact("type").is_some_and(|kind| kind != ResourceType::PhysicalDisk.name())
                 || !inventory.children_of(ObjectKind::Volume, &[resource.name()]).is_empty()
         };
         let is_local = strip_prefix_ignore_case(path, "C:").is_some()

@@ -10,6 +10,7 @@ use crate::import::record::{
     ExportRecord, ObjectKind, PropertyValue, RecordProperty, normalize_property_name,
 };
 use crate::import::states::{NODE_DOWN_REASON_PROPERTY, parse_node_down_reason};
+use crate::words::resource_types::ResourceType;
 
 /// Properties that identify an object or come from PowerShell remoting, and so are not reported as unread.
 const IGNORED_PROPERTIES: [&str; 17] = [
@@ -157,7 +158,7 @@ impl FileMerger<'_> {
             ObjectKind::Resource,
             names,
             "type",
-            FactValue::from_text("Physical Disk"),
+            FactValue::from_text(ResourceType::PhysicalDisk.name()),
             record.line,
         );
         let paths = ["sharedvolumeinfo", "friendlyvolumename"]

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use super::prose::is_lowercase_word;
 use crate::import::record::{ExportRecord, ObjectKind};
 use crate::words::names::folded;
-use crate::words::resource_types::ResourceType;
+use crate::words::resource_types::{OTHER_TYPE_NAMES, RESOURCE_TYPES};
 
 /// Names that Windows gives to the objects of every cluster.
 const BUILT_IN_NAMES: [(ObjectKind, &[&str]); 3] = [
@@ -16,48 +16,11 @@ const BUILT_IN_NAMES: [(ObjectKind, &[&str]); 3] = [
         &["Cluster Group", "Available Storage", "Clustergruppe", "Verfügbarer Speicher", "Groupe du cluster"],
     ),
     (ObjectKind::Resource, &CORE_RESOURCES),
-    (ObjectKind::ResourceType, &UNMODELED_RESOURCE_TYPES),
+    (ObjectKind::ResourceType, OTHER_TYPE_NAMES),
 ];
 
 const CORE_RESOURCES: [&str; 4] =
     ["Cluster Name", "Cluster IP Address", "File Share Witness", "Cloud Witness"];
-
-/// The names of the cluster resource types that callboard does not model (those not in
-/// [`ResourceType::NAMED`]), from `clusapi.h` and from SQL Server.
-const UNMODELED_RESOURCE_TYPES: [&str; 32] = [
-    "ClusterAwareUpdatingResource",
-    "DFS Replicated Folder",
-    "DHCP Service",
-    "Distributed File System",
-    "File Share Quorum Witness",
-    "Generic Script",
-    "Health Service",
-    "iSCSI Target Server",
-    "Majority Node Set",
-    "Microsoft iSNS",
-    "MSMQ",
-    "MSMQTriggers",
-    "Network File System",
-    "NFS Share",
-    "Print Spooler",
-    "Scale Out File Server",
-    "SDDC Management",
-    "SQL Server FILESTREAM Share",
-    "SQL Server Fulltext",
-    "Storage Policies",
-    "Storage Pool",
-    "Storage QoS Policy Manager",
-    "Storage Replica",
-    "Task Scheduler",
-    "User Manager",
-    "Virtual Machine",
-    "Virtual Machine Cluster WMI",
-    "Virtual Machine Configuration",
-    "Virtual Machine Replication Broker",
-    "Virtual Machine Replication Coordinator",
-    "Volume Shadow Copy Service Task",
-    "WINS Service",
-];
 
 /// Whether Windows or SQL Server Setup gives this name to a resource, and never to a role.
 pub(super) fn is_default_resource_name(name: &str) -> bool {
@@ -76,7 +39,7 @@ impl KnownNames {
     pub(super) fn new(records: &[ExportRecord]) -> KnownNames {
         let built_in =
             BUILT_IN_NAMES.iter().flat_map(|(kind, names)| names.iter().map(|name| (*kind, *name)));
-        let types = ResourceType::NAMED.iter().map(|(_, name)| (ObjectKind::ResourceType, *name));
+        let types = RESOURCE_TYPES.iter().map(|row| (ObjectKind::ResourceType, row.name));
         let mut names: BTreeSet<_> = built_in.chain(types).map(|(kind, name)| (kind, folded(name))).collect();
         for record in records {
             let Some(kind) = record.infer_kind() else { continue };
