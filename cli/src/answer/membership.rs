@@ -1,6 +1,6 @@
 //! Sentences about a split cluster, and about health checks that callboard does not simulate.
 
-use callboard_sim::model::assumptions::Assumption;
+use callboard_sim::model::assumptions::{Assumption, assumed};
 use callboard_sim::model::version::SqlVersion;
 use std::collections::BTreeSet;
 
@@ -30,7 +30,7 @@ pub(super) fn add_split_brain_note(assessed: &AssessedRun<'_>, answer: &mut Answ
 pub(super) fn add_unsimulated_health_checks(assessed: &AssessedRun<'_>, answer: &mut Answer) {
     let estate = assessed.estate();
     if assessed.run.assumptions.contains(&Assumption::LostWitnessShare)
-        && estate.assumptions.is(Assumption::LostWitnessShare, "fails")
+        && estate.assumptions.has(assumed::LostWitnessShare::Fails)
         && estate.cluster.witness.is_some_and(|witness| !estate.resources[witness.resource].separate_monitor)
     {
         answer.lacks(

@@ -4,7 +4,7 @@ use crate::decisions::affinity::{affinity_conflicts, anti_affinity_conflicts};
 use crate::decisions::availability::owners;
 use crate::decisions::eligibility::Eligibility;
 pub use crate::decisions::eligibility::{Exclusion, possible_owners, possible_owners_now};
-use crate::model::assumptions::Assumption;
+use crate::model::assumptions::assumed;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::version::WindowsVersion;
@@ -101,7 +101,7 @@ fn candidate_order(
     let owner = world.groups[group].owner;
     if estate.groups[group].core {
         let mut order = nodes_after_owner(estate, owner);
-        if estate.assumptions.is(Assumption::CoreGroupNext, "previous-node-id") {
+        if estate.assumptions.has(assumed::CoreGroupNext::PreviousNodeId) {
             order.reverse();
         }
         return CandidateOrder {

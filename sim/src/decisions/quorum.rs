@@ -1,6 +1,6 @@
 //! Assigns and counts quorum votes (`wsfc:W-Q-01` to `W-Q-12`).
 
-use crate::model::assumptions::Assumption;
+use crate::model::assumptions::{Assumption, assumed};
 use crate::model::cluster::{WitnessKind, WitnessShareHost};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
@@ -83,9 +83,7 @@ pub(crate) fn can_reach_witness(estate: &Estate, world: &World, nodes: NodeSet) 
 /// for a file share only (`wsfc:W-Q-20`).
 pub(crate) fn witness_retry_interval(estate: &Estate) -> Option<Millis> {
     let witness = estate.cluster.witness?;
-    match witness.kind == WitnessKind::FileShare
-        || estate.assumptions.is(Assumption::WitnessRetry, "interval")
-    {
+    match witness.kind == WitnessKind::FileShare || estate.assumptions.has(assumed::WitnessRetry::Interval) {
         true => Some(estate.cluster.witness_restart_interval),
         false => {
             estate.resources[witness.resource].retry_period_on_failure.map(|period| period.max(Millis(1)))
@@ -173,8 +171,8 @@ fn assign_votes_without_witness(estate: &Estate, world: &World, voters: NodeSet)
     let assumption = (!cluster.windows.has_dynamic_witness()).then_some(Assumption::EvenVote2012);
     let breaks_tie = match assumption {
         None => true,
-        Some(assumption) if estate.assumptions.is(assumption, "always") => true,
-        Some(assumption) if estate.assumptions.is(assumption, "never") => false,
+        Some(_) if estate.assumptions.has(assumed::EvenVote2012::Always) => true,
+        Some(_) if estate.assumptions.has(assumed::EvenVote2012::Never) => false,
         Some(_) => voters.len() == 2,
     };
     if !breaks_tie {

@@ -3,50 +3,6 @@
 
 use super::time::Millis;
 
-/// An undocumented behavior for which the simulator assumes a value. Files and reports use
-/// [`Assumption::name`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-#[allow(missing_docs, reason = "`ASSUMPTIONS` holds each assumption's meaning")]
-pub enum Assumption {
-    CheckpointInitialCopy,
-    CheckpointSaveLagMs,
-    CleanLeaveLatencyMs,
-    CoreGroupNext,
-    CountNodeDown,
-    CountOperatorMoves,
-    DeadOwnerGroup,
-    DiskChallengeWait,
-    EvenVote2012,
-    FailbackCounts,
-    FailbackEndInclusive,
-    FailoverWindow,
-    IsolateAfterDeadlock,
-    ManualOnlineResetsCounter,
-    OfflineTimeoutResult,
-    OrWait,
-    PausedNodeAllowsRestart,
-    PriorityRelease,
-    PrunePolicy,
-    ResetRestartCountOnMove,
-    RestartWindow,
-    ResumeFailback,
-    RetryMode,
-    RhsLayout,
-    ScmRecovery,
-    ServiceAlreadyRunning,
-    SqlAgentRestartAction,
-    StartTie,
-    ThresholdExceededOthers,
-    HeartbeatUpdate,
-    ClusterServiceRestart,
-    WitnessVoteDelay,
-    WitnessRetry,
-    LostWitnessShare,
-    FrozenFailoverDelay,
-    CatchUpTime,
-    SystemPermissions,
-}
-
 /// A set of assumptions about undocumented behavior.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
 pub struct AssumptionSet(u64);
@@ -97,92 +53,121 @@ pub struct AssumptionInfo {
     pub meaning: &'static str,
 }
 
-const BOOL_DEFAULT_FALSE: AllowedValues = AllowedValues::Words(&["false", "true"]);
-const BOOL_DEFAULT_TRUE: AllowedValues = AllowedValues::Words(&["true", "false"]);
+/// A keyword that an assumption can be set to. Each enum in [`assumed`] converts to it.
+#[derive(Debug, Clone, Copy)]
+pub struct AssumedValue {
+    pub(crate) assumption: Assumption,
+    index: u64,
+}
 
+/// Generates [`Assumption`], [`ASSUMPTIONS`] and [`assumed`]. A row has its keywords in brackets, the default
+/// first, or its default duration in parentheses.
 macro_rules! assumption_table {
-    ($($assumption:ident $name:literal $domain:expr, $rule:literal, $meaning:literal;)*) => {
+    (@allowed [$($variant:ident $word:literal),+]) => { AllowedValues::Words(&[$($word),+]) };
+    (@allowed ($default:expr)) => { AllowedValues::Time($default) };
+    (@enum $assumption:ident ($default:expr)) => {};
+    (@enum $assumption:ident [$($variant:ident $word:literal),+]) => {
+        #[derive(Debug, Clone, Copy)]
+        pub enum $assumption { $($variant),+ }
+
+        impl From<$assumption> for super::AssumedValue {
+            fn from(value: $assumption) -> Self {
+                Self { assumption: super::Assumption::$assumption, index: value as u64 }
+            }
+        }
+    };
+    ($($assumption:ident $name:literal $values:tt, $rule:literal, $meaning:literal;)*) => {
+        /// An undocumented behavior for which the simulator assumes a value. Files and reports use
+        /// [`Assumption::name`].
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+        pub enum Assumption { $(#[doc = $meaning] $assumption),* }
+
         /// The table of all assumptions, in declaration order.
         pub const ASSUMPTIONS: &[AssumptionInfo] = &[$(AssumptionInfo {
-            knob: Assumption::$assumption, name: $name, domain: $domain, rule: $rule, meaning: $meaning,
+            knob: Assumption::$assumption, name: $name, domain: assumption_table!(@allowed $values),
+            rule: $rule, meaning: $meaning,
         }),*];
+
+        /// The keywords of each assumption as an enum of the same name, for [`Assumptions::has`].
+        #[allow(missing_docs, reason = "`Assumption` has the meanings")]
+        pub mod assumed { $(assumption_table!(@enum $assumption $values);)* }
     };
 }
 
 assumption_table! {
-    CheckpointInitialCopy "checkpoint-initial-copy" AllowedValues::Words(&["owner-at-registration"]), "wsfc:W-CHK-06",
+    CheckpointInitialCopy "checkpoint-initial-copy" [OwnerAtRegistration "owner-at-registration"], "wsfc:W-CHK-06",
         "which values a new registry checkpoint starts with (those on the owner node)";
-    CheckpointSaveLagMs "checkpoint-save-lag-ms" AllowedValues::Time(Millis::ZERO), "wsfc:W-CHK-11",
+    CheckpointSaveLagMs "checkpoint-save-lag-ms" (Millis::ZERO), "wsfc:W-CHK-11",
         "how long the cluster takes to save a registry change to the checkpoint";
-    CleanLeaveLatencyMs "clean-leave-latency-ms" AllowedValues::Time(Millis(300)), "wsfc:W-HB-07",
+    CleanLeaveLatencyMs "clean-leave-latency-ms" (Millis(300)), "wsfc:W-HB-07",
         "how long the other nodes take to detect that a node stopped cleanly";
-    CoreGroupNext "core-group-next" AllowedValues::Words(&["next-node-id", "previous-node-id"]), "wsfc:W-Q-25",
+    CoreGroupNext "core-group-next" [NextNodeId "next-node-id", PreviousNodeId "previous-node-id"], "wsfc:W-Q-25",
         "which node takes over Cluster Group when its owner node is lost";
-    CountNodeDown "count-node-down" BOOL_DEFAULT_FALSE, "wsfc:W-FO-08",
+    CountNodeDown "count-node-down" [False "false", True "true"], "wsfc:W-FO-08",
         "whether a failover after the loss of a node counts toward the failover threshold";
-    CountOperatorMoves "count-operator-moves" BOOL_DEFAULT_FALSE, "wsfc:W-FO-08",
+    CountOperatorMoves "count-operator-moves" [False "false", True "true"], "wsfc:W-FO-08",
         "whether a move by an administrator counts toward the failover threshold";
-    DeadOwnerGroup "dead-owner-group" AllowedValues::Words(&["offline-on-survivor"]), "wsfc:W-PLC-07",
+    DeadOwnerGroup "dead-owner-group" [OfflineOnSurvivor "offline-on-survivor"], "wsfc:W-PLC-07",
         "what happens to a role when its owner node is lost and no possible owner is up";
-    DiskChallengeWait "disk-challenge-wait" AllowedValues::Time(Millis::seconds(6)), "wsfc:W-Q-17m",
+    DiskChallengeWait "disk-challenge-wait" (Millis::seconds(6)), "wsfc:W-Q-17m",
         "how long disk arbitration takes after the owner node is lost";
-    EvenVote2012 "even-vote-2012" AllowedValues::Words(&["two-nodes-only", "always", "never"]), "wsfc:W-Q-09",
+    EvenVote2012 "even-vote-2012" [TwoNodesOnly "two-nodes-only", Always "always", Never "never"], "wsfc:W-Q-09",
         "when Windows Server 2012 removes a vote to make the total odd";
-    FailbackCounts "failback-counts" BOOL_DEFAULT_FALSE, "wsfc:W-FB-08",
+    FailbackCounts "failback-counts" [False "false", True "true"], "wsfc:W-FB-08",
         "whether a failback counts toward the failover threshold";
-    FailbackEndInclusive "failback-end-inclusive" BOOL_DEFAULT_FALSE, "wsfc:W-FB-05",
+    FailbackEndInclusive "failback-end-inclusive" [False "false", True "true"], "wsfc:W-FB-05",
         "whether the failback window includes the hour FailbackWindowEnd";
-    FailoverWindow "failover-window" AllowedValues::Words(&["sliding", "since-last"]), "wsfc:W-FO-09",
+    FailoverWindow "failover-window" [Sliding "sliding", SinceLast "since-last"], "wsfc:W-FO-09",
         "how FailoverPeriod is measured";
-    IsolateAfterDeadlock "isolate-after-deadlock" BOOL_DEFAULT_TRUE, "wsfc:W-HP-08",
+    IsolateAfterDeadlock "isolate-after-deadlock" [True "true", False "false"], "wsfc:W-HP-08",
         "whether a resource gets its own RHS process after its DLL deadlocks";
-    ManualOnlineResetsCounter "manual-online-resets-counter" BOOL_DEFAULT_TRUE, "wsfc:W-RST-12",
+    ManualOnlineResetsCounter "manual-online-resets-counter" [True "true", False "false"], "wsfc:W-RST-12",
         "whether bringing a failed resource online by hand resets its restart count";
-    OfflineTimeoutResult "offline-timeout-result" AllowedValues::Words(&["offline", "failed"]), "wsfc:W-RES-07",
+    OfflineTimeoutResult "offline-timeout-result" [Offline "offline", Failed "failed"], "wsfc:W-RES-07",
         "the state of a resource that times out while it goes offline";
-    OrWait "or-wait" AllowedValues::Words(&["settle", "first"]), "wsfc:W-DEP-04",
+    OrWait "or-wait" [Settle "settle", First "first"], "wsfc:W-DEP-04",
         "whether a resource with an OR dependency waits until every alternative is online or has failed";
-    PausedNodeAllowsRestart "paused-node-allows-restart" BOOL_DEFAULT_FALSE, "wsfc:W-NODE-06m",
+    PausedNodeAllowsRestart "paused-node-allows-restart" [False "false", True "true"], "wsfc:W-NODE-06m",
         "whether a resource that fails on a paused node is restarted there";
-    PriorityRelease "priority-release" AllowedValues::Words(&["not-pending"]), "wsfc:W-START-02",
+    PriorityRelease "priority-release" [NotPending "not-pending"], "wsfc:W-START-02",
         "when roles of the next lower priority start (once no role of a higher priority is pending)";
-    PrunePolicy "prune-policy" AllowedValues::Words(&["largest-clique"]), "wsfc:W-RG-05",
+    PrunePolicy "prune-policy" [LargestClique "largest-clique"], "wsfc:W-RG-05",
         "which nodes stay when some cannot reach each other (the largest fully connected set; in a tie, the lowest NodeIDs)";
-    ResetRestartCountOnMove "reset-restart-count-on-move" BOOL_DEFAULT_TRUE, "wsfc:W-RST-08",
+    ResetRestartCountOnMove "reset-restart-count-on-move" [True "true", False "false"], "wsfc:W-RST-08",
         "whether the restart count of a resource is reset on another node";
-    RestartWindow "restart-window" AllowedValues::Words(&["sliding", "anchored"]), "wsfc:W-RST-07",
+    RestartWindow "restart-window" [Sliding "sliding", Anchored "anchored"], "wsfc:W-RST-07",
         "how RestartPeriod is measured";
-    ResumeFailback "resume-failback" AllowedValues::Words(&["policy", "no", "immediate"]), "wsfc:W-DRAIN-03",
+    ResumeFailback "resume-failback" [Policy "policy", No "no", Immediate "immediate"], "wsfc:W-DRAIN-03",
         "whether drained roles fail back when a node is resumed without a failback option";
-    RetryMode "retry-mode" AllowedValues::Words(&["series", "once"]), "wsfc:W-RST-10",
+    RetryMode "retry-mode" [Series "series", Once "once"], "wsfc:W-RST-10",
         "whether RetryPeriodOnFailure starts a new series of restarts or one attempt";
-    RhsLayout "rhs-layout" AllowedValues::Words(&["shared", "per-group"]), "wsfc:W-HP-07",
+    RhsLayout "rhs-layout" [Shared "shared", PerGroup "per-group"], "wsfc:W-HP-07",
         "whether a node runs one RHS process for all resources, or one per role";
-    ScmRecovery "scm-recovery" AllowedValues::Words(&["off", "on"]), "wsfc:W-GS-08",
+    ScmRecovery "scm-recovery" [Off "off", On "on"], "wsfc:W-GS-08",
         "whether the Service Control Manager restarts a failed service before the next health check";
-    ServiceAlreadyRunning "service-already-running" AllowedValues::Words(&["adopt", "fail"]), "wsfc:W-GS-02",
+    ServiceAlreadyRunning "service-already-running" [Adopt "adopt", Fail "fail"], "wsfc:W-GS-02",
         "what happens when a Generic Service comes online while its service already runs outside the cluster";
-    SqlAgentRestartAction "sql-agent-restart-action" AllowedValues::Words(&["1", "2", "0"]), "wsfc:W-SQL-06",
+    SqlAgentRestartAction "sql-agent-restart-action" [RestartNoNotify "1", RestartNotify "2", DontRestart "0"], "wsfc:W-SQL-06",
         "the default RestartAction of a SQL Server Agent resource";
-    StartTie "start-tie" AllowedValues::Words(&["owner-then-name"]), "wsfc:W-START-04",
+    StartTie "start-tie" [OwnerThenName "owner-then-name"], "wsfc:W-START-04",
         "the order in which roles of the same priority start";
-    ThresholdExceededOthers "threshold-exceeded-others" AllowedValues::Words(&["keep", "offline"]), "wsfc:W-FO-07",
+    ThresholdExceededOthers "threshold-exceeded-others" [Keep "keep", Offline "offline"], "wsfc:W-FO-07",
         "whether healthy resources stay online when their role cannot fail over";
-    HeartbeatUpdate "kb3153887" AllowedValues::Words(&["installed", "missing"]), "wsfc:W-HB-01",
+    HeartbeatUpdate "kb3153887" [Installed "installed", Missing "missing"], "wsfc:W-HB-01",
         "whether Windows Server 2012 R2 has the update that raises its heartbeat thresholds from 5 to 10 and 20";
-    ClusterServiceRestart "cluster-service-restart" AllowedValues::Time(Millis::seconds(15)), "wsfc:W-NODE-12",
+    ClusterServiceRestart "cluster-service-restart" (Millis::seconds(15)), "wsfc:W-NODE-12",
         "how long Windows waits before it restarts a Cluster service that crashed or lost quorum";
-    WitnessVoteDelay "witness-vote-delay" AllowedValues::Time(Millis::seconds(5)), "wsfc:W-Q-11",
+    WitnessVoteDelay "witness-vote-delay" (Millis::seconds(5)), "wsfc:W-Q-11",
         "how long the nodes take to adjust their votes after the witness fails";
-    WitnessRetry "witness-retry" AllowedValues::Words(&["restart-policy", "interval"]), "wsfc:W-Q-20",
+    WitnessRetry "witness-retry" [RestartPolicy "restart-policy", Interval "interval"], "wsfc:W-Q-20",
         "whether a disk or cloud witness is retried after RetryPeriodOnFailure or WitnessRestartInterval";
-    LostWitnessShare "lost-witness-share" AllowedValues::Words(&["fails", "hangs"]), "wsfc:W-Q-20",
+    LostWitnessShare "lost-witness-share" [Fails "fails", Hangs "hangs"], "wsfc:W-Q-20",
         "whether the health check of a lost file share witness fails, or hangs and takes its monitor process down";
-    FrozenFailoverDelay "frozen-failover-delay" AllowedValues::Time(Millis::seconds(60)), "wsfc:W-FO-02",
+    FrozenFailoverDelay "frozen-failover-delay" (Millis::seconds(60)), "wsfc:W-FO-02",
         "how long a SQL Server that does not respond delays the failover of its availability group";
-    CatchUpTime "catch-up-time" AllowedValues::Time(Millis::ZERO), "ag:AG-08",
+    CatchUpTime "catch-up-time" (Millis::ZERO), "ag:AG-08",
         "how long a replica without a `catch-up-time` needs to become synchronized again";
-    SystemPermissions "system-permissions" AllowedValues::Words(&["granted", "missing"]), "ag:AG-90",
+    SystemPermissions "system-permissions" [Granted "granted", Missing "missing"], "ag:AG-90",
         "whether the cluster has its permissions on the instance of a replica without `granted-to-system`";
 }
 
@@ -232,12 +217,18 @@ impl Assumptions {
         Ok(())
     }
 
-    /// Returns the value of an assumption (a setting for undocumented behavior) whose type is a duration.
+    /// Returns the value of an assumption whose type is a duration.
     pub fn time(&self, assumption: Assumption) -> Millis {
         Millis(self.0[assumption as usize])
     }
 
-    /// Returns whether an assumption (a setting for undocumented behavior) is set to the keyword `word`.
+    /// Returns whether an assumption has this value, such as `RetryMode::Once`.
+    pub fn has(&self, value: impl Into<AssumedValue>) -> bool {
+        let value = value.into();
+        self.0[value.assumption as usize] == value.index
+    }
+
+    /// Returns whether an assumption is set to a keyword that is only known as text.
     pub fn is(&self, assumption: Assumption, word: &str) -> bool {
         match assumption.info().domain {
             AllowedValues::Words(words) => words[self.0[assumption as usize] as usize] == word,
@@ -267,9 +258,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_table_is_in_the_order_of_the_enumeration_and_names_are_unique() {
-        for (index, info) in ASSUMPTIONS.iter().enumerate() {
-            assert_eq!(info.knob as usize, index, "{}", info.name);
+    fn names_are_unique() {
+        for info in ASSUMPTIONS {
             assert_eq!(Assumption::named(info.name), Some(info.knob));
         }
     }
@@ -280,6 +270,7 @@ mod tests {
         assert!(assumptions.is(Assumption::OrWait, "settle"));
         assumptions.set(Assumption::OrWait, "first").unwrap();
         assert!(assumptions.is(Assumption::OrWait, "first"));
+        assert!(assumptions.has(assumed::OrWait::First) && !assumptions.has(assumed::OrWait::Settle));
         assert!(assumptions.set(Assumption::OrWait, "last").unwrap_err().contains("settle, first"));
         assumptions.set(Assumption::DiskChallengeWait, "2500").unwrap();
         assert_eq!(assumptions.time(Assumption::DiskChallengeWait), Millis(2500));

@@ -1,6 +1,6 @@
 //! SQL Server availability groups: their replicas, health check and listeners.
 
-use super::assumptions::{Assumption, Assumptions};
+use super::assumptions::{Assumptions, assumed};
 use super::estate::Estate;
 use super::ids::{GroupId, NodeId, NodeSet, ReplicaId, ResourceId, ServiceId};
 use super::resource::{Resource, ResourceKind};
@@ -89,7 +89,7 @@ impl Replica {
     /// Returns whether the cluster can log on to the replica's SQL Server instance and bring the availability
     /// group online (`ag:AG-90`).
     pub fn grants_cluster_permissions(&self, assumptions: &Assumptions) -> bool {
-        let by_default = || assumptions.is(Assumption::SystemPermissions, "granted");
+        let by_default = || assumptions.has(assumed::SystemPermissions::Granted);
         self.missing_permissions.as_ref().map_or_else(by_default, Vec::is_empty)
     }
 }

@@ -10,7 +10,7 @@ use crate::decisions::transitions;
 use crate::history::record::WindowsEvent;
 use crate::history::record::{Record, RecordKind, StepOutput, TraceDetailLevel};
 use crate::history::windows_events;
-use crate::model::assumptions::Assumption;
+use crate::model::assumptions::{AssumedValue, Assumption};
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::object::Object;
@@ -200,11 +200,11 @@ impl<'a> StepContext<'a> {
         self.step_output.assumptions.insert(assumption);
     }
 
-    /// Returns whether an assumption about undocumented behavior is set to the keyword `word`, and notes that
-    /// it affects the current simulation step.
-    pub(crate) fn assumption_is(&mut self, assumption: Assumption, word: &str) -> bool {
-        self.note_assumption(assumption);
-        self.estate.assumptions.is(assumption, word)
+    /// Returns whether an assumption has this value, and notes that it affects the current simulation step.
+    pub(crate) fn assumes(&mut self, value: impl Into<AssumedValue>) -> bool {
+        let value = value.into();
+        self.note_assumption(value.assumption);
+        self.estate.assumptions.has(value)
     }
 
     /// Returns the value of an assumption that is a duration, and notes that it affects the current

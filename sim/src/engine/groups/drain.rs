@@ -5,7 +5,7 @@ use super::{attempts, failback, failover, moves, ownership, start_order};
 use crate::decisions::{placement, status};
 use crate::engine::context::{LayerNotification, StepContext};
 use crate::history::record::{Object, RecordKind};
-use crate::model::assumptions::Assumption;
+use crate::model::assumptions::{Assumption, assumed};
 use crate::model::ids::*;
 use crate::model::scenario::ResumeFailback;
 use crate::model::states::NodeStatus;
@@ -273,10 +273,10 @@ pub(crate) fn resume_node(cx: &mut StepContext<'_>, node: NodeId, asked: Option<
 }
 
 fn default_failback_mode(cx: &mut StepContext<'_>) -> ResumeFailback {
-    cx.note_assumption(Assumption::ResumeFailback);
-    let word = cx.estate.assumptions.text(Assumption::ResumeFailback);
-    let known = ResumeFailback::NAMED.iter().find(|(name, _)| *name == word);
-    known.expect("the assumption takes the words of the verb").1
+    if cx.assumes(assumed::ResumeFailback::Policy) {
+        return ResumeFailback::Policy;
+    }
+    if cx.assumes(assumed::ResumeFailback::No) { ResumeFailback::No } else { ResumeFailback::Immediate }
 }
 
 pub(crate) fn on_shutdown_timeout_expired(cx: &mut StepContext<'_>, node: NodeId) {

@@ -5,7 +5,7 @@ use super::{drain, moves, ownership};
 use crate::decisions::availability::owners;
 use crate::engine::context::StepContext;
 use crate::history::record::RecordKind;
-use crate::model::assumptions::Assumption;
+use crate::model::assumptions::assumed;
 use crate::model::group::FailbackWindow;
 use crate::model::ids::*;
 use crate::model::time::Millis;
@@ -68,7 +68,7 @@ pub(super) fn schedule_failback_window_opening(cx: &mut StepContext<'_>, group: 
 fn does_failback_window_ever_open(cx: &mut StepContext<'_>, group: GroupId) -> bool {
     match failback_window(cx, group) {
         Some(FailbackWindow::Hours { start, end }) => {
-            start != end || cx.assumption_is(Assumption::FailbackEndInclusive, "true")
+            start != end || cx.assumes(assumed::FailbackEndInclusive::True)
         }
         Some(FailbackWindow::Always) | None => false,
     }
@@ -81,7 +81,7 @@ fn is_failback_window_open(cx: &mut StepContext<'_>, window: FailbackWindow) -> 
     let (start, end) = (u64::from(start), u64::from(end));
     let is_within = |end: u64| (hour + 24 - start) % 24 < (end + 24 - start) % 24;
     let last_hour = hour == end;
-    if last_hour && !is_within(end) && cx.assumption_is(Assumption::FailbackEndInclusive, "true") {
+    if last_hour && !is_within(end) && cx.assumes(assumed::FailbackEndInclusive::True) {
         return true;
     }
     is_within(end)

@@ -5,7 +5,7 @@ use crate::decisions::placement;
 use crate::engine::context::StepContext;
 use crate::engine::resources::{offline, restart};
 use crate::history::record::RecordKind;
-use crate::model::assumptions::Assumption;
+use crate::model::assumptions::{AssumedValue, Assumption, assumed};
 use crate::model::group::Priority;
 use crate::model::ids::*;
 use crate::world::choices::ChoicePoint;
@@ -146,24 +146,21 @@ fn count_recent_failovers(cx: &mut StepContext<'_>, group: GroupId, limit: u32) 
     let failed_back = within(MoveCause::Failback);
     let chained = failovers.count_consecutive(now, period);
     let assumptions = &cx.estate.assumptions;
-    let optional_counts = [
-        (Assumption::CountNodeDown, lost),
-        (Assumption::CountOperatorMoves, moved),
-        (Assumption::FailbackCounts, failed_back),
+    let optional_counts: [(AssumedValue, u32); 3] = [
+        (assumed::CountNodeDown::True.into(), lost),
+        (assumed::CountOperatorMoves::True.into(), moved),
+        (assumed::FailbackCounts::True.into(), failed_back),
     ];
+    let sliding = AssumedValue::from(assumed::FailoverWindow::Sliding);
     let count = |flipped: Option<Assumption>| {
-        let is_set = |assumption, word| assumptions.is(assumption, word) != (flipped == Some(assumption));
-        let counted = optional_counts
-            .iter()
-            .filter(|(assumption, _)| is_set(*assumption, "true"))
-            .map(|(_, extra)| extra);
-        counted.sum::<u32>() + if is_set(Assumption::FailoverWindow, "sliding") { failures } else { chained }
+        let holds = |value: AssumedValue| assumptions.has(value) != (flipped == Some(value.assumption));
+        let counted = optional_counts.iter().filter(|(value, _)| holds(*value)).map(|(_, extra)| extra);
+        counted.sum::<u32>() + if holds(sliding) { failures } else { chained }
     };
-    for assumption in
-        optional_counts.iter().map(|(assumption, _)| *assumption).chain([Assumption::FailoverWindow])
-    {
-        if (count(Some(assumption)) >= limit) != (count(None) >= limit) {
-            cx.note_assumption(assumption);
+    // An assumption matters only if its other value would put the count on the other side of the limit.
+    for value in optional_counts.iter().map(|(value, _)| *value).chain([sliding]) {
+        if (count(Some(value.assumption)) >= limit) != (count(None) >= limit) {
+            cx.note_assumption(value.assumption);
         }
     }
     count(None)
@@ -182,7 +179,7 @@ fn keep_or_stop_healthy_resources(cx: &mut StepContext<'_>, group: GroupId, fail
         })
         .collect();
     let collides = is_service_held_by_other_resource(cx, failed);
-    if others.is_empty() || (!collides && cx.assumption_is(Assumption::ThresholdExceededOthers, "keep")) {
+    if others.is_empty() || (!collides && cx.assumes(assumed::ThresholdExceededOthers::Keep)) {
         return;
     }
     let reason = if collides { Reason::GroupFailsWithService } else { Reason::OthersGoOffline };

@@ -5,7 +5,7 @@ use super::{attempts, drain, failback, ownership, start_order};
 use crate::decisions::placement;
 use crate::engine::context::StepContext;
 use crate::history::record::RecordKind;
-use crate::model::assumptions::Assumption;
+use crate::model::assumptions::assumed;
 use crate::model::ids::*;
 use crate::model::time::Millis;
 use crate::world::event::Event;
@@ -107,7 +107,7 @@ pub(super) fn transfer_ownership(
 }
 
 fn clear_failure_state_after_move(cx: &mut StepContext<'_>, resource: ResourceId) {
-    if cx.world.restarts.has(resource) && cx.assumption_is(Assumption::ResetRestartCountOnMove, "true") {
+    if cx.world.restarts.has(resource) && cx.assumes(assumed::ResetRestartCountOnMove::True) {
         cx.world.restarts.take(resource);
     }
     let state = &cx.world.resources[resource];

@@ -7,7 +7,7 @@ use crate::engine::context::StepContext;
 use crate::engine::groups::{moves, ownership};
 use crate::engine::resources::{failure, health, online, restart};
 use crate::history::record::{Object, RecordKind};
-use crate::model::assumptions::Assumption;
+use crate::model::assumptions::assumed;
 use crate::model::cluster::{Witness, WitnessKind};
 use crate::model::ids::GroupId;
 use crate::model::time::{Millis, SimTime};
@@ -64,7 +64,7 @@ fn on_witness_lost(cx: &mut StepContext<'_>, witness: Witness) {
     let state = cx.world.resources[witness.resource].state;
     if witness.kind == WitnessKind::FileShare
         && state == ResourceState::Online
-        && cx.assumption_is(Assumption::LostWitnessShare, "hangs")
+        && cx.assumes(assumed::LostWitnessShare::Hangs)
     {
         // Its next health check does not return (`observed:O-035`).
         cx.world.resources[witness.resource].faults.dll_hangs.get_or_insert(cx.world.now);

@@ -9,7 +9,7 @@ use crate::engine::groups::{
 };
 use crate::engine::resources::{failure, offline, online};
 use crate::history::record::{Object, RecordKind};
-use crate::model::assumptions::Assumption;
+use crate::model::assumptions::assumed;
 use crate::model::ids::*;
 use crate::model::verb::Verb;
 use crate::world::reason::Reason;
@@ -130,8 +130,7 @@ fn set_desired_state_online(cx: &mut StepContext<'_>, resource: ResourceId) {
     state.going_down &= !stays;
     if state.state == ResourceState::Failed {
         cx.cancel_resource_timer(resource);
-        if cx.world.restarts.has(resource) && cx.assumption_is(Assumption::ManualOnlineResetsCounter, "true")
-        {
+        if cx.world.restarts.has(resource) && cx.assumes(assumed::ManualOnlineResetsCounter::True) {
             cx.world.restarts.take(resource);
         }
     }

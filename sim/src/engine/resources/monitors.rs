@@ -4,7 +4,7 @@
 use super::failure;
 use crate::engine::context::StepContext;
 use crate::history::record::RecordKind;
-use crate::model::assumptions::Assumption;
+use crate::model::assumptions::{Assumption, assumed};
 use crate::model::ids::*;
 use crate::world::ResourceState;
 use crate::world::reason::Reason;
@@ -40,8 +40,8 @@ fn is_resource_active(cx: &StepContext<'_>, resource: ResourceId) -> bool {
 /// Returns the resources in the same monitor process as the deadlocked resource `culprit`. Which resources
 /// share a process is assumed, and that assumption is reported if it changes which of them fail.
 fn resources_in_same_monitor(cx: &mut StepContext<'_>, culprit: ResourceId) -> Vec<ResourceId> {
-    let shared = cx.estate.assumptions.is(Assumption::RhsLayout, "shared");
-    let isolate = cx.estate.assumptions.is(Assumption::IsolateAfterDeadlock, "true");
+    let shared = cx.estate.assumptions.has(assumed::RhsLayout::Shared);
+    let isolate = cx.estate.assumptions.has(assumed::IsolateAfterDeadlock::True);
     let hosted = same_monitor_resources_under_assumptions(cx, culprit, shared, isolate);
     let differs = |cx: &StepContext<'_>, other: Vec<ResourceId>| {
         let active = |all: &[ResourceId]| -> Vec<ResourceId> {

@@ -5,7 +5,7 @@ use super::{checkpoints, failure, health, offline, pending, restart, services};
 use crate::decisions::{quorum, start_failures};
 use crate::engine::context::{LayerNotification, StepContext};
 use crate::history::record::RecordKind;
-use crate::model::assumptions::Assumption;
+use crate::model::assumptions::{Assumption, assumed};
 use crate::model::ids::*;
 use crate::model::network::NetworkRole;
 use crate::model::resource::ResourceKind;
@@ -97,7 +97,7 @@ fn are_dependency_alternatives_settled(cx: &mut StepContext<'_>, resource: Resou
         .depends_on
         .alternatives()
         .any(|part| part.any_of.iter().any(is_starting));
-    !unsettled || !cx.assumption_is(Assumption::OrWait, "settle")
+    !unsettled || !cx.assumes(assumed::OrWait::Settle)
 }
 
 /// Starts a resource: restores its registry checkpoints, then calls Online on its DLL (`wsfc:W-CHK-04`,

@@ -3,7 +3,7 @@
 
 use super::{failure, offline, services};
 use crate::engine::context::StepContext;
-use crate::model::assumptions::Assumption;
+use crate::model::assumptions::assumed;
 use crate::model::ids::*;
 use crate::model::time::{Millis, SimTime};
 use crate::world::ResourceState;
@@ -97,7 +97,7 @@ pub(crate) fn on_pending_timeout_expired(cx: &mut StepContext<'_>, resource: Res
 /// Forces a resource that was going offline to stop. A move continues as if it were Offline
 /// (`wsfc:W-RES-07`).
 pub(crate) fn force_offline(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
-    let state = match cx.assumption_is(Assumption::OfflineTimeoutResult, "offline") {
+    let state = match cx.assumes(assumed::OfflineTimeoutResult::Offline) {
         true => ResourceState::Offline,
         false => ResourceState::Failed,
     };

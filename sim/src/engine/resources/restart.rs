@@ -4,7 +4,7 @@ use super::online;
 use crate::decisions::quorum;
 use crate::engine::context::{LayerNotification, StepContext};
 use crate::history::record::RecordKind;
-use crate::model::assumptions::Assumption;
+use crate::model::assumptions::{Assumption, assumed};
 use crate::model::cluster::WitnessKind;
 use crate::model::ids::*;
 use crate::model::resource::RestartAction;
@@ -38,7 +38,7 @@ pub(crate) fn apply_restart_policy(cx: &mut StepContext<'_>, resource: ResourceI
 }
 
 fn has_used_its_only_retry(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
-    cx.world.resources[resource].retried && cx.assumption_is(Assumption::RetryMode, "once")
+    cx.world.resources[resource].retried && cx.assumes(assumed::RetryMode::Once)
 }
 
 /// Requests a failover for a resource that can't restart on its node, or leaves it Failed. A resource whose
@@ -110,7 +110,7 @@ fn is_unneeded_by_dependents(cx: &StepContext<'_>, resource: ResourceId) -> bool
 /// (`wsfc:W-NODE-06m`).
 pub(super) fn is_blocked_by_pause(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
     let owner = cx.world.owner_of(cx.estate, resource);
-    cx.world.nodes[owner].paused && cx.assumption_is(Assumption::PausedNodeAllowsRestart, "false")
+    cx.world.nodes[owner].paused && cx.assumes(assumed::PausedNodeAllowsRestart::False)
 }
 
 /// Returns a resource's current restart count in two ways, between which the assumption `restart-window`
@@ -126,7 +126,7 @@ fn count_restarts_in_window(cx: &mut StepContext<'_>, resource: ResourceId) -> (
 }
 
 fn is_restart_window_sliding(cx: &StepContext<'_>) -> bool {
-    cx.estate.assumptions.is(Assumption::RestartWindow, "sliding")
+    cx.estate.assumptions.has(assumed::RestartWindow::Sliding)
 }
 
 /// Leaves a resource Failed until RetryPeriodOnFailure has passed or an administrator acts (`wsfc:W-RST-05`,
@@ -162,7 +162,7 @@ pub(crate) fn on_failed_resource_retry_due(cx: &mut StepContext<'_>, resource: R
     if count_restarts_in_window(cx, resource) != (0, 0) {
         cx.note_assumption(Assumption::RetryMode);
     }
-    if cx.estate.assumptions.is(Assumption::RetryMode, "series") {
+    if cx.estate.assumptions.has(assumed::RetryMode::Series) {
         cx.world.restarts.take(resource);
     }
     restart_failed_resource(cx, resource, Reason::Retry { period });

@@ -5,7 +5,7 @@ use super::{health, packages, pending};
 use crate::decisions::ssis;
 use crate::engine::context::StepContext;
 use crate::history::record::{Object, RecordKind};
-use crate::model::assumptions::Assumption;
+use crate::model::assumptions::assumed;
 use crate::model::ids::*;
 use crate::model::scenario::ServiceTarget;
 use crate::model::service::StartType;
@@ -25,7 +25,7 @@ pub(crate) fn start_service_for_resource(
     match running {
         _ if cx.estate.services[service].start_type == StartType::Disabled => Err(Reason::ServiceDisabled),
         Some(running) if running.by.is_some() => Err(Reason::ServiceRunsForAnother),
-        Some(running) if cx.assumption_is(Assumption::ServiceAlreadyRunning, "adopt") => {
+        Some(running) if cx.assumes(assumed::ServiceAlreadyRunning::Adopt) => {
             cx.world.services[service] = Some(RunningService { by: Some(resource), ..running });
             cx.record(Some(node), RecordKind::ServiceStarted { service }, Reason::AdoptedRunning);
             Ok(())
@@ -153,7 +153,7 @@ pub(crate) fn resolve_service_target(
 
 fn schedule_service_recovery(cx: &mut StepContext<'_>, service: ServiceId) {
     if let Some(delay) = cx.estate.services[service].recovery
-        && cx.assumption_is(Assumption::ScmRecovery, "on")
+        && cx.assumes(assumed::ScmRecovery::On)
     {
         cx.schedule_after(delay, Event::ServiceRecoveryDue(service));
     }
