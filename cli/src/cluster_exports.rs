@@ -31,7 +31,7 @@ impl From<ImportError> for Error {
 
 /// Returns the file at a path, or the files below a folder whose extension a cluster export can have.
 pub(crate) fn list_possible_export_files(path: &Path) -> Vec<(String, FileNameOrigin)> {
-    list_files_with_extensions(path, &import::EXPORT_EXTENSIONS)
+    list_files_with_extensions(path, &import::FileCommand::Import.extensions())
 }
 
 fn list_files_with_extensions(path: &Path, extensions: &[&str]) -> Vec<(String, FileNameOrigin)> {

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use callboard_validator::check;
 use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin, Files, OpenFile};
+use callboard_validator::import::FileCommand;
 use callboard_validator::source::text::decode;
 
 use crate::cluster_exports;
@@ -15,9 +16,6 @@ use crate::error::Error;
 use crate::io::Io;
 use crate::library::{self, BuiltInFileOrFolder};
 use crate::text::{count_with_noun, printable};
-
-/// The extensions of the files that are read from a folder.
-const INPUT_FILE_EXTENSIONS: [&str; 3] = ["toml", "reg", "xml"];
 
 /// A resolved command-line path. The file names can be passed to [`Io::files`].
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -44,7 +42,7 @@ impl ResolvedPath {
             std::fs::read_dir(path)
                 .map_err(|error| Error::Unreadable { name: name.clone(), why: error.to_string() })?;
             return Ok(ResolvedPath::Folder(
-                files_below(path, &INPUT_FILE_EXTENSIONS)
+                files_below(path, &FileCommand::Validate.extensions())
                     .iter()
                     .map(|path| portable_file_name(path))
                     .collect(),
@@ -93,7 +91,8 @@ impl ResolvedPath {
         match found {
             BuiltInFileOrFolder::File(path) => ResolvedPath::File(name(path)),
             BuiltInFileOrFolder::Folder(paths) => {
-                let read = paths.into_iter().filter(|path| has_extension(path, &INPUT_FILE_EXTENSIONS));
+                let read =
+                    paths.into_iter().filter(|path| has_extension(path, &FileCommand::Validate.extensions()));
                 ResolvedPath::Folder(read.map(name).collect())
             }
         }

@@ -4,11 +4,8 @@ use std::io::{Cursor, Read};
 
 use zip::ZipArchive;
 
+use super::FileCommand;
 use crate::source::files::{FileNameOrigin, Files, OpenFile};
-
-/// The extensions of the files that an import reads from a folder or a ZIP archive.
-pub const EXPORT_EXTENSIONS: [&str; 11] =
-    ["json", "txt", "csv", "tsv", "xml", "clixml", "reg", "log", "ldf", "ldif", "zip"];
 
 const MIB: u64 = 1 << 20;
 const MAX_ARCHIVE_SIZE: u64 = 1024 * MIB;
@@ -24,7 +21,7 @@ const UNPACK_ADVICE: &str = "unpack the files that you need, and name their fold
 /// can't be read.
 pub(super) type EntryVisitor<'a> = &'a mut dyn FnMut(&str, Result<&dyn Files, String>);
 
-fn has_zip_signature(bytes: &[u8]) -> bool {
+pub(super) fn has_zip_signature(bytes: &[u8]) -> bool {
     bytes.starts_with(b"PK\x03\x04") || bytes.starts_with(b"PK\x05\x06")
 }
 
@@ -58,7 +55,10 @@ pub(super) fn visit_entries(
     walk.visit_archive(name, &bytes, 1)
         .map_err(|(ArchiveError::Unreadable(why) | ArchiveError::OverLimit(why))| why)?;
     if walk.visited_file_count == 0 {
-        return Err(format!("the ZIP archive has no file of these types: {}", EXPORT_EXTENSIONS.join(", ")));
+        return Err(format!(
+            "the ZIP archive has no file of these types: {}",
+            FileCommand::Import.extensions().join(", ")
+        ));
     }
     Ok(())
 }
@@ -152,7 +152,8 @@ impl ArchiveWalker<'_> {
 fn could_be_export(path: &str) -> bool {
     let file = path.rsplit('/').next().unwrap_or(path);
     let extension = file.rsplit_once('.').map_or("", |(_, extension)| extension);
-    !file.starts_with('.') && EXPORT_EXTENSIONS.iter().any(|known| known.eq_ignore_ascii_case(extension))
+    !file.starts_with('.')
+        && FileCommand::Import.extensions().iter().any(|known| known.eq_ignore_ascii_case(extension))
 }
 
 /// Decompresses one ZIP entry, and fails if its size differs from the declared one.

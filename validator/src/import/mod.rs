@@ -28,10 +28,10 @@ use std::collections::BTreeSet;
 
 use callboard_sim::model::version::WindowsVersion;
 
-pub use archive::EXPORT_EXTENSIONS;
 pub use estate::ESTATE_FILE_NAME;
 pub use folder::{OutputFolderReader, STATE_FILE_NAME};
 pub use notes::{Note, Notes};
+pub use read::formats::{FileCommand, describe_binary_file, is_log};
 pub use report::notes_to_report;
 
 use crate::source::files::{FileNameOrigin, Files, MemoryFiles};
@@ -103,7 +103,8 @@ pub enum ImportError {
 /// Whether a file is the export of a cluster, judging by its first lines, or a ZIP archive that contains one.
 pub fn is_export(files: &dyn Files, name: &str, origin: FileNameOrigin) -> bool {
     if !archive::is_archive(files, name, origin) {
-        return read::read_file_start(files, name, origin).is_ok_and(|start| read::looks_like_export(&start));
+        return read::read_file_start(files, name, origin)
+            .is_ok_and(|start| read::formats::looks_like_export(&start));
     }
     let mut found = false;
     let visited = archive::visit_entries(files, name, origin, &mut |name, entry| {
@@ -241,6 +242,11 @@ fn describes_cluster(inventory: &Inventory, exports: &[ParsedExport]) -> bool {
             .into_iter()
             .any(|kind| inventory.listed_object_kinds.contains(&kind) || has_any(kind) && is_described(kind))
 }
+
+#[deprecated = "use `FileCommand::Import.extensions()`"]
+#[doc(hidden)]
+pub const EXPORT_EXTENSIONS: [&str; 11] =
+    ["json", "txt", "csv", "tsv", "xml", "clixml", "reg", "log", "ldf", "ldif", "zip"];
 
 renamed! {
     COLLECTOR => EXPORT_SCRIPT_TEXT, ESTATE => ESTATE_FILE_NAME, LAST_IMPORT => STATE_FILE_NAME,

@@ -4,6 +4,7 @@ use std::io::{BufReader, Cursor, Read};
 use std::path::{Path, PathBuf};
 
 use callboard_validator::files::FileNameOrigin;
+use callboard_validator::import::{self, FileCommand};
 use callboard_validator::logs::{LogSet, LogSummary};
 use callboard_validator::source::input;
 
@@ -18,12 +19,6 @@ const MAX_MESSAGE_BYTES: usize = 1 << 20;
 
 /// The maximum length of an argument that may be a file name. Longer ones are not searched for on disk.
 const MAX_PATH_BYTES: usize = 1_024;
-
-/// The magic bytes of binary files that users may pass instead of a text log, each with its error message.
-const BINARY_SIGNATURES: [(&str, &str); 2] = [
-    ("ElfFile", "it is a binary event log; in Event Viewer, save it as XML or CSV"),
-    ("PK\u{3}\u{4}", "it is a ZIP archive; unpack it and name the logs"),
-];
 
 /// The input of `explain`: the text to look up, and the log records found in it.
 #[derive(Default)]
@@ -58,17 +53,15 @@ impl ExplainInput {
         let mut rest = input::stream_utf8(io.files.as_ref(), name, FileNameOrigin::Typed)?;
         let mut start = Vec::new();
         rest.by_ref().take(MAX_MESSAGE_BYTES as u64).read_to_end(&mut start)?;
-        let binary = BINARY_SIGNATURES.iter().find(|(magic, _)| start.starts_with(magic.as_bytes()));
-        if let Some((_, why)) = binary.filter(|_| name != STANDARD_INPUT) {
-            return Err((*why).into());
+        let text = String::from_utf8_lossy(&start);
+        if let Some(why) = import::describe_binary_file(&text).filter(|_| name != STANDARD_INPUT) {
+            return Err(why.into());
         }
         if self.query_text.len() < MAX_MESSAGE_BYTES {
             self.query_text.extend((!self.query_text.is_empty()).then_some('\n'));
-            self.query_text.push_str(&String::from_utf8_lossy(&start));
+            self.query_text.push_str(&text);
         }
-        let is_long_log =
-            start.len() == MAX_MESSAGE_BYTES && LogSet::default().read(&mut start.as_slice())?.is_log();
-        let summary = match is_long_log {
+        let summary = match start.len() == MAX_MESSAGE_BYTES && import::is_log(&text) {
             true => self.logs.read(&mut BufReader::new(Cursor::new(start).chain(rest)))?,
             false => self.logs.read(&mut start.as_slice())?,
         };
@@ -118,8 +111,7 @@ pub(super) fn missing_file_error(words: &[String]) -> Option<Error> {
     let is_log_name = |word: &String| {
         let stem = Path::new(word).file_stem().unwrap_or_default();
         let is_one_word = !word.trim().contains(char::is_whitespace) || word.chars().nth(1) == Some(':');
-        is_one_word
-            && (inputs::has_extension(word, &["log", "txt", "csv", "xml", "evtx"]) || stem == "ERRORLOG")
+        is_one_word && (inputs::has_extension(word, &FileCommand::Explain.extensions()) || stem == "ERRORLOG")
     };
     let is_folder = |word: &String| word.contains(['/', '\\']) && path_from_portable_name(word).is_dir();
     let name = words.iter().find(|word| !is_existing_file(word))?;

@@ -1,4 +1,4 @@
-//! Recognizes the format of a file by its content, and reads it.
+//! Reads a file with the reader of its format. `formats` is the table of them.
 
 mod clixml;
 mod cluster_exe;
@@ -8,6 +8,7 @@ mod console;
 mod cut;
 mod delimited;
 pub(super) mod directory;
+pub(super) mod formats;
 mod grid;
 mod json;
 mod known;
@@ -26,14 +27,14 @@ mod table;
 mod words;
 mod wrap;
 
-use std::io::{BufRead, Read};
+use std::io::Read;
 
-use super::record::{ExportRecord, LineIndex, ObjectKind, ParsedExport};
-use crate::reader::recognition::looks_like_ssis_configuration;
+use super::record::ParsedExport;
 use crate::source::files::{FileNameOrigin, Files};
 use crate::source::input::{self, FileFormat};
 use crate::source::{Sources, text};
 
+use formats::{FileStart, InputFormat, Reader};
 use log::LoggedTimesAndMoves;
 
 /// Marker texts and descriptions of files that people mistake for exports. None of them holds cluster
@@ -46,13 +47,6 @@ const NON_EXPORT_MARKERS: [(&str, &str); 7] = [
     ("TimeCreated", "a list of events"),
     ("# HELP ", "monitoring data"),
     ("<<<", "monitoring data"),
-];
-
-/// Marker texts and descriptions of formats that can't be read when other text precedes them.
-const EMBEDDED_FILE_MARKERS: [(&str, &str); 3] = [
-    ("<DtsServiceConfiguration", "an SSIS configuration (MsDtsSrvr.ini.xml)"),
-    ("Windows Registry Editor Version", "a registry export"),
-    ("<Objs Version", "the output of Export-Clixml"),
 ];
 
 /// Reads the first 64 KiB of a file as text.
@@ -70,40 +64,6 @@ pub(super) fn read_file_start(
     Ok(String::from_utf8_lossy(&start).into_owned())
 }
 
-/// Whether the first lines of a file look like an export of cluster settings, rather than an estate, saved
-/// callboard output, or a node's registry export or configuration file.
-pub(super) fn looks_like_export(start: &str) -> bool {
-    match FileFormat::of("", start) {
-        FileFormat::Registry => start.to_lowercase().contains("\"clustername\"="),
-        FileFormat::Xml => start.contains("<Objs"),
-        FileFormat::Json => {
-            start.contains("\"collected/")
-                || !start.contains("\"schema\"")
-                    && [
-                        "\"OwnerNode\"",
-                        "\"OwnerGroup\"",
-                        "\"NodeWeight\"",
-                        "\"SameSubnetDelay\"",
-                        "\"replica_server_name\"",
-                    ]
-                    .iter()
-                    .any(|key| start.contains(key))
-        }
-        FileFormat::Toml
-            if start.lines().any(|line| line.starts_with("[[") || line.starts_with("windows-server")) =>
-        {
-            false
-        }
-        FileFormat::Toml => log::is_cluster_log(start) || has_cluster_listing(start),
-    }
-}
-
-fn has_cluster_listing(text: &str) -> bool {
-    let mut export = ParsedExport::default();
-    console::read_console_text(text, &mut export);
-    export.records.iter().any(|record| record.infer_kind().is_some_and(|kind| kind != ObjectKind::Other))
-}
-
 /// Detects the format of one file and parses it into records. The error says why none of it could be read.
 pub(super) fn read_export(
     files: &dyn Files,
@@ -114,45 +74,31 @@ pub(super) fn read_export(
     let mut export =
         ParsedExport { name: name.to_owned(), has_known_format: true, ..ParsedExport::default() };
     let start = read_file_start(files, name, origin)?;
-    if FileFormat::of("", &start) == FileFormat::Toml && log::is_cluster_log(&start) {
-        let text: &mut dyn BufRead =
-            &mut input::stream_utf8(files, name, origin).map_err(|why| why.to_string())?;
-        log::read_cluster_log(text, &mut export, history).map_err(|why| why.to_string())?;
-        // A post can quote a piece of the log between its tables.
-        if start.contains("[=== ") || !has_cluster_listing(&start) {
+    let whole_file = || input::read_whole_file(files, name, origin).map_err(|why| why.to_string());
+    let mut file = FileStart::new(&start);
+    match file.format(|format| matches!(format.reader, Reader::Log(_) | Reader::Bytes(_))) {
+        Some(InputFormat { reader: Reader::Log(read), .. }) => {
+            let mut text = input::stream_utf8(files, name, origin).map_err(|why| why.to_string())?;
+            read(&mut text, &mut export, history).map_err(|why| why.to_string())?;
+            // A post can quote a piece of the log between its tables.
+            if start.contains("[=== ") || !file.has_cluster_listing() {
+                return Ok(export);
+            }
+            export.skipped_items.clear();
+        }
+        Some(InputFormat { reader: Reader::Bytes(read), .. }) => {
+            read(&whole_file()?, &mut export);
             return Ok(export);
         }
-        export.skipped_items.clear();
+        _ => {}
     }
-    let bytes = input::read_whole_file(files, name, origin).map_err(|why| why.to_string())?;
-    if FileFormat::of("", &start) == FileFormat::Xml && looks_like_ssis_configuration(&start) {
-        export.format = "SSIS configuration";
-        export.records.push(
-            ExportRecord::new(ObjectKind::File, 1)
-                .with_text_property("Content", &bytes.into_iter().map(char::from).collect::<String>()),
-        );
-        return Ok(export);
-    }
-    let (text, is_unicode) = decode_console_text(bytes)?;
-    let source = Sources::default().add("", "");
-    match FileFormat::of("", text.trim_start_matches("#< CLIXML")) {
-        FileFormat::Registry => registry::read_registry_export(source, &text, &mut export),
-        FileFormat::Xml if start.contains("<Objs") => {
-            export.format = "CLIXML";
-            objects::read_object_tree(
-                &clixml::parse_clixml(source, &text)?,
-                &LineIndex::new(&text),
-                &mut export,
-            );
-        }
-        FileFormat::Xml if !has_cluster_listing(&start) => export.push_skipped_item(1, "the whole file"),
-        FileFormat::Toml if directory::is_ldif(&start) => directory::read_ldif(&text, &mut export),
-        FileFormat::Json | FileFormat::Toml | FileFormat::Xml => {
-            export.format = "console output";
-            let others = json::extract_json_values(source, &text, &mut export)?;
-            console::read_console_text(&others, &mut export);
-            report_embedded_files(&others, &mut export);
-        }
+    let (text, is_unicode) = decode_console_text(whole_file()?)?;
+    // Color codes, and the line that PowerShell prints before CLIXML, hide the syntax of the raw text.
+    file.syntax = FileFormat::of("", text.trim_start_matches("#< CLIXML"));
+    if let Some(InputFormat { reader: Reader::Text(read), .. }) =
+        file.format(|format| matches!(format.reader, Reader::Text(_)))
+    {
+        read(Sources::default().add("", ""), &text, &mut export)?;
     }
     directory::normalize_accounts(&mut export);
     if export.findings.is_empty() && !export.records.iter().any(|record| record.infer_kind().is_some()) {
@@ -168,17 +114,6 @@ pub(super) fn read_export(
         export.findings.insert(0, (1, text.to_owned()));
     }
     Ok(export)
-}
-
-fn report_embedded_files(text: &str, export: &mut ParsedExport) {
-    for (mark, what) in EMBEDDED_FILE_MARKERS {
-        if let Some(at) = text.find(mark) {
-            let advice = format!(
-                "it contains {what}, which was not read; save that as a file of its own, without the text around it"
-            );
-            export.findings.push((LineIndex::new(text).line_at_offset(at), advice));
-        }
-    }
 }
 
 /// Decodes a file and removes color codes. Also returns whether it was Unicode: otherwise Windows-1252 is

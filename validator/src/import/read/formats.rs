@@ -1,0 +1,234 @@
+//! The table of input formats: how each is recognized, which commands take it, and what reads it.
+
+use std::io::{self, BufRead};
+
+use super::log::{self, LoggedTimesAndMoves};
+use super::{clixml, console, directory, json, objects, registry};
+use crate::import::archive::has_zip_signature;
+use crate::import::record::{ExportRecord, LineIndex, ObjectKind, ParsedExport};
+use crate::logs::{LogSet, LogSummary};
+use crate::reader::recognition::looks_like_ssis_configuration;
+use crate::source::SourceId;
+use crate::source::input::FileFormat::{self, Json, Registry, Toml as PlainText, Xml};
+use FileCommand::{Explain, Import, Validate};
+
+/// A command that reads files of its own formats.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum FileCommand {
+    /// `validate`, and every command that takes an estate.
+    Validate,
+    /// `import`.
+    Import,
+    /// `explain`.
+    Explain,
+}
+
+/// One row of [`FORMATS`].
+pub(super) struct InputFormat {
+    name: &'static str,
+    extensions: &'static [&'static str],
+    commands: &'static [FileCommand],
+    detect: fn(&FileStart<'_>) -> bool,
+    /// Whether a file of this format has the settings of a cluster, and so can stand in for an estate.
+    is_export: fn(&FileStart<'_>) -> bool,
+    pub(super) reader: Reader,
+}
+
+/// The way in which a format becomes the records of an import.
+pub(super) enum Reader {
+    /// Line by line, because the file may not fit in memory.
+    Log(fn(&mut dyn BufRead, &mut ParsedExport, &mut LoggedTimesAndMoves) -> io::Result<()>),
+    /// Undecoded, because the file is copied.
+    Bytes(fn(&[u8], &mut ParsedExport)),
+    Text(fn(SourceId, &str, &mut ParsedExport) -> Result<(), String>),
+    /// The file is no text. The advice says how to get logs out of it.
+    Binary {
+        advice: &'static str,
+    },
+    /// `import` has no reader for the format.
+    None,
+}
+
+/// The formats, from general to specific: the last one that detects a file is its format.
+#[rustfmt::skip]
+static FORMATS: &[InputFormat] = &[
+    InputFormat { name: "JSON file", extensions: &["json"], commands: &[Import],
+        detect: |file| file.syntax == Json, is_export: has_cluster_objects, reader: Reader::Text(read_pasted) },
+    InputFormat { name: "console output", extensions: &["txt", "csv", "tsv"], commands: &[Import],
+        detect: |file| matches!(file.syntax, PlainText | Xml),
+        is_export: |file| file.syntax == PlainText && file.has_cluster_listing(),
+        reader: Reader::Text(read_pasted) },
+    InputFormat { name: "XML file", extensions: &[], commands: &[],
+        detect: |file| file.syntax == Xml && !file.has_cluster_listing(), is_export: |_| false,
+        reader: Reader::Text(skip) },
+    InputFormat { name: "CLIXML file", extensions: &["xml", "clixml"], commands: &[Import],
+        detect: |file| file.syntax == Xml && file.text.contains("<Objs"), is_export: |_| true,
+        reader: Reader::Text(read_clixml) },
+    InputFormat { name: "SSIS configuration", extensions: &["xml"], commands: &[Validate, Import],
+        detect: |file| file.syntax == Xml && looks_like_ssis_configuration(file.text), is_export: |_| false,
+        reader: Reader::Bytes(copy_ssis_configuration) },
+    InputFormat { name: "registry export", extensions: &["reg"], commands: &[Validate, Import],
+        detect: |file| file.syntax == Registry,
+        is_export: |file| file.text.to_lowercase().contains("\"clustername\"="),
+        reader: Reader::Text(|source, text, export| {
+            registry::read_registry_export(source, text, export);
+            Ok(())
+        }) },
+    InputFormat { name: "error log or event log", extensions: &["log", "txt", "csv", "xml"], commands: &[Explain],
+        detect: |file| is_log(file.text), is_export: |_| false, reader: Reader::None },
+    InputFormat { name: "cluster.log", extensions: &["log"], commands: &[Import, Explain],
+        detect: |file| file.syntax == PlainText && log::is_cluster_log(file.text), is_export: |_| true,
+        reader: Reader::Log(log::read_cluster_log) },
+    InputFormat { name: "LDIF file", extensions: &["ldf", "ldif"], commands: &[Import],
+        detect: |file| file.syntax == PlainText && directory::is_ldif(file.text), is_export: |_| false,
+        reader: Reader::Text(|_, text, export| {
+            directory::read_ldif(text, export);
+            Ok(())
+        }) },
+    InputFormat { name: "estate", extensions: &["toml"], commands: &[Validate],
+        detect: is_estate, is_export: |_| false, reader: Reader::None },
+    // `archive` unpacks it, and each file in it comes here again.
+    InputFormat { name: "ZIP archive", extensions: &["zip"], commands: &[Import],
+        detect: |file| has_zip_signature(file.text.as_bytes()), is_export: |_| false,
+        reader: Reader::Binary { advice: "unpack it and name the logs" } },
+    InputFormat { name: "binary event log", extensions: &["evtx"], commands: &[Explain],
+        detect: |file| file.text.starts_with("ElfFile"), is_export: |_| false,
+        reader: Reader::Binary { advice: "in Event Viewer, save it as XML or CSV" } },
+];
+
+impl FileCommand {
+    /// Lists the extensions of the formats that the command takes.
+    pub fn extensions(self) -> Vec<&'static str> {
+        let taken = FORMATS.iter().filter(|format| format.commands.contains(&self));
+        let mut extensions: Vec<_> = taken.flat_map(|format| format.extensions).copied().collect();
+        let mut seen = std::collections::BTreeSet::new();
+        extensions.retain(|extension| seen.insert(*extension));
+        extensions
+    }
+}
+
+/// The first lines of a file, by which its format is detected.
+pub(super) struct FileStart<'a> {
+    text: &'a str,
+    pub(super) syntax: FileFormat,
+}
+
+impl FileStart<'_> {
+    pub(super) fn new(text: &str) -> FileStart<'_> {
+        FileStart { text, syntax: FileFormat::of("", text) }
+    }
+
+    /// Detects the format among the `wanted` ones. The others are not tried, because some parse the text.
+    pub(super) fn format(&self, wanted: impl Fn(&InputFormat) -> bool) -> Option<&'static InputFormat> {
+        FORMATS.iter().rfind(|format| wanted(format) && (format.detect)(self))
+    }
+
+    pub(super) fn has_cluster_listing(&self) -> bool {
+        let mut export = ParsedExport::default();
+        console::read_console_text(self.text, &mut export);
+        export.records.iter().any(|record| record.infer_kind().is_some_and(|kind| kind != ObjectKind::Other))
+    }
+}
+
+/// Whether the first lines of a file look like an export of cluster settings, rather than an estate, saved
+/// callboard output, or a node's registry export or configuration file.
+pub(in crate::import) fn looks_like_export(start: &str) -> bool {
+    let file = FileStart::new(start);
+    !is_estate(&file) && file.format(|format| (format.is_export)(&file)).is_some()
+}
+
+/// Whether a text has records of a log that `explain` knows.
+pub fn is_log(start: &str) -> bool {
+    LogSet::default().read(&mut start.as_bytes()).is_ok_and(LogSummary::is_log)
+}
+
+/// Says what a binary file is, and how to get logs out of it. Returns `None` for any other file.
+pub fn describe_binary_file(start: &str) -> Option<String> {
+    match FileStart::new(start).format(|format| matches!(format.reader, Reader::Binary { .. }))? {
+        InputFormat { name, reader: Reader::Binary { advice }, .. } => {
+            Some(format!("it is a {name}; {advice}"))
+        }
+        _ => None,
+    }
+}
+
+fn is_estate(file: &FileStart<'_>) -> bool {
+    file.syntax == PlainText
+        && file.text.lines().any(|line| line.starts_with("[[") || line.starts_with("windows-server"))
+}
+
+fn has_cluster_objects(file: &FileStart<'_>) -> bool {
+    let has_key = |key: &&str| file.text.contains(&format!("\"{key}\""));
+    let keys = ["OwnerNode", "OwnerGroup", "NodeWeight", "SameSubnetDelay", "replica_server_name"];
+    // callboard's own results name owners too. Of the files with a schema, only the collector's is an export.
+    file.text.contains("\"collected/") || !has_key(&"schema") && keys.iter().any(has_key)
+}
+
+/// Reads tables, lists and JSON values, in any mixture.
+fn read_pasted(source: SourceId, text: &str, export: &mut ParsedExport) -> Result<(), String> {
+    /// The formats that can't be read when other text precedes them.
+    const EMBEDDED: [(&str, &str); 3] = [
+        ("<DtsServiceConfiguration", "an SSIS configuration (MsDtsSrvr.ini.xml)"),
+        ("Windows Registry Editor Version", "a registry export"),
+        ("<Objs Version", "the output of Export-Clixml"),
+    ];
+    export.format = "console output";
+    let rest = json::extract_json_values(source, text, export)?;
+    console::read_console_text(&rest, export);
+    for (at, what) in EMBEDDED.iter().filter_map(|(mark, what)| Some((rest.find(mark)?, what))) {
+        let advice = format!(
+            "it contains {what}, which was not read; save that as a file of its own, without the text around it"
+        );
+        export.findings.push((LineIndex::new(&rest).line_at_offset(at), advice));
+    }
+    Ok(())
+}
+
+fn read_clixml(source: SourceId, text: &str, export: &mut ParsedExport) -> Result<(), String> {
+    export.format = "CLIXML";
+    objects::read_object_tree(&clixml::parse_clixml(source, text)?, &LineIndex::new(text), export);
+    Ok(())
+}
+
+fn copy_ssis_configuration(bytes: &[u8], export: &mut ParsedExport) {
+    export.format = "SSIS configuration";
+    let content: String = bytes.iter().copied().map(char::from).collect();
+    export.records.push(ExportRecord::new(ObjectKind::File, 1).with_text_property("Content", &content));
+}
+
+fn skip(_: SourceId, _: &str, export: &mut ParsedExport) -> Result<(), String> {
+    export.push_skipped_item(1, "the whole file");
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_file_has_the_most_specific_format() {
+        for (text, name, is_export) in [
+            (r#"[{"Name": "N1", "NodeWeight": 1}]"#, "JSON file", true),
+            (r#"{"schema": "runs/1", "OwnerNode": "N1"}"#, "JSON file", false),
+            ("Name OwnerNode State\n---- --------- -----\nSQLG N1        Online\n", "console output", true),
+            ("<project/>", "XML file", false),
+            ("<Objs Version=\"1.1.0.1\">", "CLIXML file", true),
+            ("<DtsServiceConfiguration>", "SSIS configuration", false),
+            ("REGEDIT4\n[HKEY_LOCAL_MACHINE\\Cluster]\n\"ClusterName\"=\"C\"", "registry export", true),
+            ("2026-03-14 02:00:00.12 spid7s      Recovery is complete.", "error log or event log", false),
+            ("[=== Cluster ===]", "cluster.log", true),
+            ("[[node]]\nname = 'N1'", "estate", false),
+            ("PK\u{3}\u{4}", "ZIP archive", false),
+            ("ElfFile\0", "binary event log", false),
+        ] {
+            assert_eq!(FileStart::new(text).format(|_| true).map(|format| format.name), Some(name));
+            assert_eq!(looks_like_export(text), is_export, "{text}");
+        }
+    }
+
+    #[test]
+    fn an_empty_archive_is_no_log() {
+        let described = describe_binary_file("PK\u{5}\u{6}\0\0");
+        assert_eq!(described.as_deref(), Some("it is a ZIP archive; unpack it and name the logs"));
+    }
+}
