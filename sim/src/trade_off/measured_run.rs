@@ -44,6 +44,7 @@ impl MeasuredRun {
         let (mut at_start, mut turned_at) = (None, None);
         let run = run::observe(&scenario, &mut Nominal, |world| {
             let now = subject.share_a_node(estate, world);
+            // `None` means that one of the two is down, which is neither together nor apart.
             if at_start.is_none() {
                 at_start = now;
             }

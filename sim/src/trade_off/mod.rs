@@ -55,9 +55,14 @@ impl TradeOffMeasurements {
     /// Runs the simulations that measure msdb access, node load, package traffic, failures and moves.
     pub fn of(estate: &Estate) -> Result<TradeOffMeasurements, MissingComponent> {
         let subject = MeasuredPair::of(estate)?;
+        // Access depends on where a client sits, and the clients of an estate cover only some places. So
+        // every run uses a copy with a client at each.
         let probes = ProbeClients::of(estate, &subject);
         let estate = &probes.estate;
+        // Losing a node can bring SSIS and SQL Server together or part them, which changes access, load and
+        // traffic alike. The three share these runs.
         let runs = MeasuredRun::all(estate, &subject);
+        // Only a cluster resource can be failed or moved.
         let (reverse, moves) = match &subject.ssis {
             Ssis::Clustered(resource) => (
                 Some(overlap::simulate_failure(&probes, &subject, *resource)),

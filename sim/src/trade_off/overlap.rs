@@ -57,6 +57,7 @@ pub fn simulate_failure(
     };
     let scenario = single_action_scenario(estate, Some(Action::Fail(resource)));
     let run = run::observe(&scenario, &mut Nominal, |world| tracker.observe(world));
+    // Nothing is observed after the last step, but its state lasts to the end of the run.
     tracker.add_time_until(SimTime::START + RUN_LENGTH);
     let before = World::new(&scenario).owner_of(estate, subject.sql);
     let after = run.last.owner_of(estate, subject.sql);

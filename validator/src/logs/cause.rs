@@ -123,3 +123,21 @@ impl Cause {
         direct.iter().any(|cause| *cause == earlier || cause.is_consequence_of(earlier))
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Otherwise two causes could each be the other's consequence, and an incident would have no root.
+    #[test]
+    fn a_cause_results_only_from_earlier_ones() {
+        for later in Cause::ALL {
+            assert!(
+                Cause::ALL.iter().all(|other| other < later || !later.is_consequence_of(*other)),
+                "{later:?}"
+            );
+        }
+        assert!(Cause::QuorumLost.is_consequence_of(Cause::NetworkLost));
+        assert!(!Cause::StorageLost.is_consequence_of(Cause::NetworkLost));
+    }
+}

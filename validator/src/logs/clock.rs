@@ -40,6 +40,7 @@ impl TimeZoneHints {
             self.cluster_log_zone =
                 Some(if zone.starts_with("Coordinated") { LogTimeZone::Utc } else { LogTimeZone::Local });
         }
+        // cluster.log gives UTC minus local time, SQL Server the reverse.
         let in_cluster_log =
             || Some(-number(after("time zone offset of this machine is")?.split_once("minutes")?.0)?);
         let in_error_log = || {
@@ -71,6 +72,7 @@ pub(super) struct Timeline {
 /// timelines.
 pub(super) fn build_timelines(files: Vec<LogFile>) -> Vec<Timeline> {
     let mut offsets = files.iter().filter_map(|file| file.time_zone_hints.utc_offset_minutes);
+    // One log can tell the offset for all, unless another contradicts it.
     let offset = offsets.next().filter(|first| offsets.all(|other| other == *first));
     let is_excerpt = files.iter().all(|file| file.summary.record_count <= MAX_EXCERPT_RECORDS);
     let mut by_clock: BTreeMap<(LogTimeZone, bool), Vec<Observation>> = BTreeMap::new();
@@ -82,6 +84,7 @@ pub(super) fn build_timelines(files: Vec<LogFile>) -> Vec<Timeline> {
                     observation.sort_time_ms = observation.sort_time_ms.map(|local| local - minutes * 60_000);
                     LogTimeZone::Utc
                 }
+                // Where local time is UTC, it does not matter which of them the log has.
                 (LogTimeZone::Unknown, Some(0)) => LogTimeZone::Utc,
                 (clock, _) => clock,
             };
@@ -106,6 +109,7 @@ fn assign_sort_keys(observations: &mut [Observation]) -> bool {
             .filter(|time| time.has_full_date() == has_dates)
             .map(|time| (time.to_millis(), candidate.time_zone))
     };
+    // A record without a time stays beside the one before it.
     let first = observations.iter().find_map(own_key);
     let mut previous = first;
     for observation in observations.iter_mut() {
@@ -119,4 +123,23 @@ fn assign_sort_keys(observations: &mut [Observation]) -> bool {
         observations.reverse();
     }
     has_dates
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn both_logs_tell_the_same_offset() {
+        for (text, minutes) in [
+            ("The time zone offset of this machine is 420 minutes", -420),
+            ("UTC adjustment: -7:00", -420),
+            ("UTC adjustment: -3:30", -210),
+            ("UTC adjustment: 5:30", 330),
+        ] {
+            let mut hints = TimeZoneHints::default();
+            hints.scan_text(text);
+            assert_eq!(hints.utc_offset_minutes, Some(minutes), "{text}");
+        }
+    }
 }

@@ -7,7 +7,7 @@ use super::LogDiagnosis;
 use super::cause::Cause;
 use super::clock::Timeline;
 use super::observation::Observation;
-use super::signs::CauseEvidence;
+use super::signs::CauseEvidence::*;
 
 /// The longest time between two log records of causes or failures that still belong to the same incident.
 const MAX_RECORD_GAP_MS: i64 = 120_000;
@@ -48,15 +48,14 @@ pub(super) fn add_incidents(timeline: &Timeline, diagnosis: &mut LogDiagnosis) {
             diagnosis.incidents.push(incident);
         }
     }
-    let is_warning = |observation: &Observation| {
-        !matches!(observation.cause_evidence, CauseEvidence::TimelineContext | CauseEvidence::ErrorCode(_))
-    };
-    let unused = all.iter().zip(is_used).filter(|(observation, is_used)| !is_used && is_warning(observation));
-    diagnosis.warnings.extend(unused.map(|(observation, _)| observation.clone()));
+    // Context and error codes mean nothing outside an incident.
+    let is_warning = |record: &Observation| !matches!(record.cause_evidence, TimelineContext | ErrorCode(_));
+    let unused = all.iter().zip(is_used).filter(|(record, is_used)| !is_used && is_warning(record));
+    diagnosis.warnings.extend(unused.map(|(record, _)| record.clone()));
 }
 
-fn timeline_millis(observation: &Observation) -> i64 {
-    observation.sort_time_ms.unwrap_or_default()
+fn millis(record: &Observation) -> i64 {
+    record.sort_time_ms.unwrap_or_default()
 }
 
 /// Finds the index range of each possible incident in a timeline: log records of causes or failures that are
@@ -64,23 +63,28 @@ fn timeline_millis(observation: &Observation) -> i64 {
 fn find_incident_ranges(timeline: &Timeline) -> Vec<Range<usize>> {
     let all = &timeline.observations;
     let mut spans: Vec<(i64, i64)> = Vec::new();
-    for observation in all {
-        let is_suspect = timeline.is_short_excerpt
-            && matches!(observation.cause_evidence, CauseEvidence::PossibleCause(_));
+    for record in all {
+        // Healthy clusters log possible causes all day. But whoever picks a few lines has a reason to.
+        let is_suspect = timeline.is_short_excerpt && matches!(record.cause_evidence, PossibleCause(_));
         match spans.last_mut() {
-            _ if !observation.cause_evidence.begins_incident() && !is_suspect => {}
-            Some((_, end)) if timeline_millis(observation) - *end <= MAX_RECORD_GAP_MS => {
-                *end = timeline_millis(observation);
+            _ if !record.cause_evidence.begins_incident() && !is_suspect => {}
+            Some((_, end)) if millis(record) - *end <= MAX_RECORD_GAP_MS => {
+                *end = millis(record);
             }
-            _ => spans.push((timeline_millis(observation), timeline_millis(observation))),
+            _ => spans.push((millis(record), millis(record))),
         }
     }
+    // Weaker records join an incident from both sides, but never prolong it: noise would chain all incidents
+    // together.
     let widened = |(start, end): (i64, i64)| {
-        all.partition_point(|observation| timeline_millis(observation) < start - MAX_RECORD_GAP_MS)
-            ..all.partition_point(|observation| timeline_millis(observation) <= end + MAX_RECORD_GAP_MS)
+        all.partition_point(|record| millis(record) < start - MAX_RECORD_GAP_MS)
+            ..all.partition_point(|record| millis(record) <= end + MAX_RECORD_GAP_MS)
     };
     spans.into_iter().map(widened).collect()
 }
+
+/// A cause, and a log record that indicates it.
+type Sign<'a> = (Cause, &'a Observation);
 
 /// The log records of one possible incident.
 struct IncidentCandidate<'a> {
@@ -93,17 +97,13 @@ struct IncidentCandidate<'a> {
 
 impl<'a> IncidentCandidate<'a> {
     fn new(all: &'a [Observation]) -> IncidentCandidate<'a> {
-        let proven = all.iter().filter_map(|observation| match observation.cause_evidence {
-            CauseEvidence::ProvenCause(cause) => Some(cause),
+        let proven = all.iter().filter_map(|record| match record.cause_evidence {
+            ProvenCause(cause) => Some(cause),
             _ => None,
         });
-        let failures =
-            all.iter().filter(|observation| observation.cause_evidence == CauseEvidence::UnexplainedFailure);
-        let failed = failures.filter_map(|observation| {
-            Some((
-                observation.mentioned_names.resource.as_ref()?.to_lowercase(),
-                timeline_millis(observation),
-            ))
+        let failures = all.iter().filter(|record| record.cause_evidence == UnexplainedFailure);
+        let failed = failures.filter_map(|record| {
+            Some((record.mentioned_names.resource.as_ref()?.to_lowercase(), millis(record)))
         });
         IncidentCandidate {
             observations: all,
@@ -114,26 +114,26 @@ impl<'a> IncidentCandidate<'a> {
 
     /// Whether the resource named in a log record failed during the incident. `None` if the record, or every
     /// failure, names no resource.
-    fn has_resource_failed(&self, observation: &Observation) -> Option<bool> {
+    fn has_resource_failed(&self, record: &Observation) -> Option<bool> {
         let resource =
-            observation.mentioned_names.resource.as_ref().filter(|_| !self.failed_resources.is_empty())?;
+            record.mentioned_names.resource.as_ref().filter(|_| !self.failed_resources.is_empty())?;
         Some(self.failed_resources.contains_key(&resource.to_lowercase()))
     }
 
     /// Whether the resource named in a log record failed at the time of that record or later.
-    fn precedes_resource_failure(&self, observation: &Observation) -> bool {
-        let resource = observation.mentioned_names.resource.as_ref();
+    fn precedes_resource_failure(&self, record: &Observation) -> bool {
+        let resource = record.mentioned_names.resource.as_ref();
         let failed_at = resource.and_then(|resource| self.failed_resources.get(&resource.to_lowercase()));
-        failed_at.is_some_and(|failed_at| timeline_millis(observation) <= failed_at + SIMULTANEITY_WINDOW_MS)
+        failed_at.is_some_and(|failed_at| millis(record) <= failed_at + SIMULTANEITY_WINDOW_MS)
     }
 
     /// Returns the cause that a log record indicates, given the other records of the incident.
-    fn indicated_cause(&self, observation: &Observation) -> Option<Cause> {
-        let has_failed = self.has_resource_failed(observation);
-        match observation.cause_evidence {
-            CauseEvidence::ProvenCause(cause) => Some(cause),
+    fn indicated_cause(&self, record: &Observation) -> Option<Cause> {
+        let has_failed = self.has_resource_failed(record);
+        match record.cause_evidence {
+            ProvenCause(cause) => Some(cause),
             // SQL Server reports a lost quorum at every orderly shutdown of its node.
-            CauseEvidence::LikelyCause(cause) => {
+            LikelyCause(cause) => {
                 let is_orderly = [Cause::SqlStopped, Cause::NodeStopped]
                     .iter()
                     .any(|stop| self.proven_causes.contains(stop));
@@ -141,13 +141,11 @@ impl<'a> IncidentCandidate<'a> {
             }
             // A warning that points to no cause must not hide a later sign, or be reported as a certain
             // cause.
-            CauseEvidence::EarlyWarning(Cause::Unknown) => None,
-            CauseEvidence::PossibleCause(cause) | CauseEvidence::EarlyWarning(cause)
-                if has_failed == Some(true) =>
-            {
-                Some(cause)
-            }
-            CauseEvidence::PossibleCause(cause) => {
+            EarlyWarning(Cause::Unknown) => None,
+            PossibleCause(cause) | EarlyWarning(cause) if has_failed == Some(true) => Some(cause),
+            PossibleCause(cause) => {
+                // Healthy clusters write such records too, so one counts only if it fits a proven fault.
+                // Without any, a name is not blamed for the failure of another resource.
                 let mut faults =
                     self.proven_causes.iter().filter(|proven| !proven.prevents_failover()).peekable();
                 let fits = match faults.peek() {
@@ -156,71 +154,50 @@ impl<'a> IncidentCandidate<'a> {
                 };
                 fits.then_some(cause)
             }
-            CauseEvidence::EarlyWarning(_)
-            | CauseEvidence::UnexplainedFailure
-            | CauseEvidence::ErrorCode(_)
-            | CauseEvidence::TimelineContext
-            | CauseEvidence::HarmlessMessage => None,
+            EarlyWarning(_) | UnexplainedFailure | ErrorCode(_) | TimelineContext | HarmlessMessage => None,
+        }
+    }
+
+    /// Chooses the root cause, with the record that shows it, and says whether it is certain.
+    fn root_cause(&self, signs: &[Sign<'a>]) -> Option<(Sign<'a>, bool)> {
+        let failure = self.observations.iter().find(|record| record.cause_evidence == UnexplainedFailure);
+        let is_late =
+            |sign| failure.is_some_and(|failure| millis(sign) - millis(failure) > MAX_CAUSE_DELAY_MS);
+        match earliest_cause(signs) {
+            // An administrator who moves a role after it has failed did not cause the failure.
+            Some((cause, sign)) if !(cause.is_planned() && is_late(sign)) => {
+                // What keeps a role from failing over can only show after the failure.
+                let is_first = cause.prevents_failover() || !is_late(sign);
+                let is_shown =
+                    self.proven_causes.contains(&cause) || self.has_resource_failed(sign) == Some(true);
+                let explains_all = signs.iter().all(|(other, _)| is_expected_later_cause(cause, *other));
+                Some(((cause, sign), is_first && is_shown && explains_all))
+            }
+            _ => Some(((Cause::Unknown, failure?), false)),
         }
     }
 
     fn to_incident(&self) -> Option<Incident> {
-        let signs: Vec<(Cause, &Observation)> = self
-            .observations
-            .iter()
-            .filter_map(|observation| Some((self.indicated_cause(observation)?, observation)))
-            .collect();
-        let failure = self
-            .observations
-            .iter()
-            .find(|observation| observation.cause_evidence == CauseEvidence::UnexplainedFailure);
-        let failed_before = |sign: &Observation| {
-            failure.is_some_and(|observation| {
-                timeline_millis(sign) - timeline_millis(observation) > MAX_CAUSE_DELAY_MS
-            })
-        };
-        let (cause, sign, is_certain) = match find_root_cause(&signs) {
-            // An administrator who moves a role after it has failed did not cause the failure.
-            Some((cause, sign)) if !(cause.is_planned() && failed_before(sign)) => {
-                let is_first = cause.prevents_failover() || !failed_before(sign);
-                let is_shown =
-                    self.proven_causes.contains(&cause) || self.has_resource_failed(sign) == Some(true);
-                (
-                    cause,
-                    sign,
-                    is_first
-                        && is_shown
-                        && signs.iter().all(|(other, _)| is_expected_later_cause(cause, *other)),
-                )
-            }
-            _ => (Cause::Unknown, failure?, false),
-        };
-        let observations_of_cause = || {
-            self.observations
-                .iter()
-                .filter(move |observation| observation.cause_evidence.cause() == Some(cause))
-        };
-        let mut seen = BTreeSet::from([cause]);
+        let all = self.observations;
+        let signs: Vec<Sign<'_>> =
+            all.iter().filter_map(|record| Some((self.indicated_cause(record)?, record))).collect();
+        let ((cause, sign), is_cause_certain) = self.root_cause(&signs)?;
+        // An early warning may have come before the record that decides.
+        let first = all.iter().find(|record| record.cause_evidence.cause() == Some(cause)).unwrap_or(sign);
+        // Lost heartbeats and moves are logged by other nodes than the one they are about.
         let logged_by =
             sign.logging_node.clone().filter(|_| !matches!(cause, Cause::HeartbeatsLost | Cause::AdminMove));
-        let own_signs =
-            signs.iter().filter(|(other, _)| *other == cause).map(|(_, observation)| *observation);
+        let own = || signs.iter().filter(|(other, _)| *other == cause).map(|(_, record)| *record);
+        let mut seen = BTreeSet::from([cause]);
         Some(Incident {
             cause,
-            is_cause_certain: is_certain,
+            is_cause_certain,
             consequences: signs.iter().map(|(other, _)| *other).filter(|other| seen.insert(*other)).collect(),
-            first_cause_observation: observations_of_cause().next().unwrap_or(sign).clone(),
-            node: own_signs
-                .clone()
-                .find_map(|observation| observation.mentioned_names.node.clone())
-                .or(logged_by),
-            role: own_signs
-                .clone()
-                .chain(self.observations)
-                .find_map(|observation| observation.mentioned_names.role.clone()),
-            resource: own_signs
-                .chain([sign])
-                .find_map(|observation| observation.mentioned_names.resource.clone()),
+            first_cause_observation: first.clone(),
+            node: own().find_map(|record| record.mentioned_names.node.clone()).or(logged_by),
+            // The record of a cause seldom names the role that it hits.
+            role: own().chain(all).find_map(|record| record.mentioned_names.role.clone()),
+            resource: own().chain([sign]).find_map(|record| record.mentioned_names.resource.clone()),
             timeline: self.relevant_observations(cause),
         })
     }
@@ -229,19 +206,18 @@ impl<'a> IncidentCandidate<'a> {
     /// part in it.
     fn relevant_observations(&self, cause: Cause) -> Vec<Observation> {
         let mut seen = BTreeSet::new();
-        let is_relevant = |observation: &&Observation| match observation.cause_evidence {
-            CauseEvidence::PossibleCause(other)
-            | CauseEvidence::EarlyWarning(other @ Cause::NetworkNameFailed) => {
-                other == cause || self.indicated_cause(observation).is_some()
+        let is_relevant = |record: &&Observation| match record.cause_evidence {
+            PossibleCause(other) | EarlyWarning(other @ Cause::NetworkNameFailed) => {
+                other == cause || self.indicated_cause(record).is_some()
             }
-            CauseEvidence::ErrorCode(_) => self.precedes_resource_failure(observation),
+            ErrorCode(_) => self.precedes_resource_failure(record),
             _ => true,
         };
-        let is_new = |observation: &&'a Observation| {
-            let names = &observation.mentioned_names;
+        let is_new = |record: &&'a Observation| {
+            let names = &record.mentioned_names;
             seen.insert((
-                observation.summary_template,
-                observation.error_code(),
+                record.summary_template,
+                record.error_code(),
                 &names.node,
                 &names.role,
                 &names.resource,
@@ -254,11 +230,9 @@ impl<'a> IncidentCandidate<'a> {
 
 /// Returns the earliest cause of an incident with its log record. Among causes logged within one second,
 /// picks the first that is not a usual consequence of another.
-fn find_root_cause<'a>(signs: &[(Cause, &'a Observation)]) -> Option<(Cause, &'a Observation)> {
-    let start = timeline_millis(signs.first()?.1);
-    let tied = signs
-        .iter()
-        .take_while(|(_, observation)| timeline_millis(observation) - start <= SIMULTANEITY_WINDOW_MS);
+fn earliest_cause<'a>(signs: &[Sign<'a>]) -> Option<Sign<'a>> {
+    let start = millis(signs.first()?.1);
+    let tied = signs.iter().take_while(|(_, record)| millis(record) - start <= SIMULTANEITY_WINDOW_MS);
     let causes: BTreeSet<Cause> = tied.clone().map(|(cause, _)| *cause).collect();
     tied.copied().find(|(cause, _)| !causes.iter().any(|other| cause.is_consequence_of(*other)))
 }
@@ -270,4 +244,91 @@ fn is_expected_later_cause(first: Cause, later: Cause) -> bool {
     let changes_membership = matches!(first, Cause::NodeStopped | Cause::NetworkLost | Cause::HeartbeatsLost);
     let is_recovery = later.is_planned() || matches!(later, Cause::SqlStopped | Cause::RhsDeadlock);
     later == first || later.is_consequence_of(first) || changes_membership || is_recovery
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::logs::signs::CauseEvidence;
+    use crate::logs::{LogKind, LogTimeZone, MentionedNames};
+    use Cause::*;
+
+    /// Diagnoses a whole log. Each record has its second, its evidence, and the resource that it names.
+    fn diagnose(records: &[(i64, CauseEvidence, &str)]) -> LogDiagnosis {
+        let record =
+            |(line, &(second, cause_evidence, resource)): (usize, &(i64, CauseEvidence, &str))| Observation {
+                file_index: 0,
+                line,
+                time: None,
+                time_zone: LogTimeZone::Utc,
+                log_kind: LogKind::ClusterLog,
+                summary_template: "",
+                mentioned_names: MentionedNames {
+                    resource: (!resource.is_empty()).then(|| resource.to_owned()),
+                    ..MentionedNames::default()
+                },
+                logging_node: None,
+                cause_evidence,
+                sort_time_ms: Some(second * 1_000),
+            };
+        let observations = records.iter().enumerate().map(record).collect();
+        let mut diagnosis = LogDiagnosis::default();
+        add_incidents(&Timeline { observations, is_short_excerpt: false }, &mut diagnosis);
+        diagnosis
+    }
+
+    /// Returns the root cause of each incident, and whether it is certain.
+    fn causes(records: &[(i64, CauseEvidence, &str)]) -> Vec<(Cause, bool)> {
+        diagnose(records).incidents.iter().map(|one| (one.cause, one.is_cause_certain)).collect()
+    }
+
+    #[test]
+    fn a_gap_of_more_than_two_minutes_begins_a_new_incident() {
+        let after = |gap| causes(&[(0, ProvenCause(StorageLost), ""), (gap, ProvenCause(SqlStopped), "")]);
+        assert_eq!(after(120), [(StorageLost, true)]);
+        assert_eq!(after(121), [(StorageLost, true), (SqlStopped, true)]);
+    }
+
+    #[test]
+    fn within_a_second_a_cause_wins_over_its_consequence() {
+        let after = |gap| causes(&[(0, ProvenCause(QuorumLost), ""), (gap, ProvenCause(NetworkLost), "")]);
+        assert_eq!(after(1), [(NetworkLost, true)]);
+        assert_eq!(after(2), [(QuorumLost, false)]);
+    }
+
+    #[test]
+    fn what_is_logged_long_after_a_failure_does_not_explain_it() {
+        let after = |gap, cause| causes(&[(0, UnexplainedFailure, "SQL"), (gap, ProvenCause(cause), "")]);
+        assert_eq!(after(5, AdminMove), [(AdminMove, true)]);
+        assert_eq!(after(6, AdminMove), [(Unknown, false)]);
+        assert_eq!(after(6, StorageLost), [(StorageLost, false)]);
+        assert_eq!(after(6, FailoverThresholdReached), [(FailoverThresholdReached, true)]);
+    }
+
+    #[test]
+    fn an_orderly_stop_is_no_loss_of_quorum() {
+        let lost = (0, LikelyCause(QuorumLost), "");
+        assert_eq!(causes(&[lost]), [(QuorumLost, false)]);
+        assert_eq!(causes(&[lost, (10, ProvenCause(NodeStopped), "")]), [(NodeStopped, true)]);
+    }
+
+    #[test]
+    fn a_possible_cause_needs_a_failure_that_fits() {
+        let noise = (0, PossibleCause(NetworkNameFailed), "Name");
+        let alone = diagnose(&[noise]);
+        assert_eq!((alone.incidents.len(), alone.warnings.len()), (0, 1));
+        assert_eq!(causes(&[noise, (1, UnexplainedFailure, "NAME")]), [(NetworkNameFailed, true)]);
+        assert_eq!(causes(&[noise, (1, UnexplainedFailure, "Disk")]), [(Unknown, false)]);
+    }
+
+    #[test]
+    fn a_timeline_has_only_the_errors_that_led_to_a_failure() {
+        let diagnosis = diagnose(&[
+            (0, ErrorCode(5), "Disk"),
+            (0, ErrorCode(5), "Name"),
+            (1, UnexplainedFailure, "Disk"),
+            (9, ErrorCode(2), "Disk"),
+        ]);
+        assert_eq!(Vec::from_iter(diagnosis.incidents[0].timeline.iter().map(|one| one.line)), [0, 2]);
+    }
 }

@@ -18,6 +18,7 @@ pub(crate) struct LogLine<'a> {
 /// Calls `visit` for each line. NUL bytes, which remain where UTF-16 was appended to a file, are dropped.
 pub(crate) fn for_each_line(text: &mut dyn BufRead, visit: &mut dyn FnMut(LogLine<'_>)) -> io::Result<()> {
     let start = text.fill_buf()?;
+    // Some programs end lines with a carriage return alone. A single one may be half of a CRLF.
     let ends_with_return = !start.contains(&b'\n') && memchr::memchr_iter(b'\r', start).count() > 1;
     let line_end = if ends_with_return { b'\r' } else { b'\n' };
     let (mut bytes, mut number, mut is_continuation) = (Vec::new(), 0, false);

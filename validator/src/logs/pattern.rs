@@ -159,3 +159,23 @@ pub(super) fn leading_quoted_text(text: &str) -> Option<&str> {
     }
     .map(|(name, _)| name)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_name_is_found_however_the_message_was_copied() {
+        let pattern = MessagePattern::new("Cluster node {node} was removed");
+        let node = |text| pattern.match_and_extract(&NormalizedText::new(text)).map(|names| names.node);
+        for text in [
+            "Cluster node 'SQL-N1' was removed from",
+            "cluster NODE \u{2018}SQL-N1\u{2019} was re\nmoved",
+            "Cluster node SQL-N1(2) was removed",
+        ] {
+            assert_eq!(node(text), Some(Some("SQL-N1".to_owned())), "{text}");
+        }
+        assert_eq!(node("Cluster node was removed"), Some(None));
+        assert_eq!(node("It was removed from Cluster node N1"), None);
+    }
+}

@@ -123,6 +123,7 @@ impl<'a> TimestampParser<'a> {
         let year = third.parse::<i16>().ok()? + if third.len() == 2 { 2000 } else { 0 };
         let first: i8 = first.parse().ok()?;
         let (month, day, format) = match (first, second) {
+            // Only countries that put the day first write dots.
             _ if first > 12 || separator == '.' => (second, first, DateFormat::DayFirst),
             (_, 13..) => (first, second, DateFormat::MonthFirst),
             _ => (first, second, DateFormat::Ambiguous),
@@ -148,5 +149,36 @@ impl<'a> TimestampParser<'a> {
             }
         }
         Time::new(hour, minute, second, millis * 1_000_000).ok()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_form_of_a_time_is_read() {
+        use DateFormat::*;
+        for (text, time, format) in [
+            ("2026/03/14-02:05:09.12 INFO", "2026-03-14T02:05:09.12", YearFirst),
+            ("2026-03-14T02:05:09.1234567Z", "2026-03-14T02:05:09.123", YearFirst),
+            ("04.03.26 14:05", "2026-03-04T14:05:00", DayFirst),
+            ("14/03/2026 14:05", "2026-03-14T14:05:00", DayFirst),
+            ("3/14/2026 12:05:09 AM", "2026-03-14T00:05:09", MonthFirst),
+            ("3/4/2026 12:05:09 PM", "2026-03-04T12:05:09", Ambiguous),
+            ("Feb 29 02:05", "2000-02-29T02:05:00", NoYear),
+            ("2:05 PMSERVER", "2000-01-01T02:05:00", NoDate),
+        ] {
+            let (parsed, _) = Timestamp::parse(text).expect(text);
+            assert_eq!((parsed.date_time.to_string().as_str(), parsed.date_format), (time, format));
+        }
+        assert_eq!(["2026-02-30 02:05", "25:00", "192.0.2.1:3343"].map(Timestamp::parse), [None; 3]);
+    }
+
+    #[test]
+    fn another_date_of_the_file_settles_day_and_month() {
+        let (mut time, _) = Timestamp::parse("3/4/2026 02:05").expect("it is a time");
+        time.resolve_ambiguous_date(DateFormat::DayFirst);
+        assert_eq!(time.date_time.date(), date(2026, 4, 3));
     }
 }

@@ -32,6 +32,7 @@ pub(super) struct AddressAllocator {
 }
 
 impl AddressAllocator {
+    /// Keeps replacements out of every subnet that a text mentions, so that none can be taken for an original.
     pub(super) fn reserve_subnets_in(&mut self, text: &str) {
         let runs = text.split(|c: char| !c.is_ascii_hexdigit() && !".:".contains(c));
         self.subnets_in_original
@@ -48,38 +49,35 @@ impl AddressAllocator {
             .map_or_else(|| enclosing_24_or_64_subnet(address), |network| network.network_address.into());
         let length = network.map_or(DEFAULT_IPV4_PREFIX_LENGTH, |network| network.prefix_length);
         let (subnet, hosts) = self.replacement_subnets.entry((original, length)).or_insert_with(|| {
-            if network.is_some_and(|network| {
-                LINK_LOCAL_AND_MULTICAST_RANGES.contains(&(network.network_address, length))
-            }) {
+            if matches!(original, IpAddr::V4(first) if LINK_LOCAL_AND_MULTICAST_RANGES.contains(&(first, length))) {
                 return (original, 0);
             }
+            // Subnets are numbered in steps of a /24. A wider one must begin at a multiple of its size, and
+            // any `2 * size - 1` steps hold such a block, so no two replacements overlap.
             let size = 1 << DEFAULT_IPV4_PREFIX_LENGTH.saturating_sub(length);
             loop {
-                let subnet = clear_ipv4_host_bits(
-                    nth_replacement_subnet(address, self.next_subnet_number.wrapping_add(size - 1)),
-                    length,
-                );
+                let within = nth_replacement_subnet(address, self.next_subnet_number.wrapping_add(size - 1));
+                let subnet = clear_ipv4_host_bits(within, length);
                 self.next_subnet_number = self.next_subnet_number.wrapping_add(2 * size - 1);
                 if !self.subnets_in_original.contains(&subnet) {
                     return (subnet, 0);
                 }
             }
         });
+        // Rules report a resource with its network's first or last address, so these two keep their places.
         if address == original {
             return *subnet;
         }
+        if let (IpAddr::V4(subnet), Some(network)) = (*subnet, network)
+            && address == network.broadcast_address()
+        {
+            return Subnet::containing(subnet, length).broadcast_address().into();
+        }
+        // Hosts are numbered as they come, because the original number would tell something.
+        *hosts += 1;
         match *subnet {
-            IpAddr::V4(subnet) if network.is_some_and(|network| address == network.broadcast_address()) => {
-                Subnet::containing(subnet, length).broadcast_address().into()
-            }
-            IpAddr::V4(subnet) => {
-                *hosts += 1;
-                Ipv4Addr::from(subnet.to_bits() | *hosts).into()
-            }
-            IpAddr::V6(subnet) => {
-                *hosts += 1;
-                Ipv6Addr::from(subnet.to_bits() | u128::from(*hosts)).into()
-            }
+            IpAddr::V4(subnet) => Ipv4Addr::from(subnet.to_bits() | *hosts).into(),
+            IpAddr::V6(subnet) => Ipv6Addr::from(subnet.to_bits() | u128::from(*hosts)).into(),
         }
     }
 
@@ -89,6 +87,7 @@ impl AddressAllocator {
         const MIN_NETWORK_PREFIX_LENGTH: u32 = 8;
         let special =
             LINK_LOCAL_AND_MULTICAST_RANGES.iter().map(|(first, length)| Subnet::containing(*first, *length));
+        // The widest comes first, so that networks which overlap still do in the copy.
         let stated = (MIN_NETWORK_PREFIX_LENGTH..=32).map(|length| Subnet::containing(address, length));
         special
             .filter(|range| range.contains(address))

@@ -1,5 +1,8 @@
 //! Monte Carlo sampling: simulates runs on all cores until the count or precision is reached, or the user
 //! interrupts.
+//!
+//! A run's number selects its random stream, and tallies merge in any order. So threads (`worker_pool`) and
+//! machines (`shard_range`) can divide the runs among them, and the result stays the same.
 
 pub(crate) mod fingerprint;
 pub mod shard_range;

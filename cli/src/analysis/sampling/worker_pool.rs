@@ -67,6 +67,8 @@ impl<S: RunAccumulator> WorkerPool<'_, '_, S> {
         let mut sum = self.nothing.clone();
         let mut next = request.lives.start;
         while next < request.lives.end {
+            // Precision is checked at fixed counts and never by time, so that the number of threads cannot
+            // change where sampling stops.
             let check = request.lives.start + (sum.lives() * 2).max(RUNS_BEFORE_PRECISION_CHECK);
             let end = if request.may_end { check.min(request.lives.end) } else { request.lives.end };
             sum.merge(&self.simulate_range(request.threads, next..end, &mut on_progress));
@@ -76,6 +78,7 @@ impl<S: RunAccumulator> WorkerPool<'_, '_, S> {
             }
         }
         let enough = next == request.lives.end || (request.may_end && (self.is_enough)(&sum));
+        // An interrupted range lacks some runs, even if it was the last.
         PoolResult { complete: enough && sum.lives() == next - request.lives.start, sum, cache_bytes: 0 }
     }
 
@@ -83,6 +86,7 @@ impl<S: RunAccumulator> WorkerPool<'_, '_, S> {
         let sum = Mutex::new(self.nothing.clone());
         let (next, simulated) = (AtomicU64::new(runs.start), AtomicU64::new(0));
         let worker = self.worker;
+        // The mutex lets threads clone an accumulator that is not `Sync`.
         let (empty, stop) = (Mutex::new(self.nothing.clone()), self.stop);
         thread::scope(|scope| {
             let work = || {
@@ -112,6 +116,7 @@ impl<S: RunAccumulator> WorkerPool<'_, '_, S> {
             }
             while workers.iter().any(|worker| !worker.is_finished()) {
                 let so_far = simulated.load(Ordering::Relaxed);
+                // The first waits are short, so that a small sample does not take a whole interval.
                 thread::park_timeout(PROGRESS_INTERVAL.min(Duration::from_millis(1 + so_far / 4)));
                 on_progress(runs.start + so_far);
             }

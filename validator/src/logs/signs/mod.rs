@@ -157,6 +157,7 @@ pub(super) fn find_signature(record: &LogRecord) -> Option<(&'static LogSignatur
             };
             let by_text =
                 patterns.iter().filter(is_allowed).find_map(|pattern| pattern.match_and_extract(&text));
+            // The id also identifies an event whose text is translated or cut off.
             let by_id = || {
                 Some(
                     patterns
