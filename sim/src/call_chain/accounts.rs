@@ -84,8 +84,8 @@ impl AccountIndex {
         if service.role.is_none() {
             computer.kind = AccountKind::Computer;
         }
-        add_spns(computer, names::host_spns(short_host_name(&service.host), dns_name));
-        add_spns(computer, names::host_spns(&service.host, dns_name));
+        computer.add_spns(names::host_spns(short_host_name(&service.host), dns_name));
+        computer.add_spns(names::host_spns(&service.host, dns_name));
         for identity in &service.identity_per_node {
             let endpoint = ServiceEndpoint { service, computer: &service.host, identity, dns_name };
             if let Some(account) = identity.directory_account_on(&service.host) {
@@ -95,7 +95,7 @@ impl AccountIndex {
             let registers = service.role.is_none()
                 || endpoint.has_domain_account() && !self.has_spn(&endpoint.canonical_spn());
             if let Some(account) = endpoint.decrypting_account().filter(|_| registers) {
-                add_spns(self.get_or_insert(&account), endpoint.default_spns());
+                self.get_or_insert(&account).add_spns(endpoint.default_spns());
             }
         }
     }
@@ -143,14 +143,6 @@ pub(super) fn default_account(name: &str) -> Account {
         name,
         if name.ends_with('$') { AccountKind::ManagedServiceAccount } else { AccountKind::User },
     )
-}
-
-pub(super) fn add_spns(account: &mut Account, spns: impl IntoIterator<Item = String>) {
-    for new in spns {
-        if !account.spns.iter().any(|known| spn::same(known, &new)) {
-            account.spns.push(new);
-        }
-    }
 }
 
 /// Returns the short host name in an SPN, in lowercase.

@@ -1,12 +1,11 @@
 //! The individual changes that make up a fix, and their effect on a call chain.
 
-use super::accounts::{add_spns, default_account};
+use super::accounts::default_account;
 use super::route::CallRoute;
-use crate::delegation::account::{Account, UserAccountControl};
-use crate::delegation::encryption::EncTypes;
+use crate::delegation::account::Account;
+use crate::delegation::change::AccountChange;
 use crate::delegation::forwarded_tgt::TgtForwarding;
 use crate::delegation::hop::ImpersonationLevel;
-use crate::delegation::s4u2self::AUTHORIZATION_ACCESS_GROUP;
 use crate::delegation::spn;
 use crate::model::call::{Authentication, Call, CallAccount, CalledService, ProcessIdentity};
 use crate::model::service_type::AcceptedProtocols;
@@ -23,37 +22,6 @@ pub enum RouteChange {
     Call(usize, CallChange),
     /// A change to the client with this name.
     Client(String, ClientChange),
-}
-
-/// A change to an Active Directory account.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum AccountChange {
-    /// Registers an SPN for the account.
-    AddSpn(String),
-    /// Removes an SPN from the account.
-    RemoveSpn(String),
-    /// Adds an SPN to `msDS-AllowedToDelegateTo`.
-    AllowDelegationTo(String),
-    /// Adds an account to `msDS-AllowedToActOnBehalfOfOtherIdentity`.
-    AcceptDelegationFrom(String),
-    /// Allows the account to use Kerberos protocol transition.
-    AllowProtocolTransition,
-    /// Trusts the account for unconstrained delegation.
-    TrustForDelegation,
-    /// Adds the account to Windows Authorization Access Group.
-    JoinAuthorizationAccessGroup,
-    /// Clears "Account is sensitive and cannot be delegated".
-    ClearSensitiveFlag,
-    /// Removes the account from Protected Users.
-    LeaveProtectedUsers,
-    /// Enables the account.
-    Enable,
-    /// Sets the password again, which creates AES keys.
-    ResetPassword,
-    /// Sets `msDS-SupportedEncryptionTypes`.
-    SetEncryptionTypes(EncTypes),
-    /// Turns unconstrained delegation off.
-    DisableUnconstrainedDelegation,
 }
 
 /// A change in the configuration of a service.
@@ -166,47 +134,6 @@ impl RouteChange {
                 route.legs.iter().any(|leg| leg.call.index_in_file == *position)
             }
             RouteChange::Client(name, _) => *name == route.client.name,
-        }
-    }
-}
-
-impl AccountChange {
-    /// The SPN that the change registers, removes, or allows delegation to.
-    pub fn spn(&self) -> Option<&str> {
-        match self {
-            AccountChange::AddSpn(spn)
-            | AccountChange::RemoveSpn(spn)
-            | AccountChange::AllowDelegationTo(spn) => Some(spn),
-            _ => None,
-        }
-    }
-
-    fn apply(&self, account: &mut Account) {
-        let flags = account.flags;
-        match self {
-            AccountChange::AddSpn(new) => add_spns(account, [new.clone()]),
-            AccountChange::RemoveSpn(old) => account.spns.retain(|known| !spn::same(known, old)),
-            AccountChange::AllowDelegationTo(spn) => account.allowed_to_delegate_to.push(spn.clone()),
-            AccountChange::AcceptDelegationFrom(other) => account.allowed_to_act.push(other.clone()),
-            AccountChange::AllowProtocolTransition => {
-                account.flags = flags.with(UserAccountControl::TRUSTED_TO_AUTH_FOR_DELEGATION);
-            }
-            AccountChange::TrustForDelegation => {
-                account.flags = flags.with(UserAccountControl::TRUSTED_FOR_DELEGATION);
-            }
-            AccountChange::DisableUnconstrainedDelegation => {
-                account.flags = flags.without(UserAccountControl::TRUSTED_FOR_DELEGATION);
-            }
-            AccountChange::JoinAuthorizationAccessGroup => {
-                account.groups.push(AUTHORIZATION_ACCESS_GROUP.to_owned());
-            }
-            AccountChange::ClearSensitiveFlag => {
-                account.flags = flags.without(UserAccountControl::NOT_DELEGATED);
-            }
-            AccountChange::LeaveProtectedUsers => account.protected = false,
-            AccountChange::Enable => account.flags = flags.without(UserAccountControl::ACCOUNTDISABLE),
-            AccountChange::ResetPassword => account.has_aes_keys = true,
-            AccountChange::SetEncryptionTypes(types) => account.enc_types = Some(*types),
         }
     }
 }

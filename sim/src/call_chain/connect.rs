@@ -33,7 +33,7 @@ pub(super) struct Connection<'a> {
     /// The calling service; `None` if the caller is the client.
     pub(super) caller: Option<ServiceEndpoint<'a>>,
     pub(super) target: ServiceEndpoint<'a>,
-    pub(super) auth_exchanges: ExchangeRecorder<'a>,
+    pub(super) exchanges: ExchangeRecorder<'a>,
     pub(super) outcome: HopOutcome,
     pub(super) assumptions: Vec<ChainAssumption>,
 }
@@ -62,7 +62,7 @@ impl<'a> Connection<'a> {
             call,
             caller: from,
             target: to,
-            auth_exchanges: exchanges,
+            exchanges,
             outcome,
             assumptions: Vec::new(),
         }
@@ -87,10 +87,10 @@ impl<'a> Connection<'a> {
     pub(super) fn into_hop_outcome(mut self, assumptions: &mut BTreeSet<ChainAssumption>) -> HopOutcome {
         assumptions.extend(self.assumptions);
         let rules = &mut self.outcome.rule_ids;
-        rules.extend(self.auth_exchanges.steps.iter().flat_map(|step| &step.rules));
+        rules.extend(self.exchanges.steps.iter().flat_map(|step| &step.rules));
         rules.sort_unstable();
         rules.dedup();
-        HopOutcome { auth_steps: self.auth_exchanges.steps, ..self.outcome }
+        HopOutcome { auth_steps: self.exchanges.steps, ..self.outcome }
     }
 
     /// Chooses the logon session under which a service makes its call: its caller's, its own, or that of a
@@ -150,10 +150,10 @@ impl<'a> Connection<'a> {
             return Ok(Logon::with_password(principal));
         }
         if !incoming.may_impersonate {
-            return Err(self.fall_back_to_anonymous(vec![FailureCause {
-                hop_index: self.hop_index - 1,
-                fault: ChainFault::ClientForbidsImpersonation,
-            }]));
+            // The thread may open nothing as the user, not even an anonymous connection (`delegation:D-52`).
+            let cause =
+                FailureCause { hop_index: self.hop_index - 1, fault: ChainFault::ClientForbidsImpersonation };
+            return Err(CallFailure { verdict: ChainVerdict::Refused, causes: vec![cause] });
         }
         Ok(incoming)
     }
@@ -266,8 +266,8 @@ impl<'a> Connection<'a> {
         self.assumptions.extend(
             self.route.domain_policy.kdc_update.is_none().then_some(ChainAssumption::NewestKdcUpdate),
         );
-        let kdc = self.auth_exchanges.kdc;
-        let last = self.auth_exchanges.steps.last().map(|step| step.kind);
+        let kdc = self.exchanges.kdc;
+        let last = self.exchanges.steps.last().map(|step| step.kind);
         let is_for_target =
             !matches!(last, Some(StepKind::ClientAs | StepKind::FrontAs | StepKind::S4u2Self));
         let target =

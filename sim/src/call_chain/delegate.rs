@@ -82,7 +82,7 @@ impl Connection<'_> {
         let spn = spn.map_err(|reason| {
             self.fall_back_to_anonymous(vec![self.cause_at_this_hop(ChainFault::NoKerberos(reason))])
         })?;
-        let reply = self.auth_exchanges.request_service_ticket(StepKind::ForwardedTgs, &holder, tgt, &spn);
+        let reply = self.exchanges.request_service_ticket(StepKind::ForwardedTgs, &holder, tgt, &spn);
         let ticket = reply.map_err(|refusal| match self.spn_problem(&spn) {
             Some(reason) => {
                 self.fall_back_to_anonymous(vec![self.cause_at_this_hop(ChainFault::NoKerberos(reason))])
@@ -114,7 +114,7 @@ impl Connection<'_> {
             }
         };
         let evidence = attempt.user_ticket.as_ref().ok().copied();
-        match request_delegated_ticket(&mut self.auth_exchanges, &attempt.requester, user, evidence, &spn) {
+        match request_delegated_ticket(&mut self.exchanges, &attempt.requester, user, evidence, &spn) {
             Ok(ticket) => self.present_ticket(&attempt.requester, &ticket).map(|()| ticket),
             Err(refusal) if refusal.krb_error() == Some(KrbError::KDC_ERR_ETYPE_NOSUPP) => {
                 Err(self.kdc_refusal_failure(refusal, &[&attempt.requester]))
@@ -172,7 +172,7 @@ impl Connection<'_> {
     fn is_share_delegation_uncertain(&self, attempt: &DelegationAttempt<'_>, spn: &str) -> bool {
         let own = attempt.caller.network_account().filter(|own| *own != attempt.requester);
         let Some(own) = own.and_then(|own| self.find_account(&own)) else { return false };
-        let mut trial = ExchangeRecorder::new(self.auth_exchanges.kdc);
+        let mut trial = ExchangeRecorder::new(self.exchanges.kdc);
         own.is_trusted_to_auth()
             && self.find_account(&attempt.requester).is_none_or(|one| one.allowed_to_delegate_to.is_empty())
             && request_delegated_ticket(&mut trial, &own.name, attempt.user, None, spn).is_ok()
@@ -191,7 +191,7 @@ impl Connection<'_> {
             return CallFailure { verdict: ChainVerdict::Refused, causes };
         }
         let (origin, host) = (self.route.caller_name(self.hop_index), self.target.called_host(self.call));
-        self.auth_exchanges.record_anonymous_logon(origin, &host, self.target.type_info().has_sql_logins);
+        self.exchanges.record_anonymous_logon(origin, &host, self.target.type_info().has_sql_logins);
         self.outcome.protocol = HopProtocol::Ntlm;
         self.outcome.authenticated_account = Some(ANONYMOUS_LOGON.to_owned());
         CallFailure { verdict: ChainVerdict::Anonymous, causes }

@@ -131,7 +131,7 @@ impl Connection<'_> {
         user: &Account,
     ) -> Option<FailureCause> {
         let reason = attempt.user_ticket.as_ref().err()?.clone();
-        let (account, mode) = (requester.name.clone(), self.auth_exchanges.kdc.mode);
+        let (account, mode) = (requester.name.clone(), self.exchanges.kdc.mode);
         let is_kerberos_only = matches!(
             s4u2self::forwardable(mode, requester, user),
             S4u2SelfForwardability::KerberosOnly | S4u2SelfForwardability::NotTrusted
@@ -156,7 +156,7 @@ impl Connection<'_> {
 
     /// Whether the requester's `msDS-AllowedToDelegateTo` or the target's account allows this delegation.
     fn is_delegation_allowed(&self, requester: &Account) -> bool {
-        let kdc = self.auth_exchanges.kdc;
+        let kdc = self.exchanges.kdc;
         let spn = self.outcome.spn.clone().unwrap_or_else(|| self.target.canonical_spn());
         let intended = || self.find_account(&self.target.decrypting_account()?);
         let Some(target) = kdc.service(&spn).ok().or_else(intended) else { return false };

@@ -24,10 +24,11 @@ mod remedies;
 mod repair;
 mod route;
 
+pub use crate::delegation::change::AccountChange;
 pub use accounts::directory_with_defaults;
 pub use answer::{ChainAnswer, ChainQuery, MAX_FIX_SEARCHES, MAX_SIMULATIONS_PER_QUERY, evaluate_chains};
 pub use assumption::ChainAssumption;
-pub use change::{AccountChange, CallChange, ClientChange, RouteChange, ServiceChange};
+pub use change::{CallChange, ClientChange, RouteChange, ServiceChange};
 pub use endpoint::ServiceEndpoint;
 pub use failover::{
     ChainRegression, regressions_after_change, regressions_after_failover, regressions_on_other_owners,

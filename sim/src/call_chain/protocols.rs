@@ -32,7 +32,7 @@ impl Connection<'_> {
         let host = self.target.called_host(self.call);
         self.assumptions.extend(self.called_host_alias().map(ChainAssumption::LoopbackAllowed));
         let name = logon.principal.name.as_str();
-        self.auth_exchanges.record_success(
+        self.exchanges.record_success(
             StepKind::BackLocal,
             [name, &host, name],
             &["chains:C-13", "delegation:D-01"],
@@ -65,10 +65,10 @@ impl Connection<'_> {
             None => [StepKind::ClientAs, StepKind::ClientTgs],
             Some(_) => [StepKind::FrontAs, StepKind::FrontTgs],
         };
-        let tgt = self.auth_exchanges.request_tgt(sign_in, account, client.asks_forwardable);
+        let tgt = self.exchanges.request_tgt(sign_in, account, client.asks_forwardable);
         let tgt = tgt.map_err(|refusal| self.kdc_refusal_failure(refusal, &[account]))?;
         let ticket = match (
-            self.auth_exchanges.request_service_ticket(request, account, &tgt, &spn),
+            self.exchanges.request_service_ticket(request, account, &tgt, &spn),
             self.spn_problem(&spn),
         ) {
             (Ok(ticket), _) => ticket,
@@ -90,7 +90,7 @@ impl Connection<'_> {
         if !matches!(bar, Some(NtlmBlocker::KerberosOnlyCaller | NtlmBlocker::KerberosOnlyService)) {
             self.outcome.protocol = HopProtocol::Ntlm;
             // `bar` already tells whether it succeeds; the exchange is recorded for the trace.
-            self.auth_exchanges.log_on_with_ntlm(account, &host, &["delegation:D-40"]).ok();
+            self.exchanges.log_on_with_ntlm(account, &host, &["delegation:D-40"]).ok();
         }
         if let Some(bar) = bar {
             let causes = vec![
@@ -144,7 +144,7 @@ impl Connection<'_> {
         };
         let (keys, to) = (self.target.decrypting_accounts(), self.target);
         let kind = if self.caller.is_none() { StepKind::FrontAccept } else { StepKind::BackAccept };
-        let accepted = self.auth_exchanges.present_ticket(kind, holder, ticket, &keys);
+        let accepted = self.exchanges.present_ticket(kind, holder, ticket, &keys);
         self.assume_spns_registered(owner, &ticket.service);
         self.assume_iis_kernel_mode();
         accepted.map_err(|_| match to.identity {
@@ -177,7 +177,7 @@ impl Connection<'_> {
         self.outcome
             .rule_ids
             .extend((client.tgt_forwarding == TgtForwarding::Always).then_some("chains:C-52"));
-        match self.auth_exchanges.request_forwarded_tgt(tgt) {
+        match self.exchanges.request_forwarded_tgt(tgt) {
             Ok(forwarded) => SessionCredential::ForwardedTgt(forwarded),
             Err(_) => SessionCredential::ServiceTicket(ticket, Some(TgtWithheldReason::NotForwardable)),
         }
@@ -215,7 +215,7 @@ impl Connection<'_> {
 
     /// The reason why the domain controller issues no ticket for an SPN.
     pub(super) fn spn_problem(&self, spn: &str) -> Option<NoKerberosReason> {
-        let Kdc { directory, mode, .. } = self.auth_exchanges.kdc;
+        let Kdc { directory, mode, .. } = self.exchanges.kdc;
         match directory.owner(spn, mode) {
             SpnOwner::Nobody => Some(NoKerberosReason::SpnNotRegistered),
             SpnOwner::Several => Some(NoKerberosReason::SpnDuplicate(self.route.spn_owners(spn).1)),

@@ -2,6 +2,7 @@
 
 use super::encryption::{Cipher, EncTypes};
 use super::mode::KdcMode;
+use super::spn;
 
 /// The flags in the Active Directory attribute `userAccountControl` (`delegation:D-60`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
@@ -142,6 +143,15 @@ impl Account {
             enc_types: kind.is_computer().then_some(EncTypes::AES_AND_RC4),
             has_aes_keys: true,
             token_groups_readable: true,
+        }
+    }
+
+    /// Registers the SPNs that the account does not have yet.
+    pub(crate) fn add_spns(&mut self, spns: impl IntoIterator<Item = String>) {
+        for new in spns {
+            if !self.spns.iter().any(|known| spn::same(known, &new)) {
+                self.spns.push(new);
+            }
         }
     }
 

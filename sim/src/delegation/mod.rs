@@ -11,6 +11,7 @@
 pub mod account;
 pub mod ap_exchange;
 pub mod as_exchange;
+pub(crate) mod change;
 pub mod directory;
 pub mod encryption;
 pub(crate) mod exchanges;

@@ -19,9 +19,13 @@ pub enum NtlmReply {
     Refused(Refusal),
 }
 
-/// Decides a user's NTLM logon. Members of Protected Users are refused (`delegation:D-64`).
+/// Decides a user's NTLM logon. Disabled accounts and members of Protected Users are refused
+/// (`delegation:D-60`, `D-64`).
 pub fn authenticate(directory: &Directory, user: &str) -> NtlmReply {
     match directory.account(user) {
+        Some(account) if account.is_disabled() => {
+            NtlmReply::Refused(Refusal::of_unknown_code("the account is disabled", &["delegation:D-60"]))
+        }
         Some(account) if account.protected => NtlmReply::Refused(Refusal {
             error: ErrorCode::NotEstablished,
             ntstatus: None,

@@ -51,31 +51,21 @@ enum ClientLogon {
 /// recorded step.
 struct HopInProgress<'a> {
     hop: &'a Hop,
-    auth_exchanges: ExchangeRecorder<'a>,
-    delegation_mechanism: Option<Mechanism>,
-    tgt_withheld_reason: Option<TgtWithheldReason>,
+    exchanges: ExchangeRecorder<'a>,
+    mechanism: Option<Mechanism>,
+    withheld: Option<TgtWithheldReason>,
 }
 
 impl<'a> HopInProgress<'a> {
     fn new(directory: &'a Directory, mode: KdcMode, hop: &'a Hop) -> Self {
         let exchanges = ExchangeRecorder::new(Kdc { directory, mode, policy: hop.domain_policy });
-        HopInProgress {
-            hop,
-            auth_exchanges: exchanges,
-            delegation_mechanism: None,
-            tgt_withheld_reason: None,
-        }
+        HopInProgress { hop, exchanges, mechanism: None, withheld: None }
     }
 
     fn finish(mut self, result: Result<IdentityAtTarget, Refusal>) -> HopTrace {
-        let ended_at = result.is_err().then(|| self.auth_exchanges.steps.len() - 1);
-        let arrival = result.unwrap_or_else(|_| self.fall_back_to_anonymous());
-        let HopInProgress {
-            auth_exchanges: exchanges,
-            delegation_mechanism: mechanism,
-            tgt_withheld_reason: withheld,
-            ..
-        } = self;
+        let ended_at = result.is_err().then(|| self.exchanges.steps.len() - 1);
+        let arrival = result.unwrap_or_else(|refusal| self.fall_back_to_anonymous(&refusal));
+        let HopInProgress { exchanges, mechanism, withheld, .. } = self;
         HopTrace { mechanism, withheld, steps: exchanges.steps, arrival, failed_step_index: ended_at }
     }
 
@@ -95,7 +85,7 @@ impl<'a> HopInProgress<'a> {
             return self.connect_as_service();
         }
         let mechanism = self.hop.method.unwrap_or_else(|| self.choose_delegation_mechanism(&logon));
-        self.delegation_mechanism = Some(mechanism);
+        self.mechanism = Some(mechanism);
         match mechanism {
             Mechanism::ForwardedTgt => self.delegate_with_forwarded_tgt(&logon),
             _ => self.delegate_with_s4u(mechanism, logon),
@@ -114,7 +104,7 @@ impl<'a> HopInProgress<'a> {
             why: "the user has no DCOM access to the service",
             rules: &["delegation:D-54"],
         };
-        Err(self.auth_exchanges.record_refusal(
+        Err(self.exchanges.record_refusal(
             StepKind::ClientDcom,
             [&client.user, &front.spn, &client.user],
             refusal,
@@ -133,29 +123,26 @@ impl<'a> HopInProgress<'a> {
             }
             (FirstHop::Kerberos | FirstHop::Negotiate, _) => {}
         }
-        let tgt = self.auth_exchanges.request_tgt(StepKind::ClientAs, user, client.asks_forwardable)?;
+        let tgt = self.exchanges.request_tgt(StepKind::ClientAs, user, client.asks_forwardable)?;
         let forwardable = client.asks_forwardable_ticket.unwrap_or(tgt.flags.forwardable);
-        let reply = self.auth_exchanges.kdc.tgs_exchange(&tgt, &front.spn, forwardable);
-        let ticket = match self.auth_exchanges.record_kdc_reply(
-            StepKind::ClientTgs,
-            [user, &front.spn, user],
-            reply,
-        ) {
-            Err(refusal)
-                if refusal.krb_error() == Some(KrbError::KDC_ERR_S_PRINCIPAL_UNKNOWN)
-                    && client.first_hop == FirstHop::Negotiate =>
-            {
-                return self.log_on_with_ntlm(NTLM_FALLBACK_RULES);
-            }
-            reply => reply?,
-        };
+        let reply = self.exchanges.kdc.tgs_exchange(&tgt, &front.spn, forwardable);
+        let ticket =
+            match self.exchanges.record_kdc_reply(StepKind::ClientTgs, [user, &front.spn, user], reply) {
+                Err(refusal)
+                    if refusal.krb_error() == Some(KrbError::KDC_ERR_S_PRINCIPAL_UNKNOWN)
+                        && client.first_hop == FirstHop::Negotiate =>
+                {
+                    return self.log_on_with_ntlm(NTLM_FALLBACK_RULES);
+                }
+                reply => reply?,
+            };
         let keys = if front.in_domain { front.keys.as_slice() } else { &[] };
-        self.auth_exchanges.present_ticket(StepKind::FrontAccept, user, &ticket, keys)?;
+        self.exchanges.present_ticket(StepKind::FrontAccept, user, &ticket, keys)?;
         Ok(ClientLogon::WithTicket { tgt, ticket })
     }
 
     fn log_on_with_ntlm(&mut self, rules: &[&'static str]) -> Result<ClientLogon, Refusal> {
-        self.auth_exchanges.log_on_with_ntlm(&self.hop.client.user, &self.hop.front.spn, rules)?;
+        self.exchanges.log_on_with_ntlm(&self.hop.client.user, &self.hop.front.spn, rules)?;
         Ok(ClientLogon::ByNtlm)
     }
 
@@ -167,7 +154,7 @@ impl<'a> HopInProgress<'a> {
             rules: &["delegation:D-50", "delegation:D-52"],
         };
         let user = &self.hop.client.user;
-        self.auth_exchanges.record_refusal(
+        self.exchanges.record_refusal(
             StepKind::FrontImpersonate,
             [&self.hop.front.account, user, user],
             refusal,
@@ -179,18 +166,13 @@ impl<'a> HopInProgress<'a> {
         let Hop { front, back, .. } = self.hop;
         let Some(how) = back.same_machine else { return Ok(false) };
         let parties = [front.account.as_str(), back.spn.as_str(), acting_as];
-        match check_local_connection(
-            self.auth_exchanges.kdc.directory,
-            self.auth_exchanges.kdc.mode,
-            back,
-            how,
-        ) {
+        match check_local_connection(self.exchanges.kdc.directory, self.exchanges.kdc.mode, back, how) {
             LocalConnectionResult::NoSecondHop(rules) => {
-                self.auth_exchanges.record_success(StepKind::BackLocal, parties, rules);
+                self.exchanges.record_success(StepKind::BackLocal, parties, rules);
                 Ok(true)
             }
             LocalConnectionResult::Refused(refusal) => {
-                Err(self.auth_exchanges.record_refusal(StepKind::BackLocal, parties, refusal))
+                Err(self.exchanges.record_refusal(StepKind::BackLocal, parties, refusal))
             }
             LocalConnectionResult::DelegationAgain => Ok(false),
         }
@@ -199,20 +181,25 @@ impl<'a> HopInProgress<'a> {
     /// Connects to the target with the middle service's own account (`delegation:D-42`).
     fn connect_as_service(&mut self) -> Result<IdentityAtTarget, Refusal> {
         let own = self.request_service_tgt()?;
-        let ticket = self.auth_exchanges.request_service_ticket(
-            StepKind::FrontTgs,
-            &own.client,
-            &own,
-            &self.hop.back.spn,
-        )?;
-        self.present_ticket_to_target(&ticket)
+        let spn = &self.hop.back.spn;
+        match self.exchanges.request_service_ticket(StepKind::FrontTgs, &own.client, &own, spn) {
+            // The service has its own password, so NTLM works for it (`delegation:D-40`).
+            Err(refusal)
+                if self.hop.negotiates
+                    && refusal.krb_error() == Some(KrbError::KDC_ERR_S_PRINCIPAL_UNKNOWN) =>
+            {
+                self.exchanges.log_on_with_ntlm(&own.client, spn, &["delegation:D-40"])?;
+                Ok(IdentityAtTarget::As(own.client))
+            }
+            ticket => self.present_ticket_to_target(&ticket?),
+        }
     }
 
     /// Chooses the delegation mechanism. Windows prefers a forwarded TGT (`delegation:D-28`).
     fn choose_delegation_mechanism(&mut self, logon: &ClientLogon) -> Mechanism {
         let ClientLogon::WithTicket { tgt, ticket } = logon else { return Mechanism::S4u2SelfS4u2Proxy };
-        self.tgt_withheld_reason = TgtWithheldReason::for_request(&self.hop.client, tgt, ticket);
-        if self.tgt_withheld_reason.is_none() { Mechanism::ForwardedTgt } else { Mechanism::S4u2Proxy }
+        self.withheld = TgtWithheldReason::for_request(&self.hop.client, tgt, ticket);
+        if self.withheld.is_none() { Mechanism::ForwardedTgt } else { Mechanism::S4u2Proxy }
     }
 
     /// Connects to the target by unconstrained delegation (`delegation:D-04`).
@@ -224,10 +211,10 @@ impl<'a> HopInProgress<'a> {
                 &["delegation:D-04", "delegation:D-41"],
             );
             let parties = [client.user.as_str(), "krbtgt", &client.user];
-            return Err(self.auth_exchanges.record_refusal(StepKind::ClientForward, parties, refusal));
+            return Err(self.exchanges.record_refusal(StepKind::ClientForward, parties, refusal));
         };
-        let forwarded = self.auth_exchanges.request_forwarded_tgt(tgt)?;
-        let ticket = self.auth_exchanges.request_service_ticket(
+        let forwarded = self.exchanges.request_forwarded_tgt(tgt)?;
+        let ticket = self.exchanges.request_service_ticket(
             StepKind::ForwardedTgs,
             &front.account,
             &forwarded,
@@ -248,7 +235,7 @@ impl<'a> HopInProgress<'a> {
             ClientLogon::ByNtlm if mechanism == Mechanism::S4u2Proxy => None,
             _ => {
                 let own_spn = front.s4u2self_spn.as_ref().unwrap_or(&front.acts_as);
-                Some(self.auth_exchanges.request_s4u2self(&own, own_spn, &client.user)?)
+                Some(self.exchanges.request_s4u2self(&own, own_spn, &client.user)?)
             }
         };
         if mechanism == Mechanism::S4u2Self {
@@ -256,17 +243,12 @@ impl<'a> HopInProgress<'a> {
         }
         let (spn, resource_based) = (&back.spn, front.resource_based);
         let ticket = match &evidence {
-            Some(evidence) => self.auth_exchanges.request_s4u2proxy(S4u2Proxy {
-                own: &own,
-                evidence,
-                spn,
-                resource_based,
-            })?,
+            Some(evidence) => {
+                self.exchanges.request_s4u2proxy(S4u2Proxy { own: &own, evidence, spn, resource_based })?
+            }
             // Without the user's ticket the request is an ordinary one, in the service's own name
             // (`delegation:D-42`).
-            None => {
-                self.auth_exchanges.request_service_ticket(StepKind::S4u2Proxy, &own.client, &own, spn)?
-            }
+            None => self.exchanges.request_service_ticket(StepKind::S4u2Proxy, &own.client, &own, spn)?,
         };
         self.present_ticket_to_target(&ticket)
     }
@@ -274,32 +256,36 @@ impl<'a> HopInProgress<'a> {
     fn request_service_tgt(&mut self) -> Result<Ticket, Refusal> {
         let account = &self.hop.front.acts_as;
         if self.hop.front.in_domain {
-            return self.auth_exchanges.request_tgt(StepKind::FrontAs, account, true);
+            return self.exchanges.request_tgt(StepKind::FrontAs, account, true);
         }
         let refusal = Refusal::of_unknown_code(
             "the service runs as LocalService or a local user, which have no identity in the domain",
             &["delegation:D-37"],
         );
-        Err(self.auth_exchanges.record_refusal(StepKind::FrontAs, [account, "krbtgt", account], refusal))
+        Err(self.exchanges.record_refusal(StepKind::FrontAs, [account, "krbtgt", account], refusal))
     }
 
     fn present_ticket_to_target(&mut self, ticket: &Ticket) -> Result<IdentityAtTarget, Refusal> {
         let keys = std::slice::from_ref(&self.hop.back.account);
-        self.auth_exchanges.present_ticket(StepKind::BackAccept, &self.hop.front.account, ticket, keys)?;
+        self.exchanges.present_ticket(StepKind::BackAccept, &self.hop.front.account, ticket, keys)?;
         Ok(IdentityAtTarget::As(ticket.client.clone()))
     }
 
     /// Records the anonymous logon that follows failed delegation, if the service falls back to NTLM
     /// (`delegation:D-41`). There is no fallback after a ticket that the target cannot decrypt
-    /// (`delegation:D-32`).
-    fn fall_back_to_anonymous(&mut self) -> IdentityAtTarget {
+    /// (`delegation:D-32`), or for lack of a common encryption type (`chains:C-86`).
+    fn fall_back_to_anonymous(&mut self, refusal: &Refusal) -> IdentityAtTarget {
         let Hop { front, back, negotiates, domain_policy: policy, .. } = self.hop;
         let is_second_hop = |kind| kind > StepKind::BackLocal && kind < StepKind::BackAccept;
-        let tries_ntlm = *negotiates && front.impersonates && policy.ntlm == NtlmPolicy::Allowed;
-        if !tries_ntlm || !self.auth_exchanges.steps.last().is_some_and(|step| is_second_hop(step.kind)) {
+        let has_no_password = front.impersonates || !front.in_domain;
+        let tries_ntlm = *negotiates
+            && has_no_password
+            && policy.ntlm == NtlmPolicy::Allowed
+            && refusal.krb_error() != Some(KrbError::KDC_ERR_ETYPE_NOSUPP);
+        if !tries_ntlm || !self.exchanges.steps.last().is_some_and(|step| is_second_hop(step.kind)) {
             return IdentityAtTarget::Never;
         }
-        self.auth_exchanges.record_anonymous_logon(&front.account, &back.spn, back.is_sql_server);
+        self.exchanges.record_anonymous_logon(&front.account, &back.spn, back.is_sql_server);
         IdentityAtTarget::Anonymous
     }
 }

@@ -1,8 +1,10 @@
 //! Changes to Active Directory or to a client's settings that can make a KDC allow a double hop.
 
 use std::fmt;
+use std::slice::from_ref;
 
-use crate::delegation::account::UserAccountControl;
+use crate::delegation::account::Account;
+use crate::delegation::change::AccountChange;
 use crate::delegation::directory::Directory;
 use crate::delegation::hop::{FirstHop, Hop, ImpersonationLevel};
 use crate::delegation::spn;
@@ -71,32 +73,29 @@ pub enum Change {
 impl Change {
     /// Applies the change to the simulated Active Directory, or to the client and service settings in `hop`.
     pub fn apply(&self, directory: &mut Directory, hop: &mut Hop) {
+        use AccountChange::*;
+        let mut edit = |names: &[String], change: AccountChange| {
+            let is_named =
+                |account: &&mut Account| names.iter().any(|name| name.eq_ignore_ascii_case(&account.name));
+            directory.accounts.iter_mut().filter(is_named).for_each(|account| change.apply(account));
+        };
         match self {
-            Change::Register { spn, account } => register_spn(directory, spn, account),
-            Change::List { accounts, spn } => {
-                update_accounts(directory, accounts, |account| {
-                    account.allowed_to_delegate_to.push(spn.clone());
-                });
+            Change::Register { spn, account } => {
+                for other in &mut directory.accounts {
+                    RemoveSpn(spn.clone()).apply(other);
+                    if other.name.eq_ignore_ascii_case(account) {
+                        AddSpn(spn.clone()).apply(other);
+                    }
+                }
             }
+            Change::List { accounts, spn } => edit(accounts, AllowDelegationTo(spn.clone())),
             Change::AllowToAct { account, accounts } => {
-                update_accounts(directory, std::slice::from_ref(account), |target| {
-                    target.allowed_to_act.extend_from_slice(accounts);
-                });
+                accounts.iter().for_each(|from| edit(from_ref(account), AcceptDelegationFrom(from.clone())));
             }
-            Change::TrustToAuth { accounts } => update_accounts(directory, accounts, |account| {
-                account.flags = account.flags.with(UserAccountControl::TRUSTED_TO_AUTH_FOR_DELEGATION);
-            }),
-            Change::TrustForDelegation { account } => {
-                update_accounts(directory, std::slice::from_ref(account), |account| {
-                    account.flags = account.flags.with(UserAccountControl::TRUSTED_FOR_DELEGATION);
-                });
-            }
-            Change::NotSensitive { user } => update_accounts(directory, std::slice::from_ref(user), |user| {
-                user.flags = user.flags.without(UserAccountControl::NOT_DELEGATED);
-            }),
-            Change::NotProtected { user } => {
-                update_accounts(directory, std::slice::from_ref(user), |user| user.protected = false);
-            }
+            Change::TrustToAuth { accounts } => edit(accounts, AllowProtocolTransition),
+            Change::TrustForDelegation { account } => edit(from_ref(account), TrustForDelegation),
+            Change::NotSensitive { user } => edit(from_ref(user), ClearSensitiveFlag),
+            Change::NotProtected { user } => edit(from_ref(user), LeaveProtectedUsers),
             Change::TypeTheNode { node } => hop.front.spn = spn::dcom_spn(node),
             Change::ComeByKerberos => hop.client.first_hop = FirstHop::Kerberos,
             Change::AskForwardable => {
@@ -206,24 +205,4 @@ impl fmt::Display for Change {
 
 fn quoted_list(accounts: &[String]) -> String {
     accounts.iter().map(|account| format!("`{account}`")).collect::<Vec<_>>().join(", ")
-}
-
-fn update_accounts(
-    directory: &mut Directory,
-    names: &[String],
-    change: impl Fn(&mut crate::delegation::account::Account),
-) {
-    let is_meant = |account: &crate::delegation::account::Account| {
-        names.iter().any(|name| name.eq_ignore_ascii_case(&account.name))
-    };
-    directory.accounts.iter_mut().filter(|account| is_meant(account)).for_each(change);
-}
-
-fn register_spn(directory: &mut Directory, name: &str, owner: &str) {
-    for account in &mut directory.accounts {
-        account.spns.retain(|registered| !spn::same(registered, name));
-        if account.name.eq_ignore_ascii_case(owner) {
-            account.spns.push(name.to_owned());
-        }
-    }
 }

@@ -2,8 +2,9 @@
 
 use super::spns::move_spns;
 use super::{CandidateRemedy, FailingHop, FixApproach, account_change, candidate_remedy, run_as_computer};
-use crate::call_chain::change::{AccountChange, CallChange, ClientChange, RouteChange};
+use crate::call_chain::change::{CallChange, ClientChange, RouteChange};
 use crate::delegation::account::UserAccountControl;
+use crate::delegation::change::AccountChange;
 use crate::delegation::forwarded_tgt::{TgtForwarding, TgtWithheldReason};
 use crate::delegation::hop::ImpersonationLevel;
 use crate::delegation::spn;

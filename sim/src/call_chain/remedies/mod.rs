@@ -4,11 +4,12 @@
 mod delegation;
 mod spns;
 
-use super::change::{AccountChange, CallChange, ClientChange, RouteChange, ServiceChange};
+use super::change::{CallChange, ClientChange, RouteChange, ServiceChange};
 use super::endpoint::ServiceEndpoint;
 use super::fault::{ChainFault, FailureCause, UnknownOutcomeReason};
 use super::outcome::CallChainOutcome;
 use super::route::CallRoute;
+use crate::delegation::change::AccountChange;
 use crate::delegation::encryption::{CipherMismatch, EncTypes};
 use crate::delegation::hop::ImpersonationLevel;
 use crate::model::call::{Authentication, CallAccount, ProcessIdentity, computer_account};

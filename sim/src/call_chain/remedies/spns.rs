@@ -5,9 +5,10 @@ use super::{
     service_change,
 };
 use crate::call_chain::accounts::spn_short_host;
-use crate::call_chain::change::{AccountChange, CallChange, RouteChange, ServiceChange};
+use crate::call_chain::change::{CallChange, RouteChange, ServiceChange};
 use crate::call_chain::endpoint::ServiceEndpoint;
 use crate::call_chain::fault::NoKerberosReason;
+use crate::delegation::change::AccountChange;
 use crate::delegation::spn;
 use crate::model::call::{Authentication, Call, CallAccount, ProcessIdentity, short_host_name};
 use crate::model::service_type::{SpnHost, SpnSuffix, TicketDecryptionAccount};

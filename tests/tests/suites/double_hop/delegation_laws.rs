@@ -272,6 +272,8 @@ fn d_42_rights_mean_nothing_to_a_service_that_does_not_impersonate() {
     };
     for (case, allowed) in CASES.iter().filter(|(case, _)| !case.impersonates) {
         assert_eq!(bare(case).played().is_ok(), *allowed, "{case:?}");
-        assert!(!allowed || case.setting.back_spn == Placement::Right, "{case:?}");
+        let by_ntlm =
+            case.setting.back_spn == Placement::Missing && case.setting.first_hop == FirstHop::Negotiate;
+        assert!(!allowed || case.setting.back_spn == Placement::Right || by_ntlm, "{case:?}");
     }
 }

@@ -10,3 +10,4 @@ mod hop_estate;
 mod hop_programs;
 mod hop_verify;
 mod lab;
+mod sequencers;
