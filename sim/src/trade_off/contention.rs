@@ -58,8 +58,7 @@ pub struct Contention {
 impl Contention {
     /// Sums the load of the online resources at the end of a run.
     pub fn of(estate: &Estate, subject: &MeasuredPair, run: &MeasuredRun) -> Contention {
-        let model =
-            LoadModel { estate, ssis_and_sql: subject, uses_assumed_loads: uses_default_loads(estate) };
+        let model = LoadModel { estate, subject, uses_assumed_loads: uses_default_loads(estate) };
         let world = &run.last;
         let of_node = |node| Units::NAMED.map(|unit| model.node_load(world, node, unit));
         let wanted = world.view.iter().flat_map(of_node).filter(|wanted| wanted.wanted > 0).collect();
@@ -81,15 +80,15 @@ pub fn uses_default_loads(estate: &Estate) -> bool {
 
 struct LoadModel<'a> {
     estate: &'a Estate,
-    ssis_and_sql: &'a MeasuredPair,
+    subject: &'a MeasuredPair,
     uses_assumed_loads: bool,
 }
 
 impl LoadModel<'_> {
     fn resource_load(&self, resource: ResourceId, of: CpuOrMemoryGetter) -> u32 {
         match self.uses_assumed_loads {
-            true if resource == self.ssis_and_sql.sql => ASSUMED_SQL_LOAD,
-            true if self.ssis_and_sql.ssis == Ssis::Clustered(resource) => ASSUMED_SSIS_LOAD,
+            true if resource == self.subject.sql => ASSUMED_SQL_LOAD,
+            true if self.subject.ssis == Ssis::Clustered(resource) => ASSUMED_SSIS_LOAD,
             true => 0,
             false => of(&self.estate.resources[resource].load).unwrap_or(0),
         }
@@ -104,10 +103,9 @@ impl LoadModel<'_> {
         let online = |resource: &ResourceId| world.resources[*resource].state == ResourceState::Online;
         let here = world.resources_on(self.estate, node).into_iter().filter(online);
         let who: Vec<ResourceId> = here.filter(|resource| self.resource_load(*resource, of) > 0).collect();
-        let alone = matches!(self.ssis_and_sql.ssis, Ssis::StandAlone(_));
-        let ssis_service = self.uses_assumed_loads
-            && alone
-            && self.ssis_and_sql.ssis_nodes(self.estate, world).contains(node);
+        let alone = matches!(self.subject.ssis, Ssis::StandAlone(_));
+        let ssis_service =
+            self.uses_assumed_loads && alone && self.subject.ssis_nodes(self.estate, world).contains(node);
         let resources: u64 = who.iter().map(|resource| u64::from(self.resource_load(*resource, of))).sum();
         let capacity = of(&self.estate.cluster.nodes[node].capacity);
         NodeLoad {

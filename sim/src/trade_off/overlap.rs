@@ -48,12 +48,12 @@ pub fn simulate_failure(
     let estate = &probes.estate;
     let mut tracker = UptimeTracker {
         estate,
-        ssis_and_sql: subject,
-        probe_clients: probes,
+        subject,
+        probes,
         latest_state: None,
         initial_state: None,
-        duration_by_availability: [Millis::ZERO; 4],
-        listing_results_while_sql_down: None,
+        durations: [Millis::ZERO; 4],
+        listings: None,
     };
     let scenario = single_action_scenario(estate, Some(Action::Fail(resource)));
     let run = run::observe(&scenario, &mut Nominal, |world| tracker.observe(world));
@@ -61,7 +61,7 @@ pub fn simulate_failure(
     tracker.add_time_until(SimTime::START + RUN_LENGTH);
     let before = World::new(&scenario).owner_of(estate, subject.sql);
     let after = run.last.owner_of(estate, subject.sql);
-    let [_, ssis_alone, sql_alone, neither] = tracker.duration_by_availability;
+    let [_, ssis_alone, sql_alone, neither] = tracker.durations;
     FailureImpact {
         both_worked: tracker.initial_state == Some((true, true)),
         ssis_alone,
@@ -69,7 +69,7 @@ pub fn simulate_failure(
         neither,
         both_came_back: tracker.latest_state.is_some_and(|(_, state)| state == (true, true)),
         sql_went_to: (before != after).then_some(after),
-        meanwhile: tracker.listing_results_while_sql_down,
+        meanwhile: tracker.listings,
         knobs: run.assumptions,
         given_up: run.given_up,
     }
@@ -80,37 +80,32 @@ type SsisAndSqlUp = (bool, bool);
 
 struct UptimeTracker<'a> {
     estate: &'a Estate,
-    ssis_and_sql: &'a MeasuredPair,
-    probe_clients: &'a ProbeClients,
+    subject: &'a MeasuredPair,
+    probes: &'a ProbeClients,
     latest_state: Option<(SimTime, SsisAndSqlUp)>,
     initial_state: Option<SsisAndSqlUp>,
     /// The total times in which SSIS and SQL Server both worked, only SSIS did, only SQL Server did, and
     /// neither did.
-    duration_by_availability: [Millis; 4],
-    listing_results_while_sql_down: Option<[Answer; 2]>,
+    durations: [Millis; 4],
+    /// The answers to listing msdb and the file system when SQL Server first was down.
+    listings: Option<[Answer; 2]>,
 }
 
 impl UptimeTracker<'_> {
     fn observe(&mut self, world: &World) {
         self.add_time_until(world.now);
-        let ssis = self.ssis_and_sql.ssis_nodes(self.estate, world);
-        let working = (!ssis.is_empty(), self.ssis_and_sql.sql_node(self.estate, world).is_some());
+        let ssis = self.subject.ssis_nodes(self.estate, world);
+        let working = (!ssis.is_empty(), self.subject.sql_node(self.estate, world).is_some());
         self.initial_state.get_or_insert(working);
         self.latest_state = Some((world.now, working));
         if working == (true, false)
-            && self.listing_results_while_sql_down.is_none()
+            && self.listings.is_none()
             && let Some(node) = ssis.iter().next()
         {
-            self.listing_results_while_sql_down =
-                Some([StoreName::Msdb, StoreName::FileSystem].map(|store| {
-                    let request = Request { action: RequestAction::List, store, package: None };
-                    clients::evaluate_client_request(
-                        self.estate,
-                        world,
-                        self.probe_clients.local[node],
-                        request,
-                    )
-                }));
+            self.listings = Some([StoreName::Msdb, StoreName::FileSystem].map(|store| {
+                let request = Request { action: RequestAction::List, store, package: None };
+                clients::evaluate_client_request(self.estate, world, self.probes.local[node], request)
+            }));
         }
     }
 
@@ -122,7 +117,7 @@ impl UptimeTracker<'_> {
             (false, true) => 2,
             (false, false) => 3,
         };
-        self.duration_by_availability[total] = self.duration_by_availability[total] + now.since(since);
+        self.durations[total] = self.durations[total] + now.since(since);
         self.latest_state = Some((now, working));
     }
 }

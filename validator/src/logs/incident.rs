@@ -49,7 +49,7 @@ pub(super) fn add_incidents(timeline: &Timeline, diagnosis: &mut LogDiagnosis) {
         }
     }
     // Context and error codes mean nothing outside an incident.
-    let is_warning = |record: &Observation| !matches!(record.cause_evidence, TimelineContext | ErrorCode(_));
+    let is_warning = |record: &Observation| !matches!(record.evidence, TimelineContext | ErrorCode(_));
     let unused = all.iter().zip(is_used).filter(|(record, is_used)| !is_used && is_warning(record));
     diagnosis.warnings.extend(unused.map(|(record, _)| record.clone()));
 }
@@ -65,9 +65,9 @@ fn find_incident_ranges(timeline: &Timeline) -> Vec<Range<usize>> {
     let mut spans: Vec<(i64, i64)> = Vec::new();
     for record in all {
         // Healthy clusters log possible causes all day. But whoever picks a few lines has a reason to.
-        let is_suspect = timeline.is_short_excerpt && matches!(record.cause_evidence, PossibleCause(_));
+        let is_suspect = timeline.is_short_excerpt && matches!(record.evidence, PossibleCause(_));
         match spans.last_mut() {
-            _ if !record.cause_evidence.begins_incident() && !is_suspect => {}
+            _ if !record.evidence.begins_incident() && !is_suspect => {}
             Some((_, end)) if millis(record) - *end <= MAX_RECORD_GAP_MS => {
                 *end = millis(record);
             }
@@ -97,11 +97,11 @@ struct IncidentCandidate<'a> {
 
 impl<'a> IncidentCandidate<'a> {
     fn new(all: &'a [Observation]) -> IncidentCandidate<'a> {
-        let proven = all.iter().filter_map(|record| match record.cause_evidence {
+        let proven = all.iter().filter_map(|record| match record.evidence {
             ProvenCause(cause) => Some(cause),
             _ => None,
         });
-        let failures = all.iter().filter(|record| record.cause_evidence == UnexplainedFailure);
+        let failures = all.iter().filter(|record| record.evidence == UnexplainedFailure);
         let failed = failures.filter_map(|record| {
             Some((record.mentioned_names.resource.as_ref()?.to_lowercase(), millis(record)))
         });
@@ -130,7 +130,7 @@ impl<'a> IncidentCandidate<'a> {
     /// Returns the cause that a log record indicates, given the other records of the incident.
     fn indicated_cause(&self, record: &Observation) -> Option<Cause> {
         let has_failed = self.has_resource_failed(record);
-        match record.cause_evidence {
+        match record.evidence {
             ProvenCause(cause) => Some(cause),
             // SQL Server reports a lost quorum at every orderly shutdown of its node.
             LikelyCause(cause) => {
@@ -160,7 +160,7 @@ impl<'a> IncidentCandidate<'a> {
 
     /// Chooses the root cause, with the record that shows it, and says whether it is certain.
     fn root_cause(&self, signs: &[Sign<'a>]) -> Option<(Sign<'a>, bool)> {
-        let failure = self.observations.iter().find(|record| record.cause_evidence == UnexplainedFailure);
+        let failure = self.observations.iter().find(|record| record.evidence == UnexplainedFailure);
         let is_late =
             |sign| failure.is_some_and(|failure| millis(sign) - millis(failure) > MAX_CAUSE_DELAY_MS);
         match earliest_cause(signs) {
@@ -183,7 +183,7 @@ impl<'a> IncidentCandidate<'a> {
             all.iter().filter_map(|record| Some((self.indicated_cause(record)?, record))).collect();
         let ((cause, sign), is_cause_certain) = self.root_cause(&signs)?;
         // An early warning may have come before the record that decides.
-        let first = all.iter().find(|record| record.cause_evidence.cause() == Some(cause)).unwrap_or(sign);
+        let first = all.iter().find(|record| record.evidence.cause() == Some(cause)).unwrap_or(sign);
         // Lost heartbeats and moves are logged by other nodes than the one they are about.
         let logged_by =
             sign.logging_node.clone().filter(|_| !matches!(cause, Cause::HeartbeatsLost | Cause::AdminMove));
@@ -206,7 +206,7 @@ impl<'a> IncidentCandidate<'a> {
     /// part in it.
     fn relevant_observations(&self, cause: Cause) -> Vec<Observation> {
         let mut seen = BTreeSet::new();
-        let is_relevant = |record: &&Observation| match record.cause_evidence {
+        let is_relevant = |record: &&Observation| match record.evidence {
             PossibleCause(other) | EarlyWarning(other @ Cause::NetworkNameFailed) => {
                 other == cause || self.indicated_cause(record).is_some()
             }
@@ -256,7 +256,7 @@ mod tests {
     /// Diagnoses a whole log. Each record has its second, its evidence, and the resource that it names.
     fn diagnose(records: &[(i64, CauseEvidence, &str)]) -> LogDiagnosis {
         let record =
-            |(line, &(second, cause_evidence, resource)): (usize, &(i64, CauseEvidence, &str))| Observation {
+            |(line, &(second, evidence, resource)): (usize, &(i64, CauseEvidence, &str))| Observation {
                 file_index: 0,
                 line,
                 time: None,
@@ -268,7 +268,7 @@ mod tests {
                     ..MentionedNames::default()
                 },
                 logging_node: None,
-                cause_evidence,
+                evidence,
                 sort_time_ms: Some(second * 1_000),
             };
         let observations = records.iter().enumerate().map(record).collect();

@@ -34,7 +34,7 @@ pub struct Observation {
     pub mentioned_names: MentionedNames,
     /// The node that wrote the record.
     pub logging_node: Option<String>,
-    pub(super) cause_evidence: CauseEvidence,
+    pub(super) evidence: CauseEvidence,
     /// The time by which the record is sorted, in milliseconds. A record without a timestamp has that of its
     /// neighbor.
     pub(super) sort_time_ms: Option<i64>,
@@ -43,14 +43,14 @@ pub struct Observation {
 impl Observation {
     /// Whether the record shows a cause or a failure, rather than an early warning or context.
     pub fn shows_cause_or_failure(&self) -> bool {
-        self.cause_evidence.begins_incident()
-            || matches!(self.cause_evidence, CauseEvidence::PossibleCause(_) | CauseEvidence::ErrorCode(_))
+        self.evidence.begins_incident()
+            || matches!(self.evidence, CauseEvidence::PossibleCause(_) | CauseEvidence::ErrorCode(_))
     }
 
     /// Returns the Windows error code that a resource reported in this record, unless the record already
     /// shows a cause.
     pub fn error_code(&self) -> Option<u32> {
-        match self.cause_evidence {
+        match self.evidence {
             CauseEvidence::ErrorCode(code) => Some(code),
             _ => None,
         }
@@ -70,7 +70,7 @@ pub(super) struct LogFile {
     last_log_kind: Option<LogKind>,
     /// The number of records kept from this log that can begin an incident, because they point to a cause or
     /// a failure.
-    incident_start_record_count: usize,
+    incident_starts: usize,
 }
 
 impl LogFile {
@@ -104,19 +104,19 @@ impl LogFile {
             self.time_zone_hints.scan_text(&record.text);
             self.local_node = self.local_node.take().or_else(|| parse_logging_node_name(&record.text));
         }
-        let by_table = signs::find_signature(record)
-            .map(|(sign, names)| (sign.cause_evidence, sign.summary_template, names));
+        let by_table =
+            signs::find_signature(record).map(|(sign, names)| (sign.evidence, sign.summary_template, names));
         let Some((evidence, description, names)) =
             by_table.or_else(|| resource_error::recognize_resource_error(record))
         else {
             return;
         };
         let begins_incident = evidence.begins_incident();
-        let others = self.observations.len() - self.incident_start_record_count;
-        if begins_incident && self.incident_start_record_count == MAX_OBSERVATIONS {
+        let others = self.observations.len() - self.incident_starts;
+        if begins_incident && self.incident_starts == MAX_OBSERVATIONS {
             self.summary.truncated_at_line.get_or_insert(record.line);
         } else if begins_incident || others < MAX_OBSERVATIONS {
-            self.incident_start_record_count += usize::from(begins_incident);
+            self.incident_starts += usize::from(begins_incident);
             self.observations.push(Observation {
                 file_index: self.file_index,
                 line: record.line,
@@ -126,7 +126,7 @@ impl LogFile {
                 summary_template: description,
                 mentioned_names: names,
                 logging_node: record.computer.clone(),
-                cause_evidence: evidence,
+                evidence,
                 sort_time_ms: None,
             });
         }

@@ -34,37 +34,36 @@ enum Placeholder {
 /// A compiled pattern such as `Cluster node {node} was removed`. `{}` stands for any text.
 pub(super) struct MessagePattern {
     /// The literal parts of the pattern, each with the placeholder that follows it.
-    literals_and_placeholders: Vec<(Finder<'static>, Option<Placeholder>)>,
+    parts: Vec<(Finder<'static>, Option<Placeholder>)>,
 }
 
 /// The text of a log record, together with the lowercase form without punctuation that patterns are matched
 /// against.
 pub(super) struct NormalizedText<'a> {
-    original_text: &'a str,
-    normalized_bytes: Vec<u8>,
+    original: &'a str,
+    normalized: Vec<u8>,
 }
 
-fn is_significant_for_matching(byte: u8) -> bool {
+fn is_significant(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || byte == b'('
 }
 
 impl<'a> NormalizedText<'a> {
     pub(super) fn new(original: &'a str) -> NormalizedText<'a> {
         let mut normalized = original.as_bytes().to_ascii_lowercase();
-        normalized.retain(|byte| is_significant_for_matching(*byte));
-        NormalizedText { original_text: original, normalized_bytes: normalized }
+        normalized.retain(|byte| is_significant(*byte));
+        NormalizedText { original, normalized }
     }
 
     /// Returns the original text between two positions of the normalized text, with the punctuation around
     /// it.
-    fn original_text_between(&self, start: usize, end: usize) -> &'a str {
+    fn between(&self, start: usize, end: usize) -> &'a str {
         let offset = |position| {
-            let mut kept =
-                self.original_text.bytes().enumerate().filter(|(_, byte)| is_significant_for_matching(*byte));
+            let mut kept = self.original.bytes().enumerate().filter(|(_, byte)| is_significant(*byte));
             kept.nth(position).map(|(offset, _)| offset)
         };
         let from = start.checked_sub(1).and_then(offset).map_or(0, |last| last + 1);
-        &self.original_text[from..offset(end).unwrap_or(self.original_text.len())]
+        &self.original[from..offset(end).unwrap_or(self.original.len())]
     }
 }
 
@@ -81,28 +80,28 @@ impl MessagePattern {
                 "peer" => Placeholder::TargetNodeOrAddress,
                 _ => Placeholder::AnyText,
             });
-            (Finder::new(&NormalizedText::new(literal).normalized_bytes).into_owned(), placeholder)
+            (Finder::new(&NormalizedText::new(literal).normalized).into_owned(), placeholder)
         };
-        MessagePattern { literals_and_placeholders: pattern.split_terminator('}').map(part).collect() }
+        MessagePattern { parts: pattern.split_terminator('}').map(part).collect() }
     }
 
     /// Returns the number of literal characters that a message must contain to match the pattern.
     pub(super) fn literal_length(&self) -> usize {
-        self.literals_and_placeholders.iter().map(|(literal, _)| literal.needle().len()).sum()
+        self.parts.iter().map(|(literal, _)| literal.needle().len()).sum()
     }
 
     /// Matches a log message against the pattern, and returns the names in its placeholders.
     pub(super) fn match_and_extract(&self, text: &NormalizedText<'_>) -> Option<MentionedNames> {
-        let ((first, placeholder), rest) = self.literals_and_placeholders.split_first()?;
-        let mut position = first.find(&text.normalized_bytes)? + first.needle().len();
+        let ((first, placeholder), rest) = self.parts.split_first()?;
+        let mut position = first.find(&text.normalized)? + first.needle().len();
         let (mut names, mut open) = (MentionedNames::default(), *placeholder);
         for (literal, placeholder) in rest {
-            let start = position + literal.find(&text.normalized_bytes[position..])?;
-            let gap = text.original_text_between(position, start);
+            let start = position + literal.find(&text.normalized[position..])?;
+            let gap = text.between(position, start);
             names.set_placeholder(open, leading_quoted_text(gap).unwrap_or(gap));
             (position, open) = (start + literal.needle().len(), *placeholder);
         }
-        let tail = text.original_text_between(position, text.normalized_bytes.len());
+        let tail = text.between(position, text.normalized.len());
         names.set_placeholder(
             open,
             leading_quoted_text(tail).or_else(|| tail.split_whitespace().next()).unwrap_or_default(),
@@ -115,11 +114,11 @@ impl MessagePattern {
     pub(super) fn extract_first_quoted_name(&self, text: &NormalizedText<'_>) -> MentionedNames {
         let mut names = MentionedNames::default();
         let name = text
-            .original_text
+            .original
             .find(['\'', '"', '\u{201e}'])
-            .and_then(|at| leading_quoted_text(&text.original_text[at..]));
+            .and_then(|at| leading_quoted_text(&text.original[at..]));
         names.set_placeholder(
-            self.literals_and_placeholders.first().and_then(|(_, placeholder)| *placeholder),
+            self.parts.first().and_then(|(_, placeholder)| *placeholder),
             name.unwrap_or_default(),
         );
         names

@@ -121,7 +121,7 @@ impl Lowering<'_, '_> {
         name: Located<&String>,
         estate: &Estate,
     ) -> Option<()> {
-        let survey = self.resolved_estate;
+        let survey = self.survey;
         let Some(index) = survey.resource(name.value) else {
             report_unknown_name(
                 self.reader,
@@ -131,7 +131,7 @@ impl Lowering<'_, '_> {
             );
             return None;
         };
-        let id = self.model_ids.resources[index];
+        let id = self.ids.resources[index];
         let resource = &estate.resources[id];
         let mut host = self.role_host_name(index);
         if let ResourceKind::SqlServer { virtual_server_name, instance_name, tcp_port, .. } = &resource.kind {
@@ -176,7 +176,7 @@ impl Lowering<'_, '_> {
 
     /// Returns the network name that a resource is or depends on, or else any network name in its role.
     fn role_host_name(&self, resource: usize) -> Option<String> {
-        let survey = self.resolved_estate;
+        let survey = self.survey;
         let is_name = |candidate: &usize| {
             matches!(
                 survey.resources[*candidate].kind,
@@ -209,14 +209,14 @@ impl Lowering<'_, '_> {
                     ResourceKind::SqlServer { instance_name, .. },
                 ) => same_name(installed, instance_name),
                 (ServiceKind::SqlServer { instance: installed }, _) => {
-                    self.resolved_estate.resources[index].kind == ResourceType::AvailabilityGroup
+                    self.survey.resources[index].kind == ResourceType::AvailabilityGroup
                         && instance.is_none_or(|wanted| same_name(wanted, installed))
                 }
                 _ => false,
             };
         let service =
             estate.service_of(id, node).or_else(|| estate.services_on(node).find(is_matching_instance));
-        let resource_account = self.resolved_estate.document.resource[index].value.service_account.text();
+        let resource_account = self.survey.document.resource[index].value.service_account.text();
         resource_account.or_else(|| self.explicit_service_account(node, service?))
     }
 
@@ -224,8 +224,7 @@ impl Lowering<'_, '_> {
     /// SQL Server on a cluster node.
     fn stand_alone_sql_account(&self, service: &CalledService, estate: &Estate) -> Option<&str> {
         let is_stand_alone = service.service_type == ServiceType::SqlServer && service.role.is_none();
-        let node =
-            self.model_ids.nodes[self.resolved_estate.node(&service.host).filter(|_| is_stand_alone)?];
+        let node = self.ids.nodes[self.survey.node(&service.host).filter(|_| is_stand_alone)?];
         let wanted = service.instance_name.as_deref().unwrap_or(DEFAULT_INSTANCE);
         let installed = estate.stand_alone_instances_on(node).find(|candidate| {
             matches!(&estate.services[*candidate].kind, ServiceKind::SqlServer { instance } if same_name(instance, wanted))
@@ -236,9 +235,9 @@ impl Lowering<'_, '_> {
     /// Returns the account that the estate file states for a service on a node. The simulator's model cannot
     /// answer this, because it fills in a default account.
     fn explicit_service_account(&self, node: NodeId, service: ServiceId) -> Option<&str> {
-        let node = indexes_in_id_order(&self.model_ids.nodes)[node.index()];
-        let position = self.model_ids.services[node].iter().position(|known| *known == service)?;
-        self.resolved_estate.document.node[node].value.service[position].value.account.text()
+        let node = indexes_in_id_order(&self.ids.nodes)[node.index()];
+        let position = self.ids.services[node].iter().position(|known| *known == service)?;
+        self.survey.document.node[node].value.service[position].value.account.text()
     }
 }
 

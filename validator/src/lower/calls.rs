@@ -42,7 +42,7 @@ impl Lowering<'_, '_> {
     /// Converts the estate's clients, services and the calls between them to the simulator's model. The rest
     /// of `estate` must be complete.
     pub(super) fn lower_call_graph(&mut self, estate: &Estate) -> CallGraph {
-        let survey = self.resolved_estate;
+        let survey = self.survey;
         let mut graph = CallGraph {
             clients: survey
                 .calling_clients
@@ -86,7 +86,7 @@ impl Lowering<'_, '_> {
 
     /// Indexes clients and services by name, and reports duplicates, because a call's `from` can name either.
     fn index_clients_and_services(&mut self, graph: &CallGraph) -> CallersByName {
-        let survey = self.resolved_estate;
+        let survey = self.survey;
         let mut origins = CallersByName::new();
         let clients = survey.calling_clients.iter().map(|client| &client.value.name);
         let names = clients.chain(survey.document.service.iter().map(|service| &service.value.name));
@@ -136,7 +136,7 @@ impl Lowering<'_, '_> {
     }
 
     fn resolve_call_origin(&mut self, name: Located<&String>, origins: &CallersByName) -> Option<CallOrigin> {
-        let survey = self.resolved_estate;
+        let survey = self.survey;
         let found = origins.get(&folded(name.value));
         if found.is_none() {
             let clients =
@@ -152,12 +152,8 @@ impl Lowering<'_, '_> {
             Some(Some(CallOrigin::Service(service))) => Some(*service),
             Some(None) => None,
             Some(Some(CallOrigin::Client(_))) | None => {
-                let names = self
-                    .resolved_estate
-                    .document
-                    .service
-                    .iter()
-                    .filter_map(|service| service.value.name.text());
+                let names =
+                    self.survey.document.service.iter().filter_map(|service| service.value.name.text());
                 report_unknown_name(self.reader, "service", name, names);
                 None
             }

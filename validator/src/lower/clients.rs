@@ -14,27 +14,27 @@ use crate::survey::{ResourceType, folded, same_name};
 
 impl Lowering<'_, '_> {
     pub(super) fn lower_clients(&mut self) -> IdVec<ClientId, Client> {
-        let order = indexes_in_id_order(&self.model_ids.clients);
+        let order = indexes_in_id_order(&self.ids.clients);
         let mut network_names: HashMap<String, usize> = HashMap::new();
-        for resource in self.resolved_estate.resources_of_type(ResourceType::NetworkName) {
-            let dns = self.resolved_estate.dns_name(resource).unwrap_or_default();
+        for resource in self.survey.resources_of_type(ResourceType::NetworkName) {
+            let dns = self.survey.dns_name(resource).unwrap_or_default();
             network_names.entry(folded(&dns)).or_insert(resource);
         }
         let default = self.default_connect_name();
         order
             .into_iter()
             .map(|index| {
-                let facts = self.resolved_estate.clients[index].clone();
+                let facts = self.survey.clients[index].clone();
                 let connects_to = match &facts.connects_to {
                     Some(name) => Some(self.resolve_connect_name(name, &facts.computer, &network_names)),
                     None => default.clone(),
                 };
-                let document = &self.resolved_estate.document.client[index].value;
+                let document = &self.survey.document.client[index].value;
                 Client {
                     credentials: self.lower_credentials(&facts.user, document),
                     name: facts.name.value,
                     computer: facts.computer,
-                    node: facts.node.map(|node| self.model_ids.nodes[node]),
+                    node: facts.node.map(|node| self.ids.nodes[node]),
                     user: facts.user,
                     connects_to,
                 }
@@ -52,19 +52,19 @@ impl Lowering<'_, '_> {
         let is_localhost = ["localhost", ".", "(local)"].iter().any(|local| same_name(local, typed));
         let (named, instance) = split_server_name(typed);
         let wanted = if is_localhost { computer } else { named.as_str() };
-        let host = self.resolved_estate.host(wanted);
+        let host = self.survey.host(wanted);
         let network_name = match host {
             Host::Address(address) => self
-                .resolved_estate
+                .survey
                 .resources_of_type(ResourceType::NetworkName)
-                .find(|name| self.resolved_estate.requires(*name, address)),
+                .find(|name| self.survey.requires(*name, address)),
             _ => network_names.get(&folded(wanted)).copied(),
         };
-        let found = (self.resolved_estate.node(wanted), network_name);
+        let found = (self.survey.node(wanted), network_name);
         // SSIS has no instances, so a name with an instance reaches no service (SSIS030).
         let target = match if instance.is_some() { (None, None) } else { found } {
-            (Some(node), _) => NameTarget::Node(self.model_ids.nodes[node]),
-            (None, Some(resource)) => NameTarget::NetworkName(self.model_ids.resources[resource]),
+            (Some(node), _) => NameTarget::Node(self.ids.nodes[node]),
+            (None, Some(resource)) => NameTarget::NetworkName(self.ids.resources[resource]),
             (None, None) => {
                 if instance.is_none() && !same_name(wanted, computer) {
                     let (message, help) = match host {
@@ -89,16 +89,15 @@ impl Lowering<'_, '_> {
     /// Returns the default name that clients connect to: the network name that SSIS depends on, or else one
     /// in its role.
     fn default_connect_name(&self) -> Option<ConnectName> {
-        let ssis = *self.resolved_estate.ssis_resources().first()?;
-        let is_name =
-            |resource: &usize| self.resolved_estate.resources[*resource].kind == ResourceType::NetworkName;
+        let ssis = *self.survey.ssis_resources().first()?;
+        let is_name = |resource: &usize| self.survey.resources[*resource].kind == ResourceType::NetworkName;
         let required = self
-            .resolved_estate
+            .survey
             .resources_of_type(ResourceType::NetworkName)
-            .find(|name| self.resolved_estate.requires(ssis, *name));
-        let group = self.resolved_estate.resources[ssis].group?;
-        let name = required.or_else(|| self.resolved_estate.resources_in(group).find(is_name))?;
-        let id = self.model_ids.resources[name];
-        Some(ConnectName { name: self.resolved_estate.dns_name(name)?, target: NameTarget::NetworkName(id) })
+            .find(|name| self.survey.requires(ssis, *name));
+        let group = self.survey.resources[ssis].group?;
+        let name = required.or_else(|| self.survey.resources_in(group).find(is_name))?;
+        let id = self.ids.resources[name];
+        Some(ConnectName { name: self.survey.dns_name(name)?, target: NameTarget::NetworkName(id) })
     }
 }

@@ -32,10 +32,10 @@ impl Lowering<'_, '_> {
         registry: &InternedRegistry,
         assumptions: &Assumptions,
     ) -> Cluster {
-        let document = self.resolved_estate.document.cluster.clone();
-        let windows = self.resolved_estate.windows.unwrap_or(WindowsVersion::Ws2019);
+        let document = self.survey.document.cluster.clone();
+        let windows = self.survey.windows.unwrap_or(WindowsVersion::Ws2019);
         let (defaults, limits) =
-            (self.resolved_estate.release_for_heartbeat_defaults(windows), windows.most_missed_heartbeats());
+            (self.survey.release_for_heartbeat_defaults(windows), windows.most_missed_heartbeats());
         let same_subnet = Heartbeat {
             delay: self.duration_or_default(Key::SameSubnetDelay, &document.same_subnet_delay),
             threshold: self
@@ -76,7 +76,7 @@ impl Lowering<'_, '_> {
             self.number_or_default(Key::QuarantineThreshold, &document.quarantine_threshold);
         let arbitration =
             self.duration_if_set(Key::QuorumArbitrationTimeMax, &document.quorum_arbitration_time_max);
-        let boot = self.parse_timing(self.resolved_estate.document.timings.node_boot.located());
+        let boot = self.parse_timing(self.survey.document.timings.node_boot.located());
         let witness = self.lower_witness(assumptions);
         let disk_only = self.is_disk_only_quorum();
         Cluster {
@@ -84,7 +84,7 @@ impl Lowering<'_, '_> {
             windows,
             nodes: self.lower_nodes(registry),
             thresholds_are_assumed: windows == WindowsVersion::Ws2012R2
-                && self.resolved_estate.has_heartbeat_update().is_none()
+                && self.survey.has_heartbeat_update().is_none()
                 && (document.same_subnet_threshold.0.is_none()
                     || document.cross_subnet_threshold.0.is_none()),
             same_subnet,
@@ -139,7 +139,7 @@ impl Lowering<'_, '_> {
     }
 
     fn lower_hang_recovery_action(&mut self, windows: WindowsVersion) -> HangRecoveryAction {
-        let written = self.resolved_estate.document.cluster.hang_recovery_action.clone();
+        let written = self.survey.document.cluster.hang_recovery_action.clone();
         let default = if windows.ends_hung_service() { 6 } else { 3 };
         let stated = self.number_if_set(Key::HangRecoveryAction, &written, u32::MAX).filter(|value| {
             let first = match value {
@@ -160,14 +160,14 @@ impl Lowering<'_, '_> {
 
     fn lower_networks(&mut self) -> IdVec<NetworkId, Network> {
         let mut networks = Vec::new();
-        for index in indexes_in_id_order(&self.model_ids.networks) {
-            let facts = &self.resolved_estate.networks[index];
-            let stated = self.resolved_estate.document.network.get(index);
+        for index in indexes_in_id_order(&self.ids.networks) {
+            let facts = &self.survey.networks[index];
+            let stated = self.survey.document.network.get(index);
             let written = stated.map(|network| network.value.role.clone()).unwrap_or_default();
             networks.push(Network {
                 name: facts.name.value.clone(),
                 role: self.variant_or_default(Key::NetworkRole, &written, &NETWORK_ROLES),
-                nodes: facts.nodes.iter().map(|node| self.model_ids.nodes[*node]).collect(),
+                nodes: facts.nodes.iter().map(|node| self.ids.nodes[*node]).collect(),
             });
         }
         networks.into_iter().collect()
@@ -175,21 +175,21 @@ impl Lowering<'_, '_> {
 
     /// Returns `DiskArbInterval`, the time between renewals of a disk reservation (`wsfc:W-DISK-02`).
     pub(super) fn disk_arb_interval(&mut self) -> Millis {
-        let written = self.resolved_estate.document.cluster.disk_arb_interval.clone();
+        let written = self.survey.document.cluster.disk_arb_interval.clone();
         self.duration_or_default(Key::DiskArbInterval, &written)
     }
 
     fn lower_quorum_priority_node(&mut self) -> Option<NodeId> {
-        let written = self.resolved_estate.document.cluster.lower_quorum_priority_node_id.located()?;
+        let written = self.survey.document.cluster.lower_quorum_priority_node_id.located()?;
         self.check_key_supported(Key::LowerQuorumPriorityNodeId, Some(written.place));
-        let node = self.resolved_estate.nodes.iter().position(|node| node.number == *written.value);
+        let node = self.survey.nodes.iter().position(|node| node.number == *written.value);
         // Windows shows 0 where no node is chosen.
         if node.is_none() && *written.value != 0 {
             let message = format!("no node has the NodeID {}", written.value);
             let help = "without `node-id`, a node's NodeID is its position in the file";
             self.reader.report("SYN006", written.value.to_string(), written.place, message).help(help);
         }
-        node.map(|node| self.model_ids.nodes[node])
+        node.map(|node| self.ids.nodes[node])
     }
 
     fn is_disk_only_quorum(&mut self) -> bool {
@@ -201,9 +201,9 @@ impl Lowering<'_, '_> {
             ("Majority", false),
             ("DiskOnly", true),
         ];
-        let written = self.resolved_estate.document.quorum.quorum_type.clone();
+        let written = self.survey.document.quorum.quorum_type.clone();
         let disk_only = self.keyword_or_default(&written, &kinds, false);
-        let has_witness = self.resolved_estate.document.quorum.quorum_resource.0.is_some();
+        let has_witness = self.survey.document.quorum.quorum_resource.0.is_some();
         let needs_witness = written
             .text()
             .is_some_and(|kind| !same_name(kind, "NodeMajority") && !same_name(kind, "Majority"));
@@ -219,18 +219,18 @@ impl Lowering<'_, '_> {
     fn lower_witness(&mut self, assumptions: &Assumptions) -> Option<Witness> {
         // Older releases cannot set the delay, so a stated one gets a warning. It is still applied, to model
         // a slow witness.
-        let stated = self.resolved_estate.document.quorum.arbitration_delay.clone();
+        let stated = self.survey.document.quorum.arbitration_delay.clone();
         self.check_key_supported(Key::ArbitrationDelay, stated.place());
         let delay = self
             .duration_even_if_unsupported(Key::ArbitrationDelay, &stated)
             .unwrap_or(default_duration(Key::ArbitrationDelay));
-        let written = self.resolved_estate.document.quorum.quorum_resource.located()?;
-        let Some(resource) = self.resolved_estate.resource(written.value) else {
-            let names = self.resolved_estate.resources.iter().map(|resource| resource.name.value.as_str());
+        let written = self.survey.document.quorum.quorum_resource.located()?;
+        let Some(resource) = self.survey.resource(written.value) else {
+            let names = self.survey.resources.iter().map(|resource| resource.name.value.as_str());
             crate::reader::names::report_unknown_name(self.reader, "resource", written, names);
             return None;
         };
-        let kind = match self.resolved_estate.resources[resource].kind {
+        let kind = match self.survey.resources[resource].kind {
             ResourceType::FileShareWitness => WitnessKind::FileShare,
             ResourceType::CloudWitness => WitnessKind::Cloud,
             ResourceType::PhysicalDisk => WitnessKind::Disk,
@@ -246,23 +246,23 @@ impl Lowering<'_, '_> {
             WitnessKind::Disk => assumptions.time(Assumption::DiskChallengeWait),
             WitnessKind::FileShare | WitnessKind::Cloud => delay,
         };
-        Some(Witness { resource: self.model_ids.resources[resource], kind, challenge })
+        Some(Witness { resource: self.ids.resources[resource], kind, challenge })
     }
 
     fn lower_witness_share(&self) -> Option<WitnessShare> {
-        let survey = self.resolved_estate;
+        let survey = self.survey;
         let witness = survey.resource(survey.document.quorum.quorum_resource.text()?)?;
         let path = survey.document.resource[witness].value.share_path.text();
         let path = path.filter(|_| survey.resources[witness].kind == ResourceType::FileShareWitness)?;
         let host = unc_server_name(path).and_then(|server| survey.find_share_server(&server)).map(|server| {
             match server {
-                ShareServer::Node(node) => WitnessShareHost::Node(self.model_ids.nodes[node]),
+                ShareServer::Node(node) => WitnessShareHost::Node(self.ids.nodes[node]),
                 ShareServer::ClientAccessPoint(name) => {
                     // A File Server resource also needs the disk that holds the share.
                     let file_server = survey
                         .resources_of_type(ResourceType::FileServer)
                         .find(|server| survey.requires(*server, name));
-                    WitnessShareHost::Resource(self.model_ids.resources[file_server.unwrap_or(name)])
+                    WitnessShareHost::Resource(self.ids.resources[file_server.unwrap_or(name)])
                 }
                 ShareServer::ClusterName | ShareServer::Localhost => WitnessShareHost::WitnessOwner,
             }
@@ -271,12 +271,12 @@ impl Lowering<'_, '_> {
     }
 
     fn lower_sites(&self, witness: Option<Witness>) -> IdVec<SiteId, FaultDomain> {
-        let survey = self.resolved_estate;
+        let survey = self.survey;
         let is_on_a_file_server = witness.is_some_and(|witness| witness.kind == WitnessKind::FileShare)
             && self.lower_witness_share().is_none_or(|share| share.host.is_none());
         let site = |name: &str| FaultDomain {
             name: name.to_owned(),
-            nodes: survey.nodes_of_site(name).into_iter().map(|node| self.model_ids.nodes[node]).collect(),
+            nodes: survey.nodes_of_site(name).into_iter().map(|node| self.ids.nodes[node]).collect(),
             hosts_witness_share: match is_on_a_file_server {
                 true => survey.witness_site().map(|site| same_name(site, name)),
                 false => Some(false),
@@ -289,10 +289,10 @@ impl Lowering<'_, '_> {
     /// witness.
     fn check_quorum_type(&mut self, kind: WitnessKind) {
         if matches!(kind, WitnessKind::Cloud) {
-            let place = self.resolved_estate.document.quorum.quorum_resource.place();
+            let place = self.survey.document.quorum.quorum_resource.place();
             self.check_min_windows_release(WindowsVersion::Ws2016, place, "a cloud witness");
         }
-        let Some(written) = self.resolved_estate.document.quorum.quorum_type.located() else { return };
+        let Some(written) = self.survey.document.quorum.quorum_type.located() else { return };
         let is = |name: &str| same_name(name, written.value);
         let fits = match kind {
             WitnessKind::Disk => is("NodeAndDiskMajority") || is("DiskOnly") || is("Majority"),
@@ -315,8 +315,8 @@ impl Lowering<'_, '_> {
 
     fn lower_nodes(&mut self, registry: &InternedRegistry) -> IdVec<NodeId, Node> {
         let (mut nodes, mut subnets) = (Vec::new(), Vec::new());
-        for index in indexes_in_id_order(&self.model_ids.nodes) {
-            let survey = self.resolved_estate;
+        for index in indexes_in_id_order(&self.ids.nodes) {
+            let survey = self.survey;
             let document = &survey.document.node[index].value;
             let facts = &survey.nodes[index];
             let states = [("Up", (true, false)), ("Paused", (true, true)), ("Down", (false, false))];
@@ -345,19 +345,19 @@ impl Lowering<'_, '_> {
 
     /// Returns each client's access to a node's SSIS DCOM application, in the order of client ids.
     fn lower_dcom_access(&self, node: usize) -> Vec<Access> {
-        let access = |client: usize| match &self.resolved_estate.nodes[node].dcom {
+        let access = |client: usize| match &self.survey.nodes[node].dcom {
             None => Access::NotStated,
             Some(allowed) if allowed.iter().any(|name| self.matches_client_principal(client, name)) => {
                 Access::Granted
             }
             Some(_) => Access::Denied,
         };
-        indexes_in_id_order(&self.model_ids.clients).into_iter().map(access).collect()
+        indexes_in_id_order(&self.ids.clients).into_iter().map(access).collect()
     }
 
     /// Whether an access list entry matches a client's user or one of its groups.
     pub(super) fn matches_client_principal(&self, client: usize, name: &str) -> bool {
-        self.resolved_estate.clients[client].matches_principal(name)
+        self.survey.clients[client].matches_principal(name)
     }
 }
 

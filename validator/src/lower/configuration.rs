@@ -153,11 +153,9 @@ impl Lowering<'_, '_> {
         let instance = instance.unwrap_or_else(|| DEFAULT_INSTANCE.to_owned());
         let local =
             [".", "(local)", "localhost", "127.0.0.1", "::1"].iter().any(|here| same_name(here, &host));
-        let fixed_target = match (local, self.resolved_estate.node(&host)) {
+        let fixed_target = match (local, self.survey.node(&host)) {
             (true, _) => None,
-            (false, Some(named)) => {
-                Some(find_local_instance(instances, self.model_ids.nodes[named], &instance))
-            }
+            (false, Some(named)) => Some(find_local_instance(instances, self.ids.nodes[named], &instance)),
             (false, None) => Some(find_clustered_instance(instances, &host, server_name, &instance)),
         };
         let on_node =
@@ -179,7 +177,7 @@ impl Lowering<'_, '_> {
             .collect();
         FolderStore::SqlServer {
             server_name: server_name.to_owned(),
-            on_node: (0..self.resolved_estate.nodes.len()).map(NodeId::from_index).map(on_node).collect(),
+            on_node: (0..self.survey.nodes.len()).map(NodeId::from_index).map(on_node).collect(),
             on_network_name,
         }
     }

@@ -71,37 +71,35 @@ impl Lowering<'_, '_> {
     /// Returns the service account of a SQL Server failover cluster instance. If the estate states none, it
     /// is the account that has the instance's service principal name.
     pub(super) fn sql_service_identity(&self, index: usize, host: &str, instance: &str) -> NetworkIdentity {
-        if let Some(account) = self.resolved_estate.clustered_sql_account(index, instance) {
+        if let Some(account) = self.survey.clustered_sql_account(index, instance) {
             return NetworkIdentity::of(account);
         }
         let is_own =
             |parts: SpnParts<'_>| same_name(parts.class, "MSSQLSvc") && same_name(parts.short_host(), host);
-        let mut stated = self.resolved_estate.declared_spns().into_iter();
+        let mut stated = self.survey.declared_spns().into_iter();
         let owner = stated
             .find(|spn| SpnParts::parse(spn.spn.value).is_some_and(is_own))
             .map(|spn| spn.owner_account);
         NetworkIdentity::Account(
-            owner.unwrap_or_else(|| {
-                format!("account of {}", self.resolved_estate.resources[index].name.value)
-            }),
+            owner.unwrap_or_else(|| format!("account of {}", self.survey.resources[index].name.value)),
         )
     }
 
     /// Converts the estate's `[directory]` table to the simulator's model of the Active Directory domain.
     pub(super) fn lower_domain(&mut self) -> Domain {
-        let document = &self.resolved_estate.document.directory;
+        let document = &self.survey.document.directory;
         let dns_name = document.domain.text().map(|name| name.trim().trim_matches('.').to_owned());
         let mut stated: Vec<StatedAccount> = Vec::new();
         let mut names = HashSet::new();
         if !document.account.is_empty() {
-            let known = self.resolved_estate.account_names();
+            let known = self.survey.account_names();
             stated.extend(
                 document.account.iter().filter_map(|account| self.lower_account(account, &known, &mut names)),
             );
         }
         let is_protected = |group: &String| same_name(&strip_domain(group), PROTECTED_USERS_GROUP);
         let protected =
-            self.resolved_estate.clients.iter().filter(|client| client.principals.iter().any(is_protected));
+            self.survey.clients.iter().filter(|client| client.principals.iter().any(is_protected));
         let mut users = HashSet::new();
         for name in protected.map(|client| strip_domain(&client.user)) {
             users.insert(folded(&name));

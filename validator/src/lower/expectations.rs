@@ -37,8 +37,8 @@ const SSIS_CONNECT_RESULTS: [&str; 3] = ["ok", "denied-dcom", "unavailable"];
 
 /// The context for converting the `[expect]` table of a scenario to the simulator's model.
 struct ExpectationLowering<'a, 'r> {
-    resolved_estate: &'a Survey,
-    model_ids: &'a ModelIds,
+    survey: &'a Survey,
+    ids: &'a ModelIds,
     reader: &'a mut Reader<'r>,
     expectation_times: Vec<SimTime>,
 }
@@ -49,12 +49,7 @@ pub(super) fn lower_expectations(
     ids: &ModelIds,
     reader: &mut Reader<'_>,
 ) -> LoweredExpectations {
-    let mut lowering = ExpectationLowering {
-        resolved_estate: survey,
-        model_ids: ids,
-        reader,
-        expectation_times: Vec::new(),
-    };
+    let mut lowering = ExpectationLowering { survey, ids, reader, expectation_times: Vec::new() };
     let last = document
         .last
         .0
@@ -131,7 +126,7 @@ pub(super) fn parse_state_pattern(
     subject: Subject,
     written: Located<&String>,
 ) -> Option<StatePattern> {
-    ExpectationLowering { resolved_estate: survey, model_ids: ids, reader, expectation_times: Vec::new() }
+    ExpectationLowering { survey, ids, reader, expectation_times: Vec::new() }
         .parse_state_pattern(subject, written)
 }
 
@@ -154,7 +149,7 @@ impl ExpectationLowering<'_, '_> {
         what: &str,
     ) -> Option<StateExpectation> {
         let (Some(name), Some(state)) = (name, state) else {
-            let place = name.or(state).map_or(self.resolved_estate.place, |written| written.place);
+            let place = name.or(state).map_or(self.survey.place, |written| written.place);
             self.report_missing_keys(what, place, "an `object` and a `state`");
             return None;
         };
@@ -166,17 +161,13 @@ impl ExpectationLowering<'_, '_> {
 
     /// Finds a resource, role or node by name, in that order of preference.
     fn resolve_node_role_or_resource(&mut self, name: Located<&String>) -> Option<Subject> {
-        let resource = self
-            .resolved_estate
-            .resource(name.value)
-            .map(|index| Subject::Resource(self.model_ids.resources[index]));
-        let group =
-            self.resolved_estate.group(name.value).map(|index| Subject::Group(self.model_ids.groups[index]));
-        let node =
-            self.resolved_estate.node(name.value).map(|index| Subject::Node(self.model_ids.nodes[index]));
+        let resource =
+            self.survey.resource(name.value).map(|index| Subject::Resource(self.ids.resources[index]));
+        let group = self.survey.group(name.value).map(|index| Subject::Group(self.ids.groups[index]));
+        let node = self.survey.node(name.value).map(|index| Subject::Node(self.ids.nodes[index]));
         let found = resource.or(group).or(node);
         if found.is_none() {
-            let survey = self.resolved_estate;
+            let survey = self.survey;
             let names = survey
                 .groups
                 .iter()
@@ -241,12 +232,12 @@ impl ExpectationLowering<'_, '_> {
         let node = match node {
             None => None,
             Some(name) => {
-                let index = self.resolved_estate.node(&name);
+                let index = self.survey.node(&name);
                 if index.is_none() {
-                    let names = self.resolved_estate.nodes.iter().map(|node| node.name.value.as_str());
+                    let names = self.survey.nodes.iter().map(|node| node.name.value.as_str());
                     report_unknown_name(self.reader, "node", Located::new(&name, written.place), names);
                 }
-                Some(self.model_ids.nodes[index?])
+                Some(self.ids.nodes[index?])
             }
         };
         let configuration = self.parse_configuration_status(configuration, written)?;
@@ -272,8 +263,8 @@ impl ExpectationLowering<'_, '_> {
     }
 
     fn is_ssis(&self, subject: Subject) -> bool {
-        let ssis = self.resolved_estate.ssis_resources();
-        ssis.into_iter().any(|resource| subject == Subject::Resource(self.model_ids.resources[resource]))
+        let ssis = self.survey.ssis_resources();
+        ssis.into_iter().any(|resource| subject == Subject::Resource(self.ids.resources[resource]))
     }
 
     fn parse_configuration_status(
@@ -342,13 +333,13 @@ impl ExpectationLowering<'_, '_> {
             self.report_missing_keys("client", client.place, "`at`, `client` and `verdict`");
             return None;
         };
-        let index = self.resolved_estate.client(name.value);
+        let index = self.survey.client(name.value);
         if index.is_none() {
             report_unknown_name(
                 self.reader,
                 "client",
                 name,
-                self.resolved_estate.clients.iter().map(|client| client.name.value.as_str()),
+                self.survey.clients.iter().map(|client| client.name.value.as_str()),
             );
         }
         let store = match document.store.located() {
@@ -376,7 +367,7 @@ impl ExpectationLowering<'_, '_> {
         let kdc_text = kdc.as_ref().map_or(String::new(), |kdc| format!(", KDC {kdc}"));
         Some(ClientExpectation {
             at,
-            client: self.model_ids.clients[index?],
+            client: self.ids.clients[index?],
             store,
             verdict: verdict.clone(),
             connect,
@@ -407,9 +398,9 @@ impl ExpectationLowering<'_, '_> {
             self.report_missing_keys("outage", outage.place, "an `object`");
             return None;
         };
-        let index = self.resolved_estate.resource(name.value);
+        let index = self.survey.resource(name.value);
         if index.is_none() {
-            let names = self.resolved_estate.resources.iter().map(|resource| resource.name.value.as_str());
+            let names = self.survey.resources.iter().map(|resource| resource.name.value.as_str());
             report_unknown_name(self.reader, "resource", name, names);
         }
         let from = parse_sim_time(self.reader, &document.from);
@@ -425,7 +416,7 @@ impl ExpectationLowering<'_, '_> {
             (Some(from), None) => format!("outage: {} from {from} on", name.value),
         };
         Some(OutageExpectation {
-            resource: self.model_ids.resources[index?],
+            resource: self.ids.resources[index?],
             interval: from.map(|from| (from, to)),
             text,
         })

@@ -52,7 +52,7 @@ impl NameCounts {
 
 impl Lowering<'_, '_> {
     pub(super) fn lower_group_sets(&mut self) -> IdVec<GroupSetId, GroupSet> {
-        let documents = self.resolved_estate.document.group_set.clone();
+        let documents = self.survey.document.group_set.clone();
         let mut known = true;
         let names = NameCounts::from_names(documents.iter().map(|set| &set.value.name));
         for set in &documents {
@@ -117,10 +117,10 @@ impl Lowering<'_, '_> {
     fn resolve_roles(&mut self, names: &[Located<String>]) -> Vec<GroupId> {
         let mut groups = Vec::new();
         for name in names {
-            match self.resolved_estate.group(&name.value) {
-                Some(group) => groups.push(self.model_ids.groups[group]),
+            match self.survey.group(&name.value) {
+                Some(group) => groups.push(self.ids.groups[group]),
                 None => {
-                    let names = self.resolved_estate.groups.iter().map(|group| group.name.value.as_str());
+                    let names = self.survey.groups.iter().map(|group| group.name.value.as_str());
                     report_unknown_name(self.reader, "role", name.as_ref(), names);
                 }
             }
@@ -194,7 +194,7 @@ impl Lowering<'_, '_> {
     }
 
     pub(super) fn lower_affinity_rules(&mut self) -> Vec<AffinityRule> {
-        let documents = self.resolved_estate.document.affinity_rule.clone();
+        let documents = self.survey.document.affinity_rule.clone();
         let mut rules = Vec::new();
         let names = NameCounts::from_names(documents.iter().map(|rule| &rule.value.name));
         for rule in &documents {

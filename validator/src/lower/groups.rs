@@ -55,7 +55,7 @@ impl Lowering<'_, '_> {
         resources: &IdVec<ResourceId, Resource>,
         sets: &IdVec<GroupSetId, GroupSet>,
     ) -> IdVec<GroupId, Group> {
-        let order = indexes_in_id_order(&self.model_ids.groups);
+        let order = indexes_in_id_order(&self.ids.groups);
         let mut set_of: HashMap<GroupId, GroupSetId> = HashMap::new();
         for (id, set) in sets.pairs() {
             for group in &set.groups {
@@ -72,12 +72,12 @@ impl Lowering<'_, '_> {
         resources: &IdVec<ResourceId, Resource>,
         set_of: &HashMap<GroupId, GroupSetId>,
     ) -> Group {
-        let survey = self.resolved_estate;
+        let survey = self.survey;
         let document = &survey.document.group[index].value;
         let facts = &survey.groups[index];
         let first_up = cluster.nodes.find(|node| node.starts_up).unwrap_or(NodeId::from_index(0));
         let mut members: Vec<ResourceId> =
-            facts.members.iter().map(|member| self.model_ids.resources[*member]).collect();
+            facts.members.iter().map(|member| self.ids.resources[*member]).collect();
         members.sort();
         let was_online = members.is_empty()
             || members
@@ -89,8 +89,8 @@ impl Lowering<'_, '_> {
         self.check_owner_is_up(index, cluster);
         Group {
             name: facts.name.value.clone(),
-            owner_node: facts.owner.map_or(first_up, |owner| self.model_ids.nodes[owner]),
-            preferred_owners: facts.preferred.iter().map(|node| self.model_ids.nodes[*node]).collect(),
+            owner_node: facts.owner.map_or(first_up, |owner| self.ids.nodes[owner]),
+            preferred_owners: facts.preferred.iter().map(|node| self.ids.nodes[*node]).collect(),
             failover_threshold: Some(
                 self.number_or_default(Key::FailoverThreshold, &document.failover_threshold),
             )
@@ -117,7 +117,7 @@ impl Lowering<'_, '_> {
             failback: self.lower_failback_window(document),
             anti_affinity_class_names: classes.iter().map(|name| folded(&name.value)).collect(),
             preferred_site: self.parse_site_name(Key::RolePreferredSite, &document.preferred_site),
-            set: set_of.get(&self.model_ids.groups[index]).copied(),
+            set: set_of.get(&self.ids.groups[index]).copied(),
         }
     }
 
@@ -133,13 +133,13 @@ impl Lowering<'_, '_> {
         let node = match written.value {
             Quantity::Number(number) if *number == u64::from(u32::MAX) => return None,
             Quantity::Number(number) => {
-                self.resolved_estate.nodes.iter().position(|node| u64::from(node.number) == *number)
+                self.survey.nodes.iter().position(|node| u64::from(node.number) == *number)
             }
-            Quantity::Text(name) => self.resolved_estate.node(name),
+            Quantity::Text(name) => self.survey.node(name),
         };
         if node.is_none() {
             let name = written.value.to_string();
-            let names = self.resolved_estate.nodes.iter().map(|node| node.name.value.as_str());
+            let names = self.survey.nodes.iter().map(|node| node.name.value.as_str());
             report_unknown_name(
                 self.reader,
                 "node",
@@ -147,7 +147,7 @@ impl Lowering<'_, '_> {
                 names,
             );
         }
-        node.map(|node| self.model_ids.nodes[node])
+        node.map(|node| self.ids.nodes[node])
     }
 
     /// Returns when the role may fail back, or `None` if never. A time window needs both hours
@@ -185,7 +185,7 @@ impl Lowering<'_, '_> {
         stated: Option<Place>,
         what: &str,
     ) -> bool {
-        let Some(windows) = self.resolved_estate.windows else { return true };
+        let Some(windows) = self.survey.windows else { return true };
         if let (false, Some(place)) = (windows >= first, stated) {
             let message = format!("`{what}` has no effect on Windows Server {windows}");
             let help =
@@ -197,21 +197,18 @@ impl Lowering<'_, '_> {
 
     /// Reports a role whose owner node is down, unless the whole cluster is down.
     fn check_owner_is_up(&mut self, group: usize, cluster: &Cluster) {
-        let facts = &self.resolved_estate.groups[group];
+        let facts = &self.survey.groups[group];
         let any_up = cluster.nodes.iter().any(|node| node.starts_up);
         if let Some(owner) = facts.owner
             && any_up
-            && !cluster.nodes[self.model_ids.nodes[owner]].starts_up
+            && !cluster.nodes[self.ids.nodes[owner]].starts_up
         {
             let message = format!(
                 "`{}` is owned by `{}`, which is down",
-                facts.name.value, self.resolved_estate.nodes[owner].name.value
+                facts.name.value, self.survey.nodes[owner].name.value
             );
-            let place = self.resolved_estate.document.group[group]
-                .value
-                .owner_node
-                .place()
-                .unwrap_or(facts.name.place);
+            let place =
+                self.survey.document.group[group].value.owner_node.place().unwrap_or(facts.name.place);
             self.reader
                 .report("SYN003", &facts.name.value, place, message)
                 .help("set `owner-node` to a node that is up");

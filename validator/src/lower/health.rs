@@ -56,7 +56,7 @@ impl<'a> Lowering<'a, '_> {
 
     fn find_resource_type_table(&self, document: &ResourceDocument) -> Option<&'a ResourceTypeDocument> {
         let kind = document.kind.text().unwrap_or_default();
-        let types = &self.resolved_estate.document.resource_type;
+        let types = &self.survey.document.resource_type;
         let own =
             types.iter().find(|of_type| of_type.value.name.text().is_some_and(|name| same_name(name, kind)));
         own.map(|of_type| &of_type.value)
@@ -70,7 +70,7 @@ impl<'a> Lowering<'a, '_> {
     }
 
     pub(super) fn lower_sql_health(&mut self, document: &ResourceDocument) -> SqlHealth {
-        let old = self.resolved_estate.sql.is_some_and(|version| version <= SqlVersion::Sql2014);
+        let old = self.survey.sql.is_some_and(|version| version <= SqlVersion::Sql2014);
         let default = if old { Millis(60_000) } else { Millis(30_000) };
         let highest_level = if self.has_server_diagnostics(document) { 5 } else { 1 };
         SqlHealth {
@@ -103,7 +103,7 @@ impl<'a> Lowering<'a, '_> {
     /// Whether the SQL Server release has `sp_server_diagnostics` (2012 and later). On older releases only a
     /// stopped service is known to be detected.
     fn has_server_diagnostics(&mut self, document: &ResourceDocument) -> bool {
-        let Some(release) = self.resolved_estate.sql.filter(|release| *release < SqlVersion::Sql2012) else {
+        let Some(release) = self.survey.sql.filter(|release| *release < SqlVersion::Sql2012) else {
             return true;
         };
         for (place, key) in [
@@ -126,7 +126,7 @@ impl<'a> Lowering<'a, '_> {
     /// Reports names in `[timings]` and `[[resource-type]]` that are neither a known type nor used by a
     /// resource.
     pub(super) fn check_resource_type_names(&mut self) {
-        let document = &self.resolved_estate.document;
+        let document = &self.survey.document;
         let used = document.resource.iter().filter_map(|resource| resource.value.kind.text());
         let known: Vec<&str> = ResourceType::NAMED.iter().map(|(_, name)| *name).chain(used).collect();
         let timed = document.timings.online.0.iter().chain(&document.timings.offline.0);

@@ -12,9 +12,9 @@ use crate::survey::identifiers::{AddressError, ComputerNameOwner, UniqueIdentifi
 impl Lowering<'_, '_> {
     /// Marks the resources that have invalid or duplicate addresses, DNS names or volumes.
     pub(super) fn add_identifier_problems(&self, resources: &mut IdVec<ResourceId, Resource>) {
-        let problems = self.resolved_estate.identifier_problems();
+        let problems = self.survey.identifier_problems();
         for (address, flaw) in &problems.invalid_addresses {
-            resources[self.model_ids.resources[*address]].configuration_defect = Some(match flaw {
+            resources[self.ids.resources[*address]].configuration_defect = Some(match flaw {
                 AddressError::Malformed | AddressError::ReservedAddress => {
                     ConfigurationDefect::InvalidAddress
                 }
@@ -26,7 +26,7 @@ impl Lowering<'_, '_> {
         }
         for clash in &problems.duplicate_identifiers {
             let mut users: Vec<ResourceId> =
-                clash.resources.iter().map(|user| self.model_ids.resources[*user]).collect();
+                clash.resources.iter().map(|user| self.ids.resources[*user]).collect();
             users.sort_unstable();
             let users: Arc<[ResourceId]> = users.into();
             let kind = match clash.kind {

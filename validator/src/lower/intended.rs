@@ -16,8 +16,8 @@ use crate::syntax::field::Field;
 
 impl Lowering<'_, '_> {
     pub(super) fn lower_intended_configurations(&mut self, msdb: &MsdbStores) -> Vec<IntendedConfig> {
-        let mut ssis = self.resolved_estate.ssis_resources();
-        ssis.sort_by_key(|resource| self.model_ids.resources[*resource]);
+        let mut ssis = self.survey.ssis_resources();
+        ssis.sort_by_key(|resource| self.ids.resources[*resource]);
         ssis.into_iter().map(|resource| self.lower_intended_configuration(resource, msdb)).collect()
     }
 
@@ -25,11 +25,11 @@ impl Lowering<'_, '_> {
     /// it in `server-name` of `[ssis.intended]`. Without an SSIS resource, that table's other keys have no
     /// use.
     pub(super) fn lower_stand_alone_sql_target(&mut self, msdb: &MsdbStores) -> Option<SqlTarget> {
-        if !self.resolved_estate.ssis_resources().is_empty() {
+        if !self.survey.ssis_resources().is_empty() {
             return None;
         }
-        let stated = &self.resolved_estate.document.ssis.intended;
-        let sql = stated.server_name.text().and_then(|name| self.resolved_estate.find_sql_server(name));
+        let stated = &self.survey.document.ssis.intended;
+        let sql = stated.server_name.text().and_then(|name| self.survey.find_sql_server(name));
         let unused = [
             stated.configuration_file.located(),
             stated.store_path.located(),
@@ -39,12 +39,12 @@ impl Lowering<'_, '_> {
             self.reader.report("SYN003", written.value, written.place, format!("`{}` is not checked, because no resource runs SSIS", written.value))
    .severity(Severity::Info).help("for SSIS outside the cluster, state only `server-name`, with a failover cluster instance of the estate");
         }
-        let resource = self.model_ids.resources[sql?];
+        let resource = self.ids.resources[sql?];
         Some(SqlTarget::Clustered { resource, store: msdb.by_clustered_instance[&resource] })
     }
 
     fn lower_intended_configuration(&mut self, ssis: usize, msdb: &MsdbStores) -> IntendedConfig {
-        let stated = self.resolved_estate.intended_configuration_for(ssis).cloned().unwrap_or_default();
+        let stated = self.survey.intended_configuration_for(ssis).cloned().unwrap_or_default();
         let mut derivation = Vec::new();
         let configuration_file = match stated.configuration_file.text() {
             Some(path) => Some(path.to_owned()),
@@ -60,11 +60,9 @@ impl Lowering<'_, '_> {
                 None
             }
         });
-        let sql = self.resolved_estate.sql_server_for_ssis(ssis).map(|sql| self.model_ids.resources[sql]);
-        if let (Some(resource), None) =
-            (self.resolved_estate.sql_server_for_ssis(ssis), stated.server_name.text())
-        {
-            derivation.push(format!("msdb of {}", self.resolved_estate.resources[resource].name.value));
+        let sql = self.survey.sql_server_for_ssis(ssis).map(|sql| self.ids.resources[sql]);
+        if let (Some(resource), None) = (self.survey.sql_server_for_ssis(ssis), stated.server_name.text()) {
+            derivation.push(format!("msdb of {}", self.survey.resources[resource].name.value));
         }
         let store = match stated.store_path.text() {
             Some(path) => Some(path.to_owned()),
@@ -81,7 +79,7 @@ impl Lowering<'_, '_> {
         });
         self.check_sql_server_name(&stated.server_name);
         IntendedConfig {
-            resource: self.model_ids.resources[ssis],
+            resource: self.ids.resources[ssis],
             configuration_file,
             sql: sql.map(|resource| SqlTarget::Clustered {
                 resource,
@@ -109,8 +107,8 @@ impl Lowering<'_, '_> {
 
     fn check_sql_server_name(&mut self, field: &Field<String>) {
         let Some(written) = field.located() else { return };
-        let servers = self.resolved_estate.sql_servers();
-        if self.resolved_estate.find_sql_server(written.value).is_none() {
+        let servers = self.survey.sql_servers();
+        if self.survey.find_sql_server(written.value).is_none() {
             let names: Vec<&str> = servers.iter().map(|(_, name, _)| name.as_str()).collect();
             report_unknown_name(
                 self.reader,
@@ -124,22 +122,19 @@ impl Lowering<'_, '_> {
     /// Derives the configuration file that SSIS should use if the estate states none: one on a disk of its
     /// role, or else any shared one that a node's registry names.
     fn derive_configuration_file(&self, ssis: usize) -> Option<&FileFacts> {
-        let own_disk = |file: &&FileFacts| matches!(file.at, FileLocation::Disk(disk) if self.resolved_estate.shares_group(disk, ssis));
-        let shared = self.resolved_estate.shared_configuration_files(ssis);
+        let own_disk = |file: &&FileFacts| matches!(file.at, FileLocation::Disk(disk) if self.survey.shares_group(disk, ssis));
+        let shared = self.survey.shared_configuration_files(ssis);
         let named = shared.iter().copied().find(|file| own_disk(file));
-        let on_own_disk = self
-            .resolved_estate
-            .files
-            .iter()
-            .find(|file| self.resolved_estate.is_configuration_on_own_disk(ssis, file));
+        let on_own_disk =
+            self.survey.files.iter().find(|file| self.survey.is_configuration_on_own_disk(ssis, file));
         named.or(on_own_disk).or(shared.first().copied())
     }
 
     /// Derives the package folder that SSIS should use if the estate states none: `Packages` on a disk of its
     /// role, the only folder there, or the first `StorePath` of its configuration file.
     fn derive_package_folder(&self, ssis: usize) -> Option<String> {
-        let own_disk = |folder: &&FolderFacts| matches!(folder.at, FileLocation::Disk(disk) if self.resolved_estate.shares_group(disk, ssis));
-        let folders: Vec<&FolderFacts> = self.resolved_estate.folders.iter().filter(own_disk).collect();
+        let own_disk = |folder: &&FolderFacts| matches!(folder.at, FileLocation::Disk(disk) if self.survey.shares_group(disk, ssis));
+        let folders: Vec<&FolderFacts> = self.survey.folders.iter().filter(own_disk).collect();
         let packages =
             folders.iter().find(|folder| file_name(&folder.path.value).eq_ignore_ascii_case("Packages"));
         let only = if folders.len() == 1 { folders.first() } else { None };
@@ -147,7 +142,7 @@ impl Lowering<'_, '_> {
         // which.
         packages
             .or(only)
-            .filter(|_| self.resolved_estate.other_ssis_in_role(ssis).next().is_none())
+            .filter(|_| self.survey.other_ssis_in_role(ssis).next().is_none())
             .map(|folder| folder.path.value.clone())
             .or_else(|| {
                 let file = self.derive_configuration_file(ssis)?.content.as_ref()?;

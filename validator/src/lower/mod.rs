@@ -130,9 +130,9 @@ fn push_within_id_limit<I: Id, T>(items: &mut IdVec<I, T>, item: T, is_over_limi
 
 /// The context for converting a name-resolved estate ([`Survey`]) to the simulator's model.
 pub(crate) struct Lowering<'a, 'r> {
-    resolved_estate: &'a Survey,
+    survey: &'a Survey,
     reader: &'a mut Reader<'r>,
-    model_ids: ModelIds,
+    ids: ModelIds,
     interned_storage: InternedStorage,
 }
 
@@ -143,7 +143,7 @@ pub(crate) fn lower_estate(
     script: &Script,
     reader: &mut Reader<'_>,
 ) -> Option<(Estate, ModelIdsAndStorage)> {
-    if survey.nodes.is_empty() { None } else { lower_resolved_estate(survey, script, reader) }
+    if survey.nodes.is_empty() { None } else { lower_survey(survey, script, reader) }
 }
 
 /// Converts an estate that describes no cluster to the simulator's model. The model has no nodes, so it must
@@ -152,10 +152,10 @@ pub(crate) fn lower_estate_without_cluster(survey: &Survey, reader: &mut Reader<
     if survey.has_cluster() {
         return None;
     }
-    lower_resolved_estate(survey, &Script::default(), reader).map(|(estate, _)| estate)
+    lower_survey(survey, &Script::default(), reader).map(|(estate, _)| estate)
 }
 
-fn lower_resolved_estate(
+fn lower_survey(
     survey: &Survey,
     script: &Script,
     reader: &mut Reader<'_>,
@@ -164,19 +164,15 @@ fn lower_resolved_estate(
     if !survey.is_structurally_valid() || !grouped || exceeds_size_limits(survey, reader) {
         return None;
     }
-    let mut lowering = Lowering {
-        resolved_estate: survey,
-        model_ids: ModelIds::new(survey),
-        interned_storage: InternedStorage::default(),
-        reader,
-    };
+    let mut lowering =
+        Lowering { survey, ids: ModelIds::new(survey), interned_storage: InternedStorage::default(), reader };
     let estate = lowering.build_estate(script);
-    let (ids, storage) = (lowering.model_ids, lowering.interned_storage);
+    let (ids, storage) = (lowering.ids, lowering.interned_storage);
     let Some(mut estate) = estate else {
         report_estate_too_large(survey, reader);
         return None;
     };
-    let lowered = ModelIdsAndStorage { model_ids: ids, interned_storage: storage };
+    let lowered = ModelIdsAndStorage { ids, interned_storage: storage };
     estate.rates = rates::lower_rates(survey, &estate, &lowered, reader);
     (!has_blocking_error(reader)).then_some((estate, lowered))
 }
@@ -184,14 +180,14 @@ fn lower_resolved_estate(
 /// The ids that the simulator's model gave to an estate's objects and files, which are needed to convert a
 /// scenario's script and expected results.
 pub(crate) struct ModelIdsAndStorage {
-    model_ids: ModelIds,
+    ids: ModelIds,
     interned_storage: InternedStorage,
 }
 
 impl ModelIdsAndStorage {
     /// Returns the id in the simulator's model of the resource at this position in the estate file.
     pub(crate) fn resource_id(&self, index: usize) -> ResourceId {
-        self.model_ids.resources[index]
+        self.ids.resources[index]
     }
 }
 
@@ -234,7 +230,7 @@ fn report_estate_too_large(survey: &Survey, reader: &mut Reader<'_>) {
 
 impl Lowering<'_, '_> {
     fn build_estate(&mut self, script: &Script) -> Option<Estate> {
-        let document = &self.resolved_estate.document;
+        let document = &self.survey.document;
         let assumptions = self.lower_assumptions();
         let services = self.lower_services();
         let resources = self.lower_resources(&assumptions);
@@ -275,7 +271,7 @@ impl Lowering<'_, '_> {
         }
         let mut estate = Estate {
             name: document.name.text().unwrap_or("estate").to_owned(),
-            sql_server: self.resolved_estate.sql,
+            sql_server: self.survey.sql,
             cluster,
             by_priority: in_priority_order(&groups),
             virtual_machines: virtual_machines(&groups),
@@ -319,10 +315,10 @@ impl Lowering<'_, '_> {
     /// Converts the Windows services of all nodes to the simulator's model, in id order.
     fn lower_services(&mut self) -> IdVec<ServiceId, Service> {
         let mut services = IdVec::default();
-        for node in indexes_in_id_order(&self.model_ids.nodes) {
-            for index in indexes_in_id_order(&self.model_ids.services[node]) {
-                let service = &self.resolved_estate.nodes[node].services[index];
-                let document = &self.resolved_estate.document.node[node].value.service[index].value;
+        for node in indexes_in_id_order(&self.ids.nodes) {
+            for index in indexes_in_id_order(&self.ids.services[node]) {
+                let service = &self.survey.nodes[node].services[index];
+                let document = &self.survey.document.node[node].value.service[index].value;
                 let start_type = self.keyword_or_default(
                     &document.start_type,
                     &[
@@ -335,14 +331,14 @@ impl Lowering<'_, '_> {
                 let recovery =
                     self.duration_if_set(Key::RestartServiceAfter, &document.restart_service_after);
                 services.push(Service {
-                    node: self.model_ids.nodes[node],
+                    node: self.ids.nodes[node],
                     name: service.name.value.clone(),
                     kind: self.classify_service(&service.name.value),
                     start_type,
                     account: document.account.text().unwrap_or("NT AUTHORITY\\NETWORK SERVICE").to_owned(),
                     recovery,
                     is_assumed: self
-                        .resolved_estate
+                        .survey
                         .services_assumed_installed
                         .contains(&(node, service.name.value.clone())),
                 });
@@ -355,7 +351,7 @@ impl Lowering<'_, '_> {
     /// preferred.
     fn classify_service(&self, name: &str) -> ServiceKind {
         let versions: Vec<_> = ssis_versions_of_service(name).collect();
-        let own = versions.iter().find(|version| Some(**version) == self.resolved_estate.sql);
+        let own = versions.iter().find(|version| Some(**version) == self.survey.sql);
         if let Some(version) = own.or(versions.first()) {
             return ServiceKind::Ssis(*version);
         }

@@ -32,12 +32,7 @@ const MAX_TIME_LIMIT_HOURS: u64 = 24 * 366;
 impl Lowering<'_, '_> {
     /// Converts the promises to the simulator's model, in file order. Invalid ones are reported and skipped.
     pub(super) fn lower_promises(&mut self) -> Vec<Promise> {
-        self.resolved_estate
-            .document
-            .promise
-            .iter()
-            .filter_map(|promise| self.lower_promise(promise))
-            .collect()
+        self.survey.document.promise.iter().filter_map(|promise| self.lower_promise(promise)).collect()
     }
 
     fn lower_promise(&mut self, written: &Located<PromiseDocument>) -> Option<Promise> {
@@ -87,11 +82,11 @@ impl Lowering<'_, '_> {
         let (subject, name) = match (resource, group, document.is.located()) {
             (None, None, None) => return Some(None),
             (Some(name), None, Some(_)) => {
-                let index = self.resolved_estate.resource(name.value)?;
-                (Subject::Resource(self.model_ids.resources[index]), name)
+                let index = self.survey.resource(name.value)?;
+                (Subject::Resource(self.ids.resources[index]), name)
             }
             (None, Some(name), Some(_)) => {
-                (Subject::Group(self.model_ids.groups[self.resolved_estate.group(name.value)?]), name)
+                (Subject::Group(self.ids.groups[self.survey.group(name.value)?]), name)
             }
             _ => {
                 self.report_missing_promise_keys("`is` with either `resource` or `group`", place);
@@ -103,13 +98,7 @@ impl Lowering<'_, '_> {
             word if same_word(word, SSIS_INTENDED_CONFIG_KEYWORD) => {
                 self.intended_ssis_state_pattern(subject, state)?
             }
-            _ => expectations::parse_state_pattern(
-                self.resolved_estate,
-                &self.model_ids,
-                self.reader,
-                subject,
-                state,
-            )?,
+            _ => expectations::parse_state_pattern(self.survey, &self.ids, self.reader, subject, state)?,
         };
         let text = format!("{} is {}", name.value, state.value.trim());
         let expected = StateExpectation { subject, pattern, text: text.clone() };
@@ -121,9 +110,8 @@ impl Lowering<'_, '_> {
         subject: Subject,
         written: Located<&String>,
     ) -> Option<StatePattern> {
-        let ssis = self.resolved_estate.ssis_resources();
-        let is_ssis =
-            ssis.into_iter().any(|index| subject == Subject::Resource(self.model_ids.resources[index]));
+        let ssis = self.survey.ssis_resources();
+        let is_ssis = ssis.into_iter().any(|index| subject == Subject::Resource(self.ids.resources[index]));
         if !is_ssis {
             let message = "only a clustered SSIS service has an intended configuration";
             self.reader
@@ -158,7 +146,7 @@ impl Lowering<'_, '_> {
             self.report_missing_promise_keys(&format!("a `package` to {word}"), place);
             return None;
         }
-        let index = self.resolved_estate.client(client.value)?;
+        let index = self.survey.client(client.value)?;
         let request = Request {
             action,
             store,
@@ -166,7 +154,7 @@ impl Lowering<'_, '_> {
         };
         let of_package = package.map_or(String::new(), |package| format!(" {package}"));
         let text = format!("{} can {word}{of_package}", client.value);
-        Some(Some((text, Condition::Can { client: self.model_ids.clients[index], request })))
+        Some(Some((text, Condition::Can { client: self.ids.clients[index], request })))
     }
 
     fn parse_covered_faults(&mut self, document: &PromiseDocument, place: Place) -> Option<CoveredFaults> {

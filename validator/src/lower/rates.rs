@@ -52,7 +52,7 @@ pub(super) fn lower_rates(
     reader: &mut Reader<'_>,
 ) -> Rates {
     let document = &survey.document.rates;
-    let mut lowering = RatesLowering { resolved_estate: survey, estate, ids_and_storage: lowered, reader };
+    let mut lowering = RatesLowering { survey, estate, ids_and_storage: lowered, reader };
     let mut failures = lowering.node_power_failures(document);
     if document.failure.len() > MAX_RECURRING_FAILURES {
         let message = format!(
@@ -80,7 +80,7 @@ fn probability_or_certain(field: &Field<Probability>) -> Chance {
 }
 
 struct RatesLowering<'a, 'r> {
-    resolved_estate: &'a Survey,
+    survey: &'a Survey,
     estate: &'a Estate,
     ids_and_storage: &'a ModelIdsAndStorage,
     reader: &'a mut Reader<'r>,
@@ -182,7 +182,7 @@ impl RatesLowering<'_, '_> {
         faults.sort_by_key(|fault| self.manual_restart_action(fault).is_none());
         let repairs = faults.iter().filter_map(|fault| self.manual_restart_action(fault)).collect();
         let manual_restart = self
-            .resolved_estate
+            .survey
             .document
             .rates
             .manual_restart
@@ -227,7 +227,7 @@ impl RatesLowering<'_, '_> {
         let lines = targets.into_iter().map(|target| Located { value: line(target), place: written.place });
         let mut faults = Vec::new();
         for line in lines {
-            let step = script::parse_step(&line, self.resolved_estate, self.reader)?;
+            let step = script::parse_step(&line, self.survey, self.reader)?;
             let action = scenario::lower_action(&step, self.estate, self.ids_and_storage);
             if !RECURRING_FAILURE_ACTIONS.contains(&action.verb()) {
                 return self.report_non_failure_verb(document);

@@ -88,9 +88,9 @@ impl Lowering<'_, '_> {
         let checkpointed = self.checkpointed_keys(script);
         self.intern_registry_entries(&mut registry, script, &checkpointed);
         self.intern_checkpoints(&mut registry, &checkpointed);
-        let mut values = vec![Interned::new(); self.resolved_estate.nodes.len()];
-        for node in indexes_in_id_order(&self.model_ids.nodes) {
-            values[node] = registry.intern_values(&self.resolved_estate.nodes[node].registry);
+        let mut values = vec![Interned::new(); self.survey.nodes.len()];
+        for node in indexes_in_id_order(&self.ids.nodes) {
+            values[node] = registry.intern_values(&self.survey.nodes[node].registry);
         }
         registry.values_by_node = values;
         for line in &script.lines {
@@ -104,7 +104,7 @@ impl Lowering<'_, '_> {
     /// Lists every checkpoint as (resource, key, exists initially), including those that only the script
     /// mentions.
     fn checkpointed_keys(&self, script: &Script) -> Vec<(usize, String, bool)> {
-        let stated = self.resolved_estate.checkpoints.iter();
+        let stated = self.survey.checkpoints.iter();
         let mut keys: Vec<(usize, String, bool)> = stated
             .filter_map(|checkpoint| Some((checkpoint.resource?, checkpoint.key.value.clone(), true)))
             .collect();
@@ -118,9 +118,7 @@ impl Lowering<'_, '_> {
                 keys.push((*resource, key.clone(), false));
             }
         }
-        keys.sort_by_cached_key(|(resource, key, _)| {
-            (self.model_ids.resources[*resource], key.to_lowercase())
-        });
+        keys.sort_by_cached_key(|(resource, key, _)| (self.ids.resources[*resource], key.to_lowercase()));
         keys.dedup_by(|later, first| later.0 == first.0 && later.1.eq_ignore_ascii_case(&first.1));
         keys
     }
@@ -131,18 +129,12 @@ impl Lowering<'_, '_> {
         script: &Script,
         checkpointed: &[(usize, String, bool)],
     ) {
-        let copies = self
-            .resolved_estate
-            .checkpoints
-            .iter()
-            .filter_map(|checkpoint| checkpoint.copy.as_ref())
-            .flatten();
+        let copies =
+            self.survey.checkpoints.iter().filter_map(|checkpoint| checkpoint.copy.as_ref()).flatten();
         let roots: HashSet<String> =
             checkpointed.iter().map(|(_, key, _)| keys::normalize_checkpoint_key(key)).collect();
         let covered = |value: &&RegistryValue| is_below_any_key(&value.key, &roots);
-        for value in
-            self.resolved_estate.nodes.iter().flat_map(|node| &node.registry).chain(copies).filter(covered)
-        {
+        for value in self.survey.nodes.iter().flat_map(|node| &node.registry).chain(copies).filter(covered) {
             registry.intern_key_and_value_name(&value.key, &value.name);
         }
         for line in &script.lines {
@@ -160,7 +152,7 @@ impl Lowering<'_, '_> {
             .collect();
         by_key.sort();
         let mut copies: HashMap<(usize, &str), &RegistryValues> = HashMap::new();
-        for checkpoint in self.resolved_estate.checkpoints.iter().rev() {
+        for checkpoint in self.survey.checkpoints.iter().rev() {
             if let Some(resource) = checkpoint.resource {
                 let at = (resource, checkpoint.key.value.as_str());
                 match &checkpoint.copy {
@@ -181,7 +173,7 @@ impl Lowering<'_, '_> {
                 registry.exceeds_size_limit = true;
                 return;
             }
-            let resource = self.model_ids.resources[*resource];
+            let resource = self.ids.resources[*resource];
             let checkpoint = Checkpoint { resource, key: key.clone(), covers, copy };
             let id =
                 push_within_id_limit(&mut registry.checkpoints, checkpoint, &mut registry.exceeds_size_limit);

@@ -15,21 +15,21 @@ impl Lowering<'_, '_> {
     /// Adds the availability groups to the simulator's model of the cluster, which must otherwise be
     /// complete.
     pub(super) fn add_availability_groups(&mut self, estate: &mut Estate) {
-        let survey = self.resolved_estate;
+        let survey = self.survey;
         let mut groups: Vec<usize> = survey.resources_of_type(ResourceType::AvailabilityGroup).collect();
-        groups.sort_by_key(|index| self.model_ids.resources[*index]);
+        groups.sort_by_key(|index| self.ids.resources[*index]);
         for index in groups {
             estate.listeners.extend(self.lower_listeners(index));
             match survey.initial_primary(index) {
                 Some(primary) => self.add_availability_group(estate, index, primary),
                 None if self.has_explicit_possible_owners(index) => {}
-                None => estate.availability_groups_with_unknown_owners.push(self.model_ids.resources[index]),
+                None => estate.availability_groups_with_unknown_owners.push(self.ids.resources[index]),
             }
         }
     }
 
     fn has_explicit_possible_owners(&self, index: usize) -> bool {
-        self.resolved_estate.document.resource[index]
+        self.survey.document.resource[index]
             .value
             .possible_owners
             .value()
@@ -37,7 +37,7 @@ impl Lowering<'_, '_> {
     }
 
     fn add_availability_group(&mut self, estate: &mut Estate, index: usize, primary: &ReplicaFacts) {
-        let (survey, resource) = (self.resolved_estate, self.model_ids.resources[index]);
+        let (survey, resource) = (self.survey, self.ids.resources[index]);
         let before = survey
             .replicas_of(index)
             .take_while(|replica| replica.document_index != primary.document_index)
@@ -81,7 +81,7 @@ impl Lowering<'_, '_> {
         replicas: Vec<ReplicaId>,
         primary: ReplicaId,
     ) -> AvailabilityGroup {
-        let survey = self.resolved_estate;
+        let survey = self.survey;
         let document = &survey.document.resource[index].value;
         let databases = document.databases.value().map(|names| {
             let mut names: Vec<String> = names.iter().map(|name| name.value.clone()).collect();
@@ -90,7 +90,7 @@ impl Lowering<'_, '_> {
             names
         });
         AvailabilityGroup {
-            resource: self.model_ids.resources[index],
+            resource: self.ids.resources[index],
             replicas,
             initial_primary: primary,
             db_failover: self.is_flag_key_enabled(Key::DbFailover, &document.db_failover),
@@ -105,7 +105,7 @@ impl Lowering<'_, '_> {
 
     /// Returns the listeners of an availability group: the network names that it depends on.
     fn lower_listeners(&self, group: usize) -> Vec<Listener> {
-        let survey = self.resolved_estate;
+        let survey = self.survey;
         let providers =
             survey.resources[group].depends_on.providers().filter_map(|provider| provider.resource);
         let names =
@@ -113,8 +113,8 @@ impl Lowering<'_, '_> {
         let listener = |index: usize| {
             let document = &survey.document.resource[index].value;
             Listener {
-                resource: self.model_ids.resources[index],
-                availability_group: self.model_ids.resources[group],
+                resource: self.ids.resources[index],
+                availability_group: self.ids.resources[group],
                 register_all_providers_ip: self.flag_or_default(&document.register_all_providers_ip, true),
                 host_record_ttl: Millis::seconds(
                     document.host_record_ttl.value().map_or(1200, |ttl| u64::from(*ttl)),
@@ -128,16 +128,16 @@ impl Lowering<'_, '_> {
     }
 
     fn lower_replica(&mut self, facts: &ReplicaFacts) -> Replica {
-        let document = &self.resolved_estate.document.replica[facts.document_index].value;
+        let document = &self.survey.document.replica[facts.document_index].value;
         let session_timeout = self.duration_or_default(Key::SessionTimeout, &document.session_timeout);
         Replica {
-            availability_group: self.model_ids.resources[facts.availability_group],
+            availability_group: self.ids.resources[facts.availability_group],
             server_name: facts.name.value.clone(),
             instance: match facts.instance {
                 InstanceRef::StandAlone(node, service) => {
-                    ReplicaInstance::StandAlone(self.model_ids.services[node][service])
+                    ReplicaInstance::StandAlone(self.ids.services[node][service])
                 }
-                InstanceRef::Clustered(sql) => ReplicaInstance::Clustered(self.model_ids.resources[sql]),
+                InstanceRef::Clustered(sql) => ReplicaInstance::Clustered(self.ids.resources[sql]),
             },
             modes: facts.availability_and_failover_modes,
             session_timeout,

@@ -34,7 +34,7 @@ impl Lowering<'_, '_> {
     pub(super) fn lower_resources(&mut self, assumptions: &Assumptions) -> IdVec<ResourceId, Resource> {
         self.check_resource_type_names();
         self.check_timings_of_unused_types();
-        let order = indexes_in_id_order(&self.model_ids.resources);
+        let order = indexes_in_id_order(&self.ids.resources);
         let mut resources: IdVec<ResourceId, Resource> =
             order.into_iter().map(|index| self.lower_resource(index, assumptions)).collect();
         self.add_identifier_problems(&mut resources);
@@ -50,7 +50,7 @@ impl Lowering<'_, '_> {
     }
 
     pub(super) fn mark_standby_addresses_persistent(&self, estate: &mut Estate) {
-        for (document, id) in self.resolved_estate.document.resource.iter().zip(&self.model_ids.resources) {
+        for (document, id) in self.survey.document.resource.iter().zip(&self.ids.resources) {
             if document.value.persistent_state.value().is_none() && estate.is_standby_address(*id) {
                 estate.resources[*id].persistent_state = true;
             }
@@ -58,7 +58,7 @@ impl Lowering<'_, '_> {
     }
 
     fn lower_resource(&mut self, index: usize, assumptions: &Assumptions) -> Resource {
-        let survey = self.resolved_estate;
+        let survey = self.survey;
         let document = &survey.document.resource[index].value;
         let (facts, of_type) = (&survey.resources[index], survey.type_info(index));
         let kind = self.lower_resource_kind(index, document);
@@ -79,9 +79,8 @@ impl Lowering<'_, '_> {
             name: facts.name.value.clone(),
             kind,
             type_name: document.kind.text().unwrap_or("").to_owned(),
-            group: self.model_ids.groups
-                [facts.group.expect("SYN005 and SYN006 reject resources without a group")],
-            possible_owners: facts.owners.iter().map(|node| self.model_ids.nodes[*node]).collect(),
+            group: self.ids.groups[facts.group.expect("SYN005 and SYN006 reject resources without a group")],
+            possible_owners: facts.owners.iter().map(|node| self.ids.nodes[*node]).collect(),
             depends_on: self.lower_dependencies(index),
             dependents: Vec::new(),
             restart_action,
@@ -127,7 +126,7 @@ impl Lowering<'_, '_> {
     /// Returns the configuration defect of a resource that lacks a dependency required by its type (rule
     /// CLU016). `None` also if its dependencies or their types were not read from the real cluster.
     fn missing_dependency_defect(&self, index: usize) -> Option<ConfigurationDefect> {
-        let survey = self.resolved_estate;
+        let survey = self.survey;
         let kind = survey.missing_dependency_types(index).next()?;
         let mut providers =
             survey.resources[index].depends_on.providers().filter_map(|provider| provider.resource);
@@ -137,9 +136,9 @@ impl Lowering<'_, '_> {
     }
 
     fn lower_dependencies(&self, index: usize) -> DependencyExpression {
-        let facts = &self.resolved_estate.resources[index].depends_on;
+        let facts = &self.survey.resources[index].depends_on;
         let provider = |provider: &crate::survey::dependencies::DependencyRef| {
-            self.model_ids.resources[provider.resource.expect("CLU001 rejects unknown providers")]
+            self.ids.resources[provider.resource.expect("CLU001 rejects unknown providers")]
         };
         let mut parts: Vec<DependencyPart> = facts
             .parts
@@ -159,34 +158,34 @@ impl Lowering<'_, '_> {
     /// Returns the network of an IP Address resource: the stated one, or the only client network.
     fn resolve_address_network(&mut self, document: &ResourceDocument) -> Option<NetworkId> {
         if let Some(written) = document.network.located() {
-            let known = self.resolved_estate.network(written.value);
+            let known = self.survey.network(written.value);
             if known.is_none() {
-                let names = self.resolved_estate.networks.iter().map(|network| network.name.value.as_str());
+                let names = self.survey.networks.iter().map(|network| network.name.value.as_str());
                 crate::reader::names::report_unknown_name(self.reader, "network", written, names);
             }
-            return known.map(|network| self.model_ids.networks[network]);
+            return known.map(|network| self.ids.networks[network]);
         }
         let for_clients = |network: &usize| {
-            let stated = self.resolved_estate.document.network.get(*network);
+            let stated = self.survey.document.network.get(*network);
             let role = stated.and_then(|network| network.value.role.value());
             role.is_none_or(|role| *role == Quantity::Number(3))
         };
-        let mut networks = (0..self.resolved_estate.networks.len()).filter(for_clients);
+        let mut networks = (0..self.survey.networks.len()).filter(for_clients);
         let first = networks.next()?;
-        networks.next().is_none().then(|| self.model_ids.networks[first])
+        networks.next().is_none().then(|| self.ids.networks[first])
     }
 
     fn lower_resource_kind(&mut self, index: usize, document: &ResourceDocument) -> ResourceKind {
-        match self.resolved_estate.resources[index].kind {
+        match self.survey.resources[index].kind {
             ResourceType::PhysicalDisk => ResourceKind::PhysicalDisk,
             ResourceType::IpAddress => {
                 ResourceKind::IpAddress { network: self.resolve_address_network(document) }
             }
-            ResourceType::NetworkName => ResourceKind::NetworkName {
-                dns_name: self.resolved_estate.dns_name(index).unwrap_or_default(),
-            },
+            ResourceType::NetworkName => {
+                ResourceKind::NetworkName { dns_name: self.survey.dns_name(index).unwrap_or_default() }
+            }
             ResourceType::SqlServer => {
-                let servers = self.resolved_estate.sql_servers();
+                let servers = self.survey.sql_servers();
                 let server = servers.binary_search_by_key(&index, |(sql, ..)| *sql);
                 let (_, name, instance) = &servers[server.expect("it is a SQL Server resource")];
                 ResourceKind::SqlServer {
@@ -201,16 +200,16 @@ impl Lowering<'_, '_> {
             ResourceType::AvailabilityGroup => ResourceKind::AvailabilityGroup,
             // Without the service name, it is not possible to check where the service is installed.
             ResourceType::GenericService
-                if self.resolved_estate.is_unknown(EstateTableRef::Resource(index), "service-name") =>
+                if self.survey.is_unknown(EstateTableRef::Resource(index), "service-name") =>
             {
                 ResourceKind::Other
             }
             ResourceType::GenericService => {
                 let service_name = document.service_name.text().unwrap_or("").to_owned();
                 let mut installed: IdVec<NodeId, Option<ServiceId>> =
-                    self.resolved_estate.nodes.iter().map(|_| None).collect();
-                for (node, service) in self.resolved_estate.installations_of(&service_name) {
-                    installed[self.model_ids.nodes[*node]] = Some(self.model_ids.services[*node][*service]);
+                    self.survey.nodes.iter().map(|_| None).collect();
+                for (node, service) in self.survey.installations_of(&service_name) {
+                    installed[self.ids.nodes[*node]] = Some(self.ids.services[*node][*service]);
                 }
                 ResourceKind::GenericService {
                     installed,
@@ -228,14 +227,12 @@ impl Lowering<'_, '_> {
         if !self.flag_or_default(&document.use_network_name, false) {
             return None;
         }
-        let providers = self.resolved_estate.resources[index]
-            .depends_on
-            .providers()
-            .filter_map(|provider| provider.resource);
+        let providers =
+            self.survey.resources[index].depends_on.providers().filter_map(|provider| provider.resource);
         let name = providers
             .into_iter()
-            .find(|provider| self.resolved_estate.resources[*provider].kind == ResourceType::NetworkName);
-        name.map(|name| self.model_ids.resources[name])
+            .find(|provider| self.survey.resources[*provider].kind == ResourceType::NetworkName);
+        name.map(|name| self.ids.resources[name])
     }
 
     fn lower_restart_action(
@@ -298,7 +295,7 @@ impl Lowering<'_, '_> {
     /// Validates the start and stop times that `[timings]` gives for resource types that no resource has.
     /// Errors in them do not affect a simulation, so they are warnings.
     fn check_timings_of_unused_types(&mut self) {
-        let document = &self.resolved_estate.document;
+        let document = &self.survey.document;
         let used: BTreeSet<String> =
             document.resource.iter().filter_map(|resource| resource.value.kind.text()).map(folded).collect();
         for (kind, timing) in document.timings.online.0.iter().chain(&document.timings.offline.0) {

@@ -45,8 +45,7 @@ pub(crate) fn lower_scenario(
             .report("SYN008", "script", script.lines[MAX_SCRIPT_STEPS].place, message)
             .help("split the scenario");
     }
-    let expect =
-        super::expectations::lower_expectations(&document.expect, survey, &lowered.model_ids, reader);
+    let expect = super::expectations::lower_expectations(&document.expect, survey, &lowered.ids, reader);
     let mut steps = lower_steps(script, &estate, &settings, lowered);
     add_fault_end_steps(&mut steps, script);
     let choices = super::choices::lower_fixed_random_choices(&document.choice, reader);
@@ -138,7 +137,7 @@ pub(crate) fn fault_end_step(written: &Step, step: &ScriptStep) -> Option<Script
 }
 
 pub(super) fn lower_action(step: &Step, estate: &Estate, lowered: &ModelIdsAndStorage) -> Action {
-    let ids = &lowered.model_ids;
+    let ids = &lowered.ids;
     let service = |service: &ServiceRef| match *service {
         ServiceRef::Resource(resource) => ServiceTarget::Resource(ids.resources[resource]),
         ServiceRef::OnNode(node, service) => ServiceTarget::Service(ids.services[node][service]),
@@ -239,7 +238,7 @@ pub(super) fn lower_action(step: &Step, estate: &Estate, lowered: &ModelIdsAndSt
 fn lower_property_assignment(
     written: &setting::PropertyAssignment,
     next: Option<&Vec<(EstateId, EstateId)>>,
-    ModelIdsAndStorage { model_ids: ids, .. }: &ModelIdsAndStorage,
+    ModelIdsAndStorage { ids, .. }: &ModelIdsAndStorage,
 ) -> model::Setting {
     model::Setting {
         of: match written.of {

@@ -85,14 +85,14 @@ impl InternedStorage {
 impl Lowering<'_, '_> {
     pub(super) fn lower_file_location(&self, at: FileLocation) -> Volume {
         match at {
-            FileLocation::Local(node) => Volume::Local(self.model_ids.nodes[node]),
-            FileLocation::Disk(disk) => Volume::Disk(self.model_ids.resources[disk]),
+            FileLocation::Local(node) => Volume::Local(self.ids.nodes[node]),
+            FileLocation::Disk(disk) => Volume::Disk(self.ids.resources[disk]),
             FileLocation::Share => Volume::Share,
         }
     }
 
     pub(super) fn intern_files(&mut self) {
-        for file in &self.resolved_estate.files {
+        for file in &self.survey.files {
             let id = self.interned_storage.intern_file(self.lower_file_location(file.at), &file.path.value);
             if let Some(content) = &file.content {
                 self.interned_storage.file_contents[id] =
@@ -103,7 +103,7 @@ impl Lowering<'_, '_> {
 
     /// Assigns ids to the names of the SSIS packages that `[rates]` runs on a schedule.
     pub(super) fn intern_recurring_packages(&mut self) {
-        for runs in &self.resolved_estate.document.rates.package_run {
+        for runs in &self.survey.document.rates.package_run {
             if let Some(package) = runs.value.package.text() {
                 self.interned_storage.intern_package(package);
             }
@@ -151,7 +151,7 @@ impl Lowering<'_, '_> {
     /// Assigns ids to the folders that the estate lists, and to the default package folder of each SSIS
     /// service.
     pub(super) fn intern_folders(&mut self, services: &IdVec<ServiceId, Service>) {
-        let clients = self.resolved_estate.clients.len();
+        let clients = self.survey.clients.len();
         for service in services.iter() {
             if let ServiceKind::Ssis(version) = service.kind {
                 self.interned_storage.intern_folder(
@@ -162,7 +162,7 @@ impl Lowering<'_, '_> {
                 );
             }
         }
-        for folder in &self.resolved_estate.folders {
+        for folder in &self.survey.folders {
             self.interned_storage.volumes_with_folders.insert(folder.at);
             let id = self.interned_storage.intern_folder(
                 self.lower_file_location(folder.at),
@@ -202,20 +202,20 @@ impl Lowering<'_, '_> {
                 write: held.write,
             })
         };
-        indexes_in_id_order(&self.model_ids.clients).into_iter().map(client_rights).collect()
+        indexes_in_id_order(&self.ids.clients).into_iter().map(client_rights).collect()
     }
 
     /// Creates the msdb package store of every failover cluster instance and stand-alone instance.
     pub(super) fn add_msdb_stores(&mut self, services: &IdVec<ServiceId, Service>) -> MsdbStores {
         let mut msdb = MsdbStores::default();
-        for &(sql, ..) in self.resolved_estate.sql_servers() {
-            let packages = self.resolved_estate.document.resource[sql]
+        for &(sql, ..) in self.survey.sql_servers() {
+            let packages = self.survey.document.resource[sql]
                 .value
                 .packages
                 .iter()
                 .map(|name| self.interned_storage.intern_package(&name.value))
                 .collect();
-            let resource = self.model_ids.resources[sql];
+            let resource = self.ids.resources[sql];
             let store = self.interned_storage.add_package_store(StoreKind::ClusteredMsdb(resource), packages);
             msdb.by_clustered_instance.insert(resource, store);
         }
@@ -229,15 +229,12 @@ impl Lowering<'_, '_> {
     }
 
     fn collect_per_node<T>(&mut self, mut value_for: impl FnMut(&mut Self, NodeId) -> T) -> IdVec<NodeId, T> {
-        (0..self.resolved_estate.nodes.len())
-            .map(NodeId::from_index)
-            .map(|node| value_for(self, node))
-            .collect()
+        (0..self.survey.nodes.len()).map(NodeId::from_index).map(|node| value_for(self, node)).collect()
     }
 
     /// Resolves a file path to one shared file, or to a separate local file on each node.
     pub(super) fn resolve_file_path(&mut self, path: &str) -> FilePath {
-        match self.resolved_estate.path_kind(path) {
+        match self.survey.path_kind(path) {
             PathKind::Disk(disk) => ResolvedPath::Shared(
                 self.interned_storage.intern_file(self.lower_file_location(FileLocation::Disk(disk)), path),
             ),
@@ -256,8 +253,8 @@ impl Lowering<'_, '_> {
     /// Resolves a folder path to one shared folder, or to one on each node. A relative path starts at the
     /// SSIS program folder.
     pub(super) fn resolve_folder_path(&mut self, path: &str) -> Option<FolderPath> {
-        let clients = self.resolved_estate.clients.len();
-        Some(match self.resolved_estate.path_kind(path) {
+        let clients = self.survey.clients.len();
+        Some(match self.survey.path_kind(path) {
             PathKind::Empty => return None,
             PathKind::Disk(disk) => {
                 let at = FileLocation::Disk(disk);
@@ -271,7 +268,7 @@ impl Lowering<'_, '_> {
             }
             PathKind::Unc | PathKind::ClusterStorage => {
                 let exists = self
-                    .resolved_estate
+                    .survey
                     .share_containing(path)
                     .is_some_and(|share| share.folder.is_empty() && share.file.is_empty());
                 ResolvedPath::Shared(self.interned_storage.intern_folder(
@@ -298,7 +295,7 @@ impl Lowering<'_, '_> {
 
     /// Resolves a relative path such as `..\Packages` against the SSIS program folder `DTS\Binn`.
     fn resolve_in_program_folder(&self, relative: &str) -> String {
-        let version = self.resolved_estate.sql.unwrap_or(callboard_sim::model::version::SqlVersion::Sql2016);
+        let version = self.survey.sql.unwrap_or(callboard_sim::model::version::SqlVersion::Sql2016);
         let file = version.default_configuration_file();
         let mut parts: Vec<&str> = file.split('\\').collect();
         parts.pop();

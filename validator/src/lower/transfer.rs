@@ -25,7 +25,7 @@ const DEFAULT_ROUND_TRIP_TIME: u64 = 1;
 
 impl Lowering<'_, '_> {
     pub(super) fn lower_package_transfer(&mut self) -> Transfer {
-        let document = &self.resolved_estate.document.transfer;
+        let document = &self.survey.document.transfer;
         let size = self.parse_bounded_size_or_speed(&document.package_size, &SIZE_UNITS, 1..=1 << 40);
         let speed =
             self.parse_bounded_size_or_speed(&document.link_speed, &SPEED_UNITS, 1_000..=10_000_000_000_000);

@@ -15,12 +15,12 @@ impl Lowering<'_, '_> {
     pub(super) fn lower_unknown_facts(&self) -> Vec<UnknownFact> {
         let object = |table: EstateTableRef| match table {
             EstateTableRef::TopLevel | EstateTableRef::Cluster | EstateTableRef::Quorum => Object::Cluster,
-            EstateTableRef::Network(network) => Object::Network(self.model_ids.networks[network]),
-            EstateTableRef::Node(node) => Object::Node(self.model_ids.nodes[node]),
-            EstateTableRef::Group(group) => Object::Group(self.model_ids.groups[group]),
-            EstateTableRef::Resource(resource) => Object::Resource(self.model_ids.resources[resource]),
+            EstateTableRef::Network(network) => Object::Network(self.ids.networks[network]),
+            EstateTableRef::Node(node) => Object::Node(self.ids.nodes[node]),
+            EstateTableRef::Group(group) => Object::Group(self.ids.groups[group]),
+            EstateTableRef::Resource(resource) => Object::Resource(self.ids.resources[resource]),
         };
-        self.resolved_estate
+        self.survey
             .keys_listed_as_unknown
             .iter()
             .map(|&(table, key)| UnknownFact { of: object(table), key })
@@ -31,7 +31,7 @@ impl Lowering<'_, '_> {
     /// not list.
     pub(super) fn mark_unlisted_files(&mut self, contents: &mut IdVec<ContentId, ServiceConfig>) {
         let (nodes, resources) =
-            (indexes_in_id_order(&self.model_ids.nodes), indexes_in_id_order(&self.model_ids.resources));
+            (indexes_in_id_order(&self.ids.nodes), indexes_in_id_order(&self.ids.resources));
         let mut unknown = None;
         for (id, file) in self.interned_storage.files.pairs() {
             let at = match file.volume {
@@ -40,7 +40,7 @@ impl Lowering<'_, '_> {
                 Volume::Share => FileLocation::Share,
             };
             if self.interned_storage.file_contents[id].is_none()
-                && self.resolved_estate.may_have_unlisted_file(at, &file.path)
+                && self.survey.may_have_unlisted_file(at, &file.path)
             {
                 self.interned_storage.file_contents[id] =
                     Some(*unknown.get_or_insert_with(|| contents.push(ServiceConfig::Unknown)));

@@ -134,8 +134,8 @@ impl Lowering<'_, '_> {
     /// Sets the time that a node waits during disk arbitration to twice `DiskArbInterval`, unless the estate
     /// overrides that time in `[assumptions]` (`wsfc:W-Q-17m`).
     fn derive_disk_challenge_wait(&mut self, assumptions: &mut Assumptions) {
-        let stated = self.resolved_estate.assumption_override(Assumption::DiskChallengeWait).is_some();
-        if !stated && self.resolved_estate.document.cluster.disk_arb_interval.0.is_some() {
+        let stated = self.survey.assumption_override(Assumption::DiskChallengeWait).is_some();
+        if !stated && self.survey.document.cluster.disk_arb_interval.0.is_some() {
             let wait = self.disk_arb_interval().times(2).0.to_string();
             assumptions.set(Assumption::DiskChallengeWait, &wait).expect("a number of milliseconds");
         }
@@ -145,7 +145,7 @@ impl Lowering<'_, '_> {
     /// simulator's model.
     pub(super) fn lower_assumptions(&mut self) -> Assumptions {
         let mut assumptions = Assumptions::default();
-        for (name, value) in &self.resolved_estate.document.assumptions.0 {
+        for (name, value) in &self.survey.document.assumptions.0 {
             let Some(assumption) = Assumption::named(&keywords::property_to_key(&name.value)) else {
                 let message = format!("no assumption is named `{}`", name.value);
                 let names: Vec<&str> = ASSUMPTIONS.iter().map(|info| info.name).collect();

@@ -112,6 +112,6 @@ pub(crate) fn on_witness_retry_due(cx: &mut StepContext<'_>) {
     {
         cx.cancel_resource_timer(witness.resource);
         cx.world.resources[witness.resource].parked = false;
-        online::start_resource(cx, witness.resource, Reason::WitnessRetry);
+        online::start(cx, witness.resource, Reason::WitnessRetry);
     }
 }

@@ -44,7 +44,7 @@ fn start_ready_resources(
             && may_run_on_owner(cx, *resource)
             && are_dependency_alternatives_settled(cx, *resource);
         if can_start {
-            start_resource(cx, *resource, reason);
+            start(cx, *resource, reason);
             if cx.world.groups[group].owner != owner {
                 return false; // A failed start has moved the group; it comes online on its new owner.
             }
@@ -102,7 +102,7 @@ fn are_dependency_alternatives_settled(cx: &mut StepContext<'_>, resource: Resou
 
 /// Starts a resource: restores its registry checkpoints, then calls Online on its DLL (`wsfc:W-CHK-04`,
 /// `W-GS-02`).
-pub(crate) fn start_resource(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
+pub(crate) fn start(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     let owner = cx.world.owner_of(cx.estate, resource);
     if skip_other_subnet_address(cx, resource, owner) {
         return;

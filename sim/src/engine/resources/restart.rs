@@ -182,6 +182,6 @@ fn restart_failed_resource(cx: &mut StepContext<'_>, resource: ResourceId, reaso
         return fail_over_or_leave_failed(cx, resource);
     }
     if cx.world.are_dependencies_online(cx.estate, resource) {
-        online::start_resource(cx, resource, reason);
+        online::start(cx, resource, reason);
     }
 }

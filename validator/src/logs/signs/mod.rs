@@ -72,7 +72,7 @@ impl CauseEvidence {
 /// A known log message: the patterns and event ids that identify it, and what it indicates.
 #[derive(Debug)]
 pub(super) struct LogSignature {
-    pub(super) cause_evidence: CauseEvidence,
+    pub(super) evidence: CauseEvidence,
     /// The summary of the message in an incident's timeline, with the same placeholders as the patterns.
     pub(super) summary_template: &'static str,
     /// The text patterns of the message. One must match, unless the record has one of the event ids.
@@ -90,7 +90,7 @@ const fn log_signature(
     patterns: &'static [&'static str],
 ) -> LogSignature {
     LogSignature {
-        cause_evidence: evidence,
+        evidence,
         summary_template: description,
         patterns,
         event_ids: &[],
@@ -170,7 +170,7 @@ pub(super) fn find_signature(record: &LogRecord) -> Option<(&'static LogSignatur
         },
     )?;
     names.resource = names.resource.or_else(|| parse_reporting_resource_name(&record.text));
-    (sign.cause_evidence != CauseEvidence::HarmlessMessage).then_some((sign, names))
+    (sign.evidence != CauseEvidence::HarmlessMessage).then_some((sign, names))
 }
 
 fn contains_any_word(record: &LogRecord, words: &[&str]) -> bool {

@@ -88,7 +88,7 @@ impl RatesLowering<'_, '_> {
             ..ScriptDocument::default()
         };
         let line = Located { value: line, place: written.place };
-        let step = script::parse_step(&line, self.resolved_estate, self.reader)?;
+        let step = script::parse_step(&line, self.survey, self.reader)?;
         match scenario::lower_action(&step, self.estate, self.ids_and_storage) {
             Action::PackageRun { service, package, .. } => {
                 Some(PackageRuns { service, package, every: every?, lasts: lasts? })
