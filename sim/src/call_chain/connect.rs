@@ -76,7 +76,7 @@ impl<'a> Connection<'a> {
         if is_scoped
             && self.call.target_host.as_deref().is_some_and(|host| self.route.context.is_node_name(host))
         {
-            return Err(self.failure_from_fault(ChainFault::ShareCalledByNodeName));
+            return Err(self.refused(ChainFault::ShareCalledByNodeName));
         }
         let arrived = self.authenticate(&logon)?;
         let local_name = logon.principal.local_name.filter(|_| self.outcome.is_local);
@@ -174,20 +174,17 @@ impl<'a> Connection<'a> {
         let account = match &logon.principal.account {
             PrincipalAccount::Domain(account) => account,
             PrincipalAccount::LocalService => {
-                return Err(
-                    self.fall_back_to_anonymous(vec![self.cause_at_this_hop(ChainFault::NoDomainIdentity)])
-                );
+                return Err(self.anonymous(ChainFault::NoDomainIdentity));
             }
             PrincipalAccount::LocalUser | PrincipalAccount::SqlLogin => {
                 self.outcome.protocol = HopProtocol::Ntlm;
-                return Err(self.failure_from_uncertainty(UnknownOutcomeReason::NeedsMatchingLocalAccount(
-                    logon.principal.name.clone(),
-                )));
+                return Err(self
+                    .unknown(UnknownOutcomeReason::NeedsMatchingLocalAccount(logon.principal.name.clone())));
             }
         };
         self.outcome.protocol = HopProtocol::Kerberos;
         if self.find_account(account).is_some_and(Account::is_disabled) {
-            return Err(self.failure_from_fault(ChainFault::AccountDisabled { account: account.clone() }));
+            return Err(self.refused(ChainFault::AccountDisabled { account: account.clone() }));
         }
         self.require_imported_account(self.target.decrypting_account())?;
         let credential = match (&logon.credential, self.caller) {
@@ -217,9 +214,7 @@ impl<'a> Connection<'a> {
     pub(super) fn require_imported_account(&self, account: Option<String>) -> Result<(), CallFailure> {
         let context = &self.route.context;
         match account.filter(|account| context.directory_is_partial && !context.is_account_listed(account)) {
-            Some(account) => {
-                Err(self.failure_from_uncertainty(UnknownOutcomeReason::AccountNotImported(account)))
-            }
+            Some(account) => Err(self.unknown(UnknownOutcomeReason::AccountNotImported(account))),
             None => Ok(()),
         }
     }
@@ -242,18 +237,19 @@ impl<'a> Connection<'a> {
         }
     }
 
-    pub(super) fn cause_at_this_hop(&self, fault: ChainFault) -> FailureCause {
+    /// Blames a fault on this call.
+    pub(super) fn cause(&self, fault: ChainFault) -> FailureCause {
         FailureCause { hop_index: self.hop_index, fault }
     }
 
-    pub(super) fn failure_from_fault(&self, fault: ChainFault) -> CallFailure {
-        CallFailure { verdict: ChainVerdict::Refused, causes: vec![self.cause_at_this_hop(fault)] }
+    pub(super) fn refused(&self, fault: ChainFault) -> CallFailure {
+        CallFailure { verdict: ChainVerdict::Refused, causes: vec![self.cause(fault)] }
     }
 
-    pub(super) fn failure_from_uncertainty(&self, uncertainty: UnknownOutcomeReason) -> CallFailure {
+    pub(super) fn unknown(&self, uncertainty: UnknownOutcomeReason) -> CallFailure {
         CallFailure {
             verdict: ChainVerdict::Unknown,
-            causes: vec![self.cause_at_this_hop(ChainFault::OutcomeUnknown(uncertainty))],
+            causes: vec![self.cause(ChainFault::OutcomeUnknown(uncertainty))],
         }
     }
 
@@ -261,7 +257,7 @@ impl<'a> Connection<'a> {
     /// `requesters` are the accounts involved besides the called service's.
     pub(super) fn kdc_refusal_failure(&mut self, refusal: Refusal, requesters: &[&str]) -> CallFailure {
         if refusal.krb_error() != Some(KrbError::KDC_ERR_ETYPE_NOSUPP) {
-            return self.failure_from_fault(ChainFault::OtherKdcRefusal(refusal));
+            return self.refused(ChainFault::OtherKdcRefusal(refusal));
         }
         self.assumptions.extend(
             self.route.domain_policy.kdc_update.is_none().then_some(ChainAssumption::NewestKdcUpdate),
@@ -278,6 +274,6 @@ impl<'a> Connection<'a> {
             let mismatch = kdc.ticket_cipher(account).err()?;
             Some(ChainFault::NoCommonEncryptionType { account: account.name.clone(), mismatch })
         });
-        self.failure_from_fault(fault.unwrap_or(ChainFault::OtherKdcRefusal(refusal)))
+        self.refused(fault.unwrap_or(ChainFault::OtherKdcRefusal(refusal)))
     }
 }

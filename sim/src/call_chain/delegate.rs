@@ -39,34 +39,31 @@ impl Connection<'_> {
         let limit =
             from.type_info().delegation_limits.iter().find(|(to, _)| *to == target).map(|(_, limit)| *limit);
         if limit == Some(DelegationLimit::Unsupported) {
-            return Err(
-                self.fall_back_to_anonymous(vec![self.cause_at_this_hop(ChainFault::DelegationUnsupported)])
-            );
+            return Err(self.anonymous(ChainFault::DelegationUnsupported));
         }
         let came_by_kerberos = !matches!(credential, SessionCredential::Unusable(_));
         if came_by_kerberos && from.decrypts_in_kernel() && from.has_domain_account() {
-            return Err(self.failure_from_uncertainty(UnknownOutcomeReason::KernelModeWithDomainAccount));
+            return Err(self.unknown(UnknownOutcomeReason::KernelModeWithDomainAccount));
         }
-        let passed_on = match credential {
-            SessionCredential::ForwardedTgt(tgt) => self.delegate_with_forwarded_tgt(from, tgt)?,
-            _ => {
-                let result = self.delegate_constrained(from, user, credential);
-                match (result, limit == Some(DelegationLimit::ConstrainedUndocumented)) {
-                    (Ok(_), true) => {
-                        return Err(
-                            self.failure_from_uncertainty(UnknownOutcomeReason::UndocumentedDelegation)
-                        );
+        let passed_on =
+            match credential {
+                SessionCredential::ForwardedTgt(tgt) => self.delegate_with_forwarded_tgt(from, tgt)?,
+                _ => {
+                    let result = self.delegate_constrained(from, user, credential);
+                    match (result, limit == Some(DelegationLimit::ConstrainedUndocumented)) {
+                        (Ok(_), true) => {
+                            return Err(self.unknown(UnknownOutcomeReason::UndocumentedDelegation));
+                        }
+                        (Err(mut failure), true) if failure.verdict == ChainVerdict::Anonymous => {
+                            failure.causes.push(self.cause(ChainFault::OutcomeUnknown(
+                                UnknownOutcomeReason::UndocumentedDelegation,
+                            )));
+                            return Err(failure);
+                        }
+                        (result, _) => SessionCredential::ServiceTicket(result?, None),
                     }
-                    (Err(mut failure), true) if failure.verdict == ChainVerdict::Anonymous => {
-                        failure.causes.push(self.cause_at_this_hop(ChainFault::OutcomeUnknown(
-                            UnknownOutcomeReason::UndocumentedDelegation,
-                        )));
-                        return Err(failure);
-                    }
-                    (result, _) => SessionCredential::ServiceTicket(result?, None),
                 }
-            }
-        };
+            };
         self.assumptions.extend(self.target.browser_spn(self.call).map(ChainAssumption::SqlBrowserReachable));
         Ok(passed_on)
     }
@@ -79,14 +76,10 @@ impl Connection<'_> {
         self.outcome.delegation_mechanism = Some(Mechanism::ForwardedTgt);
         let holder = from.network_account().unwrap_or_else(|| from.service.name.clone());
         let spn = self.kerberos_spn();
-        let spn = spn.map_err(|reason| {
-            self.fall_back_to_anonymous(vec![self.cause_at_this_hop(ChainFault::NoKerberos(reason))])
-        })?;
+        let spn = spn.map_err(|reason| self.anonymous(ChainFault::NoKerberos(reason)))?;
         let reply = self.exchanges.request_service_ticket(StepKind::ForwardedTgs, &holder, tgt, &spn);
         let ticket = reply.map_err(|refusal| match self.spn_problem(&spn) {
-            Some(reason) => {
-                self.fall_back_to_anonymous(vec![self.cause_at_this_hop(ChainFault::NoKerberos(reason))])
-            }
+            Some(reason) => self.anonymous(ChainFault::NoKerberos(reason)),
             None => self.kdc_refusal_failure(refusal, &[]),
         })?;
         self.present_ticket(&holder, &ticket)?;
@@ -103,16 +96,9 @@ impl Connection<'_> {
         let mechanism =
             if attempt.user_ticket.is_ok() { Mechanism::S4u2Proxy } else { Mechanism::S4u2SelfS4u2Proxy };
         self.outcome.delegation_mechanism = Some(mechanism);
-        let spn = match self.kerberos_spn() {
-            Ok(spn) => spn,
-            Err(reason) => {
-                return Err(self.fall_back_to_anonymous(self.diagnose_delegation(
-                    &attempt,
-                    Some(reason),
-                    None,
-                )));
-            }
-        };
+        let spn = self.kerberos_spn().map_err(|reason| {
+            self.fall_back_to_anonymous(self.diagnose_delegation(&attempt, Some(reason), None))
+        })?;
         let evidence = attempt.user_ticket.as_ref().ok().copied();
         match request_delegated_ticket(&mut self.exchanges, &attempt.requester, user, evidence, &spn) {
             Ok(ticket) => self.present_ticket(&attempt.requester, &ticket).map(|()| ticket),
@@ -120,15 +106,12 @@ impl Connection<'_> {
                 Err(self.kdc_refusal_failure(refusal, &[&attempt.requester]))
             }
             Err(_) if self.is_share_delegation_uncertain(&attempt, &spn) => {
-                Err(self.failure_from_uncertainty(UnknownOutcomeReason::ConflictingFileShareDocs))
+                Err(self.unknown(UnknownOutcomeReason::ConflictingFileShareDocs))
             }
             Err(refusal) => {
                 self.assume_for_unlisted_account(&attempt.requester, ChainAssumption::NoDelegationSettings);
-                Err(self.fall_back_to_anonymous(self.diagnose_delegation(
-                    &attempt,
-                    self.spn_problem(&spn),
-                    Some(refusal),
-                )))
+                let causes = self.diagnose_delegation(&attempt, self.spn_problem(&spn), Some(refusal));
+                Err(self.fall_back_to_anonymous(causes))
             }
         }
     }
@@ -144,16 +127,12 @@ impl Connection<'_> {
         let by_system = self.target.type_info().computer_account_requests_tickets;
         self.outcome.rule_ids.extend(by_system.then_some("chains:C-20"));
         if matches!(from.identity, ProcessIdentity::UnknownSqlAccount(_)) && !by_system {
-            return Err(self.failure_from_uncertainty(UnknownOutcomeReason::AccountNotStated(
-                from.service.name.clone(),
-            )));
+            return Err(self.unknown(UnknownOutcomeReason::AccountNotStated(from.service.name.clone())));
         }
         let requester =
             if by_system { Some(computer_account(from.computer)) } else { from.network_account() };
         let Some(requester) = requester else {
-            return Err(
-                self.fall_back_to_anonymous(vec![self.cause_at_this_hop(ChainFault::NoDomainIdentity)])
-            );
+            return Err(self.anonymous(ChainFault::NoDomainIdentity));
         };
         self.require_imported_account(Some(requester.clone()))?;
         let evidence = match credential {
@@ -178,6 +157,11 @@ impl Connection<'_> {
             && request_delegated_ticket(&mut trial, &own.name, attempt.user, None, spn).is_ok()
     }
 
+    /// Falls back to an anonymous logon because of one fault of this call.
+    pub(super) fn anonymous(&mut self, fault: ChainFault) -> CallFailure {
+        self.fall_back_to_anonymous(vec![self.cause(fault)])
+    }
+
     /// Ends a call for which the service has no credentials, with an anonymous logon or a refusal
     /// (`delegation:D-41`).
     pub(super) fn fall_back_to_anonymous(&mut self, mut causes: Vec<FailureCause>) -> CallFailure {
@@ -187,7 +171,7 @@ impl Connection<'_> {
             return CallFailure { verdict: ChainVerdict::Refused, causes };
         }
         if let Some(bar) = self.ntlm_blocker().filter(|_| !self.outcome.is_local) {
-            causes.push(self.cause_at_this_hop(ChainFault::NtlmBarred(bar)));
+            causes.push(self.cause(ChainFault::NtlmBarred(bar)));
             return CallFailure { verdict: ChainVerdict::Refused, causes };
         }
         let (origin, host) = (self.route.caller_name(self.hop_index), self.target.called_host(self.call));

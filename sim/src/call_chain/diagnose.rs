@@ -21,7 +21,7 @@ impl Connection<'_> {
         refusal: Option<Refusal>,
     ) -> Vec<FailureCause> {
         let mut causes = Vec::new();
-        let no_kerberos = no_kerberos.map(|reason| self.cause_at_this_hop(ChainFault::NoKerberos(reason)));
+        let no_kerberos = no_kerberos.map(|reason| self.cause(ChainFault::NoKerberos(reason)));
         if let (Some(requester), Some(user)) =
             (self.find_account(&attempt.requester), self.find_account(attempt.user))
         {
@@ -34,8 +34,7 @@ impl Connection<'_> {
             causes.extend(no_kerberos);
         }
         if causes.is_empty() {
-            causes
-                .extend(refusal.map(|refusal| self.cause_at_this_hop(ChainFault::OtherKdcRefusal(refusal))));
+            causes.extend(refusal.map(|refusal| self.cause(ChainFault::OtherKdcRefusal(refusal))));
         }
         causes
     }
@@ -43,8 +42,8 @@ impl Connection<'_> {
     fn diagnose_user_protection(&self, user: &Account) -> Option<FailureCause> {
         let account = user.name.clone();
         match (user.protected, user.is_sensitive()) {
-            (true, _) => Some(self.cause_at_this_hop(ChainFault::InProtectedUsers { account })),
-            (false, true) => Some(self.cause_at_this_hop(ChainFault::SensitiveAccount { account })),
+            (true, _) => Some(self.cause(ChainFault::InProtectedUsers { account })),
+            (false, true) => Some(self.cause(ChainFault::SensitiveAccount { account })),
             (false, false) => None,
         }
     }
@@ -110,15 +109,14 @@ impl Connection<'_> {
         if own.name != requester.name && !(is_allowed && requester.allowed_to_delegate_to.is_empty()) {
             let (account, computer) = (own.name.clone(), requester.name.clone());
             if !requester.is_trusted_to_auth() {
-                causes.push(self.cause_at_this_hop(ChainFault::SmbUsesComputerAccount { account, computer }));
+                causes.push(self.cause(ChainFault::SmbUsesComputerAccount { account, computer }));
             }
         }
         if !is_allowed {
             let has_list = !requester.allowed_to_delegate_to.is_empty();
-            causes.push(self.cause_at_this_hop(ChainFault::NotAllowedToDelegate {
-                account: requester.name.clone(),
-                has_list,
-            }));
+            causes.push(
+                self.cause(ChainFault::NotAllowedToDelegate { account: requester.name.clone(), has_list }),
+            );
         }
         causes
     }
@@ -151,7 +149,7 @@ impl Connection<'_> {
         } else {
             return None;
         };
-        Some(self.cause_at_this_hop(fault))
+        Some(self.cause(fault))
     }
 
     /// Whether the requester's `msDS-AllowedToDelegateTo` or the target's account allows this delegation.

@@ -93,10 +93,8 @@ impl Connection<'_> {
             self.exchanges.log_on_with_ntlm(account, &host, &["delegation:D-40"]).ok();
         }
         if let Some(bar) = bar {
-            let causes = vec![
-                self.cause_at_this_hop(ChainFault::NoKerberos(reason)),
-                self.cause_at_this_hop(ChainFault::NtlmBarred(bar)),
-            ];
+            let causes =
+                vec![self.cause(ChainFault::NoKerberos(reason)), self.cause(ChainFault::NtlmBarred(bar))];
             return Err(CallFailure { verdict: ChainVerdict::Refused, causes });
         }
         if reason == NoKerberosReason::CalledByIpAddress
@@ -120,17 +118,17 @@ impl Connection<'_> {
         self.outcome.rule_ids.extend(["chains:C-45", "chains:C-46"]);
         self.assumptions.push(ChainAssumption::CredSspEnabled(self.target.service.name.clone()));
         let SessionCredential::Password(client) = credential else {
-            return Err(self.failure_from_fault(ChainFault::NoPasswordForCredSsp));
+            return Err(self.refused(ChainFault::NoPasswordForCredSsp));
         };
         if self.find_account(account).is_some_and(|account| account.protected) {
-            return Err(self.failure_from_fault(ChainFault::InProtectedUsers { account: account.to_owned() }));
+            return Err(self.refused(ChainFault::InProtectedUsers { account: account.to_owned() }));
         }
         let server_only = hop::ClientSettings { tgt_forwarding: TgtForwarding::Never, ..client.clone() };
         // Policy lets the password go only to a server that Kerberos has identified, unless it is called by
         // address.
         let problem = self.outcome.spn.as_ref().and_then(|spn| self.spn_problem(spn));
         if let Some(reason) = problem {
-            return Err(self.failure_from_fault(ChainFault::NoKerberos(reason)));
+            return Err(self.refused(ChainFault::NoKerberos(reason)));
         }
         let authenticated = self.log_on_with_password(account, &server_only);
         self.outcome.protocol = HopProtocol::CredSsp;
@@ -149,14 +147,11 @@ impl Connection<'_> {
         self.assume_iis_kernel_mode();
         accepted.map_err(|_| match to.identity {
             ProcessIdentity::UnknownSqlAccount(_) => {
-                self.failure_from_uncertainty(UnknownOutcomeReason::AccountNotStated(to.service.name.clone()))
+                self.unknown(UnknownOutcomeReason::AccountNotStated(to.service.name.clone()))
             }
             _ => {
                 self.note_identity_assumption(to);
-                self.failure_from_fault(ChainFault::WrongDecryptionKey {
-                    owner: owner.clone(),
-                    key: keys[0].clone(),
-                })
+                self.refused(ChainFault::WrongDecryptionKey { owner: owner.clone(), key: keys[0].clone() })
             }
         })
     }

@@ -1,94 +1,63 @@
 //! The causes of incidents, and which of them lead to which.
 
-/// A reason why a role failed over, or did not. The variants are ordered so that a cause can only result from
-/// earlier ones.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Cause {
+macro_rules! causes {
+    ($($(#[$doc:meta])* $cause:ident $name:literal,)*) => {
+        /// A reason why a role failed over, or did not. A cause can only result from earlier variants.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+        pub enum Cause { $($(#[$doc])* $cause),* }
+
+        impl Cause {
+            /// All causes of incidents, in the order of their declaration.
+            pub const ALL: &[Cause] = &[$(Cause::$cause),*];
+
+            /// Returns the identifier of this cause in text and JSON output, such as `quorum-lost`.
+            pub fn name(self) -> &'static str {
+                [$($name),*][self as usize]
+            }
+        }
+    };
+}
+
+causes! {
     /// A person or a tool moved a role, or drained a node.
-    AdminMove,
+    AdminMove "admin-move",
     /// The Cluster service of a node was stopped in an orderly way.
-    NodeStopped,
+    NodeStopped "node-stopped",
     /// A network interface failed.
-    NetworkLost,
+    NetworkLost "network-lost",
     /// A node stopped answering heartbeats.
-    HeartbeatsLost,
+    HeartbeatsLost "heartbeats-lost",
     /// A clustered disk failed.
-    StorageLost,
+    StorageLost "storage-lost",
     /// The quorum witness failed.
-    WitnessLost,
+    WitnessLost "witness-lost",
     /// The Cluster service stopped for lack of votes.
-    QuorumLost,
+    QuorumLost "quorum-lost",
     /// A call to a resource timed out in the Resource Hosting Subsystem.
-    RhsDeadlock,
+    RhsDeadlock "rhs-deadlock",
     /// The SQL Server service stopped or crashed.
-    SqlStopped,
+    SqlStopped "sql-stopped",
     /// SQL Server sent no health data within HealthCheckTimeout.
-    HealthCheckTimeout,
+    HealthCheckTimeout "health-check-timeout",
     /// SQL Server reported an error in one of its components.
-    SqlUnhealthy,
+    SqlUnhealthy "sql-unhealthy",
     /// The lease of an availability group expired.
-    LeaseExpired,
+    LeaseExpired "lease-expired",
     /// Another computer has a clustered IP address.
-    AddressConflict,
+    AddressConflict "address-conflict",
     /// A Network Name resource failed.
-    NetworkNameFailed,
+    NetworkNameFailed "name-failed",
     /// `NT AUTHORITY\SYSTEM` lacks a login or permissions in SQL Server.
-    SystemPermissionsMissing,
+    SystemPermissionsMissing "system-rights-missing",
     /// The replica that should have become the primary was not synchronized.
-    ReplicaNotSynchronized,
+    ReplicaNotSynchronized "not-synchronized",
     /// The role reached its failover threshold.
-    FailoverThresholdReached,
+    FailoverThresholdReached "threshold-used-up",
     /// The logs show a failure or a failover, but not why.
-    Unknown,
+    Unknown "unknown",
 }
 
 impl Cause {
-    /// All causes of incidents, in the order of their declaration.
-    pub const ALL: &[Cause] = &[
-        Cause::AdminMove,
-        Cause::NodeStopped,
-        Cause::NetworkLost,
-        Cause::HeartbeatsLost,
-        Cause::StorageLost,
-        Cause::WitnessLost,
-        Cause::QuorumLost,
-        Cause::RhsDeadlock,
-        Cause::SqlStopped,
-        Cause::HealthCheckTimeout,
-        Cause::SqlUnhealthy,
-        Cause::LeaseExpired,
-        Cause::AddressConflict,
-        Cause::NetworkNameFailed,
-        Cause::SystemPermissionsMissing,
-        Cause::ReplicaNotSynchronized,
-        Cause::FailoverThresholdReached,
-        Cause::Unknown,
-    ];
-
-    /// Returns the identifier of this cause in text and JSON output, such as `quorum-lost`.
-    pub fn name(self) -> &'static str {
-        match self {
-            Cause::AdminMove => "admin-move",
-            Cause::NodeStopped => "node-stopped",
-            Cause::NetworkLost => "network-lost",
-            Cause::HeartbeatsLost => "heartbeats-lost",
-            Cause::StorageLost => "storage-lost",
-            Cause::WitnessLost => "witness-lost",
-            Cause::QuorumLost => "quorum-lost",
-            Cause::RhsDeadlock => "rhs-deadlock",
-            Cause::SqlStopped => "sql-stopped",
-            Cause::HealthCheckTimeout => "health-check-timeout",
-            Cause::SqlUnhealthy => "sql-unhealthy",
-            Cause::LeaseExpired => "lease-expired",
-            Cause::AddressConflict => "address-conflict",
-            Cause::NetworkNameFailed => "name-failed",
-            Cause::SystemPermissionsMissing => "system-rights-missing",
-            Cause::ReplicaNotSynchronized => "not-synchronized",
-            Cause::FailoverThresholdReached => "threshold-used-up",
-            Cause::Unknown => "unknown",
-        }
-    }
-
     /// Whether this cause is a deliberate action: a requested move, or an orderly stop of a node.
     pub fn is_planned(self) -> bool {
         matches!(self, Cause::AdminMove | Cause::NodeStopped)

@@ -114,17 +114,16 @@ impl LogSignature {
 }
 
 struct CompiledSignature {
-    signature: &'static LogSignature,
+    sign: &'static LogSignature,
     patterns: Vec<MessagePattern>,
-    required_pattern: Option<MessagePattern>,
+    required: Option<MessagePattern>,
 }
 
 static COMPILED_SIGNATURES: LazyLock<Vec<CompiledSignature>> = LazyLock::new(|| {
     let compile = |sign: &'static LogSignature| CompiledSignature {
-        signature: sign,
+        sign,
         patterns: sign.patterns.iter().map(|pattern| MessagePattern::new(pattern)).collect(),
-        required_pattern: (!sign.required_pattern.is_empty())
-            .then(|| MessagePattern::new(sign.required_pattern)),
+        required: (!sign.required_pattern.is_empty()).then(|| MessagePattern::new(sign.required_pattern)),
     };
     [events::EVENT_SIGNATURES, error_log::ERROR_LOG_SIGNATURES, cluster_log::CLUSTER_LOG_SIGNATURES]
         .into_iter()
@@ -143,32 +142,20 @@ pub(super) fn find_signature(record: &LogRecord) -> Option<(&'static LogSignatur
     let is_trace = record.is_error == Some(false) && record.text.starts_with('[');
     let skipped =
         if is_trace { events::EVENT_SIGNATURES.len() + error_log::ERROR_LOG_SIGNATURES.len() } else { 0 };
-    let (sign, mut names) = COMPILED_SIGNATURES[skipped..].iter().find_map(
-        |CompiledSignature { signature: sign, patterns, required_pattern: subject }| {
-            if sign.needs_error_level && !is_error
-                || subject.as_ref().is_some_and(|required| required.match_and_extract(&text).is_none())
-            {
-                return None;
-            }
-            let is_allowed = |pattern: &&MessagePattern| {
-                has_prefix
-                    || subject.is_some()
-                    || pattern.literal_length() >= MIN_PATTERN_LENGTH_WITHOUT_PREFIX
-            };
-            let by_text =
-                patterns.iter().filter(is_allowed).find_map(|pattern| pattern.match_and_extract(&text));
-            // The id also identifies an event whose text is translated or cut off.
-            let by_id = || {
-                Some(
-                    patterns
-                        .first()
-                        .filter(|_| event_id.is_some_and(|id| sign.event_ids.contains(&id)))?
-                        .extract_first_quoted_name(&text),
-                )
-            };
-            Some((*sign, by_text.or_else(by_id)?))
-        },
-    )?;
+    let (sign, mut names) = COMPILED_SIGNATURES[skipped..].iter().find_map(|compiled| {
+        let CompiledSignature { sign, patterns, required } = compiled;
+        let lacks = |required: &MessagePattern| required.match_and_extract(&text).is_none();
+        if sign.needs_error_level && !is_error || required.as_ref().is_some_and(lacks) {
+            return None;
+        }
+        let shortest = if has_prefix || required.is_some() { 0 } else { MIN_PATTERN_LENGTH_WITHOUT_PREFIX };
+        let mut allowed = patterns.iter().filter(|pattern| pattern.literal_length() >= shortest);
+        let by_text = allowed.find_map(|pattern| pattern.match_and_extract(&text));
+        // The id also identifies an event whose text is translated or cut off.
+        let has_id = event_id.is_some_and(|id| sign.event_ids.contains(&id));
+        let by_id = || Some(patterns.first().filter(|_| has_id)?.extract_first_quoted_name(&text));
+        Some((*sign, by_text.or_else(by_id)?))
+    })?;
     names.resource = names.resource.or_else(|| parse_reporting_resource_name(&record.text));
     (sign.evidence != CauseEvidence::HarmlessMessage).then_some((sign, names))
 }
