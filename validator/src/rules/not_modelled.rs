@@ -34,8 +34,10 @@ fn check_unsimulated_types(survey: &Survey, findings: &mut Findings<'_>) {
                 kind.value, facts.name.value
             ),
             false => format!(
-                "type `{}` is simulated only as a start time and a stop time; callboard assumes that `{}` starts in 1 s",
-                kind.value, facts.name.value
+                "type `{}` is simulated only as a start time and a stop time; callboard assumes that `{}` starts in {} s",
+                kind.value,
+                facts.name.value,
+                survey.type_info(resource).online_time.0 as f64 / 1_000.0
             ),
         };
         let severity = if is_timed { Severity::Info } else { Severity::Warning };
