@@ -245,16 +245,22 @@ pub(crate) fn possibly_changed_resources(
     world: &World,
     before: &AvailabilitySnapshot,
 ) -> Vec<ResourceId> {
-    let is_same_context = world.estate == before.estate
-        && world.links.is_intact() == before.links_are_intact
-        && world.networks == before.networks;
-    if !is_same_context {
+    if world.estate != before.estate {
         return world.resources.ids().collect();
     }
     let condition = |node: &NodeWorld| (node.machine, node.cluster, node.cut_off);
     let nodes = world.nodes.changed_since(&before.nodes);
-    let nodes: NodeSet =
+    let mut nodes: NodeSet =
         nodes.filter(|node| condition(&world.nodes[*node]) != condition(&before.nodes[*node])).collect();
+    // Networks matter to a resource only through the interfaces of its owner.
+    for network in world.networks.changed_since(&before.networks) {
+        let (now, then) = (world.networks[network].failed, before.networks[network].failed);
+        nodes = nodes.union(now.difference(then)).union(then.difference(now));
+    }
+    if world.links.is_intact() != before.links_are_intact {
+        nodes = nodes
+            .union(world.nodes.ids().filter(|node| world.lacks_client_interface(estate, *node)).collect());
+    }
     let on_nodes = if nodes.is_empty() { Vec::new() } else { world.groups_of(nodes) };
     let groups = world
         .groups

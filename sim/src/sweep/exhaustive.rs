@@ -83,6 +83,13 @@ impl Exhaustive {
         &self.taken_options
     }
 
+    /// Continues after the choices of `common`, none of which had several options.
+    pub(super) fn skip(&mut self, common: &Exhaustive) {
+        debug_assert!(common.taken_options.is_empty());
+        (self.choice_count, self.role_of_next_choice) = (common.choice_count, common.role_of_next_choice);
+        self.non_default_decisions.clone_from(&common.non_default_decisions);
+    }
+
     /// Replaces the options that the enumerator takes first. They must begin with those already taken.
     pub fn extend_prefix(&mut self, options: &[u32]) {
         self.forced_options.clear();

@@ -16,7 +16,7 @@ use super::promise_checker::PromiseViolation;
 use super::replayer::PathReplayer;
 use super::sweep_run::SweepRun;
 use super::visited::Visited;
-use super::weak_points::keep_worst_weak_points;
+use super::weak_points::{OutageWatch, keep_worst_weak_points};
 use super::{BrokenPromise, Exploration, RequestedResults, Sweep, interchangeable};
 use crate::model::scenario::Scenario;
 use crate::world::World;
@@ -282,6 +282,9 @@ impl<'a> SweepWorker<'a> {
             self.replayer.replay_to(known.search_nodes, &sweep.initial_states, job.search_node_index);
         let classes =
             interchangeable::Classes::of(&sweep.scenario.estate, &sweep.interchangeable_parts, timing, world);
+        // Outages are measured only for single faults.
+        let watch =
+            (faults == 0).then(|| OutageWatch::new(&sweep.scenario.estate, &sweep.watched_resources, world));
         for fault in &job.faults {
             let action = &sweep.scenario.script[usize::from(*fault)].action;
             if !classes.is_representative(action) {
@@ -294,6 +297,7 @@ impl<'a> SweepWorker<'a> {
                 let (alike, only_losses) = (classes.represented_count(action), point.only_losses);
                 let place = FaultInjectionContext {
                     world,
+                    watch: watch.as_ref(),
                     fault_timing: timing,
                     earlier_fault_count: faults,
                     are_all_faults_node_losses: only_losses,

@@ -90,6 +90,8 @@ impl FaultInjectionResults {
 pub(super) struct FaultInjectionContext<'a> {
     /// The state before the fault.
     pub world: &'a World,
+    /// The outages in that state; `None` if they are not measured.
+    pub watch: Option<&'a OutageWatch<'a>>,
     /// The timing of the fault, relative to the recovery from the previous one.
     pub fault_timing: FaultTiming,
     /// The number of earlier faults in the sequence.
@@ -122,7 +124,7 @@ pub(super) fn inject_fault(
     if injection.is_site_loss() && point.earlier_fault_count > 0 {
         return None;
     }
-    let is_last = injection.is_site_loss() || point.earlier_fault_count + 1 == sweep.settings.faults;
+    let is_last = injection.is_last();
     // A further fault can meet any combination of outcomes, so only the last one is tried side by side.
     let side_by_side = sweep.settings.varies_independent_roles_together;
     let mut runs = 0;
@@ -180,10 +182,10 @@ struct FaultInjection<'a> {
 impl<'a> FaultInjection<'a> {
     /// Simulates the random outcomes of the fault one after the other, up to the limits, and adds their
     /// number to `total`.
-    fn simulate_random_outcomes(
+    fn simulate_random_outcomes<'s>(
         &self,
         side_by_side: bool,
-        run: &mut SweepRun<'_>,
+        run: &mut SweepRun<'s>,
         found: &mut FaultInjectionResults,
         total: &mut u64,
     ) -> OutcomeCoverage {
@@ -201,6 +203,7 @@ impl<'a> FaultInjection<'a> {
         let min_runs =
             if side_by_side && point.earlier_fault_count == 0 { 2 * point.world.nodes.len() } else { 1 };
         let mut distinct_points = found.weak_points.len();
+        let mut common = CommonStart::default();
         while let Some(choices) = next.take() {
             if sweep.is_cancelled() {
                 return OutcomeCoverage::Partial(Vec::new());
@@ -221,7 +224,8 @@ impl<'a> FaultInjection<'a> {
                 && !outcomes.varies_roles_concurrently()
                 && runs >= point.world.resources.len() / RESOURCES_ENCODED_PER_RUN_COST;
             let breaches = found.promise_violation_count;
-            let result = self.simulate_run(run, merges.then_some(&mut outcomes.reached_states), found);
+            let result =
+                self.simulate_run(run, merges.then_some(&mut outcomes.reached_states), &mut common, found);
             let is_only_outcome = runs == 0 && run.choices.branching_count() == 0;
             let is_refused = result == Err(EarlyEnd::Refused) && is_only_outcome;
             let is_aborted = result == Err(EarlyEnd::Restless);
@@ -246,37 +250,65 @@ impl<'a> FaultInjection<'a> {
 
     /// Injects the fault and simulates the recovery, until it ends or reaches a state in `seen`, from which
     /// an earlier run has already continued.
-    fn simulate_run(
+    fn simulate_run<'s>(
         &self,
-        run: &mut SweepRun<'_>,
+        run: &mut SweepRun<'s>,
         mut seen: Option<&mut Visited>,
+        common: &mut CommonStart<'a, 's>,
         found: &mut FaultInjectionResults,
     ) -> Result<(), EarlyEnd> {
-        let estate = &self.sweep.scenario.estate;
-        let watch = (self.context.earlier_fault_count == 0)
-            .then(|| OutageWatch::new(estate, &self.sweep.watched_resources, &run.world));
-        let given = run.choices.prefix_len();
-        let at = run.inject(self.fault, self.context.fault_timing)?;
-        let promise_checker = PromiseChecker::after(estate, self.applicable_promises(), at);
-        let last_limit = promise_checker.latest_deadline();
-        self.queue_state_for_next_fault(run, RecoveryStage::Struck, found);
-        let mut observed = RunObserver {
-            promise_checker,
-            outage_tracker: watch,
-            replayed_choice_count: given,
-            observed_instant_count: 0,
-            settled_at: None,
+        // Other runs look for duplicates or collect states at every instant, so they can't skip any.
+        let can_skip = run.timeline.is_some() && self.is_last();
+        let work_before = found.work_units_used;
+        let mut observed = match common.checkpoint.as_ref().filter(|_| can_skip) {
+            Some((earlier, observed, work)) => {
+                run.resume(earlier);
+                found.work_units_used += work;
+                observed.clone()
+            }
+            None => self.inject(run, found)?,
         };
-        run.run_events_due_now()?;
-        while !self.observe_state(run, &mut observed, seen.as_deref_mut(), found)
-            && !self.sweep.is_cancelled()
-        {
+        loop {
+            if run.choices.branching_count() == 0 {
+                let instant = observed.observed_instant_count;
+                if can_skip && common.checkpoint.is_none() && instant == common.instants {
+                    common.checkpoint =
+                        Some((run.clone(), observed.clone(), found.work_units_used - work_before));
+                }
+                common.instants = common.instants.max(instant);
+            }
+            if self.observe_state(run, &mut observed, seen.as_deref_mut(), found) || self.sweep.is_cancelled()
+            {
+                break;
+            }
             run.run_next_due_events()?;
         }
         if let (Some(timeline), Some(settled)) = (&mut run.timeline, observed.settled_at) {
-            timeline.finish(&run.world, settled, last_limit);
+            timeline.finish(&run.world, settled, observed.last_deadline);
         }
         Ok(())
+    }
+
+    /// Injects the fault, and simulates the rest of that instant.
+    fn inject(
+        &self,
+        run: &mut SweepRun<'_>,
+        found: &mut FaultInjectionResults,
+    ) -> Result<RunObserver<'a>, EarlyEnd> {
+        let replayed_choice_count = run.choices.prefix_len();
+        let at = run.inject(self.fault, self.context.fault_timing)?;
+        let promise_checker =
+            PromiseChecker::after(&self.sweep.scenario.estate, self.applicable_promises(), at);
+        self.queue_state_for_next_fault(run, RecoveryStage::Struck, found);
+        run.run_events_due_now()?;
+        Ok(RunObserver {
+            last_deadline: promise_checker.latest_deadline(),
+            promise_checker,
+            outage_tracker: self.context.watch.cloned(),
+            replayed_choice_count,
+            observed_instant_count: 0,
+            settled_at: None,
+        })
     }
 
     /// Checks promises and tracks outages, after all events of one point in time were simulated. Returns
@@ -344,6 +376,11 @@ impl<'a> FaultInjection<'a> {
         (0..self.sweep.unbroken_promise_flags.len()).filter(covers)
     }
 
+    /// Returns whether no further fault follows this one.
+    fn is_last(&self) -> bool {
+        self.is_site_loss() || self.context.earlier_fault_count + 1 >= self.sweep.settings.faults
+    }
+
     /// Returns whether the fault is the loss of a site, which is tried only by itself and not in a sequence.
     fn is_site_loss(&self) -> bool {
         matches!(self.sweep.scenario.script[usize::from(self.fault)].action, Action::SiteLoss(_))
@@ -365,10 +402,7 @@ impl<'a> FaultInjection<'a> {
             RecoveryStage::Rest => self.sweep.settings.mode != Mode::Stormy,
             RecoveryStage::Struck | RecoveryStage::Moments(_) => self.sweep.settings.mode != Mode::Settled,
         };
-        if !wanted
-            || self.is_site_loss()
-            || self.context.earlier_fault_count + 1 >= self.sweep.settings.faults
-        {
+        if !wanted || self.is_last() {
             return;
         }
         if found.new_states_bytes > self.context.budget.max_bytes {
@@ -428,9 +462,23 @@ impl<'a> FaultInjection<'a> {
     }
 }
 
+/// The part that all runs of a fault have in common: everything before the first random choice. The loss of a
+/// node takes a run for each other node, and is noticed in the same way in all of them.
+#[derive(Default)]
+struct CommonStart<'a, 's> {
+    /// The number of instants after which the last one without a choice comes. The first run finds it out.
+    instants: u32,
+    /// The run at that instant, with the work that observing it has cost. Limits count that work for every
+    /// run, so that the shortcut changes no result.
+    checkpoint: Option<(SweepRun<'s>, RunObserver<'a>, u64)>,
+}
+
 /// The observers of one simulated run, which check promises and track outages.
+#[derive(Clone)]
 struct RunObserver<'a> {
     promise_checker: PromiseChecker,
+    /// The latest deadline of a promise, counted from the fault.
+    last_deadline: Option<SimTime>,
     outage_tracker: Option<OutageWatch<'a>>,
     /// The number of random choices at the start of this run that repeat those of an earlier run.
     replayed_choice_count: usize,

@@ -86,6 +86,15 @@ impl<'a> SweepRun<'a> {
         self.work_units_used = 2 * WORK_UNITS_PER_STEP + world.resources.len() as u64;
     }
 
+    /// Goes on from where `other` is, which has not yet had a choice, with the own choices.
+    pub(super) fn resume(&mut self, other: &SweepRun<'_>) {
+        self.world.clone_from(&other.world);
+        self.timeline.clone_from(&other.timeline);
+        self.choices.skip(&other.choices);
+        (self.knobs, self.depends_on_past_events) = (other.knobs, other.depends_on_past_events);
+        (self.step_count, self.work_units_used) = (other.step_count, other.work_units_used);
+    }
+
     /// Injects the fault with this index in the scenario's script, and returns the simulated time at which it
     /// happened.
     pub fn inject(&mut self, fault: u16, timing: FaultTiming) -> Result<SimTime, EarlyEnd> {

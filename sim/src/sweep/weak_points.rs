@@ -169,9 +169,11 @@ impl<'a> OutageWatch<'a> {
         run: &SweepRun<'_>,
     ) -> Vec<WeakPoint> {
         let all_points = self.resources.iter().zip(&self.outages).map(|(resource, state)| {
-            let effective = ssis::effective_config(estate, &run.world, *resource);
-            let wrong =
-                effective.filter(|effective| state.had_intended_configuration && effective.is_wrong());
+            let wrong = (state
+                .had_intended_configuration
+                .then(|| ssis::effective_config(estate, &run.world, *resource)))
+            .flatten()
+            .filter(|effective| effective.is_wrong());
             let outage = if state.down_since.is_some() { None } else { Some(state.longest_outage) };
             WeakPoint { fault, resource: *resource, outage, outage_until_retry: None, alike, wrong }
         });
@@ -180,12 +182,19 @@ impl<'a> OutageWatch<'a> {
         if points.iter().any(|point| point.outage.is_none()) && !run.world.queue.is_empty() {
             let later = self.clone_after_pending_timers(estate, run);
             for point in points.iter_mut().filter(|point| point.outage.is_none()) {
-                let position = later.resources.iter().position(|resource| *resource == point.resource);
+                let position = later.position(point.resource);
                 let state = later.outages[position.expect("a point is about a watched resource")];
                 point.outage_until_retry = state.down_since.is_none().then_some(state.longest_outage);
             }
         }
         points
+    }
+
+    fn position(&self, resource: ResourceId) -> Option<usize> {
+        match &self.change_detection_state {
+            Some((_, positions)) => positions[resource].map(usize::from),
+            None => self.resources.iter().position(|one| *one == resource),
+        }
     }
 
     /// Simulates ahead until all pending timers, such as retries, have fired, with default random choices.

@@ -35,6 +35,17 @@ impl Links {
         of(self) == of(other)
     }
 
+    /// Returns a set with at least one node of each pair whose connection differs between `self` and `other`.
+    pub(crate) fn nodes_differing_from(&self, cluster: &Cluster, other: &Links) -> NodeSet {
+        if self.cut_networks != other.cut_networks {
+            return cluster.all_nodes();
+        }
+        let adapters = self.cut_adapters.symmetric_difference(&other.cut_adapters).map(|(_, node)| *node);
+        let routes = self.cut_routes.symmetric_difference(&other.cut_routes).map(|route| route.a);
+        let frozen = self.frozen_nodes.union(other.frozen_nodes);
+        adapters.chain(routes).chain(frozen.iter()).collect()
+    }
+
     /// Disconnects the network links within the scope `reach`, such as a whole network or one node's adapter.
     pub fn cut(&mut self, cluster: &Cluster, reach: &LinkSelection) {
         match *reach {

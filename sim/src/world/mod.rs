@@ -559,14 +559,18 @@ impl World {
             }
             // Its network is unknown, but it needs a working interface in some client network.
             ResourceKind::IpAddress { network: None } if !self.links.is_intact() => {
-                let owner = self.owner_of(estate, resource);
-                let mut usable = estate.cluster.networks.pairs().filter(|(_, network)| {
-                    network.role == NetworkRole::ClusterAndClient && network.nodes.contains(owner)
-                });
-                usable.all(|(network, _)| self.networks[network].failed.contains(owner))
+                self.lacks_client_interface(estate, self.owner_of(estate, resource))
             }
             _ => false,
         }
+    }
+
+    /// Whether a node has no working interface in any client network.
+    pub(crate) fn lacks_client_interface(&self, estate: &Estate, node: NodeId) -> bool {
+        let mut usable = estate.cluster.networks.pairs().filter(|(_, network)| {
+            network.role == NetworkRole::ClusterAndClient && network.nodes.contains(node)
+        });
+        usable.all(|(network, _)| self.networks[network].failed.contains(node))
     }
 
     /// Whether every part of a resource's dependency expression holds (`wsfc:W-DEP-03`).

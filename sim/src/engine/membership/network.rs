@@ -5,7 +5,6 @@ use super::{forced, forming, heartbeats, joining, regroup, votes};
 use crate::engine::context::StepContext;
 use crate::engine::resources::health;
 use crate::history::record::RecordKind;
-use crate::model::cluster::Cluster;
 use crate::model::estate::Estate;
 use crate::model::ids::*;
 use crate::model::ids::{Id, ResourceId};
@@ -42,9 +41,7 @@ pub(super) fn on_links_lost(cx: &mut StepContext<'_>, before: &Links, still_hear
     schedule_network_detection(cx, before);
     let cut_off = update_cut_off_nodes(cx);
     let mut heard_by = [NodeSet::EMPTY; NodeSet::CAPACITY];
-    for (one, other) in member_pairs_where(cx, |links, cluster, a, b| {
-        before.can_communicate(cluster, a, b) && !links.can_communicate(cluster, a, b)
-    }) {
+    for (one, other) in members_connected_only_in(cx, before, &cx.world.links) {
         let (observer, node) =
             if cut_off.union(still_hearing).contains(one) { (other, one) } else { (one, other) };
         if cut_off.contains(node) {
@@ -92,10 +89,7 @@ pub(super) fn on_links_restored(cx: &mut StepContext<'_>, before: &Links) {
     for node in update_cut_off_nodes(cx).iter() {
         arbitration::restart_arbitration(cx, node);
     }
-    let met = member_pairs_where(cx, |links, cluster, a, b| {
-        !before.can_communicate(cluster, a, b) && links.can_communicate(cluster, a, b)
-    });
-    for (one, other) in met {
+    for (one, other) in members_connected_only_in(cx, &cx.world.links, before) {
         heartbeats::on_peers_reconnected(cx, one, other);
     }
     restore_interfaces(cx);
@@ -106,21 +100,22 @@ pub(super) fn on_links_restored(cx: &mut StepContext<'_>, before: &Links) {
     forming::try_form_cluster(cx);
 }
 
-/// Returns the pairs of running members in the same partition that satisfy a predicate.
-fn member_pairs_where(
-    cx: &StepContext<'_>,
-    holds: impl Fn(&Links, &Cluster, NodeId, NodeId) -> bool,
-) -> Vec<(NodeId, NodeId)> {
-    let alive = cx.world.alive();
+/// Returns the pairs of running members in one partition that can communicate over `these` links, and not
+/// over `those`.
+fn members_connected_only_in(cx: &StepContext<'_>, these: &Links, those: &Links) -> Vec<(NodeId, NodeId)> {
+    let cluster = &cx.estate.cluster;
+    let changed = these.nodes_differing_from(cluster, those);
     let mut found = Vec::new();
-    for one in alive.iter() {
+    for one in cx.world.alive().iter() {
         let Some(partition) = cx.world.partition_of(one) else { continue };
-        let others = partition.nodes.iter().filter(|other| *other > one);
-        found.extend(
-            others
-                .map(|other| (one, other))
-                .filter(|(a, b)| holds(&cx.world.links, &cx.estate.cluster, *a, *b)),
-        );
+        let others =
+            if changed.contains(one) { partition.nodes } else { partition.nodes.intersection(changed) };
+        let others = others.iter().filter(|other| {
+            *other > one
+                && these.can_communicate(cluster, one, *other)
+                && !those.can_communicate(cluster, one, *other)
+        });
+        found.extend(others.map(|other| (one, other)));
     }
     found
 }
@@ -157,23 +152,24 @@ fn set_failed_interfaces(cx: &mut StepContext<'_>, network: NetworkId, failed: N
     if std::mem::replace(&mut cx.world.networks[network].failed, failed) == failed {
         return;
     }
-    for resource in ip_resources_in_network(cx.estate, network) {
+    for resource in cx.estate.resources.ids().filter(|one| may_be_address_in(cx.estate, *one, network)) {
         health::reschedule_health_check(cx, resource);
     }
 }
 
-/// Returns the IP address resources that are in a network, or whose network is unknown.
-fn ip_resources_in_network(estate: &Estate, network: NetworkId) -> impl Iterator<Item = ResourceId> {
-    estate.resources.ids().filter(move |resource| matches!(estate.resources[*resource].kind, ResourceKind::IpAddress { network: of } if of.is_none_or(|of| of == network)))
+/// Returns whether a resource is an IP address in a network, or one whose network is unknown.
+fn may_be_address_in(estate: &Estate, resource: ResourceId, network: NetworkId) -> bool {
+    matches!(estate.resources[resource].kind, ResourceKind::IpAddress { network: of } if of.is_none_or(|of| of == network))
 }
 
 /// Notifies the IP addresses on `nodes` that the cluster has marked their interface as failed
 /// (`observed:O-042`).
 fn report_interface_failures(cx: &mut StepContext<'_>, network: NetworkId, nodes: NodeSet) {
-    for resource in ip_resources_in_network(cx.estate, network) {
-        if nodes.contains(cx.world.owner_of(cx.estate, resource))
-            && cx.world.lacks_interface(cx.estate, resource)
-        {
+    let mut owned: Vec<ResourceId> =
+        nodes.iter().flat_map(|node| cx.world.resources_on(cx.estate, node)).collect();
+    owned.sort_unstable();
+    for resource in owned {
+        if may_be_address_in(cx.estate, resource, network) && cx.world.lacks_interface(cx.estate, resource) {
             health::report_failure(cx, resource, Reason::InterfaceFailed);
         }
     }

@@ -41,8 +41,10 @@ pub(crate) fn reschedule_health_check(cx: &mut StepContext<'_>, resource: Resour
         let state = &mut cx.world.resources[resource];
         state.diagnostics.set_component_errors(state.since, health.repeat_interval(), now, health.components);
     }
-    let from = std::mem::replace(&mut cx.world.resources[resource].maintenance, info.maintenance_mode);
+    // Any write copies the resource's chunk of the world, and this runs for every address of a network.
+    let from = cx.world.resources[resource].maintenance;
     if from != info.maintenance_mode {
+        cx.world.resources[resource].maintenance = info.maintenance_mode;
         // A DLL that was not called during maintenance hangs from the next health check on.
         let hangs = &mut cx.world.resources[resource].faults.dll_hangs;
         if from >= MaintenanceMode::OfflineInside && hangs.is_some() {
