@@ -15,7 +15,7 @@ use callboard_validator::words::names::same_name;
 use callboard_validator::words::resource_types::{ResourceType, ResourceTypeInfo};
 
 use crate::json::plan::{PlanInputsV1, PowerShellArgument, PowerShellCall};
-use crate::plan::planner::conditions::roles_owned_by;
+use crate::plan::planner::rehearsal::conditions::roles_owned_by;
 use crate::plan::planner::{Plan, addresses};
 use crate::text::sha256;
 

@@ -9,7 +9,7 @@ use super::{join_with_and, procedure, setting_changes};
 use crate::json::plan::{PlanInputsV1, PowerShellArgument, PowerShellCall, ScriptConditionV1};
 use crate::plan::commands;
 use crate::plan::planner::Plan;
-use crate::plan::planner::conditions::{StepCondition, roles_owned_by};
+use crate::plan::planner::rehearsal::conditions::{StepCondition, roles_owned_by};
 
 /// Converts a condition to its JSON form: a label, the expected value, and the call that reads the actual
 /// value.

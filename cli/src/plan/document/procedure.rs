@@ -6,7 +6,7 @@ use callboard_validator::words::names::same_name;
 
 use crate::json::plan::{ProcedurePhaseV1, SimulatedPlanStepV1};
 use crate::plan::planner::Plan;
-use crate::plan::planner::order::OverwrittenRegistryEdit;
+use crate::plan::planner::order::checkpoints::OverwrittenRegistryEdit;
 use crate::plan::planner::step::SettingChange;
 use crate::text::phrases::{join_list, singular_or_plural};
 

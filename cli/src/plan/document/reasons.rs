@@ -7,11 +7,12 @@ use callboard_validator::finding::{Finding, Severity};
 use super::join_with_and;
 use crate::json::plan::{PlanSafetyGateV1, PlanWarningV1, SafetyCheckProblemV1};
 use crate::plan::commands::by_hand;
-use crate::plan::planner::failures::FailureEvent;
 use crate::plan::planner::gate::SafetyGate;
-use crate::plan::planner::reasons::{
-    HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning, ProblemAfterMove,
+use crate::plan::planner::gate::reasons::{
+    HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning,
 };
+use crate::plan::planner::rehearsal::end_state::{BadOwner, ProblemAfterMove};
+use crate::plan::planner::rehearsal::failures::FailureEvent;
 use crate::text::phrases::{quote_argument, singular_or_plural, to_sentence};
 
 pub(super) fn safety_gate_to_json(gate: &SafetyGate, overridden: Option<String>) -> PlanSafetyGateV1 {
@@ -194,7 +195,7 @@ fn describe_overridable_blocker(objection: &OverridableBlocker) -> SafetyCheckPr
                  needs it. To take a node out of service, change its `state` or remove it."
             ),
         ),
-        OverridableBlocker::ResourceProblemAfterMove { role, node, resource, problem: flaw } => {
+        OverridableBlocker::BadOwner(BadOwner { role, node, resource, problem: flaw }) => {
             let (kind, words) = match flaw {
                 ProblemAfterMove::Offline => ("offline-on-node", "does not come online"),
                 ProblemAfterMove::WrongConfiguration => {

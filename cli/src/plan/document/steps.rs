@@ -11,9 +11,9 @@ use crate::json::plan::{
     ManualInstructionsV1, PlanChangeV1, PlanInputsV1, PowerShellCall, SideEffectV1, SimulatedPlanStepV1,
 };
 use crate::plan::commands::{self, SettingTransition, by_hand};
-use crate::plan::planner::checks::StateCheckResults;
-use crate::plan::planner::conditions::StepCondition;
-use crate::plan::planner::failures::{FailureResult, RecoveryMethod};
+use crate::plan::planner::rehearsal::checks::StateCheckResults;
+use crate::plan::planner::rehearsal::conditions::StepCondition;
+use crate::plan::planner::rehearsal::failures::{FailureResult, RecoveryMethod};
 use crate::plan::planner::step::{ObjectLifecycleEffect, SettingChange, owning_object, time_between};
 use crate::plan::planner::{Plan, SimulatedStep};
 use crate::text::phrases::{display_duration, singular_or_plural};
@@ -155,9 +155,9 @@ fn execution_location(main: &SettingChange) -> String {
 /// Describes the cluster after step `id`: offline resources and services, paused nodes and quorum votes.
 fn describe_state_after_step(id: usize, plan: &Plan) -> String {
     let SimulatedStep { step, checks, .. } = &plan.steps[id - 1];
-    let mut offline = plan.workloads.offline_non_auxiliary_workloads(step.cluster_after());
+    let mut offline = plan.workloads.offline(step.cluster_after());
     if offline.is_empty() {
-        offline = plan.workloads.offline_workloads(step.cluster_after());
+        offline = plan.workloads.offline_with_auxiliary(step.cluster_after());
     }
     let is_all_simulated = plan.steps[..id].iter().all(|earlier| earlier.step.is_simulated);
     let [held, votes, needed] = checks.quorum_votes;

@@ -1,50 +1,43 @@
-//! Finds and simulates the steps from the current estate to the desired one. The stages are:
+//! Finds and simulates the steps from the current estate to the desired one, in five stages. Each takes the
+//! results of earlier ones, and imports no later one:
 //!
-//! * `renames` pairs old names with new ones, and `differences` finds what else differs;
-//! * `tasks` turns the differences into tasks with prerequisites, and `order` sorts them by simulating;
-//! * `failures` simulates failures during each step, and `checks` inspects the cluster after it;
-//! * `moves` assesses role moves as `what-if` does;
-//! * `gate` decides whether the plan may be run.
+//! | Stage | Result |
+//! |---|---|
+//! | `differences` | [`Differences`]: what must change |
+//! | `tasks` | a list of tasks, each with its prerequisites |
+//! | `order` | [`Order`]: the steps, with the cluster before and after each |
+//! | `rehearsal` | [`Rehearsal`]: what failures, undos and moves would do |
+//! | `gate` | [`SafetyGate`]: the reasons against running the plan |
 //!
-//! `position` determines how far a real cluster has progressed through a plan.
+//! All stages share `workloads`, `step`, `services` and `addresses`. `verdict` and `position` read the
+//! finished [`Plan`].
 
 pub(crate) mod addresses;
-pub(crate) mod checks;
-pub(crate) mod conditions;
 mod differences;
-mod effect;
-pub(crate) mod failures;
 pub(crate) mod gate;
-mod moves;
 pub(crate) mod order;
 pub(crate) mod position;
-pub(crate) mod reasons;
-mod renames;
-mod replicas;
+pub(crate) mod rehearsal;
 pub(crate) mod services;
 pub(crate) mod step;
 mod tasks;
 mod verdict;
 pub(crate) mod workloads;
 
-use std::thread;
-
 use callboard_validator::change::{ClusterDescription, Key, LiveCluster, Refusal, Setting};
 use callboard_validator::words::names::same_name;
 
-use self::checks::{PromiseTestDepth, StateCheckResults};
-use self::conditions::StepConditions;
-use self::differences::ClusterDifferences;
-use self::failures::StepFailures;
+use self::differences::Differences;
 use self::gate::SafetyGate;
-use self::moves::RoleMoveAssessment;
-use self::order::OverwrittenRegistryEdit;
+use self::order::Order;
+use self::order::checkpoints::OverwrittenRegistryEdit;
+use self::rehearsal::Rehearsal;
+use self::rehearsal::checks::StateCheckResults;
+use self::rehearsal::conditions::StepConditions;
+use self::rehearsal::failures::StepFailures;
+use self::rehearsal::moves::RoleMoveAssessment;
 use self::step::PlanStep;
 use self::workloads::{WorkloadIndex, WorkloadOutage};
-
-/// Maximum number of changed settings in a plan. Nobody can review more, and planning time grows
-/// quadratically.
-const MAX_CHANGES: usize = 1_000;
 
 /// The purpose of a change plan: to reach a desired estate, or to patch every node.
 pub(crate) enum PlanGoal {
@@ -82,108 +75,45 @@ pub(crate) struct Plan {
 
 /// Finds the steps that take the current estate to the goal, simulates them, and runs the safety checks.
 pub(crate) fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result<Plan, Refusal> {
-    let desired = match goal {
-        PlanGoal::ReachDesiredEstate { desired, .. } => desired.clone(),
-        PlanGoal::PatchNodes { .. } => current.clone(),
+    let (desired, renames) = match goal {
+        PlanGoal::ReachDesiredEstate { desired, renames } => (desired.clone(), &renames[..]),
+        PlanGoal::PatchNodes { .. } => (current.clone(), &[][..]),
     };
     let start = LiveCluster::new(current, desired.clone())?;
     let desired = LiveCluster::new(desired, ClusterDescription::default())?;
-    let renames = match goal {
-        PlanGoal::ReachDesiredEstate { renames, .. } => renames::rename_steps(&start, &desired, renames)?,
-        PlanGoal::PatchNodes { .. } => Vec::new(),
-    };
-    let (renamed, first) = (renames.last().map_or(&start, PlanStep::cluster_after).clone(), renames.len());
-    let differences = ClusterDifferences::between(&renamed, desired.with_owner_nodes_from(&renamed)?)?;
-    if differences.pending_changes.len() > MAX_CHANGES {
-        return Err(Refusal(format!(
-            "the estates differ in {} settings, and the limit is {MAX_CHANGES}; make several plans",
-            differences.pending_changes.len()
-        )));
-    }
-    let tasks = match goal {
-        PlanGoal::ReachDesiredEstate { .. } => tasks::build_tasks(&differences),
-        PlanGoal::PatchNodes { .. } => tasks::rolling_patch_tasks(&start),
-    };
-    let workloads = WorkloadIndex::from_start_state(&differences, &tasks, &renames);
-    let mut order = order::order_tasks(&renamed, tasks, &workloads);
-    for step in &mut order.steps {
-        step.add_moved_resources_to_title();
-        step.is_simulated =
-            step.changes.iter().all(|change| effect::is_effect_simulated(change, &differences));
-    }
-    order.steps.splice(..0, renames);
-    let settings = step::record_side_effects(&mut order.steps);
-    let mut end = order.steps.last().map_or(&start, PlanStep::cluster_after).clone();
-    end.copy_annotations_from(differences.desired_cluster.description())?;
 
-    let (checks, failures, ends, moves) = thread::scope(|scope| {
-        let ends = [&renamed, &end].map(|cluster| {
-            spawn_or_run_later(scope, move || {
-                StateCheckResults::run(cluster, PromiseTestDepth::FaultSequences)
-            })
-        });
-        let checks = spawn_or_run_later(scope, || {
-            // Rename steps are not checked, because every existing finding would look new under the new name.
-            let (renames, others) = order.steps.split_at(first);
-            let unchanged = |step: &PlanStep| StateCheckResults {
-                quorum_votes: StateCheckResults::run_without_fault_tests(step.cluster_after()).quorum_votes,
-                ..StateCheckResults::default()
-            };
-            renames
-                .iter()
-                .map(unchanged)
-                .chain(StateCheckResults::run_after_each_step(others))
-                .collect::<Vec<_>>()
-        });
-        let moves = spawn_or_run_later(scope, || moves::assess_moves(&order.steps));
-        let mut failures = failures::simulate_step_failures(&order.steps, &settings, &workloads);
-        if matches!(goal, PlanGoal::PatchNodes { can_be_removed: false }) {
-            failures::mark_irreversible(&order.steps, &mut failures);
-        }
-        (checks(), failures, ends.map(|checks| checks()), moves())
-    });
-    let mut gate = SafetyGate::evaluate(&differences, &order, (&checks, &failures), &end, &workloads, ends)?;
+    let differences = Differences::between(&start, &desired, renames)?;
+    let (tasks, can_undo_updates) = match goal {
+        PlanGoal::ReachDesiredEstate { .. } => (tasks::build_tasks(&differences), true),
+        PlanGoal::PatchNodes { can_be_removed } => (tasks::rolling_patch_tasks(&start), *can_be_removed),
+    };
+    let order = Order::of(tasks, &differences);
+    let rehearsal = Rehearsal::of(&order, &differences, can_undo_updates)?;
+    let safety_gate = SafetyGate::evaluate(&differences, &order, &rehearsal);
 
-    gate.add_move_warnings(&moves);
-    gate.check_replicas(&renamed, &differences.desired_cluster, &order.steps);
-    let outages = workloads.outages(&order.steps);
-    let conditions = conditions::conditions_per_step(&order.steps, &workloads);
-    let steps = order
-        .steps
-        .into_iter()
-        .zip(checks)
-        .zip(failures)
-        .zip(conditions)
-        .map(|(((step, checks), failures), conditions)| SimulatedStep { step, checks, failures, conditions })
-        .collect();
-    let ClusterDifferences { manual_preparations: preparations, manual_follow_ups: not_included, .. } =
-        differences;
+    let outages = order.workloads.outages(&order.steps);
+    let steps =
+        order.steps.into_iter().zip(rehearsal.checks).zip(rehearsal.failures).zip(rehearsal.conditions);
     Ok(Plan {
         initial_cluster: start,
-        final_cluster: end,
-        steps,
-        changed_settings: settings,
-        workloads,
-        assessed_moves: moves,
+        final_cluster: rehearsal.end,
+        steps: steps
+            .map(|(((step, checks), failures), conditions)| SimulatedStep {
+                step,
+                checks,
+                failures,
+                conditions,
+            })
+            .collect(),
+        changed_settings: order.changed_settings,
+        workloads: order.workloads,
+        assessed_moves: rehearsal.moves,
         outages,
-        overwritten_registry_edits: order.overwritten_registry_edits,
-        manual_preparations: preparations,
-        manual_follow_ups: not_included,
-        safety_gate: gate,
+        overwritten_registry_edits: order.overwritten_edits,
+        manual_preparations: differences.manual_preparations,
+        manual_follow_ups: differences.manual_follow_ups,
+        safety_gate,
     })
-}
-
-/// Runs `work` on a new thread, and returns a closure that waits for the result. If no thread can be spawned,
-/// the closure does the work itself.
-fn spawn_or_run_later<'scope, T: Send + 'scope>(
-    scope: &'scope thread::Scope<'scope, '_>,
-    work: impl FnOnce() -> T + Copy + Send + 'scope,
-) -> impl FnOnce() -> T {
-    let started = thread::Builder::new().spawn_scoped(scope, work);
-    move || match started {
-        Ok(thread) => thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)),
-        Err(_) => work(),
-    }
 }
 
 /// Returns the two cluster names or ids if the estates describe different clusters.

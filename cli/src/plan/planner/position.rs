@@ -2,14 +2,16 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::decisions::availability::AvailabilityGroupView;
+use callboard_sim::model::ids::ReplicaId;
 use callboard_validator::change::{Key, LiveCluster, Setting, Value, Witness};
 use callboard_validator::words::names::same_name;
 
 use super::Plan;
 use super::addresses::nodes_of_network;
-use super::conditions::{StepCondition, roles_owned_by};
+use super::differences::replicas::{self, availability_group_name, availability_groups, matching_replica};
 use super::differences::{is_specified_in_estate, resource_types, union_of_settings};
-use super::replicas;
+use super::rehearsal::conditions::{StepCondition, roles_owned_by};
 use super::step::owning_object;
 
 /// A setting whose value in an export of the real cluster is not the one that the plan expects.
@@ -63,7 +65,7 @@ pub(crate) fn completed_step_count(plan: &Plan, export: &LiveCluster) -> Result<
             .zip(&found)
             .filter(|(setting, _)| export_reliably_shows_setting(export, setting))
             .filter_map(|(setting, found)| find_setting_mismatch(point, setting, found.clone()));
-        (done, point, all.chain(replicas::find_replica_drift(point, export)).collect::<Vec<_>>())
+        (done, point, all.chain(find_replica_drift(point, export)).collect::<Vec<_>>())
     });
     let compared: Vec<_> = compared.collect();
     let fewest = compared.iter().map(|(.., differences)| differences.len()).min();
@@ -234,4 +236,42 @@ fn find_drift(plan: &Plan, planned_state: &LiveCluster, export: &LiveCluster) ->
         .filter(|setting| is_compared(setting))
         .filter_map(|setting| find_setting_mismatch(planned_state, setting, export.read(setting)))
         .collect()
+}
+
+/// Finds the replicas that were added, removed or given other modes, in the groups whose replicas both
+/// clusters list.
+fn find_replica_drift(planned_state: &LiveCluster, export: &LiveCluster) -> Vec<SettingMismatch> {
+    let describe = |group: AvailabilityGroupView<'_>, replica: Option<ReplicaId>| {
+        replica.map_or(Value::None, |replica| {
+            let (name, modes) =
+                (&group.estate.replicas[replica].server_name, group.world.replica(replica).modes);
+            let (availability, failover) = (modes.availability_mode.name(), modes.failover_mode.name());
+            Value::Text(format!(
+                "{name} of {} with {availability} and {failover}",
+                availability_group_name(group)
+            ))
+        })
+    };
+    let mut mismatches = Vec::new();
+    for planned in availability_groups(planned_state) {
+        let Some(exported) = export.availability_group(availability_group_name(planned)) else { continue };
+        let known =
+            planned.group.replicas.iter().map(|id| (Some(*id), matching_replica(planned, *id, export)));
+        let added = exported
+            .group
+            .replicas
+            .iter()
+            .filter(|id| matching_replica(exported, **id, planned_state).is_none());
+        for (one, other) in known.chain(added.map(|id| (None, Some(*id)))) {
+            let (expected, found) = (describe(planned, one), describe(exported, other));
+            if !expected.is_equivalent_to(&found) {
+                mismatches.push(SettingMismatch {
+                    setting: Setting::from_key("", Key::Replicas),
+                    expected,
+                    actual: found,
+                });
+            }
+        }
+    }
+    mismatches
 }

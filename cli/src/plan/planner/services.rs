@@ -6,7 +6,6 @@ use callboard_validator::change::{Key, Kind, LiveCluster, Setting};
 use callboard_validator::words::names::same_name;
 
 use super::addresses::non_empty_text;
-use super::differences::ClusterDifferences;
 
 const DEFAULT_SQL_INSTANCE: &str = "MSSQLSERVER";
 
@@ -22,11 +21,10 @@ pub(super) enum WindowsServiceKind {
     NotSimulated,
 }
 
-impl ClusterDifferences<'_> {
-    pub(super) fn service_class(&self, service: &str) -> WindowsServiceKind {
-        let resources = [self.current_cluster, &self.desired_cluster]
-            .into_iter()
-            .flat_map(|one| resources_running_service(one, service));
+impl WindowsServiceKind {
+    /// Classifies a service by the resources that run it in either cluster.
+    pub(super) fn of(service: &str, clusters: [&LiveCluster; 2]) -> WindowsServiceKind {
+        let resources = clusters.into_iter().flat_map(|one| resources_running_service(one, service));
         match resources.map(|resource| matches!(resource.kind, ResourceKind::GenericService { .. })).min() {
             _ if same_name(service, "ClusSvc") => WindowsServiceKind::ClusterService,
             Some(false) => WindowsServiceKind::ClusteredSqlInstance,

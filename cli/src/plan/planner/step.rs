@@ -1,12 +1,9 @@
 //! Simulated plan steps. Each change keeps the cluster's state before and after it.
 
-use std::collections::BTreeMap;
-
 use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Value};
-use callboard_validator::words::names::same_name;
 
 /// The assumed duration of one command of the change script.
 pub(crate) const ASSUMED_COMMAND_DURATION: Millis = Millis::seconds(1);
@@ -27,6 +24,7 @@ pub(crate) enum ObjectLifecycleEffect {
 }
 
 /// The simulated change of one cluster setting, with the cluster's state before and after it.
+#[derive(Clone)]
 pub(crate) struct SettingChange {
     pub(crate) setting: Setting,
     pub(crate) from: Value,
@@ -42,6 +40,7 @@ pub(crate) struct SettingChange {
 }
 
 /// One step of a change plan: one or more setting changes that must be made together.
+#[derive(Clone)]
 pub(crate) struct PlanStep {
     pub(crate) title: String,
     pub(crate) changes: Vec<SettingChange>,
@@ -234,50 +233,4 @@ impl PlanStep {
     pub(crate) fn cluster_after(&self) -> &LiveCluster {
         &self.last_change().cluster_after
     }
-
-    /// Appends to the plan step's title the other resources that move with the step's resource to another
-    /// role, because of dependencies.
-    pub(super) fn add_moved_resources_to_title(&mut self) {
-        let Setting::Resource(moved) = &self.last_change().setting else { return };
-        let (before, after) = (self.cluster_before().description(), self.cluster_after().description());
-        let mut others = before.names(Kind::Resource);
-        others.retain(|name| {
-            !same_name(name, moved)
-                && after.has(Kind::Resource, name)
-                && before.role_of(name) != after.role_of(name)
-        });
-        if !others.is_empty() {
-            self.title += &format!(", and with it {}", others.join(", "));
-        }
-    }
-}
-
-/// Records each change's side effects on the other planned settings, which the script reads to infer its
-/// progress. Returns all planned settings. Names that differ only in case are given the same spelling.
-pub(super) fn record_side_effects(steps: &mut [PlanStep]) -> Vec<Setting> {
-    let mut settings = BTreeMap::new();
-    for change in steps.iter_mut().flat_map(|step| &mut step.changes) {
-        change.setting =
-            settings.entry(change.setting.identity()).or_insert_with(|| change.setting.clone()).clone();
-    }
-    for step in steps {
-        let created_or_removed: Vec<String> = step
-            .changes
-            .iter()
-            .filter(|change| change.effect_on_object != ObjectLifecycleEffect::Kept)
-            .map(|change| change.setting.identity())
-            .collect();
-        for change in &mut step.changes {
-            for (identity, setting) in &settings {
-                let (from, to) = (change.cluster_before.read(setting), change.cluster_after.read(setting));
-                if !from.is_equivalent_to(&to)
-                    && *identity != change.setting.identity()
-                    && !created_or_removed.contains(identity)
-                {
-                    change.side_effects.push((setting.clone(), from, to));
-                }
-            }
-        }
-    }
-    settings.into_values().collect()
 }

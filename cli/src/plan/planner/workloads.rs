@@ -6,13 +6,12 @@ use callboard_sim::live::Workload;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{AVAILABLE_STORAGE, Kind, LiveCluster, Setting};
 
-use super::differences::ClusterDifferences;
 use super::services::resources_of_service;
 use super::step::PlanStep;
-use super::tasks::PlanTask;
 
 /// The names and roles of a plan's workloads: the resources and services that clients use when the plan
 /// starts.
+#[derive(Default)]
 pub(crate) struct WorkloadIndex {
     /// The display name of each resource or service that clients use. Several keys can share a name, because
     /// a resource can be renamed, or change from a main workload to an auxiliary one when a service joins its
@@ -52,18 +51,13 @@ impl WorkloadOutage {
 impl WorkloadIndex {
     /// Collects the workloads: the resources and services for clients that are online when the plan starts. A
     /// service that moves into or out of the cluster counts as one workload.
-    pub(super) fn from_start_state(
-        differences: &ClusterDifferences<'_>,
-        tasks: &[PlanTask],
+    pub(super) fn new<'a>(
+        [start, desired]: [&LiveCluster; 2],
         renames: &[PlanStep],
+        written: impl Iterator<Item = &'a Setting>,
     ) -> WorkloadIndex {
-        let start = differences.current_cluster;
         let online: BTreeSet<&Workload> = start.simulation().availability().online().collect();
-        let mut workloads = WorkloadIndex {
-            display_names: BTreeMap::new(),
-            role_by_name: BTreeMap::new(),
-            agents_and_network_names: BTreeSet::new(),
-        };
+        let mut workloads = WorkloadIndex::default();
         for workload in &online {
             let (Workload::Resource(name) | Workload::SupportingResource(name)) = workload else { continue };
             let role = start.description().role_of(name);
@@ -82,12 +76,10 @@ impl WorkloadIndex {
                 workloads.add_resource(old, new);
             }
         }
-        for (setting, ..) in tasks.iter().flat_map(|task| &task.setting_writes) {
+        for setting in written {
             let Setting::Service { service, .. } = setting else { continue };
-            let (before, after) = (
-                resources_of_service(start, service),
-                resources_of_service(&differences.desired_cluster, service),
-            );
+            let (before, after) =
+                (resources_of_service(start, service), resources_of_service(desired, service));
             // If the service is clustered both before and after, its resource is the workload.
             if before.is_empty() || after.is_empty() {
                 workloads.display_names.retain(|_, name| !before.contains(name));
@@ -110,11 +102,11 @@ impl WorkloadIndex {
 
     /// Returns the resources and services that clients use (workloads) and that are offline or removed,
     /// except auxiliary ones (SQL Server Agents and network names).
-    pub(crate) fn offline_non_auxiliary_workloads(&self, cluster: &LiveCluster) -> BTreeSet<String> {
-        &self.offline_workloads(cluster) - &self.agents_and_network_names
+    pub(crate) fn offline(&self, cluster: &LiveCluster) -> BTreeSet<String> {
+        &self.offline_with_auxiliary(cluster) - &self.agents_and_network_names
     }
 
-    pub(crate) fn offline_workloads(&self, cluster: &LiveCluster) -> BTreeSet<String> {
+    pub(crate) fn offline_with_auxiliary(&self, cluster: &LiveCluster) -> BTreeSet<String> {
         let online = cluster.simulation().availability().online();
         let online: BTreeSet<&String> =
             online.filter_map(|workload| self.display_names.get(workload)).collect();
@@ -184,11 +176,12 @@ impl WorkloadIndex {
                 }
                 all[at].time_per_step.insert(number, time);
             }
-            let offline = self.offline_workloads(step.cluster_after());
+            let offline = self.offline_with_auxiliary(step.cluster_after());
             ongoing.retain(|name, _| offline.contains(name));
         }
         ongoing.values().for_each(|at| all[*at].is_permanent = true);
 
+        // An auxiliary outage is no news while a main service of its role is offline, unless only it lasts.
         let main = all.iter().filter(|one| !self.agents_and_network_names.contains(&one.name));
         let covered: BTreeSet<(&String, usize, bool)> = main
             .filter_map(|one| Some((self.role_by_name.get(&one.name)?, one)))

@@ -8,16 +8,13 @@ use super::disks::DiskChanges;
 use super::regrouping::temporary_owner_nodes;
 use super::{PlanTask, is_plain_stored_setting, setting_task};
 use crate::plan::planner::addresses::nodes_of_network;
-use crate::plan::planner::differences::ClusterDifferences;
+use crate::plan::planner::differences::Differences;
 use crate::plan::planner::step::ObjectLifecycleEffect;
 
-pub(super) fn object_addition_tasks(
-    differences: &ClusterDifferences<'_>,
-    disks: &DiskChanges,
-) -> Vec<PlanTask> {
+pub(super) fn object_addition_tasks(differences: &Differences, disks: &DiskChanges) -> Vec<PlanTask> {
     let mut tasks = Vec::new();
     for (setting, to) in &differences.pending_changes {
-        let is_new = differences.current_cluster.read(setting) == Value::None;
+        let is_new = differences.current.read(setting) == Value::None;
         tasks.push(match setting {
             Setting::Node(node) if is_new => PlanTask::new(format!("Add the node {node}"))
                 .with_setting_write(setting.clone(), Value::UP)
@@ -37,7 +34,7 @@ pub(super) fn object_addition_tasks(
                 let node = temporary_owner_nodes(differences, role)
                     .first()
                     .copied()
-                    .or(differences.desired_cluster.owner(role))
+                    .or(differences.desired.owner(role))
                     .unwrap_or_default();
                 PlanTask::new(format!("Create the role {role} on {node}"))
                     .with_setting_write(setting.clone(), to.clone())
@@ -77,7 +74,7 @@ pub(super) fn object_addition_tasks(
                 let task = PlanTask::new(setting.to_string().replacen("The", "Change the", 1))
                     .with_setting_write(setting.clone(), to.clone());
                 let cuts_a_node_off = setting.key() == Some(Key::NetworkNodes)
-                    && nodes_of_network(differences.current_cluster, name)
+                    && nodes_of_network(&differences.current, name)
                         .iter()
                         .any(|node| !differences.exists_in_both(Kind::Node, node));
                 if cuts_a_node_off { task.requires_milestone(NodesRemoved, "") } else { task }
@@ -91,27 +88,27 @@ pub(super) fn object_addition_tasks(
 
 /// Returns the node whose addition or removal also adds or removes a network. The cluster detects a network
 /// by its adapters, and drops it with the last one.
-fn node_adding_or_removing_network(differences: &ClusterDifferences<'_>, network: &str) -> Option<String> {
+fn node_adding_or_removing_network(differences: &Differences, network: &str) -> Option<String> {
     let changing = |cluster: &LiveCluster| {
         let nodes = nodes_of_network(cluster, network);
         let mut in_order = cluster.description().names(Kind::Node);
         in_order.retain(|node| nodes.contains(node) && !differences.exists_in_both(Kind::Node, node));
         (nodes.len(), in_order)
     };
-    if differences.desired_cluster.description().has(Kind::Network, network) {
+    if differences.desired.description().has(Kind::Network, network) {
         let listed =
             Setting::Other { kind: Kind::Network, name: network.to_owned(), key: Key::NetworkNodes.name() };
-        changing(&differences.desired_cluster)
+        changing(&differences.desired)
             .1
             .pop()
-            .filter(|_| !differences.desired_cluster.read(&listed).is_equivalent_to(&Value::None))
+            .filter(|_| !differences.desired.read(&listed).is_equivalent_to(&Value::None))
     } else {
-        let (count, mut leaving) = changing(differences.current_cluster);
+        let (count, mut leaving) = changing(&differences.current);
         (leaving.len() == count).then(|| leaving.pop()).flatten()
     }
 }
 
-fn network_changes_of_node(differences: &ClusterDifferences<'_>, node: &str) -> Vec<(Setting, Value)> {
+fn network_changes_of_node(differences: &Differences, node: &str) -> Vec<(Setting, Value)> {
     let is_carried = |setting: &Setting| {
         matches!(
             setting,
@@ -124,12 +121,12 @@ fn network_changes_of_node(differences: &ClusterDifferences<'_>, node: &str) -> 
 
 /// Builds the task that sets the witness. Setting a share or cloud witness also creates its resource, and
 /// replacing it removes that.
-fn witness_task(differences: &ClusterDifferences<'_>, to: &Value) -> PlanTask {
+fn witness_task(differences: &Differences, to: &Value) -> PlanTask {
     let title =
         if *to == Value::None { "Remove the witness".to_owned() } else { format!("Make {to} the witness") };
     let mut task = PlanTask::new(title).requires_milestone(NodesAdded, "").provides_milestone(WitnessSet, "");
     if let Value::Witness(Witness::Share(_) | Witness::Cloud, old) =
-        differences.current_cluster.read(&Setting::Witness)
+        differences.current.read(&Setting::Witness)
         && !differences.exists_in_both(Kind::Resource, &old)
     {
         task = task
@@ -153,11 +150,11 @@ fn witness_task(differences: &ClusterDifferences<'_>, to: &Value) -> PlanTask {
     }
 }
 
-pub(super) fn cluster_setting_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
+pub(super) fn cluster_setting_tasks(differences: &Differences) -> Vec<PlanTask> {
     let mut tasks = Vec::new();
     for kind in [Kind::Cluster, Kind::Network, Kind::Node, Kind::Role] {
         for name in differences
-            .desired_cluster
+            .desired
             .description()
             .names(kind)
             .iter()
@@ -183,17 +180,17 @@ pub(super) fn cluster_setting_tasks(differences: &ClusterDifferences<'_>) -> Vec
 
 /// Builds the tasks that move each role to its desired node, or back after a temporary move. Availability
 /// groups are handled in `replicas`.
-pub(super) fn role_move_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
+pub(super) fn role_move_tasks(differences: &Differences) -> Vec<PlanTask> {
     let mut tasks = Vec::new();
-    for role in differences.desired_cluster.description().names(Kind::Role) {
-        if differences.current_cluster.availability_group_in_role(&role).is_some() {
+    for role in differences.desired.description().names(Kind::Role) {
+        if differences.current.availability_group_in_role(&role).is_some() {
             continue;
         }
         let owner = Setting::Owner(role.clone());
         let original_owner = || {
             temporary_owner_nodes(differences, &role)
                 .first()
-                .and(differences.current_cluster.owner(&role))
+                .and(differences.current.owner(&role))
                 .map(|node| Value::Text(node.to_owned()))
         };
         if let Some(node) = differences.desired_value(&owner).cloned().or_else(original_owner) {
@@ -210,7 +207,7 @@ pub(super) fn role_move_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanT
     tasks
 }
 
-pub(super) fn object_removal_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
+pub(super) fn object_removal_tasks(differences: &Differences) -> Vec<PlanTask> {
     let mut tasks = Vec::new();
     for (setting, to) in &differences.pending_changes {
         let task = match (setting, to) {

@@ -13,7 +13,7 @@ use callboard_validator::words::names::same_name;
 use super::PlanMilestone::*;
 use super::resources::{contains_name, transitive_dependencies};
 use super::{PlanTask, setting_task};
-use crate::plan::planner::differences::{ClusterDifferences, read_setting_even_offline};
+use crate::plan::planner::differences::{Differences, read_setting_even_offline};
 use crate::plan::planner::services::is_sql_instance;
 
 /// The file migrations and drive letter changes that a plan needs.
@@ -69,33 +69,25 @@ fn disk_dependents(cluster: &LiveCluster, disk: &str) -> Vec<String> {
 /// Returns true if the desired disk `new` takes over a drive letter or mount point from the current disk
 /// `old`.
 pub(in crate::plan::planner) fn takes_over_drive_letter(
-    differences: &ClusterDifferences<'_>,
+    differences: &Differences,
     new: &str,
     old: &str,
 ) -> bool {
-    let held = differences.current_cluster.description().mount_points(old);
+    let held = differences.current.description().mount_points(old);
     !same_name(new, old)
-        && !differences.desired_cluster.description().mount_points(old).iter().any(|kept| held.contains(kept))
-        && differences
-            .desired_cluster
-            .description()
-            .mount_points(new)
-            .iter()
-            .any(|wanted| held.contains(wanted))
+        && !differences.desired.description().mount_points(old).iter().any(|kept| held.contains(kept))
+        && differences.desired.description().mount_points(new).iter().any(|wanted| held.contains(wanted))
 }
 
 fn is_sql_server_resource(cluster: &LiveCluster, name: &str) -> bool {
     cluster.resource(name).is_ok_and(|id| is_sql_instance(&cluster.estate().resources[id]))
 }
 
-fn plan_file_migration(differences: &ClusterDifferences<'_>, disk: &str) -> Option<FileMigration> {
-    let (old, new) = (differences.current_cluster.description(), differences.desired_cluster.description());
+fn plan_file_migration(differences: &Differences, disk: &str) -> Option<FileMigration> {
+    let (old, new) = (differences.current.description(), differences.desired.description());
     let role = old.role_of(disk);
-    let group = differences
-        .current_cluster
-        .role(role)
-        .ok()
-        .filter(|id| !differences.current_cluster.estate().groups[*id].core)?;
+    let group =
+        differences.current.role(role).ok().filter(|id| !differences.current.estate().groups[*id].core)?;
     if same_name(role, AVAILABLE_STORAGE) {
         return None;
     }
@@ -103,24 +95,22 @@ fn plan_file_migration(differences: &ClusterDifferences<'_>, disk: &str) -> Opti
         |name: &str| differences.exists_in_both(Kind::Resource, name) && same_name(new.role_of(name), role);
     let is_retired =
         !differences.exists_in_both(Kind::Resource, disk) || same_name(new.role_of(disk), AVAILABLE_STORAGE);
-    let mut added: Vec<String> = disk_names(&differences.desired_cluster)
-        .filter(|one| same_name(new.role_of(one), role))
-        .cloned()
-        .collect();
+    let mut added: Vec<String> =
+        disk_names(&differences.desired).filter(|one| same_name(new.role_of(one), role)).cloned().collect();
     added.retain(|one| !same_name(old.role_of(one), role));
 
-    let mut users = disk_dependents(differences.current_cluster, disk);
+    let mut users = disk_dependents(&differences.current, disk);
     let is_undeclared = users.is_empty() && is_retired && !added.is_empty();
     if is_undeclared {
-        let estate = differences.current_cluster.estate();
+        let estate = differences.current.estate();
         let used = services(estate, group).into_iter().map(|id| &estate.resources[id]);
         users.extend(used.filter(|one| !one.is_disk()).map(|one| one.name.clone()));
     }
     users.retain(|user| {
-        stays_in_role(user) && !contains_name(&required_disks(&differences.desired_cluster, user), disk)
+        stays_in_role(user) && !contains_name(&required_disks(&differences.desired, user), disk)
     });
     if !is_undeclared
-        && !users.iter().any(|user| is_retired || is_sql_server_resource(differences.current_cluster, user))
+        && !users.iter().any(|user| is_retired || is_sql_server_resource(&differences.current, user))
     {
         return None;
     }
@@ -130,19 +120,17 @@ fn plan_file_migration(differences: &ClusterDifferences<'_>, disk: &str) -> Opti
     if targets.is_empty() {
         targets = added;
         targets.retain(|one| {
-            !disk_names(differences.current_cluster)
-                .any(|other| takes_over_drive_letter(differences, one, other))
+            !disk_names(&differences.current).any(|other| takes_over_drive_letter(differences, one, other))
         });
     }
     if targets.is_empty() {
-        targets =
-            users.first().map(|user| required_disks(&differences.desired_cluster, user)).unwrap_or_default();
+        targets = users.first().map(|user| required_disks(&differences.desired, user)).unwrap_or_default();
     }
     Some(FileMigration { disk: disk.to_owned(), target_disks: targets, dependents: users })
 }
 
 impl DiskChanges {
-    pub(super) fn from_differences(differences: &ClusterDifferences<'_>) -> DiskChanges {
+    pub(super) fn from_differences(differences: &Differences) -> DiskChanges {
         let rearranges = |(setting, _): &(Setting, Value)| {
             matches!(setting, Setting::Resource(_) | Setting::Dependencies(_))
                 || setting.key() == Some(Key::Volumes)
@@ -150,19 +138,20 @@ impl DiskChanges {
         if !differences.pending_changes.iter().any(rearranges) {
             return DiskChanges { migrations: Vec::new(), letter_changes: Vec::new() };
         }
-        let migrations: Vec<FileMigration> = disk_names(differences.current_cluster)
+        let migrations: Vec<FileMigration> = disk_names(&differences.current)
             .filter_map(|disk| plan_file_migration(differences, disk))
             .collect();
         let is_relettered = |disk: &&String| match differences.exists_in_both(Kind::Resource, disk) {
             true => {
                 differences.desired_value(&volumes_setting(disk)).is_some()
-                    && !differences.current_cluster.description().mount_points(disk).is_empty()
+                    && !differences.current.description().mount_points(disk).is_empty()
             }
-            false => disk_names(differences.current_cluster)
-                .any(|old| takes_over_drive_letter(differences, disk, old)),
+            false => {
+                disk_names(&differences.current).any(|old| takes_over_drive_letter(differences, disk, old))
+            }
         };
         let with_users = |disk: &String| {
-            let mut users = disk_dependents(differences.current_cluster, disk);
+            let mut users = disk_dependents(&differences.current, disk);
             let replaced = migrations
                 .iter()
                 .filter(|migration| takes_over_drive_letter(differences, disk, &migration.disk));
@@ -170,10 +159,7 @@ impl DiskChanges {
             DriveLetterChange { disk: disk.clone(), dependents: users }
         };
         DiskChanges {
-            letter_changes: disk_names(&differences.desired_cluster)
-                .filter(is_relettered)
-                .map(with_users)
-                .collect(),
+            letter_changes: disk_names(&differences.desired).filter(is_relettered).map(with_users).collect(),
             migrations,
         }
     }
@@ -194,17 +180,17 @@ impl DiskChanges {
         self.migrations.iter().any(|migration| same_name(&migration.disk, disk))
     }
 
-    pub(super) fn build_tasks(&self, differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
+    pub(super) fn build_tasks(&self, differences: &Differences) -> Vec<PlanTask> {
         let databases: BTreeSet<&String> = self
             .resources_to_stop()
-            .filter(|user| is_sql_server_resource(differences.current_cluster, user))
+            .filter(|user| is_sql_server_resource(&differences.current, user))
             .collect();
         let mut tasks: Vec<PlanTask> =
             databases.into_iter().flat_map(|sql| self.database_path_tasks(differences, sql)).collect();
         for FileMigration { disk, target_disks: targets, dependents: users } in &self.migrations {
             let place = if targets.is_empty() { "another place".to_owned() } else { targets.join(" and ") };
             let prepared = users.iter().flat_map(|user| {
-                disk_dependents(differences.current_cluster, user).into_iter().chain([user.clone()])
+                disk_dependents(&differences.current, user).into_iter().chain([user.clone()])
             });
             // The dependents stop only after the target disks are ready, to keep the outage short.
             tasks.push(
@@ -236,28 +222,23 @@ impl DiskChanges {
 
     /// Builds the tasks that add the new disks as dependencies and then change the database file paths. SQL
     /// Server accepts a path only on a disk that it depends on, and uses it from its next start.
-    fn database_path_tasks(&self, differences: &ClusterDifferences<'_>, sql: &str) -> Vec<PlanTask> {
-        let (before, after) = (
-            required_disks(differences.current_cluster, sql),
-            required_disks(&differences.desired_cluster, sql),
-        );
-        let kept: Vec<String> = after
-            .iter()
-            .flat_map(|disk| differences.desired_cluster.description().mount_points(disk))
-            .collect();
-        let loses_paths =
-            |disk: &String| match &differences.current_cluster.description().mount_points(disk)[..] {
-                [] => !contains_name(&after, disk),
-                roots => roots.iter().any(|root| !kept.contains(root)),
-            };
+    fn database_path_tasks(&self, differences: &Differences, sql: &str) -> Vec<PlanTask> {
+        let (before, after) =
+            (required_disks(&differences.current, sql), required_disks(&differences.desired, sql));
+        let kept: Vec<String> =
+            after.iter().flat_map(|disk| differences.desired.description().mount_points(disk)).collect();
+        let loses_paths = |disk: &String| match &differences.current.description().mount_points(disk)[..] {
+            [] => !contains_name(&after, disk),
+            roots => roots.iter().any(|root| !kept.contains(root)),
+        };
         if !differences.exists_in_both(Kind::Resource, sql) || !before.iter().any(loses_paths) {
             return Vec::new();
         }
         let added: Vec<String> = after.into_iter().filter(|disk| !contains_name(&before, disk)).collect();
-        let mut parts = differences.current_cluster.description().dependencies(sql);
+        let mut parts = differences.current.description().dependencies(sql);
         parts.extend(added.iter().map(|disk| vec![disk.clone()]));
         let stopping: Vec<String> =
-            disk_dependents(differences.current_cluster, sql).into_iter().chain([sql.to_owned()]).collect();
+            disk_dependents(&differences.current, sql).into_iter().chain([sql.to_owned()]).collect();
         vec![
             setting_task(sql, vec![(Setting::Dependencies(sql.to_owned()), Value::Dependencies(parts))])
                 .requires_milestone_for_each(ResourceStarted, &added)
@@ -272,21 +253,21 @@ impl DiskChanges {
 
     fn drive_letter_task(
         &self,
-        differences: &ClusterDifferences<'_>,
+        differences: &Differences,
         DriveLetterChange { disk, dependents: users }: &DriveLetterChange,
     ) -> PlanTask {
-        let to = differences.desired_cluster.read(&volumes_setting(disk));
-        let holders: Vec<String> = disk_names(differences.current_cluster)
+        let to = differences.desired.read(&volumes_setting(disk));
+        let holders: Vec<String> = disk_names(&differences.current)
             .filter(|old| takes_over_drive_letter(differences, disk, old))
             .cloned()
             .collect();
         let replaced: Vec<String> = holders.iter().filter(|old| self.migrates_disk(old)).cloned().collect();
         // The files that the estate lists have been moved along with all others.
         let contents = replaced.iter().flat_map(|old| {
-            differences.current_cluster.description().file_and_folder_settings(&Volume::Disk(old.clone()))
+            differences.current.description().file_and_folder_settings(&Volume::Disk(old.clone()))
         });
         let moved = contents.map(|content| {
-            let value = read_setting_even_offline(differences.current_cluster, &content);
+            let value = read_setting_even_offline(&differences.current, &content);
             (with_path_on_disk(content, disk), value)
         });
         PlanTask::new(format!("Give {disk} the drive letter {to}"))

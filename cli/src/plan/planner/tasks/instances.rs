@@ -6,11 +6,11 @@ use callboard_validator::change::{Kind, LiveCluster, Setting, Value};
 
 use super::PlanMilestone::*;
 use super::PlanTask;
-use crate::plan::planner::differences::ClusterDifferences;
+use crate::plan::planner::differences::Differences;
 use crate::plan::planner::services::is_sql_instance;
 
 /// Returns the instances that exist in both estates and have `node` as a possible owner in `cluster`.
-fn instances_on_node(differences: &ClusterDifferences<'_>, cluster: &LiveCluster, node: &str) -> Vec<String> {
+fn instances_on_node(differences: &Differences, cluster: &LiveCluster, node: &str) -> Vec<String> {
     let resources = cluster.estate().resources.iter().filter(|resource| is_sql_instance(resource));
     resources
         .filter(|resource| cluster.node(node).is_ok_and(|node| resource.possible_owners.contains(node)))
@@ -19,35 +19,31 @@ fn instances_on_node(differences: &ClusterDifferences<'_>, cluster: &LiveCluster
         .collect()
 }
 
-pub(super) fn sql_setup_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
+pub(super) fn sql_setup_tasks(differences: &Differences) -> Vec<PlanTask> {
     let mut tasks = Vec::new();
     for (setting, to) in &differences.pending_changes {
         let Setting::Node(node) = setting else { continue };
-        let from = differences.current_cluster.read(setting);
+        let from = differences.current.read(setting);
         let instance = |resource: &str| Setting::InstanceSetupOnNode {
             node: node.clone(),
             resource: resource.to_owned(),
         };
         if from == Value::None {
-            tasks.extend(instances_on_node(differences, &differences.desired_cluster, node).iter().map(
-                |resource| {
-                    PlanTask::new(format!("Add {node} to {resource} with SQL Server Setup"))
-                        .with_setting_write(instance(resource), Value::PRESENT)
-                        .requires_milestone(NodeJoined, node)
-                        .provides_milestone(NodesAdded, "")
-                },
-            ));
+            tasks.extend(instances_on_node(differences, &differences.desired, node).iter().map(|resource| {
+                PlanTask::new(format!("Add {node} to {resource} with SQL Server Setup"))
+                    .with_setting_write(instance(resource), Value::PRESENT)
+                    .requires_milestone(NodeJoined, node)
+                    .provides_milestone(NodesAdded, "")
+            }));
         } else if *to == Value::None && from != Value::DOWN {
-            tasks.extend(instances_on_node(differences, differences.current_cluster, node).iter().map(
-                |resource| {
-                    PlanTask::new(format!("Remove {node} from {resource} with SQL Server Setup"))
-                        .with_setting_write(instance(resource), Value::None)
-                        .requires_milestone(NodesAdded, "")
-                        .requires_milestone(NodesReadyForDrainOrEviction, "")
-                        .requires_milestone(WitnessSet, "")
-                        .provides_milestone(InstancesRemoved, node)
-                },
-            ));
+            tasks.extend(instances_on_node(differences, &differences.current, node).iter().map(|resource| {
+                PlanTask::new(format!("Remove {node} from {resource} with SQL Server Setup"))
+                    .with_setting_write(instance(resource), Value::None)
+                    .requires_milestone(NodesAdded, "")
+                    .requires_milestone(NodesReadyForDrainOrEviction, "")
+                    .requires_milestone(WitnessSet, "")
+                    .provides_milestone(InstancesRemoved, node)
+            }));
         }
     }
     tasks

@@ -10,7 +10,7 @@ use callboard_validator::words::names::same_name;
 
 use super::PlanMilestone::*;
 use super::PlanTask;
-use crate::plan::planner::differences::{ClusterDifferences, read_setting_even_offline};
+use crate::plan::planner::differences::{Differences, read_setting_even_offline};
 use crate::plan::planner::services::{WindowsServiceKind, resources_of_service};
 use crate::plan::planner::step::ObjectLifecycleEffect;
 
@@ -65,30 +65,26 @@ fn services_reading_setting<'a>(cluster: &'a LiveCluster, setting: &Setting) -> 
     readers
 }
 
-fn reconfigured_services<'a>(
-    differences: &'a ClusterDifferences<'_>,
-) -> impl Iterator<Item = NodeService<'a>> {
+fn reconfigured_services<'a>(differences: &'a Differences) -> impl Iterator<Item = NodeService<'a>> {
     differences.pending_changes.iter().flat_map(|(setting, _)| match setting {
         Setting::ServiceAccount { node, service }
             if differences.service_class(service) != WindowsServiceKind::NotSimulated =>
         {
             vec![NodeService { node, service }]
         }
-        _ => services_reading_setting(differences.current_cluster, setting),
+        _ => services_reading_setting(&differences.current, setting),
     })
 }
 
-pub(super) fn resources_to_restart(differences: &ClusterDifferences<'_>) -> Vec<String> {
+pub(super) fn resources_to_restart(differences: &Differences) -> Vec<String> {
     reconfigured_services(differences)
         .flat_map(|one| {
             // The SQL Server tools stop a clustered instance, no matter which node they run on.
             let stops_anywhere =
                 differences.service_class(one.service) == WindowsServiceKind::ClusteredSqlInstance;
-            resources_of_service(differences.current_cluster, one.service).into_iter().filter(
-                move |resource| {
-                    stops_anywhere || node_owns_resource(differences.current_cluster, one.node, resource)
-                },
-            )
+            resources_of_service(&differences.current, one.service).into_iter().filter(move |resource| {
+                stops_anywhere || node_owns_resource(&differences.current, one.node, resource)
+            })
         })
         .collect()
 }
@@ -96,19 +92,19 @@ pub(super) fn resources_to_restart(differences: &ClusterDifferences<'_>) -> Vec<
 /// Orders a task after the stop, and before the start, of every service that reads its setting.
 fn schedule_while_services_stopped(
     mut task: PlanTask,
-    differences: &ClusterDifferences<'_>,
+    differences: &Differences,
     setting: &Setting,
 ) -> PlanTask {
-    for one in services_reading_setting(differences.current_cluster, setting) {
+    for one in services_reading_setting(&differences.current, setting) {
         task = task.requires_milestone(ServiceStopped, &one.label()).requires_milestone_for_each(
             ResourceStopped,
-            &resources_of_service(differences.current_cluster, one.service),
+            &resources_of_service(&differences.current, one.service),
         );
     }
-    for one in services_reading_setting(&differences.desired_cluster, setting) {
+    for one in services_reading_setting(&differences.desired, setting) {
         task = task.provides_milestone(ServiceConfigured, &one.label()).provides_milestone_for_each(
             ResourceConfigured,
-            &resources_of_service(&differences.desired_cluster, one.service),
+            &resources_of_service(&differences.desired, one.service),
         );
     }
     task.requires_milestone(ServicesInstalled, "")
@@ -116,7 +112,7 @@ fn schedule_while_services_stopped(
 
 /// Returns the services that the plan changes. A service on the node that owns its cluster resource comes
 /// last, so that ending the outage does not depend on another node.
-fn changed_services<'a>(differences: &'a ClusterDifferences<'_>) -> Vec<NodeService<'a>> {
+fn changed_services<'a>(differences: &'a Differences) -> Vec<NodeService<'a>> {
     let changed = differences.pending_changes.iter().filter_map(|(setting, _)| match setting {
         Setting::StartType { node, service }
         | Setting::ServiceAccount { node, service }
@@ -126,9 +122,9 @@ fn changed_services<'a>(differences: &'a ClusterDifferences<'_>) -> Vec<NodeServ
     let mut services: Vec<NodeService<'_>> = changed.chain(reconfigured_services(differences)).collect();
     services.sort_by_cached_key(|one| {
         (
-            resources_of_service(&differences.desired_cluster, one.service)
+            resources_of_service(&differences.desired, one.service)
                 .iter()
-                .any(|resource| node_owns_resource(&differences.desired_cluster, one.node, resource)),
+                .any(|resource| node_owns_resource(&differences.desired, one.node, resource)),
             one.label().to_lowercase(),
         )
     });
@@ -136,7 +132,7 @@ fn changed_services<'a>(differences: &'a ClusterDifferences<'_>) -> Vec<NodeServ
     services
 }
 
-pub(super) fn service_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
+pub(super) fn service_tasks(differences: &Differences) -> Vec<PlanTask> {
     let (mut tasks, restarted) =
         (Vec::new(), reconfigured_services(differences).map(NodeService::label).collect::<Vec<_>>());
     for one in changed_services(differences) {
@@ -144,13 +140,13 @@ pub(super) fn service_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTas
         let task = |title| {
             PlanTask::new(title).provides_milestone(ServiceConfigured, &name).provides_milestone_for_each(
                 ResourceConfigured,
-                &resources_of_service(&differences.desired_cluster, one.service),
+                &resources_of_service(&differences.desired, one.service),
             )
         };
         let start_type = Setting::StartType { node: node.clone(), service: service.clone() };
         let class = differences.service_class(one.service);
         let stops = class != WindowsServiceKind::ClusteredSqlInstance
-            && differences.current_cluster.read(&one.state_setting()) == Value::RUNNING
+            && differences.current.read(&one.state_setting()) == Value::RUNNING
             && (differences.desired_value(&one.state_setting()) == Some(&Value::STOPPED)
                 || restarted.iter().any(|other| same_name(other, &name)));
         let mut stop = task(format!("Stop {name}"));
@@ -162,10 +158,10 @@ pub(super) fn service_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTas
                     .requires_milestone(ServiceStopped, &name)
                     .requires_milestone_for_each(
                         ResourceStopped,
-                        &resources_of_service(differences.current_cluster, one.service),
+                        &resources_of_service(&differences.current, one.service),
                     ),
             ),
-            Some(to) if differences.current_cluster.read(&start_type) == Value::None => {
+            Some(to) if differences.current.read(&start_type) == Value::None => {
                 tasks.push(
                     task(format!("Install {name}"))
                         .with_setting_write(start_type, to)
@@ -181,7 +177,7 @@ pub(super) fn service_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTas
                     .with_setting_write(start_type, to)
                     .requires_milestone_for_each(
                         ResourceStopped,
-                        &resources_of_service(differences.current_cluster, one.service),
+                        &resources_of_service(&differences.current, one.service),
                     ),
             ),
         }
@@ -196,7 +192,7 @@ pub(super) fn service_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTas
                 WindowsServiceKind::NotSimulated => task,
                 _ => task.requires_milestone(ServiceStopped, &name).requires_milestone_for_each(
                     ResourceStopped,
-                    &resources_of_service(differences.current_cluster, one.service),
+                    &resources_of_service(&differences.current, one.service),
                 ),
             }
         }));
@@ -204,12 +200,12 @@ pub(super) fn service_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTas
     tasks
 }
 
-pub(super) fn service_start_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
+pub(super) fn service_start_tasks(differences: &Differences) -> Vec<PlanTask> {
     let runs = |one: &NodeService<'_>| {
         differences
             .desired_value(&one.state_setting())
             .cloned()
-            .unwrap_or_else(|| differences.current_cluster.read(&one.state_setting()))
+            .unwrap_or_else(|| differences.current.read(&one.state_setting()))
             == Value::RUNNING
     };
     changed_services(differences)
@@ -227,19 +223,19 @@ pub(super) fn service_start_tasks(differences: &ClusterDifferences<'_>) -> Vec<P
                 .requires_milestone(ServiceConfigured, &one.label())
                 .requires_milestone_for_each(
                     ResourceStopped,
-                    &resources_of_service(differences.current_cluster, one.service),
+                    &resources_of_service(&differences.current, one.service),
                 )
         })
         .collect()
 }
 
-pub(super) fn registry_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
+pub(super) fn registry_tasks(differences: &Differences) -> Vec<PlanTask> {
     let mut tasks = Vec::new();
     for (setting, to) in &differences.pending_changes {
         let Setting::RegistryValue { node, key, name } = setting else { continue };
         let title = match (
             to,
-            services_reading_setting(&differences.desired_cluster, setting).is_empty(),
+            services_reading_setting(&differences.desired, setting).is_empty(),
             if name.is_empty() { file_name(key) } else { name },
         ) {
             (Value::None, _, name) => format!("Delete the registry value {name} on {node}"),
@@ -256,20 +252,14 @@ pub(super) fn registry_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTa
         };
         let task = PlanTask::new(title)
             .with_setting_write(setting.clone(), to.clone())
-            .requires_milestone_for_each(
-                CheckpointRemoved,
-                &checkpointing_resources(differences.current_cluster),
-            )
-            .provides_milestone_for_each(
-                RegistryEdited,
-                &checkpointing_resources(&differences.desired_cluster),
-            );
+            .requires_milestone_for_each(CheckpointRemoved, &checkpointing_resources(&differences.current))
+            .provides_milestone_for_each(RegistryEdited, &checkpointing_resources(&differences.desired));
         tasks.push(schedule_while_services_stopped(task, differences, setting));
     }
     tasks
 }
 
-pub(super) fn file_and_folder_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
+pub(super) fn file_and_folder_tasks(differences: &Differences) -> Vec<PlanTask> {
     let mut tasks = Vec::new();
     for (setting, to) in &differences.pending_changes {
         let (Setting::Folder(volume, path)
@@ -297,7 +287,7 @@ pub(super) fn file_and_folder_tasks(differences: &ClusterDifferences<'_>) -> Vec
         let task = match (setting, to) {
             (Setting::Folder(..), Value::None) => {
                 let rights = differences
-                    .current_cluster
+                    .current
                     .description()
                     .file_and_folder_settings(volume)
                     .into_iter()
@@ -337,18 +327,14 @@ pub(super) fn file_and_folder_tasks(differences: &ClusterDifferences<'_>) -> Vec
 
 /// Returns the parent folders to create, outermost first. Only for cluster disks, because an estate lists too
 /// little of a local drive.
-fn missing_folders(
-    differences: &ClusterDifferences<'_>,
-    volume: &Volume,
-    parents: &[String],
-) -> Vec<(Setting, Value)> {
-    let roots = differences.desired_cluster.description().mount_points(volume.name());
+fn missing_folders(differences: &Differences, volume: &Volume, parents: &[String]) -> Vec<(Setting, Value)> {
+    let roots = differences.desired.description().mount_points(volume.name());
     let inside = parents
         .iter()
         .take_while(|folder| matches!(volume, Volume::Disk(_)) && !roots.contains(&canonical(folder)));
     let mut missing: Vec<_> = inside
         .map(|folder| Setting::Folder(volume.clone(), folder.clone()))
-        .filter(|folder| read_setting_even_offline(differences.current_cluster, folder) == Value::None)
+        .filter(|folder| read_setting_even_offline(&differences.current, folder) == Value::None)
         .map(|folder| (folder, Value::PRESENT))
         .collect();
     missing.reverse();

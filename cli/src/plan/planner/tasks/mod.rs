@@ -1,5 +1,5 @@
-//! Turns the differences between two estates into tasks, the unordered steps of a change plan. A task
-//! declares only its hard prerequisites; the module `order` decides the rest of the order by simulating.
+//! Stage 2: turns the differences into tasks, the unordered steps of a plan. A task declares only its hard
+//! prerequisites; the next stage decides the rest of the order by simulating.
 
 mod cluster;
 pub(super) mod disks;
@@ -16,7 +16,7 @@ use callboard_validator::words::names::folded;
 use callboard_validator::words::names::same_name;
 
 use self::disks::DiskChanges;
-use super::differences::ClusterDifferences;
+use super::differences::Differences;
 use super::step::{ObjectLifecycleEffect, owning_object};
 
 /// A point of progress that a plan task can wait for. For a given object name, it is reached when all tasks
@@ -89,7 +89,7 @@ pub(super) struct PlanTask {
 }
 
 impl PlanTask {
-    fn new(title: String) -> PlanTask {
+    pub(super) fn new(title: String) -> PlanTask {
         PlanTask {
             title,
             setting_writes: Vec::new(),
@@ -126,12 +126,12 @@ impl PlanTask {
         self
     }
 
-    fn provides_milestone(mut self, milestone: PlanMilestone, name: &str) -> PlanTask {
+    pub(super) fn provides_milestone(mut self, milestone: PlanMilestone, name: &str) -> PlanTask {
         self.provided_milestones.push((milestone, folded(name)));
         self
     }
 
-    fn requires_milestone(mut self, milestone: PlanMilestone, name: &str) -> PlanTask {
+    pub(super) fn requires_milestone(mut self, milestone: PlanMilestone, name: &str) -> PlanTask {
         self.required_milestones.push((milestone, folded(name)));
         self
     }
@@ -147,7 +147,7 @@ impl PlanTask {
 
 /// Builds all tasks, in order of preference. Tasks that end an outage come first. The rest follows
 /// Microsoft's SSIS procedure: the resource, its checkpoint, folders and files, then the registry.
-pub(super) fn build_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
+pub(super) fn build_tasks(differences: &Differences) -> Vec<PlanTask> {
     let disks = DiskChanges::from_differences(differences);
     let stopped = resources::resources_to_stop(differences, &disks);
     let mut tasks = [
@@ -227,7 +227,7 @@ fn order_sequentially(name: &str, tasks: Vec<PlanTask>) -> Vec<PlanTask> {
         .collect()
 }
 
-impl ClusterDifferences<'_> {
+impl Differences {
     /// Returns the desired changes to those settings of one object that `filter` accepts.
     fn changes_of_object(
         &self,
@@ -249,7 +249,7 @@ impl ClusterDifferences<'_> {
     /// Returns the settings that are lost when an object is removed and that the undo must restore, in
     /// reverse order.
     fn settings_lost_on_removal(&self, kind: Kind, name: &str) -> Vec<(Setting, Value)> {
-        let all = self.current_cluster.settings_of(kind, name).into_iter().rev();
+        let all = self.current.settings_of(kind, name).into_iter().rev();
         all.filter(|setting| is_plain_stored_setting(setting) || matches!(setting, Setting::Owner(_)))
             .map(|setting| (setting, Value::None))
             .collect()
@@ -263,12 +263,9 @@ impl ClusterDifferences<'_> {
         match setting {
             Setting::State(name) if *to == Value::ONLINE => {
                 self.desired_value(setting).is_some()
-                    && self
-                        .desired_cluster
-                        .resource(name)
-                        .is_ok_and(|id| self.desired_cluster.estate().is_alternative(id))
+                    && self.desired.resource(name).is_ok_and(|id| self.desired.estate().is_alternative(id))
             }
-            Setting::State(name) => !self.desired_cluster.description().has(Kind::Resource, name),
+            Setting::State(name) => !self.desired.description().has(Kind::Resource, name),
             Setting::Node(_)
             | Setting::Role(_)
             | Setting::Resource(_)

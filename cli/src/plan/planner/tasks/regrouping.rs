@@ -8,7 +8,7 @@ use super::PlanMilestone::*;
 use super::disks::DiskChanges;
 use super::resources::witness_kind;
 use super::{PlanTask, order_sequentially};
-use crate::plan::planner::differences::ClusterDifferences;
+use crate::plan::planner::differences::Differences;
 
 /// The move of a resource from one role to another.
 struct ResourceTransfer<'a> {
@@ -27,10 +27,10 @@ struct TemporaryMove<'a> {
 }
 
 /// Returns the resources that change their role, in the order of their moves.
-fn resource_transfers<'a>(differences: &'a ClusterDifferences<'_>) -> Vec<ResourceTransfer<'a>> {
-    let estate = differences.current_cluster.estate();
+fn resource_transfers<'a>(differences: &'a Differences) -> Vec<ResourceTransfer<'a>> {
+    let estate = differences.current.estate();
     let weight = |role: &str| {
-        differences.current_cluster.role(role).ok().map(|id| &estate.groups[id].resources).map(|own| {
+        differences.current.role(role).ok().map(|id| &estate.groups[id].resources).map(|own| {
             (own.iter().any(|one| estate.resources[*one].is_sql_instance_or_availability_group()), own.len())
         })
     };
@@ -39,12 +39,12 @@ fn resource_transfers<'a>(differences: &'a ClusterDifferences<'_>) -> Vec<Resour
         let (Setting::Resource(resource), Value::Resource { role: to, .. }) = wanted else { continue };
         // Set-ClusterQuorum takes its disk from Available Storage, and puts it back there.
         if !differences.exists_in_both(Kind::Resource, resource)
-            || witness_kind(&differences.desired_cluster, resource).is_some()
+            || witness_kind(&differences.desired, resource).is_some()
         {
             continue;
         }
-        let from = witness_kind(differences.current_cluster, resource)
-            .map_or(differences.current_cluster.description().role_of(resource), |_| AVAILABLE_STORAGE);
+        let from = witness_kind(&differences.current, resource)
+            .map_or(differences.current.description().role_of(resource), |_| AVAILABLE_STORAGE);
         let mut roles = [to.as_str(), from];
         roles.sort_by_key(|role| (weight(role), role.to_lowercase()));
         let [guest, host] = roles;
@@ -53,7 +53,7 @@ fn resource_transfers<'a>(differences: &'a ClusterDifferences<'_>) -> Vec<Resour
             .filter_map(|one| one.temporary_move)
             .rfind(|earlier| same_name(earlier.moving_role, host))
             .map(|earlier| earlier.node)
-            .or(differences.current_cluster.owner(host));
+            .or(differences.current.owner(host));
         let visit = node
             .filter(|_| !roles.iter().any(|role| same_name(role, AVAILABLE_STORAGE)))
             .map(|node| TemporaryMove { moving_role: guest, stationary_role: host, node });
@@ -63,7 +63,7 @@ fn resource_transfers<'a>(differences: &'a ClusterDifferences<'_>) -> Vec<Resour
 }
 
 /// Returns the nodes that a role temporarily moves to, in order to exchange resources with another role.
-pub(super) fn temporary_owner_nodes<'a>(differences: &'a ClusterDifferences<'_>, role: &str) -> Vec<&'a str> {
+pub(super) fn temporary_owner_nodes<'a>(differences: &'a Differences, role: &str) -> Vec<&'a str> {
     resource_transfers(differences)
         .iter()
         .filter_map(|one| one.temporary_move)
@@ -73,16 +73,14 @@ pub(super) fn temporary_owner_nodes<'a>(differences: &'a ClusterDifferences<'_>,
 }
 
 /// Returns every node that a resource's old or new role is on during the plan. Empty if there is only one.
-pub(super) fn owner_nodes_during_plan(differences: &ClusterDifferences<'_>, resource: &str) -> Vec<String> {
-    let roles = [differences.current_cluster, &differences.desired_cluster]
-        .map(|cluster| cluster.description().role_of(resource));
+pub(super) fn owner_nodes_during_plan(differences: &Differences, resource: &str) -> Vec<String> {
+    let roles =
+        [&differences.current, &differences.desired].map(|cluster| cluster.description().role_of(resource));
     let mut nodes: Vec<String> = roles
         .iter()
         .filter(|role| !same_name(role, AVAILABLE_STORAGE))
         .flat_map(|role| {
-            temporary_owner_nodes(differences, role)
-                .into_iter()
-                .chain(differences.current_cluster.owner(role))
+            temporary_owner_nodes(differences, role).into_iter().chain(differences.current.owner(role))
         })
         .map(str::to_owned)
         .collect();
@@ -92,7 +90,7 @@ pub(super) fn owner_nodes_during_plan(differences: &ClusterDifferences<'_>, reso
     if nodes.len() > 1 { nodes } else { Vec::new() }
 }
 
-pub(super) fn transfer_tasks(differences: &ClusterDifferences<'_>, disks: &DiskChanges) -> Vec<PlanTask> {
+pub(super) fn transfer_tasks(differences: &Differences, disks: &DiskChanges) -> Vec<PlanTask> {
     let mut tasks = Vec::new();
     let mut regroupings = resource_transfers(differences);
     // An old disk leaves the role only after the disk that gets its files has arrived.
@@ -100,7 +98,7 @@ pub(super) fn transfer_tasks(differences: &ClusterDifferences<'_>, disks: &DiskC
     for ResourceTransfer { resource, from_role: from, to_role: to, temporary_move: visit } in regroupings {
         let (setting, wanted) = (
             Setting::Resource(resource.to_owned()),
-            differences.desired_cluster.read(&Setting::Resource(resource.to_owned())),
+            differences.desired.read(&Setting::Resource(resource.to_owned())),
         );
         // The resource may already have moved along with one of its dependencies.
         let ready = |title| {

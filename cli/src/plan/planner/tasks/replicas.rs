@@ -10,8 +10,8 @@ use callboard_validator::change::{Key, LiveCluster, ReplicaOperation, ReplicaTas
 
 use super::PlanMilestone::*;
 use super::{PlanTask, node_patch_tasks, order_sequentially};
-use crate::plan::planner::differences::ClusterDifferences;
-use crate::plan::planner::replicas::{
+use crate::plan::planner::differences::Differences;
+use crate::plan::planner::differences::replicas::{
     availability_group_name, availability_groups, group_role_name, manually_changed_replica_keys,
     matching_replica,
 };
@@ -102,10 +102,10 @@ pub(super) fn rolling_upgrade_tasks(cluster: &LiveCluster) -> Vec<PlanTask> {
 }
 
 /// Builds the tasks for all availability groups, as one sequence.
-pub(super) fn availability_group_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
+pub(super) fn availability_group_tasks(differences: &Differences) -> Vec<PlanTask> {
     let mut tasks = Vec::new();
-    for old in availability_groups(differences.current_cluster) {
-        if differences.desired_cluster.resource(availability_group_name(old)).is_ok() {
+    for old in availability_groups(&differences.current) {
+        if differences.desired.resource(availability_group_name(old)).is_ok() {
             tasks.extend(AvailabilityGroupChange::new(differences, old).build_tasks());
         } else {
             tasks.extend(
@@ -113,8 +113,8 @@ pub(super) fn availability_group_tasks(differences: &ClusterDifferences<'_>) -> 
             );
         }
     }
-    for new in availability_groups(&differences.desired_cluster)
-        .filter(|new| differences.current_cluster.resource(availability_group_name(*new)).is_err())
+    for new in availability_groups(&differences.desired)
+        .filter(|new| differences.current.resource(availability_group_name(*new)).is_err())
     {
         tasks.extend(
             [new.primary()]
@@ -138,30 +138,22 @@ fn replica_settings(
 }
 
 fn add_replica_task(
-    differences: &ClusterDifferences<'_>,
+    differences: &Differences,
     new: AvailabilityGroupView<'_>,
     replica: ReplicaId,
 ) -> PlanTask {
-    replica_task(
-        new,
-        replica,
-        ReplicaOperation::Add(replica_settings(&differences.desired_cluster, new, replica)),
-    )
-    .requires_milestone(NodesAdded, "")
-    .requires_milestone(ResourceCreated, availability_group_name(new))
+    replica_task(new, replica, ReplicaOperation::Add(replica_settings(&differences.desired, new, replica)))
+        .requires_milestone(NodesAdded, "")
+        .requires_milestone(ResourceCreated, availability_group_name(new))
 }
 
 fn remove_replica_task(
-    differences: &ClusterDifferences<'_>,
+    differences: &Differences,
     old: AvailabilityGroupView<'_>,
     replica: ReplicaId,
 ) -> PlanTask {
-    replica_task(
-        old,
-        replica,
-        ReplicaOperation::Remove(replica_settings(differences.current_cluster, old, replica)),
-    )
-    .provides_milestone(NodesReadyForDrainOrEviction, "")
+    replica_task(old, replica, ReplicaOperation::Remove(replica_settings(&differences.current, old, replica)))
+        .provides_milestone(NodesReadyForDrainOrEviction, "")
 }
 
 /// The planned change of one replica, which may also be new or removed.
@@ -188,7 +180,7 @@ impl ReplicaChange<'_> {
 
 /// The planned changes of an availability group that exists in both estates.
 struct AvailabilityGroupChange<'a> {
-    differences: &'a ClusterDifferences<'a>,
+    differences: &'a Differences,
     current_group: AvailabilityGroupView<'a>,
     replicas: Vec<ReplicaChange<'a>>,
     /// The new owner node of the availability group's role; `None` if it does not change.
@@ -199,8 +191,8 @@ struct AvailabilityGroupChange<'a> {
 }
 
 impl<'a> AvailabilityGroupChange<'a> {
-    fn new(differences: &'a ClusterDifferences<'a>, old: AvailabilityGroupView<'a>) -> Self {
-        let new = differences.desired_cluster.availability_group(availability_group_name(old));
+    fn new(differences: &'a Differences, old: AvailabilityGroupView<'a>) -> Self {
+        let new = differences.desired.availability_group(availability_group_name(old));
         let unchanged = |group: AvailabilityGroupView<'a>, id: ReplicaId| {
             let modes = group.estate.replicas[id].modes;
             ReplicaChange {
@@ -216,7 +208,7 @@ impl<'a> AvailabilityGroupChange<'a> {
         let mut replicas: Vec<_> = old.group.replicas.iter().map(|id| unchanged(old, *id)).collect();
         if let Some(new) = new {
             for one in &mut replicas {
-                match matching_replica(old, one.id, &differences.desired_cluster) {
+                match matching_replica(old, one.id, &differences.desired) {
                     Some(id) => one.new_modes = new.estate.replicas[id].modes,
                     None => one.is_removed = true,
                 }
@@ -225,19 +217,17 @@ impl<'a> AvailabilityGroupChange<'a> {
                 .group
                 .replicas
                 .iter()
-                .filter(|id| matching_replica(new, **id, differences.current_cluster).is_none());
+                .filter(|id| matching_replica(new, **id, &differences.current).is_none());
             replicas.extend(added.map(|id| ReplicaChange { is_new: true, ..unchanged(new, *id) }));
         }
         let owner =
             differences.desired_value(&Setting::Owner(group_role_name(old).to_owned())).map(Value::to_string);
         let is_primary = |one: &ReplicaChange<'_>| !one.is_new && one.id == old.primary();
         let is_desired_primary = |one: &ReplicaChange<'_>, node: &str| match new {
-            Some(new) => {
-                matching_replica(one.group, one.id, &differences.desired_cluster) == Some(new.primary())
-            }
+            Some(new) => matching_replica(one.group, one.id, &differences.desired) == Some(new.primary()),
             None => {
                 differences
-                    .current_cluster
+                    .current
                     .node(node)
                     .ok()
                     .and_then(|node| old.estate.replica_able_to_run_on(old.group, node))
@@ -307,10 +297,10 @@ impl<'a> AvailabilityGroupChange<'a> {
     }
 
     fn replica_setting_tasks(&self, replica: ReplicaId) -> Vec<PlanTask> {
-        let (old, desired) = (self.current_group, &self.differences.desired_cluster);
+        let (old, desired) = (self.current_group, &self.differences.desired);
         let Some(id) = matching_replica(old, replica, desired) else { return Vec::new() };
         let (from, to) = (
-            replica_settings(self.differences.current_cluster, old, replica),
+            replica_settings(&self.differences.current, old, replica),
             replica_settings(desired, old, replica),
         );
         manually_changed_replica_keys(&old.estate.replicas[replica], &desired.estate().replicas[id])

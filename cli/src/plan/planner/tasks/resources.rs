@@ -11,9 +11,10 @@ use super::PlanMilestone::*;
 use super::disks::{DiskChanges, volumes_setting};
 use super::regrouping::owner_nodes_during_plan;
 use super::{PlanTask, is_plain_stored_setting, machines, setting_task};
-use crate::plan::planner::differences::ClusterDifferences;
+use crate::plan::planner::addresses::{network_of_address, property_setting, subnet_changes};
+use crate::plan::planner::differences::Differences;
+use crate::plan::planner::services::{engine_service_name, is_sql_instance, sql_instance_name};
 use crate::plan::planner::step::ObjectLifecycleEffect;
-use crate::plan::planner::{addresses, services};
 
 pub(super) fn contains_name(names: &[String], name: &str) -> bool {
     names.iter().any(|candidate| same_name(candidate, name))
@@ -42,28 +43,24 @@ pub(super) fn transitive_dependencies<'a>(
 
 /// Returns true if a SQL Server instance loses all network names, or all addresses, that it listens on. It
 /// binds new ones only at startup.
-fn loses_all_names_or_addresses(differences: &ClusterDifferences<'_>, instance: &str) -> bool {
+fn loses_all_names_or_addresses(differences: &Differences, instance: &str) -> bool {
     let kinds: [fn(&Resource) -> bool; 2] = [
         |one| matches!(one.kind, ResourceKind::NetworkName { .. }),
         |one| matches!(one.kind, ResourceKind::IpAddress { .. }),
     ];
     let later: Vec<String> =
-        transitive_dependencies(&differences.desired_cluster, instance).map(|one| one.name.clone()).collect();
+        transitive_dependencies(&differences.desired, instance).map(|one| one.name.clone()).collect();
     kinds.iter().any(|is_of_kind| {
-        let used = transitive_dependencies(differences.current_cluster, instance)
-            .filter(|one| is_of_kind(one) && is_online(differences.current_cluster, &one.name));
+        let used = transitive_dependencies(&differences.current, instance)
+            .filter(|one| is_of_kind(one) && is_online(&differences.current, &one.name));
         used.map(|one| contains_name(&later, &one.name)).max() == Some(false)
     })
 }
 
 /// Returns the SQL Server instances that must restart to listen on new network names or addresses.
-fn instances_needing_restart(differences: &ClusterDifferences<'_>) -> Vec<String> {
-    let instances = differences
-        .current_cluster
-        .estate()
-        .resources
-        .iter()
-        .filter(|resource| services::is_sql_instance(resource));
+fn instances_needing_restart(differences: &Differences) -> Vec<String> {
+    let instances =
+        differences.current.estate().resources.iter().filter(|resource| is_sql_instance(resource));
     instances
         .map(|instance| instance.name.clone())
         .filter(|name| loses_all_names_or_addresses(differences, name))
@@ -89,7 +86,7 @@ pub(super) fn witness_kind(cluster: &LiveCluster, resource: &str) -> Option<Witn
 
 /// Returns the resources that exist only in `cluster`, except the witnesses that `Set-ClusterQuorum` creates
 /// and removes.
-fn resources_unique_to_cluster(differences: &ClusterDifferences<'_>, cluster: &LiveCluster) -> Vec<String> {
+fn resources_unique_to_cluster(differences: &Differences, cluster: &LiveCluster) -> Vec<String> {
     let names = differences
         .pending_changes
         .iter()
@@ -111,37 +108,28 @@ fn needs_restart(setting: &Setting) -> bool {
 
 /// Returns true if a resource stops depending on an online resource that is one alternative of an OR
 /// dependency. Windows refuses that while the resource runs (`wsfc:W-DEP-10`).
-fn loses_running_alternative_dependency(
-    differences: &ClusterDifferences<'_>,
-    name: &str,
-    to: &Value,
-) -> bool {
-    differences
-        .current_cluster
-        .description()
-        .dependencies(name)
-        .iter()
-        .filter(|any| any.len() > 1)
-        .flatten()
-        .any(|one| {
-            is_online(differences.current_cluster, one)
+fn loses_running_alternative_dependency(differences: &Differences, name: &str, to: &Value) -> bool {
+    differences.current.description().dependencies(name).iter().filter(|any| any.len() > 1).flatten().any(
+        |one| {
+            is_online(&differences.current, one)
                 && !(contains_name(&to.names(), one) && differences.exists_in_both(Kind::Resource, one))
                 && !can_stop_before_dependent(differences, name, one)
-        })
+        },
+    )
 }
 
 /// Returns true if the resource `provider` goes offline permanently, while another alternative of the same OR
 /// dependency keeps `dependent` online.
-fn can_stop_before_dependent(differences: &ClusterDifferences<'_>, dependent: &str, provider: &str) -> bool {
+fn can_stop_before_dependent(differences: &Differences, dependent: &str, provider: &str) -> bool {
     let stays_online = |other: &String| {
         differences.exists_in_both(Kind::Resource, other)
-            && is_online(differences.current_cluster, other)
-            && is_online(&differences.desired_cluster, other)
-            && contains_name(&direct_dependencies(&differences.desired_cluster, dependent), other)
+            && is_online(&differences.current, other)
+            && is_online(&differences.desired, other)
+            && contains_name(&direct_dependencies(&differences.desired, dependent), other)
     };
-    !is_online(&differences.desired_cluster, provider)
+    !is_online(&differences.desired, provider)
         && differences
-            .current_cluster
+            .current
             .description()
             .dependencies(dependent)
             .iter()
@@ -149,8 +137,8 @@ fn can_stop_before_dependent(differences: &ClusterDifferences<'_>, dependent: &s
 }
 
 /// Returns the online resources that must stop, temporarily or permanently, including their dependents.
-pub(super) fn resources_to_stop(differences: &ClusterDifferences<'_>, disks: &DiskChanges) -> Vec<String> {
-    let mut queue = resources_unique_to_cluster(differences, differences.current_cluster);
+pub(super) fn resources_to_stop(differences: &Differences, disks: &DiskChanges) -> Vec<String> {
+    let mut queue = resources_unique_to_cluster(differences, &differences.current);
     queue.extend(machines::resources_to_restart(differences));
     queue.extend(disks.resources_to_stop().cloned());
     queue.extend(instances_needing_restart(differences));
@@ -168,36 +156,34 @@ pub(super) fn resources_to_stop(differences: &ClusterDifferences<'_>, disks: &Di
     }
     let mut stopped = Vec::new();
     while let Some(name) = queue.pop() {
-        if !is_online(differences.current_cluster, &name) || contains_name(&stopped, &name) {
+        if !is_online(&differences.current, &name) || contains_name(&stopped, &name) {
             continue;
         }
         stopped.push(name.clone());
         let has_no_other = |any: &Vec<String>| {
             contains_name(any, &name)
-                && any
-                    .iter()
-                    .all(|one| contains_name(&stopped, one) || !is_online(differences.current_cluster, one))
+                && any.iter().all(|one| contains_name(&stopped, one) || !is_online(&differences.current, one))
         };
-        queue.extend(direct_dependents(differences.current_cluster, &name).into_iter().filter(|one| {
-            (contains_name(&direct_dependencies(&differences.desired_cluster, one), &name)
+        queue.extend(direct_dependents(&differences.current, &name).into_iter().filter(|one| {
+            (contains_name(&direct_dependencies(&differences.desired, one), &name)
                 || can_stop_before_dependent(differences, one, &name))
-                && differences.current_cluster.description().dependencies(one).iter().any(has_no_other)
+                && differences.current.description().dependencies(one).iter().any(has_no_other)
         }));
     }
     stopped
 }
 
-pub(super) fn resource_stop_tasks(differences: &ClusterDifferences<'_>, stopped: &[String]) -> Vec<PlanTask> {
+pub(super) fn resource_stop_tasks(differences: &Differences, stopped: &[String]) -> Vec<PlanTask> {
     stopped
         .iter()
         .map(|name| {
-            let (stopping, running): (Vec<_>, Vec<_>) = direct_dependents(differences.current_cluster, name)
+            let (stopping, running): (Vec<_>, Vec<_>) = direct_dependents(&differences.current, name)
                 .into_iter()
                 .partition(|one| contains_name(stopped, one));
             let detaching: Vec<_> = running
                 .into_iter()
                 .filter(|one| {
-                    !contains_name(&direct_dependencies(&differences.desired_cluster, one), name)
+                    !contains_name(&direct_dependencies(&differences.desired, one), name)
                         && !can_stop_before_dependent(differences, one, name)
                 })
                 .collect();
@@ -208,7 +194,7 @@ pub(super) fn resource_stop_tasks(differences: &ClusterDifferences<'_>, stopped:
                 .requires_milestone(FilesMoved, name)
                 .requires_milestone_for_each(DependenciesRemoved, &detaching)
                 .provides_milestone(ResourceStopped, name);
-            if witness_kind(differences.current_cluster, name).is_some() {
+            if witness_kind(&differences.current, name).is_some() {
                 task.requires_milestone(WitnessSet, "")
             } else {
                 task
@@ -217,24 +203,19 @@ pub(super) fn resource_stop_tasks(differences: &ClusterDifferences<'_>, stopped:
         .collect()
 }
 
-pub(super) fn resource_start_tasks(
-    differences: &ClusterDifferences<'_>,
-    stopped: &[String],
-) -> Vec<PlanTask> {
+pub(super) fn resource_start_tasks(differences: &Differences, stopped: &[String]) -> Vec<PlanTask> {
     let mut tasks = Vec::new();
     for name in differences
-        .desired_cluster
+        .desired
         .description()
         .names(Kind::Resource)
         .iter()
-        .filter(|name| is_online(&differences.desired_cluster, name))
+        .filter(|name| is_online(&differences.desired, name))
     {
         let state = Setting::State(name.clone());
         if !contains_name(stopped, name) && differences.desired_value(&state).is_none()
-            || matches!(
-                witness_kind(&differences.desired_cluster, name),
-                Some(Witness::Share(_) | Witness::Cloud)
-            ) && !contains_name(stopped, name)
+            || matches!(witness_kind(&differences.desired, name), Some(Witness::Share(_) | Witness::Cloud))
+                && !contains_name(stopped, name)
         {
             continue;
         }
@@ -243,14 +224,11 @@ pub(super) fn resource_start_tasks(
             .requires_milestone(ResourceCreated, name)
             .requires_milestone(ResourceStopped, name)
             .requires_milestone(ResourceConfigured, name)
-            .requires_milestone_for_each(
-                ResourceStarted,
-                &direct_dependencies(&differences.desired_cluster, name),
-            )
+            .requires_milestone_for_each(ResourceStarted, &direct_dependencies(&differences.desired, name))
             .provides_milestone(ResourceStarted, name);
         // A stopped resource starts only after its role has moved, to avoid a second outage.
         tasks.push(if contains_name(stopped, name) {
-            task.requires_milestone(RoleOnFinalNode, differences.desired_cluster.description().role_of(name))
+            task.requires_milestone(RoleOnFinalNode, differences.desired.description().role_of(name))
         } else {
             task
         });
@@ -260,23 +238,20 @@ pub(super) fn resource_start_tasks(
 
 /// Builds the tasks that create resources. Policies are set in the same step, because by default a failing
 /// resource fails over its whole role.
-pub(super) fn resource_creation_tasks(
-    differences: &ClusterDifferences<'_>,
-    disks: &DiskChanges,
-) -> Vec<PlanTask> {
-    resources_unique_to_cluster(differences, &differences.desired_cluster)
+pub(super) fn resource_creation_tasks(differences: &Differences, disks: &DiskChanges) -> Vec<PlanTask> {
+    resources_unique_to_cluster(differences, &differences.desired)
         .iter()
         .map(|name| {
-            let role = if witness_kind(&differences.desired_cluster, name).is_some() {
+            let role = if witness_kind(&differences.desired, name).is_some() {
                 AVAILABLE_STORAGE
             } else {
-                differences.desired_cluster.description().role_of(name)
+                differences.desired.description().role_of(name)
             };
             let resource = Value::Resource {
-                kind: differences.desired_cluster.description().type_of(name).to_owned(),
+                kind: differences.desired.description().type_of(name).to_owned(),
                 role: role.to_owned(),
             };
-            let providers = direct_dependencies(&differences.desired_cluster, name);
+            let providers = direct_dependencies(&differences.desired, name);
             let limited_later = !possible_owner_tasks(differences, name).is_empty();
             let is_set_at_once = |setting: &Setting| {
                 is_plain_stored_setting(setting)
@@ -303,20 +278,15 @@ pub(super) fn resource_creation_tasks(
         .collect()
 }
 
-pub(super) fn resource_removal_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
-    resources_unique_to_cluster(differences, differences.current_cluster)
+pub(super) fn resource_removal_tasks(differences: &Differences) -> Vec<PlanTask> {
+    resources_unique_to_cluster(differences, &differences.current)
         .iter()
         .map(|name| {
-            let (old, providers) = (
-                differences.current_cluster.description(),
-                direct_dependencies(differences.current_cluster, name),
-            );
+            let (old, providers) =
+                (differences.current.description(), direct_dependencies(&differences.current, name));
             let is_in_the_way = providers.iter().any(|provider| {
                 differences.exists_in_both(Kind::Resource, provider)
-                    && !same_name(
-                        old.role_of(provider),
-                        differences.desired_cluster.description().role_of(provider),
-                    )
+                    && !same_name(old.role_of(provider), differences.desired.description().role_of(provider))
             });
             let task = PlanTask::new(format!("Remove the resource {name}"))
                 .with_setting_writes(
@@ -341,13 +311,13 @@ pub(super) fn resource_removal_tasks(differences: &ClusterDifferences<'_>) -> Ve
         .collect()
 }
 
-pub(super) fn resource_setting_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
-    let mut tasks: Vec<PlanTask> = resources_unique_to_cluster(differences, &differences.desired_cluster)
+pub(super) fn resource_setting_tasks(differences: &Differences) -> Vec<PlanTask> {
+    let mut tasks: Vec<PlanTask> = resources_unique_to_cluster(differences, &differences.desired)
         .iter()
         .flat_map(|name| possible_owner_tasks(differences, name))
         .collect();
     for name in differences
-        .desired_cluster
+        .desired
         .description()
         .names(Kind::Resource)
         .iter()
@@ -367,7 +337,7 @@ pub(super) fn resource_setting_tasks(differences: &ClusterDifferences<'_>) -> Ve
 }
 
 /// Builds the tasks for the settings that take effect only at the resource's next start.
-fn tasks_effective_on_restart(differences: &ClusterDifferences<'_>, name: &str) -> Vec<PlanTask> {
+fn tasks_effective_on_restart(differences: &Differences, name: &str) -> Vec<PlanTask> {
     let (mut properties, by_person): (Vec<_>, Vec<_>) = differences
         .changes_of_object(Kind::Resource, name, &needs_restart)
         .into_iter()
@@ -395,14 +365,13 @@ fn tasks_effective_on_restart(differences: &ClusterDifferences<'_>, name: &str) 
 /// If the subnet changes, moves address, network and mask from `properties` into one task. Windows accepts
 /// them only together.
 fn subnet_change_task(
-    differences: &ClusterDifferences<'_>,
+    differences: &Differences,
     name: &str,
     properties: &mut Vec<(Setting, Value)>,
 ) -> Option<PlanTask> {
-    let address = addresses::property_setting(name, Key::Address);
+    let address = property_setting(name, Key::Address);
     let to = differences.desired_value(&address)?.clone();
-    let companions =
-        addresses::subnet_changes(differences.current_cluster, &differences.desired_cluster, name);
+    let companions = subnet_changes(&differences.current, &differences.desired, name);
     if companions.is_empty() {
         return None;
     }
@@ -410,15 +379,15 @@ fn subnet_change_task(
         .retain(|(setting, _)| !matches!(setting.key(), Some(Key::Address | Key::Network | Key::SubnetMask)));
     // A key that neither estate states is not written, so that its value is still derived.
     let stated = [Key::Network, Key::SubnetMask].into_iter().filter_map(|key| {
-        let setting = addresses::property_setting(name, key);
+        let setting = property_setting(name, key);
         let value =
             companions.iter().find(|(one, _)| *one == key).map(|(_, value)| Value::Text(value.clone()));
-        let is_stated = [differences.current_cluster, &differences.desired_cluster]
+        let is_stated = [&differences.current, &differences.desired]
             .iter()
             .any(|cluster| cluster.read(&setting) != Value::None);
         is_stated.then(|| (setting, value.unwrap_or(Value::None)))
     });
-    let network = addresses::network_of_address(&differences.desired_cluster, name)
+    let network = network_of_address(&differences.desired, name)
         .map(|network| format!(" in {network}"))
         .unwrap_or_default();
     Some(
@@ -430,33 +399,31 @@ fn subnet_change_task(
 
 /// Returns an instance's service account setting on each node that lists the service. SQL Server
 /// Configuration Manager changes them all at once.
-fn service_account_settings(differences: &ClusterDifferences<'_>, instance: &str) -> Vec<Setting> {
-    let Some(service) = services::sql_instance_name(differences.current_cluster, instance)
-        .map(|one| services::engine_service_name(&one))
+fn service_account_settings(differences: &Differences, instance: &str) -> Vec<Setting> {
+    let Some(service) =
+        sql_instance_name(&differences.current, instance).map(|one| engine_service_name(&one))
     else {
         return Vec::new();
     };
     let nodes = differences
-        .current_cluster
+        .current
         .description()
         .names(Kind::Node)
         .into_iter()
         .filter(|node| differences.exists_in_both(Kind::Node, node));
     nodes
         .map(|node| Setting::ServiceAccount { node, service: service.clone() })
-        .filter(|account| differences.current_cluster.read(account) != Value::None)
+        .filter(|account| differences.current.read(account) != Value::None)
         .collect()
 }
 
 /// Builds the tasks that set a resource's possible owners. It must be allowed on every node that its role
 /// visits, so the list may first grow and then shrink.
-fn possible_owner_tasks(differences: &ClusterDifferences<'_>, name: &str) -> Vec<PlanTask> {
+fn possible_owner_tasks(differences: &Differences, name: &str) -> Vec<PlanTask> {
     let (setting, visited) =
         (Setting::PossibleOwners(name.to_owned()), owner_nodes_during_plan(differences, name));
-    let (mut widened, wanted) = (
-        differences.current_cluster.read(&setting).names(),
-        differences.desired_value(&setting).map(Value::names),
-    );
+    let (mut widened, wanted) =
+        (differences.current.read(&setting).names(), differences.desired_value(&setting).map(Value::names));
     let task = |nodes| {
         setting_task(name, vec![(setting.clone(), Value::Set(nodes))])
             .requires_milestone(NodesAdded, "")
@@ -472,7 +439,7 @@ fn possible_owner_tasks(differences: &ClusterDifferences<'_>, name: &str) -> Vec
             .collect();
     }
     let is_limited = differences.exists_in_both(Kind::Resource, name)
-        && differences.current_cluster.description().has_explicit_value(name, Key::PossibleOwners);
+        && differences.current.description().has_explicit_value(name, Key::PossibleOwners);
     let lacking: Vec<String> =
         visited.into_iter().filter(|node| is_limited && !contains_name(&widened, node)).collect();
     let last = wanted.or((!lacking.is_empty()).then(|| widened.clone()));
@@ -481,7 +448,7 @@ fn possible_owner_tasks(differences: &ClusterDifferences<'_>, name: &str) -> Vec
             .requires_milestone(ResourceCreated, name)
             .requires_milestone(PossibleOwnersExtended, "")
             .requires_milestone(ResourceInFinalRole, name)
-            .requires_milestone(RoleOnFinalNode, differences.desired_cluster.description().role_of(name))
+            .requires_milestone(RoleOnFinalNode, differences.desired.description().role_of(name))
     });
     let first = (!lacking.is_empty()).then(|| {
         widened.extend(lacking);
@@ -490,17 +457,16 @@ fn possible_owner_tasks(differences: &ClusterDifferences<'_>, name: &str) -> Vec
     first.into_iter().chain(last).collect()
 }
 
-fn dependency_tasks(differences: &ClusterDifferences<'_>, name: &str) -> Vec<PlanTask> {
+fn dependency_tasks(differences: &Differences, name: &str) -> Vec<PlanTask> {
     let (old, new, setting) = (
-        differences.current_cluster.description(),
-        differences.desired_cluster.description(),
+        differences.current.description(),
+        differences.desired.description(),
         Setting::Dependencies(name.to_owned()),
     );
     let task = |parts| {
         let mut instances = instances_needing_restart(differences);
         instances.retain(|instance| {
-            transitive_dependencies(differences.current_cluster, instance)
-                .any(|one| same_name(&one.name, name))
+            transitive_dependencies(&differences.current, instance).any(|one| same_name(&one.name, name))
         });
         setting_task(name, vec![(setting.clone(), Value::Dependencies(parts))])
             .requires_milestone_for_each(ResourceStopped, &instances)
@@ -518,13 +484,13 @@ fn dependency_tasks(differences: &ClusterDifferences<'_>, name: &str) -> Vec<Pla
                 if old.has(Kind::Resource, name) && new.has(Kind::Resource, name)
         )
     });
-    let wanted = direct_dependencies(&differences.desired_cluster, name);
+    let wanted = direct_dependencies(&differences.desired, name);
     let must_be_removed = |provider: &String| {
         is_rearranged
             && !(differences.exists_in_both(Kind::Resource, provider) && contains_name(&wanted, provider))
     };
     let (removed, staying): (Vec<_>, Vec<_>) =
-        direct_dependencies(differences.current_cluster, name).into_iter().partition(must_be_removed);
+        direct_dependencies(&differences.current, name).into_iter().partition(must_be_removed);
     let mut tasks = Vec::new();
     if !removed.is_empty() {
         let mut kept = old.dependencies(name);
@@ -553,7 +519,7 @@ fn dependency_tasks(differences: &ClusterDifferences<'_>, name: &str) -> Vec<Pla
     tasks
 }
 
-pub(super) fn checkpoint_tasks(differences: &ClusterDifferences<'_>, stopped: &[String]) -> Vec<PlanTask> {
+pub(super) fn checkpoint_tasks(differences: &Differences, stopped: &[String]) -> Vec<PlanTask> {
     let setting =
         |name: &str, key: &str| Setting::Checkpoint { resource: name.to_owned(), key: key.to_owned() };
     let add = |name: &str, key: &str| {
@@ -564,17 +530,17 @@ pub(super) fn checkpoint_tasks(differences: &ClusterDifferences<'_>, stopped: &[
             .provides_milestone(ResourceConfigured, name)
     };
     let mut tasks = Vec::new();
-    for (name, key, _) in differences.current_cluster.description().checkpoints() {
+    for (name, key, _) in differences.current.description().checkpoints() {
         let is_removed = differences.desired_value(&setting(name, key)) == Some(&Value::None)
-            || contains_name(&resources_unique_to_cluster(differences, differences.current_cluster), name);
+            || contains_name(&resources_unique_to_cluster(differences, &differences.current), name);
         // A checkpoint does not track edits while its resource is offline, so it must be removed and added
         // again.
-        let is_renewed = (contains_name(stopped, name) || !is_online(differences.current_cluster, name))
+        let is_renewed = (contains_name(stopped, name) || !is_online(&differences.current, name))
             && differences.pending_changes.iter().any(|(one, _)| {
                 matches!(
                     one,
                     Setting::RegistryValue { key: edited, node, .. }
-                        if is_at_or_below(edited, key) && machines::node_owns_resource(differences.current_cluster, node, name)
+                        if is_at_or_below(edited, key) && machines::node_owns_resource(&differences.current, node, name)
                 )
             });
         if is_removed || is_renewed {

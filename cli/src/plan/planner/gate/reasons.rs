@@ -7,7 +7,8 @@ use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::change::{Property, Refusal, Setting, Value};
 use callboard_validator::finding::Finding;
 
-use super::failures::FailureEvent;
+use crate::plan::planner::rehearsal::end_state::BadOwner;
+use crate::plan::planner::rehearsal::failures::FailureEvent;
 
 /// A reason why the change script would not reach the desired estate. It blocks the plan, even with
 /// `--override`.
@@ -61,12 +62,7 @@ pub(crate) enum OverridableBlocker {
         service: String,
         start_type: Value,
     },
-    ResourceProblemAfterMove {
-        role: String,
-        node: String,
-        resource: String,
-        problem: ProblemAfterMove,
-    },
+    BadOwner(BadOwner),
     WrongConfiguration {
         step: usize,
         resource: String,
@@ -80,13 +76,6 @@ pub(crate) enum OverridableBlocker {
         event: FailureEvent,
         offline: BTreeSet<String>,
     },
-}
-
-/// A problem that a resource has after its role moves to another node.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ProblemAfterMove {
-    Offline,
-    WrongConfiguration,
 }
 
 /// A risk that is reported, but does not block the change plan.

@@ -1,30 +1,25 @@
-//! Compares the availability group replicas of two estates, and adds a change plan's safety checks for them.
+//! Compares the availability group replicas of two estates.
 
-use callboard_sim::decisions::availability::{AvailabilityGroupView, catalog};
+use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::availability_group::{Replica, SynchronizationState};
 use callboard_sim::model::ids::ReplicaId;
-use callboard_validator::change::{Key, LiveCluster, Setting, Value};
+use callboard_validator::change::{Key, LiveCluster, Setting};
 use callboard_validator::words::accounts::same_account;
 
-use super::gate::SafetyGate;
-use super::position::SettingMismatch;
-use super::reasons::PlanWarning;
-use super::step::PlanStep;
-
-pub(super) fn availability_groups(cluster: &LiveCluster) -> impl Iterator<Item = AvailabilityGroupView<'_>> {
+pub(crate) fn availability_groups(cluster: &LiveCluster) -> impl Iterator<Item = AvailabilityGroupView<'_>> {
     AvailabilityGroupView::all(cluster.estate(), cluster.simulation().world())
 }
 
-pub(super) fn availability_group_name(group: AvailabilityGroupView<'_>) -> &str {
+pub(crate) fn availability_group_name(group: AvailabilityGroupView<'_>) -> &str {
     &group.estate.resources[group.group.resource].name
 }
 
-pub(super) fn group_role_name(group: AvailabilityGroupView<'_>) -> &str {
+pub(crate) fn group_role_name(group: AvailabilityGroupView<'_>) -> &str {
     &group.estate.groups[group.estate.resources[group.group.resource].group].name
 }
 
 /// Finds the replica in `other` that has the same group name and server name.
-pub(super) fn matching_replica(
+pub(crate) fn matching_replica(
     group: AvailabilityGroupView<'_>,
     replica: ReplicaId,
     other: &LiveCluster,
@@ -37,7 +32,7 @@ pub(super) fn matching_replica(
 
 /// Returns true if a setting is the replica list or is derived from it. Such settings are not compared
 /// directly.
-pub(super) fn is_derived_from_replicas(setting: &Setting, both: [&LiveCluster; 2]) -> bool {
+pub(crate) fn is_derived_from_replicas(setting: &Setting, both: [&LiveCluster; 2]) -> bool {
     match setting {
         Setting::PossibleOwners(name) => both.iter().any(|one| one.availability_group(name).is_some()),
         Setting::PreferredOwners(role) => {
@@ -60,7 +55,7 @@ fn is_data_movement_suspended(replica: &Replica) -> bool {
 }
 
 /// Returns the differing keys of a replica, other than its modes, that must be changed manually.
-pub(super) fn manually_changed_replica_keys(old: &Replica, new: &Replica) -> Vec<Key> {
+pub(crate) fn manually_changed_replica_keys(old: &Replica, new: &Replica) -> Vec<Key> {
     let missing = |replica: &Replica| replica.missing_permissions.clone().unwrap_or_default();
     let has_other_account = new
         .account
@@ -95,7 +90,7 @@ fn differing_read_only_keys(old: &Replica, new: &Replica) -> Vec<Key> {
 }
 
 /// Returns a sentence for each difference between availability groups that no step removes.
-pub(super) fn unplanned_replica_changes(current: &LiveCluster, desired: &LiveCluster) -> Vec<String> {
+pub(crate) fn unplanned_replica_changes(current: &LiveCluster, desired: &LiveCluster) -> Vec<String> {
     let mut notes = Vec::new();
     for old in
         availability_groups(current).filter(|old| desired.resource(availability_group_name(*old)).is_ok())
@@ -136,85 +131,4 @@ pub(super) fn unplanned_replica_changes(current: &LiveCluster, desired: &LiveClu
         }
     }
     notes
-}
-
-/// Finds the replicas that were added, removed or given other modes, in the groups whose replicas both
-/// clusters list.
-pub(super) fn find_replica_drift(planned_state: &LiveCluster, export: &LiveCluster) -> Vec<SettingMismatch> {
-    let describe = |group: AvailabilityGroupView<'_>, replica: Option<ReplicaId>| {
-        replica.map_or(Value::None, |replica| {
-            let (name, modes) =
-                (&group.estate.replicas[replica].server_name, group.world.replica(replica).modes);
-            let (availability, failover) = (modes.availability_mode.name(), modes.failover_mode.name());
-            Value::Text(format!(
-                "{name} of {} with {availability} and {failover}",
-                availability_group_name(group)
-            ))
-        })
-    };
-    let mut mismatches = Vec::new();
-    for planned in availability_groups(planned_state) {
-        let Some(exported) = export.availability_group(availability_group_name(planned)) else { continue };
-        let known =
-            planned.group.replicas.iter().map(|id| (Some(*id), matching_replica(planned, *id, export)));
-        let added = exported
-            .group
-            .replicas
-            .iter()
-            .filter(|id| matching_replica(exported, **id, planned_state).is_none());
-        for (one, other) in known.chain(added.map(|id| (None, Some(*id)))) {
-            let (expected, found) = (describe(planned, one), describe(exported, other));
-            if !expected.is_equivalent_to(&found) {
-                mismatches.push(SettingMismatch {
-                    setting: Setting::from_key("", Key::Replicas),
-                    expected,
-                    actual: found,
-                });
-            }
-        }
-    }
-    mismatches
-}
-
-fn has_automatic_failover_partner(group: AvailabilityGroupView<'_>) -> bool {
-    group.secondaries().any(|replica| group.is_automatic_failover_partner(replica))
-}
-
-impl SafetyGate {
-    pub(super) fn check_replicas(
-        &mut self,
-        current: &LiveCluster,
-        desired: &LiveCluster,
-        steps: &[PlanStep],
-    ) {
-        let is_unread = |name| current.resource(name).is_ok() && current.availability_group(name).is_none();
-        if availability_groups(desired).map(availability_group_name).any(is_unread) {
-            self.settings_with_unknown_value.push(Setting::from_key("", Key::Replicas));
-        }
-        let updates = steps.iter().any(|step| matches!(step.last_change().setting, Setting::Update(_)));
-        for group in availability_groups(current) {
-            let name = availability_group_name(group);
-            if updates && catalog::task_before_sql_update(group.group).is_some() {
-                self.plan_warnings.push(PlanWarning::SsisdbInAvailabilityGroup(name.to_owned()));
-            }
-            let is_manual = |step: &PlanStep| {
-                step.cluster_after()
-                    .availability_group(name)
-                    .is_none_or(|then| !has_automatic_failover_partner(then))
-            };
-            // If the group ends without an automatic partner, the check of the final state warns instead.
-            if let Some((first, last)) =
-                steps.iter().position(is_manual).zip(steps.iter().rposition(is_manual))
-                && has_automatic_failover_partner(group)
-                && last + 1 < steps.len()
-            {
-                let (step, until) = (first + 1, last + 2);
-                self.plan_warnings.push(PlanWarning::NoAutomaticFailover {
-                    step,
-                    until,
-                    group: name.to_owned(),
-                });
-            }
-        }
-    }
 }

@@ -7,10 +7,10 @@ use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Value};
 
-use super::step::{
+use crate::plan::planner::step::{
     PlanStep, SettingChange, begin_setting_change, owning_object, run_until_stable, time_between,
 };
-use super::workloads::WorkloadIndex;
+use crate::plan::planner::workloads::WorkloadIndex;
 
 /// Maximum number of simulated failed starts. It exceeds any restart threshold used in practice.
 const MAX_FAILED_STARTS: u32 = 20;
@@ -82,7 +82,7 @@ pub(super) fn simulate_step_failures(
         steps,
         changed_settings: settings,
         workloads,
-        intentionally_offline_workloads: workloads.offline_non_auxiliary_workloads(end),
+        intentionally_offline_workloads: workloads.offline(end),
     };
     let mut per_step: Vec<StepFailures> = steps
         .iter()
@@ -119,12 +119,21 @@ pub(super) fn mark_irreversible(steps: &[PlanStep], failures: &mut [StepFailures
 }
 
 /// Returns the stable state of the cluster after a node has lost power.
-pub(super) fn simulate_node_loss(cluster: &LiveCluster, node: &str) -> LiveCluster {
+fn simulate_node_loss(cluster: &LiveCluster, node: &str) -> LiveCluster {
     let mut cluster = cluster.clone();
     // The action is refused if the node is already off or not a member, which is fine.
     let _ = cluster.node(node).and_then(|node| cluster.start_action(&Action::NodePowerOff(node)));
     run_until_stable(&mut cluster);
     cluster
+}
+
+/// Returns the workloads that stay offline after a node has lost power.
+pub(super) fn offline_after_loss(
+    cluster: &LiveCluster,
+    node: &str,
+    workloads: &WorkloadIndex,
+) -> BTreeSet<String> {
+    workloads.offline(&simulate_node_loss(cluster, node))
 }
 
 /// Fails each of the availability groups over to the first secondary that accepts it. Returns whether any
@@ -186,11 +195,7 @@ impl FailureSimulator<'_> {
                 wanted.read(setting)
             )));
         }
-        if let Some(name) = self
-            .workloads
-            .offline_non_auxiliary_workloads(cluster)
-            .difference(&self.workloads.offline_non_auxiliary_workloads(wanted))
-            .next()
+        if let Some(name) = self.workloads.offline(cluster).difference(&self.workloads.offline(wanted)).next()
         {
             return Err(Refusal(format!("{name} would stay offline")));
         }
@@ -252,17 +257,13 @@ impl FailureSimulator<'_> {
         before: &LiveCluster,
         cluster: &LiveCluster,
     ) -> FailureResult {
-        let still_offline = self.workloads.offline_non_auxiliary_workloads(cluster);
+        let still_offline = self.workloads.offline(cluster);
         let mut interrupted = self.workloads.reported_outage_times(before, cluster);
         interrupted.retain(|name, _| !still_offline.contains(name));
         let still_offline = &still_offline - &self.intentionally_offline_workloads;
         let offline_anyway = match &event {
             FailureEvent::NodeLost(node) if !still_offline.is_empty() => {
-                &still_offline
-                    & &self.workloads.offline_non_auxiliary_workloads(&simulate_node_loss(
-                        self.steps[0].cluster_before(),
-                        node,
-                    ))
+                &still_offline & &offline_after_loss(self.steps[0].cluster_before(), node, self.workloads)
             }
             _ => BTreeSet::new(),
         };
@@ -270,10 +271,7 @@ impl FailureSimulator<'_> {
         let recoveries: &[RecoveryMethod] = match event {
             _ if offline.is_empty() => &[],
             FailureEvent::NodeLost(_)
-                if self
-                    .workloads
-                    .offline_non_auxiliary_workloads(self.steps[at].cluster_after())
-                    .is_disjoint(&offline) =>
+                if self.workloads.offline(self.steps[at].cluster_after()).is_disjoint(&offline) =>
             {
                 &[RecoveryMethod::BringOnline, RecoveryMethod::ContinuePlan, RecoveryMethod::UndoSteps]
             }
@@ -335,9 +333,7 @@ impl FailureSimulator<'_> {
                     .map(|then| then.description().role_of(name).to_lowercase())
             })
             .collect();
-        let has_recovered = |cluster: &LiveCluster| {
-            self.workloads.offline_non_auxiliary_workloads(cluster).is_disjoint(offline)
-        };
+        let has_recovered = |cluster: &LiveCluster| self.workloads.offline(cluster).is_disjoint(offline);
         // Skip the changes to unrelated roles, and to the lost node, which stays down.
         for change in changes
             .into_iter()

@@ -1,5 +1,8 @@
-//! Finds the settings that must change. A setting that the desired estate does not specify keeps its current
-//! value.
+//! Stage 1: finds the objects to rename and the settings to change. A setting that the desired estate does
+//! not specify keeps its current value.
+
+mod renames;
+pub(super) mod replicas;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,9 +13,12 @@ use callboard_validator::change::{
 use callboard_validator::words::names::same_name;
 
 use super::addresses::{network_of_address, nodes_of_network, subnet_mask};
-use super::replicas;
 use super::services::{WindowsServiceKind, is_sql_instance};
-use super::step::owning_object;
+use super::step::{PlanStep, owning_object};
+
+/// Maximum number of changed settings in a plan. Nobody can review more, and planning time grows
+/// quadratically.
+const MAX_CHANGES: usize = 1_000;
 
 /// The estate keys that only a person can change, and whose omission in the desired estate means "remove",
 /// not "keep".
@@ -27,9 +33,12 @@ const KEYS_CLEARED_BY_OMISSION: [Key; 7] = [
 ];
 
 /// The differences between the current and the desired cluster.
-pub(super) struct ClusterDifferences<'a> {
-    pub(super) current_cluster: &'a LiveCluster,
-    pub(super) desired_cluster: LiveCluster,
+pub(super) struct Differences {
+    /// The renames, which are the first steps of the plan. Everything else uses the new names.
+    pub(super) renames: Vec<PlanStep>,
+    /// The current cluster after the renames.
+    pub(super) current: LiveCluster,
+    pub(super) desired: LiveCluster,
     /// The settings to change, with their desired values. The settings of removed objects are not listed.
     pub(super) pending_changes: Vec<(Setting, Value)>,
     /// The manual work that the operator must do before the first step of the plan.
@@ -86,8 +95,16 @@ pub(super) fn resource_types(cluster: &LiveCluster) -> BTreeMap<String, String> 
     types.into_iter().filter_map(named).collect()
 }
 
-impl<'a> ClusterDifferences<'a> {
-    pub(super) fn between(current: &'a LiveCluster, mut desired: LiveCluster) -> Result<Self, Refusal> {
+impl Differences {
+    /// Compares two clusters. `stated` has the pairs of old and new name from `--rename`.
+    pub(super) fn between(
+        start: &LiveCluster,
+        desired: &LiveCluster,
+        stated: &[[String; 2]],
+    ) -> Result<Self, Refusal> {
+        let renames = renames::rename_steps(start, desired, stated)?;
+        let current = renames.last().map_or(start, PlanStep::cluster_after).clone();
+        let mut desired = desired.with_owner_nodes_from(&current)?;
         let mut not_included = Vec::new();
         let (old, new) = (current.read(&Setting::Witness), desired.read(&Setting::Witness));
         if let (true, Value::Witness(_, old), Value::Witness(_, new)) =
@@ -97,34 +114,41 @@ impl<'a> ClusterDifferences<'a> {
             desired.rename(Kind::Resource, new, old)?;
             not_included.push(format!("Rename the witness {old} to {new}, if you want that name."));
         }
-        let mut differences = ClusterDifferences {
-            current_cluster: current,
-            desired_cluster: desired,
+        let mut differences = Differences {
+            renames,
+            current: current.clone(),
+            desired,
             pending_changes: Vec::new(),
             manual_preparations: Vec::new(),
             manual_follow_ups: not_included,
         };
-        for setting in union_of_settings(&differences.desired_cluster, current) {
-            if replicas::is_derived_from_replicas(&setting, [current, &differences.desired_cluster]) {
+        for setting in union_of_settings(&differences.desired, &current) {
+            if replicas::is_derived_from_replicas(&setting, [&current, &differences.desired]) {
                 continue;
             }
             if differences.needs_change(&setting) {
-                let to = read_setting_even_offline(&differences.desired_cluster, &setting);
+                let to = read_setting_even_offline(&differences.desired, &setting);
                 differences.pending_changes.push((setting.clone(), to));
             }
             differences.note_manual_work(&setting);
         }
+        if differences.pending_changes.len() > MAX_CHANGES {
+            return Err(Refusal(format!(
+                "the estates differ in {} settings, and the limit is {MAX_CHANGES}; make several plans",
+                differences.pending_changes.len()
+            )));
+        }
         differences.note_read_only_changes();
         differences
             .manual_follow_ups
-            .extend(replicas::unplanned_replica_changes(current, &differences.desired_cluster));
+            .extend(replicas::unplanned_replica_changes(&current, &differences.desired));
         Ok(differences)
     }
 
     /// Adds notes for the estate keys that the desired estate changes but no step can set, because Windows
     /// derives them.
     fn note_read_only_changes(&mut self) {
-        let (old, new) = (self.current_cluster.description(), self.desired_cluster.description());
+        let (old, new) = (self.current.description(), self.desired.description());
         for key in [Key::NodeId, Key::DefaultOwner, Key::RolePersistentState, Key::ResourcePersistentState] {
             let kind = Kind::from_key(key);
             let is_state = matches!(key, Key::RolePersistentState | Key::ResourcePersistentState);
@@ -168,11 +192,15 @@ impl<'a> ClusterDifferences<'a> {
     /// Returns true if an object exists in both estates. A resource whose type changes counts as a different
     /// resource.
     pub(super) fn exists_in_both(&self, kind: Kind, name: &str) -> bool {
-        let (old, new) = (self.current_cluster.description(), self.desired_cluster.description());
+        let (old, new) = (self.current.description(), self.desired.description());
         let types = [old.type_of(name), new.type_of(name)];
         old.has(kind, name)
             && new.has(kind, name)
             && (kind != Kind::Resource || types.contains(&"") || same_name(types[0], types[1]))
+    }
+
+    pub(super) fn service_class(&self, service: &str) -> WindowsServiceKind {
+        WindowsServiceKind::of(service, [&self.current, &self.desired])
     }
 
     /// Returns the desired value of a setting; `None` if it does not change.
@@ -185,7 +213,7 @@ impl<'a> ClusterDifferences<'a> {
     }
 
     fn needs_change(&self, setting: &Setting) -> bool {
-        let (current, desired) = (self.current_cluster, &self.desired_cluster);
+        let (current, desired) = (&self.current, &self.desired);
         let (kind, name) = owning_object(setting);
         let (from, to) =
             (read_setting_even_offline(current, setting), read_setting_even_offline(desired, setting));
@@ -193,6 +221,7 @@ impl<'a> ClusterDifferences<'a> {
 
         is_specified_in_estate(desired, setting)
             && match setting {
+                // The arms go from the object itself, over new and removed objects, to single keys.
                 Setting::Resource(disk) if self.is_former_witness(disk) => true,
                 Setting::Node(_)
                 | Setting::Role(_)
@@ -295,20 +324,15 @@ impl<'a> ClusterDifferences<'a> {
                     if same_name(&name, disk)
             )
         };
-        is_witness(self.current_cluster) && !is_witness(&self.desired_cluster)
+        is_witness(&self.current) && !is_witness(&self.desired)
     }
 
     /// Returns true if the possible owners must be set. A resource without a stated list automatically allows
     /// every node.
     fn possible_owners_differ(&self, resource: &str, lists_differ: bool) -> bool {
-        let allows_all_nodes =
-            !self.current_cluster.description().has_explicit_value(resource, Key::PossibleOwners);
-        let wanted = self.desired_cluster.read(&Setting::PossibleOwners(resource.to_owned())).names();
-        if allows_all_nodes {
-            wanted.len() < self.desired_cluster.estate().cluster.nodes.len()
-        } else {
-            lists_differ
-        }
+        let allows_all_nodes = !self.current.description().has_explicit_value(resource, Key::PossibleOwners);
+        let wanted = self.desired.read(&Setting::PossibleOwners(resource.to_owned())).names();
+        if allows_all_nodes { wanted.len() < self.desired.estate().cluster.nodes.len() } else { lists_differ }
     }
 
     /// Returns the nodes of a network, limited to those that exist in both estates.
@@ -320,7 +344,7 @@ impl<'a> ClusterDifferences<'a> {
     }
 
     fn note_manual_work(&mut self, setting: &Setting) {
-        let (old, new) = (self.current_cluster.description(), self.desired_cluster.description());
+        let (old, new) = (self.current.description(), self.desired.description());
         let is_left_behind = |volume: &Volume| {
             self.exists_in_both(volume.kind(), volume.name())
                 && new.file_or_folder_value(setting).is_none()
@@ -350,7 +374,7 @@ impl<'a> ClusterDifferences<'a> {
             {
                 return self.manual_preparations.push(format!(
                     "Before you start, give the computer account of the cluster Change and Read on {}.",
-                    self.desired_cluster.read(setting)
+                    self.desired.read(setting)
                 ));
             }
             Setting::PossibleOwners(name) if self.desired_value(setting).is_some() => {
@@ -358,19 +382,16 @@ impl<'a> ClusterDifferences<'a> {
             }
             Setting::Other { .. }
                 if self.desired_value(setting).is_none()
-                    && !self
-                        .current_cluster
-                        .read(setting)
-                        .is_equivalent_to(&self.desired_cluster.read(setting)) =>
+                    && !self.current.read(setting).is_equivalent_to(&self.desired.read(setting)) =>
             {
                 match setting.key() {
-                    Some(Key::SqlServerRelease) if is_specified_in_estate(&self.desired_cluster, setting) => {
+                    Some(Key::SqlServerRelease) if is_specified_in_estate(&self.desired, setting) => {
                         format!(
                             "Check that SQL Server has the release {}: the current estate does not say.",
-                            self.desired_cluster.read(setting)
+                            self.desired.read(setting)
                         )
                     }
-                    Some(Key::ResourceTypes) if is_specified_in_estate(&self.desired_cluster, setting) => {
+                    Some(Key::ResourceTypes) if is_specified_in_estate(&self.desired, setting) => {
                         "No step resets a resource type that the desired estate leaves out. State its \
                          values to change them."
                             .to_owned()
@@ -380,12 +401,12 @@ impl<'a> ClusterDifferences<'a> {
             }
             Setting::ServiceAccount { node, service }
                 if old.has(Kind::Node, node)
-                    && self.current_cluster.service(node, service).is_err()
-                    && read_setting_even_offline(&self.desired_cluster, setting) != Value::None =>
+                    && self.current.service(node, service).is_err()
+                    && read_setting_even_offline(&self.desired, setting) != Value::None =>
             {
                 format!(
                     "When you install {service} on {node}, let it log on as {}.",
-                    self.desired_cluster.read(setting)
+                    self.desired.read(setting)
                 )
             }
             _ => return,
@@ -394,17 +415,14 @@ impl<'a> ClusterDifferences<'a> {
     }
 
     fn note_departing_node(&mut self, node: &str) {
-        let (estate, is_down) = (
-            self.current_cluster.estate(),
-            self.current_cluster.read(&Setting::Node(node.to_owned())) == Value::DOWN,
-        );
-        let may_own = estate.resources.iter().filter(|resource| {
-            self.current_cluster.node(node).is_ok_and(|id| resource.possible_owners.contains(id))
-        });
+        let (estate, is_down) =
+            (self.current.estate(), self.current.read(&Setting::Node(node.to_owned())) == Value::DOWN);
+        let may_own = estate
+            .resources
+            .iter()
+            .filter(|resource| self.current.node(node).is_ok_and(|id| resource.possible_owners.contains(id)));
         for resource in may_own {
-            if resource.is_availability_group()
-                && self.current_cluster.availability_group(&resource.name).is_none()
-            {
+            if resource.is_availability_group() && self.current.availability_group(&resource.name).is_none() {
                 self.manual_preparations.push(format!(
                     "Before you start, remove the replica of {} on {node}, if it has one: ALTER \
                      AVAILABILITY GROUP ... REMOVE REPLICA.",
@@ -422,11 +440,11 @@ impl<'a> ClusterDifferences<'a> {
 
     fn note_new_sql_owner_nodes(&mut self, resource: &str) {
         if self
-            .current_cluster
+            .current
             .resource(resource)
-            .is_ok_and(|id| is_sql_instance(&self.current_cluster.estate().resources[id]))
+            .is_ok_and(|id| is_sql_instance(&self.current.estate().resources[id]))
         {
-            let [old, mut new] = [self.current_cluster, &self.desired_cluster]
+            let [old, mut new] = [&self.current, &self.desired]
                 .map(|one| one.read(&Setting::PossibleOwners(resource.to_owned())).names());
             new.retain(|node| {
                 self.exists_in_both(Kind::Node, node) && !old.iter().any(|one| same_name(one, node))

@@ -1,110 +1,37 @@
-//! Assesses the steps that move roles, as `what-if` would.
-//!
-//! The plan's own simulation simulates only one outcome. This assessment also covers the other nodes that
-//! Windows may pick, facts missing from the estate, and further failures in the meantime.
+//! Turns the assessments of role moves into warnings and uncertainties.
 
 use std::collections::BTreeSet;
 
-use callboard_sim::chain::{BatchStartTime, ScriptStepBatch, StopCondition, WhatIfSequence};
 use callboard_sim::impact::Risk;
 use callboard_sim::model::decision::ChoicePoint;
-use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
-use callboard_sim::model::scenario::{Action, ResumeFailback, Scenario, ScriptStep, StopKind};
-use callboard_sim::model::time::{Millis, SimTime};
-use callboard_sim::verdict::{Assessment, AssessmentOptions, MissingEvidence};
-use callboard_validator::change::{LiveCluster, Setting, Value};
-use callboard_validator::words::names::same_name;
+use callboard_sim::model::scenario::Action;
+use callboard_sim::verdict::MissingEvidence;
 
+use super::SafetyGate;
 use super::reasons::{PlanUncertainty, PlanWarning};
-use super::step::{ObjectLifecycleEffect, PlanStep, planned_failover};
-use crate::analysis::findings::roles_with_unsimulated_problems;
+use crate::plan::planner::rehearsal::moves::RoleMoveAssessment;
 
-const SETTLE_TIMEOUT: Millis = Millis::hours(24);
-
-/// The risk assessment for consecutive plan steps that move roles, or for the period in which one node is
-/// drained.
-pub(crate) struct RoleMoveAssessment {
-    /// The number of the first plan step that the assessment covers.
-    pub(crate) first_step: usize,
-    /// The cluster model before the first plan step that this risk assessment covers. The node, role and
-    /// resource ids in the assessment refer to this model.
-    pub(crate) estate: Estate,
-    pub(crate) assessment: Assessment,
-}
-
-pub(super) fn assess_moves(steps: &[PlanStep]) -> Vec<RoleMoveAssessment> {
-    let (mut moves, mut number) = (Vec::new(), 1);
-    for related_steps in steps.chunk_by(steps_share_move_assessment) {
-        moves.extend(assess_steps(number, related_steps));
-        number += related_steps.len();
-    }
-    moves
-}
-
-fn steps_share_move_assessment(one: &PlanStep, next: &PlanStep) -> bool {
-    match (&one.last_change().setting, &next.last_change().setting) {
-        (Setting::Owner(_), Setting::Owner(_)) => {
-            one.last_change().effect_on_object == ObjectLifecycleEffect::Kept
-                && next.last_change().effect_on_object == ObjectLifecycleEffect::Kept
-        }
-        (Setting::Node(node), Setting::Update(other)) | (Setting::Update(node), Setting::Node(other)) => {
-            same_name(node, other)
-        }
-        _ => false,
-    }
-}
-
-/// Converts a step to a simulator action; `None` if the step cannot move a role.
-fn step_to_move_action(cluster: &LiveCluster, step: &PlanStep) -> Option<Action> {
-    let change = step.last_change();
-    if let Some(failover) = planned_failover(cluster, &change.setting, &change.to) {
-        return Some(failover);
-    }
-    Some(match &change.setting {
-        Setting::Owner(role) if change.effect_on_object == ObjectLifecycleEffect::Kept => Action::Move {
-            group: cluster.role(role).ok()?,
-            to: Some(cluster.node(&change.to.to_string()).ok()?),
-        },
-        Setting::Update(node) => Action::NodeReboot(cluster.node(node).ok()?),
-        Setting::Node(node) => match (cluster.node(node).ok()?, &change.to) {
-            (node, to) if *to == Value::PAUSED => Action::Drain { node, to: None, force: false },
-            (node, to) if *to == Value::DOWN => Action::NodeStop { node, how: StopKind::ClusterService },
-            (node, _) if change.from == Value::PAUSED && change.to == Value::UP => {
-                Action::Resume { node, failback: Some(ResumeFailback::No) }
+impl SafetyGate {
+    pub(super) fn add_move_warnings(&mut self, moves: &[RoleMoveAssessment]) {
+        for caution in moves.iter().flat_map(RoleMoveAssessment::plan_warnings) {
+            let is_known = |known: &PlanWarning| match (known, &caution) {
+                (
+                    PlanWarning::NodeOverload { node, .. } | PlanWarning::PossibleNodeOverload { node, .. },
+                    PlanWarning::PossibleNodeOverload { node: other, .. },
+                ) => node == other,
+                _ => *known == caution,
+            };
+            if !self.plan_warnings.iter().any(is_known) {
+                self.plan_warnings.push(caution);
             }
-            _ => return None,
-        },
-        _ => return None,
-    })
-}
-
-fn assess_steps(step: usize, steps: &[PlanStep]) -> Option<RoleMoveAssessment> {
-    let before = steps[0].cluster_before();
-    let actions: Vec<Action> =
-        steps.iter().map(|step| step_to_move_action(before, step)).collect::<Option<_>>()?;
-    let report = before.snapshot().report();
-    let estate = *report.estate?;
-    // A move can only worsen the loss of a node, which the gate already tests at the end.
-    let skips_risks = matches!(actions[0], Action::Move { .. } | Action::Failover { .. });
-    let options = AssessmentOptions {
-        roles_with_doubtful_failover: &roles_with_unsimulated_problems(&estate, &report.findings),
-        skips_further_failures: skips_risks,
-    };
-    let mut chain = WhatIfSequence {
-        turns: (0..=u16::MAX)
-            .take(actions.len())
-            .map(|line| ScriptStepBatch { start: BatchStartTime::Settled, lines: vec![line] })
-            .collect(),
-        scenario: Scenario {
-            script: actions.into_iter().map(|action| ScriptStep { at: SimTime::START, action }).collect(),
-            horizon: SimTime::START + SETTLE_TIMEOUT,
-            ..Scenario::without_script(estate)
-        },
-        ends: StopCondition::AtRest,
-    };
-    let (_, assessment) = Assessment::simulate(&mut chain, options).ok()?;
-    Some(RoleMoveAssessment { first_step: step, estate: chain.scenario.estate, assessment })
+        }
+        for uncertainty in moves.iter().flat_map(RoleMoveAssessment::uncertainties) {
+            if !self.uncertainties.contains(&uncertainty) {
+                self.uncertainties.push(uncertainty);
+            }
+        }
+    }
 }
 
 impl RoleMoveAssessment {
@@ -122,7 +49,7 @@ impl RoleMoveAssessment {
 
     /// Returns the warnings about these role moves that simulating a single outcome of each step does not
     /// reveal.
-    pub(super) fn plan_warnings(&self) -> Vec<PlanWarning> {
+    fn plan_warnings(&self) -> Vec<PlanWarning> {
         let (step, effects) = (self.first_step, &self.assessment.effects);
         let mut all = Vec::from_iter(self.reduced_redundancy_warning(&effects.lasting_consequences.risks));
         all.extend(
@@ -185,7 +112,7 @@ impl RoleMoveAssessment {
 
     /// Returns the reasons, other than facts missing from the estate, why real role moves may end worse than
     /// the simulated ones.
-    pub(super) fn uncertainties(&self) -> Vec<PlanUncertainty> {
+    fn uncertainties(&self) -> Vec<PlanUncertainty> {
         let step = self.first_step;
         let chance = self.assessment.deciding_random_choice.iter().map(|chance| match chance.choice_point {
             ChoicePoint::TieBreakerVote => PlanUncertainty::RandomTieBreaker { step },

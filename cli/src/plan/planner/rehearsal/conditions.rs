@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting, Value};
 use callboard_validator::words::names::same_name;
 
-use super::addresses;
-use super::step::{ObjectLifecycleEffect, PlanStep, SettingChange};
-use super::workloads::WorkloadIndex;
+use crate::plan::planner::addresses;
+use crate::plan::planner::step::{ObjectLifecycleEffect, PlanStep, SettingChange};
+use crate::plan::planner::workloads::WorkloadIndex;
 
 /// A precondition or postcondition of a plan step, which the change script checks on the real cluster.
 pub(crate) enum StepCondition {

@@ -3,11 +3,11 @@
 
 use callboard_validator::change::{Key, ReplicaOperation, Setting, SettingEffect, Value};
 
-use super::differences::ClusterDifferences;
-use super::services::WindowsServiceKind;
-use super::step::{ObjectLifecycleEffect, SettingChange};
+use crate::plan::planner::differences::Differences;
+use crate::plan::planner::services::WindowsServiceKind;
+use crate::plan::planner::step::{ObjectLifecycleEffect, SettingChange};
 
-pub(super) fn is_effect_simulated(change: &SettingChange, differences: &ClusterDifferences<'_>) -> bool {
+pub(super) fn is_simulated(change: &SettingChange, differences: &Differences) -> bool {
     let is_known = |service| differences.service_class(service) != WindowsServiceKind::NotSimulated;
     let SettingChange { setting, from, to, .. } = change;
     match setting {
@@ -22,7 +22,7 @@ pub(super) fn is_effect_simulated(change: &SettingChange, differences: &ClusterD
         Setting::Other { key: "", .. } => *to == Value::PRESENT,
         // If the disk's drive letters are known, `tasks/disks.rs` stops the resources that use it.
         Setting::Other { name, .. } if setting.key() == Some(Key::Volumes) => {
-            !from.is_equivalent_to(&Value::None) || differences.current_cluster.resource(name).is_err()
+            !from.is_equivalent_to(&Value::None) || differences.current.resource(name).is_err()
         }
         Setting::Property(..) | Setting::Other { .. } => {
             setting.when_effective() != SettingEffect::InterruptionNotSimulated

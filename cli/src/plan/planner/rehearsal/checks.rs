@@ -17,8 +17,8 @@ use callboard_validator::change::{LiveCluster, Setting};
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::words::names::same_name;
 
-use super::step::PlanStep;
 use crate::analysis::findings::roles_with_unsimulated_problems;
+use crate::plan::planner::step::PlanStep;
 
 /// How thoroughly the planner tests an estate's promises.
 #[derive(Clone, Copy)]
@@ -34,7 +34,7 @@ pub(super) enum PromiseTestDepth<'a> {
 
 /// The validation findings, tests of promises, client access and quorum votes of a cluster at one point of a
 /// plan.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct StateCheckResults {
     /// The errors and warnings of validation.
     pub(crate) findings: Vec<Finding>,
@@ -145,7 +145,7 @@ impl StateCheckResults {
 
     /// Removes the findings, broken promises and refused client requests that the earlier state `before`
     /// already had.
-    pub(super) fn without_preexisting_problems(mut self, before: &StateCheckResults) -> StateCheckResults {
+    pub(crate) fn without_preexisting_problems(mut self, before: &StateCheckResults) -> StateCheckResults {
         // A message can change when it contains a name. So findings are matched by identical message first,
         // and then by object.
         let mut earlier: Vec<&Finding> = before.findings.iter().collect();

@@ -11,8 +11,10 @@ use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Ref
 use callboard_validator::survey::DEFAULT_NETWORK_NAME;
 use callboard_validator::words::names::{folded, same_name};
 
-use super::addresses::{network_of_address, nodes_of_network, non_empty_text, property_setting};
-use super::step::{ObjectLifecycleEffect, PlanStep, SettingChange};
+use crate::plan::planner::addresses::{
+    network_of_address, nodes_of_network, non_empty_text, property_setting,
+};
+use crate::plan::planner::step::{ObjectLifecycleEffect, PlanStep, SettingChange};
 
 /// Maximum number of object names that only one estate has. If both estates have more, they have little in
 /// common and no renames are detected.
@@ -20,7 +22,7 @@ const MAX_RENAME_CANDIDATES: usize = 200;
 
 type RenameMatcher = fn(&LiveCluster, &str, &LiveCluster, &str) -> bool;
 
-/// Returns the rename steps. `stated` has the pairs of old and new name from `--rename`.
+/// Returns the steps for the `stated` pairs of old and new name, and then those for the detected ones.
 pub(super) fn rename_steps(
     start: &LiveCluster,
     desired: &LiveCluster,

@@ -1,0 +1,290 @@
+//! Stage 5: decides from the rehearsal whether the plan may be run. It simulates nothing.
+
+mod moves;
+pub(crate) mod reasons;
+mod replicas;
+mod script;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use callboard_sim::impact::{overloads, wrong_configurations};
+use callboard_validator::change::{LiveCluster, Setting, Value};
+use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::rule::Implication;
+use callboard_validator::rules::{blocks_change_plan, is_runtime_state_rule};
+
+use self::reasons::{HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning};
+use super::differences::{Differences, read_setting_even_offline};
+use super::order::Order;
+use super::rehearsal::Rehearsal;
+use super::rehearsal::checks::StateCheckResults;
+use super::rehearsal::end_state::{BadOwner, ProblemAfterMove};
+use super::rehearsal::failures::StepFailures;
+use super::step::PlanStep;
+use super::workloads::WorkloadIndex;
+
+/// The results of a change plan's safety checks: reasons to refuse the plan, and warnings about it. The gate
+/// is open if none of them blocks the plan.
+#[derive(Default)]
+pub(crate) struct SafetyGate {
+    /// The settings whose current value is missing from the estate. They block the plan, even with
+    /// `--override`.
+    pub(crate) settings_with_unknown_value: Vec<Setting>,
+    pub(crate) hard_blockers: Vec<HardPlanBlocker>,
+    pub(crate) overridable_blockers: Vec<OverridableBlocker>,
+    pub(crate) plan_warnings: Vec<PlanWarning>,
+    pub(crate) uncertainties: Vec<PlanUncertainty>,
+    /// The validation findings that the plan introduces, but that do not block it.
+    pub(crate) non_blocking_findings: Vec<Finding>,
+    /// The errors of the current estate that the plan does not fix.
+    pub(crate) preexisting_errors: Vec<Finding>,
+    pub(crate) kept_promise_count: usize,
+    pub(crate) unproven_promises: BTreeSet<String>,
+}
+
+fn is_unacknowledged_error(finding: &Finding) -> bool {
+    finding.severity == Severity::Error && finding.acknowledged.is_none()
+}
+
+fn is_plan_blocking_finding(finding: &Finding) -> bool {
+    blocks_change_plan(finding) && finding.acknowledged.is_none() && !is_runtime_state_rule(finding.code)
+}
+
+impl SafetyGate {
+    pub(super) fn evaluate(differences: &Differences, order: &Order, rehearsal: &Rehearsal) -> SafetyGate {
+        let (start, steps, end) = (&differences.current, &order.steps[..], &rehearsal.end);
+        // Reasons are shown in the order of these checks.
+        let mut gate = SafetyGate::default();
+        gate.check_values_are_known(differences, steps);
+        gate.check_desired_estate(differences);
+        if let Some(blocked) = &order.blocked {
+            gate.hard_blockers.push(HardPlanBlocker::StepRefused {
+                title: blocked.title.clone(),
+                why: blocked.why.clone(),
+            });
+            // The cause is often an error in the desired estate, so report those too.
+            let flaws = rehearsal.after.clone().without_preexisting_problems(&rehearsal.before).findings;
+            gate.overridable_blockers.extend(
+                flaws
+                    .into_iter()
+                    .filter(is_plan_blocking_finding)
+                    .map(OverridableBlocker::NewValidationFinding),
+            );
+        } else {
+            // A guessed value would only give false alarms here.
+            if gate.settings_with_unknown_value.is_empty() {
+                gate.check_end_state(differences, end, &order.workloads);
+                gate.check_progress_is_detectable(steps);
+            }
+            gate.check_windows_accepts_changes(differences, steps, end);
+            gate.check_duplicate_identifiers(steps, &rehearsal.checks, &rehearsal.after);
+            gate.check_findings_and_promises(&rehearsal.before, &rehearsal.after);
+            gate.overridable_blockers
+                .extend(rehearsal.bad_owners.iter().cloned().map(OverridableBlocker::BadOwner));
+            gate.check_ssis_configurations(start, steps, &rehearsal.bad_owners);
+            gate.check_overloads(start, steps, end);
+            gate.check_step_failures(steps, &rehearsal.failures);
+            gate.plan_warnings.extend(
+                rehearsal
+                    .weak_nodes
+                    .iter()
+                    .cloned()
+                    .map(|(node, offline)| PlanWarning::NewSinglePointOfFailure { node, offline }),
+            );
+        }
+        gate.add_move_warnings(&rehearsal.moves);
+        gate.check_replicas(start, &differences.desired, steps);
+        gate
+    }
+
+    pub(crate) fn allows_plan_to_run(&self, is_overridden: bool) -> bool {
+        self.settings_with_unknown_value.is_empty()
+            && self.hard_blockers.is_empty()
+            && (self.overridable_blockers.is_empty() || is_overridden)
+    }
+
+    /// Blocks the plan if two resources share an address, drive letter or name between steps. Other temporary
+    /// errors are harmless.
+    fn check_duplicate_identifiers(
+        &mut self,
+        steps: &[PlanStep],
+        checks: &[StateCheckResults],
+        end: &StateCheckResults,
+    ) {
+        let mut known: BTreeSet<&str> = end.findings.iter().map(|finding| finding.message.as_str()).collect();
+        for ((step, one), checks) in (1..).zip(steps).zip(checks) {
+            if one.changes.iter().any(|change| change.to == Value::ONLINE) {
+                let collisions = checks.findings.iter().filter(|finding| {
+                    finding.implies(Implication::Duplicate) && is_unacknowledged_error(finding)
+                });
+                let new = collisions.filter(|finding| known.insert(&finding.message));
+                self.overridable_blockers.extend(new.map(|finding| {
+                    OverridableBlocker::DuplicateIdentifier { step, finding: finding.clone() }
+                }));
+            }
+        }
+    }
+
+    /// Blocks the plan if a step moves SSIS to a node on which it loads a wrong configuration, even if that
+    /// error existed before.
+    fn check_ssis_configurations(
+        &mut self,
+        start: &LiveCluster,
+        steps: &[PlanStep],
+        bad_owners: &[BadOwner],
+    ) {
+        let wrong = |cluster: &LiveCluster| -> Vec<(String, String)> {
+            let (estate, world) = (cluster.estate(), cluster.simulation().world());
+            let place = |id| estate.cluster.nodes[world.owner_of(estate, id)].name.clone();
+            wrong_configurations(estate, world)
+                .into_iter()
+                .map(|(id, _)| (estate.resources[id].name.clone(), place(id)))
+                .collect()
+        };
+        let mut known: BTreeSet<String> = wrong(start).into_iter().map(|(resource, _)| resource).collect();
+        let reported = bad_owners.iter().filter(|bad| bad.problem == ProblemAfterMove::WrongConfiguration);
+        known.extend(reported.map(|bad| bad.resource.clone()));
+        for (step, one) in (1..)
+            .zip(steps)
+            .filter(|(_, one)| !matches!(one.last_change().setting, Setting::ObjectName { .. }))
+        {
+            let new =
+                wrong(one.cluster_after()).into_iter().filter(|(resource, _)| known.insert(resource.clone()));
+            self.overridable_blockers.extend(
+                new.map(|(resource, node)| OverridableBlocker::WrongConfiguration { step, resource, node }),
+            );
+        }
+    }
+
+    fn check_overloads(&mut self, start: &LiveCluster, steps: &[PlanStep], end: &LiveCluster) {
+        let loads = |cluster: &LiveCluster| -> BTreeMap<(String, &'static str), (u64, u64)> {
+            let all = overloads(cluster.estate(), cluster.simulation().world()).into_iter();
+            all.map(|one| {
+                ((cluster.estate().cluster.nodes[one.node].name.clone(), one.unit), (one.load, one.capacity))
+            })
+            .collect()
+        };
+        let (before, after, mut reported) = (loads(start), loads(end), BTreeSet::new());
+        let is_worse =
+            |key: &(String, &'static str), load: u64| before.get(key).is_none_or(|(old, _)| load > *old);
+        // The final state is checked separately, because only it has the loads of the desired estate.
+        for (step, cluster) in (1..)
+            .zip(steps.iter().map(PlanStep::cluster_after))
+            .chain(steps.last().map(|_| (steps.len(), end)))
+        {
+            for (key, (load, capacity)) in loads(cluster) {
+                if is_worse(&key, load) && reported.insert(key.clone()) {
+                    let lasts = after.get(&key).is_some_and(|(load, _)| is_worse(&key, *load));
+                    self.plan_warnings.push(PlanWarning::NodeOverload {
+                        step,
+                        node: key.0,
+                        unit: key.1,
+                        load,
+                        capacity,
+                        is_permanent: lasts,
+                    });
+                }
+            }
+        }
+    }
+
+    /// Blocks the plan if a resource of the desired estate cannot come online. The steps would otherwise
+    /// reproduce that broken state.
+    fn check_desired_estate(&mut self, differences: &Differences) {
+        let stalled = |cluster: &LiveCluster| -> BTreeSet<String> {
+            let (estate, world) = (cluster.estate(), cluster.simulation().world());
+            let stalled = estate.resources.pairs().filter(|(id, one)| {
+                one.starts_online && !estate.is_alternative(*id) && !world.serving(estate, *id)
+            });
+            // Report only the root cause, not the resources that depend on it.
+            stalled
+                .filter(|(_, one)| {
+                    one.depends_on.satisfied(|provider| {
+                        world.serving(estate, provider) || estate.is_alternative(provider)
+                    })
+                })
+                .map(|(_, one)| one.name.clone())
+                .collect()
+        };
+        for name in stalled(&differences.desired).difference(&stalled(&differences.current)) {
+            let role = differences.desired.description().role_of(name);
+            self.overridable_blockers.push(OverridableBlocker::ResourceCannotComeOnline {
+                role: role.to_owned(),
+                node: differences.desired.owner(role).unwrap_or_default().to_owned(),
+                resource: name.clone(),
+            });
+        }
+    }
+
+    fn check_end_state(&mut self, differences: &Differences, end: &LiveCluster, workloads: &WorkloadIndex) {
+        for (setting, to) in differences
+            .pending_changes
+            .iter()
+            .filter(|(setting, to)| !read_setting_even_offline(end, setting).is_equivalent_to(to))
+        {
+            self.hard_blockers.push(HardPlanBlocker::DesiredValueNotReached {
+                setting: setting.clone(),
+                found: read_setting_even_offline(end, setting),
+                wanted: to.clone(),
+            });
+        }
+        let left_offline = &workloads.offline(end) - &workloads.offline(&differences.desired);
+        let should_be_online = |name: &String| {
+            differences
+                .desired
+                .resource(name)
+                .is_ok_and(|id| differences.desired.estate().resources[id].starts_online)
+        };
+        let left_offline: BTreeSet<String> = left_offline
+            .into_iter()
+            .chain(workloads.offline(end).into_iter().filter(should_be_online))
+            .collect();
+        if !left_offline.is_empty() {
+            self.overridable_blockers.push(OverridableBlocker::WorkloadsLeftOffline(left_offline));
+        }
+    }
+
+    fn check_findings_and_promises(&mut self, before: &StateCheckResults, after: &StateCheckResults) {
+        for promise in &after.broken_promises {
+            match before.kept_promises.contains(promise) {
+                true => self.overridable_blockers.push(OverridableBlocker::PromiseBroken(promise.clone())),
+                false => self.plan_warnings.push(PlanWarning::PromiseNotKept(promise.clone())),
+            }
+        }
+        self.preexisting_errors =
+            after.findings.iter().filter(|finding| is_unacknowledged_error(finding)).cloned().collect();
+        let new = after.clone().without_preexisting_problems(before);
+        self.preexisting_errors.retain(|finding| !new.findings.contains(finding));
+        self.kept_promise_count = new.kept_promises.difference(&new.unproven_promises).count();
+        self.unproven_promises = new.unproven_promises;
+        self.plan_warnings.extend(new.client_refusals.into_iter().map(PlanWarning::ClientRequestRefused));
+        // Findings about a paused node or an offline resource are skipped, because the desired estate asks
+        // for that state.
+        for finding in new.findings.into_iter().filter(|finding| !is_runtime_state_rule(finding.code)) {
+            if is_plan_blocking_finding(&finding) {
+                self.overridable_blockers.push(OverridableBlocker::NewValidationFinding(finding));
+            } else {
+                self.non_blocking_findings.push(finding);
+            }
+        }
+    }
+
+    fn check_step_failures(&mut self, steps: &[PlanStep], failures: &[StepFailures]) {
+        for ((number, step), failures) in (1..).zip(steps).zip(failures) {
+            if step.cluster_after().simulation().quorum_losses()
+                > step.cluster_before().simulation().quorum_losses()
+            {
+                self.overridable_blockers.push(OverridableBlocker::QuorumLost { step: number });
+            }
+            if let Some(failure) = failures.failure_results.iter().find(|failure| {
+                !failure.workloads_offline_due_to_plan.is_empty() && failure.recovery.is_none()
+            }) {
+                self.overridable_blockers.push(OverridableBlocker::UnrecoverableStepFailure {
+                    step: number,
+                    event: failure.failure.clone(),
+                    offline: failure.workloads_offline_due_to_plan.clone(),
+                });
+            }
+        }
+    }
+}

@@ -1,0 +1,183 @@
+//! Stage 3: turns the tasks into steps in their final order, by simulating them. `queue` has the rule that
+//! picks the next task.
+
+pub(crate) mod checkpoints;
+mod effect;
+mod queue;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting};
+use callboard_validator::words::names::same_name;
+
+use self::checkpoints::OverwrittenRegistryEdit;
+use self::queue::{Blocked, Queue};
+use super::differences::Differences;
+use super::step::{ObjectLifecycleEffect, PlanStep, SettingChange};
+use super::tasks::PlanTask;
+use super::workloads::WorkloadIndex;
+
+/// The steps of a plan in their final order, renames first.
+pub(super) struct Order {
+    pub(super) steps: Vec<PlanStep>,
+    /// The task that could not follow the last step; `None` if all tasks are done.
+    pub(super) blocked: Option<Blocked>,
+    /// Every setting that a step changes, without duplicates.
+    pub(super) changed_settings: Vec<Setting>,
+    pub(super) workloads: WorkloadIndex,
+    pub(super) overwritten_edits: Vec<OverwrittenRegistryEdit>,
+}
+
+impl Order {
+    pub(super) fn of(mut tasks: Vec<PlanTask>, differences: &Differences) -> Order {
+        let Differences { renames, current, desired, .. } = differences;
+        let written = tasks.iter().flat_map(|task| &task.setting_writes).map(|(setting, ..)| setting);
+        let workloads = WorkloadIndex::new([current, desired], renames, written);
+        let mut overwritten_edits = Vec::new();
+        // Only a finished order shows whether a checkpoint overwrites an edit, so it is then made again.
+        let (mut steps, blocked) = loop {
+            let (steps, blocked) = simulate_tasks(current, &tasks, &workloads);
+            let known = overwritten_edits.len();
+            overwritten_edits
+                .extend(tasks.iter_mut().filter_map(|task| checkpoints::postpone_if_harmful(task, &steps)));
+            if overwritten_edits.len() == known {
+                break (steps, blocked);
+            }
+        };
+        for step in &mut steps {
+            add_moved_resources_to_title(step);
+            step.is_simulated = step.changes.iter().all(|change| effect::is_simulated(change, differences));
+        }
+        steps.splice(..0, renames.iter().cloned());
+        let changed_settings = record_side_effects(&mut steps);
+        Order { steps, blocked, changed_settings, workloads, overwritten_edits }
+    }
+}
+
+fn simulate_tasks(
+    start: &LiveCluster,
+    tasks: &[PlanTask],
+    workloads: &WorkloadIndex,
+) -> (Vec<PlanStep>, Option<Blocked>) {
+    let (mut queue, mut steps) = (Queue::new(tasks), Vec::<PlanStep>::new());
+    while !queue.is_empty() {
+        let cluster = steps.last().map_or(start, PlanStep::cluster_after);
+        let offline = workloads.outage_times_except_auxiliary(cluster, cluster);
+        let next = queue.pop(|task| {
+            let changes = simulate_task(start, cluster, task)?;
+            let after = changes.last().map_or(cluster, |last| &last.cluster_after);
+            let interrupted = workloads.outage_times_except_auxiliary(cluster, after);
+            // Work during an outage is free. A task that adds to it pays for every role that is then offline.
+            let is_free = interrupted.keys().all(|name| offline.contains_key(name));
+            let roles: BTreeSet<_> =
+                interrupted.keys().map(|name| cluster.description().role_of(name)).collect();
+            Ok((if is_free { 0 } else { roles.len() }, changes))
+        });
+        match next {
+            Ok((_, changes)) if changes.is_empty() => {}
+            Ok((task, changes)) => {
+                steps.push(PlanStep { title: task.title.clone(), changes, is_simulated: false })
+            }
+            Err(blocked) => return (steps, Some(blocked)),
+        }
+    }
+    (steps, None)
+}
+
+/// Simulates a plan task, and returns its setting changes, omitting those that change nothing.
+fn simulate_task(
+    start: &LiveCluster,
+    cluster: &LiveCluster,
+    task: &PlanTask,
+) -> Result<Vec<SettingChange>, Refusal> {
+    if task
+        .skip_if_already_set
+        .as_ref()
+        .is_some_and(|(setting, value)| cluster.read(setting).is_equivalent_to(value))
+    {
+        return Ok(Vec::new());
+    }
+    // A write is never skipped if its old value is a guess: the owner of a new role, or a missing fact.
+    let is_certain = |setting: &Setting, lifecycle| {
+        if lifecycle == ObjectLifecycleEffect::Kept {
+            start.is_known(setting)
+        } else {
+            !matches!(setting, Setting::Owner(_))
+        }
+    };
+    let (mut cluster, mut changes) = (cluster.clone(), Vec::new());
+    for (at, (setting, to, lifecycle)) in task.setting_writes.iter().enumerate() {
+        if cluster.read(setting).is_equivalent_to(to) && is_certain(setting, *lifecycle) {
+            continue;
+        }
+        let change = SettingChange::simulate(
+            &cluster,
+            setting,
+            to,
+            *lifecycle,
+            task.implied_setting_changes.get(&at).map_or(&[], Vec::as_slice),
+        )?;
+        cluster = change.cluster_after.clone();
+        changes.push(change);
+    }
+    // The undo need not restore the values that a re-created object has by default.
+    if changes.iter().any(|change| change.effect_on_object == ObjectLifecycleEffect::Removed)
+        && changes
+            .iter()
+            .find(|change| change.effect_on_object == ObjectLifecycleEffect::Kept)
+            .is_some_and(|removal| removal.undo(&mut cluster).is_ok())
+    {
+        changes.retain(|change| {
+            change.effect_on_object != ObjectLifecycleEffect::Removed
+                || !is_certain(&change.setting, change.effect_on_object)
+                || !cluster.read(&change.setting).is_equivalent_to(&change.from)
+        });
+    }
+    Ok(changes)
+}
+
+/// Appends to the plan step's title the other resources that move with the step's resource to another
+/// role, because of dependencies.
+fn add_moved_resources_to_title(step: &mut PlanStep) {
+    let Setting::Resource(moved) = &step.last_change().setting else { return };
+    let (before, after) = (step.cluster_before().description(), step.cluster_after().description());
+    let mut others = before.names(Kind::Resource);
+    others.retain(|name| {
+        !same_name(name, moved)
+            && after.has(Kind::Resource, name)
+            && before.role_of(name) != after.role_of(name)
+    });
+    if !others.is_empty() {
+        step.title += &format!(", and with it {}", others.join(", "));
+    }
+}
+
+/// Records each change's side effects on the other planned settings, which the script reads to infer its
+/// progress. Returns all planned settings. Names that differ only in case are given the same spelling.
+fn record_side_effects(steps: &mut [PlanStep]) -> Vec<Setting> {
+    let mut settings = BTreeMap::new();
+    for change in steps.iter_mut().flat_map(|step| &mut step.changes) {
+        change.setting =
+            settings.entry(change.setting.identity()).or_insert_with(|| change.setting.clone()).clone();
+    }
+    for step in steps {
+        let created_or_removed: Vec<String> = step
+            .changes
+            .iter()
+            .filter(|change| change.effect_on_object != ObjectLifecycleEffect::Kept)
+            .map(|change| change.setting.identity())
+            .collect();
+        for change in &mut step.changes {
+            for (identity, setting) in &settings {
+                let (from, to) = (change.cluster_before.read(setting), change.cluster_after.read(setting));
+                if !from.is_equivalent_to(&to)
+                    && *identity != change.setting.identity()
+                    && !created_or_removed.contains(identity)
+                {
+                    change.side_effects.push((setting.clone(), from, to));
+                }
+            }
+        }
+    }
+    settings.into_values().collect()
+}
