@@ -102,7 +102,7 @@ pub(crate) fn apply_command_advice(file: &str) -> String {
 pub(crate) fn risk_sentences(plan: &Plan) -> Vec<String> {
     let of_moves = plan.assessed_moves.iter().flat_map(|assessed_move| {
         risks::describe_risks(
-            &assessed_move.estate,
+            assessed_move.cluster.estate(),
             &assessed_move.assessment.effects.lasting_consequences.risks,
             "Afterwards",
         )
@@ -269,8 +269,8 @@ fn add_assumptions(answer: &mut Answer, plan: &Plan) {
 fn add_role_move_risks(answer: &mut Answer, plan: &Plan) {
     for one in &plan.assessed_moves {
         let found = &one.assessment.effects.lasting_consequences.risks;
-        answer.risks.extend(found.iter().map(|risk| risks::risk_to_json(&one.estate, risk)));
-        let reasons = VerdictReasonV1::from_assessment(&one.estate, &one.assessment).into_iter();
+        answer.risks.extend(found.iter().map(|risk| risks::risk_to_json(one.cluster.estate(), risk)));
+        let reasons = VerdictReasonV1::from_assessment(one.cluster.estate(), &one.assessment).into_iter();
         answer.reasons.extend(reasons.filter(|reason| reason.kind != VerdictReasonKind::Assumption));
         answer.by_coin_toss |= one.assessment.effects.lasting_consequences.by_coin_toss;
         let deciding: Vec<UnknownSetting> = one
@@ -280,7 +280,7 @@ fn add_role_move_risks(answer: &mut Answer, plan: &Plan) {
             .filter(|fact| fact.influence < SettingInfluence::AffectsOnlyDetails)
             .copied()
             .collect();
-        unknown::list_missing_facts(answer, &one.estate, &deciding);
+        unknown::list_missing_facts(answer, one.cluster.estate(), &deciding);
     }
     let mut seen = BTreeSet::new();
     answer.unknown.retain(|line| seen.insert(line.clone()));
@@ -298,7 +298,9 @@ fn worst_data_losses(plan: &Plan) -> Vec<DataLossV1> {
             .iter()
             .filter(|failover| failover.at.is_some());
         losses.extend(
-            done.map(|failover| (failover.data_loss, DataLossV1::from_failover(&one.estate, failover))),
+            done.map(|failover| {
+                (failover.data_loss, DataLossV1::from_failover(one.cluster.estate(), failover))
+            }),
         );
     }
     losses.sort_by_key(|(loss, _)| *loss);

@@ -70,14 +70,15 @@ impl<I: Id, T> CowIdVec<I, T> {
 
     /// The ids of the items that may differ from those in `other`. All other items are equal.
     pub fn changed_since<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = I> + use<'a, I, T> {
-        let chunks = self.chunks.iter().enumerate();
-        let differs = move |(number, chunk): &(usize, &Arc<[T; CHUNK_LEN]>)| {
-            other.chunks.get(*number).is_none_or(|theirs| !Arc::ptr_eq(theirs, chunk))
+        // This runs after every event, and nearly all chunks are shared, so they are skipped in a tight loop.
+        let next_changed = move |from: usize| {
+            let pairs = self.chunks.get(from..)?.iter().zip(other.chunks.get(from..).unwrap_or_default());
+            let number = from + pairs.take_while(|(mine, theirs)| Arc::ptr_eq(mine, theirs)).count();
+            (number < self.chunks.len()).then_some(number)
         };
-        let ids = |(number, _): (usize, _)| {
-            (number * CHUNK_LEN..self.len.min((number + 1) * CHUNK_LEN)).map(I::from_index)
-        };
-        chunks.filter(differs).flat_map(ids)
+        std::iter::successors(next_changed(0), move |number| next_changed(number + 1))
+            .flat_map(|number| number * CHUNK_LEN..self.len.min((number + 1) * CHUNK_LEN))
+            .map(I::from_index)
     }
 
     /// Whether the two copy-on-write vectors still share all their data: one is a clone of the other, and

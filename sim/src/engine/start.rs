@@ -29,7 +29,7 @@ pub struct InitialState(World);
 impl InitialState {
     /// Builds the initial simulation state of a scenario's estate. The script is not read.
     pub fn new(scenario: &Scenario) -> InitialState {
-        InitialState(World::without_health_checks(scenario))
+        InitialState(World::unscripted(scenario))
     }
 
     /// Returns the simulation state with a scenario's script scheduled. The scenario must have the estate
@@ -37,7 +37,6 @@ impl InitialState {
     pub(crate) fn into_world_with_script(self, scenario: &Scenario) -> World {
         let InitialState(mut world) = self;
         world.schedule_script(scenario);
-        schedule_health_checks(&scenario.estate, &mut world);
         world
     }
 }

@@ -5,9 +5,10 @@ use std::sync::Arc;
 
 use crate::impact::services;
 use crate::model::estate::Estate;
-use crate::model::ids::{ResourceId, ServiceId};
+use crate::model::ids::{IdVec, ResourceId, ServiceId};
 use crate::model::resource::ResourceKind;
 use crate::model::time::{Millis, SimTime};
+use crate::run::{AvailabilitySnapshot, possibly_changed_resources};
 use crate::world::World;
 
 /// A resource or service that clients use, identified by name.
@@ -51,8 +52,12 @@ struct WorkloadDowntime {
 #[derive(Debug, Clone, Default)]
 pub struct WorkloadAvailability {
     tracked_workloads: Arc<Vec<(Workload, ResourceOrServices)>>,
+    /// The position of each resource in `tracked_workloads`, where the services come last.
+    positions: Arc<IdVec<ResourceId, Option<usize>>>,
     is_available: Vec<bool>,
-    outages: BTreeMap<Workload, WorkloadDowntime>,
+    /// The state that `is_available` describes.
+    observed: Option<AvailabilitySnapshot>,
+    outages: Arc<BTreeMap<Workload, WorkloadDowntime>>,
 }
 
 impl WorkloadAvailability {
@@ -89,20 +94,17 @@ impl WorkloadAvailability {
         }
         let used: BTreeSet<ResourceId> =
             estate.groups.ids().flat_map(|role| services(estate, role)).collect();
-        let mut watched: Vec<_> = used
-            .iter()
-            .copied()
-            .map(|id| {
-                (Workload::Resource(estate.resources[id].name.clone()), ResourceOrServices::Resource(id))
-            })
-            .collect();
         let auxiliary = estate.resources.pairs().filter(|(id, one)| {
             matches!(one.kind, ResourceKind::NetworkName { .. } | ResourceKind::SqlServerAgent)
                 && !used.contains(id)
         });
-        watched.extend(auxiliary.map(|(id, one)| {
-            (Workload::SupportingResource(one.name.clone()), ResourceOrServices::Resource(id))
-        }));
+        let mut positions: IdVec<_, _> = estate.resources.iter().map(|_| None).collect();
+        let mut watched = Vec::new();
+        for id in used.iter().copied().chain(auxiliary.map(|(id, _)| id)) {
+            let workload = if used.contains(&id) { Workload::Resource } else { Workload::SupportingResource };
+            positions[id] = Some(watched.len());
+            watched.push((workload(estate.resources[id].name.clone()), ResourceOrServices::Resource(id)));
+        }
         watched.extend(
             installed
                 .into_iter()
@@ -110,30 +112,36 @@ impl WorkloadAvailability {
         );
         self.is_available =
             watched.iter().map(|(_, provider)| provider.is_available(estate, world)).collect();
-        for (workload, outages) in &mut self.outages {
-            if !watched.iter().zip(&self.is_available).any(|((known, _), works)| !works && known == workload)
+        let unavailable = || watched.iter().zip(&self.is_available).filter(|(_, works)| !**works);
+        for (workload, outages) in Arc::make_mut(&mut self.outages) {
+            if outages.offline_since.is_some() && unavailable().all(|((known, _), _)| known != workload) {
+                outages.end_outage(world.now);
+            }
+        }
+        (self.tracked_workloads, self.positions) = (Arc::new(watched), Arc::new(positions));
+        self.observed = Some(AvailabilitySnapshot::new(world));
+    }
+
+    pub(super) fn observe(&mut self, estate: &Estate, world: &World) {
+        let (Some(observed), tracked) = (&mut self.observed, &self.tracked_workloads) else { return };
+        let resources = possibly_changed_resources(estate, world, observed).into_iter();
+        let services =
+            (0..tracked.len()).rev().take_while(|at| matches!(tracked[*at].0, Workload::Service(_)));
+        for at in resources.filter_map(|resource| self.positions[resource]).chain(services) {
+            let (workload, provider) = &tracked[at];
+            let works = provider.is_available(estate, world);
+            let worked = std::mem::replace(&mut self.is_available[at], works);
+            if worked && !works {
+                Arc::make_mut(&mut self.outages).entry(workload.clone()).or_default().offline_since =
+                    Some(world.now);
+            } else if works
+                && !worked
+                && let Some(outages) = Arc::make_mut(&mut self.outages).get_mut(workload)
             {
                 outages.end_outage(world.now);
             }
         }
-        self.tracked_workloads = Arc::new(watched);
-    }
-
-    pub(super) fn observe(&mut self, estate: &Estate, world: &World) {
-        for ((workload, provider), worked) in self.tracked_workloads.iter().zip(&mut self.is_available) {
-            match (std::mem::replace(worked, provider.is_available(estate, world)), *worked) {
-                (true, false) => {
-                    self.outages.entry(workload.clone()).or_default().offline_since = Some(world.now);
-                }
-                (false, true) => {
-                    self.outages
-                        .get_mut(workload)
-                        .into_iter()
-                        .for_each(|outages| outages.end_outage(world.now));
-                }
-                _ => {}
-            }
-        }
+        observed.update(world);
     }
 }
 

@@ -108,12 +108,11 @@ pub(super) fn initial_states_up_to(
     typical_only: bool,
     max_count: usize,
 ) -> (Vec<SweepInitialState>, u64, bool) {
-    let scenario =
-        Scenario { horizon: scenario.horizon, ..Scenario::without_script(scenario.estate.clone()) };
+    let initial = World::unscripted(scenario);
     let (mut starts, mut unsettled) = (Vec::new(), 0);
     let mut next = Some(Exhaustive::with_prefix(typical_only, &[]));
     while let Some(choices) = next.take_if(|_| starts.len() < max_count) {
-        let mut run = SweepRun::new(&scenario, World::new(&scenario), choices);
+        let mut run = SweepRun::new(scenario, initial.clone(), choices);
         let result = simulate_cluster_startup(&mut run);
         next = run.choices.next();
         if result.is_err() {

@@ -17,7 +17,7 @@ use crate::model::network::LinkSelection;
 use crate::model::scenario::{Scenario, ScriptStep};
 use crate::model::time::{Millis, SimTime};
 use crate::model::verb::Action;
-use crate::run::step_limit;
+use crate::run::{AvailabilitySnapshot, possibly_changed_resources, step_limit};
 use crate::sweep::coupling::RoleCoupling;
 use crate::world::World;
 use crate::world::choices::{Choices, Nominal};
@@ -213,7 +213,8 @@ fn add_outcome_damage(
     let wrong = |world| -> BTreeSet<ResourceId> {
         wrong_configurations(estate, world).into_iter().map(|(resource, _)| resource).collect()
     };
-    damage.add(Harm::Offline, estate.resources.ids().filter(is_lost));
+    let changed = possibly_changed_resources(estate, &after, &AvailabilitySnapshot::new(state));
+    damage.add(Harm::Offline, changed.into_iter().filter(is_lost));
     damage.add(Harm::WrongConfiguration, wrong(&after).difference(&wrong(state)).copied());
     damage.add(Harm::DataLoss, groups_with_data_at_risk(estate, &after).filter(is_lost));
     damage.stops_cluster |= after.working_members().is_empty();

@@ -15,6 +15,8 @@ pub struct Drain {
     /// Whether the simulation's log already says that lower-priority groups are waiting to be moved off the
     /// node, so that it is said only once.
     pub told: bool,
+    /// Whether groups may still be queued to move. Without it, every event would search all groups for one.
+    pub has_queue: bool,
 }
 
 /// What happens to a resource group that cannot be moved off a node that is being drained.

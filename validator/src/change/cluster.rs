@@ -210,8 +210,11 @@ impl LiveCluster {
             (ClusterDescription::clone(&self.description), self.estate(), self.simulation.world());
         let mut put = |name: &str, key, value: Json, default: Json| {
             // A default is left out unless the estate states it.
-            let is_stated = value != default || *now.value(name, key) == default;
-            now.set_value(name, key, if is_stated { value } else { Json::Null });
+            let stated = now.value(name, key);
+            let value = if value != default || *stated == default { value } else { Json::Null };
+            if *stated != value {
+                now.set_value(name, key, value);
+            }
         };
         for (id, node) in estate.cluster.nodes.pairs() {
             let state = match world.node_state(id) {

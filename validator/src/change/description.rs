@@ -116,12 +116,18 @@ impl Kind {
     }
 }
 
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq)]
 pub(super) struct CheckpointDescription {
     pub(super) resource: String,
     pub(super) key: String,
     /// The registry values that the checkpoint has saved. `None` means the current ones on the owner node.
     pub(super) saved_values: Option<Registry>,
+}
+
+impl ClusterObject {
+    pub(super) fn name(&self, kind: Kind) -> &str {
+        text_or_empty(&self.estate_table[kind.name_key()])
+    }
 }
 
 /// An editable estate, with its registry exports and files. Clones share unchanged parts.
@@ -272,16 +278,15 @@ impl ClusterDescription {
         if kind < Kind::Network {
             return vec![String::new()];
         }
-        let mut all: Vec<&ClusterObject> = self
-            .objects
-            .iter()
-            .filter(|((object_kind, _), _)| *object_kind == kind)
-            .map(|(_, object)| &**object)
-            .collect();
+        self.sorted_objects(kind).into_iter().map(|object| object.name(kind).to_owned()).collect()
+    }
+
+    /// Returns the objects of a kind in the order of [`Self::names`].
+    pub(super) fn sorted_objects(&self, kind: Kind) -> Vec<&ClusterObject> {
+        let of_kind = self.objects.iter().filter(|((of, _), _)| *of == kind);
+        let mut all: Vec<&ClusterObject> = of_kind.map(|(_, object)| &**object).collect();
         all.sort_by_key(|object| object.metadata.node_id);
-        all.into_iter()
-            .map(|object| text_or_empty(&object.estate_table[kind.name_key()]).to_owned())
-            .collect()
+        all
     }
 
     /// Whether the named object lists `key` under `unknown`, meaning that it was not read from the real
@@ -391,8 +396,7 @@ impl ClusterDescription {
     }
 
     pub(super) fn insert_object(&mut self, kind: Kind, object: ClusterObject) {
-        self.objects
-            .insert((kind, folded(text_or_empty(&object.estate_table[kind.name_key()]))), Arc::new(object));
+        self.objects.insert((kind, folded(object.name(kind))), Arc::new(object));
     }
 
     /// Adds an object that has only a name.

@@ -5,11 +5,14 @@
 //! and it does not give the byte ranges of what it writes.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use serde_json::{Value as Json, json};
 
 use super::description::{AVAILABLE_STORAGE, ClusterDescription, Kind};
-use super::object::{FolderOrigin, ObjectMetadata, json_table, list_as_strings, list_items, text_or_empty};
+use super::object::{
+    ClusterObject, FolderOrigin, ObjectMetadata, json_table, list_as_strings, list_items, text_or_empty,
+};
 use super::setting::TextFile;
 use super::storage::path_of_entry;
 use crate::check;
@@ -45,6 +48,21 @@ impl ClusterDescription {
     /// Validates the description, and returns the same report as `callboard validate`.
     pub fn report(&self) -> Report {
         self.write_and_validate(check::estate).1
+    }
+
+    /// Returns true only if both would write the same [`files`](Self::files), without writing them.
+    pub fn has_same_files(&self, other: &ClusterDescription) -> bool {
+        fn written(ClusterObject { estate_table, metadata }: &ClusterObject) -> impl PartialEq {
+            (estate_table, metadata.node_id, metadata.is_omitted_while_empty, &metadata.new_folders)
+        }
+        let ClusterDescription { objects, registries, checkpoints, file_contents } = self;
+        objects.keys().eq(other.objects.keys())
+            && objects
+                .values()
+                .zip(other.objects.values())
+                .all(|(a, b)| Arc::ptr_eq(a, b) || written(a) == written(b))
+            && (registries, checkpoints, file_contents)
+                == (&other.registries, &other.checkpoints, &other.file_contents)
     }
 
     pub(super) fn write_and_validate(&self, check: fn(&dyn Files, &str) -> Report) -> (MemoryFiles, Report) {
@@ -99,9 +117,10 @@ impl EstateWriter<'_> {
         self.write_table("[cluster]", description.get(Kind::Cluster, ""), None);
         self.write_table("[quorum]", description.get(Kind::Quorum, ""), None);
         for kind in Kind::NAMED {
-            let (names, header) = (description.names(kind), kind.table_key().map_or("", Key::name));
-            for (position, name) in (1..).zip(&names) {
-                let (object, notes) = (description.get(kind, name), description.metadata(kind, name));
+            let objects = description.sorted_objects(kind);
+            let header = format!("[[{}]]", kind.table_key().map_or("", Key::name));
+            for (position, entry) in (1..).zip(&objects) {
+                let (name, object, notes) = (entry.name(kind), &entry.estate_table, &entry.metadata);
                 let is_empty = || {
                     description
                         .names(Kind::Resource)
@@ -109,11 +128,14 @@ impl EstateWriter<'_> {
                         .all(|resource| description.role_of(resource) != AVAILABLE_STORAGE)
                 };
                 let is_implied = match kind {
-                    Kind::Network => names == [DEFAULT_NETWORK_NAME] && non_null_entries(object).count() == 1,
+                    Kind::Network => {
+                        (objects.len(), name) == (1, DEFAULT_NETWORK_NAME)
+                            && non_null_entries(object).count() == 1
+                    }
                     _ => notes.is_omitted_while_empty && is_empty(),
                 };
                 if !is_implied {
-                    self.write_table(&format!("[[{header}]]"), object, Some(notes));
+                    self.write_table(&header, object, Some(notes));
                 }
                 if kind == Kind::Node {
                     self.write_node_id_and_registry(name, position);
@@ -189,9 +211,10 @@ impl EstateWriter<'_> {
     /// disk can be omitted.
     fn write_table(&mut self, heading: &str, table: &Json, notes: Option<&ObjectMetadata>) {
         self.toml.extend(["\n", heading, "\n"]);
-        let (name, rest): (Vec<_>, Vec<_>) =
-            non_null_entries(table).partition(|(key, _)| *key == Key::ResourceName.name());
-        for (key, value) in name.into_iter().chain(rest) {
+        let entries = |is_name| {
+            non_null_entries(table).filter(move |(key, _)| (*key == Key::ResourceName.name()) == is_name)
+        };
+        for (key, value) in entries(true).chain(entries(false)) {
             match TableKind::Resource.key(key).zip(notes) {
                 Some((Key::DependsOn, _)) if value[0].is_array() => {
                     self.write_line(key, &format_dependencies(value));

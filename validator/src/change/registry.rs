@@ -81,14 +81,14 @@ fn quote_reg_string(text: &str) -> String {
     format!("\"{}\"", text.replace('\\', r"\\").replace('"', "\\\""))
 }
 
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, PartialEq)]
 struct StoredRegistryKey {
     path: String,
     values: BTreeMap<String, (String, RegistryData)>,
 }
 
 /// A set of registry keys below `HKEY_LOCAL_MACHINE`, with their values.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, Default, PartialEq)]
 pub struct Registry(BTreeMap<String, StoredRegistryKey>);
 
 impl Registry {

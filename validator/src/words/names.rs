@@ -13,9 +13,15 @@ pub fn folded(name: &str) -> String {
 
 /// Whether two names are equal, ignoring case (as Windows does) and surrounding whitespace.
 pub fn same_name(a: &str, b: &str) -> bool {
-    match a.is_ascii() && b.is_ascii() {
-        true => a.trim().eq_ignore_ascii_case(b.trim()),
-        false => folded(a) == folded(b),
+    let (a, b) = (a.trim(), b.trim());
+    match (a.is_ascii(), b.is_ascii()) {
+        (true, true) => a.eq_ignore_ascii_case(b),
+        // Each name is compared with the translations of the built-in ones, which must not cost a copy.
+        (true, false) | (false, true) => {
+            let fold = |c| if is_unusual_blank(c) { ' ' } else { c }.to_lowercase();
+            a.chars().flat_map(fold).eq(b.chars().flat_map(fold))
+        }
+        (false, false) => folded(a) == folded(b),
     }
 }
 

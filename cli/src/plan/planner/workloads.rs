@@ -107,15 +107,16 @@ impl WorkloadIndex {
     }
 
     pub(crate) fn offline_with_auxiliary(&self, cluster: &LiveCluster) -> BTreeSet<String> {
-        let online = cluster.simulation().availability().online();
-        let online: BTreeSet<&String> =
-            online.filter_map(|workload| self.display_names.get(workload)).collect();
+        let online: BTreeSet<&Workload> = cluster.simulation().availability().online().collect();
+        let mut display_name = ascending_lookup(&self.display_names);
+        let online: BTreeSet<&String> = online.into_iter().filter_map(&mut display_name).collect();
         // A disk is no longer tracked as a workload once a service joins its role, so check its state
         // directly.
         let serves = |name: &str| {
             cluster.resource(name).is_ok_and(|id| cluster.simulation().world().serving(cluster.estate(), id))
         };
-        self.display_names.values().filter(|name| !online.contains(name) && !serves(name)).cloned().collect()
+        let all: BTreeSet<&String> = self.display_names.values().collect();
+        all.difference(&online).filter(|name| !serves(name)).copied().cloned().collect()
     }
 
     /// Returns how long each resource or service that clients use was offline in the simulated time from
@@ -148,15 +149,13 @@ impl WorkloadIndex {
 
     fn all_outage_times(&self, before: &LiveCluster, after: &LiveCluster) -> BTreeMap<String, Millis> {
         let (earlier, later) = (before.simulation(), after.simulation());
-        let past: BTreeMap<_, _> = earlier.availability().downtimes(earlier.world().now).collect();
+        let mut past = ascending_lookup(earlier.availability().downtimes(earlier.world().now));
         let offline: BTreeSet<&Workload> = later.availability().offline().collect();
         let mut times = BTreeMap::new();
         for (workload, total) in later.availability().downtimes(later.world().now) {
-            let added = Millis(total.0.saturating_sub(past.get(workload).map_or(0, |past| past.0)));
-            if let Some(name) = self
-                .display_names
-                .get(workload)
-                .filter(|_| added > Millis::ZERO || offline.contains(workload))
+            let added = Millis(total.0.saturating_sub(past(workload).map_or(0, |past| past.0)));
+            if (added > Millis::ZERO || offline.contains(workload))
+                && let Some(name) = self.display_names.get(workload)
             {
                 let sum = times.entry(name.clone()).or_insert(Millis::ZERO);
                 *sum = *sum + added;
@@ -202,5 +201,15 @@ impl WorkloadIndex {
     /// names.
     pub(crate) fn names_except_auxiliary(&self) -> BTreeSet<&String> {
         self.display_names.values().filter(|name| !self.agents_and_network_names.contains(*name)).collect()
+    }
+}
+
+/// Returns a function that looks up ascending keys in entries that are sorted by key. One pass serves all
+/// keys, which matters because every simulated failure compares thousands of names.
+fn ascending_lookup<K: Ord, V>(entries: impl IntoIterator<Item = (K, V)>) -> impl FnMut(K) -> Option<V> {
+    let mut entries = entries.into_iter().peekable();
+    move |key| {
+        while entries.next_if(|(other, _)| *other < key).is_some() {}
+        entries.next_if(|(other, _)| *other == key).map(|(_, value)| value)
     }
 }

@@ -65,13 +65,13 @@ pub(crate) fn drain_node(cx: &mut StepContext<'_>, node: NodeId, to: Option<Node
     }
     set_node_paused(cx, node, true, Reason::OperatorDrains);
     let stuck = if force { UndrainableGroup::Forced } else { UndrainableGroup::Stays };
-    begin_drain(cx, node, Drain { to, stuck, failed: false, told: false });
+    begin_drain(cx, node, to, stuck);
 }
 
 /// Moves every group off a stopping node, or takes it offline if it cannot move.
 pub(crate) fn evacuate_stopping_node(cx: &mut StepContext<'_>, node: NodeId) {
     if cx.estate.cluster.drain_on_shutdown {
-        begin_drain(cx, node, Drain { to: None, stuck: UndrainableGroup::Stops, failed: false, told: false });
+        begin_drain(cx, node, None, UndrainableGroup::Stops);
     } else {
         cx.world.drains.take(node);
         for group in groups_owned_by(cx, node) {
@@ -82,11 +82,11 @@ pub(crate) fn evacuate_stopping_node(cx: &mut StepContext<'_>, node: NodeId) {
     leave_cluster_if_drained(cx, node);
 }
 
-fn begin_drain(cx: &mut StepContext<'_>, node: NodeId, drain: Drain) {
+fn begin_drain(cx: &mut StepContext<'_>, node: NodeId, to: Option<NodeId>, stuck: UndrainableGroup) {
     let reason =
-        if drain.stuck == UndrainableGroup::Stops { Reason::NodeShutsDown } else { Reason::OperatorDrains };
+        if stuck == UndrainableGroup::Stops { Reason::NodeShutsDown } else { Reason::OperatorDrains };
     cx.set_node_status(node, NodeStatus::DrainInProgress, reason);
-    cx.world.drains.set(node, drain);
+    cx.world.drains.set(node, Drain { to, stuck, failed: false, told: false, has_queue: true });
     for group in groups_owned_by(cx, node) {
         let state = &mut cx.world.groups[group];
         state.queued = state.moving.is_none();
@@ -116,8 +116,9 @@ fn advance_drain(cx: &mut StepContext<'_>, node: NodeId) -> bool {
         abort_drain(cx, node);
         return false;
     }
-    let mut advanced = false;
-    for group in groups_owned_by(cx, node) {
+    let has_queue = cx.world.drains.get(node).is_some_and(|drain| drain.has_queue);
+    let (owned, mut advanced) = (if has_queue { groups_owned_by(cx, node) } else { Vec::new() }, false);
+    for &group in &owned {
         let Some(drain) = cx.world.drains.get(node).copied() else { return advanced };
         if !cx.world.groups[group].queued || cx.world.groups[group].arriving {
             continue;
@@ -129,6 +130,9 @@ fn advance_drain(cx: &mut StepContext<'_>, node: NodeId) -> bool {
         cx.world.groups[group].queued = false;
         advanced = true;
         move_group_off_node(cx, group, drain);
+    }
+    if let Some(drain) = cx.world.drains.get_mut(node) {
+        drain.has_queue = owned.iter().any(|group| cx.world.groups[*group].queued);
     }
     finish_drain_if_done(cx, node);
     advanced
@@ -288,13 +292,13 @@ pub(crate) fn leave_cluster_if_drained(cx: &mut StepContext<'_>, node: NodeId) {
     if !matches!(cx.world.nodes[node].cluster, ClusterService::Stopping(_)) {
         return;
     }
-    let queued = cx.world.groups.iter().any(|group| group.owner == node && group.queued);
-    let busy = cx.world.resources.ids().any(|resource| {
-        let state = &cx.world.resources[resource];
-        let active = state.state.is_pending() || state.state == ResourceState::Online || state.going_down;
-        active && cx.world.owner_of(cx.estate, resource) == node
-    });
-    if !busy && !queued {
+    let is_active = |resource: &ResourceId| {
+        let state = &cx.world.resources[*resource];
+        state.state.is_pending() || state.state == ResourceState::Online || state.going_down
+    };
+    let is_busy =
+        |group| cx.world.groups[group].queued || cx.estate.groups[group].resources.iter().any(is_active);
+    if !cx.world.groups_of(NodeSet::of(node)).into_iter().any(is_busy) {
         finish_evacuation(cx, node);
     }
 }

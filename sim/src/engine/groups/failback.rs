@@ -94,7 +94,9 @@ pub(crate) fn on_failback_window_opened(cx: &mut StepContext<'_>, group: GroupId
 
 /// Schedules the first opening of each group's failback window.
 pub(crate) fn on_scenario_started(cx: &mut StepContext<'_>) {
-    cx.world.groups.ids().for_each(|group| schedule_failback_window_opening(cx, group));
+    for (group, _) in cx.estate.groups.pairs().filter(|(_, group)| group.failback.is_some()) {
+        schedule_failback_window_opening(cx, group);
+    }
 }
 
 /// Sets the cluster's local time of day, and re-evaluates the failback windows.

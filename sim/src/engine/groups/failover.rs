@@ -92,12 +92,11 @@ pub(crate) fn start_groups_awaiting_eligible_node(cx: &mut StepContext<'_>) {
 fn awaits_eligible_node(cx: &StepContext<'_>, group: GroupId) -> bool {
     let state = &cx.world.groups[group];
     let members = || cx.estate.groups[group].resources.iter().map(|resource| &cx.world.resources[*resource]);
-    let is_idle = state.moving.is_none()
+    members().all(|resource| resource.state == ResourceState::Offline && !resource.going_down)
+        && state.moving.is_none()
         && !state.arriving
         && !cx.world.waiting.has(group)
-        && !cx.world.blocked.has(group);
-    is_idle
-        && members().all(|resource| resource.state == ResourceState::Offline && !resource.going_down)
+        && !cx.world.blocked.has(group)
         && members().any(|resource| resource.wanted && !resource.held && !resource.parked)
 }
 

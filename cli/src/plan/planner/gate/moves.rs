@@ -36,15 +36,15 @@ impl SafetyGate {
 
 impl RoleMoveAssessment {
     fn node_name(&self, id: NodeId) -> String {
-        self.estate.cluster.nodes[id].name.clone()
+        self.cluster.estate().cluster.nodes[id].name.clone()
     }
 
     fn role_name(&self, id: GroupId) -> String {
-        self.estate.groups[id].name.clone()
+        self.cluster.estate().groups[id].name.clone()
     }
 
     fn resource_name(&self, id: ResourceId) -> String {
-        self.estate.resources[id].name.clone()
+        self.cluster.estate().resources[id].name.clone()
     }
 
     /// Returns the warnings about these role moves that simulating a single outcome of each step does not
@@ -74,7 +74,7 @@ impl RoleMoveAssessment {
         );
         all.extend(effects.new_client_refusals.iter().map(|access| PlanWarning::ClientAccessLost {
             step,
-            client: self.estate.clients[access.client].name.clone(),
+            client: self.cluster.estate().clients[access.client].name.clone(),
         }));
         let clients: BTreeSet<&String> =
             effects.broken_call_chains().map(|change| &change.route.client.name).collect();
@@ -96,7 +96,7 @@ impl RoleMoveAssessment {
                     .iter()
                     .chain(&risk.roles_losing_data)
                     .copied()
-                    .chain(risk.wrong.iter().map(|one| self.estate.resources[*one].group))
+                    .chain(risk.wrong.iter().map(|one| self.cluster.estate().resources[*one].group))
             })
             .collect();
         (!risks.is_empty()).then(|| PlanWarning::ReducedRedundancy {

@@ -1,5 +1,6 @@
 //! Checks one state of a cluster: validation findings, the estate's promises, client access and quorum votes.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
 
@@ -13,15 +14,15 @@ use callboard_sim::model::promise::{Condition, Promise};
 use callboard_sim::model::scenario::{Request, RequestAction, StoreName};
 use callboard_sim::sweep::{Exploration, Settings, explore_promises, vocabulary};
 use callboard_sim::verdict::SweepUncertainty;
-use callboard_validator::change::{LiveCluster, Setting};
-use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::change::{ClusterDescription, LiveCluster, Setting};
+use callboard_validator::finding::{Finding, Report, Severity};
 use callboard_validator::words::names::same_name;
 
 use crate::analysis::findings::roles_with_unsimulated_problems;
 use crate::plan::planner::step::PlanStep;
 
 /// How thoroughly the planner tests an estate's promises.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq)]
 pub(super) enum PromiseTestDepth<'a> {
     /// Tests the estate's promises against each single fault, with typical durations. With a role name, tests
     /// only that role's promises, and skips resource faults in unrelated roles.
@@ -49,60 +50,110 @@ pub(crate) struct StateCheckResults {
     pub(crate) quorum_votes: [u32; 3],
 }
 
-impl StateCheckResults {
-    pub(super) fn run_without_fault_tests(cluster: &LiveCluster) -> StateCheckResults {
-        StateCheckResults::run(cluster, PromiseTestDepth::Skipped)
+/// Checks one state of a cluster after the other. Validation and fault tests take nearly all the time, so
+/// they are repeated only when the estate has changed: restarting a drained node, for one, leaves it as it was.
+#[derive(Default)]
+pub(super) struct Checker<'a> {
+    last: Option<Validated<'a>>,
+}
+
+/// The state of a cluster as a validated estate.
+pub(super) struct Validated<'a> {
+    snapshot: ClusterDescription,
+    pub(super) estate: Option<Box<Estate>>,
+    /// The roles that may not work on another node, whatever the simulation shows.
+    pub(super) suspects: Vec<GroupId>,
+    /// The findings, and the promises as tested to `depth`.
+    results: StateCheckResults,
+    depth: PromiseTestDepth<'a>,
+}
+
+impl<'a> Checker<'a> {
+    pub(super) fn validate(&mut self, cluster: &LiveCluster) -> &mut Validated<'a> {
+        let snapshot = cluster.snapshot();
+        self.last.take_if(|last| !last.snapshot.has_same_files(&snapshot));
+        self.last.get_or_insert_with(|| {
+            let Report { mut findings, estate, .. } = snapshot.report();
+            findings.retain(|finding| finding.severity > Severity::Info);
+            let suspects =
+                estate.iter().flat_map(|one| roles_with_unsimulated_problems(one, &findings)).collect();
+            let results = StateCheckResults { findings, ..StateCheckResults::default() };
+            Validated { snapshot, estate, suspects, results, depth: PromiseTestDepth::Skipped }
+        })
     }
 
-    pub(super) fn run(cluster: &LiveCluster, depth: PromiseTestDepth<'_>) -> StateCheckResults {
-        let (estate, world) = (cluster.estate(), cluster.simulation().world());
-        let report = cluster.snapshot().report();
-        let members = world.working_members();
-        let mut checks = StateCheckResults {
-            findings: report
-                .findings
-                .into_iter()
-                .filter(|finding| finding.severity > Severity::Info)
-                .collect(),
-            quorum_votes: [
-                world.votes.held_by(members, quorum::holds_witness(estate, world, members)),
-                world.votes.total(),
-                world.votes.needed(),
-            ],
-            ..StateCheckResults::default()
-        };
-        for (id, client) in estate.clients.pairs() {
-            for (store, place) in [(StoreName::Msdb, "msdb"), (StoreName::FileSystem, "the file system")] {
-                if clients::evaluate_client_request(
-                    estate,
-                    world,
-                    id,
-                    Request { action: RequestAction::List, store, package: None },
-                )
-                .verdict
-                .is_refusal()
-                {
-                    checks
-                        .client_refusals
-                        .insert(format!("{} cannot list the packages in {place}", client.name));
-                }
+    pub(super) fn check(&mut self, cluster: &LiveCluster, depth: PromiseTestDepth<'a>) -> StateCheckResults {
+        let Validated { estate, suspects, results, depth: tested, .. } = self.validate(cluster);
+        if std::mem::replace(tested, depth) != depth {
+            *results =
+                StateCheckResults { findings: std::mem::take(&mut results.findings), ..Default::default() };
+            if let Some(estate) = estate.as_ref().filter(|_| depth != PromiseTestDepth::Skipped) {
+                results.test_promises(estate, depth, suspects);
             }
         }
-        if let Some(estate) = report.estate.filter(|_| !matches!(depth, PromiseTestDepth::Skipped)) {
-            let suspects = roles_with_unsimulated_problems(&estate, &checks.findings);
-            checks.test_promises(*estate, depth, &suspects);
+        StateCheckResults {
+            client_refusals: client_refusals(cluster),
+            quorum_votes: quorum_votes(cluster),
+            ..results.clone()
         }
-        checks
     }
 
-    fn test_promises(&mut self, mut estate: Estate, depth: PromiseTestDepth<'_>, suspects: &[GroupId]) {
+    /// Checks the state after a step, with the promises that the step can affect.
+    pub(super) fn check_step(&mut self, step: &'a PlanStep) -> StateCheckResults {
+        let change = step.last_change();
+        let only_role = change.role().filter(|_| !matches!(change.setting, Setting::Resource(_)));
+        self.check(step.cluster_after(), PromiseTestDepth::SingleFaults(only_role))
+    }
+}
+
+pub(super) fn quorum_votes(cluster: &LiveCluster) -> [u32; 3] {
+    let world = cluster.simulation().world();
+    let members = world.working_members();
+    let held = world.votes.held_by(members, quorum::holds_witness(cluster.estate(), world, members));
+    [held, world.votes.total(), world.votes.needed()]
+}
+
+fn client_refusals(cluster: &LiveCluster) -> BTreeSet<String> {
+    let (estate, world, mut refusals) = (cluster.estate(), cluster.simulation().world(), BTreeSet::new());
+    for (id, client) in estate.clients.pairs() {
+        for (store, place) in [(StoreName::Msdb, "msdb"), (StoreName::FileSystem, "the file system")] {
+            let request = Request { action: RequestAction::List, store, package: None };
+            if clients::evaluate_client_request(estate, world, id, request).verdict.is_refusal() {
+                refusals.insert(format!("{} cannot list the packages in {place}", client.name));
+            }
+        }
+    }
+    refusals
+}
+
+/// Leaves in the results of consecutive steps only the problems that did not exist `before` them.
+pub(super) fn keep_new_problems(
+    per_step: impl Iterator<Item = StateCheckResults>,
+    before: &StateCheckResults,
+) -> impl Iterator<Item = StateCheckResults> {
+    let mut broken = BTreeSet::new();
+    per_step.map(move |checks| {
+        let checks = checks.without_preexisting_problems(before);
+        // A promise that was not tested again keeps its previous result.
+        broken = &(&broken - &checks.kept_promises) | &checks.broken_promises;
+        StateCheckResults { broken_promises: broken.clone(), ..checks }
+    })
+}
+
+impl StateCheckResults {
+    fn test_promises(&mut self, estate: &Estate, depth: PromiseTestDepth<'_>, suspects: &[GroupId]) {
+        let mut estate = Cow::Borrowed(estate);
         if let PromiseTestDepth::SingleFaults(Some(role)) = depth {
             let is_about = |promise: &&Promise| {
                 roles_covered_by_promise(&estate, promise)
                     .iter()
                     .any(|id| same_name(&estate.groups[*id].name, role))
             };
-            estate.promises = estate.promises.iter().filter(is_about).cloned().collect();
+            let promises: Vec<Promise> = estate.promises.iter().filter(is_about).cloned().collect();
+            if promises.is_empty() {
+                return;
+            }
+            estate.to_mut().promises = promises;
         }
         if estate.promises.is_empty() {
             return;
@@ -119,28 +170,6 @@ impl StateCheckResults {
                 self.unproven_promises.insert(promise.text.clone());
             }
         }
-    }
-
-    /// Returns, for each step, the problems that exist after it but did not exist before the plan.
-    pub(super) fn run_after_each_step(steps: &[PlanStep]) -> Vec<StateCheckResults> {
-        let Some(first) = steps.first() else { return Vec::new() };
-        let before = StateCheckResults::run(first.cluster_before(), PromiseTestDepth::SingleFaults(None));
-        let mut broken = BTreeSet::new();
-        steps
-            .iter()
-            .map(|step| {
-                let changes_role = matches!(step.last_change().setting, Setting::Resource(_));
-                let mut checks = StateCheckResults::run(
-                    step.cluster_after(),
-                    PromiseTestDepth::SingleFaults(step.last_change().role().filter(|_| !changes_role)),
-                )
-                .without_preexisting_problems(&before);
-                // A promise that was not tested again keeps its previous result.
-                broken = &(&broken - &checks.kept_promises) | &checks.broken_promises;
-                checks.broken_promises.clone_from(&broken);
-                checks
-            })
-            .collect()
     }
 
     /// Removes the findings, broken promises and refused client requests that the earlier state `before`

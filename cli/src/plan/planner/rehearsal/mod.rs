@@ -10,7 +10,8 @@ use std::thread;
 
 use callboard_validator::change::{LiveCluster, Refusal};
 
-use self::checks::{PromiseTestDepth, StateCheckResults};
+use self::checks::PromiseTestDepth::{FaultSequences, SingleFaults, Skipped};
+use self::checks::{Checker, StateCheckResults};
 use self::conditions::StepConditions;
 use self::end_state::BadOwner;
 use self::failures::StepFailures;
@@ -48,42 +49,48 @@ impl Rehearsal {
             |mut cluster: LiveCluster| cluster.copy_annotations_from(desired.description()).map(|()| cluster);
         let end = annotated(steps.last().map_or(start, PlanStep::cluster_after).clone())?;
         let is_complete = order.blocked.is_none();
-        let check = |cluster: &LiveCluster| StateCheckResults::run(cluster, PromiseTestDepth::FaultSequences);
+        let check = |cluster: &LiveCluster, depth| Checker::default().check(cluster, depth);
+        let (renames, others) = steps.split_at(differences.renames.len());
+        let periods: Vec<_> = moves::periods(steps).skip(renames.len()).collect();
+        let (early, late) = periods.split_at(periods.len() / 2);
         let mut rehearsal = thread::scope(|scope| {
-            let before = spawn_or_run_later(scope, || check(start));
-            let after = spawn_or_run_later(scope, || match is_complete {
-                true => check(&end),
-                false => StateCheckResults::run_without_fault_tests(desired),
+            let before = spawn_or_run_later(scope, || {
+                let mut checker = Checker::default();
+                let for_steps = if others.is_empty() { Skipped } else { SingleFaults(None) };
+                [FaultSequences, for_steps].map(|depth| checker.check(start, depth))
             });
-            let checks = spawn_or_run_later(scope, || {
-                // Rename steps are not checked, because every existing finding would look new under the new name.
-                let (renames, others) = steps.split_at(differences.renames.len());
-                let unchanged = |step: &PlanStep| StateCheckResults {
-                    quorum_votes: StateCheckResults::run_without_fault_tests(step.cluster_after())
-                        .quorum_votes,
-                    ..StateCheckResults::default()
-                };
-                renames.iter().map(unchanged).chain(StateCheckResults::run_after_each_step(others)).collect()
+            let after = spawn_or_run_later(scope, || {
+                if is_complete { check(&end, FaultSequences) } else { check(desired, Skipped) }
             });
-            let moves = spawn_or_run_later(scope, || moves::assess_moves(steps));
+            let halves =
+                [early, late].map(|periods| spawn_or_run_later(scope, move || check_and_assess(periods)));
+            let failures = failures::simulate_step_failures(steps, &order.changed_settings, workloads);
+            let (bad_owners, weak_nodes) = match is_complete {
+                true => (
+                    end_state::new_bad_owners(start, steps, &end),
+                    end_state::new_weak_nodes(start, &end, workloads),
+                ),
+                false => Default::default(),
+            };
+            let [before, before_steps] = before();
+            let (checked, moves): (Vec<_>, Vec<_>) = halves.into_iter().flat_map(|half| half()).unzip();
+            // A rename is not checked, because every existing finding would look new under the new name.
+            let unchecked = renames.iter().map(|step| StateCheckResults {
+                quorum_votes: checks::quorum_votes(step.cluster_after()),
+                ..StateCheckResults::default()
+            });
             Rehearsal {
-                failures: failures::simulate_step_failures(steps, &order.changed_settings, workloads),
+                checks: unchecked
+                    .chain(checks::keep_new_problems(checked.into_iter().flatten(), &before_steps))
+                    .collect(),
+                failures,
                 conditions: conditions::conditions_per_step(steps, workloads),
-                bad_owners: if is_complete {
-                    end_state::new_bad_owners(start, steps, &end)
-                } else {
-                    Vec::new()
-                },
-                weak_nodes: if is_complete {
-                    end_state::new_weak_nodes(start, &end, workloads)
-                } else {
-                    Vec::new()
-                },
+                moves: moves.into_iter().flatten().collect(),
                 end: end.clone(),
-                checks: checks(),
-                moves: moves(),
-                before: before(),
+                before,
                 after: after(),
+                bad_owners,
+                weak_nodes,
             }
         });
         if !can_undo_updates {
@@ -92,10 +99,23 @@ impl Rehearsal {
         // A promise that is new in the desired estate may already hold for the current cluster.
         let Rehearsal { before, after, .. } = &mut rehearsal;
         if !after.broken_promises.is_subset(&(&before.kept_promises | &before.broken_promises)) {
-            before.kept_promises.extend(check(&annotated(start.clone())?).kept_promises);
+            before.kept_promises.extend(check(&annotated(start.clone())?, FaultSequences).kept_promises);
         }
         Ok(rehearsal)
     }
+}
+
+/// Checks the steps of each period, and assesses its moves. Both are done in one pass, because a period
+/// starts from the state that has just been validated.
+fn check_and_assess(
+    periods: &[(usize, &[PlanStep])],
+) -> Vec<(Vec<StateCheckResults>, Option<RoleMoveAssessment>)> {
+    let mut checker = Checker::default();
+    let of_periods = periods.iter().map(|&(first, steps)| {
+        let assessment = moves::assess(first, steps, &mut checker);
+        (steps.iter().map(|step| checker.check_step(step)).collect(), assessment)
+    });
+    of_periods.collect()
 }
 
 /// Runs `work` on a new thread, and returns a closure that waits for the result. If no thread can be spawned,

@@ -3,40 +3,32 @@
 //! The plan's own simulation simulates only one outcome. This assessment also covers the other nodes that
 //! Windows may pick, facts missing from the estate, and further failures in the meantime.
 
-use callboard_sim::chain::{BatchStartTime, ScriptStepBatch, StopCondition, WhatIfSequence};
-use callboard_sim::model::estate::Estate;
-use callboard_sim::model::scenario::{Action, ResumeFailback, Scenario, ScriptStep, StopKind};
-use callboard_sim::model::time::{Millis, SimTime};
+use callboard_sim::model::scenario::{Action, ResumeFailback, StopKind};
+use callboard_sim::verdict::trial::{Pace, Trial};
 use callboard_sim::verdict::{Assessment, AssessmentOptions};
 use callboard_validator::change::{LiveCluster, Setting, Value};
 use callboard_validator::words::names::same_name;
 
-use crate::analysis::findings::roles_with_unsimulated_problems;
+use super::checks::Checker;
 use crate::plan::planner::step::{ObjectLifecycleEffect, PlanStep, planned_failover};
-
-const SETTLE_TIMEOUT: Millis = Millis::hours(24);
 
 /// The risk assessment for consecutive plan steps that move roles, or for the period in which one node is
 /// drained.
 pub(crate) struct RoleMoveAssessment {
     /// The number of the first plan step that the assessment covers.
     pub(crate) first_step: usize,
-    /// The cluster model before the first plan step that this risk assessment covers. The node, role and
-    /// resource ids in the assessment refer to this model.
-    pub(crate) estate: Estate,
+    /// The cluster before that step. The ids in the assessment are those of its estate.
+    pub(crate) cluster: LiveCluster,
     pub(crate) assessment: Assessment,
 }
 
-pub(super) fn assess_moves(steps: &[PlanStep]) -> Vec<RoleMoveAssessment> {
-    let (mut moves, mut number) = (Vec::new(), 1);
-    for related_steps in steps.chunk_by(steps_share_move_assessment) {
-        moves.extend(assess_steps(number, related_steps));
-        number += related_steps.len();
-    }
-    moves
+/// Splits steps into the periods that are assessed together, each with the number of its first step.
+pub(super) fn periods(steps: &[PlanStep]) -> impl Iterator<Item = (usize, &[PlanStep])> {
+    let numbered = |next: &mut usize, steps: &[_]| std::mem::replace(next, *next + steps.len());
+    steps.chunk_by(are_assessed_together).scan(1, move |next, steps| Some((numbered(next, steps), steps)))
 }
 
-fn steps_share_move_assessment(one: &PlanStep, next: &PlanStep) -> bool {
+fn are_assessed_together(one: &PlanStep, next: &PlanStep) -> bool {
     match (&one.last_change().setting, &next.last_change().setting) {
         (Setting::Owner(_), Setting::Owner(_)) => {
             one.last_change().effect_on_object == ObjectLifecycleEffect::Kept
@@ -73,30 +65,23 @@ fn step_to_move_action(cluster: &LiveCluster, step: &PlanStep) -> Option<Action>
     })
 }
 
-fn assess_steps(step: usize, steps: &[PlanStep]) -> Option<RoleMoveAssessment> {
+pub(super) fn assess(
+    step: usize,
+    steps: &[PlanStep],
+    checker: &mut Checker<'_>,
+) -> Option<RoleMoveAssessment> {
     let before = steps[0].cluster_before();
     let actions: Vec<Action> =
         steps.iter().map(|step| step_to_move_action(before, step)).collect::<Option<_>>()?;
-    let report = before.snapshot().report();
-    let estate = *report.estate?;
-    // A move can only worsen the loss of a node, which the gate already tests at the end.
+    let validated = checker.validate(before);
+    let mut trial = Trial::new(*validated.estate.clone()?);
+    trial.set_up(&actions, Pace::WhenSettled);
+    // A move can only worsen the loss of a node, which `end_state` already tests.
     let skips_risks = matches!(actions[0], Action::Move { .. } | Action::Failover { .. });
     let options = AssessmentOptions {
-        roles_with_doubtful_failover: &roles_with_unsimulated_problems(&estate, &report.findings),
+        roles_with_doubtful_failover: &validated.suspects,
         skips_further_failures: skips_risks,
     };
-    let mut chain = WhatIfSequence {
-        turns: (0..=u16::MAX)
-            .take(actions.len())
-            .map(|line| ScriptStepBatch { start: BatchStartTime::Settled, lines: vec![line] })
-            .collect(),
-        scenario: Scenario {
-            script: actions.into_iter().map(|action| ScriptStep { at: SimTime::START, action }).collect(),
-            horizon: SimTime::START + SETTLE_TIMEOUT,
-            ..Scenario::without_script(estate)
-        },
-        ends: StopCondition::AtRest,
-    };
-    let (_, assessment) = Assessment::simulate(&mut chain, options).ok()?;
-    Some(RoleMoveAssessment { first_step: step, estate: chain.scenario.estate, assessment })
+    let (_, assessment) = trial.assess(options);
+    Some(RoleMoveAssessment { first_step: step, cluster: before.clone(), assessment })
 }
