@@ -124,12 +124,6 @@ pub(super) struct CheckpointDescription {
     pub(super) saved_values: Option<Registry>,
 }
 
-impl ClusterObject {
-    pub(super) fn name(&self, kind: Kind) -> &str {
-        text_or_empty(&self.estate_table[kind.name_key()])
-    }
-}
-
 /// An editable estate, with its registry exports and files. Clones share unchanged parts.
 #[derive(Debug, Clone, Default)]
 pub struct ClusterDescription {
@@ -278,7 +272,7 @@ impl ClusterDescription {
         if kind < Kind::Network {
             return vec![String::new()];
         }
-        self.sorted_objects(kind).into_iter().map(|object| object.name(kind).to_owned()).collect()
+        self.sorted_objects(kind).into_iter().map(|object| object.text(kind.name_key()).to_owned()).collect()
     }
 
     /// Returns the objects of a kind in the order of [`Self::names`].
@@ -396,7 +390,7 @@ impl ClusterDescription {
     }
 
     pub(super) fn insert_object(&mut self, kind: Kind, object: ClusterObject) {
-        self.objects.insert((kind, folded(object.name(kind))), Arc::new(object));
+        self.objects.insert((kind, folded(object.text(kind.name_key()))), Arc::new(object));
     }
 
     /// Adds an object that has only a name.

@@ -120,7 +120,8 @@ impl EstateWriter<'_> {
             let objects = description.sorted_objects(kind);
             let header = format!("[[{}]]", kind.table_key().map_or("", Key::name));
             for (position, entry) in (1..).zip(&objects) {
-                let (name, object, notes) = (entry.name(kind), &entry.estate_table, &entry.metadata);
+                let (name, object, notes) =
+                    (entry.text(kind.name_key()), &entry.estate_table, &entry.metadata);
                 let is_empty = || {
                     description
                         .names(Kind::Resource)

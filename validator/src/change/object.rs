@@ -73,6 +73,10 @@ impl ClusterObject {
     pub(super) fn new(keys: Json) -> ClusterObject {
         ClusterObject { estate_table: keys, metadata: ObjectMetadata::default() }
     }
+
+    pub(super) fn text(&self, key: Key) -> &str {
+        text_or_empty(&self.estate_table[key])
+    }
 }
 
 /// Looks up a key in a table of an estate. Gives null if the key is omitted.

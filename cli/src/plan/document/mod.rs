@@ -21,7 +21,7 @@ use crate::json::plan::{
     PlanWarningV1, PowerShellEngineV1, SimulatedPlanStepV1,
 };
 use crate::plan::planner::Plan;
-use crate::plan::planner::step::{ObjectLifecycleEffect, SettingChange, owning_object};
+use crate::plan::planner::step::{Lifecycle, SettingChange, owning_object};
 use crate::plan::planner::workloads::WorkloadOutage;
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_duration, to_sentence};
@@ -251,9 +251,7 @@ fn interruptions_to_json(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Vec<Plan
 /// Returns a sentence for each task that the plan leaves to the operator.
 fn manual_follow_ups(plan: &Plan, origin: &PlanInputsV1) -> Vec<String> {
     let (mut all, described) = (plan.manual_follow_ups.clone(), plan.final_cluster.description());
-    for change in
-        setting_changes(plan).filter(|change| change.effect_on_object == ObjectLifecycleEffect::Kept)
-    {
+    for change in setting_changes(plan).filter(|change| change.lifecycle == Lifecycle::Kept) {
         match &change.setting {
             Setting::Dependencies(name)
                 if described.type_of(name) == ResourceType::NetworkName.name()

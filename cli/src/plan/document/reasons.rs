@@ -37,7 +37,7 @@ pub(super) fn warnings_to_json(gate: &SafetyGate) -> Vec<PlanWarningV1> {
         .uncertainties
         .iter()
         .map(describe_uncertainty)
-        .chain(gate.plan_warnings.iter().map(describe_plan_warning))
+        .chain(gate.warnings.iter().map(describe_plan_warning))
         .map(|reason| PlanWarningV1 { rule: None, reason });
     cautions.chain(gate.non_blocking_findings.iter().map(finding_to_warning)).collect()
 }

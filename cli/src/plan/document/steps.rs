@@ -11,10 +11,10 @@ use crate::json::plan::{
     ManualInstructionsV1, PlanChangeV1, PlanInputsV1, PowerShellCall, SideEffectV1, SimulatedPlanStepV1,
 };
 use crate::plan::commands::{self, SettingTransition, by_hand};
-use crate::plan::planner::rehearsal::checks::StateCheckResults;
+use crate::plan::planner::rehearsal::checks::Checks;
 use crate::plan::planner::rehearsal::conditions::StepCondition;
-use crate::plan::planner::rehearsal::failures::{FailureResult, RecoveryMethod};
-use crate::plan::planner::step::{ObjectLifecycleEffect, SettingChange, owning_object, time_between};
+use crate::plan::planner::rehearsal::failures::{FailureResult, Recovery};
+use crate::plan::planner::step::{Lifecycle, SettingChange, owning_object, time_between};
 use crate::plan::planner::{Plan, SimulatedStep};
 use crate::text::phrases::{display_duration, singular_or_plural};
 
@@ -55,11 +55,8 @@ fn step_to_json(
     let needs_person = |call: fn(&PlanChangeV1) -> &Option<PowerShellCall>| {
         changes.iter().flat_map(call).any(|call| call.manual_instruction().is_some())
     };
-    let main = step
-        .changes
-        .iter()
-        .rfind(|change| change.effect_on_object == ObjectLifecycleEffect::Kept)
-        .unwrap_or(step.last_change());
+    let main =
+        step.changes.iter().rfind(|change| change.lifecycle == Lifecycle::Kept).unwrap_or(step.last_change());
     let step_outages =
         || plan.outages.iter().filter_map(|outage| Some((outage, *outage.time_per_step.get(&id)?)));
     let interrupted: BTreeMap<String, Millis> =
@@ -67,7 +64,7 @@ fn step_to_json(
     let mut sources: Vec<_> = step
         .changes
         .iter()
-        .filter(|change| change.effect_on_object == ObjectLifecycleEffect::Kept)
+        .filter(|change| change.lifecycle == Lifecycle::Kept)
         .flat_map(sources::documentation_links)
         .collect();
     sources.dedup();
@@ -115,7 +112,7 @@ fn step_to_json(
         )),
         checks: describe_problems_after_step(checks),
         failures: match step.is_simulated {
-            true => failures.failure_results.iter().map(describe_failure).chain(undone).collect(),
+            true => failures.results.iter().map(describe_failure).chain(undone).collect(),
             false => vec!["The step, its failures and its undo are not simulated.".to_owned()],
         },
         no_way_back,
@@ -127,7 +124,7 @@ fn step_to_json(
 }
 
 /// Returns a sentence for each validation error, broken promise and refused client request after a plan step.
-fn describe_problems_after_step(checks: &StateCheckResults) -> Vec<String> {
+fn describe_problems_after_step(checks: &Checks) -> Vec<String> {
     let errors = checks.findings.iter().filter(|finding| finding.severity == Severity::Error);
     errors
         .map(|finding| format!("Error {}: {}.", finding.code, finding.message))
@@ -203,24 +200,23 @@ fn describe_failure(failure: &FailureResult) -> String {
     if !failure.outage_times.is_empty() {
         results.push(format!("it interrupts {}", describe_outages(&failure.outage_times)));
     }
-    if !failure.workloads_offline_regardless.is_empty() {
+    if !failure.offline_regardless.is_empty() {
         results.push(format!(
             "it leaves {} offline, as it would today",
-            join_with_and(failure.workloads_offline_regardless.iter().cloned())
+            join_with_and(failure.offline_regardless.iter().cloned())
         ));
     }
-    if !failure.workloads_offline_due_to_plan.is_empty() {
+    if !failure.offline_due_to_plan.is_empty() {
         results.push(format!(
             "it leaves {} offline{}",
-            join_with_and(failure.workloads_offline_due_to_plan.iter().cloned()),
+            join_with_and(failure.offline_due_to_plan.iter().cloned()),
             match failure.recovery {
-                Some(RecoveryMethod::BringOnline) => " until you bring it online, if need be on another node",
-                Some(RecoveryMethod::ContinuePlan) => " until you do the remaining steps that can be done",
-                Some(RecoveryMethod::UndoSteps) =>
+                Some(Recovery::BringOnline) => " until you bring it online, if need be on another node",
+                Some(Recovery::ContinuePlan) => " until you do the remaining steps that can be done",
+                Some(Recovery::UndoSteps) =>
                     " until you undo the steps that can be undone, and bring it online",
-                Some(RecoveryMethod::Failover) => " until you fail it over in SQL Server",
-                Some(RecoveryMethod::ForcedFailover) =>
-                    " until the node is back; a forced failover can lose data",
+                Some(Recovery::Failover) => " until you fail it over in SQL Server",
+                Some(Recovery::ForcedFailover) => " until the node is back; a forced failover can lose data",
                 None => ", and no way on or back helps",
             }
         ));
@@ -295,17 +291,15 @@ fn change_to_json(
         cluster_after: &change.cluster_before,
         is_undo: true,
     };
-    let (make, by_hand) = (change.effect_on_object != ObjectLifecycleEffect::Removed)
-        .then(|| commands(to_setting_transition(change)))
-        .unzip();
-    let (undo, undo_by_hand) = (change.effect_on_object != ObjectLifecycleEffect::Created
-        && *from != Value::Unknown)
+    let (make, by_hand) =
+        (change.lifecycle != Lifecycle::Removed).then(|| commands(to_setting_transition(change))).unzip();
+    let (undo, undo_by_hand) = (change.lifecycle != Lifecycle::Created && *from != Value::Unknown)
         .then(|| commands(undo_transition))
         .unzip();
     PlanChangeV1 {
         what: setting.to_string(),
-        from: (change.effect_on_object != ObjectLifecycleEffect::Created).then(|| from.to_string()),
-        to: (change.effect_on_object != ObjectLifecycleEffect::Removed).then(|| to.to_string()),
+        from: (change.lifecycle != Lifecycle::Created).then(|| from.to_string()),
+        to: (change.lifecycle != Lifecycle::Removed).then(|| to.to_string()),
         read: commands::read_setting_call(setting, plan, origin),
         also: change
             .side_effects

@@ -32,7 +32,7 @@ use self::gate::SafetyGate;
 use self::order::Order;
 use self::order::checkpoints::OverwrittenRegistryEdit;
 use self::rehearsal::Rehearsal;
-use self::rehearsal::checks::StateCheckResults;
+use self::rehearsal::checks::Checks;
 use self::rehearsal::conditions::StepConditions;
 use self::rehearsal::failures::StepFailures;
 use self::rehearsal::moves::RoleMoveAssessment;
@@ -50,7 +50,7 @@ pub(crate) enum PlanGoal {
 /// A step of a change plan, together with the results of simulating it.
 pub(crate) struct SimulatedStep {
     pub(crate) step: PlanStep,
-    pub(crate) checks: StateCheckResults,
+    pub(crate) checks: Checks,
     pub(crate) failures: StepFailures,
     pub(crate) conditions: StepConditions,
 }

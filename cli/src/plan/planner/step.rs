@@ -12,7 +12,7 @@ pub(crate) const SERVICE_START_STOP_TIME: Millis = Millis::seconds(5);
 
 /// Whether the object whose setting changes is kept, created or removed by the step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ObjectLifecycleEffect {
+pub(crate) enum Lifecycle {
     /// The object that owns the setting exists both before and after the plan step.
     Kept,
     /// The plan step has just created the object that has the setting. The setting's old value is a Windows
@@ -29,7 +29,7 @@ pub(crate) struct SettingChange {
     pub(crate) setting: Setting,
     pub(crate) from: Value,
     pub(crate) to: Value,
-    pub(crate) effect_on_object: ObjectLifecycleEffect,
+    pub(crate) lifecycle: Lifecycle,
     /// The settings that the same command also changes, with old and new value. They have no command of their
     /// own.
     pub(crate) implied_changes: Vec<(Setting, Value, Value)>,
@@ -158,18 +158,18 @@ impl SettingChange {
         before: &LiveCluster,
         setting: &Setting,
         to: &Value,
-        lifecycle: ObjectLifecycleEffect,
+        lifecycle: Lifecycle,
         implied: &[(Setting, Value)],
     ) -> Result<SettingChange, Refusal> {
         let mut after = before.clone();
-        if lifecycle != ObjectLifecycleEffect::Removed {
+        if lifecycle != Lifecycle::Removed {
             apply_and_verify(&mut after, setting, to, implied)?;
         }
         Ok(SettingChange {
             setting: setting.clone(),
             from: before.read(setting),
             to: to.clone(),
-            effect_on_object: lifecycle,
+            lifecycle,
             implied_changes: implied
                 .iter()
                 .map(|(setting, to)| (setting.clone(), before.read(setting), to.clone()))
@@ -183,7 +183,7 @@ impl SettingChange {
     pub(super) fn redo(&self, cluster: &mut LiveCluster) -> Result<(), Refusal> {
         let implied: Vec<_> =
             self.implied_changes.iter().map(|(setting, _, to)| (setting.clone(), to.clone())).collect();
-        if self.effect_on_object == ObjectLifecycleEffect::Removed {
+        if self.lifecycle == Lifecycle::Removed {
             Ok(())
         } else {
             apply_and_verify(cluster, &self.setting, &self.to, &implied)
@@ -197,7 +197,7 @@ impl SettingChange {
             .rev()
             .map(|(setting, from, _)| (setting.clone(), from.clone()))
             .collect();
-        if self.effect_on_object == ObjectLifecycleEffect::Created {
+        if self.lifecycle == Lifecycle::Created {
             Ok(())
         } else {
             apply_and_verify(cluster, &self.setting, &self.from, &implied)

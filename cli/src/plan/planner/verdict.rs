@@ -30,7 +30,7 @@ impl Plan {
             || !self.manual_follow_ups.is_empty()
             || self.outages.iter().any(|outage| outage.is_permanent)
             || !gate.overridable_blockers.is_empty()
-            || !gate.plan_warnings.is_empty();
+            || !gate.warnings.is_empty();
         match (is_unknown, has_conditions) {
             (true, _) => Verdict::Unknown,
             (false, true) => Verdict::YesUnlessAnotherFailure,

@@ -40,7 +40,7 @@ pub(super) struct Differences {
     pub(super) current: LiveCluster,
     pub(super) desired: LiveCluster,
     /// The settings to change, with their desired values. The settings of removed objects are not listed.
-    pub(super) pending_changes: Vec<(Setting, Value)>,
+    pub(super) changes: Vec<(Setting, Value)>,
     /// The manual work that the operator must do before the first step of the plan.
     pub(super) manual_preparations: Vec<String>,
     pub(super) manual_follow_ups: Vec<String>,
@@ -118,7 +118,7 @@ impl Differences {
             renames,
             current: current.clone(),
             desired,
-            pending_changes: Vec::new(),
+            changes: Vec::new(),
             manual_preparations: Vec::new(),
             manual_follow_ups: not_included,
         };
@@ -128,14 +128,14 @@ impl Differences {
             }
             if differences.needs_change(&setting) {
                 let to = read_setting_even_offline(&differences.desired, &setting);
-                differences.pending_changes.push((setting.clone(), to));
+                differences.changes.push((setting.clone(), to));
             }
             differences.note_manual_work(&setting);
         }
-        if differences.pending_changes.len() > MAX_CHANGES {
+        if differences.changes.len() > MAX_CHANGES {
             return Err(Refusal(format!(
                 "the estates differ in {} settings, and the limit is {MAX_CHANGES}; make several plans",
-                differences.pending_changes.len()
+                differences.changes.len()
             )));
         }
         differences.note_read_only_changes();
@@ -206,7 +206,7 @@ impl Differences {
     /// Returns the desired value of a setting; `None` if it does not change.
     pub(super) fn desired_value(&self, setting: &Setting) -> Option<&Value> {
         let (kind, identity) = (std::mem::discriminant(setting), setting.identity());
-        self.pending_changes
+        self.changes
             .iter()
             .find(|(one, _)| std::mem::discriminant(one) == kind && one.identity() == identity)
             .map(|(_, to)| to)

@@ -14,7 +14,7 @@ use callboard_validator::words::names::{folded, same_name};
 use crate::plan::planner::addresses::{
     network_of_address, nodes_of_network, non_empty_text, property_setting,
 };
-use crate::plan::planner::step::{ObjectLifecycleEffect, PlanStep, SettingChange};
+use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange};
 
 /// Maximum number of object names that only one estate has. If both estates have more, they have little in
 /// common and no renames are detected.
@@ -64,13 +64,8 @@ pub(super) fn rename_steps(
 
 fn rename_step(cluster: &LiveCluster, kind: Kind, old: &str, new: &str) -> Result<PlanStep, Refusal> {
     let setting = Setting::ObjectName { kind, old: old.to_owned(), new: new.to_owned() };
-    let change = SettingChange::simulate(
-        cluster,
-        &setting,
-        &Value::Text(new.to_owned()),
-        ObjectLifecycleEffect::Kept,
-        &[],
-    )?;
+    let change =
+        SettingChange::simulate(cluster, &setting, &Value::Text(new.to_owned()), Lifecycle::Kept, &[])?;
     let title = format!("Rename the {} {old} to {new}", kind.display_name());
     Ok(PlanStep { title, changes: vec![change], is_simulated: true })
 }

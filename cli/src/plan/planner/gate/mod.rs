@@ -17,7 +17,7 @@ use self::reasons::{HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWa
 use super::differences::{Differences, read_setting_even_offline};
 use super::order::Order;
 use super::rehearsal::Rehearsal;
-use super::rehearsal::checks::StateCheckResults;
+use super::rehearsal::checks::Checks;
 use super::rehearsal::end_state::{BadOwner, ProblemAfterMove};
 use super::rehearsal::failures::StepFailures;
 use super::step::PlanStep;
@@ -32,7 +32,7 @@ pub(crate) struct SafetyGate {
     pub(crate) settings_with_unknown_value: Vec<Setting>,
     pub(crate) hard_blockers: Vec<HardPlanBlocker>,
     pub(crate) overridable_blockers: Vec<OverridableBlocker>,
-    pub(crate) plan_warnings: Vec<PlanWarning>,
+    pub(crate) warnings: Vec<PlanWarning>,
     pub(crate) uncertainties: Vec<PlanUncertainty>,
     /// The validation findings that the plan introduces, but that do not block it.
     pub(crate) non_blocking_findings: Vec<Finding>,
@@ -84,7 +84,7 @@ impl SafetyGate {
             gate.check_ssis_configurations(start, steps, &rehearsal.bad_owners);
             gate.check_overloads(start, steps, end);
             gate.check_step_failures(steps, &rehearsal.failures);
-            gate.plan_warnings.extend(
+            gate.warnings.extend(
                 rehearsal
                     .weak_nodes
                     .iter()
@@ -105,12 +105,7 @@ impl SafetyGate {
 
     /// Blocks the plan if two resources share an address, drive letter or name between steps. Other temporary
     /// errors are harmless.
-    fn check_duplicate_identifiers(
-        &mut self,
-        steps: &[PlanStep],
-        checks: &[StateCheckResults],
-        end: &StateCheckResults,
-    ) {
+    fn check_duplicate_identifiers(&mut self, steps: &[PlanStep], checks: &[Checks], end: &Checks) {
         let mut known: BTreeSet<&str> = end.findings.iter().map(|finding| finding.message.as_str()).collect();
         for ((step, one), checks) in (1..).zip(steps).zip(checks) {
             if one.changes.iter().any(|change| change.to == Value::ONLINE) {
@@ -175,7 +170,7 @@ impl SafetyGate {
             for (key, (load, capacity)) in loads(cluster) {
                 if is_worse(&key, load) && reported.insert(key.clone()) {
                     let lasts = after.get(&key).is_some_and(|(load, _)| is_worse(&key, *load));
-                    self.plan_warnings.push(PlanWarning::NodeOverload {
+                    self.warnings.push(PlanWarning::NodeOverload {
                         step,
                         node: key.0,
                         unit: key.1,
@@ -217,38 +212,29 @@ impl SafetyGate {
     }
 
     fn check_end_state(&mut self, differences: &Differences, end: &LiveCluster, workloads: &WorkloadIndex) {
-        for (setting, to) in differences
-            .pending_changes
-            .iter()
-            .filter(|(setting, to)| !read_setting_even_offline(end, setting).is_equivalent_to(to))
-        {
-            self.hard_blockers.push(HardPlanBlocker::DesiredValueNotReached {
-                setting: setting.clone(),
-                found: read_setting_even_offline(end, setting),
-                wanted: to.clone(),
-            });
+        for (setting, wanted) in differences.changes.iter().cloned() {
+            let found = read_setting_even_offline(end, &setting);
+            if !found.is_equivalent_to(&wanted) {
+                self.hard_blockers.push(HardPlanBlocker::DesiredValueNotReached { setting, found, wanted });
+            }
         }
-        let left_offline = &workloads.offline(end) - &workloads.offline(&differences.desired);
-        let should_be_online = |name: &String| {
-            differences
-                .desired
-                .resource(name)
-                .is_ok_and(|id| differences.desired.estate().resources[id].starts_online)
-        };
-        let left_offline: BTreeSet<String> = left_offline
-            .into_iter()
-            .chain(workloads.offline(end).into_iter().filter(should_be_online))
-            .collect();
+        let (desired, mut left_offline) = (&differences.desired, workloads.offline(end));
+        let offline_in_desired = workloads.offline(desired);
+        // A workload may stay offline if the desired estate says so, but not if it merely fails there too.
+        left_offline.retain(|name| {
+            !offline_in_desired.contains(name)
+                || desired.resource(name).is_ok_and(|id| desired.estate().resources[id].starts_online)
+        });
         if !left_offline.is_empty() {
             self.overridable_blockers.push(OverridableBlocker::WorkloadsLeftOffline(left_offline));
         }
     }
 
-    fn check_findings_and_promises(&mut self, before: &StateCheckResults, after: &StateCheckResults) {
+    fn check_findings_and_promises(&mut self, before: &Checks, after: &Checks) {
         for promise in &after.broken_promises {
             match before.kept_promises.contains(promise) {
                 true => self.overridable_blockers.push(OverridableBlocker::PromiseBroken(promise.clone())),
-                false => self.plan_warnings.push(PlanWarning::PromiseNotKept(promise.clone())),
+                false => self.warnings.push(PlanWarning::PromiseNotKept(promise.clone())),
             }
         }
         self.preexisting_errors =
@@ -257,7 +243,7 @@ impl SafetyGate {
         self.preexisting_errors.retain(|finding| !new.findings.contains(finding));
         self.kept_promise_count = new.kept_promises.difference(&new.unproven_promises).count();
         self.unproven_promises = new.unproven_promises;
-        self.plan_warnings.extend(new.client_refusals.into_iter().map(PlanWarning::ClientRequestRefused));
+        self.warnings.extend(new.client_refusals.into_iter().map(PlanWarning::ClientRequestRefused));
         // Findings about a paused node or an offline resource are skipped, because the desired estate asks
         // for that state.
         for finding in new.findings.into_iter().filter(|finding| !is_runtime_state_rule(finding.code)) {
@@ -276,13 +262,15 @@ impl SafetyGate {
             {
                 self.overridable_blockers.push(OverridableBlocker::QuorumLost { step: number });
             }
-            if let Some(failure) = failures.failure_results.iter().find(|failure| {
-                !failure.workloads_offline_due_to_plan.is_empty() && failure.recovery.is_none()
-            }) {
+            if let Some(failure) = failures
+                .results
+                .iter()
+                .find(|failure| !failure.offline_due_to_plan.is_empty() && failure.recovery.is_none())
+            {
                 self.overridable_blockers.push(OverridableBlocker::UnrecoverableStepFailure {
                     step: number,
                     event: failure.failure.clone(),
-                    offline: failure.workloads_offline_due_to_plan.clone(),
+                    offline: failure.offline_due_to_plan.clone(),
                 });
             }
         }

@@ -14,7 +14,7 @@ use crate::plan::planner::rehearsal::moves::RoleMoveAssessment;
 
 impl SafetyGate {
     pub(super) fn add_move_warnings(&mut self, moves: &[RoleMoveAssessment]) {
-        for caution in moves.iter().flat_map(RoleMoveAssessment::plan_warnings) {
+        for caution in moves.iter().flat_map(RoleMoveAssessment::warnings) {
             let is_known = |known: &PlanWarning| match (known, &caution) {
                 (
                     PlanWarning::NodeOverload { node, .. } | PlanWarning::PossibleNodeOverload { node, .. },
@@ -22,8 +22,8 @@ impl SafetyGate {
                 ) => node == other,
                 _ => *known == caution,
             };
-            if !self.plan_warnings.iter().any(is_known) {
-                self.plan_warnings.push(caution);
+            if !self.warnings.iter().any(is_known) {
+                self.warnings.push(caution);
             }
         }
         for uncertainty in moves.iter().flat_map(RoleMoveAssessment::uncertainties) {
@@ -49,7 +49,7 @@ impl RoleMoveAssessment {
 
     /// Returns the warnings about these role moves that simulating a single outcome of each step does not
     /// reveal.
-    fn plan_warnings(&self) -> Vec<PlanWarning> {
+    fn warnings(&self) -> Vec<PlanWarning> {
         let (step, effects) = (self.first_step, &self.assessment.effects);
         let mut all = Vec::from_iter(self.reduced_redundancy_warning(&effects.lasting_consequences.risks));
         all.extend(

@@ -27,7 +27,7 @@ impl SafetyGate {
         for group in availability_groups(current) {
             let name = availability_group_name(group);
             if updates && catalog::task_before_sql_update(group.group).is_some() {
-                self.plan_warnings.push(PlanWarning::SsisdbInAvailabilityGroup(name.to_owned()));
+                self.warnings.push(PlanWarning::SsisdbInAvailabilityGroup(name.to_owned()));
             }
             let is_manual = |step: &PlanStep| {
                 step.cluster_after()
@@ -41,11 +41,7 @@ impl SafetyGate {
                 && last + 1 < steps.len()
             {
                 let (step, until) = (first + 1, last + 2);
-                self.plan_warnings.push(PlanWarning::NoAutomaticFailover {
-                    step,
-                    until,
-                    group: name.to_owned(),
-                });
+                self.warnings.push(PlanWarning::NoAutomaticFailover { step, until, group: name.to_owned() });
             }
         }
     }

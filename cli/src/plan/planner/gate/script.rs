@@ -12,7 +12,7 @@ use super::reasons::{HardPlanBlocker, OverridableBlocker, PlanWarning};
 use crate::plan::planner::addresses::{network_subnet_mask, subnet_mask};
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::services::WindowsServiceKind;
-use crate::plan::planner::step::{ObjectLifecycleEffect, PlanStep, owning_object};
+use crate::plan::planner::step::{Lifecycle, PlanStep, owning_object};
 use crate::plan::planner::tasks::disks::takes_over_drive_letter;
 
 /// The subnet mask of a load balancer's address, which is valid in any network.
@@ -34,10 +34,8 @@ impl SafetyGate {
         let mut with_unread_dependencies = differences.current.description().names(Kind::Resource);
         with_unread_dependencies
             .retain(|name| !differences.current.is_known(&Setting::Dependencies(name.clone())));
-        for change in steps
-            .iter()
-            .flat_map(|step| &step.changes)
-            .filter(|change| change.effect_on_object == ObjectLifecycleEffect::Kept)
+        for change in
+            steps.iter().flat_map(|step| &step.changes).filter(|change| change.lifecycle == Lifecycle::Kept)
         {
             let (kind, name) = owning_object(&change.setting);
             if !differences.current.is_known(&change.setting) || lacks_path(&change.from) {
@@ -112,10 +110,10 @@ impl SafetyGate {
         } else if windows < WindowsVersion::Ws2012
             && changes().any(|one| matches!(one.setting, Setting::Checkpoint { .. }))
         {
-            self.plan_warnings.push(PlanWarning::NoCheckpointCmdlets(windows));
+            self.warnings.push(PlanWarning::NoCheckpointCmdlets(windows));
         }
         let mut addresses = BTreeSet::new();
-        for change in changes().filter(|change| change.effect_on_object != ObjectLifecycleEffect::Removed) {
+        for change in changes().filter(|change| change.lifecycle != Lifecycle::Removed) {
             match (&change.setting, &change.to) {
                 (_, Value::Witness(Witness::Share(Some(path)), _)) if !path.starts_with(r"\\") => {
                     self.hard_blockers.push(HardPlanBlocker::WitnessPathNotUnc(path.clone()));
@@ -149,7 +147,7 @@ impl SafetyGate {
                         }
                         _ => None,
                     });
-                    self.plan_warnings
+                    self.warnings
                         .extend(gone.map(|old| PlanWarning::PossiblyRenamedDisk { old, new: new.clone() }));
                 }
                 _ => {}
@@ -178,11 +176,8 @@ impl SafetyGate {
         let mut seen = BTreeSet::from([changed.clone()]);
         for (number, step) in (1..).zip(steps) {
             for change in &step.changes {
-                let from = if change.effect_on_object == ObjectLifecycleEffect::Created {
-                    &Value::Unknown
-                } else {
-                    &change.from
-                };
+                let from =
+                    if change.lifecycle == Lifecycle::Created { &Value::Unknown } else { &change.from };
                 for (setting, from, to) in [(&change.setting, from, &change.to)]
                     .into_iter()
                     .chain(change.side_effects.iter().map(|(setting, from, to)| (setting, from, to)))
@@ -211,7 +206,7 @@ fn unknown_current_values(differences: &Differences, steps: &[PlanStep]) -> Vec<
         .filter(|(setting, ..)| matches!(setting, Setting::Property(..)))
         .map(|(setting, ..)| setting.identity())
         .collect();
-    let wanted = differences.pending_changes.iter().map(|(setting, _)| setting);
+    let wanted = differences.changes.iter().map(|(setting, _)| setting);
 
     wanted
         .filter(|setting| !differences.current.is_known(setting) && !derived.contains(&setting.identity()))

@@ -6,7 +6,7 @@ use callboard_validator::change::{LiveCluster, Setting, Value};
 use callboard_validator::words::names::folded;
 
 use crate::plan::planner::step::{PlanStep, run_until_stable};
-use crate::plan::planner::tasks::{PlanMilestone, PlanTask};
+use crate::plan::planner::tasks::{Milestone, Task};
 
 /// A registry edit that would be overwritten if the plan added the resource's registry checkpoint before
 /// making the edit.
@@ -21,16 +21,13 @@ pub(crate) struct OverwrittenRegistryEdit {
 
 /// Makes a task that adds a checkpoint wait for the registry edits, if it overwrites one of them in `steps`.
 /// Returns that edit. A task is postponed at most once.
-pub(super) fn postpone_if_harmful(
-    task: &mut PlanTask,
-    steps: &[PlanStep],
-) -> Option<OverwrittenRegistryEdit> {
-    let [(Setting::Checkpoint { resource, key }, to, _)] = &task.setting_writes[..] else { return None };
-    let edited = (PlanMilestone::RegistryEdited, folded(resource));
-    if *to != Value::PRESENT || task.required_milestones.contains(&edited) {
+pub(super) fn postpone_if_harmful(task: &mut Task, steps: &[PlanStep]) -> Option<OverwrittenRegistryEdit> {
+    let [(Setting::Checkpoint { resource, key }, to, _)] = &task.writes[..] else { return None };
+    let edited = (Milestone::RegistryEdited, folded(resource));
+    if *to != Value::PRESENT || task.required.contains(&edited) {
         return None;
     }
-    find_overwritten_edit(steps, resource, key).inspect(|_| task.required_milestones.push(edited))
+    find_overwritten_edit(steps, resource, key).inspect(|_| task.required.push(edited))
 }
 
 /// Restarts the resource in the simulation after the plan's last step, and returns the first registry edit

@@ -5,14 +5,14 @@ use callboard_validator::change::{Key, ReplicaOperation, Setting, SettingEffect,
 
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::services::WindowsServiceKind;
-use crate::plan::planner::step::{ObjectLifecycleEffect, SettingChange};
+use crate::plan::planner::step::{Lifecycle, SettingChange};
 
 pub(super) fn is_simulated(change: &SettingChange, differences: &Differences) -> bool {
     let is_known = |service| differences.service_class(service) != WindowsServiceKind::NotSimulated;
     let SettingChange { setting, from, to, .. } = change;
     match setting {
         // The settings of an object that is being created or removed cannot interrupt anything.
-        _ if change.effect_on_object != ObjectLifecycleEffect::Kept => true,
+        _ if change.lifecycle != Lifecycle::Kept => true,
         Setting::Service { service, .. } => *to == Value::RUNNING || is_known(service),
         Setting::StartType { service, .. } => {
             *from == Value::None || ![Value::None, Value::DISABLED].contains(to) || is_known(service)

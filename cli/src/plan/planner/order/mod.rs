@@ -13,8 +13,8 @@ use callboard_validator::words::names::same_name;
 use self::checkpoints::OverwrittenRegistryEdit;
 use self::queue::{Blocked, Queue};
 use super::differences::Differences;
-use super::step::{ObjectLifecycleEffect, PlanStep, SettingChange};
-use super::tasks::PlanTask;
+use super::step::{Lifecycle, PlanStep, SettingChange};
+use super::tasks::Task;
 use super::workloads::WorkloadIndex;
 
 /// The steps of a plan in their final order, renames first.
@@ -29,9 +29,9 @@ pub(super) struct Order {
 }
 
 impl Order {
-    pub(super) fn of(mut tasks: Vec<PlanTask>, differences: &Differences) -> Order {
+    pub(super) fn of(mut tasks: Vec<Task>, differences: &Differences) -> Order {
         let Differences { renames, current, desired, .. } = differences;
-        let written = tasks.iter().flat_map(|task| &task.setting_writes).map(|(setting, ..)| setting);
+        let written = tasks.iter().flat_map(|task| &task.writes).map(|(setting, ..)| setting);
         let workloads = WorkloadIndex::new([current, desired], renames, written);
         let mut overwritten_edits = Vec::new();
         // Only a finished order shows whether a checkpoint overwrites an edit, so it is then made again.
@@ -56,7 +56,7 @@ impl Order {
 
 fn simulate_tasks(
     start: &LiveCluster,
-    tasks: &[PlanTask],
+    tasks: &[Task],
     workloads: &WorkloadIndex,
 ) -> (Vec<PlanStep>, Option<Blocked>) {
     let (mut queue, mut steps) = (Queue::new(tasks), Vec::<PlanStep>::new());
@@ -88,7 +88,7 @@ fn simulate_tasks(
 fn simulate_task(
     start: &LiveCluster,
     cluster: &LiveCluster,
-    task: &PlanTask,
+    task: &Task,
 ) -> Result<Vec<SettingChange>, Refusal> {
     if task
         .skip_if_already_set
@@ -99,14 +99,14 @@ fn simulate_task(
     }
     // A write is never skipped if its old value is a guess: the owner of a new role, or a missing fact.
     let is_certain = |setting: &Setting, lifecycle| {
-        if lifecycle == ObjectLifecycleEffect::Kept {
+        if lifecycle == Lifecycle::Kept {
             start.is_known(setting)
         } else {
             !matches!(setting, Setting::Owner(_))
         }
     };
     let (mut cluster, mut changes) = (cluster.clone(), Vec::new());
-    for (at, (setting, to, lifecycle)) in task.setting_writes.iter().enumerate() {
+    for (at, (setting, to, lifecycle)) in task.writes.iter().enumerate() {
         if cluster.read(setting).is_equivalent_to(to) && is_certain(setting, *lifecycle) {
             continue;
         }
@@ -115,21 +115,21 @@ fn simulate_task(
             setting,
             to,
             *lifecycle,
-            task.implied_setting_changes.get(&at).map_or(&[], Vec::as_slice),
+            task.implied.get(&at).map_or(&[], Vec::as_slice),
         )?;
         cluster = change.cluster_after.clone();
         changes.push(change);
     }
     // The undo need not restore the values that a re-created object has by default.
-    if changes.iter().any(|change| change.effect_on_object == ObjectLifecycleEffect::Removed)
+    if changes.iter().any(|change| change.lifecycle == Lifecycle::Removed)
         && changes
             .iter()
-            .find(|change| change.effect_on_object == ObjectLifecycleEffect::Kept)
+            .find(|change| change.lifecycle == Lifecycle::Kept)
             .is_some_and(|removal| removal.undo(&mut cluster).is_ok())
     {
         changes.retain(|change| {
-            change.effect_on_object != ObjectLifecycleEffect::Removed
-                || !is_certain(&change.setting, change.effect_on_object)
+            change.lifecycle != Lifecycle::Removed
+                || !is_certain(&change.setting, change.lifecycle)
                 || !cluster.read(&change.setting).is_equivalent_to(&change.from)
         });
     }
@@ -164,7 +164,7 @@ fn record_side_effects(steps: &mut [PlanStep]) -> Vec<Setting> {
         let created_or_removed: Vec<String> = step
             .changes
             .iter()
-            .filter(|change| change.effect_on_object != ObjectLifecycleEffect::Kept)
+            .filter(|change| change.lifecycle != Lifecycle::Kept)
             .map(|change| change.setting.identity())
             .collect();
         for change in &mut step.changes {

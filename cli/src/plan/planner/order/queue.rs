@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 use callboard_validator::change::Refusal;
 
-use crate::plan::planner::tasks::PlanTask;
+use crate::plan::planner::tasks::Task;
 
 /// The task at which a plan cannot go on.
 #[derive(Debug, PartialEq)]
@@ -21,13 +21,13 @@ pub(crate) struct Blocked {
 pub(super) struct Queue<'a>(Vec<Pending<'a>>);
 
 struct Pending<'a> {
-    task: &'a PlanTask,
+    task: &'a Task,
     /// Whether the task interrupted something in an earlier attempt.
     was_postponed: bool,
 }
 
 impl<'a> Queue<'a> {
-    pub(super) fn new(tasks: &'a [PlanTask]) -> Self {
+    pub(super) fn new(tasks: &'a [Task]) -> Self {
         Queue(tasks.iter().map(|task| Pending { task, was_postponed: false }).collect())
     }
 
@@ -39,8 +39,8 @@ impl<'a> Queue<'a> {
     /// number of roles that it interrupts together with its result.
     pub(super) fn pop<T>(
         &mut self,
-        mut attempt: impl FnMut(&PlanTask) -> Result<(usize, T), Refusal>,
-    ) -> Result<(&'a PlanTask, T), Blocked> {
+        mut attempt: impl FnMut(&Task) -> Result<(usize, T), Refusal>,
+    ) -> Result<(&'a Task, T), Blocked> {
         let (mut accepted, mut refused) = (Vec::new(), None);
         for at in self.ready() {
             let Pending { task, was_postponed } = &mut self.0[at];
@@ -66,8 +66,8 @@ impl<'a> Queue<'a> {
     /// Returns the positions of the tasks that wait for no other. Postponed ones come last, because an
     /// attempt is a simulation, and they would most likely be postponed again.
     fn ready(&self) -> Vec<usize> {
-        let unreached: BTreeSet<_> = self.0.iter().flat_map(|one| &one.task.provided_milestones).collect();
-        let waits = |at: usize| self.0[at].task.required_milestones.iter().any(|one| unreached.contains(one));
+        let unreached: BTreeSet<_> = self.0.iter().flat_map(|one| &one.task.provided).collect();
+        let waits = |at: usize| self.0[at].task.required.iter().any(|one| unreached.contains(one));
         let mut ready: Vec<usize> = (0..self.0.len()).filter(|at| !waits(*at)).collect();
         ready.sort_by_key(|at| self.0[*at].was_postponed);
         ready
@@ -77,20 +77,20 @@ impl<'a> Queue<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::plan::planner::tasks::PlanMilestone::{ResourceConfigured, ResourceStopped};
+    use crate::plan::planner::tasks::Milestone::{ResourceConfigured, ResourceStopped};
 
-    fn task(title: &str) -> PlanTask {
-        PlanTask::new(title.to_owned())
+    fn task(title: &str) -> Task {
+        Task::new(title.to_owned())
     }
 
     /// Returns the titles in the order in which they are done. `cost` gets a title and those done before it.
     fn order(
-        tasks: &[PlanTask],
+        tasks: &[Task],
         mut cost: impl FnMut(&str, &[&str]) -> Result<usize, &'static str>,
     ) -> Result<String, Blocked> {
         let (mut queue, mut done) = (Queue::new(tasks), Vec::new());
         while !queue.is_empty() {
-            let attempt = |task: &PlanTask| match cost(&task.title, &done) {
+            let attempt = |task: &Task| match cost(&task.title, &done) {
                 Ok(roles) => Ok((roles, ())),
                 Err(why) => Err(Refusal(why.to_owned())),
             };
@@ -112,11 +112,11 @@ mod tests {
     #[test]
     fn a_task_waits_for_every_provider_of_its_milestone_and_for_no_other() {
         let tasks = [
-            task("start").requires_milestone(ResourceConfigured, "SSIS"),
-            task("free").requires_milestone(ResourceStopped, "SSIS"),
-            task("one").provides_milestone(ResourceConfigured, "ssis"),
-            task("two").provides_milestone(ResourceConfigured, "SSIS"),
-            task("other").provides_milestone(ResourceConfigured, "SQL"),
+            task("start").requires(ResourceConfigured, "SSIS"),
+            task("free").requires(ResourceStopped, "SSIS"),
+            task("one").provides(ResourceConfigured, "ssis"),
+            task("two").provides(ResourceConfigured, "SSIS"),
+            task("other").provides(ResourceConfigured, "SQL"),
         ];
         assert_eq!(order(&tasks, |_, _| Ok(0)), Ok("free one two start other".into()));
     }
@@ -130,8 +130,8 @@ mod tests {
 
     #[test]
     fn one_outage_ends_before_the_next_begins() {
-        let stop = |name| task(&format!("stop-{name}")).provides_milestone(ResourceStopped, name);
-        let start = |name| task(&format!("start-{name}")).requires_milestone(ResourceStopped, name);
+        let stop = |name| task(&format!("stop-{name}")).provides(ResourceStopped, name);
+        let start = |name| task(&format!("start-{name}")).requires(ResourceStopped, name);
         let tasks = [stop("a"), stop("b"), start("a"), start("b")];
         let roles = |title: &str, _: &[&str]| Ok(usize::from(title.starts_with("stop")));
         assert_eq!(order(&tasks, roles), Ok("stop-a start-a stop-b start-b".into()));
@@ -154,9 +154,7 @@ mod tests {
 
     #[test]
     fn tasks_that_wait_for_each_other_are_blocked() {
-        let link = |own, other| {
-            task(own).provides_milestone(ResourceStopped, own).requires_milestone(ResourceStopped, other)
-        };
+        let link = |own, other| task(own).provides(ResourceStopped, own).requires(ResourceStopped, other);
         assert_eq!(
             order(&[task("free"), link("a", "b"), link("b", "a")], |_, _| Ok(0)),
             blocked("a", "it and other steps wait for each other; make two plans")

@@ -23,7 +23,7 @@ use crate::plan::planner::step::PlanStep;
 
 /// How thoroughly the planner tests an estate's promises.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum PromiseTestDepth<'a> {
+pub(super) enum Depth<'a> {
     /// Tests the estate's promises against each single fault, with typical durations. With a role name, tests
     /// only that role's promises, and skips resource faults in unrelated roles.
     SingleFaults(Option<&'a str>),
@@ -36,7 +36,7 @@ pub(super) enum PromiseTestDepth<'a> {
 /// The validation findings, tests of promises, client access and quorum votes of a cluster at one point of a
 /// plan.
 #[derive(Clone, Default)]
-pub(crate) struct StateCheckResults {
+pub(crate) struct Checks {
     /// The errors and warnings of validation.
     pub(crate) findings: Vec<Finding>,
     pub(crate) kept_promises: BTreeSet<String>,
@@ -51,7 +51,7 @@ pub(crate) struct StateCheckResults {
 }
 
 /// Checks one state of a cluster after the other. Validation and fault tests take nearly all the time, so
-/// they are repeated only when the estate has changed: restarting a drained node, for one, leaves it as it was.
+/// they are repeated only if the estate has changed. The restart of a drained node leaves it as it was.
 #[derive(Default)]
 pub(super) struct Checker<'a> {
     last: Option<Validated<'a>>,
@@ -64,8 +64,8 @@ pub(super) struct Validated<'a> {
     /// The roles that may not work on another node, whatever the simulation shows.
     pub(super) suspects: Vec<GroupId>,
     /// The findings, and the promises as tested to `depth`.
-    results: StateCheckResults,
-    depth: PromiseTestDepth<'a>,
+    results: Checks,
+    depth: Depth<'a>,
 }
 
 impl<'a> Checker<'a> {
@@ -77,21 +77,20 @@ impl<'a> Checker<'a> {
             findings.retain(|finding| finding.severity > Severity::Info);
             let suspects =
                 estate.iter().flat_map(|one| roles_with_unsimulated_problems(one, &findings)).collect();
-            let results = StateCheckResults { findings, ..StateCheckResults::default() };
-            Validated { snapshot, estate, suspects, results, depth: PromiseTestDepth::Skipped }
+            let results = Checks { findings, ..Checks::default() };
+            Validated { snapshot, estate, suspects, results, depth: Depth::Skipped }
         })
     }
 
-    pub(super) fn check(&mut self, cluster: &LiveCluster, depth: PromiseTestDepth<'a>) -> StateCheckResults {
+    pub(super) fn check(&mut self, cluster: &LiveCluster, depth: Depth<'a>) -> Checks {
         let Validated { estate, suspects, results, depth: tested, .. } = self.validate(cluster);
         if std::mem::replace(tested, depth) != depth {
-            *results =
-                StateCheckResults { findings: std::mem::take(&mut results.findings), ..Default::default() };
-            if let Some(estate) = estate.as_ref().filter(|_| depth != PromiseTestDepth::Skipped) {
+            *results = Checks { findings: std::mem::take(&mut results.findings), ..Default::default() };
+            if let Some(estate) = estate.as_ref().filter(|_| depth != Depth::Skipped) {
                 results.test_promises(estate, depth, suspects);
             }
         }
-        StateCheckResults {
+        Checks {
             client_refusals: client_refusals(cluster),
             quorum_votes: quorum_votes(cluster),
             ..results.clone()
@@ -99,10 +98,10 @@ impl<'a> Checker<'a> {
     }
 
     /// Checks the state after a step, with the promises that the step can affect.
-    pub(super) fn check_step(&mut self, step: &'a PlanStep) -> StateCheckResults {
+    pub(super) fn check_step(&mut self, step: &'a PlanStep) -> Checks {
         let change = step.last_change();
         let only_role = change.role().filter(|_| !matches!(change.setting, Setting::Resource(_)));
-        self.check(step.cluster_after(), PromiseTestDepth::SingleFaults(only_role))
+        self.check(step.cluster_after(), Depth::SingleFaults(only_role))
     }
 }
 
@@ -128,22 +127,22 @@ fn client_refusals(cluster: &LiveCluster) -> BTreeSet<String> {
 
 /// Leaves in the results of consecutive steps only the problems that did not exist `before` them.
 pub(super) fn keep_new_problems(
-    per_step: impl Iterator<Item = StateCheckResults>,
-    before: &StateCheckResults,
-) -> impl Iterator<Item = StateCheckResults> {
+    per_step: impl Iterator<Item = Checks>,
+    before: &Checks,
+) -> impl Iterator<Item = Checks> {
     let mut broken = BTreeSet::new();
     per_step.map(move |checks| {
         let checks = checks.without_preexisting_problems(before);
         // A promise that was not tested again keeps its previous result.
         broken = &(&broken - &checks.kept_promises) | &checks.broken_promises;
-        StateCheckResults { broken_promises: broken.clone(), ..checks }
+        Checks { broken_promises: broken.clone(), ..checks }
     })
 }
 
-impl StateCheckResults {
-    fn test_promises(&mut self, estate: &Estate, depth: PromiseTestDepth<'_>, suspects: &[GroupId]) {
+impl Checks {
+    fn test_promises(&mut self, estate: &Estate, depth: Depth<'_>, suspects: &[GroupId]) {
         let mut estate = Cow::Borrowed(estate);
-        if let PromiseTestDepth::SingleFaults(Some(role)) = depth {
+        if let Depth::SingleFaults(Some(role)) = depth {
             let is_about = |promise: &&Promise| {
                 roles_covered_by_promise(&estate, promise)
                     .iter()
@@ -174,7 +173,7 @@ impl StateCheckResults {
 
     /// Removes the findings, broken promises and refused client requests that the earlier state `before`
     /// already had.
-    pub(crate) fn without_preexisting_problems(mut self, before: &StateCheckResults) -> StateCheckResults {
+    pub(crate) fn without_preexisting_problems(mut self, before: &Checks) -> Checks {
         // A message can change when it contains a name. So findings are matched by identical message first,
         // and then by object.
         let mut earlier: Vec<&Finding> = before.findings.iter().collect();
@@ -201,7 +200,7 @@ const FAULT_SEARCH_WORK_LIMIT: usize = 4_000_000;
 /// the indexes of the promises whose result depends on facts that the estate lacks.
 fn test_promises_against_faults(
     estate: &Estate,
-    depth: PromiseTestDepth<'_>,
+    depth: Depth<'_>,
     suspects: &[GroupId],
 ) -> (Vec<Exploration>, BTreeSet<usize>) {
     let classes: &[FaultClass] = if estate.promises.iter().all(|promise| promise.after.only_losses) {
@@ -214,7 +213,7 @@ fn test_promises_against_faults(
         return Default::default();
     };
     let mut settings = vec![Settings::default()];
-    if let PromiseTestDepth::SingleFaults(_) = depth {
+    if let Depth::SingleFaults(_) = depth {
         let roles: BTreeSet<GroupId> =
             estate.promises.iter().flat_map(|promise| roles_covered_by_promise(estate, promise)).collect();
         scenario.script.retain(|line| {
@@ -235,17 +234,12 @@ fn test_promises_against_faults(
     let found: Vec<Exploration> =
         settings.iter().map(|settings| explore_promises(&scenario, settings)).collect();
     let open = match depth {
-        PromiseTestDepth::FaultSequences => {
-            SweepUncertainty::from_sweep(
-                &scenario,
-                &settings[0],
-                &found[0],
-                suspects,
-                &AtomicBool::new(false),
-            )
-            .uncertain_promises
+        Depth::FaultSequences => {
+            let stop = AtomicBool::new(false);
+            SweepUncertainty::from_sweep(&scenario, &settings[0], &found[0], suspects, &stop)
+                .uncertain_promises
         }
-        PromiseTestDepth::SingleFaults(_) | PromiseTestDepth::Skipped => BTreeSet::new(),
+        Depth::SingleFaults(_) | Depth::Skipped => BTreeSet::new(),
     };
     (found, open)
 }

@@ -6,7 +6,7 @@ use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Set
 use callboard_validator::words::names::same_name;
 
 use crate::plan::planner::addresses;
-use crate::plan::planner::step::{ObjectLifecycleEffect, PlanStep, SettingChange};
+use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange};
 use crate::plan::planner::workloads::WorkloadIndex;
 
 /// A precondition or postcondition of a plan step, which the change script checks on the real cluster.
@@ -107,7 +107,7 @@ impl EarlierStepEffects {
                 conditions.undo_preconditions.push(self.owned_roles_condition(after, node));
                 self.updated_nodes.push(node.clone());
             }
-            Setting::Owner(_) if change.effect_on_object == ObjectLifecycleEffect::Kept => {
+            Setting::Owner(_) if change.lifecycle == Lifecycle::Kept => {
                 let target = Setting::Node(to.to_string());
                 conditions
                     .preconditions

@@ -29,7 +29,7 @@ pub(crate) enum FailureEvent {
 /// An operator's method of bringing back the resources and services that a failure during a plan step leaves
 /// offline.
 #[derive(Clone, Copy, PartialEq)]
-pub(crate) enum RecoveryMethod {
+pub(crate) enum Recovery {
     /// Recover by bringing the resources online, on another node if necessary.
     BringOnline,
     /// Recover by continuing with the remaining plan steps that are still possible.
@@ -50,16 +50,16 @@ pub(crate) struct FailureResult {
     pub(crate) outage_times: BTreeMap<String, Millis>,
     /// The workloads (resources and services that clients use) that stay offline after the failure, and would
     /// also do so if the plan had not been started.
-    pub(crate) workloads_offline_regardless: BTreeSet<String>,
+    pub(crate) offline_regardless: BTreeSet<String>,
     /// The resources and services that stay offline after the failure, but would not if the plan had not been
     /// started.
-    pub(crate) workloads_offline_due_to_plan: BTreeSet<String>,
-    pub(crate) recovery: Option<RecoveryMethod>,
+    pub(crate) offline_due_to_plan: BTreeSet<String>,
+    pub(crate) recovery: Option<Recovery>,
 }
 
 /// The simulated failures and the simulated undo of one step.
 pub(crate) struct StepFailures {
-    pub(crate) failure_results: Vec<FailureResult>,
+    pub(crate) results: Vec<FailureResult>,
     /// The outage times that undoing the step causes, or the reason why it cannot be undone.
     pub(crate) undo_outage_times: Result<BTreeMap<String, Millis>, Refusal>,
 }
@@ -69,7 +69,7 @@ struct FailureSimulator<'a> {
     changed_settings: &'a [Setting],
     workloads: &'a WorkloadIndex,
     /// The resources and services that the plan intentionally leaves offline.
-    intentionally_offline_workloads: BTreeSet<String>,
+    intentionally_offline: BTreeSet<String>,
 }
 
 pub(super) fn simulate_step_failures(
@@ -82,13 +82,13 @@ pub(super) fn simulate_step_failures(
         steps,
         changed_settings: settings,
         workloads,
-        intentionally_offline_workloads: workloads.offline(end),
+        intentionally_offline: workloads.offline(end),
     };
     let mut per_step: Vec<StepFailures> = steps
         .iter()
         .enumerate()
         .map(|(at, step)| StepFailures {
-            failure_results: simulator.simulate_failures(at),
+            results: simulator.simulate_failures(at),
             undo_outage_times: simulator.simulate_undo(step, &mut step.cluster_after().clone()),
         })
         .collect();
@@ -210,42 +210,30 @@ impl FailureSimulator<'_> {
 
     fn simulate_failures(&self, at: usize) -> Vec<FailureResult> {
         let (step, last) = (&self.steps[at], self.steps[at].last_change());
-        let mut results = vec![self.evaluate_failure(
-            at,
-            FailureEvent::CommandFails,
-            &last.cluster_before,
-            &last.cluster_before,
-        )];
+        let (before, after) = (&last.cluster_before, &last.cluster_after);
+        let mut results = vec![self.evaluate_failure(at, FailureEvent::CommandFails, before, before)];
         if let (Setting::State(name), true) = (&last.setting, last.to == Value::ONLINE)
-            && let Ok(resource) = last.cluster_after.resource(name)
+            && let Ok(resource) = after.resource(name)
         {
-            let mut cluster = last.cluster_after.clone();
+            let mut cluster = after.clone();
             for _ in 0..=cluster.estate().resources[resource].restart_threshold.min(MAX_FAILED_STARTS) {
                 if cluster.start_action(&Action::Fail(resource)).is_ok() {
                     run_until_stable(&mut cluster);
                 }
             }
-            results.push(self.evaluate_failure(
-                at,
-                FailureEvent::ResourceKeepsFailing(name.clone()),
-                &last.cluster_after,
-                &cluster,
-            ));
+            let event = FailureEvent::ResourceKeepsFailing(name.clone());
+            results.push(self.evaluate_failure(at, event, after, &cluster));
         }
-        let mut half_way = last.cluster_before.clone();
+        // A node is lost while the last command is under way, when the roles that it moves are in between.
+        let mut half_way = before.clone();
         if begin_setting_change(&mut half_way, &last.setting, &last.to).is_ok() {
             half_way.simulate(|simulation| {
-                simulation.wait(Millis(time_between(&last.cluster_before, &last.cluster_after).0 / 2));
+                simulation.wait(Millis(time_between(before, after).0 / 2));
             });
         }
         for node in nodes_affecting_step(step) {
             let cluster = simulate_node_loss(&half_way, &node);
-            results.push(self.evaluate_failure(
-                at,
-                FailureEvent::NodeLost(node),
-                &last.cluster_before,
-                &cluster,
-            ));
+            results.push(self.evaluate_failure(at, FailureEvent::NodeLost(node), before, &cluster));
         }
         results
     }
@@ -260,7 +248,7 @@ impl FailureSimulator<'_> {
         let still_offline = self.workloads.offline(cluster);
         let mut interrupted = self.workloads.reported_outage_times(before, cluster);
         interrupted.retain(|name, _| !still_offline.contains(name));
-        let still_offline = &still_offline - &self.intentionally_offline_workloads;
+        let still_offline = &still_offline - &self.intentionally_offline;
         let offline_anyway = match &event {
             FailureEvent::NodeLost(node) if !still_offline.is_empty() => {
                 &still_offline & &offline_after_loss(self.steps[0].cluster_before(), node, self.workloads)
@@ -268,32 +256,29 @@ impl FailureSimulator<'_> {
             _ => BTreeSet::new(),
         };
         let offline = &still_offline - &offline_anyway;
-        let recoveries: &[RecoveryMethod] = match event {
+        let recoveries: &[Recovery] = match event {
             _ if offline.is_empty() => &[],
             FailureEvent::NodeLost(_)
                 if self.workloads.offline(self.steps[at].cluster_after()).is_disjoint(&offline) =>
             {
-                &[RecoveryMethod::BringOnline, RecoveryMethod::ContinuePlan, RecoveryMethod::UndoSteps]
+                &[Recovery::BringOnline, Recovery::ContinuePlan, Recovery::UndoSteps]
             }
-            FailureEvent::NodeLost(_) => &[RecoveryMethod::ContinuePlan, RecoveryMethod::UndoSteps],
+            FailureEvent::NodeLost(_) => &[Recovery::ContinuePlan, Recovery::UndoSteps],
             // Retrying would fail again, so only the undo can help.
-            FailureEvent::CommandFails | FailureEvent::ResourceKeepsFailing(_) => {
-                &[RecoveryMethod::UndoSteps]
-            }
+            FailureEvent::CommandFails | FailureEvent::ResourceKeepsFailing(_) => &[Recovery::UndoSteps],
         };
-        let recovers =
-            |recovery: &RecoveryMethod| self.recovery_succeeds(*recovery, at, cluster.clone(), &offline);
+        let recovers = |recovery: &Recovery| self.recovery_succeeds(*recovery, at, cluster.clone(), &offline);
         // The cluster never moves an availability group to a replica with manual failover, so a person must.
         let has_lost_group = matches!(event, FailureEvent::NodeLost(_))
             && offline.iter().any(|name| cluster.availability_group(name).is_some());
-        let [first, last] = [RecoveryMethod::Failover, RecoveryMethod::ForcedFailover]
-            .map(|recovery| has_lost_group.then_some(recovery));
+        let [first, last] =
+            [Recovery::Failover, Recovery::ForcedFailover].map(|recovery| has_lost_group.then_some(recovery));
         let recovery = first.into_iter().chain(recoveries.iter().copied()).chain(last).find(recovers);
         FailureResult {
             failure: event,
             outage_times: interrupted,
-            workloads_offline_regardless: offline_anyway,
-            workloads_offline_due_to_plan: offline,
+            offline_regardless: offline_anyway,
+            offline_due_to_plan: offline,
             recovery,
         }
     }
@@ -302,27 +287,22 @@ impl FailureSimulator<'_> {
     /// operator, it skips the changes that fail.
     fn recovery_succeeds(
         &self,
-        recovery: RecoveryMethod,
+        recovery: Recovery,
         at: usize,
         mut cluster: LiveCluster,
         offline: &BTreeSet<String>,
     ) -> bool {
         let changes: Vec<&SettingChange> = match recovery {
-            RecoveryMethod::Failover | RecoveryMethod::ForcedFailover => {
-                if !fail_over_availability_groups(
-                    &mut cluster,
-                    offline,
-                    recovery == RecoveryMethod::ForcedFailover,
-                ) {
+            Recovery::Failover | Recovery::ForcedFailover => {
+                if !fail_over_availability_groups(&mut cluster, offline, recovery == Recovery::ForcedFailover)
+                {
                     return false;
                 }
                 Vec::new()
             }
-            RecoveryMethod::BringOnline => Vec::new(),
-            RecoveryMethod::ContinuePlan => self.steps[at..].iter().flat_map(|step| &step.changes).collect(),
-            RecoveryMethod::UndoSteps => {
-                self.steps[..=at].iter().flat_map(|step| &step.changes).rev().collect()
-            }
+            Recovery::BringOnline => Vec::new(),
+            Recovery::ContinuePlan => self.steps[at..].iter().flat_map(|step| &step.changes).collect(),
+            Recovery::UndoSteps => self.steps[..=at].iter().flat_map(|step| &step.changes).rev().collect(),
         };
         let roles: BTreeSet<String> = offline
             .iter()
@@ -346,7 +326,7 @@ impl FailureSimulator<'_> {
             ) {
                 continue;
             }
-            let _ = if recovery == RecoveryMethod::ContinuePlan {
+            let _ = if recovery == Recovery::ContinuePlan {
                 change.redo(&mut cluster)
             } else {
                 change.undo(&mut cluster)

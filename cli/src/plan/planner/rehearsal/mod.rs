@@ -10,8 +10,8 @@ use std::thread;
 
 use callboard_validator::change::{LiveCluster, Refusal};
 
-use self::checks::PromiseTestDepth::{FaultSequences, SingleFaults, Skipped};
-use self::checks::{Checker, StateCheckResults};
+use self::checks::Depth::{FaultSequences, SingleFaults, Skipped};
+use self::checks::{Checker, Checks};
 use self::conditions::StepConditions;
 use self::end_state::BadOwner;
 use self::failures::StepFailures;
@@ -22,15 +22,15 @@ use super::step::PlanStep;
 
 /// The simulated effects of a plan. `checks`, `failures` and `conditions` have one entry for each step.
 pub(super) struct Rehearsal {
-    pub(super) checks: Vec<StateCheckResults>,
+    pub(super) checks: Vec<Checks>,
     pub(super) failures: Vec<StepFailures>,
     pub(super) conditions: Vec<StepConditions>,
     pub(super) moves: Vec<RoleMoveAssessment>,
     /// The cluster after the last step, with the timings, loads and promises of the desired estate.
     pub(super) end: LiveCluster,
-    pub(super) before: StateCheckResults,
+    pub(super) before: Checks,
     /// The checks of `end`, or those of the desired estate if the order is blocked.
-    pub(super) after: StateCheckResults,
+    pub(super) after: Checks,
     pub(super) bad_owners: Vec<BadOwner>,
     /// The nodes that become a single point of failure, each with the workloads that need it.
     pub(super) weak_nodes: Vec<(String, Vec<String>)>,
@@ -75,9 +75,9 @@ impl Rehearsal {
             let [before, before_steps] = before();
             let (checked, moves): (Vec<_>, Vec<_>) = halves.into_iter().flat_map(|half| half()).unzip();
             // A rename is not checked, because every existing finding would look new under the new name.
-            let unchecked = renames.iter().map(|step| StateCheckResults {
+            let unchecked = renames.iter().map(|step| Checks {
                 quorum_votes: checks::quorum_votes(step.cluster_after()),
-                ..StateCheckResults::default()
+                ..Checks::default()
             });
             Rehearsal {
                 checks: unchecked
@@ -107,9 +107,7 @@ impl Rehearsal {
 
 /// Checks the steps of each period, and assesses its moves. Both are done in one pass, because a period
 /// starts from the state that has just been validated.
-fn check_and_assess(
-    periods: &[(usize, &[PlanStep])],
-) -> Vec<(Vec<StateCheckResults>, Option<RoleMoveAssessment>)> {
+fn check_and_assess(periods: &[(usize, &[PlanStep])]) -> Vec<(Vec<Checks>, Option<RoleMoveAssessment>)> {
     let mut checker = Checker::default();
     let of_periods = periods.iter().map(|&(first, steps)| {
         let assessment = moves::assess(first, steps, &mut checker);

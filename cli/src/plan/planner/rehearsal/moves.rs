@@ -10,7 +10,7 @@ use callboard_validator::change::{LiveCluster, Setting, Value};
 use callboard_validator::words::names::same_name;
 
 use super::checks::Checker;
-use crate::plan::planner::step::{ObjectLifecycleEffect, PlanStep, planned_failover};
+use crate::plan::planner::step::{Lifecycle, PlanStep, planned_failover};
 
 /// The risk assessment for consecutive plan steps that move roles, or for the period in which one node is
 /// drained.
@@ -31,8 +31,7 @@ pub(super) fn periods(steps: &[PlanStep]) -> impl Iterator<Item = (usize, &[Plan
 fn are_assessed_together(one: &PlanStep, next: &PlanStep) -> bool {
     match (&one.last_change().setting, &next.last_change().setting) {
         (Setting::Owner(_), Setting::Owner(_)) => {
-            one.last_change().effect_on_object == ObjectLifecycleEffect::Kept
-                && next.last_change().effect_on_object == ObjectLifecycleEffect::Kept
+            one.last_change().lifecycle == Lifecycle::Kept && next.last_change().lifecycle == Lifecycle::Kept
         }
         (Setting::Node(node), Setting::Update(other)) | (Setting::Update(node), Setting::Node(other)) => {
             same_name(node, other)
@@ -48,7 +47,7 @@ fn step_to_move_action(cluster: &LiveCluster, step: &PlanStep) -> Option<Action>
         return Some(failover);
     }
     Some(match &change.setting {
-        Setting::Owner(role) if change.effect_on_object == ObjectLifecycleEffect::Kept => Action::Move {
+        Setting::Owner(role) if change.lifecycle == Lifecycle::Kept => Action::Move {
             group: cluster.role(role).ok()?,
             to: Some(cluster.node(&change.to.to_string()).ok()?),
         },

@@ -3,32 +3,32 @@
 use callboard_validator::change::{Key, Kind, LiveCluster, Setting, Value, Witness};
 use callboard_validator::words::names::same_name;
 
-use super::PlanMilestone::*;
+use super::Milestone::*;
 use super::disks::DiskChanges;
 use super::regrouping::temporary_owner_nodes;
-use super::{PlanTask, is_plain_stored_setting, setting_task};
+use super::{Task, is_plain_stored_setting, setting_task};
 use crate::plan::planner::addresses::nodes_of_network;
 use crate::plan::planner::differences::Differences;
-use crate::plan::planner::step::ObjectLifecycleEffect;
+use crate::plan::planner::step::Lifecycle;
 
-pub(super) fn object_addition_tasks(differences: &Differences, disks: &DiskChanges) -> Vec<PlanTask> {
+pub(super) fn object_addition_tasks(differences: &Differences, disks: &DiskChanges) -> Vec<Task> {
     let mut tasks = Vec::new();
-    for (setting, to) in &differences.pending_changes {
+    for (setting, to) in &differences.changes {
         let is_new = differences.current.read(setting) == Value::None;
         tasks.push(match setting {
-            Setting::Node(node) if is_new => PlanTask::new(format!("Add the node {node}"))
-                .with_setting_write(setting.clone(), Value::UP)
+            Setting::Node(node) if is_new => Task::new(format!("Add the node {node}"))
+                .with_write(setting.clone(), Value::UP)
                 .with_implied_settings(network_changes_of_node(differences, node))
-                .with_setting_writes(
+                .with_writes(
                     differences.changes_of_object(Kind::Node, node, &is_plain_stored_setting),
-                    ObjectLifecycleEffect::Created,
+                    Lifecycle::Created,
                 )
-                .requires_milestone(NetworksConnected, "")
-                .provides_milestone(NodeJoined, node)
-                .provides_milestone(NodesAdded, ""),
-            Setting::Node(node) if *to == Value::UP => PlanTask::new(format!("Bring {node} back"))
-                .with_setting_write(setting.clone(), Value::UP)
-                .provides_milestone(NodesAdded, ""),
+                .requires(NetworksConnected, "")
+                .provides(NodeJoined, node)
+                .provides(NodesAdded, ""),
+            Setting::Node(node) if *to == Value::UP => Task::new(format!("Bring {node} back"))
+                .with_write(setting.clone(), Value::UP)
+                .provides(NodesAdded, ""),
             Setting::Role(role) if is_new => {
                 // Windows chooses the first owner, so the plan sets it at once.
                 let node = temporary_owner_nodes(differences, role)
@@ -36,18 +36,18 @@ pub(super) fn object_addition_tasks(differences: &Differences, disks: &DiskChang
                     .copied()
                     .or(differences.desired.owner(role))
                     .unwrap_or_default();
-                PlanTask::new(format!("Create the role {role} on {node}"))
-                    .with_setting_write(setting.clone(), to.clone())
-                    .with_setting_writes(
+                Task::new(format!("Create the role {role} on {node}"))
+                    .with_write(setting.clone(), to.clone())
+                    .with_writes(
                         vec![(Setting::Owner(role.clone()), Value::Text(node.to_owned()))],
-                        ObjectLifecycleEffect::Created,
+                        Lifecycle::Created,
                     )
-                    .with_setting_writes(
+                    .with_writes(
                         differences.changes_of_object(Kind::Role, role, &is_plain_stored_setting),
-                        ObjectLifecycleEffect::Created,
+                        Lifecycle::Created,
                     )
-                    .requires_milestone(NodesAdded, "")
-                    .provides_milestone(RoleCreated, role)
+                    .requires(NodesAdded, "")
+                    .provides(RoleCreated, role)
             }
             Setting::Other { name, key: "", .. }
                 if node_adding_or_removing_network(differences, name).is_some() =>
@@ -55,13 +55,13 @@ pub(super) fn object_addition_tasks(differences: &Differences, disks: &DiskChang
                 continue;
             }
             Setting::Other { name, key: "", .. } if is_new => {
-                PlanTask::new(format!("Connect the network {name}"))
-                    .with_setting_write(setting.clone(), to.clone())
-                    .provides_milestone(NetworksConnected, "")
+                Task::new(format!("Connect the network {name}"))
+                    .with_write(setting.clone(), to.clone())
+                    .provides(NetworksConnected, "")
             }
-            Setting::Other { name, key: "", .. } => PlanTask::new(format!("Disconnect the network {name}"))
-                .with_setting_write(setting.clone(), to.clone())
-                .requires_milestone(NodesRemoved, ""),
+            Setting::Other { name, key: "", .. } => Task::new(format!("Disconnect the network {name}"))
+                .with_write(setting.clone(), to.clone())
+                .requires(NodesRemoved, ""),
             Setting::Other { kind: Kind::Resource, .. } if setting.when_effective().needs_restart() => {
                 continue;
             }
@@ -71,13 +71,13 @@ pub(super) fn object_addition_tasks(differences: &Differences, disks: &DiskChang
                 continue;
             }
             Setting::Other { name, .. } => {
-                let task = PlanTask::new(setting.to_string().replacen("The", "Change the", 1))
-                    .with_setting_write(setting.clone(), to.clone());
+                let task = Task::new(setting.to_string().replacen("The", "Change the", 1))
+                    .with_write(setting.clone(), to.clone());
                 let cuts_a_node_off = setting.key() == Some(Key::NetworkNodes)
                     && nodes_of_network(&differences.current, name)
                         .iter()
                         .any(|node| !differences.exists_in_both(Kind::Node, node));
-                if cuts_a_node_off { task.requires_milestone(NodesRemoved, "") } else { task }
+                if cuts_a_node_off { task.requires(NodesRemoved, "") } else { task }
             }
             Setting::Witness => witness_task(differences, to),
             _ => continue,
@@ -116,41 +116,35 @@ fn network_changes_of_node(differences: &Differences, node: &str) -> Vec<(Settin
                 if node_adding_or_removing_network(differences, name).is_some_and(|one| same_name(&one, node))
         )
     };
-    differences.pending_changes.iter().filter(|(setting, _)| is_carried(setting)).cloned().collect()
+    differences.changes.iter().filter(|(setting, _)| is_carried(setting)).cloned().collect()
 }
 
 /// Builds the task that sets the witness. Setting a share or cloud witness also creates its resource, and
 /// replacing it removes that.
-fn witness_task(differences: &Differences, to: &Value) -> PlanTask {
+fn witness_task(differences: &Differences, to: &Value) -> Task {
     let title =
         if *to == Value::None { "Remove the witness".to_owned() } else { format!("Make {to} the witness") };
-    let mut task = PlanTask::new(title).requires_milestone(NodesAdded, "").provides_milestone(WitnessSet, "");
+    let mut task = Task::new(title).requires(NodesAdded, "").provides(WitnessSet, "");
     if let Value::Witness(Witness::Share(_) | Witness::Cloud, old) =
         differences.current.read(&Setting::Witness)
         && !differences.exists_in_both(Kind::Resource, &old)
     {
         task = task
-            .with_setting_writes(
-                differences.settings_lost_on_removal(Kind::Resource, &old),
-                ObjectLifecycleEffect::Removed,
-            )
-            .provides_milestone(ResourceRemoved, &old);
+            .with_writes(differences.settings_lost_on_removal(Kind::Resource, &old), Lifecycle::Removed)
+            .provides(ResourceRemoved, &old);
     }
-    task = task.with_setting_write(Setting::Witness, to.clone());
+    task = task.with_write(Setting::Witness, to.clone());
     match to {
-        Value::Witness(Witness::Disk | Witness::DiskOnly, disk) => {
-            task.requires_milestone(ResourceStarted, disk)
-        }
-        Value::Witness(_, new) if !differences.exists_in_both(Kind::Resource, new) => task
-            .with_setting_writes(
-                differences.changes_of_object(Kind::Resource, new, &is_plain_stored_setting),
-                ObjectLifecycleEffect::Created,
-            ),
+        Value::Witness(Witness::Disk | Witness::DiskOnly, disk) => task.requires(ResourceStarted, disk),
+        Value::Witness(_, new) if !differences.exists_in_both(Kind::Resource, new) => task.with_writes(
+            differences.changes_of_object(Kind::Resource, new, &is_plain_stored_setting),
+            Lifecycle::Created,
+        ),
         _ => task,
     }
 }
 
-pub(super) fn cluster_setting_tasks(differences: &Differences) -> Vec<PlanTask> {
+pub(super) fn cluster_setting_tasks(differences: &Differences) -> Vec<Task> {
     let mut tasks = Vec::new();
     for kind in [Kind::Cluster, Kind::Network, Kind::Node, Kind::Role] {
         for name in differences
@@ -162,15 +156,15 @@ pub(super) fn cluster_setting_tasks(differences: &Differences) -> Vec<PlanTask> 
         {
             tasks.push(
                 setting_task(name, differences.changes_of_object(kind, name, &is_plain_stored_setting))
-                    .requires_milestone(NodesAdded, "")
-                    .provides_milestone(NodesReadyForDrainOrEviction, ""),
+                    .requires(NodesAdded, "")
+                    .provides(NodesReadyForDrainOrEviction, ""),
             );
         }
     }
     // Votes are added before others are removed, to protect quorum.
     tasks.sort_by_key(|task| {
         matches!(
-            task.setting_writes[..],
+            task.writes[..],
             [(Setting::Property(_, property), Value::Number(0), _)]
                 if property.of == Kind::Node
         )
@@ -180,7 +174,7 @@ pub(super) fn cluster_setting_tasks(differences: &Differences) -> Vec<PlanTask> 
 
 /// Builds the tasks that move each role to its desired node, or back after a temporary move. Availability
 /// groups are handled in `replicas`.
-pub(super) fn role_move_tasks(differences: &Differences) -> Vec<PlanTask> {
+pub(super) fn role_move_tasks(differences: &Differences) -> Vec<Task> {
     let mut tasks = Vec::new();
     for role in differences.desired.description().names(Kind::Role) {
         if differences.current.availability_group_in_role(&role).is_some() {
@@ -195,43 +189,37 @@ pub(super) fn role_move_tasks(differences: &Differences) -> Vec<PlanTask> {
         };
         if let Some(node) = differences.desired_value(&owner).cloned().or_else(original_owner) {
             tasks.push(
-                PlanTask::new(format!("Move the role {role} to {node}"))
-                    .with_setting_write(owner, node)
-                    .requires_milestone(RoleCreated, &role)
-                    .requires_milestone(RoleResourcesMoved, &role)
-                    .provides_milestone(RoleOnFinalNode, &role)
-                    .provides_milestone(NodesReadyForDrainOrEviction, ""),
+                Task::new(format!("Move the role {role} to {node}"))
+                    .with_write(owner, node)
+                    .requires(RoleCreated, &role)
+                    .requires(RoleResourcesMoved, &role)
+                    .provides(RoleOnFinalNode, &role)
+                    .provides(NodesReadyForDrainOrEviction, ""),
             );
         }
     }
     tasks
 }
 
-pub(super) fn object_removal_tasks(differences: &Differences) -> Vec<PlanTask> {
+pub(super) fn object_removal_tasks(differences: &Differences) -> Vec<Task> {
     let mut tasks = Vec::new();
-    for (setting, to) in &differences.pending_changes {
+    for (setting, to) in &differences.changes {
         let task = match (setting, to) {
-            (Setting::Role(role), Value::None) => PlanTask::new(format!("Remove the role {role}"))
-                .with_setting_writes(
-                    differences.settings_lost_on_removal(Kind::Role, role),
-                    ObjectLifecycleEffect::Removed,
-                )
-                .requires_milestone(RoleEmptied, role)
-                .provides_milestone(NodesReadyForDrainOrEviction, ""),
+            (Setting::Role(role), Value::None) => Task::new(format!("Remove the role {role}"))
+                .with_writes(differences.settings_lost_on_removal(Kind::Role, role), Lifecycle::Removed)
+                .requires(RoleEmptied, role)
+                .provides(NodesReadyForDrainOrEviction, ""),
             (Setting::Node(node), _) if *to != Value::UP => match to {
-                Value::None => PlanTask::new(format!("Evict the node {node}"))
-                    .with_setting_writes(
-                        differences.settings_lost_on_removal(Kind::Node, node),
-                        ObjectLifecycleEffect::Removed,
-                    )
-                    .requires_milestone(InstancesRemoved, node)
-                    .provides_milestone(NodesRemoved, ""),
-                _ if *to == Value::PAUSED => PlanTask::new(format!("Drain {node}")),
-                _ => PlanTask::new(format!("Stop the Cluster service on {node}")),
+                Value::None => Task::new(format!("Evict the node {node}"))
+                    .with_writes(differences.settings_lost_on_removal(Kind::Node, node), Lifecycle::Removed)
+                    .requires(InstancesRemoved, node)
+                    .provides(NodesRemoved, ""),
+                _ if *to == Value::PAUSED => Task::new(format!("Drain {node}")),
+                _ => Task::new(format!("Stop the Cluster service on {node}")),
             }
-            .requires_milestone(NodesAdded, "")
-            .requires_milestone(NodesReadyForDrainOrEviction, "")
-            .requires_milestone(WitnessSet, ""),
+            .requires(NodesAdded, "")
+            .requires(NodesReadyForDrainOrEviction, "")
+            .requires(WitnessSet, ""),
             _ => continue,
         };
         let networks = if let Setting::Node(node) = setting {
@@ -239,7 +227,7 @@ pub(super) fn object_removal_tasks(differences: &Differences) -> Vec<PlanTask> {
         } else {
             Vec::new()
         };
-        tasks.push(task.with_setting_write(setting.clone(), to.clone()).with_implied_settings(networks));
+        tasks.push(task.with_write(setting.clone(), to.clone()).with_implied_settings(networks));
     }
     tasks
 }

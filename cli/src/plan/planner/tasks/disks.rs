@@ -10,9 +10,9 @@ use callboard_sim::impact::services;
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting, Value, Volume};
 use callboard_validator::words::names::same_name;
 
-use super::PlanMilestone::*;
+use super::Milestone::*;
 use super::resources::{contains_name, transitive_dependencies};
-use super::{PlanTask, setting_task};
+use super::{Task, setting_task};
 use crate::plan::planner::differences::{Differences, read_setting_even_offline};
 use crate::plan::planner::services::is_sql_instance;
 
@@ -68,11 +68,7 @@ fn disk_dependents(cluster: &LiveCluster, disk: &str) -> Vec<String> {
 
 /// Returns true if the desired disk `new` takes over a drive letter or mount point from the current disk
 /// `old`.
-pub(in crate::plan::planner) fn takes_over_drive_letter(
-    differences: &Differences,
-    new: &str,
-    old: &str,
-) -> bool {
+pub(crate) fn takes_over_drive_letter(differences: &Differences, new: &str, old: &str) -> bool {
     let held = differences.current.description().mount_points(old);
     !same_name(new, old)
         && !differences.desired.description().mount_points(old).iter().any(|kept| held.contains(kept))
@@ -135,7 +131,7 @@ impl DiskChanges {
             matches!(setting, Setting::Resource(_) | Setting::Dependencies(_))
                 || setting.key() == Some(Key::Volumes)
         };
-        if !differences.pending_changes.iter().any(rearranges) {
+        if !differences.changes.iter().any(rearranges) {
             return DiskChanges { migrations: Vec::new(), letter_changes: Vec::new() };
         }
         let migrations: Vec<FileMigration> = disk_names(&differences.current)
@@ -180,12 +176,12 @@ impl DiskChanges {
         self.migrations.iter().any(|migration| same_name(&migration.disk, disk))
     }
 
-    pub(super) fn build_tasks(&self, differences: &Differences) -> Vec<PlanTask> {
+    pub(super) fn build_tasks(&self, differences: &Differences) -> Vec<Task> {
         let databases: BTreeSet<&String> = self
             .resources_to_stop()
             .filter(|user| is_sql_server_resource(&differences.current, user))
             .collect();
-        let mut tasks: Vec<PlanTask> =
+        let mut tasks: Vec<Task> =
             databases.into_iter().flat_map(|sql| self.database_path_tasks(differences, sql)).collect();
         for FileMigration { disk, target_disks: targets, dependents: users } in &self.migrations {
             let place = if targets.is_empty() { "another place".to_owned() } else { targets.join(" and ") };
@@ -194,22 +190,22 @@ impl DiskChanges {
             });
             // The dependents stop only after the target disks are ready, to keep the outage short.
             tasks.push(
-                PlanTask::ordering_barrier()
-                    .requires_milestone_for_each(ResourceStarted, targets)
-                    .requires_milestone_for_each(ResourceInFinalRole, targets)
-                    .provides_milestone_for_each(ResourceReadyToStop, &Vec::from_iter(prepared)),
+                Task::ordering_barrier()
+                    .requires_each(ResourceStarted, targets)
+                    .requires_each(ResourceInFinalRole, targets)
+                    .provides_each(ResourceReadyToStop, &Vec::from_iter(prepared)),
             );
             tasks.push(
-                PlanTask::new(format!("Move the files from {disk} to {place}"))
-                    .with_setting_write(
+                Task::new(format!("Move the files from {disk} to {place}"))
+                    .with_write(
                         Setting::DiskFilesMoved { from: disk.clone(), to: targets.clone() },
                         Value::DONE,
                     )
-                    .requires_milestone_for_each(ResourceStopped, users)
-                    .requires_milestone_for_each(ResourceStarted, targets)
-                    .requires_milestone_for_each(ResourceInFinalRole, targets)
-                    .provides_milestone(FilesMoved, disk)
-                    .provides_milestone_for_each(ResourceConfigured, users),
+                    .requires_each(ResourceStopped, users)
+                    .requires_each(ResourceStarted, targets)
+                    .requires_each(ResourceInFinalRole, targets)
+                    .provides(FilesMoved, disk)
+                    .provides_each(ResourceConfigured, users),
             );
         }
         tasks.extend(
@@ -222,7 +218,7 @@ impl DiskChanges {
 
     /// Builds the tasks that add the new disks as dependencies and then change the database file paths. SQL
     /// Server accepts a path only on a disk that it depends on, and uses it from its next start.
-    fn database_path_tasks(&self, differences: &Differences, sql: &str) -> Vec<PlanTask> {
+    fn database_path_tasks(&self, differences: &Differences, sql: &str) -> Vec<Task> {
         let (before, after) =
             (required_disks(&differences.current, sql), required_disks(&differences.desired, sql));
         let kept: Vec<String> =
@@ -241,13 +237,13 @@ impl DiskChanges {
             disk_dependents(&differences.current, sql).into_iter().chain([sql.to_owned()]).collect();
         vec![
             setting_task(sql, vec![(Setting::Dependencies(sql.to_owned()), Value::Dependencies(parts))])
-                .requires_milestone_for_each(ResourceStarted, &added)
-                .requires_milestone_for_each(ResourceInFinalRole, &added)
-                .provides_milestone(DisksAdded, sql),
-            PlanTask::new(format!("Give {sql} the new paths of its database files"))
-                .with_setting_write(Setting::SqlFilePathsUpdated(sql.to_owned()), Value::DONE)
-                .requires_milestone(DisksAdded, sql)
-                .provides_milestone_for_each(ResourceReadyToStop, &stopping),
+                .requires_each(ResourceStarted, &added)
+                .requires_each(ResourceInFinalRole, &added)
+                .provides(DisksAdded, sql),
+            Task::new(format!("Give {sql} the new paths of its database files"))
+                .with_write(Setting::SqlFilePathsUpdated(sql.to_owned()), Value::DONE)
+                .requires(DisksAdded, sql)
+                .provides_each(ResourceReadyToStop, &stopping),
         ]
     }
 
@@ -255,7 +251,7 @@ impl DiskChanges {
         &self,
         differences: &Differences,
         DriveLetterChange { disk, dependents: users }: &DriveLetterChange,
-    ) -> PlanTask {
+    ) -> Task {
         let to = differences.desired.read(&volumes_setting(disk));
         let holders: Vec<String> = disk_names(&differences.current)
             .filter(|old| takes_over_drive_letter(differences, disk, old))
@@ -270,16 +266,16 @@ impl DiskChanges {
             let value = read_setting_even_offline(&differences.current, &content);
             (with_path_on_disk(content, disk), value)
         });
-        PlanTask::new(format!("Give {disk} the drive letter {to}"))
-            .with_setting_write(volumes_setting(disk), to)
+        Task::new(format!("Give {disk} the drive letter {to}"))
+            .with_write(volumes_setting(disk), to)
             .with_implied_settings(moved.collect())
-            .requires_milestone_for_each(ResourceStopped, users)
-            .requires_milestone(ResourceStarted, disk)
-            .requires_milestone(FilesMoved, disk)
-            .requires_milestone_for_each(ResourceRemoved, &holders)
-            .requires_milestone_for_each(DriveLetterSet, &replaced)
-            .provides_milestone(DriveLetterSet, disk)
-            .provides_milestone_for_each(ResourceConfigured, users)
+            .requires_each(ResourceStopped, users)
+            .requires(ResourceStarted, disk)
+            .requires(FilesMoved, disk)
+            .requires_each(ResourceRemoved, &holders)
+            .requires_each(DriveLetterSet, &replaced)
+            .provides(DriveLetterSet, disk)
+            .provides_each(ResourceConfigured, users)
     }
 }
 

@@ -4,8 +4,8 @@
 
 use callboard_validator::change::{Kind, LiveCluster, Setting, Value};
 
-use super::PlanMilestone::*;
-use super::PlanTask;
+use super::Milestone::*;
+use super::Task;
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::services::is_sql_instance;
 
@@ -19,9 +19,9 @@ fn instances_on_node(differences: &Differences, cluster: &LiveCluster, node: &st
         .collect()
 }
 
-pub(super) fn sql_setup_tasks(differences: &Differences) -> Vec<PlanTask> {
+pub(super) fn sql_setup_tasks(differences: &Differences) -> Vec<Task> {
     let mut tasks = Vec::new();
-    for (setting, to) in &differences.pending_changes {
+    for (setting, to) in &differences.changes {
         let Setting::Node(node) = setting else { continue };
         let from = differences.current.read(setting);
         let instance = |resource: &str| Setting::InstanceSetupOnNode {
@@ -30,19 +30,19 @@ pub(super) fn sql_setup_tasks(differences: &Differences) -> Vec<PlanTask> {
         };
         if from == Value::None {
             tasks.extend(instances_on_node(differences, &differences.desired, node).iter().map(|resource| {
-                PlanTask::new(format!("Add {node} to {resource} with SQL Server Setup"))
-                    .with_setting_write(instance(resource), Value::PRESENT)
-                    .requires_milestone(NodeJoined, node)
-                    .provides_milestone(NodesAdded, "")
+                Task::new(format!("Add {node} to {resource} with SQL Server Setup"))
+                    .with_write(instance(resource), Value::PRESENT)
+                    .requires(NodeJoined, node)
+                    .provides(NodesAdded, "")
             }));
         } else if *to == Value::None && from != Value::DOWN {
             tasks.extend(instances_on_node(differences, &differences.current, node).iter().map(|resource| {
-                PlanTask::new(format!("Remove {node} from {resource} with SQL Server Setup"))
-                    .with_setting_write(instance(resource), Value::None)
-                    .requires_milestone(NodesAdded, "")
-                    .requires_milestone(NodesReadyForDrainOrEviction, "")
-                    .requires_milestone(WitnessSet, "")
-                    .provides_milestone(InstancesRemoved, node)
+                Task::new(format!("Remove {node} from {resource} with SQL Server Setup"))
+                    .with_write(instance(resource), Value::None)
+                    .requires(NodesAdded, "")
+                    .requires(NodesReadyForDrainOrEviction, "")
+                    .requires(WitnessSet, "")
+                    .provides(InstancesRemoved, node)
             }));
         }
     }

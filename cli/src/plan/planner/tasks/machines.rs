@@ -8,11 +8,11 @@ use callboard_validator::change::{LiveCluster, Setting, Value, Volume, parent_of
 use callboard_validator::survey::paths::{canonical, file_name};
 use callboard_validator::words::names::same_name;
 
-use super::PlanMilestone::*;
-use super::PlanTask;
+use super::Milestone::*;
+use super::Task;
 use crate::plan::planner::differences::{Differences, read_setting_even_offline};
 use crate::plan::planner::services::{WindowsServiceKind, resources_of_service};
-use crate::plan::planner::step::ObjectLifecycleEffect;
+use crate::plan::planner::step::Lifecycle;
 
 /// A Windows service on one node.
 #[derive(Clone, Copy)]
@@ -66,7 +66,7 @@ fn services_reading_setting<'a>(cluster: &'a LiveCluster, setting: &Setting) -> 
 }
 
 fn reconfigured_services<'a>(differences: &'a Differences) -> impl Iterator<Item = NodeService<'a>> {
-    differences.pending_changes.iter().flat_map(|(setting, _)| match setting {
+    differences.changes.iter().flat_map(|(setting, _)| match setting {
         Setting::ServiceAccount { node, service }
             if differences.service_class(service) != WindowsServiceKind::NotSimulated =>
         {
@@ -90,30 +90,24 @@ pub(super) fn resources_to_restart(differences: &Differences) -> Vec<String> {
 }
 
 /// Orders a task after the stop, and before the start, of every service that reads its setting.
-fn schedule_while_services_stopped(
-    mut task: PlanTask,
-    differences: &Differences,
-    setting: &Setting,
-) -> PlanTask {
+fn schedule_while_services_stopped(mut task: Task, differences: &Differences, setting: &Setting) -> Task {
     for one in services_reading_setting(&differences.current, setting) {
-        task = task.requires_milestone(ServiceStopped, &one.label()).requires_milestone_for_each(
-            ResourceStopped,
-            &resources_of_service(&differences.current, one.service),
-        );
+        task = task
+            .requires(ServiceStopped, &one.label())
+            .requires_each(ResourceStopped, &resources_of_service(&differences.current, one.service));
     }
     for one in services_reading_setting(&differences.desired, setting) {
-        task = task.provides_milestone(ServiceConfigured, &one.label()).provides_milestone_for_each(
-            ResourceConfigured,
-            &resources_of_service(&differences.desired, one.service),
-        );
+        task = task
+            .provides(ServiceConfigured, &one.label())
+            .provides_each(ResourceConfigured, &resources_of_service(&differences.desired, one.service));
     }
-    task.requires_milestone(ServicesInstalled, "")
+    task.requires(ServicesInstalled, "")
 }
 
 /// Returns the services that the plan changes. A service on the node that owns its cluster resource comes
 /// last, so that ending the outage does not depend on another node.
 fn changed_services<'a>(differences: &'a Differences) -> Vec<NodeService<'a>> {
-    let changed = differences.pending_changes.iter().filter_map(|(setting, _)| match setting {
+    let changed = differences.changes.iter().filter_map(|(setting, _)| match setting {
         Setting::StartType { node, service }
         | Setting::ServiceAccount { node, service }
         | Setting::Service { node, service } => Some(NodeService { node, service }),
@@ -132,16 +126,15 @@ fn changed_services<'a>(differences: &'a Differences) -> Vec<NodeService<'a>> {
     services
 }
 
-pub(super) fn service_tasks(differences: &Differences) -> Vec<PlanTask> {
+pub(super) fn service_tasks(differences: &Differences) -> Vec<Task> {
     let (mut tasks, restarted) =
         (Vec::new(), reconfigured_services(differences).map(NodeService::label).collect::<Vec<_>>());
     for one in changed_services(differences) {
         let (name, node, service) = (one.label(), one.node.to_owned(), one.service.to_owned());
         let task = |title| {
-            PlanTask::new(title).provides_milestone(ServiceConfigured, &name).provides_milestone_for_each(
-                ResourceConfigured,
-                &resources_of_service(&differences.desired, one.service),
-            )
+            Task::new(title)
+                .provides(ServiceConfigured, &name)
+                .provides_each(ResourceConfigured, &resources_of_service(&differences.desired, one.service))
         };
         let start_type = Setting::StartType { node: node.clone(), service: service.clone() };
         let class = differences.service_class(one.service);
@@ -154,53 +147,46 @@ pub(super) fn service_tasks(differences: &Differences) -> Vec<PlanTask> {
             None => {}
             Some(Value::None) => tasks.push(
                 task(format!("Uninstall {name}"))
-                    .with_setting_write(start_type, Value::None)
-                    .requires_milestone(ServiceStopped, &name)
-                    .requires_milestone_for_each(
-                        ResourceStopped,
-                        &resources_of_service(&differences.current, one.service),
-                    ),
+                    .with_write(start_type, Value::None)
+                    .requires(ServiceStopped, &name)
+                    .requires_each(ResourceStopped, &resources_of_service(&differences.current, one.service)),
             ),
             Some(to) if differences.current.read(&start_type) == Value::None => {
                 tasks.push(
                     task(format!("Install {name}"))
-                        .with_setting_write(start_type, to)
-                        .provides_milestone(ServicesInstalled, ""),
+                        .with_write(start_type, to)
+                        .provides(ServicesInstalled, ""),
                 );
             }
             Some(to) if stops => {
-                stop =
-                    task(format!("Stop {name}, with the start type {to}")).with_setting_write(start_type, to);
+                stop = task(format!("Stop {name}, with the start type {to}")).with_write(start_type, to);
             }
             Some(to) => tasks.push(
                 task(format!("Set the start type of {name} to {to}"))
-                    .with_setting_write(start_type, to)
-                    .requires_milestone_for_each(
-                        ResourceStopped,
-                        &resources_of_service(&differences.current, one.service),
-                    ),
+                    .with_write(start_type, to)
+                    .requires_each(ResourceStopped, &resources_of_service(&differences.current, one.service)),
             ),
         }
-        tasks.extend(stops.then(|| {
-            stop.with_setting_write(one.state_setting(), Value::STOPPED)
-                .provides_milestone(ServiceStopped, &name)
-        }));
+        tasks.extend(
+            stops.then(|| {
+                stop.with_write(one.state_setting(), Value::STOPPED).provides(ServiceStopped, &name)
+            }),
+        );
         let account = Setting::ServiceAccount { node, service };
         tasks.extend(differences.desired_value(&account).map(|to| {
-            let task = task(format!("Run {name} as {to}")).with_setting_write(account.clone(), to.clone());
+            let task = task(format!("Run {name} as {to}")).with_write(account.clone(), to.clone());
             match class {
                 WindowsServiceKind::NotSimulated => task,
-                _ => task.requires_milestone(ServiceStopped, &name).requires_milestone_for_each(
-                    ResourceStopped,
-                    &resources_of_service(&differences.current, one.service),
-                ),
+                _ => task
+                    .requires(ServiceStopped, &name)
+                    .requires_each(ResourceStopped, &resources_of_service(&differences.current, one.service)),
             }
         }));
     }
     tasks
 }
 
-pub(super) fn service_start_tasks(differences: &Differences) -> Vec<PlanTask> {
+pub(super) fn service_start_tasks(differences: &Differences) -> Vec<Task> {
     let runs = |one: &NodeService<'_>| {
         differences
             .desired_value(&one.state_setting())
@@ -218,20 +204,17 @@ pub(super) fn service_start_tasks(differences: &Differences) -> Vec<PlanTask> {
         })
         .filter(runs)
         .map(|one| {
-            PlanTask::new(format!("Start {}", one.label()))
-                .with_setting_write(one.state_setting(), Value::RUNNING)
-                .requires_milestone(ServiceConfigured, &one.label())
-                .requires_milestone_for_each(
-                    ResourceStopped,
-                    &resources_of_service(&differences.current, one.service),
-                )
+            Task::new(format!("Start {}", one.label()))
+                .with_write(one.state_setting(), Value::RUNNING)
+                .requires(ServiceConfigured, &one.label())
+                .requires_each(ResourceStopped, &resources_of_service(&differences.current, one.service))
         })
         .collect()
 }
 
-pub(super) fn registry_tasks(differences: &Differences) -> Vec<PlanTask> {
+pub(super) fn registry_tasks(differences: &Differences) -> Vec<Task> {
     let mut tasks = Vec::new();
-    for (setting, to) in &differences.pending_changes {
+    for (setting, to) in &differences.changes {
         let Setting::RegistryValue { node, key, name } = setting else { continue };
         let title = match (
             to,
@@ -250,18 +233,18 @@ pub(super) fn registry_tasks(differences: &Differences) -> Vec<PlanTask> {
                 .map(|(resource, ..)| resource.to_owned())
                 .collect()
         };
-        let task = PlanTask::new(title)
-            .with_setting_write(setting.clone(), to.clone())
-            .requires_milestone_for_each(CheckpointRemoved, &checkpointing_resources(&differences.current))
-            .provides_milestone_for_each(RegistryEdited, &checkpointing_resources(&differences.desired));
+        let task = Task::new(title)
+            .with_write(setting.clone(), to.clone())
+            .requires_each(CheckpointRemoved, &checkpointing_resources(&differences.current))
+            .provides_each(RegistryEdited, &checkpointing_resources(&differences.desired));
         tasks.push(schedule_while_services_stopped(task, differences, setting));
     }
     tasks
 }
 
-pub(super) fn file_and_folder_tasks(differences: &Differences) -> Vec<PlanTask> {
+pub(super) fn file_and_folder_tasks(differences: &Differences) -> Vec<Task> {
     let mut tasks = Vec::new();
-    for (setting, to) in &differences.pending_changes {
+    for (setting, to) in &differences.changes {
         let (Setting::Folder(volume, path)
         | Setting::File(volume, path)
         | Setting::Rights { volume, path, .. }) = setting
@@ -276,13 +259,10 @@ pub(super) fn file_and_folder_tasks(differences: &Differences) -> Vec<PlanTask> 
         let parents: Vec<String> =
             std::iter::successors(parent_of(path), |folder| parent_of(folder)).map(str::to_owned).collect();
         let create = |title| {
-            PlanTask::new(title)
-                .with_setting_writes(
-                    missing_folders(differences, volume, &parents),
-                    ObjectLifecycleEffect::Kept,
-                )
-                .with_setting_write(setting.clone(), to.clone())
-                .requires_milestone_for_each(FolderCreated, &parents)
+            Task::new(title)
+                .with_writes(missing_folders(differences, volume, &parents), Lifecycle::Kept)
+                .with_write(setting.clone(), to.clone())
+                .requires_each(FolderCreated, &parents)
         };
         let task = match (setting, to) {
             (Setting::Folder(..), Value::None) => {
@@ -293,31 +273,30 @@ pub(super) fn file_and_folder_tasks(differences: &Differences) -> Vec<PlanTask> 
                     .into_iter()
                     .filter(is_folder_right)
                     .map(|one| (one, Value::None));
-                PlanTask::new(format!("Delete the empty folder {place}"))
-                    .with_setting_writes(rights.collect(), ObjectLifecycleEffect::Removed)
-                    .with_setting_write(setting.clone(), Value::None)
-                    .requires_milestone(FolderEmptied, path)
-                    .provides_milestone_for_each(FolderEmptied, &parents)
+                Task::new(format!("Delete the empty folder {place}"))
+                    .with_writes(rights.collect(), Lifecycle::Removed)
+                    .with_write(setting.clone(), Value::None)
+                    .requires(FolderEmptied, path)
+                    .provides_each(FolderEmptied, &parents)
             }
             (Setting::Folder(..), _) => create(format!("Create the folder {place}, with its rights"))
-                .with_setting_writes(
+                .with_writes(
                     differences.changes_of_object(volume.kind(), volume.name(), &is_folder_right),
-                    ObjectLifecycleEffect::Created,
+                    Lifecycle::Created,
                 )
-                .provides_milestone(FolderCreated, path),
+                .provides(FolderCreated, path),
             (Setting::Rights { account, .. }, _) => {
-                PlanTask::new(format!("Set the rights of {account} in {place}"))
-                    .with_setting_write(setting.clone(), to.clone())
-                    .requires_milestone(FolderCreated, path)
+                Task::new(format!("Set the rights of {account} in {place}"))
+                    .with_write(setting.clone(), to.clone())
+                    .requires(FolderCreated, path)
             }
-            (_, Value::None) => PlanTask::new(format!("Delete {place}"))
-                .with_setting_write(setting.clone(), Value::None)
-                .provides_milestone_for_each(FolderEmptied, &parents),
+            (_, Value::None) => Task::new(format!("Delete {place}"))
+                .with_write(setting.clone(), Value::None)
+                .provides_each(FolderEmptied, &parents),
             _ => create(format!("Write {place}")),
         };
         tasks.push(schedule_while_services_stopped(
-            task.requires_milestone(ResourceStarted, volume.name())
-                .requires_milestone(DriveLetterSet, volume.name()),
+            task.requires(ResourceStarted, volume.name()).requires(DriveLetterSet, volume.name()),
             differences,
             setting,
         ));

@@ -17,12 +17,12 @@ use callboard_validator::words::names::same_name;
 
 use self::disks::DiskChanges;
 use super::differences::Differences;
-use super::step::{ObjectLifecycleEffect, owning_object};
+use super::step::{Lifecycle, owning_object};
 
 /// A point of progress that a plan task can wait for. For a given object name, it is reached when all tasks
 /// that provide it are done.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum PlanMilestone {
+pub(super) enum Milestone {
     NetworksConnected,
     NodeJoined,
     /// Reached when the new nodes have joined the cluster, and have the software for their roles.
@@ -75,79 +75,75 @@ pub(super) enum PlanMilestone {
 /// A plan step that is not ordered yet: the settings that it writes, and the points of progress (milestones)
 /// that it requires and provides.
 #[derive(Debug, Clone)]
-pub(super) struct PlanTask {
+pub(super) struct Task {
     pub(super) title: String,
-    pub(super) setting_writes: Vec<(Setting, Value, ObjectLifecycleEffect)>,
-    /// The settings that change without a command of their own, keyed by the index in `setting_writes` of the
+    pub(super) writes: Vec<(Setting, Value, Lifecycle)>,
+    /// The settings that change without a command of their own, keyed by the index in `writes` of the
     /// change that causes them.
-    pub(super) implied_setting_changes: BTreeMap<usize, Vec<(Setting, Value)>>,
-    pub(super) provided_milestones: Vec<(PlanMilestone, String)>,
-    pub(super) required_milestones: Vec<(PlanMilestone, String)>,
+    pub(super) implied: BTreeMap<usize, Vec<(Setting, Value)>>,
+    pub(super) provided: Vec<(Milestone, String)>,
+    pub(super) required: Vec<(Milestone, String)>,
     /// A setting and value that make the task unnecessary: it is skipped if the setting already has the
     /// value.
     pub(super) skip_if_already_set: Option<(Setting, Value)>,
 }
 
-impl PlanTask {
-    pub(super) fn new(title: String) -> PlanTask {
-        PlanTask {
+impl Task {
+    pub(super) fn new(title: String) -> Task {
+        Task {
             title,
-            setting_writes: Vec::new(),
-            implied_setting_changes: BTreeMap::new(),
-            provided_milestones: Vec::new(),
-            required_milestones: Vec::new(),
+            writes: Vec::new(),
+            implied: BTreeMap::new(),
+            provided: Vec::new(),
+            required: Vec::new(),
             skip_if_already_set: None,
         }
     }
 
     /// Creates a plan task that changes no setting. Its only purpose is to make one point of progress
     /// (milestone) wait for others.
-    fn ordering_barrier() -> PlanTask {
-        PlanTask::new(String::new())
+    fn ordering_barrier() -> Task {
+        Task::new(String::new())
     }
 
     /// Adds settings that change without a command of their own, as a result of the setting change that was
     /// last added to this plan task.
-    fn with_implied_settings(mut self, settings: Vec<(Setting, Value)>) -> PlanTask {
-        self.implied_setting_changes.insert(self.setting_writes.len() - 1, settings);
+    fn with_implied_settings(mut self, settings: Vec<(Setting, Value)>) -> Task {
+        self.implied.insert(self.writes.len() - 1, settings);
         self
     }
 
-    fn with_setting_write(self, setting: Setting, to: Value) -> PlanTask {
-        self.with_setting_writes(vec![(setting, to)], ObjectLifecycleEffect::Kept)
+    fn with_write(self, setting: Setting, to: Value) -> Task {
+        self.with_writes(vec![(setting, to)], Lifecycle::Kept)
     }
 
-    fn with_setting_writes(
-        mut self,
-        writes: Vec<(Setting, Value)>,
-        lifecycle: ObjectLifecycleEffect,
-    ) -> PlanTask {
-        self.setting_writes.extend(writes.into_iter().map(|(setting, to)| (setting, to, lifecycle)));
+    fn with_writes(mut self, writes: Vec<(Setting, Value)>, lifecycle: Lifecycle) -> Task {
+        self.writes.extend(writes.into_iter().map(|(setting, to)| (setting, to, lifecycle)));
         self
     }
 
-    pub(super) fn provides_milestone(mut self, milestone: PlanMilestone, name: &str) -> PlanTask {
-        self.provided_milestones.push((milestone, folded(name)));
+    pub(super) fn provides(mut self, milestone: Milestone, name: &str) -> Task {
+        self.provided.push((milestone, folded(name)));
         self
     }
 
-    pub(super) fn requires_milestone(mut self, milestone: PlanMilestone, name: &str) -> PlanTask {
-        self.required_milestones.push((milestone, folded(name)));
+    pub(super) fn requires(mut self, milestone: Milestone, name: &str) -> Task {
+        self.required.push((milestone, folded(name)));
         self
     }
 
-    fn provides_milestone_for_each(self, milestone: PlanMilestone, names: &[String]) -> PlanTask {
-        names.iter().fold(self, |task, name| task.provides_milestone(milestone, name))
+    fn provides_each(self, milestone: Milestone, names: &[String]) -> Task {
+        names.iter().fold(self, |task, name| task.provides(milestone, name))
     }
 
-    fn requires_milestone_for_each(self, milestone: PlanMilestone, names: &[String]) -> PlanTask {
-        names.iter().fold(self, |task, name| task.requires_milestone(milestone, name))
+    fn requires_each(self, milestone: Milestone, names: &[String]) -> Task {
+        names.iter().fold(self, |task, name| task.requires(milestone, name))
     }
 }
 
 /// Builds all tasks, in order of preference. Tasks that end an outage come first. The rest follows
 /// Microsoft's SSIS procedure: the resource, its checkpoint, folders and files, then the registry.
-pub(super) fn build_tasks(differences: &Differences) -> Vec<PlanTask> {
+pub(super) fn build_tasks(differences: &Differences) -> Vec<Task> {
     let disks = DiskChanges::from_differences(differences);
     let stopped = resources::resources_to_stop(differences, &disks);
     let mut tasks = [
@@ -171,12 +167,10 @@ pub(super) fn build_tasks(differences: &Differences) -> Vec<PlanTask> {
         cluster::object_removal_tasks(differences),
     ]
     .concat();
-    tasks.retain(|task| !task.setting_writes.is_empty() || task.title.is_empty());
+    tasks.retain(|task| !task.writes.is_empty() || task.title.is_empty());
 
     tasks.sort_by_key(|task| {
-        task.setting_writes
-            .last()
-            .is_some_and(|(setting, to, _)| differences.should_defer_change(setting, to))
+        task.writes.last().is_some_and(|(setting, to, _)| differences.should_defer_change(setting, to))
     });
     tasks
 }
@@ -184,7 +178,7 @@ pub(super) fn build_tasks(differences: &Differences) -> Vec<PlanTask> {
 /// Builds the tasks that patch one node after the other. Nodes with the fewest resources go first, so that
 /// most resources move only once, to an updated node. Availability groups use the rolling upgrade order
 /// instead.
-pub(super) fn rolling_patch_tasks(cluster: &LiveCluster) -> Vec<PlanTask> {
+pub(super) fn rolling_patch_tasks(cluster: &LiveCluster) -> Vec<Task> {
     if !cluster.estate().availability_groups.is_empty() {
         return order_sequentially("patch", replicas::rolling_upgrade_tasks(cluster));
     }
@@ -201,28 +195,28 @@ pub(super) fn rolling_patch_tasks(cluster: &LiveCluster) -> Vec<PlanTask> {
 }
 
 /// Builds the drain, update and resume tasks for one node; none if the node is down.
-fn node_patch_tasks(cluster: &LiveCluster, node: &str) -> Vec<PlanTask> {
+fn node_patch_tasks(cluster: &LiveCluster, node: &str) -> Vec<Task> {
     let state = Setting::Node(node.to_owned());
     match cluster.read(&state) {
         was if was == Value::DOWN => Vec::new(),
         was => vec![
-            PlanTask::new(format!("Drain {node}")).with_setting_write(state.clone(), Value::PAUSED),
-            PlanTask::new(format!("Update and restart {node}"))
-                .with_setting_write(Setting::Update(node.to_owned()), Value::DONE),
-            PlanTask::new(format!("Resume {node}")).with_setting_write(state, was),
+            Task::new(format!("Drain {node}")).with_write(state.clone(), Value::PAUSED),
+            Task::new(format!("Update and restart {node}"))
+                .with_write(Setting::Update(node.to_owned()), Value::DONE),
+            Task::new(format!("Resume {node}")).with_write(state, was),
         ],
     }
 }
 
 /// Chains plan tasks into a named sequence, in which each waits for the one before it. Sequences with
 /// different names do not wait for each other.
-fn order_sequentially(name: &str, tasks: Vec<PlanTask>) -> Vec<PlanTask> {
+fn order_sequentially(name: &str, tasks: Vec<Task>) -> Vec<Task> {
     tasks
         .into_iter()
         .zip(1..)
         .map(|(task, position)| {
-            task.requires_milestone(PlanMilestone::TaskInSequenceDone, &format!("{name} {}", position - 1))
-                .provides_milestone(PlanMilestone::TaskInSequenceDone, &format!("{name} {position}"))
+            task.requires(Milestone::TaskInSequenceDone, &format!("{name} {}", position - 1))
+                .provides(Milestone::TaskInSequenceDone, &format!("{name} {position}"))
         })
         .collect()
 }
@@ -239,7 +233,7 @@ impl Differences {
             let (owner_kind, holder) = owning_object(setting);
             owner_kind == kind && same_name(holder, name)
         };
-        self.pending_changes
+        self.changes
             .iter()
             .filter(|(setting, _)| filter(setting) && belongs_to_object(setting))
             .cloned()
@@ -289,7 +283,7 @@ fn is_plain_stored_setting(setting: &Setting) -> bool {
 }
 
 /// Builds one task that changes several settings of one object.
-fn setting_task(name: &str, writes: Vec<(Setting, Value)>) -> PlanTask {
+fn setting_task(name: &str, writes: Vec<(Setting, Value)>) -> Task {
     let label = |(setting, _): &(Setting, Value)| match setting {
         Setting::Property(_, property) => property.name.to_owned(),
         Setting::PreferredOwners(_) => "the preferred owners".to_owned(),
@@ -297,7 +291,7 @@ fn setting_task(name: &str, writes: Vec<(Setting, Value)>) -> PlanTask {
         _ => "the dependencies".to_owned(),
     };
     let name = if name.is_empty() { "the cluster" } else { name };
-    PlanTask::new(match &writes[..] {
+    Task::new(match &writes[..] {
         [one @ (Setting::Property(_, property), _)] if property.may_hold_password() => {
             format!("Set {} of {name}", label(one))
         }
@@ -305,5 +299,5 @@ fn setting_task(name: &str, writes: Vec<(Setting, Value)>) -> PlanTask {
         [one, other] => format!("Set {} and {} of {name}", label(one), label(other)),
         all => format!("Change {} settings of {name}", all.len()),
     })
-    .with_setting_writes(writes, ObjectLifecycleEffect::Kept)
+    .with_writes(writes, Lifecycle::Kept)
 }

@@ -4,10 +4,10 @@
 use callboard_validator::change::{AVAILABLE_STORAGE, Kind, Setting, Value};
 use callboard_validator::words::names::same_name;
 
-use super::PlanMilestone::*;
+use super::Milestone::*;
 use super::disks::DiskChanges;
 use super::resources::witness_kind;
-use super::{PlanTask, order_sequentially};
+use super::{Task, order_sequentially};
 use crate::plan::planner::differences::Differences;
 
 /// The move of a resource from one role to another.
@@ -35,7 +35,7 @@ fn resource_transfers<'a>(differences: &'a Differences) -> Vec<ResourceTransfer<
         })
     };
     let mut found: Vec<ResourceTransfer<'_>> = Vec::new();
-    for wanted in &differences.pending_changes {
+    for wanted in &differences.changes {
         let (Setting::Resource(resource), Value::Resource { role: to, .. }) = wanted else { continue };
         // Set-ClusterQuorum takes its disk from Available Storage, and puts it back there.
         if !differences.exists_in_both(Kind::Resource, resource)
@@ -90,7 +90,7 @@ pub(super) fn owner_nodes_during_plan(differences: &Differences, resource: &str)
     if nodes.len() > 1 { nodes } else { Vec::new() }
 }
 
-pub(super) fn transfer_tasks(differences: &Differences, disks: &DiskChanges) -> Vec<PlanTask> {
+pub(super) fn transfer_tasks(differences: &Differences, disks: &DiskChanges) -> Vec<Task> {
     let mut tasks = Vec::new();
     let mut regroupings = resource_transfers(differences);
     // An old disk leaves the role only after the disk that gets its files has arrived.
@@ -102,32 +102,32 @@ pub(super) fn transfer_tasks(differences: &Differences, disks: &DiskChanges) -> 
         );
         // The resource may already have moved along with one of its dependencies.
         let ready = |title| {
-            PlanTask { skip_if_already_set: Some((setting.clone(), wanted.clone())), ..PlanTask::new(title) }
-                .requires_milestone(RoleCreated, to)
-                .requires_milestone(ResourceStopped, resource)
-                .requires_milestone(FilesMoved, resource)
-                .requires_milestone(CrossRoleDependenciesRemoved, from)
-                .requires_milestone(WitnessSet, "")
-                .requires_milestone(PossibleOwnersExtended, "")
+            Task { skip_if_already_set: Some((setting.clone(), wanted.clone())), ..Task::new(title) }
+                .requires(RoleCreated, to)
+                .requires(ResourceStopped, resource)
+                .requires(FilesMoved, resource)
+                .requires(CrossRoleDependenciesRemoved, from)
+                .requires(WitnessSet, "")
+                .requires(PossibleOwnersExtended, "")
         };
         if let Some(TemporaryMove { moving_role: guest, stationary_role: host, node }) = visit {
             tasks.push(
                 ready(format!("Move the role {host} to {node}"))
-                    .with_setting_write(Setting::Owner(host.to_owned()), Value::Text(node.to_owned())),
+                    .with_write(Setting::Owner(host.to_owned()), Value::Text(node.to_owned())),
             );
             tasks.push(
                 ready(format!("Move the role {guest} to {node}, where {host} is"))
-                    .with_setting_write(Setting::Owner(guest.to_owned()), Value::Text(node.to_owned())),
+                    .with_write(Setting::Owner(guest.to_owned()), Value::Text(node.to_owned())),
             );
         }
         tasks.push(
             ready(format!("Move {resource} into the role {to}"))
-                .with_setting_write(setting.clone(), wanted.clone())
-                .provides_milestone(ResourceInFinalRole, resource)
-                .provides_milestone(ResourceConfigured, resource)
-                .provides_milestone(RoleEmptied, from)
-                .provides_milestone(RoleResourcesMoved, from)
-                .provides_milestone(RoleResourcesMoved, to),
+                .with_write(setting.clone(), wanted.clone())
+                .provides(ResourceInFinalRole, resource)
+                .provides(ResourceConfigured, resource)
+                .provides(RoleEmptied, from)
+                .provides(RoleResourcesMoved, from)
+                .provides(RoleResourcesMoved, to),
         );
     }
     order_sequentially("regrouping", tasks)

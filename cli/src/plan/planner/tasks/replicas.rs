@@ -8,8 +8,8 @@ use callboard_sim::model::availability_group::{
 use callboard_sim::model::ids::ReplicaId;
 use callboard_validator::change::{Key, LiveCluster, ReplicaOperation, ReplicaTask, Setting, Value};
 
-use super::PlanMilestone::*;
-use super::{PlanTask, node_patch_tasks, order_sequentially};
+use super::Milestone::*;
+use super::{Task, node_patch_tasks, order_sequentially};
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::differences::replicas::{
     availability_group_name, availability_groups, group_role_name, manually_changed_replica_keys,
@@ -21,11 +21,7 @@ const TO_ASYNCHRONOUS_COMMIT: ModeChange = ModeChange::Availability(Availability
 const TO_AUTOMATIC_FAILOVER: ModeChange = ModeChange::Failover(FailoverMode::Automatic);
 const TO_MANUAL_FAILOVER: ModeChange = ModeChange::Failover(FailoverMode::Manual);
 
-fn replica_task(
-    group: AvailabilityGroupView<'_>,
-    replica: ReplicaId,
-    operation: ReplicaOperation,
-) -> PlanTask {
+fn replica_task(group: AvailabilityGroupView<'_>, replica: ReplicaId, operation: ReplicaOperation) -> Task {
     let (replica, group) =
         (group.estate.replicas[replica].server_name.clone(), availability_group_name(group).to_owned());
     let title = match &operation {
@@ -41,13 +37,13 @@ fn replica_task(
         ReplicaOperation::Add(_) => format!("Add the replica {replica} to {group}"),
         ReplicaOperation::Remove(_) => format!("Remove the replica {replica} from {group}"),
     };
-    PlanTask::new(title).with_setting_write(
+    Task::new(title).with_write(
         Setting::ReplicaTaskDone(Box::new(ReplicaTask { availability_group: group, replica, operation })),
         Value::DONE,
     )
 }
 
-fn set_mode_task(group: AvailabilityGroupView<'_>, replica: ReplicaId, to: ModeChange) -> PlanTask {
+fn set_mode_task(group: AvailabilityGroupView<'_>, replica: ReplicaId, to: ModeChange) -> Task {
     let from = match to {
         TO_SYNCHRONOUS_COMMIT => TO_ASYNCHRONOUS_COMMIT,
         TO_ASYNCHRONOUS_COMMIT => TO_SYNCHRONOUS_COMMIT,
@@ -57,9 +53,9 @@ fn set_mode_task(group: AvailabilityGroupView<'_>, replica: ReplicaId, to: ModeC
     replica_task(group, replica, ReplicaOperation::SetMode { from, to })
 }
 
-fn failover_task(group: AvailabilityGroupView<'_>, node: &str) -> PlanTask {
-    PlanTask::new(format!("Fail {} over to {node}", availability_group_name(group)))
-        .with_setting_write(Setting::Owner(group_role_name(group).to_owned()), Value::Text(node.to_owned()))
+fn failover_task(group: AvailabilityGroupView<'_>, node: &str) -> Task {
+    Task::new(format!("Fail {} over to {node}", availability_group_name(group)))
+        .with_write(Setting::Owner(group_role_name(group).to_owned()), Value::Text(node.to_owned()))
 }
 
 fn replica_node_name(group: AvailabilityGroupView<'_>, replica: ReplicaId) -> &str {
@@ -67,7 +63,7 @@ fn replica_node_name(group: AvailabilityGroupView<'_>, replica: ReplicaId) -> &s
 }
 
 /// Builds the tasks of a rolling upgrade, with the same steps as `what-if patch` (`ag:AG-100`).
-pub(super) fn rolling_upgrade_tasks(cluster: &LiveCluster) -> Vec<PlanTask> {
+pub(super) fn rolling_upgrade_tasks(cluster: &LiveCluster) -> Vec<Task> {
     let (estate, world) = (cluster.estate(), cluster.simulation().world());
     let group_of = |replica: ReplicaId| {
         availability_groups(cluster)
@@ -89,8 +85,8 @@ pub(super) fn rolling_upgrade_tasks(cluster: &LiveCluster) -> Vec<PlanTask> {
             UpgradeStep::MoveClusteredInstance(role, node) => {
                 let (role, node) = (&estate.groups[role].name, &estate.cluster.nodes[node].name);
                 tasks.push(
-                    PlanTask::new(format!("Move the role {role} to {node}"))
-                        .with_setting_write(Setting::Owner(role.clone()), Value::Text(node.clone())),
+                    Task::new(format!("Move the role {role} to {node}"))
+                        .with_write(Setting::Owner(role.clone()), Value::Text(node.clone())),
                 );
             }
             UpgradeStep::PatchNode(node) => {
@@ -102,7 +98,7 @@ pub(super) fn rolling_upgrade_tasks(cluster: &LiveCluster) -> Vec<PlanTask> {
 }
 
 /// Builds the tasks for all availability groups, as one sequence.
-pub(super) fn availability_group_tasks(differences: &Differences) -> Vec<PlanTask> {
+pub(super) fn availability_group_tasks(differences: &Differences) -> Vec<Task> {
     let mut tasks = Vec::new();
     for old in availability_groups(&differences.current) {
         if differences.desired.resource(availability_group_name(old)).is_ok() {
@@ -137,23 +133,19 @@ fn replica_settings(
         .clone()
 }
 
-fn add_replica_task(
-    differences: &Differences,
-    new: AvailabilityGroupView<'_>,
-    replica: ReplicaId,
-) -> PlanTask {
+fn add_replica_task(differences: &Differences, new: AvailabilityGroupView<'_>, replica: ReplicaId) -> Task {
     replica_task(new, replica, ReplicaOperation::Add(replica_settings(&differences.desired, new, replica)))
-        .requires_milestone(NodesAdded, "")
-        .requires_milestone(ResourceCreated, availability_group_name(new))
+        .requires(NodesAdded, "")
+        .requires(ResourceCreated, availability_group_name(new))
 }
 
 fn remove_replica_task(
     differences: &Differences,
     old: AvailabilityGroupView<'_>,
     replica: ReplicaId,
-) -> PlanTask {
+) -> Task {
     replica_task(old, replica, ReplicaOperation::Remove(replica_settings(&differences.current, old, replica)))
-        .provides_milestone(NodesReadyForDrainOrEviction, "")
+        .provides(NodesReadyForDrainOrEviction, "")
 }
 
 /// The planned change of one replica, which may also be new or removed.
@@ -261,17 +253,17 @@ impl<'a> AvailabilityGroupChange<'a> {
     /// Orders the group's tasks. Only a synchronous replica can be AUTOMATIC (`ag:AG-04`), so MANUAL is set
     /// first and AUTOMATIC last. An old synchronous replica is dropped after the new ones are added, unless
     /// the replica limits forbid having both.
-    fn build_tasks(&self) -> Vec<PlanTask> {
+    fn build_tasks(&self) -> Vec<Task> {
         let is_full = self.exceeds_replica_limits();
         let goes_first = |one: &ReplicaChange<'_>| is_full && !one.is_in_failover;
-        let set = |to: ModeChange, is_due: fn(&ReplicaChange<'_>) -> bool| -> Vec<PlanTask> {
+        let set = |to: ModeChange, is_due: fn(&ReplicaChange<'_>) -> bool| -> Vec<Task> {
             self.replicas
                 .iter()
                 .filter(|replica| is_due(replica))
                 .map(|replica| set_mode_task(replica.group, replica.id, to))
                 .collect()
         };
-        let demote_or_remove = |is_early: bool| -> Vec<PlanTask> {
+        let demote_or_remove = |is_early: bool| -> Vec<Task> {
             let task = |one: &ReplicaChange<'_>| match one.is_removed {
                 true => Some(remove_replica_task(self.differences, one.group, one.id)),
                 false => (one.is_ever_synchronous() && !one.new_modes.is_synchronous())
@@ -296,7 +288,7 @@ impl<'a> AvailabilityGroupChange<'a> {
         .concat()
     }
 
-    fn replica_setting_tasks(&self, replica: ReplicaId) -> Vec<PlanTask> {
+    fn replica_setting_tasks(&self, replica: ReplicaId) -> Vec<Task> {
         let (old, desired) = (self.current_group, &self.differences.desired);
         let Some(id) = matching_replica(old, replica, desired) else { return Vec::new() };
         let (from, to) = (
@@ -314,7 +306,7 @@ impl<'a> AvailabilityGroupChange<'a> {
 
     /// Builds the failover tasks. They wait for the moves of failover cluster instances, because the group
     /// follows its instance automatically (`ag:AG-92`).
-    fn failover_tasks(&self) -> Vec<PlanTask> {
+    fn failover_tasks(&self) -> Vec<Task> {
         let Some(node) = &self.new_owner else { return Vec::new() };
         let (estate, role) = (self.current_group.estate, group_role_name(self.current_group));
         let role_of_instance = |id: &ReplicaId| match estate.replicas[*id].instance {
@@ -328,9 +320,9 @@ impl<'a> AvailabilityGroupChange<'a> {
             .map(|one| replica_task(one.group, one.id, ReplicaOperation::Synchronize(1)))
             .into_iter()
             .chain([failover_task(self.current_group, node)
-                .provides_milestone(RoleOnFinalNode, role)
-                .provides_milestone(NodesReadyForDrainOrEviction, "")])
-            .map(|task| task.requires_milestone_for_each(RoleOnFinalNode, &instances))
+                .provides(RoleOnFinalNode, role)
+                .provides(NodesReadyForDrainOrEviction, "")])
+            .map(|task| task.requires_each(RoleOnFinalNode, &instances))
             .collect()
     }
 }

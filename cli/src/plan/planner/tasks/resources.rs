@@ -7,14 +7,14 @@ use callboard_sim::model::resource::{Resource, ResourceKind};
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting, Value, Witness};
 use callboard_validator::words::names::same_name;
 
-use super::PlanMilestone::*;
+use super::Milestone::*;
 use super::disks::{DiskChanges, volumes_setting};
 use super::regrouping::owner_nodes_during_plan;
-use super::{PlanTask, is_plain_stored_setting, machines, setting_task};
+use super::{Task, is_plain_stored_setting, machines, setting_task};
 use crate::plan::planner::addresses::{network_of_address, property_setting, subnet_changes};
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::services::{engine_service_name, is_sql_instance, sql_instance_name};
-use crate::plan::planner::step::ObjectLifecycleEffect;
+use crate::plan::planner::step::Lifecycle;
 
 pub(super) fn contains_name(names: &[String], name: &str) -> bool {
     names.iter().any(|candidate| same_name(candidate, name))
@@ -88,7 +88,7 @@ pub(super) fn witness_kind(cluster: &LiveCluster, resource: &str) -> Option<Witn
 /// and removes.
 fn resources_unique_to_cluster(differences: &Differences, cluster: &LiveCluster) -> Vec<String> {
     let names = differences
-        .pending_changes
+        .changes
         .iter()
         .filter_map(|(setting, _)| if let Setting::Resource(name) = setting { Some(name) } else { None });
     names
@@ -142,7 +142,7 @@ pub(super) fn resources_to_stop(differences: &Differences, disks: &DiskChanges) 
     queue.extend(machines::resources_to_restart(differences));
     queue.extend(disks.resources_to_stop().cloned());
     queue.extend(instances_needing_restart(differences));
-    for (setting, to) in &differences.pending_changes {
+    for (setting, to) in &differences.changes {
         match setting {
             Setting::State(name) if *to == Value::OFFLINE => queue.push(name.clone()),
             Setting::Property(name, _) | Setting::Other { name, .. } if needs_restart(setting) => {
@@ -173,7 +173,7 @@ pub(super) fn resources_to_stop(differences: &Differences, disks: &DiskChanges) 
     stopped
 }
 
-pub(super) fn resource_stop_tasks(differences: &Differences, stopped: &[String]) -> Vec<PlanTask> {
+pub(super) fn resource_stop_tasks(differences: &Differences, stopped: &[String]) -> Vec<Task> {
     stopped
         .iter()
         .map(|name| {
@@ -187,15 +187,15 @@ pub(super) fn resource_stop_tasks(differences: &Differences, stopped: &[String])
                         && !can_stop_before_dependent(differences, one, name)
                 })
                 .collect();
-            let task = PlanTask::new(format!("Take {name} offline"))
-                .with_setting_write(Setting::State(name.clone()), Value::OFFLINE)
-                .requires_milestone_for_each(ResourceStopped, &stopping)
-                .requires_milestone(ResourceReadyToStop, name)
-                .requires_milestone(FilesMoved, name)
-                .requires_milestone_for_each(DependenciesRemoved, &detaching)
-                .provides_milestone(ResourceStopped, name);
+            let task = Task::new(format!("Take {name} offline"))
+                .with_write(Setting::State(name.clone()), Value::OFFLINE)
+                .requires_each(ResourceStopped, &stopping)
+                .requires(ResourceReadyToStop, name)
+                .requires(FilesMoved, name)
+                .requires_each(DependenciesRemoved, &detaching)
+                .provides(ResourceStopped, name);
             if witness_kind(&differences.current, name).is_some() {
-                task.requires_milestone(WitnessSet, "")
+                task.requires(WitnessSet, "")
             } else {
                 task
             }
@@ -203,7 +203,7 @@ pub(super) fn resource_stop_tasks(differences: &Differences, stopped: &[String])
         .collect()
 }
 
-pub(super) fn resource_start_tasks(differences: &Differences, stopped: &[String]) -> Vec<PlanTask> {
+pub(super) fn resource_start_tasks(differences: &Differences, stopped: &[String]) -> Vec<Task> {
     let mut tasks = Vec::new();
     for name in differences
         .desired
@@ -219,16 +219,16 @@ pub(super) fn resource_start_tasks(differences: &Differences, stopped: &[String]
         {
             continue;
         }
-        let task = PlanTask::new(format!("Bring {name} online"))
-            .with_setting_write(state, Value::ONLINE)
-            .requires_milestone(ResourceCreated, name)
-            .requires_milestone(ResourceStopped, name)
-            .requires_milestone(ResourceConfigured, name)
-            .requires_milestone_for_each(ResourceStarted, &direct_dependencies(&differences.desired, name))
-            .provides_milestone(ResourceStarted, name);
+        let task = Task::new(format!("Bring {name} online"))
+            .with_write(state, Value::ONLINE)
+            .requires(ResourceCreated, name)
+            .requires(ResourceStopped, name)
+            .requires(ResourceConfigured, name)
+            .requires_each(ResourceStarted, &direct_dependencies(&differences.desired, name))
+            .provides(ResourceStarted, name);
         // A stopped resource starts only after its role has moved, to avoid a second outage.
         tasks.push(if contains_name(stopped, name) {
-            task.requires_milestone(RoleOnFinalNode, differences.desired.description().role_of(name))
+            task.requires(RoleOnFinalNode, differences.desired.description().role_of(name))
         } else {
             task
         });
@@ -238,7 +238,7 @@ pub(super) fn resource_start_tasks(differences: &Differences, stopped: &[String]
 
 /// Builds the tasks that create resources. Policies are set in the same step, because by default a failing
 /// resource fails over its whole role.
-pub(super) fn resource_creation_tasks(differences: &Differences, disks: &DiskChanges) -> Vec<PlanTask> {
+pub(super) fn resource_creation_tasks(differences: &Differences, disks: &DiskChanges) -> Vec<Task> {
     resources_unique_to_cluster(differences, &differences.desired)
         .iter()
         .map(|name| {
@@ -257,28 +257,28 @@ pub(super) fn resource_creation_tasks(differences: &Differences, disks: &DiskCha
                 is_plain_stored_setting(setting)
                     && !(limited_later && matches!(setting, Setting::PossibleOwners(_)))
             };
-            PlanTask::new(format!("Create the resource {name} in the role {role}, offline"))
-                .with_setting_write(Setting::Resource(name.clone()), resource)
+            Task::new(format!("Create the resource {name} in the role {role}, offline"))
+                .with_write(Setting::Resource(name.clone()), resource)
                 // The new disk has no letter yet, because the old disk still holds it.
                 .with_implied_settings(Vec::from_iter(
                     disks.changes_drive_letter(name).then(|| (volumes_setting(name), Value::None)),
                 ))
-                .with_setting_writes(
+                .with_writes(
                     differences.changes_of_object(Kind::Resource, name, &is_set_at_once),
-                    ObjectLifecycleEffect::Created,
+                    Lifecycle::Created,
                 )
-                .requires_milestone(RoleCreated, role)
-                .requires_milestone(ResourceRemoved, name)
-                .requires_milestone(ServicesInstalled, "")
-                .requires_milestone(NodesAdded, "")
-                .requires_milestone_for_each(ResourceCreated, &providers)
-                .requires_milestone_for_each(ResourceInFinalRole, &providers)
-                .provides_milestone(ResourceCreated, name)
+                .requires(RoleCreated, role)
+                .requires(ResourceRemoved, name)
+                .requires(ServicesInstalled, "")
+                .requires(NodesAdded, "")
+                .requires_each(ResourceCreated, &providers)
+                .requires_each(ResourceInFinalRole, &providers)
+                .provides(ResourceCreated, name)
         })
         .collect()
 }
 
-pub(super) fn resource_removal_tasks(differences: &Differences) -> Vec<PlanTask> {
+pub(super) fn resource_removal_tasks(differences: &Differences) -> Vec<Task> {
     resources_unique_to_cluster(differences, &differences.current)
         .iter()
         .map(|name| {
@@ -288,31 +288,24 @@ pub(super) fn resource_removal_tasks(differences: &Differences) -> Vec<PlanTask>
                 differences.exists_in_both(Kind::Resource, provider)
                     && !same_name(old.role_of(provider), differences.desired.description().role_of(provider))
             });
-            let task = PlanTask::new(format!("Remove the resource {name}"))
-                .with_setting_writes(
-                    differences.settings_lost_on_removal(Kind::Resource, name),
-                    ObjectLifecycleEffect::Removed,
-                )
-                .with_setting_write(Setting::Resource(name.clone()), Value::None)
-                .requires_milestone(ResourceStopped, name)
-                .requires_milestone(ResourceUnreferenced, name)
-                .requires_milestone(CheckpointRemoved, name)
-                .requires_milestone(FilesMoved, name)
-                .provides_milestone(ResourceRemoved, name)
-                .provides_milestone_for_each(ResourceUnreferenced, &providers)
-                .provides_milestone(RoleEmptied, old.role_of(name))
-                .provides_milestone(NodesReadyForDrainOrEviction, "");
-            if is_in_the_way {
-                task.provides_milestone(CrossRoleDependenciesRemoved, old.role_of(name))
-            } else {
-                task
-            }
+            let task = Task::new(format!("Remove the resource {name}"))
+                .with_writes(differences.settings_lost_on_removal(Kind::Resource, name), Lifecycle::Removed)
+                .with_write(Setting::Resource(name.clone()), Value::None)
+                .requires(ResourceStopped, name)
+                .requires(ResourceUnreferenced, name)
+                .requires(CheckpointRemoved, name)
+                .requires(FilesMoved, name)
+                .provides(ResourceRemoved, name)
+                .provides_each(ResourceUnreferenced, &providers)
+                .provides(RoleEmptied, old.role_of(name))
+                .provides(NodesReadyForDrainOrEviction, "");
+            if is_in_the_way { task.provides(CrossRoleDependenciesRemoved, old.role_of(name)) } else { task }
         })
         .collect()
 }
 
-pub(super) fn resource_setting_tasks(differences: &Differences) -> Vec<PlanTask> {
-    let mut tasks: Vec<PlanTask> = resources_unique_to_cluster(differences, &differences.desired)
+pub(super) fn resource_setting_tasks(differences: &Differences) -> Vec<Task> {
+    let mut tasks: Vec<Task> = resources_unique_to_cluster(differences, &differences.desired)
         .iter()
         .flat_map(|name| possible_owner_tasks(differences, name))
         .collect();
@@ -327,9 +320,11 @@ pub(super) fn resource_setting_tasks(differences: &Differences) -> Vec<PlanTask>
             setting_task(name, differences.changes_of_object(Kind::Resource, name, filter))
         };
         tasks.push(task(&|setting| matches!(setting, Setting::Property(..)) && !needs_restart(setting)));
-        tasks.extend(tasks_effective_on_restart(differences, name).into_iter().map(|task| {
-            task.requires_milestone(ResourceStopped, name).provides_milestone(ResourceConfigured, name)
-        }));
+        tasks.extend(
+            tasks_effective_on_restart(differences, name)
+                .into_iter()
+                .map(|task| task.requires(ResourceStopped, name).provides(ResourceConfigured, name)),
+        );
         tasks.extend(possible_owner_tasks(differences, name));
         tasks.extend(dependency_tasks(differences, name));
     }
@@ -337,7 +332,7 @@ pub(super) fn resource_setting_tasks(differences: &Differences) -> Vec<PlanTask>
 }
 
 /// Builds the tasks for the settings that take effect only at the resource's next start.
-fn tasks_effective_on_restart(differences: &Differences, name: &str) -> Vec<PlanTask> {
+fn tasks_effective_on_restart(differences: &Differences, name: &str) -> Vec<Task> {
     let (mut properties, by_person): (Vec<_>, Vec<_>) = differences
         .changes_of_object(Kind::Resource, name, &needs_restart)
         .into_iter()
@@ -351,12 +346,11 @@ fn tasks_effective_on_restart(differences: &Differences, name: &str) -> Vec<Plan
                     .into_iter()
                     .map(|account| (account, to.clone()))
                     .collect();
-                PlanTask::new(format!("Let {name} log on as {to}"))
-                    .with_setting_write(setting, to)
+                Task::new(format!("Let {name} log on as {to}"))
+                    .with_write(setting, to)
                     .with_implied_settings(on_nodes)
             }
-            _ => PlanTask::new(setting.to_string().replacen("The", "Change the", 1))
-                .with_setting_write(setting, to),
+            _ => Task::new(setting.to_string().replacen("The", "Change the", 1)).with_write(setting, to),
         });
     }
     tasks
@@ -368,7 +362,7 @@ fn subnet_change_task(
     differences: &Differences,
     name: &str,
     properties: &mut Vec<(Setting, Value)>,
-) -> Option<PlanTask> {
+) -> Option<Task> {
     let address = property_setting(name, Key::Address);
     let to = differences.desired_value(&address)?.clone();
     let companions = subnet_changes(&differences.current, &differences.desired, name);
@@ -391,8 +385,8 @@ fn subnet_change_task(
         .map(|network| format!(" in {network}"))
         .unwrap_or_default();
     Some(
-        PlanTask::new(format!("Give {name} the address {to}{network}"))
-            .with_setting_write(address, to)
+        Task::new(format!("Give {name} the address {to}{network}"))
+            .with_write(address, to)
             .with_implied_settings(stated.collect()),
     )
 }
@@ -419,22 +413,22 @@ fn service_account_settings(differences: &Differences, instance: &str) -> Vec<Se
 
 /// Builds the tasks that set a resource's possible owners. It must be allowed on every node that its role
 /// visits, so the list may first grow and then shrink.
-fn possible_owner_tasks(differences: &Differences, name: &str) -> Vec<PlanTask> {
+fn possible_owner_tasks(differences: &Differences, name: &str) -> Vec<Task> {
     let (setting, visited) =
         (Setting::PossibleOwners(name.to_owned()), owner_nodes_during_plan(differences, name));
     let (mut widened, wanted) =
         (differences.current.read(&setting).names(), differences.desired_value(&setting).map(Value::names));
     let task = |nodes| {
         setting_task(name, vec![(setting.clone(), Value::Set(nodes))])
-            .requires_milestone(NodesAdded, "")
-            .provides_milestone(NodesReadyForDrainOrEviction, "")
+            .requires(NodesAdded, "")
+            .provides(NodesReadyForDrainOrEviction, "")
     };
     if let Some(wanted) =
         wanted.clone().filter(|wanted| visited.iter().all(|node| contains_name(wanted, node)))
     {
         return differences
             .exists_in_both(Kind::Resource, name)
-            .then(|| task(wanted).provides_milestone(PossibleOwnersExtended, ""))
+            .then(|| task(wanted).provides(PossibleOwnersExtended, ""))
             .into_iter()
             .collect();
     }
@@ -445,19 +439,19 @@ fn possible_owner_tasks(differences: &Differences, name: &str) -> Vec<PlanTask> 
     let last = wanted.or((!lacking.is_empty()).then(|| widened.clone()));
     let last = last.map(|nodes| {
         task(nodes)
-            .requires_milestone(ResourceCreated, name)
-            .requires_milestone(PossibleOwnersExtended, "")
-            .requires_milestone(ResourceInFinalRole, name)
-            .requires_milestone(RoleOnFinalNode, differences.desired.description().role_of(name))
+            .requires(ResourceCreated, name)
+            .requires(PossibleOwnersExtended, "")
+            .requires(ResourceInFinalRole, name)
+            .requires(RoleOnFinalNode, differences.desired.description().role_of(name))
     });
     let first = (!lacking.is_empty()).then(|| {
         widened.extend(lacking);
-        task(widened).provides_milestone(PossibleOwnersExtended, "")
+        task(widened).provides(PossibleOwnersExtended, "")
     });
     first.into_iter().chain(last).collect()
 }
 
-fn dependency_tasks(differences: &Differences, name: &str) -> Vec<PlanTask> {
+fn dependency_tasks(differences: &Differences, name: &str) -> Vec<Task> {
     let (old, new, setting) = (
         differences.current.description(),
         differences.desired.description(),
@@ -469,15 +463,15 @@ fn dependency_tasks(differences: &Differences, name: &str) -> Vec<PlanTask> {
             transitive_dependencies(&differences.current, instance).any(|one| same_name(&one.name, name))
         });
         setting_task(name, vec![(setting.clone(), Value::Dependencies(parts))])
-            .requires_milestone_for_each(ResourceStopped, &instances)
-            .provides_milestone_for_each(ResourceConfigured, &instances)
-            .requires_milestone(ResourceStopped, name)
-            .requires_milestone(ResourceReadyToStop, name)
-            .provides_milestone(ResourceConfigured, name)
+            .requires_each(ResourceStopped, &instances)
+            .provides_each(ResourceConfigured, &instances)
+            .requires(ResourceStopped, name)
+            .requires(ResourceReadyToStop, name)
+            .provides(ResourceConfigured, name)
     };
     // Normally one command replaces the expression. Old dependencies are removed first if a resource changes
     // its role, which would drag them along, or is re-created.
-    let is_rearranged = differences.pending_changes.iter().any(|(one, _)| {
+    let is_rearranged = differences.changes.iter().any(|(one, _)| {
         matches!(
             one,
             Setting::Resource(name)
@@ -498,36 +492,35 @@ fn dependency_tasks(differences: &Differences, name: &str) -> Vec<PlanTask> {
         kept.retain(|any| !any.is_empty());
         tasks.push(
             task(kept)
-                .provides_milestone(DependenciesRemoved, name)
-                .provides_milestone(CrossRoleDependenciesRemoved, old.role_of(name))
-                .provides_milestone_for_each(ResourceUnreferenced, &removed),
+                .provides(DependenciesRemoved, name)
+                .provides(CrossRoleDependenciesRemoved, old.role_of(name))
+                .provides_each(ResourceUnreferenced, &removed),
         );
     }
     if !removed.is_empty() || differences.desired_value(&setting).is_some() {
         let last = task(new.dependencies(name))
-            .requires_milestone(CrossRoleDependenciesRemoved, old.role_of(name))
-            .requires_milestone(ResourceInFinalRole, name)
-            .requires_milestone_for_each(ResourceCreated, &wanted)
-            .requires_milestone_for_each(ResourceInFinalRole, &wanted);
+            .requires(CrossRoleDependenciesRemoved, old.role_of(name))
+            .requires(ResourceInFinalRole, name)
+            .requires_each(ResourceCreated, &wanted)
+            .requires_each(ResourceInFinalRole, &wanted);
         tasks.push(if is_rearranged {
             last
         } else {
-            last.provides_milestone(DependenciesRemoved, name)
-                .provides_milestone_for_each(ResourceUnreferenced, &staying)
+            last.provides(DependenciesRemoved, name).provides_each(ResourceUnreferenced, &staying)
         });
     }
     tasks
 }
 
-pub(super) fn checkpoint_tasks(differences: &Differences, stopped: &[String]) -> Vec<PlanTask> {
+pub(super) fn checkpoint_tasks(differences: &Differences, stopped: &[String]) -> Vec<Task> {
     let setting =
         |name: &str, key: &str| Setting::Checkpoint { resource: name.to_owned(), key: key.to_owned() };
     let add = |name: &str, key: &str| {
-        PlanTask::new(format!("Save the registry key with the resource {name}"))
-            .with_setting_write(setting(name, key), Value::PRESENT)
-            .requires_milestone(ResourceCreated, name)
-            .requires_milestone(CheckpointRemoved, name)
-            .provides_milestone(ResourceConfigured, name)
+        Task::new(format!("Save the registry key with the resource {name}"))
+            .with_write(setting(name, key), Value::PRESENT)
+            .requires(ResourceCreated, name)
+            .requires(CheckpointRemoved, name)
+            .provides(ResourceConfigured, name)
     };
     let mut tasks = Vec::new();
     for (name, key, _) in differences.current.description().checkpoints() {
@@ -536,24 +529,25 @@ pub(super) fn checkpoint_tasks(differences: &Differences, stopped: &[String]) ->
         // A checkpoint does not track edits while its resource is offline, so it must be removed and added
         // again.
         let is_renewed = (contains_name(stopped, name) || !is_online(&differences.current, name))
-            && differences.pending_changes.iter().any(|(one, _)| {
+            && differences.changes.iter().any(|(one, _)| {
                 matches!(
                     one,
                     Setting::RegistryValue { key: edited, node, .. }
-                        if is_at_or_below(edited, key) && machines::node_owns_resource(&differences.current, node, name)
+                        if is_at_or_below(edited, key)
+                            && machines::node_owns_resource(&differences.current, node, name)
                 )
             });
         if is_removed || is_renewed {
             tasks.push(
-                PlanTask::new(format!("Remove the registry checkpoint of {name}"))
-                    .with_setting_write(setting(name, key), Value::None)
-                    .requires_milestone(ResourceStopped, name)
-                    .provides_milestone(CheckpointRemoved, name),
+                Task::new(format!("Remove the registry checkpoint of {name}"))
+                    .with_write(setting(name, key), Value::None)
+                    .requires(ResourceStopped, name)
+                    .provides(CheckpointRemoved, name),
             );
             tasks.extend((!is_removed).then(|| add(name, key)));
         }
     }
-    for (one, to) in &differences.pending_changes {
+    for (one, to) in &differences.changes {
         if let (Setting::Checkpoint { resource, key }, true) = (one, *to == Value::PRESENT) {
             tasks.push(add(resource, key));
         }
