@@ -2,9 +2,15 @@
 
 use proptest::test_runner::Config;
 
-/// So many, or as many as `PROPTEST_CASES` says; what fails is printed, and kept nowhere.
+/// The share of its cases that a property gets without the feature `thorough`. The seed is fixed, so they are
+/// the first of the same cases.
+const QUICK_SHARE: u32 = 4;
+
+/// `count` cases or a share of them, or as many as `PROPTEST_CASES` says. What fails is printed, and kept
+/// nowhere.
 pub fn cases(count: u32) -> Config {
+    let usual = if cfg!(feature = "thorough") { count } else { count.div_ceil(QUICK_SHARE) };
     let asked = std::env::var("PROPTEST_CASES").ok();
     let asked = asked.map(|cases| cases.parse().expect("PROPTEST_CASES is a number"));
-    Config { cases: asked.unwrap_or(count), failure_persistence: None, ..Config::default() }
+    Config { cases: asked.unwrap_or(usual), failure_persistence: None, ..Config::default() }
 }

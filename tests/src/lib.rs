@@ -20,6 +20,7 @@ pub mod peers;
 pub mod powershell;
 pub mod readers;
 pub mod rounds;
+pub mod schemas;
 pub mod small_clusters;
 pub mod traces;
 pub mod twin;
@@ -115,6 +116,7 @@ pub fn program() -> &'static str {
                 "--profile",
                 profile,
             ])
+            .args(cfg!(feature = "thorough").then_some("--features=thorough"))
             .output()
             .expect("cargo starts");
         let messages = serde_json::Deserializer::from_slice(&built.stdout).into_iter::<serde_json::Value>();

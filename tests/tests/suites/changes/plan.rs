@@ -4,6 +4,7 @@
 use callboard_tests::callboard;
 use callboard_tests::changes::{Change, SHARE_FOR_DISK, clustering_ssis, estate, everyday};
 use callboard_tests::fresh::{assert_golden, read};
+use callboard_tests::schemas::Schema;
 use serde_json::{Value, json};
 
 const NO_WITNESS: &str = "quorum = false\nresource = [{ name = 'Witness', remove = true }]";
@@ -29,9 +30,7 @@ fn assert_plan(change: &Change, code: u8, words: &str) {
 
 #[test]
 fn everyday_changes_are_ready_and_have_a_way_back() {
-    let schema =
-        jsonschema::validator_for(&serde_json::from_str(&callboard(&["schema", "plan"]).out).unwrap())
-            .unwrap();
+    let schema = Schema::of("plan");
     let mut text = String::new();
     for (name, change) in everyday() {
         let (said, plan) = change.plan("");
@@ -40,7 +39,7 @@ fn everyday_changes_are_ready_and_have_a_way_back() {
             "{name}: {}",
             said.out
         );
-        schema.validate(&plan).unwrap();
+        schema.assert_valid(&plan);
         text += &format!("{name}: {}\n", said.out.lines().next().unwrap());
         for step in plan["steps"].as_array().unwrap() {
             text += &format!("  {}\n", step["title"].as_str().unwrap());

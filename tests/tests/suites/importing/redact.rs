@@ -4,6 +4,7 @@
 
 use std::fs;
 
+use callboard_tests::schemas::Schema;
 use callboard_tests::{Said, callboard};
 use callboard_validator::files::MemoryFiles;
 use callboard_validator::redact::{ESTATE_FILE_NAME, Redaction, redact};
@@ -59,7 +60,7 @@ fn json_stays_json_whatever_the_names() {
     fs::write(folder.path("mine.toml"), estate).unwrap();
     let json = |text: &str| serde_json::from_str::<Value>(text).unwrap();
     let result = json(&folder.redact(&folder.path("mine.toml"), &["--format", "json"]).out);
-    assert!(jsonschema::is_valid(&json(&callboard(&["schema", "redact"]).out), &result));
+    Schema::of("redact").assert_valid(&result);
     let answer = json(&folder.restored(&["lose", "node-1", "--format", "json"]));
     assert_eq!(answer["answer"]["roles"][0]["role"], r#"a "b" \c"#);
 }

@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
+use callboard_tests::schemas::Schema;
 use callboard_tests::{callboard, workspace};
 use serde_json::Value;
 
@@ -31,12 +32,7 @@ fn committed_schemas_are_fresh() {
 }
 
 fn assert_valid(name: &str, json: &str) {
-    let instance: Value = serde_json::from_str(json).unwrap();
-    let schema = schema(name);
-    let validator = jsonschema::validator_for(&schema).unwrap();
-    let errors: Vec<String> =
-        validator.iter_errors(&instance).map(|error| format!("{}: {error}", error.instance_path())).collect();
-    assert!(errors.is_empty(), "{errors:?}");
+    Schema::new(&schema(name)).assert_valid(&serde_json::from_str(json).unwrap());
 }
 
 #[test]

@@ -7,12 +7,12 @@ use std::sync::LazyLock;
 
 use callboard::formats::FindingsFormat;
 use callboard_tests::hostile::{self, NODE, Texts, any_texts, exported, report};
+use callboard_tests::schemas::Schema;
 use callboard_tests::{Overlay, callboard, callboard_on};
-use jsonschema::Validator;
 use proptest::prelude::*;
 use serde_json::Value;
 
-static SCHEMA: LazyLock<Validator> = LazyLock::new(|| {
+static SCHEMA: LazyLock<Schema> = LazyLock::new(|| {
     let mut schema: Value =
         serde_json::from_str(include_str!("../../fixtures/sarif-schema-2.1.0.json")).unwrap();
     // The pattern of a language tag is no regular expression (`]?$`); no language is written.
@@ -22,15 +22,13 @@ static SCHEMA: LazyLock<Validator> = LazyLock::new(|| {
             .unwrap()
             .remove("pattern");
     }
-    jsonschema::options().should_validate_formats(true).build(&schema).unwrap()
+    Schema::new(&schema)
 });
 
 /// The one run of a log that the schema accepts and whose references lead somewhere.
 fn run_of(json: &str) -> Value {
     let log: Value = serde_json::from_str(json).unwrap();
-    let errors: Vec<String> =
-        SCHEMA.iter_errors(&log).map(|error| format!("{}: {error}", error.instance_path())).collect();
-    assert!(errors.is_empty(), "{errors:?}");
+    SCHEMA.assert_valid(&log);
     let run = log["runs"][0].clone();
     let rules = &run["tool"]["driver"]["rules"];
     let results = run["results"].as_array().unwrap();

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use callboard_sim::impact::is_needed_by_clients;
 use callboard_tests::callboard;
+use callboard_tests::schemas::Schema;
 use callboard_validator::check;
 use serde_json::{Value, json};
 
@@ -248,11 +249,8 @@ fn assert_lanes_show_outages(replay: &Value) {
 
 #[test]
 fn a_report_obeys_its_schema_and_is_the_same_every_time() {
-    let schema =
-        jsonschema::validator_for(&serde_json::from_str(&callboard(&["schema", "report"]).out).unwrap())
-            .unwrap();
     let arguments = ["report", "shipped:dr3", "shipped:iis-to-sql-server"];
     let report = json(&arguments);
-    schema.validate(&report).unwrap();
+    Schema::of("report").assert_valid(&report);
     assert_eq!((&report["schema"], &report), (&json!("report/1"), &json(&arguments)));
 }

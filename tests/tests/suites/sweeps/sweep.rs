@@ -10,6 +10,7 @@ use callboard::disk::DiskFiles;
 use callboard::io::Io;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::sweep::vocabulary;
+use callboard_tests::schemas::Schema;
 use callboard_tests::{Overlay, Said, callboard, callboard_on, workspace};
 use callboard_validator::check;
 use serde_json::Value;
@@ -52,10 +53,7 @@ fn a_sweep_obeys_its_schema_and_keeps_the_names_of_its_contract() {
     let files = k2(&format!("{}{}", promise("30s", "any-one-loss"), promise("1h", "any-two-faults")));
     let said = sweep(files, &["--format", "json", "--only", "nodes,services", "--assumptions"]);
     let found = json(&said);
-    let schema: Value = serde_json::from_str(&callboard(&["schema", "sweep"]).out).unwrap();
-    let validator = jsonschema::validator_for(&schema).unwrap();
-    let errors: Vec<String> = validator.iter_errors(&found).map(|error| error.to_string()).collect();
-    assert!(errors.is_empty(), "{errors:?}");
+    Schema::of("sweep").assert_valid(&found);
     assert_eq!(found["schema"], "sweep/1");
     for key in ["faults", "states", "complete", "promises", "points_of_failure", "assumptions_that_matter"] {
         assert!(!found[key].is_null(), "{key}");
