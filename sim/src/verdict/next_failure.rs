@@ -219,3 +219,26 @@ fn add_outcome_damage(
     damage.add(Harm::DataLoss, groups_with_data_at_risk(estate, &after).filter(is_lost));
     damage.stops_cluster |= after.working_members().is_empty();
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::model::ids::Id;
+
+    /// Returns whether a resource that is lost in `now` of two outcomes is worse off than in `earlier` of two.
+    fn is_worse(earlier: usize, now: usize) -> bool {
+        let [earlier, now] = [earlier, now].map(|count| {
+            let mut damage = FailureDamage { outcome_count: 2, ..FailureDamage::default() };
+            damage.add(Harm::Offline, std::iter::repeat_n(ResourceId::from_index(0), count));
+            damage
+        });
+        assert_eq!(now.worse_than(&earlier, Harm::DataLoss).count(), 0);
+        now.worse_than(&earlier, Harm::Offline).count() == 1
+    }
+
+    #[test]
+    fn a_loss_is_a_new_risk_when_it_becomes_possible_or_certain() {
+        assert!(is_worse(0, 1) && is_worse(0, 2) && is_worse(1, 2));
+        assert!(!is_worse(0, 0) && !is_worse(1, 1) && !is_worse(2, 2) && !is_worse(2, 1));
+    }
+}
