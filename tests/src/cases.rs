@@ -6,11 +6,15 @@ use proptest::test_runner::Config;
 /// the first of the same cases.
 const QUICK_SHARE: u32 = 4;
 
-/// `count` cases or a share of them, or as many as `PROPTEST_CASES` says. What fails is printed, and kept
-/// nowhere.
+/// `count` cases with the feature `thorough`, and else a share of them.
 pub fn cases(count: u32) -> Config {
-    let usual = if cfg!(feature = "thorough") { count } else { count.div_ceil(QUICK_SHARE) };
+    all_cases(if cfg!(feature = "thorough") { count } else { count.div_ceil(QUICK_SHARE) })
+}
+
+/// `count` cases, for a test that checks how many of them were of use, or as many as `PROPTEST_CASES` says.
+/// What fails is printed, and kept nowhere.
+pub fn all_cases(count: u32) -> Config {
     let asked = std::env::var("PROPTEST_CASES").ok();
     let asked = asked.map(|cases| cases.parse().expect("PROPTEST_CASES is a number"));
-    Config { cases: asked.unwrap_or(usual), failure_persistence: None, ..Config::default() }
+    Config { cases: asked.unwrap_or(count), failure_persistence: None, ..Config::default() }
 }

@@ -21,7 +21,7 @@ use callboard_sim::sample::simulated_run::RunSimulator;
 use callboard_sim::sample::watch::Availability;
 use callboard_sim::sweep::{Settings, explore_with_observer, vocabulary};
 use callboard_sim::world::World;
-use callboard_tests::cases::cases;
+use callboard_tests::cases::all_cases;
 use callboard_tests::estates::made;
 use callboard_validator::check;
 use callboard_validator::files::MemoryFiles;
@@ -69,7 +69,7 @@ fn losses(trace: &[Record]) -> Vec<&Record> {
 #[test]
 fn whatever_a_life_comes_to_a_sweep_has_seen() {
     let (compared, estates) = (Cell::new(0), Cell::new(0));
-    proptest!(cases(60), |(genes in proptest::collection::vec(any::<u8>(), 20..120), seed in any::<u64>())| {
+    proptest!(all_cases(60), |(genes in proptest::collection::vec(any::<u8>(), 20..120), seed in any::<u64>())| {
         let Some(estate) = lowered(&made(&genes).estate()) else { return Ok(()) };
         // A sweep does not wait for what has a time of its own.
         if canonical::depends_on_time_of_day(&estate) {

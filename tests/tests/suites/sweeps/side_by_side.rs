@@ -17,7 +17,7 @@ use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_sim::sweep::coupling::RoleCoupling;
 use callboard_sim::sweep::side_by_side::for_each_outcome;
 use callboard_sim::sweep::{Exploration, Mode, Settings, explore, explore_completely, vocabulary};
-use callboard_tests::cases::cases;
+use callboard_tests::cases::{all_cases, cases};
 use callboard_tests::workspace;
 use callboard_validator::check;
 use callboard_validator::files::MemoryFiles;
@@ -167,7 +167,7 @@ fn single_faults_cost_what_plain_enumeration_finds_with_every_kind_of_coupling()
 #[test]
 fn two_faults_break_the_promises_that_plain_enumeration_finds() {
     let shorter = Cell::new(0);
-    proptest!(cases(12), |(kind in 0..6usize, genes in proptest::collection::vec(any::<u8>(), 40))| {
+    proptest!(all_cases(12), |(kind in 0..6usize, genes in proptest::collection::vec(any::<u8>(), 40))| {
         let text = coupled_estate(kind, &genes).replace("online-time = { uniform = ['1s', '40s'] }\n", "");
         let mut scenario = vocabulary::scenario(&estate(&text), &[FaultClass::Nodes, FaultClass::Hangs]).unwrap();
         // The losses of nodes, and one DLL that hangs in a shared monitor process.

@@ -24,7 +24,7 @@ use callboard_sim::sweep::{
     Exploration, Mode, Settings, explore, explore_completely, explore_promises, vocabulary,
 };
 use callboard_sim::world::World;
-use callboard_tests::cases::cases;
+use callboard_tests::cases::{all_cases, cases};
 use callboard_tests::contained::{Corners, unvisited};
 use callboard_tests::estates::{Made, made, made_for_health_checks};
 use callboard_validator::files::MemoryFiles;
@@ -152,7 +152,7 @@ fn a_timer_is_kept_exactly_while_its_event_is_due() {
 /// Two sweeps of random estates that differ in one setting say the same.
 fn assert_same_verdict(count_of_cases: u32, classes: &[FaultClass], change: impl Fn(&mut Settings)) {
     COUNT.set([0; 3]);
-    proptest!(cases(count_of_cases), |(genes in genes(), limit in 0..90_000u64)| {
+    proptest!(all_cases(count_of_cases), |(genes in genes(), limit in 0..90_000u64)| {
         let made = made(&genes);
         let estate = promising(&made, &[limit, limit / 2, 0]);
         let Some(scenario) = swept(&estate, classes) else { return Ok(()) };
@@ -180,7 +180,7 @@ fn merging_states_never_changes_a_verdict() {
 #[test]
 fn asking_for_less_changes_nothing_of_the_rest() {
     COUNT.set([0; 3]);
-    proptest!(cases(60), |(genes in genes(), limit in 0..90_000u64)| {
+    proptest!(all_cases(60), |(genes in genes(), limit in 0..90_000u64)| {
         let estate = promising(&made(&genes), &[limit, limit / 2, 0]);
         let Some(scenario) = swept(&estate, &SOME) else { return Ok(()) };
         let settings = Settings { faults: 2, mode: Mode::Settled, most_states: 12, ..Settings::default() };
@@ -232,7 +232,7 @@ fn remembering_changes_nothing_among_health_checks_and_twins() {
 #[test]
 fn worlds_are_written_down_alike_exactly_when_their_canonical_forms_are() {
     COUNT.set([0; 3]);
-    proptest!(cases(150), |(genes in genes(), seeds in any::<[u64; 2]>())| {
+    proptest!(all_cases(150), |(genes in genes(), seeds in any::<[u64; 2]>())| {
         let Some(scenario) = lowered(&made(&genes)) else { return Ok(()) };
         let mut worlds = Vec::new();
         for seed in seeds {
@@ -285,7 +285,7 @@ fn drawn(scenario: &Scenario, faults: [usize; 2], at: usize, seed: u64) -> Scena
 #[test]
 fn whatever_chance_leads_to_a_sweep_has_visited() {
     COUNT.set([0; 3]);
-    proptest!(cases(40), |(genes in genes(), faults in any::<[usize; 2]>(), at in any::<usize>(), seed in any::<u64>())| {
+    proptest!(all_cases(40), |(genes in genes(), faults in any::<[usize; 2]>(), at in any::<usize>(), seed in any::<u64>())| {
         let Some(vocabulary) = swept(&made(&genes).estate(), &SOME) else { return Ok(()) };
         if World::new(&Scenario { script: Vec::new(), ..vocabulary.clone() }).queue.events().count() > 1 {
             return Ok(());
@@ -405,7 +405,7 @@ fn with_twins(genes: &[u8]) -> String {
 #[test]
 fn folding_twins_never_changes_a_verdict() {
     COUNT.set([0; 3]);
-    proptest!(cases(60), |(genes in proptest::collection::vec(any::<u8>(), 90))| {
+    proptest!(all_cases(60), |(genes in proptest::collection::vec(any::<u8>(), 90))| {
         let estate = with_twins(&genes);
         let classes = [FaultClass::Nodes, FaultClass::Resources, FaultClass::Networks, FaultClass::Disks];
         let Some(scenario) = swept(&estate, &classes) else { return Ok(()) };
