@@ -157,9 +157,9 @@ impl Exhaustive {
 
 impl Choices for Exhaustive {
     fn pick(&mut self, site: ChoicePoint, weights: &[u32]) -> usize {
-        let possible: Vec<usize> = (0..weights.len()).filter(|option| weights[*option] > 0).collect();
-        let taken = self.take_option(site, possible.len());
-        let option = possible[taken];
+        let mut possible = (0..weights.len()).filter(|option| weights[*option] > 0);
+        let taken = self.take_option(site, possible.clone().count());
+        let option = possible.nth(taken).expect("one of the possible options is taken");
         self.record_non_default_choice(option == 0, Decision::Picked(site, option));
         option
     }

@@ -208,12 +208,14 @@ impl LiveCluster {
     pub fn snapshot(&self) -> ClusterDescription {
         let (mut now, estate, world) =
             (ClusterDescription::clone(&self.description), self.estate(), self.simulation.world());
-        let mut put = |name: &str, key, value: Json, default: Json| {
-            // A default is left out unless the estate states it.
-            let stated = now.value(name, key);
-            let value = if value != default || *stated == default { value } else { Json::Null };
-            if *stated != value {
-                now.set_value(name, key, value);
+        // Each entry is a key with its value and its default, which is left out unless the estate states it.
+        let mut put = |kind, name: &str, entries: &[(Key, Json, Json)]| {
+            let table = self.description.get(kind, name);
+            for (key, value, default) in entries {
+                let value = if value != default || table[*key] == *default { value } else { &Json::Null };
+                if table[*key] != *value {
+                    now.set_value(name, *key, value.clone());
+                }
             }
         };
         for (id, node) in estate.cluster.nodes.pairs() {
@@ -222,44 +224,29 @@ impl LiveCluster {
                 NodeState::Paused => "Paused",
                 _ => "Down",
             };
-            put(&node.name, Key::NodeState, json!(state), json!("Up"));
+            put(Kind::Node, &node.name, &[(Key::NodeState, json!(state), json!("Up"))]);
         }
         let is_online = |id: ResourceId| world.resources[id].state == ResourceState::Online;
         for (id, role) in estate.groups.pairs() {
             let owner = Some(world.groups[id].owner)
                 .filter(|node| matches!(world.node_state(*node), NodeState::Up | NodeState::Paused));
-            put(
-                &role.name,
-                Key::OwnerNode,
-                json!(owner.map(|node| &estate.cluster.nodes[node].name)),
-                Json::Null,
-            );
+            let owner =
+                (Key::OwnerNode, json!(owner.map(|node| &estate.cluster.nodes[node].name)), Json::Null);
             let runs = role.resources.is_empty() || role.resources.iter().copied().any(is_online);
-            put(
-                &role.name,
-                Key::RolePersistentState,
-                json!(u8::from(world.groups[id].persistent)),
-                json!(u8::from(runs)),
-            );
+            let [wanted, default] = [world.groups[id].persistent, runs].map(|flag| json!(u8::from(flag)));
+            put(Kind::Role, &role.name, &[owner, (Key::RolePersistentState, wanted, default)]);
         }
         for (id, resource) in estate.resources.pairs() {
             let wanted = world.resources[id].wanted;
             let online = is_online(id) || wanted && resource.starts_online && estate.is_alternative(id);
-            put(
-                &resource.name,
-                Key::ResourceState,
-                json!(if online { "Online" } else { "Offline" }),
-                json!("Online"),
-            );
+            let state =
+                (Key::ResourceState, json!(if online { "Online" } else { "Offline" }), json!("Online"));
             // The default persistent state of an address in another subnet depends on the rest of its role,
             // so it is always written.
             let may_stand_by = matches!(resource.kind, ResourceKind::IpAddress { network: Some(network) } if !estate.cluster.networks[network].nodes.contains(world.owner_of(estate, id)));
-            put(
-                &resource.name,
-                Key::ResourcePersistentState,
-                json!(u8::from(wanted)),
-                if may_stand_by && !online { Json::Null } else { json!(u8::from(online)) },
-            );
+            let default = if may_stand_by && !online { Json::Null } else { json!(u8::from(online)) };
+            let persistent = (Key::ResourcePersistentState, json!(u8::from(wanted)), default);
+            put(Kind::Resource, &resource.name, &[state, persistent]);
         }
         self.drop_overwritten_owner_lists(&mut now);
         now

@@ -260,9 +260,8 @@ pub(crate) fn resume_node(cx: &mut StepContext<'_>, node: NodeId, asked: Option<
     cx.world.drains.take(node);
     set_node_paused(cx, node, false, Reason::OperatorResumes);
     cx.set_node_status(node, NodeStatus::Normal, Reason::OperatorResumes);
-    let drained = cx.world.groups.ids().filter(|group| cx.world.groups[*group].drained_from == Some(node));
-    let drained: Vec<GroupId> = drained.collect();
-    for group in cx.world.groups.ids() {
+    let drained = cx.world.groups.positions(|group| group.drained_from == Some(node));
+    for &group in drained.iter().chain(&cx.world.groups_of(NodeSet::of(node))) {
         let state = &mut cx.world.groups[group];
         state.queued &= state.owner != node;
         state.drained_from = state.drained_from.filter(|from| *from != node);

@@ -53,7 +53,7 @@ fn queue_failback_if_window_open(cx: &mut StepContext<'_>, group: GroupId) {
 
 /// Schedules the next opening of a group's failback window, if the group is not on its most preferred owner.
 pub(super) fn schedule_failback_window_opening(cx: &mut StepContext<'_>, group: GroupId) {
-    cx.world.queue.cancel_all(|event| event == Event::FailbackWindowOpened(group));
+    cx.world.queue.cancel_all(|event| matches!(event, Event::FailbackWindowOpened(of) if of == group));
     let Some(FailbackWindow::Hours { start, .. }) = failback_window(cx, group) else { return };
     if !more_preferred_owners(cx, group).is_empty() && does_failback_window_ever_open(cx, group) {
         let start = HOUR.times(u64::from(start)).0;

@@ -53,7 +53,7 @@ fn fail_over_to(cx: &mut StepContext<'_>, group: GroupId, to: NodeId) {
 /// estate's failure rates), and if so schedules the administrator's action.
 fn failover_needs_administrator(cx: &mut StepContext<'_>, group: GroupId) -> bool {
     let rates = &cx.estate.rates;
-    if cx.world.queue.has(|event| event == Event::HelpArrived(group)) {
+    if cx.world.queue.has(|event| matches!(event, Event::HelpArrived(of) if of == group)) {
         return true;
     }
     let covered = cx.draw_whether_succeeds(group, ChoicePoint::Failover, rates.coverage);

@@ -69,7 +69,15 @@ pub(super) struct Validated<'a> {
 }
 
 impl<'a> Checker<'a> {
-    pub(super) fn validate(&mut self, cluster: &LiveCluster) -> &mut Validated<'a> {
+    /// Returns the state before a step, which must follow the step that was checked last, if any.
+    pub(super) fn before(&mut self, step: &PlanStep) -> &Validated<'a> {
+        match self.last {
+            Some(ref last) => last,
+            None => self.validate(step.cluster_before()),
+        }
+    }
+
+    fn validate(&mut self, cluster: &LiveCluster) -> &mut Validated<'a> {
         let snapshot = cluster.snapshot();
         self.last.take_if(|last| !last.snapshot.has_same_files(&snapshot));
         self.last.get_or_insert_with(|| {

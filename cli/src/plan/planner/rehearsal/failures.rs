@@ -195,7 +195,9 @@ impl FailureSimulator<'_> {
                 wanted.read(setting)
             )));
         }
-        if let Some(name) = self.workloads.offline(cluster).difference(&self.workloads.offline(wanted)).next()
+        let offline = self.workloads.offline(cluster);
+        if !offline.is_empty()
+            && let Some(name) = offline.difference(&self.workloads.offline(wanted)).next()
         {
             return Err(Refusal(format!("{name} would stay offline")));
         }

@@ -72,7 +72,7 @@ pub(super) fn assess(
     let before = steps[0].cluster_before();
     let actions: Vec<Action> =
         steps.iter().map(|step| step_to_move_action(before, step)).collect::<Option<_>>()?;
-    let validated = checker.validate(before);
+    let validated = checker.before(&steps[0]);
     let mut trial = Trial::new(*validated.estate.clone()?);
     trial.set_up(&actions, Pace::WhenSettled);
     // A move can only worsen the loss of a node, which `end_state` already tests.
