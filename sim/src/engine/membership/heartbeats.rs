@@ -112,6 +112,13 @@ pub(crate) fn start_heartbeat_timeouts(cx: &mut StepContext<'_>) {
             awaited[observer.index()].insert(node);
         }
     }
+    // Only a node that has missed heartbeats can have removed a peer.
+    let deaf: NodeSet = cx
+        .world
+        .nodes
+        .ids()
+        .filter(|node| !cx.world.peers_with_missed_heartbeats(*node).is_empty())
+        .collect();
     for observer in cx.world.alive().difference(cx.world.links.frozen_nodes).iter() {
         let Some(partition) = cx.world.partition_of(observer) else { continue };
         let expected = partition
@@ -119,7 +126,7 @@ pub(crate) fn start_heartbeat_timeouts(cx: &mut StepContext<'_>) {
             .difference(cx.world.leaving)
             .difference(cx.world.peers_with_missed_heartbeats(observer))
             .difference(awaited[observer.index()]);
-        for node in expected.iter() {
+        for node in expected.difference(partition.nodes.difference(deaf)).iter() {
             if !partition.nodes.contains(node)
                 || regroup::has_removed_peer_from_membership(cx, node, observer)
             {
