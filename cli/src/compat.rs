@@ -6,6 +6,7 @@
 use std::io::Write;
 
 use callboard_sim::model::scenario::Scenario;
+use callboard_sim::renamed_methods;
 use callboard_sim::run::Run;
 use callboard_validator::lesson::Lesson;
 

@@ -16,7 +16,7 @@ use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 // The layers from the top down: a module uses only those below it.
 
 // The subcommands, which parse arguments, run an analysis and choose an output format.
-#[macro_use(renamed, renamed_methods)]
+#[macro_use(renamed)]
 extern crate callboard_sim;
 
 pub mod commands;

@@ -7,6 +7,7 @@ use callboard_sim::model::ids::NodeId;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::Timing;
 use callboard_sim::model::version::{SqlVersion, SsisReleaseNames};
+use callboard_sim::renamed_methods;
 use callboard_sim::run::Run;
 
 use crate::artefact::configuration_file::ConfigurationFile;

@@ -19,7 +19,7 @@
 //! This crate never touches a disk. Files come from a [`files::Files`]: a function that reads them,
 //! [`files::MemoryFiles`], or `callboard::files()`. `docs/library.md` has a complete program for each use.
 
-#[macro_use(renamed, renamed_methods)]
+#[macro_use(renamed)]
 extern crate callboard_sim;
 
 pub mod artefact;

@@ -8,7 +8,7 @@ use callboard_sim::verdict::Assessment;
 use callboard_validator::finding::Finding;
 
 use callboard_validator::check::{
-    LoadedScenario, Refusal, ScenarioLoadResult, judge_findings, try_load_scenario,
+    LoadedScenario, RejectedScenario, ScenarioLoadResult, judge_findings, try_load_scenario,
 };
 use callboard_validator::files::Files;
 use callboard_validator::finding::{Report, Severity};
@@ -32,7 +32,7 @@ pub enum SimulationResult {
     /// The scenario was simulated.
     Played(Box<SimulatedScenario>),
     /// The scenario was not simulated, because Windows clustering would reject its estate.
-    Refused(Refusal),
+    Refused(RejectedScenario),
 }
 
 /// A scenario together with its simulated run.

@@ -27,12 +27,12 @@ impl Load {
     }
 
     /// Returns the total load in one dimension, such as CPU or memory.
-    pub fn sum(&self, of: UnitOf) -> u64 {
+    pub fn sum(&self, of: CpuOrMemoryGetter) -> u64 {
         self.0.iter().filter_map(|(_, units)| of(units)).map(u64::from).sum()
     }
 
     /// Returns the resources on the node that use any of one kind of capacity, CPU or memory.
-    pub fn who(&self, of: UnitOf) -> Vec<usize> {
+    pub fn who(&self, of: CpuOrMemoryGetter) -> Vec<usize> {
         self.0
             .iter()
             .filter(|(_, units)| of(units).is_some_and(|amount| amount > 0))

@@ -304,7 +304,7 @@ fn a_new_service_account_stops_a_live_instance() {
     cluster
         .write(&Setting::from_key("SQL", Key::SqlServiceAccount), &Value::Text(r"CORP\new".to_owned()))
         .unwrap();
-    cluster.simulate(|simulation| simulation.settle(callboard_sim::live::PATIENCE));
+    cluster.simulate(|simulation| simulation.settle(callboard_sim::live::SETTLE_TIMEOUT));
     assert_eq!(cluster.read(&state), Value::OFFLINE);
 }
 

@@ -69,7 +69,7 @@ fn toml_string(text: &str) -> String {
 pub fn fault_step_keys(estate: &Estate, action: &Action) -> Vec<(&'static str, String)> {
     assert!(FaultClass::of(action).is_some(), "only faults are written");
     if let Action::Interruption { fault, lasts } = action {
-        return [words(estate, fault), vec![("lasts", lasts.to_string())]].concat();
+        return [fault_step_keys(estate, fault), vec![("lasts", lasts.to_string())]].concat();
     }
     let node = |node: NodeId| estate.cluster.nodes[node].name.clone();
     let mut keys = vec![("do", action.verb().info().name.to_owned())];

@@ -76,7 +76,7 @@ fn simulate_tasks(
         match next {
             Ok((_, changes)) if changes.is_empty() => {}
             Ok((task, changes)) => {
-                steps.push(PlanStep { title: task.title.clone(), changes, is_simulated: false })
+                steps.push(PlanStep { title: task.title.clone(), changes, is_simulated: false });
             }
             Err(blocked) => return (steps, Some(blocked)),
         }
