@@ -1,5 +1,6 @@
 //! An answer while it is being built: parts with a weight each, which [`Answer::finish`] puts in order.
 
+use crate::json::advice::AdviceV1;
 use crate::json::answer::{AnswerV1, InterruptedRoleV1, RiskV1, TableV1, Verdict};
 use crate::json::availability::{DataLossV1, ListenerV1};
 use crate::json::reasons::VerdictReasonV1;
@@ -29,11 +30,6 @@ pub(crate) enum Urgency {
     /// It must be done before the other steps.
     Preparation,
     Step,
-}
-
-struct Advice {
-    urgency: Urgency,
-    text: String,
 }
 
 /// A fact that an answer lacks, with the way to find it out.
@@ -80,7 +76,7 @@ impl From<String> for Unknown {
 #[derive(Default)]
 pub(crate) struct Answer {
     sentences: Vec<(Weight, String)>,
-    advice: Vec<Advice>,
+    advice: Vec<(Urgency, AdviceV1)>,
     pub(crate) unknown: Vec<Unknown>,
     pub(crate) assumed: Vec<String>,
     pub(crate) table: TableV1,
@@ -111,8 +107,13 @@ impl Answer {
         self.say(Weight::Note, sentences);
     }
 
+    /// Adds advice of any kind. The methods that take text add advice of the kind `other`.
+    pub(crate) fn offer(&mut self, urgency: Urgency, advice: impl IntoIterator<Item = AdviceV1>) {
+        self.advice.extend(advice.into_iter().map(|advice| (urgency, advice)));
+    }
+
     pub(crate) fn urge(&mut self, urgency: Urgency, advice: impl IntoIterator<Item = String>) {
-        self.advice.extend(advice.into_iter().map(|text| Advice { urgency, text }));
+        self.offer(urgency, advice.into_iter().map(AdviceV1::other));
     }
 
     pub(crate) fn advise(&mut self, step: impl Into<String>) {
@@ -133,16 +134,16 @@ impl Answer {
 
     /// Drops advice and unknown facts that repeat the one before, as those of two roles with one cause do.
     pub(super) fn dedup(&mut self) {
-        self.advice.sort_by_key(|advice| advice.urgency);
-        self.advice.dedup_by(|later, earlier| later.text == earlier.text);
+        self.advice.sort_by_key(|(urgency, _)| *urgency);
+        self.advice.dedup_by(|(_, later), (_, earlier)| later.text == earlier.text);
         self.unknown.dedup();
     }
 
     /// Adds the answer to a second question, all of which weighs less than this one.
     pub(crate) fn append(&mut self, other: Answer) {
-        let AnswerV1 { sentences, to_do, unknown, assumed, .. } = other.finish();
+        let AnswerV1 { sentences, advice, unknown, assumed, .. } = other.finish();
         self.notes(sentences);
-        self.advise_all(to_do);
+        self.offer(Urgency::Step, advice);
         self.unknown.extend(unknown.into_iter().map(Unknown::from));
         self.assumed.extend(assumed);
     }
@@ -150,7 +151,7 @@ impl Answer {
     /// Flattens the parts, the heaviest first.
     pub(crate) fn finish(mut self) -> AnswerV1 {
         self.sentences.sort_by_key(|(weight, _)| *weight);
-        self.advice.sort_by_key(|advice| advice.urgency);
+        self.advice.sort_by_key(|(urgency, _)| *urgency);
         AnswerV1 {
             schema: "answer/1",
             verdict: self.verdict,
@@ -162,7 +163,8 @@ impl Answer {
             risks: self.risks,
             by_coin_toss: self.by_coin_toss,
             table: self.table,
-            to_do: self.advice.into_iter().map(|advice| advice.text).collect(),
+            to_do: self.advice.iter().map(|(_, advice)| advice.text.clone()).collect(),
+            advice: self.advice.into_iter().map(|(_, advice)| advice).collect(),
             unknown: self.unknown.into_iter().map(|fact| fact.text).collect(),
             assumed: self.assumed,
             basis: self.basis,

@@ -4,6 +4,7 @@ use callboard_sim::verdict;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::advice::AdviceV1;
 use super::availability::{DataLossV1, ListenerV1};
 use super::reasons::VerdictReasonV1;
 
@@ -40,6 +41,9 @@ pub struct AnswerV1 {
     pub table: TableV1,
     /// The recommended actions, the most important first.
     pub to_do: Vec<String>,
+    /// The recommended actions as data: one entry for each of `to_do`, in the same order.
+    #[serde(default)]
+    pub advice: Vec<AdviceV1>,
     /// The facts that affect the answer and are missing from the estate.
     pub unknown: Vec<String>,
     /// The values that callboard assumed.

@@ -189,12 +189,13 @@ fn hash_plan(mut plan: Json) -> String {
     sha256(plan.to_string().as_bytes())
 }
 
-/// Hashes a plan's summary (`answer`) without the plan hash, which it quotes, and without `to_do`, which
+/// Hashes a plan's summary (`answer`) without the plan hash, which it quotes, and without its advice, which
 /// contains the file name.
 fn hash_plan_summary(answer: &Json, plan_hash: &str) -> String {
     let mut answer = answer.clone();
     if let Some(fields) = answer.as_object_mut() {
         fields.remove("to_do");
+        fields.remove("advice");
     }
     answer.sort_all_objects();
     sha256(answer.to_string().replace(plan_hash, "").as_bytes())

@@ -23,7 +23,7 @@ pub(crate) struct PlanV1 {
     pub(crate) version: &'static str,
     /// The hash that a reviewer approves: the SHA-256 of all other fields except `answer`.
     pub(crate) hash: String,
-    /// The SHA-256 of the plan's summary (the field `answer`), without its advice (`to_do`). Missing before
+    /// The SHA-256 of the plan's summary (the field `answer`), without its advice (`to_do`, `advice`). Missing before
     /// callboard 0.1.2.
     #[schemars(default)]
     pub(crate) answer_hash: String,
