@@ -133,10 +133,7 @@ fn rows_per_fault(sweep: &SweepResult) -> Vec<FaultTableRow<'_>> {
         sweep.found.weak_points.iter().filter(|point| impact::is_needed_by_clients(estate, point.resource))
     {
         let only = Some(point.resource).filter(|one| shares_role_with_database(estate, *one));
-        let is_helper = only.is_some_and(|one| {
-            !estate.resources[one].is_sql_instance_or_availability_group()
-                && estate.intended_config(one).is_none()
-        });
+        let is_helper = estate.is_helper(point.resource);
         for (harm, longest) in fault_effects_with_durations(point) {
             let row = rows.entry((point.fault, harm)).or_insert_with(|| FaultTableRow {
                 representative_fault: &sweep.vocabulary.script[usize::from(point.fault)].action,
@@ -160,8 +157,8 @@ fn rows_per_fault(sweep: &SweepResult) -> Vec<FaultTableRow<'_>> {
 
 fn fault_effects_with_durations(point: &WeakPoint) -> impl Iterator<Item = (FaultEffect, Millis)> {
     let interruption = match (point.outage, point.outage_until_retry) {
-        (Some(outage), _) => (FaultEffect::Outage, outage),
-        (None, Some(outage)) => (FaultEffect::OfflineUntilRetry, outage),
+        (Some(_), _) => (FaultEffect::Outage, point.role_outage),
+        (None, Some(_)) => (FaultEffect::OfflineUntilRetry, point.role_outage),
         (None, None) => (FaultEffect::OfflineUntilRepaired, Millis::ZERO),
     };
     point.wrong.map(|_| (FaultEffect::WrongConfiguration, Millis::ZERO)).into_iter().chain([interruption])

@@ -15,8 +15,10 @@ const MAX_TABLE_ROWS: usize = 8;
 const COLLECTOR_COMMAND: &str = "callboard import --collector -o collect.ps1";
 
 pub(crate) fn import_answer(imported: &Imported, result: &ImportV1) -> AnswerV1 {
-    let counts =
-        imported.counts.iter().zip(["node", "role", "resource", "account"]).filter(|(count, _)| **count > 0);
+    let [nodes, groups, resources, accounts] = imported.counts;
+    // The report and Failover Cluster Manager count roles in the same way.
+    let counts = [nodes, groups - imported.built_in_groups, resources, accounts];
+    let counts = counts.iter().zip(["node", "role", "resource", "account"]).filter(|(count, _)| **count > 0);
     let found = Some(join_list(counts.map(|(count, what)| count_with_noun(*count, what)), "and"))
         .filter(|found| !found.is_empty());
     let cluster = imported

@@ -129,6 +129,9 @@ pub struct PointOfFailureV1 {
     /// For a resource that does not recover at first (`outage_ms` is null), the outage until a later retry
     /// restores it; null if none does.
     pub until_retry_ms: Option<u64>,
+    /// The time for which any service of the resource's role is down, as `what-if` counts it; null if the
+    /// resource does not come back.
+    pub role_outage_ms: Option<u64>,
     /// The wrong configuration that the resource comes online with, if any: `wrong-file`, `wrong-values`,
     /// `defaults` or `default-file`.
     pub wrong: Option<&'static str>,
@@ -293,6 +296,7 @@ fn points_of_failure_to_json(sweep: &SweepResult) -> Vec<PointOfFailureV1> {
             fault: written::describe_fault(estate, action),
             resource: estate.resources[point.resource].name.clone(),
             outage_ms: point.outage.map(|outage| outage.0),
+            role_outage_ms: point.outage.or(point.outage_until_retry).map(|_| point.role_outage.0),
             until_retry_ms: point.outage_until_retry.map(|outage| outage.0),
             wrong: point.wrong.map(EffectiveConfig::name),
             alike: point.alike,

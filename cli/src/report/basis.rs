@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use callboard_sim::model::assumptions::Assumption;
+use callboard_sim::model::estate::Estate;
 use callboard_validator::finding::Report;
 use callboard_validator::rule::Implication;
 use schemars::JsonSchema;
@@ -57,10 +59,19 @@ pub(super) struct ReportLimitsV1 {
 }
 
 #[derive(Serialize, JsonSchema)]
-struct AssumptionV1 {
+pub(super) struct AssumptionV1 {
     /// The name and value of the assumption.
     setting: String,
     meaning: String,
+}
+
+impl AssumptionV1 {
+    pub(super) fn new(estate: &Estate, assumption: Assumption) -> AssumptionV1 {
+        AssumptionV1 {
+            setting: wording::format_assumption(estate, assumption),
+            meaning: to_sentence(assumption.info().meaning),
+        }
+    }
 }
 
 #[derive(Serialize, JsonSchema)]
@@ -97,12 +108,7 @@ impl ReportLimitsV1 {
                     .map(|text| to_sentence(text))
                     .collect(),
             ),
-            assumptions: (swept.found.knobs.iter())
-                .map(|one| AssumptionV1 {
-                    setting: wording::format_assumption(estate, one),
-                    meaning: to_sentence(one.info().meaning),
-                })
-                .collect(),
+            assumptions: swept.found.knobs.iter().map(|one| AssumptionV1::new(estate, one)).collect(),
             default_times: (times.into_iter().take(MAX_LISTED_CAVEATS))
                 .map(|(type_name, online_ms)| DefaultStartTimeV1 { type_name: type_name.clone(), online_ms })
                 .collect(),

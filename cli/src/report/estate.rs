@@ -18,6 +18,7 @@ use super::drawing::ClusterDrawingV1;
 use super::findings::FindingGroupsV1;
 use super::first_action::MostUrgentActionV1;
 use super::roles::{self, RoleSummaryV1};
+use super::source::SourceV1;
 use super::statements::{self, VerdictStatementV1};
 use super::survival::{self, Component};
 use super::table::FailureTableV1;
@@ -42,6 +43,8 @@ pub(crate) struct EstateReportV1 {
     name: String,
     /// The path of the estate file.
     pub(super) path: String,
+    /// When and where the facts were read; null if the estate does not say.
+    source: Option<SourceV1>,
     windows_server: &'static str,
     sql_server: Option<u16>,
     node_count: usize,
@@ -89,6 +92,7 @@ impl EstateReportV1 {
         EstateReportV1 {
             name: super::estate_display_name(estate, &swept.path),
             path: swept.path.clone(),
+            source: SourceV1::of(estate),
             windows_server: estate.cluster.windows.name(),
             sql_server: estate.sql_server.map(|release| release.year()),
             node_count: estate.cluster.nodes.len(),
@@ -106,7 +110,7 @@ impl EstateReportV1 {
             roles: roles
                 .iter()
                 .take(MAX_LISTED_ROLES)
-                .map(|role| RoleSummaryV1::new(estate, &world, *role, &parts, is_uncertain))
+                .map(|role| RoleSummaryV1::new(estate, &world, *role, &parts))
                 .collect(),
             promises: PromiseResultV1::from_sweep(swept, result),
             findings,

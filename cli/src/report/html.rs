@@ -13,7 +13,7 @@ use minijinja::{Environment, UndefinedBehavior, Value};
 use serde::Serialize;
 use serde_json::Value as Json;
 
-use crate::text::phrases::{display_duration, join_list};
+use crate::text::phrases::{display_duration, join_list, rough_duration};
 use crate::text::{count_with_noun, printable_lines};
 
 /// The tag in `base.html` by which callboard recognizes its own pages.
@@ -86,6 +86,10 @@ fn template_environment() -> Environment<'static> {
     environment.set_syntax(syntax.expect("the delimiters are the default ones"));
     environment.set_undefined_behavior(UndefinedBehavior::SemiStrict);
     environment.add_filter("duration", |ms: u64| display_duration(Millis(ms)));
+    environment.add_filter("outage", |ms: u64, is_assumed: bool| match is_assumed {
+        true => rough_duration(Millis(ms)),
+        false => display_duration(Millis(ms)),
+    });
     environment.add_filter("plural", |count: usize, noun: &str| count_with_noun(count, noun));
     environment.add_filter("listed", |items: Vec<String>, glue: &str| join_list(items, glue));
     environment.add_filter("json", to_script_safe_json);

@@ -21,6 +21,7 @@ mod paths;
 pub(crate) mod plan;
 mod replay;
 mod roles;
+mod source;
 mod statements;
 mod survival;
 mod table;
@@ -33,12 +34,14 @@ use callboard_sim::verdict::Assessment;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use self::basis::AssumptionV1;
 use self::calls::ServiceCallsReportV1;
 use self::drawing::ClusterDrawingV1;
 use self::estate::EstateReportV1;
 use self::html::PageTemplate;
 use self::plan::PlanReportV1;
 use self::replay::{FailureTimelineV1, WhatIfSimulation};
+use self::source::SourceV1;
 use crate::answer::{Answer, wording};
 use crate::json::answer::AnswerV1;
 use crate::text::phrases::join_list;
@@ -115,12 +118,16 @@ pub(crate) fn render_what_if_page(
     #[derive(Serialize)]
     struct WhatIfPageData {
         name: String,
+        source: Option<SourceV1>,
+        assumptions: Vec<AssumptionV1>,
         drawing: ClusterDrawingV1,
         replay: FailureTimelineV1,
     }
     let estate = chain.scenario.estate_version(played.before.estate);
     WHAT_IF_PAGE_TEMPLATE.render(&WhatIfPageData {
         name: estate_display_name(estate, path),
+        source: SourceV1::of(estate),
+        assumptions: assessment.assumptions.iter().map(|one| AssumptionV1::new(estate, *one)).collect(),
         drawing: ClusterDrawingV1::from_cluster_state(estate, &played.before),
         replay: FailureTimelineV1::from_run(
             &WhatIfSimulation { action_sequence: chain, outcome: played, assessment, seed },

@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use super::drawing::ClusterDrawingV1;
 use super::estate::EstateReportV1;
+use super::source::SourceV1;
 use super::statements::VerdictStatementV1;
 use crate::answer;
 use crate::json::answer::{AnswerV1, TableV1};
@@ -20,6 +21,8 @@ pub(crate) struct PlanReportV1 {
     path: String,
     title: String,
     cluster: String,
+    /// When and where the facts of the current estate were read; null if it does not say.
+    source: Option<SourceV1>,
     /// The short answer that `callboard plan` gives.
     answer: AnswerV1,
     /// The hash by which the plan is approved; null if the plan is blocked or changes nothing.
@@ -96,6 +99,7 @@ impl PlanReportV1 {
             path: path.to_owned(),
             title: document.title.clone(),
             cluster: document.lineage.cluster.clone(),
+            source: SourceV1::of(plan.initial_cluster.estate()),
             answer: answer::plan::plan_answer(plan, document, &answer::plan::apply_command_advice(path)),
             hash: (is_open && !document.steps.is_empty()).then(|| document.hash.clone()),
             closed_because: document.gate.reason_texts().filter(|_| !is_open).cloned().collect(),

@@ -68,13 +68,7 @@ pub(super) fn describe_role_purpose(estate: &Estate, role: GroupId) -> String {
 }
 
 impl RoleSummaryV1 {
-    pub(super) fn new(
-        estate: &Estate,
-        world: &World,
-        role: GroupId,
-        parts: &[Component<'_>],
-        is_uncertain: bool,
-    ) -> Self {
+    pub(super) fn new(estate: &Estate, world: &World, role: GroupId, parts: &[Component<'_>]) -> Self {
         let (role_name, owner) = (&estate.groups[role].name, world.groups[role].owner);
         let loss = Action::NodePowerOff(owner);
         let found =
@@ -93,7 +87,7 @@ impl RoleSummaryV1 {
             node: estate.cluster.nodes[owner].name.clone(),
             takes_over: moved.filter(|one| one.offline_ms.is_some()).map(|one| one.node.clone()),
             effect: found.and_then(|(_, case)| FailureCellV1::for_role(estate, role, &case.damage, case)),
-            is_uncertain: is_uncertain || found.is_none_or(|(part, _)| part.survives == Survives::Unknown),
+            is_uncertain: found.is_none_or(|(part, _)| part.survives == Survives::Unknown),
             excluded: describe_excluded_nodes(estate, world, role),
             needs: (!needed.is_empty()).then(|| join_list(needed, "and")),
         }

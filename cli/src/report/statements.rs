@@ -53,7 +53,7 @@ enum VerdictComponentGroup {
 
 pub(super) fn build_survival_verdict(estate: &Estate, parts: &[Component<'_>]) -> Vec<VerdictStatementV1> {
     let mut groups: BTreeMap<(VerdictComponentGroup, Survives, bool), Vec<&Component<'_>>> = BTreeMap::new();
-    for part in parts {
+    for part in parts.iter().filter(|part| !part.is_helper(estate)) {
         let survives = part.survives;
         let scope = match part.kind {
             ComponentKind::Site if survives > Survives::Unknown => VerdictComponentGroup::Sites,

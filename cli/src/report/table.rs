@@ -45,10 +45,12 @@ pub(super) struct FailureTableV1 {
     harmless: usize,
     /// The number of faults that interrupt a role but appear in no row of the table.
     left_out: usize,
-    /// Whether missing facts or an incomplete search make every figure uncertain.
+    /// Whether facts are missing or the search is incomplete. Each row says whether that decides for it.
     is_uncertain: bool,
     /// The names of the roles that head the table's columns; empty if there are too many roles.
     columns: Vec<String>,
+    /// Whether any time rests on a start time that is built in, not stated or measured.
+    times_are_assumed: bool,
     rows: Vec<FailureRowV1>,
 }
 
@@ -85,12 +87,14 @@ struct FailureRowV1 {
 pub(super) struct FailureCellV1 {
     role: String,
     damage: HarmV1,
-    /// The longest outage of any of the role's services, in milliseconds; null if the role stays offline.
+    /// The longest time for which any of the role's services is down, in milliseconds; null if the role stays offline.
     offline_ms: Option<u64>,
     /// The resources that the failure affects worst, if the role's other services are less affected.
     only: Vec<String>,
     /// Whether the simulated failure ends with the role shown as Online, although it does not answer.
     is_shown_online: bool,
+    /// The failure that has this effect; null if it is the first of the row.
+    fault: Option<String>,
 }
 
 #[derive(Serialize, JsonSchema)]
@@ -128,12 +132,13 @@ impl FailureTableV1 {
             let is_small = !part.kind.is_server_or_site()
                 && !has_lasting_damage(&part.damage)
                 && worst_damage_and_outage(&part.damage).1 <= server_outage;
+            let is_helper = part.is_helper(estate);
             match rank {
                 MAX_ROWS_PER_COMPONENT_KIND.. => left_out += part.fault_count(),
                 _ => rows.push(FailureRowV1::from_component(
                     swept,
                     part,
-                    is_small || rank >= MAX_INITIALLY_VISIBLE_ROWS,
+                    is_small || is_helper || rank >= MAX_INITIALLY_VISIBLE_ROWS,
                 )),
             }
         }
@@ -149,6 +154,7 @@ impl FailureTableV1 {
             left_out,
             is_uncertain,
             columns: columns.collect(),
+            times_are_assumed: estate.resources.iter().any(|one| one.times_are_assumed),
             rows,
         }
     }
@@ -188,8 +194,16 @@ impl FailureRowV1 {
 fn build_role_cells(estate: &Estate, part: &Component<'_>) -> Vec<FailureCellV1> {
     let mut hits: Vec<(&GroupId, &RoleDamage)> = part.damage.iter().collect();
     hits.sort_by_key(|(_, hit)| Reverse((hit.harm, hit.longest_outage)));
-    let cell = |(role, _): (&GroupId, &RoleDamage)| {
-        FailureCellV1::for_role(estate, *role, &part.damage, &part.cases[0])
+    let cell = |(role, worst): (&GroupId, &RoleDamage)| {
+        let is_source = |case: &Case<'_>| {
+            case.damage
+                .get(role)
+                .is_some_and(|hit| (hit.harm, hit.longest_outage) == (worst.harm, worst.longest_outage))
+        };
+        let source = part.cases.iter().position(is_source).unwrap_or(0);
+        let case = &part.cases[source];
+        let fault = (source > 0).then(|| actions::describe_action(estate, case.fault));
+        Some(FailureCellV1 { fault, ..FailureCellV1::for_role(estate, *role, &part.damage, case)? })
     };
     hits.into_iter().take(MAX_ROLE_COLUMNS).filter_map(cell).collect()
 }
@@ -208,6 +222,7 @@ impl FailureCellV1 {
         let stays_offline = hit.harm == Harm::Offline;
         Some(FailureCellV1 {
             role: name.clone(),
+            fault: None,
             damage: hit.harm.into(),
             offline_ms: (!stays_offline).then_some(hit.longest_outage.0),
             only: only.map(|one| estate.resources[*one].name.clone()).collect(),

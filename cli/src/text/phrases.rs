@@ -64,6 +64,16 @@ pub(crate) fn display_duration(Millis(ms): Millis) -> String {
     }
 }
 
+/// Formats a time that rests on assumed values. It is rounded up, so that no simulated run takes longer.
+pub(crate) fn rough_duration(Millis(ms): Millis) -> String {
+    let step = match ms {
+        ..=10_000 => 1_000,
+        10_001..=120_000 => 5_000,
+        _ => 30_000,
+    };
+    format!("about {}", display_duration(Millis(ms.div_ceil(step).saturating_mul(step))))
+}
+
 /// Capitalizes the first letter, and ends the text with a period unless it is a question.
 pub(crate) fn to_sentence(text: &str) -> String {
     let mut letters = text.trim_end_matches('.').chars();

@@ -43,13 +43,13 @@ pub fn is_needed_by_clients(estate: &Estate, resource: ResourceId) -> bool {
 }
 
 /// Returns the resources that provide a role's service, such as SQL Server, without its supporting disks,
-/// names and agents. A role with only supporting resources returns those.
+/// names, agents and helpers. A role with only supporting resources returns those.
 pub fn services(estate: &Estate, role: GroupId) -> Vec<ResourceId> {
     let used = estate.groups[role]
         .resources
         .iter()
         .copied()
-        .filter(|resource| is_needed_by_clients(estate, *resource));
+        .filter(|resource| is_needed_by_clients(estate, *resource) && !estate.is_helper(*resource));
     let (services, others): (Vec<_>, Vec<_>) =
         used.partition(|resource| estate.resources[*resource].is_service());
     if services.is_empty() { others } else { services }

@@ -245,6 +245,8 @@ pub struct Node {
     pub open_keys: Vec<String>,
     /// Whether each client has remote access to the SSIS DCOM application, indexed by client id.
     pub dcom: Vec<Access>,
+    /// The time at which facts were read on this node, as the estate writes it. It decides nothing.
+    pub read_at: Option<String>,
 }
 
 impl Cluster {

@@ -175,6 +175,22 @@ impl Estate {
             && self.unknown.iter().any(|fact| fact.key == "depends-on" && fact.role(self) == Some(role))
     }
 
+    /// Whether a resource is the telemetry service beside a database, which no client uses. Any other service
+    /// may matter to somebody, whatever its restart policy says.
+    pub fn is_helper(&self, resource: ResourceId) -> bool {
+        let info = &self.resources[resource];
+        let ResourceKind::GenericService { service_name, .. } = &info.kind else { return false };
+        let starts_like = |prefix: &str| {
+            service_name.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix))
+        };
+        let is_telemetry = info.name.starts_with("SQL Server CEIP")
+            || starts_like("SQLTELEMETRY")
+            || starts_like("SSASTELEMETRY")
+            || starts_like("SSISTELEMETRY");
+        let mut members = self.groups[info.group].resources.iter();
+        is_telemetry && members.any(|other| self.resources[*other].is_sql_instance_or_availability_group())
+    }
+
     /// Returns the resources that must work for clients to use a role. This excludes IP addresses that are
     /// only one option of an OR dependency, and helpers of a database (such as its agent) that the estate
     /// keeps offline.

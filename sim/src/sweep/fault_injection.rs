@@ -456,6 +456,11 @@ impl<'a> FaultInjection<'a> {
             watched,
             observed.settled_at.is_some(),
         ));
+        if let Some(roles) =
+            observed.outage_tracker.as_ref().and_then(|watch| watch.ongoing_role_outages(now))
+        {
+            state.add(&roles);
+        }
         *work += state.memory_bytes() as u64;
         // A single run that never settles could fill the memory.
         seen.bytes() <= self.sweep.limits.max_state_bytes_per_fault && !seen.insert(&state, 0)

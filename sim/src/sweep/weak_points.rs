@@ -1,5 +1,7 @@
 //! Measures the damage of each single fault: a temporary outage, a permanent one, or a wrong configuration.
 
+use std::collections::BTreeMap;
+
 use super::exhaustive::Exhaustive;
 use super::sweep_run::SweepRun;
 use crate::decisions::ssis::{self, EffectiveConfig};
@@ -24,6 +26,9 @@ pub struct WeakPoint {
     /// The outage until a timer of the cluster, such as a retry, brings back a resource that was still down
     /// when the cluster settled; `None` if no timer does, or none is needed.
     pub outage_until_retry: Option<Millis>,
+    /// The total time for which any service of the resource's role is down, as a what-if counts it. With
+    /// `outage_until_retry`, it includes the wait for that retry.
+    pub role_outage: Millis,
     /// The number of faults that this result stands for: the simulated one, and the same fault on
     /// interchangeable nodes or groups.
     pub alike: usize,
@@ -47,7 +52,14 @@ impl WeakPoint {
             .zip(total_outage(&other))
             .map(|(one, other)| one.max(other))
             .filter(|_| outage.is_none());
-        WeakPoint { outage, outage_until_retry: until_retry, wrong: self.wrong.max(other.wrong), ..self }
+        let role_outage = self.role_outage.max(other.role_outage);
+        WeakPoint {
+            outage,
+            outage_until_retry: until_retry,
+            role_outage,
+            wrong: self.wrong.max(other.wrong),
+            ..self
+        }
     }
 }
 
@@ -85,6 +97,7 @@ pub fn resources_to_watch(estate: &Estate) -> Vec<ResourceId> {
 pub struct OutageWatch<'a> {
     resources: &'a [ResourceId],
     outages: Vec<ResourceOutages>,
+    roles: Vec<RoleOutages>,
     /// The data for checking only the resources that changed: the last snapshot of the cluster, and each
     /// resource's index among the watched ones; `None` if so few are watched that all are scanned.
     change_detection_state: Option<(AvailabilitySnapshot, IdVec<ResourceId, Option<u16>>)>,
@@ -99,15 +112,38 @@ struct ResourceOutages {
     was_ever_up: bool,
     down_since: Option<SimTime>,
     longest_outage: Millis,
+    /// The index in `roles`. A helper has an entry of its own, because its outage is not the role's.
+    role: usize,
+}
+
+#[derive(Debug, Clone, Copy, Default)]
+struct RoleOutages {
+    /// The number of services that are down, and the time since which there has been one.
+    down: Option<(usize, SimTime)>,
+    ended: Millis,
+}
+
+impl RoleOutages {
+    fn total(&self, now: SimTime) -> Millis {
+        self.ended + self.down.map_or(Millis::ZERO, |(_, since)| now.since(since))
+    }
 }
 
 impl ResourceOutages {
-    fn observe(&mut self, now: SimTime, serves: bool) {
+    fn observe(&mut self, now: SimTime, serves: bool, roles: &mut [RoleOutages]) {
+        let role = &mut roles[self.role];
         match (self.down_since, serves) {
-            (None, false) if self.was_ever_up => self.down_since = Some(now),
+            (None, false) if self.was_ever_up => {
+                self.down_since = Some(now);
+                role.down.get_or_insert((0, now)).0 += 1;
+            }
             (Some(since), true) => {
                 self.longest_outage = self.longest_outage.max(now.since(since));
                 self.down_since = None;
+                match &mut role.down {
+                    Some((count @ 2.., _)) => *count -= 1,
+                    _ => *role = RoleOutages { down: None, ended: role.total(now) },
+                }
             }
             _ => {}
         }
@@ -118,7 +154,13 @@ impl ResourceOutages {
 impl<'a> OutageWatch<'a> {
     /// Starts tracking the outages of `resources`, from the state before the fault.
     pub fn new(estate: &Estate, resources: &'a [ResourceId], world: &World) -> Self {
+        let mut slots = BTreeMap::new();
+        let mut slot = |resource: ResourceId| {
+            let (next, helper) = (slots.len(), estate.is_helper(resource).then_some(resource));
+            *slots.entry((estate.resources[resource].group, helper)).or_insert(next)
+        };
         let state = |resource: &ResourceId| ResourceOutages {
+            role: slot(*resource),
             had_intended_configuration: ssis::effective_config(estate, world, *resource)
                 .is_some_and(|found| !found.is_wrong()),
             was_ever_up: world.serving(estate, *resource),
@@ -133,6 +175,7 @@ impl<'a> OutageWatch<'a> {
         OutageWatch {
             resources,
             outages: resources.iter().map(state).collect(),
+            roles: vec![RoleOutages::default(); slots.len()],
             change_detection_state: changes,
         }
     }
@@ -141,13 +184,17 @@ impl<'a> OutageWatch<'a> {
     pub fn observe(&mut self, estate: &Estate, world: &World) {
         let Some((seen, positions)) = &mut self.change_detection_state else {
             for (resource, state) in self.resources.iter().zip(&mut self.outages) {
-                state.observe(world.now, world.serving(estate, *resource));
+                state.observe(world.now, world.serving(estate, *resource), &mut self.roles);
             }
             return;
         };
         for resource in possibly_changed_resources(estate, world, seen) {
             if let Some(position) = positions[resource] {
-                self.outages[usize::from(position)].observe(world.now, world.serving(estate, resource));
+                self.outages[usize::from(position)].observe(
+                    world.now,
+                    world.serving(estate, resource),
+                    &mut self.roles,
+                );
             }
         }
         seen.update(world);
@@ -175,7 +222,16 @@ impl<'a> OutageWatch<'a> {
             .flatten()
             .filter(|effective| effective.is_wrong());
             let outage = if state.down_since.is_some() { None } else { Some(state.longest_outage) };
-            WeakPoint { fault, resource: *resource, outage, outage_until_retry: None, alike, wrong }
+            let role_outage = self.roles[state.role].total(run.world.now);
+            WeakPoint {
+                fault,
+                resource: *resource,
+                outage,
+                outage_until_retry: None,
+                role_outage,
+                alike,
+                wrong,
+            }
         });
         let mut points: Vec<WeakPoint> =
             all_points.filter(|point| point.outage != Some(Millis::ZERO) || point.wrong.is_some()).collect();
@@ -185,6 +241,7 @@ impl<'a> OutageWatch<'a> {
                 let position = later.position(point.resource);
                 let state = later.outages[position.expect("a point is about a watched resource")];
                 point.outage_until_retry = state.down_since.is_none().then_some(state.longest_outage);
+                point.role_outage = point.role_outage.max(later.roles[state.role].ended);
             }
         }
         points
@@ -221,10 +278,18 @@ impl<'a> OutageWatch<'a> {
             fault,
             resource: *resource,
             outage: Some(state.longest_outage),
+            role_outage: self.roles[state.role].ended.max(state.longest_outage),
             outage_until_retry: None,
             alike,
             wrong: None,
         })
+    }
+
+    /// Returns how long each role has been down, which may have begun with a service that is back; `None` if
+    /// no role has several services.
+    pub(super) fn ongoing_role_outages(&self, now: SimTime) -> Option<Vec<Option<u64>>> {
+        let ongoing = self.roles.iter().map(|role| role.down.map(|(_, since)| now.since(since).0));
+        (self.roles.len() < self.resources.len()).then(|| ongoing.collect())
     }
 
     /// Returns, for each watched resource, whether it was ever up and for how many milliseconds it has been

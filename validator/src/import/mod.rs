@@ -79,6 +79,8 @@ pub struct Imported {
     pub node_names: Vec<String>,
     /// The numbers of nodes, roles, resources and accounts, in this order.
     pub counts: [usize; 4],
+    /// The number of those roles that every cluster has: the core group and Available Storage.
+    pub built_in_groups: usize,
     /// The name and format of each file that was read.
     pub formats: Vec<(String, &'static str)>,
     /// The keys that the generated estate marks as unknown, because no export has their values.
@@ -188,6 +190,11 @@ pub fn import(
             };
             inventory.objects_of_kind(kind).iter().filter(is_written).count()
         });
+    let built_in_groups = inventory
+        .objects_of_kind(ObjectKind::Group)
+        .into_iter()
+        .filter(|one| estate::is_built_in(one))
+        .count();
     let has_only_accounts = inventory.has_only_accounts();
     let (mut files, unknown) = if has_only_accounts {
         let estate = read_output_file(ESTATE_FILE_NAME)
@@ -218,6 +225,7 @@ pub fn import(
         cluster,
         node_names: nodes,
         counts,
+        built_in_groups,
         formats,
         unknown,
         notes,

@@ -338,6 +338,7 @@ impl Lowering<'_, '_> {
                     .map(|key| registry::key_relative_to_hklm(&key.value))
                     .collect(),
                 dcom: self.lower_dcom_access(index),
+                read_at: document.read_at.text().map(str::to_owned),
             });
         }
         nodes.into_iter().collect()

@@ -35,7 +35,7 @@ pub(in crate::answer) fn add_downtime_summary(
         .collect();
     if !unplaced.is_empty() {
         let text = format!(
-            "where {} may fail over to; here every node has a synchronized replica with automatic \
+            "where {} may fail over to; assumed: every node has a synchronized replica with automatic \
              failover. To find out, {QUERY_REPLICA_STATES_ADVICE}",
             join_list(unplaced.clone(), "and")
         );

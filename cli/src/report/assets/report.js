@@ -102,10 +102,17 @@ function followAddress() {
   for (const tab of all(document, ".tabs a")) tab.ariaCurrent = tab.getAttribute("href") === `#${shown.id}` ? "true" : null;
   const link = all(document, "[data-replays]").find((candidate) => replaysOf(candidate).includes(id));
   if (link) open(link, id).focus();
+  else close(true);
 }
 
 for (const link of all(document, "[data-replays]")) {
-  const toggle = () => (panel?.link === link ? close(true) : open(link, replaysOf(link)[0]));
+  const toggle = () => {
+    if (panel?.link === link) return close(true);
+    // A replay gets an entry in the history, so that Back closes it.
+    const id = replaysOf(link)[0];
+    if (location.hash !== `#${id}`) history[panel ? "replaceState" : "pushState"](null, "", `#${id}`);
+    open(link, id);
+  };
   link.role = "button";
   link.ariaExpanded = "false";
   link.closest("tr")?.addEventListener("click", (event) => {

@@ -47,7 +47,7 @@ impl ComponentKind {
 pub struct RoleDamage {
     /// The worst harm of any of its resources.
     pub harm: Harm,
-    /// The longest outage of the role that ends by itself; zero if the role stays offline.
+    /// The longest time for which any of the role's services is down; zero if the role stays offline.
     pub longest_outage: Millis,
     /// The role's resources that suffer the worst damage.
     pub resources: BTreeSet<ResourceId>,
@@ -62,6 +62,8 @@ pub struct Case<'a, T> {
     pub fault: &'a Action,
     /// The effect that the faults have in common.
     pub damage: DamageByRole,
+    /// The verdict of a what-if of the first fault; `None` if none was simulated.
+    pub verdict: Option<Verdict>,
     /// The what-if of the first fault; `None` if the budget did not reach it.
     pub replay: Option<Replay<T>>,
 }
@@ -110,7 +112,7 @@ impl<'a, T> Component<'a, T> {
         self.interrupting_faults.extend((!hits.is_empty()).then_some((fault, equivalent_count)));
         hits.iter().for_each(|(role, hit)| hit.clone().merge_into_damage_map(&mut self.damage, *role));
         if self.cases.iter().all(|case| case.damage != hits) {
-            self.cases.push(Case { fault, damage: hits, replay: None });
+            self.cases.push(Case { fault, damage: hits, verdict: None, replay: None });
         }
     }
 
@@ -118,6 +120,12 @@ impl<'a, T> Component<'a, T> {
     pub fn worst_replay(&self) -> Option<&Replay<T>> {
         let replays = self.cases.iter().filter_map(|case| case.replay.as_ref());
         replays.rev().max_by_key(|replay| replay.assessment.verdict.max(Verdict::YesUnlessAnotherFailure))
+    }
+
+    /// Returns whether its faults interrupt only a helper of a database, which decides nothing.
+    pub fn is_helper(&self, estate: &Estate) -> bool {
+        !self.damage.is_empty()
+            && self.damage.values().flat_map(|hit| &hit.resources).all(|one| estate.is_helper(*one))
     }
 
     /// Counts the component's faults that interrupt a role.
@@ -128,8 +136,9 @@ impl<'a, T> Component<'a, T> {
 
 impl RoleDamage {
     fn from_sweep_outcome(point: &WeakPoint) -> RoleDamage {
-        let longest = point.outage.or(point.outage_until_retry).unwrap_or(Millis::ZERO);
-        RoleDamage { harm: Harm::of(point), longest_outage: longest, resources: [point.resource].into() }
+        let harm = Harm::of(point);
+        let longest_outage = if harm == Harm::Offline { Millis::ZERO } else { point.role_outage };
+        RoleDamage { harm, longest_outage, resources: [point.resource].into() }
     }
 
     fn merge_into_damage_map(mut self, hits: &mut DamageByRole, role: GroupId) {
@@ -165,13 +174,31 @@ pub fn is_power_loss(fault: &Action) -> bool {
     matches!(fault, Action::NodePowerOff(_) | Action::SiteLoss(_))
 }
 
+/// Returns whether a fault hits a node, or a whole site, that is down in the stated state.
+fn is_down_already(estate: &Estate, fault: &Action) -> bool {
+    let is_down = |node| !estate.cluster.nodes[node].starts_up;
+    match (fault, fault.target().0) {
+        (Action::SiteLoss(site), _) => {
+            let site = &estate.cluster.sites[*site];
+            site.nodes.iter().all(is_down) && site.hosts_witness_share != Some(true)
+        }
+        (_, Object::Node(node)) => is_down(node),
+        _ => false,
+    }
+}
+
 /// Groups simulated faults by the component that fails: those that interrupt a role, and every loss of a node
 /// or site. Within each kind, the component with the worst effect comes first.
 pub(super) fn group<'a, T>(vocabulary: &'a Scenario, found: &Exploration) -> Vec<Component<'a, T>> {
     let estate = &vocabulary.estate;
     let mut by_fault: BTreeMap<usize, (usize, DamageByRole)> = BTreeMap::new();
-    for point in found.weak_points.iter().filter(|point| impact::is_needed_by_clients(estate, point.resource))
-    {
+    // A helper is listed only with its own faults, or it would be part of every outage of its database.
+    let counts = |point: &&WeakPoint| {
+        let target = vocabulary.script[usize::from(point.fault)].action.target().0;
+        impact::is_needed_by_clients(estate, point.resource)
+            && (!estate.is_helper(point.resource) || target == Object::Resource(point.resource))
+    };
+    for point in found.weak_points.iter().filter(counts) {
         let (_, hits) =
             by_fault.entry(usize::from(point.fault)).or_insert((point.alike, DamageByRole::new()));
         RoleDamage::from_sweep_outcome(point)
@@ -184,6 +211,9 @@ pub(super) fn group<'a, T>(vocabulary: &'a Scenario, found: &Exploration) -> Vec
         .any(|(line, (alike, _))| *alike > 1 && is_power_loss(&vocabulary.script[*line].action));
     let mut by_part: BTreeMap<(ComponentKind, String), Component<'a, T>> = BTreeMap::new();
     for (line, ScriptStep { action: fault, .. }) in vocabulary.script.iter().enumerate() {
+        if is_down_already(estate, fault) {
+            continue;
+        }
         let harmless = (is_power_loss(fault) && !nodes_are_folded).then(|| (0, DamageByRole::new()));
         let Some((alike, hits)) = by_fault.remove(&line).or(harmless) else { continue };
         let part = by_part
@@ -192,7 +222,9 @@ pub(super) fn group<'a, T>(vocabulary: &'a Scenario, found: &Exploration) -> Vec
         part.add_fault(fault, alike, hits);
     }
     let mut parts = merge_equivalent_components(by_part.into_values());
-    parts.sort_by_key(|part| (part.kind, Reverse(worst_damage_and_outage(&part.damage))));
+    parts.sort_by_key(|part| {
+        (part.kind, part.is_helper(estate), Reverse(worst_damage_and_outage(&part.damage)))
+    });
     parts
 }
 

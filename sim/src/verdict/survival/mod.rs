@@ -32,6 +32,8 @@ const MAX_UNFOLDED_FAULTS: usize = 1_500;
 const REPLAY_BUDGET: usize = 40_000;
 const MIN_REPLAYS: usize = 6;
 const MAX_REPLAYS: usize = 28;
+/// The most cases that get a what-if, with or without a replay, while facts are missing.
+const MAX_WHAT_IFS: usize = 96;
 
 /// Whether the cluster survives every fault of a component, from the best result to the worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -65,8 +67,8 @@ pub struct Survival<'a, T> {
     pub components: Vec<Component<'a, T>>,
     /// Whether every single fault was simulated.
     pub is_complete: bool,
-    /// Whether every result is in doubt: facts are missing, the search is incomplete, or the cluster has no
-    /// quorum from the start.
+    /// Whether the sweep alone proves nothing: facts are missing, the search is incomplete, or the cluster has
+    /// no quorum from the start.
     pub is_uncertain: bool,
 }
 
@@ -81,23 +83,25 @@ impl<'a, T> Survival<'a, T> {
     ) -> Self {
         let (estate, found) = (&swept.faults.estate, swept.single_faults(stop));
         let mut components = components::group(swept.faults, &found);
-        replay_worst_faults(estate, &mut components, suspects, keep);
-        let is_uncertain = swept.evidence.decisive_unknown_settings().next().is_some()
-            || !found.is_complete()
-            || lacks_quorum(estate);
+        let lacks_facts = swept.evidence.decisive_unknown_settings().next().is_some();
+        let is_unsound = !found.is_complete() || lacks_quorum(estate);
+        replay_worst_faults(estate, &mut components, suspects, lacks_facts && !is_unsound, keep);
         let delicate = roles_needing_replay(estate, suspects);
         for component in &mut components {
             let lacks_replay = component.kind.is_server_or_site()
                 && component.worst_replay().is_none()
                 && component.damage.keys().any(|role| delicate.contains(role));
-            let cases = component.cases.iter().map(|case| {
-                (
-                    worst_damage_and_outage(&case.damage).0,
-                    case.replay.as_ref().map(|one| one.assessment.verdict),
-                )
-            });
-            component.survives = decide(&cases.collect::<Vec<_>>(), is_uncertain, lacks_replay);
+            let cases: Vec<_> = component
+                .cases
+                .iter()
+                .map(|case| (worst_damage_and_outage(&case.damage).0, case.verdict))
+                .collect();
+            // A what-if tries the missing facts itself, so they leave only the cases without one in doubt.
+            let is_uncertain =
+                is_unsound || lacks_facts && cases.iter().any(|(_, verdict)| verdict.is_none());
+            component.survives = decide(&cases, is_uncertain, lacks_replay);
         }
+        let is_uncertain = lacks_facts || is_unsound;
         Survival { components, is_complete: found.is_complete(), is_uncertain }
     }
 }
@@ -151,11 +155,12 @@ fn roles_needing_replay(estate: &Estate, suspects: &[GroupId]) -> BTreeSet<Group
         .collect()
 }
 
-/// Replays as many cases as the budget allows.
+/// Replays as many cases as the budget allows. With `lacks_facts`, further cases get only a verdict.
 fn replay_worst_faults<T>(
     estate: &Estate,
     components: &mut [Component<'_, T>],
     suspects: &[GroupId],
+    lacks_facts: bool,
     mut keep: impl FnMut(&WhatIfSequence, &WhatIfSequenceOutcome, &Assessment) -> T,
 ) {
     let mut candidates = Vec::new();
@@ -174,14 +179,25 @@ fn replay_worst_faults<T>(
     }
     candidates.sort_by_key(|(turn, _)| *turn);
     let size = (estate.cluster.nodes.len() * estate.resources.len()).max(1);
-    candidates.truncate((REPLAY_BUDGET / size).clamp(MIN_REPLAYS, MAX_REPLAYS));
+    let replays = (REPLAY_BUDGET / size).clamp(MIN_REPLAYS, MAX_REPLAYS);
+    candidates.truncate(if lacks_facts {
+        (REPLAY_BUDGET / size).clamp(replays, MAX_WHAT_IFS)
+    } else {
+        replays
+    });
     let mut trial = Trial::new(estate.clone());
-    let options = AssessmentOptions { roles_with_doubtful_failover: suspects, skips_further_failures: false };
     for (number, (_, case)) in (1..).zip(candidates) {
         trial.set_up([case.fault], Pace::Together);
-        let (simulated, assessment) = trial.assess(options);
-        let kept = keep(trial.what_if(), &simulated, &assessment);
-        case.replay = Some(Replay { number, assessment, kept });
+        let is_shown = number <= replays;
+        let (simulated, assessment) = trial.assess(AssessmentOptions {
+            roles_with_doubtful_failover: suspects,
+            skips_further_failures: !is_shown,
+        });
+        case.verdict = Some(assessment.verdict);
+        if is_shown {
+            let kept = keep(trial.what_if(), &simulated, &assessment);
+            case.replay = Some(Replay { number, assessment, kept });
+        }
     }
 }
 

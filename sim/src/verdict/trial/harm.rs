@@ -57,6 +57,7 @@ mod tests {
             resource: ResourceId::from_index(0),
             outage: outage.map(Millis),
             outage_until_retry: until_retry.map(Millis),
+            role_outage: Millis::ZERO,
             alike: 1,
             wrong: is_wrong.then_some(EffectiveConfig::WrongFile),
         })

@@ -95,7 +95,7 @@ impl Subject {
         for row in self.rows() {
             let mut expected: BTreeMap<String, (usize, Option<u64>)> = BTreeMap::new();
             for point in points.extract_if(.., |point| items(&row["faults"]).contains(&point["fault"])) {
-                let time = point["outage_ms"].as_u64().or(point["until_retry_ms"].as_u64());
+                let time = point["role_outage_ms"].as_u64();
                 let rank = match (time, point["wrong"].is_null(), point["outage_ms"].is_null()) {
                     (None, ..) => 3,
                     (_, false, _) => 2,
@@ -140,6 +140,15 @@ impl Subject {
                 text(shown)
             );
             assert_lanes_show_outages(&case["replay"]);
+            for cell in items(&row["cells"]).iter().filter(|cell| !cell["offline_ms"].is_null()) {
+                let replayed = items(&answer["roles"]).iter().find(|hit| hit["role"] == cell["role"]);
+                let replayed = replayed.and_then(|hit| hit["offline_ms"].as_u64());
+                assert!(
+                    replayed <= cell["offline_ms"].as_u64(),
+                    "{}: {replayed:?} above {cell}",
+                    case["command"]
+                );
+            }
             if let Some(node) = string(&case["fault"]).strip_prefix("node-power-off ") {
                 for hit in items(&answer["roles"]).iter().filter(|hit| !hit["offline_ms"].is_null()) {
                     let listed =
@@ -212,11 +221,24 @@ impl Subject {
                 ));
                 let is_right = match cell["offline_ms"].as_u64() {
                     None => ["stays offline", "no answer"].contains(&shown.trim_end_matches('?')),
+                    Some(ms) if self.report["failures"]["times_are_assumed"] == true => {
+                        let figures = shown
+                            .strip_prefix("about ")
+                            .unwrap()
+                            .split(' ')
+                            .filter_map(|word| word.parse().ok());
+                        let figures: Vec<u64> = figures.collect();
+                        let seconds = if shown.contains("min") {
+                            figures[0] * 60 + figures.get(1).unwrap_or(&0)
+                        } else {
+                            figures[0]
+                        };
+                        shown.contains('h') || (ms..ms + 30_000).contains(&(seconds * 1000))
+                    }
                     Some(..120_000) => shown.trim_end_matches('?') == seconds(&cell["offline_ms"]),
                     Some(ms) => shown.starts_with(&format!("{} min", (ms + 500) / 60_000)),
                 };
-                let is_uncertain = row["survives"] == "unknown"
-                    || self.report["failures"]["is_uncertain"] == true && cell["damage"] == "outage";
+                let is_uncertain = row["survives"] == "unknown";
                 assert!(is_right && shown.ends_with('?') == is_uncertain, "{shown}: {cell}");
             }
         }

@@ -64,6 +64,9 @@ pub struct NodeDocument {
     /// The node's CPU and memory capacity. Default: the capacity in `nodes`; without either, the load is not
     /// checked.
     pub capacity: CpuAndMemoryDocument,
+    /// The time at which the collector ran on this node, such as `2026-03-14T20:00:00Z`. `import` writes it,
+    /// pages show it, and `diff` ignores it. Default: none.
+    pub read_at: Field<String>,
     /// Services installed on the node.
     pub service: Vec<Located<ServiceDocument>>,
     /// Files on the node's own disks.

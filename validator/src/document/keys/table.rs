@@ -227,6 +227,7 @@ keys! {
         NodeFolders "folder" => set_by_cmdlet(Table(T::Folder)).read_from_export(L::SsisSettings).not_settable(CANNOT_CHANGE_FOLDERS_HELP),
         NodeCapacity "capacity" => non_windows_key(Table(T::Units)),
         OpenKeys "open-keys" => non_windows_key(UnorderedList(M::RegistryKey)),
+        ReadAt "read-at" => non_windows_key(PLAIN_TEXT_VALUE_TYPE),
     }
 
     Role ["group"] in L::Roles {

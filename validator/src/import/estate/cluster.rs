@@ -4,13 +4,15 @@ use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
 
 use callboard_sim::model::version::{WindowsVersion, ssis_versions_of_service};
+use jiff::Timestamp;
 
 use super::EstateBuilder;
 use super::artefacts::{FileTablesByLocation, StorageLocation};
 use super::roles::{has_known_role, instance_service_names, resource_type_of};
 use super::section::EstateSection;
 use crate::import::inventory::{
-    ALL_SERVICES_KNOWN_PROPERTY, DEFAULTS_OMITTED_PROPERTY, FactValue, InventoryObject,
+    ALL_SERVICES_KNOWN_PROPERTY, COLLECTION_TIME_PROPERTY, DEFAULTS_OMITTED_PROPERTY, FactValue,
+    InventoryObject,
 };
 use crate::import::record::ObjectKind;
 use crate::words::names::{folded, strip_prefix_ignore_case};
@@ -188,6 +190,9 @@ impl EstateBuilder<'_> {
             section.set_text("subnet", self.node_subnet(node).as_deref());
             section.set_text("site", self.node_site(node));
             section.set_text("registry", self.write_registry_export(node).as_deref());
+            let read_at =
+                node.number_fact(COLLECTION_TIME_PROPERTY).and_then(|at| Timestamp::from_second(at).ok());
+            section.set_text("read-at", read_at.map(|at| at.to_string()).as_deref());
             section.mark_unknown_if_missing(&["node-id", "state"]);
             for (key, is_known) in [
                 ("node-weight", node.has_fact(DEFAULTS_OMITTED_PROPERTY)),

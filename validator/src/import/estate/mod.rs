@@ -16,6 +16,7 @@ use super::notes::Notes;
 use crate::check;
 use crate::finding::{Finding, Severity};
 use crate::source::files::MemoryFiles;
+pub(super) use roles::is_built_in;
 use section::EstateSection;
 
 /// The file name of the generated estate.

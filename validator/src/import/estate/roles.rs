@@ -45,6 +45,12 @@ pub(super) fn instance_service_names(resource: &InventoryObject) -> Option<[Stri
     })
 }
 
+/// Whether a group is one that every cluster has, and that Failover Cluster Manager does not list as a role.
+pub(in crate::import) fn is_built_in(role: &InventoryObject) -> bool {
+    matches!(role.number_fact("GroupType"), Some(1 | 2))
+        || BUILT_IN_GROUPS.iter().any(|name| same_name(name, role.name()))
+}
+
 impl<'a> EstateBuilder<'a> {
     pub(super) fn add_roles(&mut self, contents: &mut FileTablesByLocation) {
         let inventory = self.inventory;
@@ -137,10 +143,6 @@ impl<'a> EstateBuilder<'a> {
     /// as an empty role would be.
     pub(super) fn has_role_with_missing_resources(&self, resources: &[&'a InventoryObject]) -> bool {
         let with_resources = role_names_of(resources);
-        let is_built_in = |role: &InventoryObject| {
-            matches!(role.number_fact("GroupType"), Some(1 | 2))
-                || BUILT_IN_GROUPS.iter().any(|name| same_name(name, role.name()))
-        };
         !self.inventory.fully_listed_kinds.contains(&ObjectKind::Resource)
             && self.inventory.objects_of_kind(ObjectKind::Group).into_iter().any(|role| {
                 !with_resources.contains(&folded(role.name()))

@@ -1,0 +1,20 @@
+# A clustered SQL Server on N1, with further resources: `sales NODES RESOURCES`.
+sales() {
+    cat > estate.toml <<END
+windows-server = "2022"
+quorum = { quorum-resource = "Witness" }
+node = [$1]
+group = [{ name = "Cluster Group", owner-node = "N2" }, { name = "Sales", owner-node = "N1" }]
+resource = [
+    { name = "Witness", type = "Cloud Witness", group = "Cluster Group" },
+    { name = "Data", type = "Physical Disk", group = "Sales" },
+    { name = "IP", type = "IP Address", group = "Sales", address = "192.0.2.30" },
+    { name = "SQLV1", type = "Network Name", group = "Sales", depends-on = ["IP"] },
+    { name = "SQL Server", type = "SQL Server", group = "Sales", depends-on = ["SQLV1", "Data"] },
+    $2
+]
+END
+}
+
+# The text of the row of the table of failures that has this name.
+row() { callboard report estate.toml -o - | tr '\n' ' ' | sed 's/<tr/\n&/g' | grep '^<tr class="part"> *<th scope="row">\(<a[^>]*>\)\?'"$1[ <]" | sed 's/<\/tr>.*//; s/<[^>]*>/ /g; s/&quot;/"/g' | tr -s ' ' | sed 's/^ //'; }

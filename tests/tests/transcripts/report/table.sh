@@ -1,0 +1,44 @@
+## The table, the replay and sweep count an outage from the first service that stops to the last that is back
+sales '{ name = "N1", service = [{ name = "Loader" }] }, { name = "N2", service = [{ name = "Loader" }] }' \
+    '{ name = "Loader", type = "Generic Service", group = "Sales", service-name = "Loader", depends-on = ["SQL Server"], online-time = "2min" }'
+callboard what-if estate.toml service-hang "SQL Server" --format json | grep -m 1 offline_ms
+callboard sweep estate.toml --only hangs | grep '"SQL Server" hangs'
+row "SQL Server"
+#>         "offline_ms": 170500,
+#> "SQL Server" hangs                                   "Sales"              offline for 2 min 51 s
+#> SQL Server "SQL Server" hangs, or 3 other failures about 3 min
+
+## A fact that was not read leaves only the rows unknown that it can change
+sales '{ name = "N1", service = [{ name = "Loader" }] }, { name = "N2", unknown = ["service"] }, { name = "N3", node-weight = 0 }' \
+    '{ name = "Loader", type = "Generic Service", group = "Sales", service-name = "Loader", possible-owners = ["N1", "N2"] }'
+row N1; row N2; row N3
+#> N1 N1 loses power, or 2 other failures about 45 s?
+#> N2 not affected
+#> N3 not affected
+
+## A node that is down has no row, and neither has a site whose nodes are all down
+sales '{ name = "N1", site = "A" }, { name = "N2", site = "A" }, { name = "N3", site = "Far", state = "Down" }'
+row N1; row N3; row Far
+#> N1 N1 loses power, or 2 other failures about 45 s
+
+## The telemetry service has a row of its own, and is no part of the database's outage, whatever it is called
+sales '{ name = "N1", service = [{ name = "SqlTelemetry$A" }] }, { name = "N2", service = [{ name = "SqlTelemetry$A" }] }' \
+    '{ name = "Usage", type = "Generic Service", group = "Sales", service-name = "SqlTelemetry$A" }'
+row Data; row Usage
+callboard report estate.toml | grep -c Usage
+#> Data All nodes lose "Data", or 6 other failures stays offline
+#> Usage "Usage" hangs, or 3 other failures no answer only Usage
+#> 0
+
+## Each page says when and where its facts were read, and a later reading alone is no difference
+sales '{ name = "N1", read-at = "2026-03-14T20:00:00Z" }, { name = "N2", read-at = "2026-03-16T08:00:00+01:00" }'
+callboard report estate.toml -o - | grep -o '<b>Facts read.*'
+callboard what-if estate.toml lose N1 --format html | grep -o '<b>Facts read.*'
+sed 's/2026-03/2026-04/g' estate.toml > later.toml
+callboard diff estate.toml later.toml | head -1
+sales '{ name = "N1", read-at = "last week" }, { name = "N2" }'
+callboard report estate.toml -o - | grep -o 'The file does not say.*'
+#> <b>Facts read on 2026-03-14 to 2026-03-16</b>, on N1 and N2.
+#> <b>Facts read on 2026-03-14 to 2026-03-16</b>, on N1 and N2.</p>
+#> No difference between estate.toml and later.toml in 28 simulated cases.
+#> The file does not say when its facts were read.
