@@ -1,12 +1,9 @@
 //! Simulated plan steps. Each change keeps the cluster's state before and after it.
 
-use std::collections::BTreeMap;
-
 use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Value};
-use callboard_validator::words::names::same_name;
 
 /// The assumed duration of one command of the change script.
 pub(crate) const ASSUMED_COMMAND_DURATION: Millis = Millis::seconds(1);
@@ -15,7 +12,7 @@ pub(crate) const SERVICE_START_STOP_TIME: Millis = Millis::seconds(5);
 
 /// Whether the object whose setting changes is kept, created or removed by the step.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ObjectLifecycleEffect {
+pub(crate) enum Lifecycle {
     /// The object that owns the setting exists both before and after the plan step.
     Kept,
     /// The plan step has just created the object that has the setting. The setting's old value is a Windows
@@ -27,11 +24,12 @@ pub(crate) enum ObjectLifecycleEffect {
 }
 
 /// The simulated change of one cluster setting, with the cluster's state before and after it.
+#[derive(Clone)]
 pub(crate) struct SettingChange {
     pub(crate) setting: Setting,
     pub(crate) from: Value,
     pub(crate) to: Value,
-    pub(crate) effect_on_object: ObjectLifecycleEffect,
+    pub(crate) lifecycle: Lifecycle,
     /// The settings that the same command also changes, with old and new value. They have no command of their
     /// own.
     pub(crate) implied_changes: Vec<(Setting, Value, Value)>,
@@ -42,6 +40,7 @@ pub(crate) struct SettingChange {
 }
 
 /// One step of a change plan: one or more setting changes that must be made together.
+#[derive(Clone)]
 pub(crate) struct PlanStep {
     pub(crate) title: String,
     pub(crate) changes: Vec<SettingChange>,
@@ -159,18 +158,18 @@ impl SettingChange {
         before: &LiveCluster,
         setting: &Setting,
         to: &Value,
-        lifecycle: ObjectLifecycleEffect,
+        lifecycle: Lifecycle,
         implied: &[(Setting, Value)],
     ) -> Result<SettingChange, Refusal> {
         let mut after = before.clone();
-        if lifecycle != ObjectLifecycleEffect::Removed {
+        if lifecycle != Lifecycle::Removed {
             apply_and_verify(&mut after, setting, to, implied)?;
         }
         Ok(SettingChange {
             setting: setting.clone(),
             from: before.read(setting),
             to: to.clone(),
-            effect_on_object: lifecycle,
+            lifecycle,
             implied_changes: implied
                 .iter()
                 .map(|(setting, to)| (setting.clone(), before.read(setting), to.clone()))
@@ -184,7 +183,7 @@ impl SettingChange {
     pub(super) fn redo(&self, cluster: &mut LiveCluster) -> Result<(), Refusal> {
         let implied: Vec<_> =
             self.implied_changes.iter().map(|(setting, _, to)| (setting.clone(), to.clone())).collect();
-        if self.effect_on_object == ObjectLifecycleEffect::Removed {
+        if self.lifecycle == Lifecycle::Removed {
             Ok(())
         } else {
             apply_and_verify(cluster, &self.setting, &self.to, &implied)
@@ -198,7 +197,7 @@ impl SettingChange {
             .rev()
             .map(|(setting, from, _)| (setting.clone(), from.clone()))
             .collect();
-        if self.effect_on_object == ObjectLifecycleEffect::Created {
+        if self.lifecycle == Lifecycle::Created {
             Ok(())
         } else {
             apply_and_verify(cluster, &self.setting, &self.from, &implied)
@@ -234,50 +233,4 @@ impl PlanStep {
     pub(crate) fn cluster_after(&self) -> &LiveCluster {
         &self.last_change().cluster_after
     }
-
-    /// Appends to the plan step's title the other resources that move with the step's resource to another
-    /// role, because of dependencies.
-    pub(super) fn add_moved_resources_to_title(&mut self) {
-        let Setting::Resource(moved) = &self.last_change().setting else { return };
-        let (before, after) = (self.cluster_before().description(), self.cluster_after().description());
-        let mut others = before.names(Kind::Resource);
-        others.retain(|name| {
-            !same_name(name, moved)
-                && after.has(Kind::Resource, name)
-                && before.role_of(name) != after.role_of(name)
-        });
-        if !others.is_empty() {
-            self.title += &format!(", and with it {}", others.join(", "));
-        }
-    }
-}
-
-/// Records each change's side effects on the other planned settings, which the script reads to infer its
-/// progress. Returns all planned settings. Names that differ only in case are given the same spelling.
-pub(super) fn record_side_effects(steps: &mut [PlanStep]) -> Vec<Setting> {
-    let mut settings = BTreeMap::new();
-    for change in steps.iter_mut().flat_map(|step| &mut step.changes) {
-        change.setting =
-            settings.entry(change.setting.identity()).or_insert_with(|| change.setting.clone()).clone();
-    }
-    for step in steps {
-        let created_or_removed: Vec<String> = step
-            .changes
-            .iter()
-            .filter(|change| change.effect_on_object != ObjectLifecycleEffect::Kept)
-            .map(|change| change.setting.identity())
-            .collect();
-        for change in &mut step.changes {
-            for (identity, setting) in &settings {
-                let (from, to) = (change.cluster_before.read(setting), change.cluster_after.read(setting));
-                if !from.is_equivalent_to(&to)
-                    && *identity != change.setting.identity()
-                    && !created_or_removed.contains(identity)
-                {
-                    change.side_effects.push((setting.clone(), from, to));
-                }
-            }
-        }
-    }
-    settings.into_values().collect()
 }

@@ -8,11 +8,11 @@ use callboard_validator::change::{LiveCluster, Setting, Value, Volume, parent_of
 use callboard_validator::survey::paths::{canonical, file_name};
 use callboard_validator::words::names::same_name;
 
-use super::PlanMilestone::*;
-use super::PlanTask;
-use crate::plan::planner::differences::{ClusterDifferences, read_setting_even_offline};
+use super::Milestone::*;
+use super::Task;
+use crate::plan::planner::differences::{Differences, read_setting_even_offline};
 use crate::plan::planner::services::{WindowsServiceKind, resources_of_service};
-use crate::plan::planner::step::ObjectLifecycleEffect;
+use crate::plan::planner::step::Lifecycle;
 
 /// A Windows service on one node.
 #[derive(Clone, Copy)]
@@ -65,59 +65,49 @@ fn services_reading_setting<'a>(cluster: &'a LiveCluster, setting: &Setting) -> 
     readers
 }
 
-fn reconfigured_services<'a>(
-    differences: &'a ClusterDifferences<'_>,
-) -> impl Iterator<Item = NodeService<'a>> {
-    differences.pending_changes.iter().flat_map(|(setting, _)| match setting {
+fn reconfigured_services<'a>(differences: &'a Differences) -> impl Iterator<Item = NodeService<'a>> {
+    differences.changes.iter().flat_map(|(setting, _)| match setting {
         Setting::ServiceAccount { node, service }
             if differences.service_class(service) != WindowsServiceKind::NotSimulated =>
         {
             vec![NodeService { node, service }]
         }
-        _ => services_reading_setting(differences.current_cluster, setting),
+        _ => services_reading_setting(&differences.current, setting),
     })
 }
 
-pub(super) fn resources_to_restart(differences: &ClusterDifferences<'_>) -> Vec<String> {
+pub(super) fn resources_to_restart(differences: &Differences) -> Vec<String> {
     reconfigured_services(differences)
         .flat_map(|one| {
             // The SQL Server tools stop a clustered instance, no matter which node they run on.
             let stops_anywhere =
                 differences.service_class(one.service) == WindowsServiceKind::ClusteredSqlInstance;
-            resources_of_service(differences.current_cluster, one.service).into_iter().filter(
-                move |resource| {
-                    stops_anywhere || node_owns_resource(differences.current_cluster, one.node, resource)
-                },
-            )
+            resources_of_service(&differences.current, one.service).into_iter().filter(move |resource| {
+                stops_anywhere || node_owns_resource(&differences.current, one.node, resource)
+            })
         })
         .collect()
 }
 
 /// Orders a task after the stop, and before the start, of every service that reads its setting.
-fn schedule_while_services_stopped(
-    mut task: PlanTask,
-    differences: &ClusterDifferences<'_>,
-    setting: &Setting,
-) -> PlanTask {
-    for one in services_reading_setting(differences.current_cluster, setting) {
-        task = task.requires_milestone(ServiceStopped, &one.label()).requires_milestone_for_each(
-            ResourceStopped,
-            &resources_of_service(differences.current_cluster, one.service),
-        );
+fn schedule_while_services_stopped(mut task: Task, differences: &Differences, setting: &Setting) -> Task {
+    for one in services_reading_setting(&differences.current, setting) {
+        task = task
+            .requires(ServiceStopped, &one.label())
+            .requires_each(ResourceStopped, &resources_of_service(&differences.current, one.service));
     }
-    for one in services_reading_setting(&differences.desired_cluster, setting) {
-        task = task.provides_milestone(ServiceConfigured, &one.label()).provides_milestone_for_each(
-            ResourceConfigured,
-            &resources_of_service(&differences.desired_cluster, one.service),
-        );
+    for one in services_reading_setting(&differences.desired, setting) {
+        task = task
+            .provides(ServiceConfigured, &one.label())
+            .provides_each(ResourceConfigured, &resources_of_service(&differences.desired, one.service));
     }
-    task.requires_milestone(ServicesInstalled, "")
+    task.requires(ServicesInstalled, "")
 }
 
 /// Returns the services that the plan changes. A service on the node that owns its cluster resource comes
 /// last, so that ending the outage does not depend on another node.
-fn changed_services<'a>(differences: &'a ClusterDifferences<'_>) -> Vec<NodeService<'a>> {
-    let changed = differences.pending_changes.iter().filter_map(|(setting, _)| match setting {
+fn changed_services<'a>(differences: &'a Differences) -> Vec<NodeService<'a>> {
+    let changed = differences.changes.iter().filter_map(|(setting, _)| match setting {
         Setting::StartType { node, service }
         | Setting::ServiceAccount { node, service }
         | Setting::Service { node, service } => Some(NodeService { node, service }),
@@ -126,9 +116,9 @@ fn changed_services<'a>(differences: &'a ClusterDifferences<'_>) -> Vec<NodeServ
     let mut services: Vec<NodeService<'_>> = changed.chain(reconfigured_services(differences)).collect();
     services.sort_by_cached_key(|one| {
         (
-            resources_of_service(&differences.desired_cluster, one.service)
+            resources_of_service(&differences.desired, one.service)
                 .iter()
-                .any(|resource| node_owns_resource(&differences.desired_cluster, one.node, resource)),
+                .any(|resource| node_owns_resource(&differences.desired, one.node, resource)),
             one.label().to_lowercase(),
         )
     });
@@ -136,21 +126,20 @@ fn changed_services<'a>(differences: &'a ClusterDifferences<'_>) -> Vec<NodeServ
     services
 }
 
-pub(super) fn service_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
+pub(super) fn service_tasks(differences: &Differences) -> Vec<Task> {
     let (mut tasks, restarted) =
         (Vec::new(), reconfigured_services(differences).map(NodeService::label).collect::<Vec<_>>());
     for one in changed_services(differences) {
         let (name, node, service) = (one.label(), one.node.to_owned(), one.service.to_owned());
         let task = |title| {
-            PlanTask::new(title).provides_milestone(ServiceConfigured, &name).provides_milestone_for_each(
-                ResourceConfigured,
-                &resources_of_service(&differences.desired_cluster, one.service),
-            )
+            Task::new(title)
+                .provides(ServiceConfigured, &name)
+                .provides_each(ResourceConfigured, &resources_of_service(&differences.desired, one.service))
         };
         let start_type = Setting::StartType { node: node.clone(), service: service.clone() };
         let class = differences.service_class(one.service);
         let stops = class != WindowsServiceKind::ClusteredSqlInstance
-            && differences.current_cluster.read(&one.state_setting()) == Value::RUNNING
+            && differences.current.read(&one.state_setting()) == Value::RUNNING
             && (differences.desired_value(&one.state_setting()) == Some(&Value::STOPPED)
                 || restarted.iter().any(|other| same_name(other, &name)));
         let mut stop = task(format!("Stop {name}"));
@@ -158,58 +147,51 @@ pub(super) fn service_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTas
             None => {}
             Some(Value::None) => tasks.push(
                 task(format!("Uninstall {name}"))
-                    .with_setting_write(start_type, Value::None)
-                    .requires_milestone(ServiceStopped, &name)
-                    .requires_milestone_for_each(
-                        ResourceStopped,
-                        &resources_of_service(differences.current_cluster, one.service),
-                    ),
+                    .with_write(start_type, Value::None)
+                    .requires(ServiceStopped, &name)
+                    .requires_each(ResourceStopped, &resources_of_service(&differences.current, one.service)),
             ),
-            Some(to) if differences.current_cluster.read(&start_type) == Value::None => {
+            Some(to) if differences.current.read(&start_type) == Value::None => {
                 tasks.push(
                     task(format!("Install {name}"))
-                        .with_setting_write(start_type, to)
-                        .provides_milestone(ServicesInstalled, ""),
+                        .with_write(start_type, to)
+                        .provides(ServicesInstalled, ""),
                 );
             }
             Some(to) if stops => {
-                stop =
-                    task(format!("Stop {name}, with the start type {to}")).with_setting_write(start_type, to);
+                stop = task(format!("Stop {name}, with the start type {to}")).with_write(start_type, to);
             }
             Some(to) => tasks.push(
                 task(format!("Set the start type of {name} to {to}"))
-                    .with_setting_write(start_type, to)
-                    .requires_milestone_for_each(
-                        ResourceStopped,
-                        &resources_of_service(differences.current_cluster, one.service),
-                    ),
+                    .with_write(start_type, to)
+                    .requires_each(ResourceStopped, &resources_of_service(&differences.current, one.service)),
             ),
         }
-        tasks.extend(stops.then(|| {
-            stop.with_setting_write(one.state_setting(), Value::STOPPED)
-                .provides_milestone(ServiceStopped, &name)
-        }));
+        tasks.extend(
+            stops.then(|| {
+                stop.with_write(one.state_setting(), Value::STOPPED).provides(ServiceStopped, &name)
+            }),
+        );
         let account = Setting::ServiceAccount { node, service };
         tasks.extend(differences.desired_value(&account).map(|to| {
-            let task = task(format!("Run {name} as {to}")).with_setting_write(account.clone(), to.clone());
+            let task = task(format!("Run {name} as {to}")).with_write(account.clone(), to.clone());
             match class {
                 WindowsServiceKind::NotSimulated => task,
-                _ => task.requires_milestone(ServiceStopped, &name).requires_milestone_for_each(
-                    ResourceStopped,
-                    &resources_of_service(differences.current_cluster, one.service),
-                ),
+                _ => task
+                    .requires(ServiceStopped, &name)
+                    .requires_each(ResourceStopped, &resources_of_service(&differences.current, one.service)),
             }
         }));
     }
     tasks
 }
 
-pub(super) fn service_start_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
+pub(super) fn service_start_tasks(differences: &Differences) -> Vec<Task> {
     let runs = |one: &NodeService<'_>| {
         differences
             .desired_value(&one.state_setting())
             .cloned()
-            .unwrap_or_else(|| differences.current_cluster.read(&one.state_setting()))
+            .unwrap_or_else(|| differences.current.read(&one.state_setting()))
             == Value::RUNNING
     };
     changed_services(differences)
@@ -222,24 +204,21 @@ pub(super) fn service_start_tasks(differences: &ClusterDifferences<'_>) -> Vec<P
         })
         .filter(runs)
         .map(|one| {
-            PlanTask::new(format!("Start {}", one.label()))
-                .with_setting_write(one.state_setting(), Value::RUNNING)
-                .requires_milestone(ServiceConfigured, &one.label())
-                .requires_milestone_for_each(
-                    ResourceStopped,
-                    &resources_of_service(differences.current_cluster, one.service),
-                )
+            Task::new(format!("Start {}", one.label()))
+                .with_write(one.state_setting(), Value::RUNNING)
+                .requires(ServiceConfigured, &one.label())
+                .requires_each(ResourceStopped, &resources_of_service(&differences.current, one.service))
         })
         .collect()
 }
 
-pub(super) fn registry_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
+pub(super) fn registry_tasks(differences: &Differences) -> Vec<Task> {
     let mut tasks = Vec::new();
-    for (setting, to) in &differences.pending_changes {
+    for (setting, to) in &differences.changes {
         let Setting::RegistryValue { node, key, name } = setting else { continue };
         let title = match (
             to,
-            services_reading_setting(&differences.desired_cluster, setting).is_empty(),
+            services_reading_setting(&differences.desired, setting).is_empty(),
             if name.is_empty() { file_name(key) } else { name },
         ) {
             (Value::None, _, name) => format!("Delete the registry value {name} on {node}"),
@@ -254,24 +233,18 @@ pub(super) fn registry_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTa
                 .map(|(resource, ..)| resource.to_owned())
                 .collect()
         };
-        let task = PlanTask::new(title)
-            .with_setting_write(setting.clone(), to.clone())
-            .requires_milestone_for_each(
-                CheckpointRemoved,
-                &checkpointing_resources(differences.current_cluster),
-            )
-            .provides_milestone_for_each(
-                RegistryEdited,
-                &checkpointing_resources(&differences.desired_cluster),
-            );
+        let task = Task::new(title)
+            .with_write(setting.clone(), to.clone())
+            .requires_each(CheckpointRemoved, &checkpointing_resources(&differences.current))
+            .provides_each(RegistryEdited, &checkpointing_resources(&differences.desired));
         tasks.push(schedule_while_services_stopped(task, differences, setting));
     }
     tasks
 }
 
-pub(super) fn file_and_folder_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
+pub(super) fn file_and_folder_tasks(differences: &Differences) -> Vec<Task> {
     let mut tasks = Vec::new();
-    for (setting, to) in &differences.pending_changes {
+    for (setting, to) in &differences.changes {
         let (Setting::Folder(volume, path)
         | Setting::File(volume, path)
         | Setting::Rights { volume, path, .. }) = setting
@@ -286,48 +259,44 @@ pub(super) fn file_and_folder_tasks(differences: &ClusterDifferences<'_>) -> Vec
         let parents: Vec<String> =
             std::iter::successors(parent_of(path), |folder| parent_of(folder)).map(str::to_owned).collect();
         let create = |title| {
-            PlanTask::new(title)
-                .with_setting_writes(
-                    missing_folders(differences, volume, &parents),
-                    ObjectLifecycleEffect::Kept,
-                )
-                .with_setting_write(setting.clone(), to.clone())
-                .requires_milestone_for_each(FolderCreated, &parents)
+            Task::new(title)
+                .with_writes(missing_folders(differences, volume, &parents), Lifecycle::Kept)
+                .with_write(setting.clone(), to.clone())
+                .requires_each(FolderCreated, &parents)
         };
         let task = match (setting, to) {
             (Setting::Folder(..), Value::None) => {
                 let rights = differences
-                    .current_cluster
+                    .current
                     .description()
                     .file_and_folder_settings(volume)
                     .into_iter()
                     .filter(is_folder_right)
                     .map(|one| (one, Value::None));
-                PlanTask::new(format!("Delete the empty folder {place}"))
-                    .with_setting_writes(rights.collect(), ObjectLifecycleEffect::Removed)
-                    .with_setting_write(setting.clone(), Value::None)
-                    .requires_milestone(FolderEmptied, path)
-                    .provides_milestone_for_each(FolderEmptied, &parents)
+                Task::new(format!("Delete the empty folder {place}"))
+                    .with_writes(rights.collect(), Lifecycle::Removed)
+                    .with_write(setting.clone(), Value::None)
+                    .requires(FolderEmptied, path)
+                    .provides_each(FolderEmptied, &parents)
             }
             (Setting::Folder(..), _) => create(format!("Create the folder {place}, with its rights"))
-                .with_setting_writes(
+                .with_writes(
                     differences.changes_of_object(volume.kind(), volume.name(), &is_folder_right),
-                    ObjectLifecycleEffect::Created,
+                    Lifecycle::Created,
                 )
-                .provides_milestone(FolderCreated, path),
+                .provides(FolderCreated, path),
             (Setting::Rights { account, .. }, _) => {
-                PlanTask::new(format!("Set the rights of {account} in {place}"))
-                    .with_setting_write(setting.clone(), to.clone())
-                    .requires_milestone(FolderCreated, path)
+                Task::new(format!("Set the rights of {account} in {place}"))
+                    .with_write(setting.clone(), to.clone())
+                    .requires(FolderCreated, path)
             }
-            (_, Value::None) => PlanTask::new(format!("Delete {place}"))
-                .with_setting_write(setting.clone(), Value::None)
-                .provides_milestone_for_each(FolderEmptied, &parents),
+            (_, Value::None) => Task::new(format!("Delete {place}"))
+                .with_write(setting.clone(), Value::None)
+                .provides_each(FolderEmptied, &parents),
             _ => create(format!("Write {place}")),
         };
         tasks.push(schedule_while_services_stopped(
-            task.requires_milestone(ResourceStarted, volume.name())
-                .requires_milestone(DriveLetterSet, volume.name()),
+            task.requires(ResourceStarted, volume.name()).requires(DriveLetterSet, volume.name()),
             differences,
             setting,
         ));
@@ -337,18 +306,14 @@ pub(super) fn file_and_folder_tasks(differences: &ClusterDifferences<'_>) -> Vec
 
 /// Returns the parent folders to create, outermost first. Only for cluster disks, because an estate lists too
 /// little of a local drive.
-fn missing_folders(
-    differences: &ClusterDifferences<'_>,
-    volume: &Volume,
-    parents: &[String],
-) -> Vec<(Setting, Value)> {
-    let roots = differences.desired_cluster.description().mount_points(volume.name());
+fn missing_folders(differences: &Differences, volume: &Volume, parents: &[String]) -> Vec<(Setting, Value)> {
+    let roots = differences.desired.description().mount_points(volume.name());
     let inside = parents
         .iter()
         .take_while(|folder| matches!(volume, Volume::Disk(_)) && !roots.contains(&canonical(folder)));
     let mut missing: Vec<_> = inside
         .map(|folder| Setting::Folder(volume.clone(), folder.clone()))
-        .filter(|folder| read_setting_even_offline(differences.current_cluster, folder) == Value::None)
+        .filter(|folder| read_setting_even_offline(&differences.current, folder) == Value::None)
         .map(|folder| (folder, Value::PRESENT))
         .collect();
     missing.reverse();

@@ -7,13 +7,14 @@ use callboard_sim::model::resource::{Resource, ResourceKind};
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting, Value, Witness};
 use callboard_validator::words::names::same_name;
 
-use super::PlanMilestone::*;
+use super::Milestone::*;
 use super::disks::{DiskChanges, volumes_setting};
 use super::regrouping::owner_nodes_during_plan;
-use super::{PlanTask, is_plain_stored_setting, machines, setting_task};
-use crate::plan::planner::differences::ClusterDifferences;
-use crate::plan::planner::step::ObjectLifecycleEffect;
-use crate::plan::planner::{addresses, services};
+use super::{Task, is_plain_stored_setting, machines, setting_task};
+use crate::plan::planner::addresses::{network_of_address, property_setting, subnet_changes};
+use crate::plan::planner::differences::Differences;
+use crate::plan::planner::services::{engine_service_name, is_sql_instance, sql_instance_name};
+use crate::plan::planner::step::Lifecycle;
 
 pub(super) fn contains_name(names: &[String], name: &str) -> bool {
     names.iter().any(|candidate| same_name(candidate, name))
@@ -42,28 +43,24 @@ pub(super) fn transitive_dependencies<'a>(
 
 /// Returns true if a SQL Server instance loses all network names, or all addresses, that it listens on. It
 /// binds new ones only at startup.
-fn loses_all_names_or_addresses(differences: &ClusterDifferences<'_>, instance: &str) -> bool {
+fn loses_all_names_or_addresses(differences: &Differences, instance: &str) -> bool {
     let kinds: [fn(&Resource) -> bool; 2] = [
         |one| matches!(one.kind, ResourceKind::NetworkName { .. }),
         |one| matches!(one.kind, ResourceKind::IpAddress { .. }),
     ];
     let later: Vec<String> =
-        transitive_dependencies(&differences.desired_cluster, instance).map(|one| one.name.clone()).collect();
+        transitive_dependencies(&differences.desired, instance).map(|one| one.name.clone()).collect();
     kinds.iter().any(|is_of_kind| {
-        let used = transitive_dependencies(differences.current_cluster, instance)
-            .filter(|one| is_of_kind(one) && is_online(differences.current_cluster, &one.name));
+        let used = transitive_dependencies(&differences.current, instance)
+            .filter(|one| is_of_kind(one) && is_online(&differences.current, &one.name));
         used.map(|one| contains_name(&later, &one.name)).max() == Some(false)
     })
 }
 
 /// Returns the SQL Server instances that must restart to listen on new network names or addresses.
-fn instances_needing_restart(differences: &ClusterDifferences<'_>) -> Vec<String> {
-    let instances = differences
-        .current_cluster
-        .estate()
-        .resources
-        .iter()
-        .filter(|resource| services::is_sql_instance(resource));
+fn instances_needing_restart(differences: &Differences) -> Vec<String> {
+    let instances =
+        differences.current.estate().resources.iter().filter(|resource| is_sql_instance(resource));
     instances
         .map(|instance| instance.name.clone())
         .filter(|name| loses_all_names_or_addresses(differences, name))
@@ -89,9 +86,9 @@ pub(super) fn witness_kind(cluster: &LiveCluster, resource: &str) -> Option<Witn
 
 /// Returns the resources that exist only in `cluster`, except the witnesses that `Set-ClusterQuorum` creates
 /// and removes.
-fn resources_unique_to_cluster(differences: &ClusterDifferences<'_>, cluster: &LiveCluster) -> Vec<String> {
+fn resources_unique_to_cluster(differences: &Differences, cluster: &LiveCluster) -> Vec<String> {
     let names = differences
-        .pending_changes
+        .changes
         .iter()
         .filter_map(|(setting, _)| if let Setting::Resource(name) = setting { Some(name) } else { None });
     names
@@ -111,37 +108,28 @@ fn needs_restart(setting: &Setting) -> bool {
 
 /// Returns true if a resource stops depending on an online resource that is one alternative of an OR
 /// dependency. Windows refuses that while the resource runs (`wsfc:W-DEP-10`).
-fn loses_running_alternative_dependency(
-    differences: &ClusterDifferences<'_>,
-    name: &str,
-    to: &Value,
-) -> bool {
-    differences
-        .current_cluster
-        .description()
-        .dependencies(name)
-        .iter()
-        .filter(|any| any.len() > 1)
-        .flatten()
-        .any(|one| {
-            is_online(differences.current_cluster, one)
+fn loses_running_alternative_dependency(differences: &Differences, name: &str, to: &Value) -> bool {
+    differences.current.description().dependencies(name).iter().filter(|any| any.len() > 1).flatten().any(
+        |one| {
+            is_online(&differences.current, one)
                 && !(contains_name(&to.names(), one) && differences.exists_in_both(Kind::Resource, one))
                 && !can_stop_before_dependent(differences, name, one)
-        })
+        },
+    )
 }
 
 /// Returns true if the resource `provider` goes offline permanently, while another alternative of the same OR
 /// dependency keeps `dependent` online.
-fn can_stop_before_dependent(differences: &ClusterDifferences<'_>, dependent: &str, provider: &str) -> bool {
+fn can_stop_before_dependent(differences: &Differences, dependent: &str, provider: &str) -> bool {
     let stays_online = |other: &String| {
         differences.exists_in_both(Kind::Resource, other)
-            && is_online(differences.current_cluster, other)
-            && is_online(&differences.desired_cluster, other)
-            && contains_name(&direct_dependencies(&differences.desired_cluster, dependent), other)
+            && is_online(&differences.current, other)
+            && is_online(&differences.desired, other)
+            && contains_name(&direct_dependencies(&differences.desired, dependent), other)
     };
-    !is_online(&differences.desired_cluster, provider)
+    !is_online(&differences.desired, provider)
         && differences
-            .current_cluster
+            .current
             .description()
             .dependencies(dependent)
             .iter()
@@ -149,12 +137,12 @@ fn can_stop_before_dependent(differences: &ClusterDifferences<'_>, dependent: &s
 }
 
 /// Returns the online resources that must stop, temporarily or permanently, including their dependents.
-pub(super) fn resources_to_stop(differences: &ClusterDifferences<'_>, disks: &DiskChanges) -> Vec<String> {
-    let mut queue = resources_unique_to_cluster(differences, differences.current_cluster);
+pub(super) fn resources_to_stop(differences: &Differences, disks: &DiskChanges) -> Vec<String> {
+    let mut queue = resources_unique_to_cluster(differences, &differences.current);
     queue.extend(machines::resources_to_restart(differences));
     queue.extend(disks.resources_to_stop().cloned());
     queue.extend(instances_needing_restart(differences));
-    for (setting, to) in &differences.pending_changes {
+    for (setting, to) in &differences.changes {
         match setting {
             Setting::State(name) if *to == Value::OFFLINE => queue.push(name.clone()),
             Setting::Property(name, _) | Setting::Other { name, .. } if needs_restart(setting) => {
@@ -168,48 +156,46 @@ pub(super) fn resources_to_stop(differences: &ClusterDifferences<'_>, disks: &Di
     }
     let mut stopped = Vec::new();
     while let Some(name) = queue.pop() {
-        if !is_online(differences.current_cluster, &name) || contains_name(&stopped, &name) {
+        if !is_online(&differences.current, &name) || contains_name(&stopped, &name) {
             continue;
         }
         stopped.push(name.clone());
         let has_no_other = |any: &Vec<String>| {
             contains_name(any, &name)
-                && any
-                    .iter()
-                    .all(|one| contains_name(&stopped, one) || !is_online(differences.current_cluster, one))
+                && any.iter().all(|one| contains_name(&stopped, one) || !is_online(&differences.current, one))
         };
-        queue.extend(direct_dependents(differences.current_cluster, &name).into_iter().filter(|one| {
-            (contains_name(&direct_dependencies(&differences.desired_cluster, one), &name)
+        queue.extend(direct_dependents(&differences.current, &name).into_iter().filter(|one| {
+            (contains_name(&direct_dependencies(&differences.desired, one), &name)
                 || can_stop_before_dependent(differences, one, &name))
-                && differences.current_cluster.description().dependencies(one).iter().any(has_no_other)
+                && differences.current.description().dependencies(one).iter().any(has_no_other)
         }));
     }
     stopped
 }
 
-pub(super) fn resource_stop_tasks(differences: &ClusterDifferences<'_>, stopped: &[String]) -> Vec<PlanTask> {
+pub(super) fn resource_stop_tasks(differences: &Differences, stopped: &[String]) -> Vec<Task> {
     stopped
         .iter()
         .map(|name| {
-            let (stopping, running): (Vec<_>, Vec<_>) = direct_dependents(differences.current_cluster, name)
+            let (stopping, running): (Vec<_>, Vec<_>) = direct_dependents(&differences.current, name)
                 .into_iter()
                 .partition(|one| contains_name(stopped, one));
             let detaching: Vec<_> = running
                 .into_iter()
                 .filter(|one| {
-                    !contains_name(&direct_dependencies(&differences.desired_cluster, one), name)
+                    !contains_name(&direct_dependencies(&differences.desired, one), name)
                         && !can_stop_before_dependent(differences, one, name)
                 })
                 .collect();
-            let task = PlanTask::new(format!("Take {name} offline"))
-                .with_setting_write(Setting::State(name.clone()), Value::OFFLINE)
-                .requires_milestone_for_each(ResourceStopped, &stopping)
-                .requires_milestone(ResourceReadyToStop, name)
-                .requires_milestone(FilesMoved, name)
-                .requires_milestone_for_each(DependenciesRemoved, &detaching)
-                .provides_milestone(ResourceStopped, name);
-            if witness_kind(differences.current_cluster, name).is_some() {
-                task.requires_milestone(WitnessSet, "")
+            let task = Task::new(format!("Take {name} offline"))
+                .with_write(Setting::State(name.clone()), Value::OFFLINE)
+                .requires_each(ResourceStopped, &stopping)
+                .requires(ResourceReadyToStop, name)
+                .requires(FilesMoved, name)
+                .requires_each(DependenciesRemoved, &detaching)
+                .provides(ResourceStopped, name);
+            if witness_kind(&differences.current, name).is_some() {
+                task.requires(WitnessSet, "")
             } else {
                 task
             }
@@ -217,40 +203,32 @@ pub(super) fn resource_stop_tasks(differences: &ClusterDifferences<'_>, stopped:
         .collect()
 }
 
-pub(super) fn resource_start_tasks(
-    differences: &ClusterDifferences<'_>,
-    stopped: &[String],
-) -> Vec<PlanTask> {
+pub(super) fn resource_start_tasks(differences: &Differences, stopped: &[String]) -> Vec<Task> {
     let mut tasks = Vec::new();
     for name in differences
-        .desired_cluster
+        .desired
         .description()
         .names(Kind::Resource)
         .iter()
-        .filter(|name| is_online(&differences.desired_cluster, name))
+        .filter(|name| is_online(&differences.desired, name))
     {
         let state = Setting::State(name.clone());
         if !contains_name(stopped, name) && differences.desired_value(&state).is_none()
-            || matches!(
-                witness_kind(&differences.desired_cluster, name),
-                Some(Witness::Share(_) | Witness::Cloud)
-            ) && !contains_name(stopped, name)
+            || matches!(witness_kind(&differences.desired, name), Some(Witness::Share(_) | Witness::Cloud))
+                && !contains_name(stopped, name)
         {
             continue;
         }
-        let task = PlanTask::new(format!("Bring {name} online"))
-            .with_setting_write(state, Value::ONLINE)
-            .requires_milestone(ResourceCreated, name)
-            .requires_milestone(ResourceStopped, name)
-            .requires_milestone(ResourceConfigured, name)
-            .requires_milestone_for_each(
-                ResourceStarted,
-                &direct_dependencies(&differences.desired_cluster, name),
-            )
-            .provides_milestone(ResourceStarted, name);
+        let task = Task::new(format!("Bring {name} online"))
+            .with_write(state, Value::ONLINE)
+            .requires(ResourceCreated, name)
+            .requires(ResourceStopped, name)
+            .requires(ResourceConfigured, name)
+            .requires_each(ResourceStarted, &direct_dependencies(&differences.desired, name))
+            .provides(ResourceStarted, name);
         // A stopped resource starts only after its role has moved, to avoid a second outage.
         tasks.push(if contains_name(stopped, name) {
-            task.requires_milestone(RoleOnFinalNode, differences.desired_cluster.description().role_of(name))
+            task.requires(RoleOnFinalNode, differences.desired.description().role_of(name))
         } else {
             task
         });
@@ -260,94 +238,79 @@ pub(super) fn resource_start_tasks(
 
 /// Builds the tasks that create resources. Policies are set in the same step, because by default a failing
 /// resource fails over its whole role.
-pub(super) fn resource_creation_tasks(
-    differences: &ClusterDifferences<'_>,
-    disks: &DiskChanges,
-) -> Vec<PlanTask> {
-    resources_unique_to_cluster(differences, &differences.desired_cluster)
+pub(super) fn resource_creation_tasks(differences: &Differences, disks: &DiskChanges) -> Vec<Task> {
+    resources_unique_to_cluster(differences, &differences.desired)
         .iter()
         .map(|name| {
-            let role = if witness_kind(&differences.desired_cluster, name).is_some() {
+            let role = if witness_kind(&differences.desired, name).is_some() {
                 AVAILABLE_STORAGE
             } else {
-                differences.desired_cluster.description().role_of(name)
+                differences.desired.description().role_of(name)
             };
             let resource = Value::Resource {
-                kind: differences.desired_cluster.description().type_of(name).to_owned(),
+                kind: differences.desired.description().type_of(name).to_owned(),
                 role: role.to_owned(),
             };
-            let providers = direct_dependencies(&differences.desired_cluster, name);
+            let providers = direct_dependencies(&differences.desired, name);
             let limited_later = !possible_owner_tasks(differences, name).is_empty();
             let is_set_at_once = |setting: &Setting| {
                 is_plain_stored_setting(setting)
                     && !(limited_later && matches!(setting, Setting::PossibleOwners(_)))
             };
-            PlanTask::new(format!("Create the resource {name} in the role {role}, offline"))
-                .with_setting_write(Setting::Resource(name.clone()), resource)
+            Task::new(format!("Create the resource {name} in the role {role}, offline"))
+                .with_write(Setting::Resource(name.clone()), resource)
                 // The new disk has no letter yet, because the old disk still holds it.
                 .with_implied_settings(Vec::from_iter(
                     disks.changes_drive_letter(name).then(|| (volumes_setting(name), Value::None)),
                 ))
-                .with_setting_writes(
+                .with_writes(
                     differences.changes_of_object(Kind::Resource, name, &is_set_at_once),
-                    ObjectLifecycleEffect::Created,
+                    Lifecycle::Created,
                 )
-                .requires_milestone(RoleCreated, role)
-                .requires_milestone(ResourceRemoved, name)
-                .requires_milestone(ServicesInstalled, "")
-                .requires_milestone(NodesAdded, "")
-                .requires_milestone_for_each(ResourceCreated, &providers)
-                .requires_milestone_for_each(ResourceInFinalRole, &providers)
-                .provides_milestone(ResourceCreated, name)
+                .requires(RoleCreated, role)
+                .requires(ResourceRemoved, name)
+                .requires(ServicesInstalled, "")
+                .requires(NodesAdded, "")
+                .requires_each(ResourceCreated, &providers)
+                .requires_each(ResourceInFinalRole, &providers)
+                .provides(ResourceCreated, name)
         })
         .collect()
 }
 
-pub(super) fn resource_removal_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
-    resources_unique_to_cluster(differences, differences.current_cluster)
+pub(super) fn resource_removal_tasks(differences: &Differences) -> Vec<Task> {
+    resources_unique_to_cluster(differences, &differences.current)
         .iter()
         .map(|name| {
-            let (old, providers) = (
-                differences.current_cluster.description(),
-                direct_dependencies(differences.current_cluster, name),
-            );
+            let (old, providers) =
+                (differences.current.description(), direct_dependencies(&differences.current, name));
             let is_in_the_way = providers.iter().any(|provider| {
                 differences.exists_in_both(Kind::Resource, provider)
-                    && !same_name(
-                        old.role_of(provider),
-                        differences.desired_cluster.description().role_of(provider),
-                    )
+                    && !same_name(old.role_of(provider), differences.desired.description().role_of(provider))
             });
-            let task = PlanTask::new(format!("Remove the resource {name}"))
-                .with_setting_writes(
-                    differences.settings_lost_on_removal(Kind::Resource, name),
-                    ObjectLifecycleEffect::Removed,
-                )
-                .with_setting_write(Setting::Resource(name.clone()), Value::None)
-                .requires_milestone(ResourceStopped, name)
-                .requires_milestone(ResourceUnreferenced, name)
-                .requires_milestone(CheckpointRemoved, name)
-                .requires_milestone(FilesMoved, name)
-                .provides_milestone(ResourceRemoved, name)
-                .provides_milestone_for_each(ResourceUnreferenced, &providers)
-                .provides_milestone(RoleEmptied, old.role_of(name))
-                .provides_milestone(NodesReadyForDrainOrEviction, "");
-            if is_in_the_way {
-                task.provides_milestone(CrossRoleDependenciesRemoved, old.role_of(name))
-            } else {
-                task
-            }
+            let task = Task::new(format!("Remove the resource {name}"))
+                .with_writes(differences.settings_lost_on_removal(Kind::Resource, name), Lifecycle::Removed)
+                .with_write(Setting::Resource(name.clone()), Value::None)
+                .requires(ResourceStopped, name)
+                .requires(ResourceUnreferenced, name)
+                .requires(CheckpointRemoved, name)
+                .requires(FilesMoved, name)
+                .provides(ResourceRemoved, name)
+                .provides_each(ResourceUnreferenced, &providers)
+                .provides(RoleEmptied, old.role_of(name))
+                .provides(NodesReadyForDrainOrEviction, "");
+            if is_in_the_way { task.provides(CrossRoleDependenciesRemoved, old.role_of(name)) } else { task }
         })
         .collect()
 }
 
-pub(super) fn resource_setting_tasks(differences: &ClusterDifferences<'_>) -> Vec<PlanTask> {
-    let mut tasks: Vec<PlanTask> = resources_unique_to_cluster(differences, &differences.desired_cluster)
+pub(super) fn resource_setting_tasks(differences: &Differences) -> Vec<Task> {
+    let mut tasks: Vec<Task> = resources_unique_to_cluster(differences, &differences.desired)
         .iter()
         .flat_map(|name| possible_owner_tasks(differences, name))
         .collect();
     for name in differences
-        .desired_cluster
+        .desired
         .description()
         .names(Kind::Resource)
         .iter()
@@ -357,9 +320,11 @@ pub(super) fn resource_setting_tasks(differences: &ClusterDifferences<'_>) -> Ve
             setting_task(name, differences.changes_of_object(Kind::Resource, name, filter))
         };
         tasks.push(task(&|setting| matches!(setting, Setting::Property(..)) && !needs_restart(setting)));
-        tasks.extend(tasks_effective_on_restart(differences, name).into_iter().map(|task| {
-            task.requires_milestone(ResourceStopped, name).provides_milestone(ResourceConfigured, name)
-        }));
+        tasks.extend(
+            tasks_effective_on_restart(differences, name)
+                .into_iter()
+                .map(|task| task.requires(ResourceStopped, name).provides(ResourceConfigured, name)),
+        );
         tasks.extend(possible_owner_tasks(differences, name));
         tasks.extend(dependency_tasks(differences, name));
     }
@@ -367,7 +332,7 @@ pub(super) fn resource_setting_tasks(differences: &ClusterDifferences<'_>) -> Ve
 }
 
 /// Builds the tasks for the settings that take effect only at the resource's next start.
-fn tasks_effective_on_restart(differences: &ClusterDifferences<'_>, name: &str) -> Vec<PlanTask> {
+fn tasks_effective_on_restart(differences: &Differences, name: &str) -> Vec<Task> {
     let (mut properties, by_person): (Vec<_>, Vec<_>) = differences
         .changes_of_object(Kind::Resource, name, &needs_restart)
         .into_iter()
@@ -381,12 +346,11 @@ fn tasks_effective_on_restart(differences: &ClusterDifferences<'_>, name: &str) 
                     .into_iter()
                     .map(|account| (account, to.clone()))
                     .collect();
-                PlanTask::new(format!("Let {name} log on as {to}"))
-                    .with_setting_write(setting, to)
+                Task::new(format!("Let {name} log on as {to}"))
+                    .with_write(setting, to)
                     .with_implied_settings(on_nodes)
             }
-            _ => PlanTask::new(setting.to_string().replacen("The", "Change the", 1))
-                .with_setting_write(setting, to),
+            _ => Task::new(setting.to_string().replacen("The", "Change the", 1)).with_write(setting, to),
         });
     }
     tasks
@@ -395,14 +359,13 @@ fn tasks_effective_on_restart(differences: &ClusterDifferences<'_>, name: &str) 
 /// If the subnet changes, moves address, network and mask from `properties` into one task. Windows accepts
 /// them only together.
 fn subnet_change_task(
-    differences: &ClusterDifferences<'_>,
+    differences: &Differences,
     name: &str,
     properties: &mut Vec<(Setting, Value)>,
-) -> Option<PlanTask> {
-    let address = addresses::property_setting(name, Key::Address);
+) -> Option<Task> {
+    let address = property_setting(name, Key::Address);
     let to = differences.desired_value(&address)?.clone();
-    let companions =
-        addresses::subnet_changes(differences.current_cluster, &differences.desired_cluster, name);
+    let companions = subnet_changes(&differences.current, &differences.desired, name);
     if companions.is_empty() {
         return None;
     }
@@ -410,121 +373,118 @@ fn subnet_change_task(
         .retain(|(setting, _)| !matches!(setting.key(), Some(Key::Address | Key::Network | Key::SubnetMask)));
     // A key that neither estate states is not written, so that its value is still derived.
     let stated = [Key::Network, Key::SubnetMask].into_iter().filter_map(|key| {
-        let setting = addresses::property_setting(name, key);
+        let setting = property_setting(name, key);
         let value =
             companions.iter().find(|(one, _)| *one == key).map(|(_, value)| Value::Text(value.clone()));
-        let is_stated = [differences.current_cluster, &differences.desired_cluster]
+        let is_stated = [&differences.current, &differences.desired]
             .iter()
             .any(|cluster| cluster.read(&setting) != Value::None);
         is_stated.then(|| (setting, value.unwrap_or(Value::None)))
     });
-    let network = addresses::network_of_address(&differences.desired_cluster, name)
+    let network = network_of_address(&differences.desired, name)
         .map(|network| format!(" in {network}"))
         .unwrap_or_default();
     Some(
-        PlanTask::new(format!("Give {name} the address {to}{network}"))
-            .with_setting_write(address, to)
+        Task::new(format!("Give {name} the address {to}{network}"))
+            .with_write(address, to)
             .with_implied_settings(stated.collect()),
     )
 }
 
 /// Returns an instance's service account setting on each node that lists the service. SQL Server
 /// Configuration Manager changes them all at once.
-fn service_account_settings(differences: &ClusterDifferences<'_>, instance: &str) -> Vec<Setting> {
-    let Some(service) = services::sql_instance_name(differences.current_cluster, instance)
-        .map(|one| services::engine_service_name(&one))
+fn service_account_settings(differences: &Differences, instance: &str) -> Vec<Setting> {
+    let Some(service) =
+        sql_instance_name(&differences.current, instance).map(|one| engine_service_name(&one))
     else {
         return Vec::new();
     };
     let nodes = differences
-        .current_cluster
+        .current
         .description()
         .names(Kind::Node)
         .into_iter()
         .filter(|node| differences.exists_in_both(Kind::Node, node));
     nodes
         .map(|node| Setting::ServiceAccount { node, service: service.clone() })
-        .filter(|account| differences.current_cluster.read(account) != Value::None)
+        .filter(|account| differences.current.read(account) != Value::None)
         .collect()
 }
 
 /// Builds the tasks that set a resource's possible owners. It must be allowed on every node that its role
 /// visits, so the list may first grow and then shrink.
-fn possible_owner_tasks(differences: &ClusterDifferences<'_>, name: &str) -> Vec<PlanTask> {
+fn possible_owner_tasks(differences: &Differences, name: &str) -> Vec<Task> {
     let (setting, visited) =
         (Setting::PossibleOwners(name.to_owned()), owner_nodes_during_plan(differences, name));
-    let (mut widened, wanted) = (
-        differences.current_cluster.read(&setting).names(),
-        differences.desired_value(&setting).map(Value::names),
-    );
+    let (mut widened, wanted) =
+        (differences.current.read(&setting).names(), differences.desired_value(&setting).map(Value::names));
     let task = |nodes| {
         setting_task(name, vec![(setting.clone(), Value::Set(nodes))])
-            .requires_milestone(NodesAdded, "")
-            .provides_milestone(NodesReadyForDrainOrEviction, "")
+            .requires(NodesAdded, "")
+            .provides(NodesReadyForDrainOrEviction, "")
     };
     if let Some(wanted) =
         wanted.clone().filter(|wanted| visited.iter().all(|node| contains_name(wanted, node)))
     {
         return differences
             .exists_in_both(Kind::Resource, name)
-            .then(|| task(wanted).provides_milestone(PossibleOwnersExtended, ""))
+            .then(|| task(wanted).provides(PossibleOwnersExtended, ""))
             .into_iter()
             .collect();
     }
     let is_limited = differences.exists_in_both(Kind::Resource, name)
-        && differences.current_cluster.description().has_explicit_value(name, Key::PossibleOwners);
+        && differences.current.description().has_explicit_value(name, Key::PossibleOwners);
     let lacking: Vec<String> =
         visited.into_iter().filter(|node| is_limited && !contains_name(&widened, node)).collect();
     let last = wanted.or((!lacking.is_empty()).then(|| widened.clone()));
     let last = last.map(|nodes| {
         task(nodes)
-            .requires_milestone(ResourceCreated, name)
-            .requires_milestone(PossibleOwnersExtended, "")
-            .requires_milestone(ResourceInFinalRole, name)
-            .requires_milestone(RoleOnFinalNode, differences.desired_cluster.description().role_of(name))
+            .requires(ResourceCreated, name)
+            .requires(PossibleOwnersExtended, "")
+            .requires(ResourceInFinalRole, name)
+            .requires(RoleOnFinalNode, differences.desired.description().role_of(name))
     });
     let first = (!lacking.is_empty()).then(|| {
         widened.extend(lacking);
-        task(widened).provides_milestone(PossibleOwnersExtended, "")
+        task(widened).provides(PossibleOwnersExtended, "")
     });
     first.into_iter().chain(last).collect()
 }
 
-fn dependency_tasks(differences: &ClusterDifferences<'_>, name: &str) -> Vec<PlanTask> {
+fn dependency_tasks(differences: &Differences, name: &str) -> Vec<Task> {
     let (old, new, setting) = (
-        differences.current_cluster.description(),
-        differences.desired_cluster.description(),
+        differences.current.description(),
+        differences.desired.description(),
         Setting::Dependencies(name.to_owned()),
     );
     let task = |parts| {
         let mut instances = instances_needing_restart(differences);
         instances.retain(|instance| {
-            transitive_dependencies(differences.current_cluster, instance)
-                .any(|one| same_name(&one.name, name))
+            transitive_dependencies(&differences.current, instance).any(|one| same_name(&one.name, name))
         });
         setting_task(name, vec![(setting.clone(), Value::Dependencies(parts))])
-            .requires_milestone_for_each(ResourceStopped, &instances)
-            .provides_milestone_for_each(ResourceConfigured, &instances)
-            .requires_milestone(ResourceStopped, name)
-            .requires_milestone(ResourceReadyToStop, name)
-            .provides_milestone(ResourceConfigured, name)
+            .requires_each(ResourceStopped, &instances)
+            .provides_each(ResourceConfigured, &instances)
+            .requires(ResourceStopped, name)
+            .requires(ResourceReadyToStop, name)
+            .provides(ResourceConfigured, name)
     };
     // Normally one command replaces the expression. Old dependencies are removed first if a resource changes
     // its role, which would drag them along, or is re-created.
-    let is_rearranged = differences.pending_changes.iter().any(|(one, _)| {
+    let is_rearranged = differences.changes.iter().any(|(one, _)| {
         matches!(
             one,
             Setting::Resource(name)
                 if old.has(Kind::Resource, name) && new.has(Kind::Resource, name)
         )
     });
-    let wanted = direct_dependencies(&differences.desired_cluster, name);
+    let wanted = direct_dependencies(&differences.desired, name);
     let must_be_removed = |provider: &String| {
         is_rearranged
             && !(differences.exists_in_both(Kind::Resource, provider) && contains_name(&wanted, provider))
     };
     let (removed, staying): (Vec<_>, Vec<_>) =
-        direct_dependencies(differences.current_cluster, name).into_iter().partition(must_be_removed);
+        direct_dependencies(&differences.current, name).into_iter().partition(must_be_removed);
     let mut tasks = Vec::new();
     if !removed.is_empty() {
         let mut kept = old.dependencies(name);
@@ -532,62 +492,62 @@ fn dependency_tasks(differences: &ClusterDifferences<'_>, name: &str) -> Vec<Pla
         kept.retain(|any| !any.is_empty());
         tasks.push(
             task(kept)
-                .provides_milestone(DependenciesRemoved, name)
-                .provides_milestone(CrossRoleDependenciesRemoved, old.role_of(name))
-                .provides_milestone_for_each(ResourceUnreferenced, &removed),
+                .provides(DependenciesRemoved, name)
+                .provides(CrossRoleDependenciesRemoved, old.role_of(name))
+                .provides_each(ResourceUnreferenced, &removed),
         );
     }
     if !removed.is_empty() || differences.desired_value(&setting).is_some() {
         let last = task(new.dependencies(name))
-            .requires_milestone(CrossRoleDependenciesRemoved, old.role_of(name))
-            .requires_milestone(ResourceInFinalRole, name)
-            .requires_milestone_for_each(ResourceCreated, &wanted)
-            .requires_milestone_for_each(ResourceInFinalRole, &wanted);
+            .requires(CrossRoleDependenciesRemoved, old.role_of(name))
+            .requires(ResourceInFinalRole, name)
+            .requires_each(ResourceCreated, &wanted)
+            .requires_each(ResourceInFinalRole, &wanted);
         tasks.push(if is_rearranged {
             last
         } else {
-            last.provides_milestone(DependenciesRemoved, name)
-                .provides_milestone_for_each(ResourceUnreferenced, &staying)
+            last.provides(DependenciesRemoved, name).provides_each(ResourceUnreferenced, &staying)
         });
     }
     tasks
 }
 
-pub(super) fn checkpoint_tasks(differences: &ClusterDifferences<'_>, stopped: &[String]) -> Vec<PlanTask> {
+pub(super) fn checkpoint_tasks(differences: &Differences, stopped: &[String]) -> Vec<Task> {
     let setting =
         |name: &str, key: &str| Setting::Checkpoint { resource: name.to_owned(), key: key.to_owned() };
     let add = |name: &str, key: &str| {
-        PlanTask::new(format!("Save the registry key with the resource {name}"))
-            .with_setting_write(setting(name, key), Value::PRESENT)
-            .requires_milestone(ResourceCreated, name)
-            .requires_milestone(CheckpointRemoved, name)
-            .provides_milestone(ResourceConfigured, name)
+        Task::new(format!("Save the registry key with the resource {name}"))
+            .with_write(setting(name, key), Value::PRESENT)
+            .requires(ResourceCreated, name)
+            .requires(CheckpointRemoved, name)
+            .provides(ResourceConfigured, name)
     };
     let mut tasks = Vec::new();
-    for (name, key, _) in differences.current_cluster.description().checkpoints() {
+    for (name, key, _) in differences.current.description().checkpoints() {
         let is_removed = differences.desired_value(&setting(name, key)) == Some(&Value::None)
-            || contains_name(&resources_unique_to_cluster(differences, differences.current_cluster), name);
+            || contains_name(&resources_unique_to_cluster(differences, &differences.current), name);
         // A checkpoint does not track edits while its resource is offline, so it must be removed and added
         // again.
-        let is_renewed = (contains_name(stopped, name) || !is_online(differences.current_cluster, name))
-            && differences.pending_changes.iter().any(|(one, _)| {
+        let is_renewed = (contains_name(stopped, name) || !is_online(&differences.current, name))
+            && differences.changes.iter().any(|(one, _)| {
                 matches!(
                     one,
                     Setting::RegistryValue { key: edited, node, .. }
-                        if is_at_or_below(edited, key) && machines::node_owns_resource(differences.current_cluster, node, name)
+                        if is_at_or_below(edited, key)
+                            && machines::node_owns_resource(&differences.current, node, name)
                 )
             });
         if is_removed || is_renewed {
             tasks.push(
-                PlanTask::new(format!("Remove the registry checkpoint of {name}"))
-                    .with_setting_write(setting(name, key), Value::None)
-                    .requires_milestone(ResourceStopped, name)
-                    .provides_milestone(CheckpointRemoved, name),
+                Task::new(format!("Remove the registry checkpoint of {name}"))
+                    .with_write(setting(name, key), Value::None)
+                    .requires(ResourceStopped, name)
+                    .provides(CheckpointRemoved, name),
             );
             tasks.extend((!is_removed).then(|| add(name, key)));
         }
     }
-    for (one, to) in &differences.pending_changes {
+    for (one, to) in &differences.changes {
         if let (Setting::Checkpoint { resource, key }, true) = (one, *to == Value::PRESENT) {
             tasks.push(add(resource, key));
         }

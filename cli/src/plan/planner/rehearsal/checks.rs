@@ -1,5 +1,6 @@
 //! Checks one state of a cluster: validation findings, the estate's promises, client access and quorum votes.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
 
@@ -13,16 +14,16 @@ use callboard_sim::model::promise::{Condition, Promise};
 use callboard_sim::model::scenario::{Request, RequestAction, StoreName};
 use callboard_sim::sweep::{Exploration, Settings, explore_promises, vocabulary};
 use callboard_sim::verdict::SweepUncertainty;
-use callboard_validator::change::{LiveCluster, Setting};
-use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::change::{ClusterDescription, LiveCluster, Setting};
+use callboard_validator::finding::{Finding, Report, Severity};
 use callboard_validator::words::names::same_name;
 
-use super::step::PlanStep;
 use crate::analysis::findings::roles_with_unsimulated_problems;
+use crate::plan::planner::step::PlanStep;
 
 /// How thoroughly the planner tests an estate's promises.
-#[derive(Clone, Copy)]
-pub(super) enum PromiseTestDepth<'a> {
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Depth<'a> {
     /// Tests the estate's promises against each single fault, with typical durations. With a role name, tests
     /// only that role's promises, and skips resource faults in unrelated roles.
     SingleFaults(Option<&'a str>),
@@ -34,8 +35,8 @@ pub(super) enum PromiseTestDepth<'a> {
 
 /// The validation findings, tests of promises, client access and quorum votes of a cluster at one point of a
 /// plan.
-#[derive(Default)]
-pub(crate) struct StateCheckResults {
+#[derive(Clone, Default)]
+pub(crate) struct Checks {
     /// The errors and warnings of validation.
     pub(crate) findings: Vec<Finding>,
     pub(crate) kept_promises: BTreeSet<String>,
@@ -49,60 +50,109 @@ pub(crate) struct StateCheckResults {
     pub(crate) quorum_votes: [u32; 3],
 }
 
-impl StateCheckResults {
-    pub(super) fn run_without_fault_tests(cluster: &LiveCluster) -> StateCheckResults {
-        StateCheckResults::run(cluster, PromiseTestDepth::Skipped)
+/// Checks one state of a cluster after the other. Validation and fault tests take nearly all the time, so
+/// they are repeated only if the estate has changed. The restart of a drained node leaves it as it was.
+#[derive(Default)]
+pub(super) struct Checker<'a> {
+    last: Option<Validated<'a>>,
+}
+
+/// The state of a cluster as a validated estate.
+pub(super) struct Validated<'a> {
+    snapshot: ClusterDescription,
+    pub(super) estate: Option<Box<Estate>>,
+    /// The roles that may not work on another node, whatever the simulation shows.
+    pub(super) suspects: Vec<GroupId>,
+    /// The findings, and the promises as tested to `depth`.
+    results: Checks,
+    depth: Depth<'a>,
+}
+
+impl<'a> Checker<'a> {
+    pub(super) fn validate(&mut self, cluster: &LiveCluster) -> &mut Validated<'a> {
+        let snapshot = cluster.snapshot();
+        self.last.take_if(|last| !last.snapshot.has_same_files(&snapshot));
+        self.last.get_or_insert_with(|| {
+            let Report { mut findings, estate, .. } = snapshot.report();
+            findings.retain(|finding| finding.severity > Severity::Info);
+            let suspects =
+                estate.iter().flat_map(|one| roles_with_unsimulated_problems(one, &findings)).collect();
+            let results = Checks { findings, ..Checks::default() };
+            Validated { snapshot, estate, suspects, results, depth: Depth::Skipped }
+        })
     }
 
-    pub(super) fn run(cluster: &LiveCluster, depth: PromiseTestDepth<'_>) -> StateCheckResults {
-        let (estate, world) = (cluster.estate(), cluster.simulation().world());
-        let report = cluster.snapshot().report();
-        let members = world.working_members();
-        let mut checks = StateCheckResults {
-            findings: report
-                .findings
-                .into_iter()
-                .filter(|finding| finding.severity > Severity::Info)
-                .collect(),
-            quorum_votes: [
-                world.votes.held_by(members, quorum::holds_witness(estate, world, members)),
-                world.votes.total(),
-                world.votes.needed(),
-            ],
-            ..StateCheckResults::default()
-        };
-        for (id, client) in estate.clients.pairs() {
-            for (store, place) in [(StoreName::Msdb, "msdb"), (StoreName::FileSystem, "the file system")] {
-                if clients::evaluate_client_request(
-                    estate,
-                    world,
-                    id,
-                    Request { action: RequestAction::List, store, package: None },
-                )
-                .verdict
-                .is_refusal()
-                {
-                    checks
-                        .client_refusals
-                        .insert(format!("{} cannot list the packages in {place}", client.name));
-                }
+    pub(super) fn check(&mut self, cluster: &LiveCluster, depth: Depth<'a>) -> Checks {
+        let Validated { estate, suspects, results, depth: tested, .. } = self.validate(cluster);
+        if std::mem::replace(tested, depth) != depth {
+            *results = Checks { findings: std::mem::take(&mut results.findings), ..Default::default() };
+            if let Some(estate) = estate.as_ref().filter(|_| depth != Depth::Skipped) {
+                results.test_promises(estate, depth, suspects);
             }
         }
-        if let Some(estate) = report.estate.filter(|_| !matches!(depth, PromiseTestDepth::Skipped)) {
-            let suspects = roles_with_unsimulated_problems(&estate, &checks.findings);
-            checks.test_promises(*estate, depth, &suspects);
+        Checks {
+            client_refusals: client_refusals(cluster),
+            quorum_votes: quorum_votes(cluster),
+            ..results.clone()
         }
-        checks
     }
 
-    fn test_promises(&mut self, mut estate: Estate, depth: PromiseTestDepth<'_>, suspects: &[GroupId]) {
-        if let PromiseTestDepth::SingleFaults(Some(role)) = depth {
+    /// Checks the state after a step, with the promises that the step can affect.
+    pub(super) fn check_step(&mut self, step: &'a PlanStep) -> Checks {
+        let change = step.last_change();
+        let only_role = change.role().filter(|_| !matches!(change.setting, Setting::Resource(_)));
+        self.check(step.cluster_after(), Depth::SingleFaults(only_role))
+    }
+}
+
+pub(super) fn quorum_votes(cluster: &LiveCluster) -> [u32; 3] {
+    let world = cluster.simulation().world();
+    let members = world.working_members();
+    let held = world.votes.held_by(members, quorum::holds_witness(cluster.estate(), world, members));
+    [held, world.votes.total(), world.votes.needed()]
+}
+
+fn client_refusals(cluster: &LiveCluster) -> BTreeSet<String> {
+    let (estate, world, mut refusals) = (cluster.estate(), cluster.simulation().world(), BTreeSet::new());
+    for (id, client) in estate.clients.pairs() {
+        for (store, place) in [(StoreName::Msdb, "msdb"), (StoreName::FileSystem, "the file system")] {
+            let request = Request { action: RequestAction::List, store, package: None };
+            if clients::evaluate_client_request(estate, world, id, request).verdict.is_refusal() {
+                refusals.insert(format!("{} cannot list the packages in {place}", client.name));
+            }
+        }
+    }
+    refusals
+}
+
+/// Leaves in the results of consecutive steps only the problems that did not exist `before` them.
+pub(super) fn keep_new_problems(
+    per_step: impl Iterator<Item = Checks>,
+    before: &Checks,
+) -> impl Iterator<Item = Checks> {
+    let mut broken = BTreeSet::new();
+    per_step.map(move |checks| {
+        let checks = checks.without_preexisting_problems(before);
+        // A promise that was not tested again keeps its previous result.
+        broken = &(&broken - &checks.kept_promises) | &checks.broken_promises;
+        Checks { broken_promises: broken.clone(), ..checks }
+    })
+}
+
+impl Checks {
+    fn test_promises(&mut self, estate: &Estate, depth: Depth<'_>, suspects: &[GroupId]) {
+        let mut estate = Cow::Borrowed(estate);
+        if let Depth::SingleFaults(Some(role)) = depth {
             let is_about = |promise: &&Promise| {
                 roles_covered_by_promise(&estate, promise)
                     .iter()
                     .any(|id| same_name(&estate.groups[*id].name, role))
             };
-            estate.promises = estate.promises.iter().filter(is_about).cloned().collect();
+            let promises: Vec<Promise> = estate.promises.iter().filter(is_about).cloned().collect();
+            if promises.is_empty() {
+                return;
+            }
+            estate.to_mut().promises = promises;
         }
         if estate.promises.is_empty() {
             return;
@@ -121,31 +171,9 @@ impl StateCheckResults {
         }
     }
 
-    /// Returns, for each step, the problems that exist after it but did not exist before the plan.
-    pub(super) fn run_after_each_step(steps: &[PlanStep]) -> Vec<StateCheckResults> {
-        let Some(first) = steps.first() else { return Vec::new() };
-        let before = StateCheckResults::run(first.cluster_before(), PromiseTestDepth::SingleFaults(None));
-        let mut broken = BTreeSet::new();
-        steps
-            .iter()
-            .map(|step| {
-                let changes_role = matches!(step.last_change().setting, Setting::Resource(_));
-                let mut checks = StateCheckResults::run(
-                    step.cluster_after(),
-                    PromiseTestDepth::SingleFaults(step.last_change().role().filter(|_| !changes_role)),
-                )
-                .without_preexisting_problems(&before);
-                // A promise that was not tested again keeps its previous result.
-                broken = &(&broken - &checks.kept_promises) | &checks.broken_promises;
-                checks.broken_promises.clone_from(&broken);
-                checks
-            })
-            .collect()
-    }
-
     /// Removes the findings, broken promises and refused client requests that the earlier state `before`
     /// already had.
-    pub(super) fn without_preexisting_problems(mut self, before: &StateCheckResults) -> StateCheckResults {
+    pub(crate) fn without_preexisting_problems(mut self, before: &Checks) -> Checks {
         // A message can change when it contains a name. So findings are matched by identical message first,
         // and then by object.
         let mut earlier: Vec<&Finding> = before.findings.iter().collect();
@@ -172,7 +200,7 @@ const FAULT_SEARCH_WORK_LIMIT: usize = 4_000_000;
 /// the indexes of the promises whose result depends on facts that the estate lacks.
 fn test_promises_against_faults(
     estate: &Estate,
-    depth: PromiseTestDepth<'_>,
+    depth: Depth<'_>,
     suspects: &[GroupId],
 ) -> (Vec<Exploration>, BTreeSet<usize>) {
     let classes: &[FaultClass] = if estate.promises.iter().all(|promise| promise.after.only_losses) {
@@ -185,7 +213,7 @@ fn test_promises_against_faults(
         return Default::default();
     };
     let mut settings = vec![Settings::default()];
-    if let PromiseTestDepth::SingleFaults(_) = depth {
+    if let Depth::SingleFaults(_) = depth {
         let roles: BTreeSet<GroupId> =
             estate.promises.iter().flat_map(|promise| roles_covered_by_promise(estate, promise)).collect();
         scenario.script.retain(|line| {
@@ -206,17 +234,12 @@ fn test_promises_against_faults(
     let found: Vec<Exploration> =
         settings.iter().map(|settings| explore_promises(&scenario, settings)).collect();
     let open = match depth {
-        PromiseTestDepth::FaultSequences => {
-            SweepUncertainty::from_sweep(
-                &scenario,
-                &settings[0],
-                &found[0],
-                suspects,
-                &AtomicBool::new(false),
-            )
-            .uncertain_promises
+        Depth::FaultSequences => {
+            let stop = AtomicBool::new(false);
+            SweepUncertainty::from_sweep(&scenario, &settings[0], &found[0], suspects, &stop)
+                .uncertain_promises
         }
-        PromiseTestDepth::SingleFaults(_) | PromiseTestDepth::Skipped => BTreeSet::new(),
+        Depth::SingleFaults(_) | Depth::Skipped => BTreeSet::new(),
     };
     (found, open)
 }

@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting, Value};
 use callboard_validator::words::names::same_name;
 
-use super::addresses;
-use super::step::{ObjectLifecycleEffect, PlanStep, SettingChange};
-use super::workloads::WorkloadIndex;
+use crate::plan::planner::addresses;
+use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange};
+use crate::plan::planner::workloads::WorkloadIndex;
 
 /// A precondition or postcondition of a plan step, which the change script checks on the real cluster.
 pub(crate) enum StepCondition {
@@ -107,7 +107,7 @@ impl EarlierStepEffects {
                 conditions.undo_preconditions.push(self.owned_roles_condition(after, node));
                 self.updated_nodes.push(node.clone());
             }
-            Setting::Owner(_) if change.effect_on_object == ObjectLifecycleEffect::Kept => {
+            Setting::Owner(_) if change.lifecycle == Lifecycle::Kept => {
                 let target = Setting::Node(to.to_string());
                 conditions
                     .preconditions

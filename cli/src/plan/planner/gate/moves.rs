@@ -1,0 +1,144 @@
+//! Turns the assessments of role moves into warnings and uncertainties.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::impact::Risk;
+use callboard_sim::model::decision::ChoicePoint;
+use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
+use callboard_sim::model::scenario::Action;
+use callboard_sim::verdict::MissingEvidence;
+
+use super::SafetyGate;
+use super::reasons::{PlanUncertainty, PlanWarning};
+use crate::plan::planner::rehearsal::moves::RoleMoveAssessment;
+
+impl SafetyGate {
+    pub(super) fn add_move_warnings(&mut self, moves: &[RoleMoveAssessment]) {
+        for caution in moves.iter().flat_map(RoleMoveAssessment::warnings) {
+            let is_known = |known: &PlanWarning| match (known, &caution) {
+                (
+                    PlanWarning::NodeOverload { node, .. } | PlanWarning::PossibleNodeOverload { node, .. },
+                    PlanWarning::PossibleNodeOverload { node: other, .. },
+                ) => node == other,
+                _ => *known == caution,
+            };
+            if !self.warnings.iter().any(is_known) {
+                self.warnings.push(caution);
+            }
+        }
+        for uncertainty in moves.iter().flat_map(RoleMoveAssessment::uncertainties) {
+            if !self.uncertainties.contains(&uncertainty) {
+                self.uncertainties.push(uncertainty);
+            }
+        }
+    }
+}
+
+impl RoleMoveAssessment {
+    fn node_name(&self, id: NodeId) -> String {
+        self.cluster.estate().cluster.nodes[id].name.clone()
+    }
+
+    fn role_name(&self, id: GroupId) -> String {
+        self.cluster.estate().groups[id].name.clone()
+    }
+
+    fn resource_name(&self, id: ResourceId) -> String {
+        self.cluster.estate().resources[id].name.clone()
+    }
+
+    /// Returns the warnings about these role moves that simulating a single outcome of each step does not
+    /// reveal.
+    fn warnings(&self) -> Vec<PlanWarning> {
+        let (step, effects) = (self.first_step, &self.assessment.effects);
+        let mut all = Vec::from_iter(self.reduced_redundancy_warning(&effects.lasting_consequences.risks));
+        all.extend(
+            self.assessment.possible_overloads.iter().map(|overload| PlanWarning::PossibleNodeOverload {
+                step,
+                node: self.node_name(overload.node),
+            }),
+        );
+        all.extend(effects.failed_starts.iter().map(|failure| PlanWarning::ResourceStartFails {
+            step,
+            resource: self.resource_name(failure.resource),
+            node: self.node_name(failure.node),
+        }));
+        all.extend(
+            effects
+                .names_with_new_address
+                .iter()
+                .map(|name| PlanWarning::AddressInNewSubnet(self.resource_name(*name))),
+        );
+        all.extend(
+            effects.pending_failbacks.iter().map(|role| PlanWarning::PendingFailback(self.role_name(*role))),
+        );
+        all.extend(effects.new_client_refusals.iter().map(|access| PlanWarning::ClientAccessLost {
+            step,
+            client: self.cluster.estate().clients[access.client].name.clone(),
+        }));
+        let clients: BTreeSet<&String> =
+            effects.broken_call_chains().map(|change| &change.route.client.name).collect();
+        all.extend(
+            clients.into_iter().map(|client| PlanWarning::ClientAccessLost { step, client: client.clone() }),
+        );
+        all
+    }
+
+    fn reduced_redundancy_warning(&self, risks: &[Risk]) -> Option<PlanWarning> {
+        let lost = risks
+            .iter()
+            .filter_map(|risk| if let Action::NodePowerOff(node) = risk.fault { Some(node) } else { None });
+        let names = |nodes: NodeSet| nodes.iter().map(|node| self.node_name(node)).collect::<Vec<_>>();
+        let affected_roles: BTreeSet<GroupId> = risks
+            .iter()
+            .flat_map(|risk| {
+                risk.offline
+                    .iter()
+                    .chain(&risk.roles_losing_data)
+                    .copied()
+                    .chain(risk.wrong.iter().map(|one| self.cluster.estate().resources[*one].group))
+            })
+            .collect();
+        (!risks.is_empty()).then(|| PlanWarning::ReducedRedundancy {
+            step: self.first_step,
+            unavailable_nodes: names(risks.iter().flat_map(|risk| risk.away.iter()).collect()),
+            nodes: names(lost.collect()),
+            needs_witness: risks.iter().any(|risk| risk.fault == Action::WitnessLoss),
+            stops_cluster: risks.iter().any(|risk| risk.stops_cluster),
+            can_lose_data: risks.iter().any(|risk| !risk.roles_losing_data.is_empty()),
+            roles: affected_roles.into_iter().map(|role| self.role_name(role)).collect(),
+        })
+    }
+
+    /// Returns the reasons, other than facts missing from the estate, why real role moves may end worse than
+    /// the simulated ones.
+    fn uncertainties(&self) -> Vec<PlanUncertainty> {
+        let step = self.first_step;
+        let chance = self.assessment.deciding_random_choice.iter().map(|chance| match chance.choice_point {
+            ChoicePoint::TieBreakerVote => PlanUncertainty::RandomTieBreaker { step },
+            _ => PlanUncertainty::RandomPlacement {
+                step,
+                roles: chance.affected_roles.iter().map(|role| self.role_name(*role)).collect(),
+            },
+        });
+        let missing = self.assessment.effects.missing_evidence.iter().map(|missing| match *missing {
+            MissingEvidence::UnknownSsisConfiguration(service, _) => {
+                PlanUncertainty::UnknownSsisConfiguration(self.resource_name(service))
+            }
+            MissingEvidence::RoleResourcesNotImported(role) => {
+                PlanUncertainty::UnknownResources(self.role_name(role))
+            }
+            MissingEvidence::UnknownReplicaNodes(group) => {
+                PlanUncertainty::UnknownReplicas(self.resource_name(group))
+            }
+            MissingEvidence::AddressNotRegisteredInDns(name) => {
+                PlanUncertainty::AddressNotInDns(self.resource_name(name))
+            }
+            MissingEvidence::RoleMayFailOnNode(role, node) => {
+                PlanUncertainty::RoleMayFailOnNode { role: self.role_name(role), node: self.node_name(node) }
+            }
+            _ => PlanUncertainty::IncompleteSimulation { step },
+        });
+        chance.chain(missing).collect()
+    }
+}

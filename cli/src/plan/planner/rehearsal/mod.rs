@@ -1,0 +1,130 @@
+//! Stage 4: simulates what can happen around the ordered steps. It collects facts, and judges none.
+
+pub(crate) mod checks;
+pub(crate) mod conditions;
+pub(crate) mod end_state;
+pub(crate) mod failures;
+pub(super) mod moves;
+
+use std::thread;
+
+use callboard_validator::change::{LiveCluster, Refusal};
+
+use self::checks::Depth::{FaultSequences, SingleFaults, Skipped};
+use self::checks::{Checker, Checks};
+use self::conditions::StepConditions;
+use self::end_state::BadOwner;
+use self::failures::StepFailures;
+use self::moves::RoleMoveAssessment;
+use super::differences::Differences;
+use super::order::Order;
+use super::step::PlanStep;
+
+/// The simulated effects of a plan. `checks`, `failures` and `conditions` have one entry for each step.
+pub(super) struct Rehearsal {
+    pub(super) checks: Vec<Checks>,
+    pub(super) failures: Vec<StepFailures>,
+    pub(super) conditions: Vec<StepConditions>,
+    pub(super) moves: Vec<RoleMoveAssessment>,
+    /// The cluster after the last step, with the timings, loads and promises of the desired estate.
+    pub(super) end: LiveCluster,
+    pub(super) before: Checks,
+    /// The checks of `end`, or those of the desired estate if the order is blocked.
+    pub(super) after: Checks,
+    pub(super) bad_owners: Vec<BadOwner>,
+    /// The nodes that become a single point of failure, each with the workloads that need it.
+    pub(super) weak_nodes: Vec<(String, Vec<String>)>,
+}
+
+impl Rehearsal {
+    /// Rehearses the steps. `can_undo_updates` says whether a node's update can be removed again.
+    pub(super) fn of(
+        order: &Order,
+        differences: &Differences,
+        can_undo_updates: bool,
+    ) -> Result<Rehearsal, Refusal> {
+        let (Order { steps, workloads, .. }, Differences { current: start, desired, .. }) =
+            (order, differences);
+        let annotated =
+            |mut cluster: LiveCluster| cluster.copy_annotations_from(desired.description()).map(|()| cluster);
+        let end = annotated(steps.last().map_or(start, PlanStep::cluster_after).clone())?;
+        let is_complete = order.blocked.is_none();
+        let check = |cluster: &LiveCluster, depth| Checker::default().check(cluster, depth);
+        let (renames, others) = steps.split_at(differences.renames.len());
+        let periods: Vec<_> = moves::periods(steps).skip(renames.len()).collect();
+        let (early, late) = periods.split_at(periods.len() / 2);
+        let mut rehearsal = thread::scope(|scope| {
+            let before = spawn_or_run_later(scope, || {
+                let mut checker = Checker::default();
+                let for_steps = if others.is_empty() { Skipped } else { SingleFaults(None) };
+                [FaultSequences, for_steps].map(|depth| checker.check(start, depth))
+            });
+            let after = spawn_or_run_later(scope, || {
+                if is_complete { check(&end, FaultSequences) } else { check(desired, Skipped) }
+            });
+            let halves =
+                [early, late].map(|periods| spawn_or_run_later(scope, move || check_and_assess(periods)));
+            let failures = failures::simulate_step_failures(steps, &order.changed_settings, workloads);
+            let (bad_owners, weak_nodes) = match is_complete {
+                true => (
+                    end_state::new_bad_owners(start, steps, &end),
+                    end_state::new_weak_nodes(start, &end, workloads),
+                ),
+                false => Default::default(),
+            };
+            let [before, before_steps] = before();
+            let (checked, moves): (Vec<_>, Vec<_>) = halves.into_iter().flat_map(|half| half()).unzip();
+            // A rename is not checked, because every existing finding would look new under the new name.
+            let unchecked = renames.iter().map(|step| Checks {
+                quorum_votes: checks::quorum_votes(step.cluster_after()),
+                ..Checks::default()
+            });
+            Rehearsal {
+                checks: unchecked
+                    .chain(checks::keep_new_problems(checked.into_iter().flatten(), &before_steps))
+                    .collect(),
+                failures,
+                conditions: conditions::conditions_per_step(steps, workloads),
+                moves: moves.into_iter().flatten().collect(),
+                end: end.clone(),
+                before,
+                after: after(),
+                bad_owners,
+                weak_nodes,
+            }
+        });
+        if !can_undo_updates {
+            failures::mark_irreversible(steps, &mut rehearsal.failures);
+        }
+        // A promise that is new in the desired estate may already hold for the current cluster.
+        let Rehearsal { before, after, .. } = &mut rehearsal;
+        if !after.broken_promises.is_subset(&(&before.kept_promises | &before.broken_promises)) {
+            before.kept_promises.extend(check(&annotated(start.clone())?, FaultSequences).kept_promises);
+        }
+        Ok(rehearsal)
+    }
+}
+
+/// Checks the steps of each period, and assesses its moves. Both are done in one pass, because a period
+/// starts from the state that has just been validated.
+fn check_and_assess(periods: &[(usize, &[PlanStep])]) -> Vec<(Vec<Checks>, Option<RoleMoveAssessment>)> {
+    let mut checker = Checker::default();
+    let of_periods = periods.iter().map(|&(first, steps)| {
+        let assessment = moves::assess(first, steps, &mut checker);
+        (steps.iter().map(|step| checker.check_step(step)).collect(), assessment)
+    });
+    of_periods.collect()
+}
+
+/// Runs `work` on a new thread, and returns a closure that waits for the result. If no thread can be spawned,
+/// the closure does the work itself.
+fn spawn_or_run_later<'scope, T: Send + 'scope>(
+    scope: &'scope thread::Scope<'scope, '_>,
+    work: impl FnOnce() -> T + Copy + Send + 'scope,
+) -> impl FnOnce() -> T {
+    let started = thread::Builder::new().spawn_scoped(scope, work);
+    move || match started {
+        Ok(thread) => thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)),
+        Err(_) => work(),
+    }
+}

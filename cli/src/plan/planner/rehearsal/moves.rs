@@ -1,0 +1,86 @@
+//! Assesses the steps that move roles, as `what-if` would.
+//!
+//! The plan's own simulation simulates only one outcome. This assessment also covers the other nodes that
+//! Windows may pick, facts missing from the estate, and further failures in the meantime.
+
+use callboard_sim::model::scenario::{Action, ResumeFailback, StopKind};
+use callboard_sim::verdict::trial::{Pace, Trial};
+use callboard_sim::verdict::{Assessment, AssessmentOptions};
+use callboard_validator::change::{LiveCluster, Setting, Value};
+use callboard_validator::words::names::same_name;
+
+use super::checks::Checker;
+use crate::plan::planner::step::{Lifecycle, PlanStep, planned_failover};
+
+/// The risk assessment for consecutive plan steps that move roles, or for the period in which one node is
+/// drained.
+pub(crate) struct RoleMoveAssessment {
+    /// The number of the first plan step that the assessment covers.
+    pub(crate) first_step: usize,
+    /// The cluster before that step. The ids in the assessment are those of its estate.
+    pub(crate) cluster: LiveCluster,
+    pub(crate) assessment: Assessment,
+}
+
+/// Splits steps into the periods that are assessed together, each with the number of its first step.
+pub(super) fn periods(steps: &[PlanStep]) -> impl Iterator<Item = (usize, &[PlanStep])> {
+    let numbered = |next: &mut usize, steps: &[_]| std::mem::replace(next, *next + steps.len());
+    steps.chunk_by(are_assessed_together).scan(1, move |next, steps| Some((numbered(next, steps), steps)))
+}
+
+fn are_assessed_together(one: &PlanStep, next: &PlanStep) -> bool {
+    match (&one.last_change().setting, &next.last_change().setting) {
+        (Setting::Owner(_), Setting::Owner(_)) => {
+            one.last_change().lifecycle == Lifecycle::Kept && next.last_change().lifecycle == Lifecycle::Kept
+        }
+        (Setting::Node(node), Setting::Update(other)) | (Setting::Update(node), Setting::Node(other)) => {
+            same_name(node, other)
+        }
+        _ => false,
+    }
+}
+
+/// Converts a step to a simulator action; `None` if the step cannot move a role.
+fn step_to_move_action(cluster: &LiveCluster, step: &PlanStep) -> Option<Action> {
+    let change = step.last_change();
+    if let Some(failover) = planned_failover(cluster, &change.setting, &change.to) {
+        return Some(failover);
+    }
+    Some(match &change.setting {
+        Setting::Owner(role) if change.lifecycle == Lifecycle::Kept => Action::Move {
+            group: cluster.role(role).ok()?,
+            to: Some(cluster.node(&change.to.to_string()).ok()?),
+        },
+        Setting::Update(node) => Action::NodeReboot(cluster.node(node).ok()?),
+        Setting::Node(node) => match (cluster.node(node).ok()?, &change.to) {
+            (node, to) if *to == Value::PAUSED => Action::Drain { node, to: None, force: false },
+            (node, to) if *to == Value::DOWN => Action::NodeStop { node, how: StopKind::ClusterService },
+            (node, _) if change.from == Value::PAUSED && change.to == Value::UP => {
+                Action::Resume { node, failback: Some(ResumeFailback::No) }
+            }
+            _ => return None,
+        },
+        _ => return None,
+    })
+}
+
+pub(super) fn assess(
+    step: usize,
+    steps: &[PlanStep],
+    checker: &mut Checker<'_>,
+) -> Option<RoleMoveAssessment> {
+    let before = steps[0].cluster_before();
+    let actions: Vec<Action> =
+        steps.iter().map(|step| step_to_move_action(before, step)).collect::<Option<_>>()?;
+    let validated = checker.validate(before);
+    let mut trial = Trial::new(*validated.estate.clone()?);
+    trial.set_up(&actions, Pace::WhenSettled);
+    // A move can only worsen the loss of a node, which `end_state` already tests.
+    let skips_risks = matches!(actions[0], Action::Move { .. } | Action::Failover { .. });
+    let options = AssessmentOptions {
+        roles_with_doubtful_failover: &validated.suspects,
+        skips_further_failures: skips_risks,
+    };
+    let (_, assessment) = trial.assess(options);
+    Some(RoleMoveAssessment { first_step: step, cluster: before.clone(), assessment })
+}
