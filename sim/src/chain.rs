@@ -190,7 +190,7 @@ fn check_later_batches_on_time(
 
 /// Schedules a batch of script steps and returns its start time. It picks a time at which no other event is
 /// due, so that the result equals that of a script with these steps in it from the start.
-fn schedule_batch(what_if: &WhatIfSequence, turn: &ScriptStepBatch, world: &mut World) -> SimTime {
+pub(crate) fn schedule_batch(what_if: &WhatIfSequence, turn: &ScriptStepBatch, world: &mut World) -> SimTime {
     let after = |line: &u16| Millis(what_if.scenario.script[usize::from(*line)].at.0);
     let others = world.queue.find(|_| true);
     let is_free = |start: &SimTime| {
@@ -206,7 +206,7 @@ fn schedule_batch(what_if: &WhatIfSequence, turn: &ScriptStepBatch, world: &mut 
 }
 
 /// Whether no node, group or resource is changing its state, and no scripted command or fault is pending.
-fn is_settled(world: &World) -> bool {
+pub(crate) fn is_settled(world: &World) -> bool {
     quiescence::remaining_activity(world) < Quiescence::UnderWay
         && !world.queue.has(|event| matches!(event, Event::ScriptStepDue(_)))
 }

@@ -198,7 +198,7 @@ pub(super) fn describe_connection(estate: &Estate, reach: &LinkSelection) -> Str
     }
 }
 
-fn service_name(estate: &Estate, service: ServiceTarget) -> String {
+pub(super) fn service_name(estate: &Estate, service: ServiceTarget) -> String {
     match service {
         ServiceTarget::Resource(resource) => wording::format_resource(estate, resource),
         ServiceTarget::Service(id) => format!(

@@ -13,7 +13,7 @@ use callboard_sim::verdict::{ClusterStop, OfflineCause};
 use super::availability::data_loss;
 use super::impact::{AssessedRun, MAX_EFFECTS_PER_KIND};
 use super::wording::{self, format_resource, format_resources, format_role};
-use super::{Answer, Weight, actions, broken_chains, failure_causes, uncertainty};
+use super::{Answer, Urgency, Weight, actions, broken_chains, failure_causes, uncertainty};
 use crate::text::phrases::{
     display_duration, display_host, join_list, quote_argument, singular_or_plural, to_sentence,
 };
@@ -161,19 +161,17 @@ impl AssessedRun<'_> {
         let mut reasons = Vec::new();
         for lost in self.effects().roles_left_offline.iter().take(MAX_EFFECTS_PER_KIND) {
             let Some(cause) = &lost.cause else { continue };
-            let (why, to_do) = failure_causes::explain_offline_role(
-                self.estate(),
-                lost.impact.role,
-                cause,
-                self.lost_nodes(),
-            );
-            // The advice for an availability group already mentions the lost quorum.
+            let why = failure_causes::describe_offline_cause(self.estate(), lost.impact.role, cause);
+            // The headline already says that the whole cluster stops.
             let is_reported = matches!(
                 cause,
                 OfflineCause::AvailabilityGroupDown(outage) if outage.cause == GroupOutageCause::NoQuorum
             );
             reasons.extend((!is_reported).then(|| format!("reason: {why}")));
-            answer.advise(to_do);
+            answer.offer(
+                Urgency::Step,
+                failure_causes::advice_on_cause(self.estate(), lost.impact.role, cause),
+            );
         }
         reasons.dedup();
         reasons
@@ -197,7 +195,7 @@ impl AssessedRun<'_> {
         let mut orders: Vec<_> = self.effects().failed_commands.iter().map(explain).collect();
         orders.dedup();
         let (clauses, advice): (_, Vec<_>) = orders.into_iter().take(MAX_EFFECTS_PER_KIND).unzip();
-        answer.advise_all(advice.into_iter().flatten());
+        self.add_remedies(answer, advice.into_iter().flatten().collect());
         clauses
     }
 

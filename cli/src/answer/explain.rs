@@ -42,7 +42,8 @@ pub(crate) fn placement_answer(
             "goes nowhere: the whole cluster stops for lack of quorum".to_owned()
         }
         _ if result.blocked => "has no node to go to: anti-affinity rules them all out".to_owned(),
-        (None, _) => "has no node to go to".to_owned(),
+        (None, _) => describe_move_with_instance(estate, role, takeover)
+            .unwrap_or_else(|| "has no node to go to".to_owned()),
         (Some(node), equals @ 2..) => {
             format!("goes to one of {equals} nodes, such as {}", display_host(&node.node))
         }
@@ -87,6 +88,22 @@ pub(crate) fn placement_answer(
     }
     answer.basis = simulation_disclaimer(path);
     answer.finish()
+}
+
+/// Describes where an availability group goes with the failover cluster instance that is its primary.
+fn describe_move_with_instance(estate: &Estate, role: GroupId, takeover: &RoleTakeover) -> Option<String> {
+    let instance = wording::format_resource(estate, takeover.carrying_instance?);
+    let Some((assessment, owner)) = &takeover.assessment_and_new_owner else {
+        return Some(format!("goes only with its instance {instance}"));
+    };
+    let mut hits = assessment.effects.interrupted_roles.iter();
+    Some(match hits.find(|hit| hit.role == role).map(|hit| hit.offline) {
+        Some(Some(_)) => {
+            format!("goes with its instance {instance} to {}", wording::format_node(estate, *owner))
+        }
+        Some(None) => format!("goes only with its instance {instance}, and stays offline"),
+        None => format!("stays where it is: it goes only with its instance {instance}"),
+    })
 }
 
 /// Describes, as a clause, the first problem that a simulated run causes for a role, such as a failed

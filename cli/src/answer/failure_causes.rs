@@ -1,8 +1,9 @@
 //! Explains why a role stays offline or an administrator's action fails, and what to do about it.
 
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{GroupId, NodeSet, ResourceId};
+use callboard_sim::model::ids::{GroupId, ResourceId};
 use callboard_sim::model::object::Object;
+use callboard_sim::model::verb::{Action, ResumeFailback};
 use callboard_sim::verdict::{
     CommandFailure, CommandFailureCause, FailedCommand, OfflineCause, ResourceFailure,
 };
@@ -10,6 +11,7 @@ use callboard_sim::world::reason::Reason;
 
 use super::availability::recovery;
 use super::wording::{format_node, format_nodes, format_resource, format_resources, format_role};
+use crate::json::advice::{AdviceKindV1, AdviceV1};
 use crate::text::phrases::{display_duration, singular_or_plural};
 
 pub(super) fn describe_resource_failure(estate: &Estate, failure: &ResourceFailure) -> String {
@@ -23,8 +25,24 @@ pub(super) fn availability_group_of_role(estate: &Estate, role: GroupId) -> Opti
     estate.groups[role].resources.iter().copied().find(|one| estate.resources[*one].is_availability_group())
 }
 
+/// What to do about an action that fails.
+#[derive(PartialEq)]
+pub(super) struct Remedy {
+    pub(super) text: String,
+    /// The actions that the text asks for; empty if they can't be simulated.
+    pub(super) actions: Vec<Action>,
+    /// Whether the failed action is to follow them. If not, they replace it.
+    pub(super) is_preparation: bool,
+}
+
+impl From<String> for Remedy {
+    fn from(text: String) -> Remedy {
+        Remedy { text, actions: Vec::new(), is_preparation: false }
+    }
+}
+
 /// Describes why an administrator's action failed, and returns the advice if there is any.
-pub(super) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (String, Option<String>) {
+pub(super) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (String, Option<Remedy>) {
     let (role, node) = (|id| format_role(estate, id), |id| format_node(estate, id));
     let what = match (order.failure, &order.cause) {
         (CommandFailure::Refused(..), Some(CommandFailureCause::NotAPossibleOwner(..))) => {
@@ -60,6 +78,7 @@ pub(super) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (
         }
         _ => None,
     };
+    let mut actions = Vec::new();
     let to_do = match (cause, order.failure) {
         (CommandFailureCause::NotAPossibleOwner(..), _)
         | (CommandFailureCause::RecordedInTrace(Reason::NoEligibleNode | Reason::TargetNotEligible), _)
@@ -71,6 +90,9 @@ pub(super) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (
             Some(format!("Choose another node, or prepare {} and make it a possible owner.", node(*to)))
         }
         (CommandFailureCause::CandidateNodesPaused(paused), _) => {
+            actions.extend(
+                paused.iter().map(|node| Action::Resume { node, failback: Some(ResumeFailback::No) }),
+            );
             Some(format!("First resume {}: a paused node takes no roles.", format_nodes(estate, *paused)))
         }
         (CommandFailureCause::BlockedByAntiAffinity, CommandFailure::DrainFailed(one)) => Some(format!(
@@ -87,7 +109,10 @@ pub(super) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (
         )),
         _ => None,
     };
-    (format!("{what}, because {}", describe_action_failure(estate, cause)), to_do)
+    (
+        format!("{what}, because {}", describe_action_failure(estate, cause)),
+        to_do.map(|text| Remedy { text, actions, is_preparation: true }),
+    )
 }
 
 fn describe_action_failure(estate: &Estate, cause: &CommandFailureCause) -> String {
@@ -114,133 +139,81 @@ fn describe_action_failure(estate: &Estate, cause: &CommandFailureCause) -> Stri
     }
 }
 
-/// Returns why a role stays offline, and the advice. `lost_nodes` has the nodes that were lost during the
-/// run.
-pub(super) fn explain_offline_role(
-    estate: &Estate,
-    id: GroupId,
-    cause: &OfflineCause,
-    lost_nodes: NodeSet,
-) -> (String, String) {
+/// Describes why a role stays offline, as a clause.
+pub(super) fn describe_offline_cause(estate: &Estate, id: GroupId, cause: &OfflineCause) -> String {
     let name = format_role(estate, id);
     match cause {
-        OfflineCause::NoQuorum => (
-            "the cluster has no quorum".to_owned(),
-            "Bring the lost nodes, network or witness back. If you can't, force quorum on one node."
-                .to_owned(),
+        OfflineCause::NoQuorum => "the cluster has no quorum".to_owned(),
+        OfflineCause::NoPossibleOwner(owners) => format!(
+            "only {} {} of {name}",
+            format_nodes(estate, *owners),
+            singular_or_plural(owners.len() as usize, "is a possible owner", "are possible owners")
         ),
-        OfflineCause::NoPossibleOwner(owners) => explain_no_possible_owner(estate, id, &name, *owners),
-        OfflineCause::CandidateNodesPaused(paused) => explain_paused_candidates(estate, &name, *paused),
-        OfflineCause::BlockedByAntiAffinity => explain_anti_affinity(estate, &name, lost_nodes),
-        OfflineCause::ResourceHung(hung) => {
-            let hung = format_resource(estate, *hung);
-            (
-                format!("the cluster shows {hung} as Online and does not notice that it hangs"),
-                format!("Restart {hung}, and monitor it from outside the cluster."),
-            )
+        OfflineCause::CandidateNodesPaused(paused) => format!(
+            "only {} could take {name}, and {} paused",
+            format_nodes(estate, *paused),
+            singular_or_plural(paused.len() as usize, "it is", "they are")
+        ),
+        OfflineCause::BlockedByAntiAffinity => {
+            format!("enforced anti-affinity keeps {name} apart from a role on each node that is left")
         }
-        OfflineCause::NoAddressInSubnet(owner) => (
-            format!(
-                "a role can't run on {} without an address in that node's subnet",
-                format_node(estate, *owner)
-            ),
-            format!(
-                "Bring {} back. To prevent this, give each role an address in every subnet.",
-                format_nodes(estate, lost_nodes)
-            ),
+        OfflineCause::ResourceHung(hung) => format!(
+            "the cluster shows {} as Online and does not notice that it hangs",
+            format_resource(estate, *hung)
         ),
-        OfflineCause::FailoverThresholdReached { failure: failed, limit, period } => (
-            format!(
-                "{}, and {name} does not fail over because it has reached its failover threshold ({limit} \
-                 in {})",
-                describe_resource_failure(estate, failed),
-                display_duration(*period)
-            ),
-            format!("Bring {name} online. For a failover drill, raise its FailoverThreshold first."),
+        OfflineCause::NoAddressInSubnet(owner) => format!(
+            "a role can't run on {} without an address in that node's subnet",
+            format_node(estate, *owner)
         ),
-        OfflineCause::AvailabilityGroupDown(outage) => {
-            (recovery::describe_outage_cause(estate, outage), recovery::recovery_advice(estate, outage))
-        }
-        OfflineCause::ResourcesFailed { failure: failed, .. }
-            if failed.reason == Reason::InstanceDoesNotRun =>
-        {
-            (
-                describe_resource_failure(estate, failed),
-                format!(
-                    "Start SQL Server on {}, then bring {name} online.",
-                    format_node(estate, failed.node)
-                ),
-            )
-        }
-        OfflineCause::ResourcesFailed { failure: failed, resources } => (
-            describe_resource_failure(estate, failed),
-            format!(
-                "Remove what makes {} fail, then bring {name} online.",
-                format_resources(estate, resources)
-            ),
+        OfflineCause::FailoverThresholdReached { failure, limit, period } => format!(
+            "{}, and {name} does not fail over because it has reached its failover threshold ({limit} in {})",
+            describe_resource_failure(estate, failure),
+            display_duration(*period)
         ),
-        OfflineCause::StoppedByPropertyChange(one, property) => (
-            format!(
-                "a change of `{property}` stops {}, on whichever node you make it",
-                format_resource(estate, *one)
-            ),
-            format!("Plan an outage, and bring {name} online afterwards."),
+        OfflineCause::AvailabilityGroupDown(outage) => recovery::describe_outage_cause(estate, outage),
+        OfflineCause::ResourcesFailed { failure, .. } => describe_resource_failure(estate, failure),
+        OfflineCause::StoppedByPropertyChange(one, property) => format!(
+            "a change of `{property}` stops {}, on whichever node you make it",
+            format_resource(estate, *one)
         ),
         OfflineCause::DerivedFromFinalState(because) => {
-            let why = because.as_ref().map_or("nothing starts it", |because| &because.text);
-            let or_node = if lost_nodes.is_empty() {
-                String::new()
-            } else {
-                format!(", if need be after {} is back", format_nodes(estate, lost_nodes))
-            };
-            (format!("for {name}, {why}"), format!("Bring {name} online{or_node}."))
+            format!("for {name}, {}", because.as_ref().map_or("nothing starts it", |because| &because.text))
         }
     }
 }
 
-fn explain_no_possible_owner(estate: &Estate, id: GroupId, name: &str, owners: NodeSet) -> (String, String) {
-    let (count, owners) = (owners.len() as usize, format_nodes(estate, owners));
-    let to_do = if availability_group_of_role(estate, id).is_some() {
-        format!(
-            "Bring {owners} back, or force a failover of {name} in SQL Server, which can lose data. \
-             To prevent this, give it a synchronous replica with automatic failover."
-        )
-    } else {
-        format!(
-            "Bring {owners} back. To prevent this, make another node a possible owner of every \
-             resource in {name}."
-        )
+/// Returns the advice on the cause of an outage, beside its recovery. No change of the estate is simulated
+/// here: that is the job of `plan --change fix`.
+pub(super) fn advice_on_cause(estate: &Estate, id: GroupId, cause: &OfflineCause) -> Option<AdviceV1> {
+    let name = format_role(estate, id);
+    let change = match cause {
+        OfflineCause::NoPossibleOwner(_) if availability_group_of_role(estate, id).is_some() => format!(
+            "Or force a failover of {name} in SQL Server, which can lose data. To prevent this, give it a \
+             synchronous replica with automatic failover."
+        ),
+        OfflineCause::NoPossibleOwner(_) => {
+            format!("To prevent this, make another node a possible owner of every resource in {name}.")
+        }
+        OfflineCause::BlockedByAntiAffinity => {
+            "To let the roles share a node, set ClusterEnforcedAntiAffinity to 0.".to_owned()
+        }
+        OfflineCause::NoAddressInSubnet(_) => {
+            "To prevent this, give each role an address in every subnet.".to_owned()
+        }
+        OfflineCause::FailoverThresholdReached { .. } => {
+            format!("For a failover drill, raise the FailoverThreshold of {name} first.")
+        }
+        OfflineCause::AvailabilityGroupDown(outage) => recovery::prevention(estate, outage)?,
+        OfflineCause::ResourceHung(hung) => {
+            let hung = format_resource(estate, *hung);
+            return Some(AdviceV1::other(format!(
+                "To notice such a hang, monitor {hung} from outside the cluster."
+            )));
+        }
+        OfflineCause::StoppedByPropertyChange(..) => {
+            return Some(AdviceV1::other("Plan an outage for this change."));
+        }
+        _ => return None,
     };
-    (
-        format!(
-            "only {owners} {} of {name}",
-            singular_or_plural(count, "is a possible owner", "are possible owners")
-        ),
-        to_do,
-    )
-}
-
-fn explain_paused_candidates(estate: &Estate, name: &str, paused: NodeSet) -> (String, String) {
-    let (count, paused) = (paused.len() as usize, format_nodes(estate, paused));
-    (
-        format!(
-            "only {paused} could take {name}, and {} paused",
-            singular_or_plural(count, "it is", "they are")
-        ),
-        format!("Resume {paused}."),
-    )
-}
-
-fn explain_anti_affinity(estate: &Estate, name: &str, lost_nodes: NodeSet) -> (String, String) {
-    (
-        format!("enforced anti-affinity keeps {name} apart from a role on each node that is left"),
-        if lost_nodes.is_empty() {
-            "Move the other role away, or set ClusterEnforcedAntiAffinity to 0.".to_owned()
-        } else {
-            format!(
-                "Bring {} back, or set ClusterEnforcedAntiAffinity to 0.",
-                format_nodes(estate, lost_nodes)
-            )
-        },
-    )
+    Some(AdviceV1::untried(AdviceKindV1::Change, &change))
 }

@@ -46,6 +46,7 @@ impl AssessedRun<'_> {
         let mut answer = Answer::default();
         let unlucky = uncertainty::add_random_outcomes(&mut answer, estate, assessment);
         self.add_effects(&mut answer);
+        self.add_recovery(&mut answer);
         let mut remarks = unlucky
             .into_iter()
             .chain(self.stale_configurations())

@@ -18,6 +18,7 @@ pub(crate) mod incident;
 mod membership;
 mod parts;
 pub(crate) mod plan;
+mod recovery;
 pub(crate) mod redact;
 mod risks;
 pub(crate) mod runs;

@@ -1,6 +1,6 @@
 //! An answer while it is being built: parts with a weight each, which [`Answer::finish`] puts in order.
 
-use crate::json::advice::AdviceV1;
+use crate::json::advice::{AdviceKindV1, AdviceV1};
 use crate::json::answer::{AnswerV1, InterruptedRoleV1, RiskV1, TableV1, Verdict};
 use crate::json::availability::{DataLossV1, ListenerV1};
 use crate::json::reasons::VerdictReasonV1;
@@ -29,6 +29,8 @@ pub(crate) enum Urgency {
     Objection,
     /// It must be done before the other steps.
     Preparation,
+    /// It brings roles back, which is more pressing than their causes.
+    Recovery,
     Step,
 }
 
@@ -122,6 +124,11 @@ impl Answer {
 
     pub(crate) fn advise_all(&mut self, steps: impl IntoIterator<Item = String>) {
         self.urge(Urgency::Step, steps);
+    }
+
+    /// Adds an edit of the estate that was not simulated, and says so.
+    pub(crate) fn suggest_change(&mut self, text: &str) {
+        self.offer(Urgency::Step, [AdviceV1::untried(AdviceKindV1::Change, text)]);
     }
 
     pub(crate) fn lacks(&mut self, fact: impl Into<String>) {

@@ -3,7 +3,6 @@
 
 use callboard_sim::model::decision::ChoicePoint;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::NodeSet;
 use callboard_sim::verdict::{
     Assessment, DecidingRandomChoice, MissingEvidence, RunEffects, SettingInfluence, SweepUncertainty,
     list_unknown_settings, roles_without_resources,
@@ -67,12 +66,7 @@ pub(crate) fn describe_random_choice(estate: &Estate, chance: &DecidingRandomCho
 /// Describes the most serious problem of a run, as a clause.
 pub(super) fn describe_worst_problem(estate: &Estate, effects: &RunEffects) -> Option<String> {
     let lost = effects.roles_left_offline.iter().find_map(|lost| {
-        let (why, _) = failure_causes::explain_offline_role(
-            estate,
-            lost.impact.role,
-            lost.cause.as_ref()?,
-            NodeSet::EMPTY,
-        );
+        let why = failure_causes::describe_offline_cause(estate, lost.impact.role, lost.cause.as_ref()?);
         Some(format!("role {} stays offline, because {why}", format_role(estate, lost.impact.role)))
     });
     let wrong = || {
@@ -103,12 +97,14 @@ pub(super) fn add_random_outcomes(
         answer.lacks(
             "which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0",
         );
-        answer.advise("Give the cluster a witness that works, so that quorum does not depend on chance.");
+        answer.suggest_change(
+            "Give the cluster a witness that works, so that quorum does not depend on chance.",
+        );
         return None;
     }
     answer.lacks("which node Windows picks; without a preferred owner it chooses at random");
     let has_replicas = |role: &_| failure_causes::availability_group_of_role(estate, *role).is_some();
-    answer.advise(match chance.affected_roles.iter().any(has_replicas) {
+    answer.suggest_change(match chance.affected_roles.iter().any(has_replicas) {
         true => "Make each possible owner able to run the role.",
         false => {
             "Make each possible owner able to run the role, or remove the others from its possible owners."

@@ -153,13 +153,13 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if let Some((format, assessment)) = args.effective_format().answer_format().zip(assessment.as_ref()) {
         let answer = build_answer(assessment).finish();
         let section = |name: &str, out: &mut dyn Write| {
-            render::what_if::print_section((&chain, &requested, &outcome), &answer.risks, name, out)
+            render::what_if::print_section((&chain, &requested, &outcome), &answer, name, out)
         };
         args.view.write_answer(
             format,
             &answer,
             || WhatIfV1::of(&name, &verbs, &chain, &outcome, args.diff),
-            (render::what_if::SECTION_NAMES, &section),
+            (&render::what_if::section_names(&answer), &section),
             io,
         )?;
     }

@@ -73,8 +73,14 @@ impl AdviceV1 {
         AdviceV1 { kind: AdviceKindV1::Change, simulated: true, ..AdviceV1::other(text) }
     }
 
-    /// Creates advice that reads like a cure but was not tried, and says so after the sentences of `text`.
+    /// Creates advice that reads like a cure but was not tried, and says so.
     pub fn untried(kind: AdviceKindV1, text: &str) -> AdviceV1 {
-        AdviceV1 { kind, ..AdviceV1::other(format!("{text} Not simulated.")) }
+        // Nothing may follow a command that ends the text, because it is there to be copied.
+        let text = if text.ends_with('.') {
+            format!("{text} Not simulated.")
+        } else {
+            format!("Not simulated. {text}")
+        };
+        AdviceV1 { kind, ..AdviceV1::other(text) }
     }
 }

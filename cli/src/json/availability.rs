@@ -119,6 +119,9 @@ pub struct AvailabilityGroupDowntimeV1 {
     pub failover: Option<DataLossV1>,
     /// The advice for restoring the group.
     pub to_do: String,
+    /// The same advice as data. Its recoveries follow the first sequence of `after`.
+    #[serde(default)]
+    pub advice: Vec<super::advice::AdviceV1>,
 }
 
 /// A sequence of one or two faults.
@@ -131,7 +134,7 @@ pub struct FaultSequenceV1 {
 }
 
 impl AvailabilityGroupDowntimeV1 {
-    /// Converts an availability group's downtime to JSON. The advice in `to_do` is left empty for the
+    /// Converts an availability group's downtime to JSON. The advice is left empty for the
     /// `answer` module to fill in.
     pub(crate) fn from_downtime(
         estate: &Estate,
@@ -153,6 +156,7 @@ impl AvailabilityGroupDowntimeV1 {
                 .as_ref()
                 .map(|failover| DataLossV1::from_failover(estate, failover)),
             to_do: String::new(),
+            advice: Vec::new(),
         }
     }
 }

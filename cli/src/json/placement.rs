@@ -1,5 +1,6 @@
 //! `placement/1`: the JSON output of `explain placement`.
 
+use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::judge::state_text;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::Subject;
@@ -105,7 +106,7 @@ impl PlacementV1 {
             at_ms,
             state: state_text(estate, world, Subject::Group(group)),
             cause: describe_move_cause(cause),
-            nodes: node_evaluations_to_json(estate, &explained),
+            nodes: node_evaluations_to_json(estate, world, &explained),
             order: grade_rules(explained.placement.rules),
             drawn_from: explained.placement.draw,
             blocked: explained.placement.blocked,
@@ -136,14 +137,19 @@ fn alternative_move(estate: &Estate, world: &World, group: GroupId, cause: MoveC
     }
 }
 
-fn node_evaluations_to_json(estate: &Estate, explained: &ExplainedPlacement) -> Vec<NodeEvaluationV1> {
+fn node_evaluations_to_json(
+    estate: &Estate,
+    world: &World,
+    explained: &ExplainedPlacement,
+) -> Vec<NodeEvaluationV1> {
     let evaluations = explained.nodes.iter().map(|(node, evaluation)| {
         let (verdict, place) = match evaluation {
             NodeEvaluation::Candidate { rank: 0, .. } => ("chosen", Some(1)),
             NodeEvaluation::Candidate { rank, .. } => ("candidate", Some(rank + 1)),
             _ => ("skipped", None),
         };
-        let why = node_evaluation_reasons(estate, *evaluation);
+        let why = replica_reason(estate, world, *node, *evaluation)
+            .map_or_else(|| node_evaluation_reasons(estate, *evaluation), |reason| vec![reason]);
         let rules: Vec<&'static str> = why.iter().flat_map(|(_, rules)| rules.iter().copied()).collect();
         NodeEvaluationV1 {
             node: estate.cluster.nodes[*node].name.clone(),
@@ -158,6 +164,33 @@ fn node_evaluations_to_json(estate: &Estate, explained: &ExplainedPlacement) -> 
 
 /// A reason in words, and the ids of the rules that it is based on.
 type ReasonWithRules = (String, &'static [&'static str]);
+
+/// Returns why SQL Server leaves a node out of the possible owners of an availability group. Microsoft forbids
+/// editing that list, so the reason names what SQL Server goes by.
+fn replica_reason(
+    estate: &Estate,
+    world: &World,
+    node: NodeId,
+    evaluation: NodeEvaluation,
+) -> Option<ReasonWithRules> {
+    let NodeEvaluation::Excluded(Exclusion::NotAPossibleOwner(resource)) = evaluation else { return None };
+    let view = AvailabilityGroupView { estate, world, group: estate.availability_group(resource)? };
+    let modes = |replica| world.replica(replica).modes;
+    if let Some(instance) =
+        view.clustered_primary().filter(|_| estate.replica_nodes(view.primary()).contains(node))
+    {
+        let instance = &estate.resources[instance].name;
+        return Some((format!("it gets the role only with the instance {instance}"), &["ag:AG-92"]));
+    }
+    let text = match view.replica_on_node(node).map(modes) {
+        None => "it has no replica",
+        Some(own) if !own.is_synchronous() => "its replica is asynchronous",
+        Some(own) if !own.is_automatic() => "its replica has manual failover",
+        Some(_) if !modes(view.primary()).is_automatic() => "the primary has manual failover",
+        Some(_) => return None,
+    };
+    Some((text.to_owned(), &["wsfc:W-PLC-02", "ag:AG-40"]))
+}
 
 fn node_evaluation_reasons(estate: &Estate, evaluation: NodeEvaluation) -> Vec<ReasonWithRules> {
     let plain = |text: &str, rules: &'static [&'static str]| vec![(text.to_owned(), rules)];

@@ -15,6 +15,7 @@ pub mod message;
 pub mod page;
 pub mod placement;
 pub(crate) mod plan;
+mod recovery;
 pub mod run;
 pub mod sample;
 pub mod sequence;

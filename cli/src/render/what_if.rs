@@ -17,12 +17,19 @@ use super::format_rule_ids;
 use super::run::print_outages;
 use super::run::print_simulation_section;
 use crate::answer::wording::spell_out_states;
-use crate::json::answer::RiskV1;
+use crate::json::answer::{AnswerV1, RiskV1};
 use crate::json::what_if::RequestedActionV1;
 use crate::text::printable;
 
 /// The section names that `--show` accepts.
-pub(crate) const SECTION_NAMES: &[&str] = &["before", "timeline", "after", "risks", "limits"];
+pub(crate) const SECTION_NAMES: &[&str] = &["before", "timeline", "after", RECOVERY, "risks", "limits"];
+const RECOVERY: &str = "recovery";
+
+/// Returns the names of the sections that go with an answer. Few have a recovery.
+pub(crate) fn section_names(answer: &AnswerV1) -> Vec<&'static str> {
+    let has_recovery = answer.advice.iter().any(|advice| !advice.commands.is_empty());
+    SECTION_NAMES.iter().copied().filter(|name| has_recovery || *name != RECOVERY).collect()
+}
 
 /// Prints all detailed sections of `callboard what-if`.
 pub fn render(
@@ -33,14 +40,14 @@ pub fn render(
 ) -> io::Result<()> {
     super::print_sections(
         SECTION_NAMES,
-        &|name, out| print_section((chain, asked, outcome), &[], name, out),
+        &|name, out| print_section((chain, asked, outcome), &AnswerV1::default(), name, out),
         out,
     )
 }
 
 pub(crate) fn print_section(
     (chain, asked, outcome): (&WhatIfSequence, &[RequestedActionV1], &WhatIfSequenceOutcome),
-    risks: &[RiskV1],
+    answer: &AnswerV1,
     name: &str,
     out: &mut dyn Write,
 ) -> io::Result<()> {
@@ -48,7 +55,8 @@ pub(crate) fn print_section(
         print_simulation_section(&chain.scenario, &outcome.before, &outcome.run, name, out)
     };
     match name {
-        "risks" => risks.iter().try_for_each(|risk| print_fault_risk(risk, out)),
+        RECOVERY => super::recovery::print_recoveries(&answer.advice, out),
+        "risks" => answer.risks.iter().try_for_each(|risk| print_fault_risk(risk, out)),
         "timeline" => print_requested_actions(asked, out).and_then(|()| shared(out)),
         "after" => shared(out).and_then(|()| print_end_state(chain, outcome, out)),
         _ => shared(out),

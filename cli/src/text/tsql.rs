@@ -19,11 +19,20 @@ pub(crate) fn forced_failover_statement(group: &str) -> String {
     format!("ALTER AVAILABILITY GROUP {} FORCE_FAILOVER_ALLOW_DATA_LOSS", quote_identifier(group))
 }
 
-/// Returns the statement that lets the primary commit without any secondary.
-pub(crate) fn commit_without_secondary_statement(group: &str) -> String {
+/// Returns the statement that sets how many secondaries must confirm a commit, to be run on the primary.
+pub(crate) fn required_secondaries_statement(group: &str, count: &str) -> String {
     format!(
-        "ALTER AVAILABILITY GROUP {} SET (REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT = 0)",
+        "ALTER AVAILABILITY GROUP {} SET (REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT = {count})",
         quote_identifier(group)
+    )
+}
+
+/// Returns the statement that takes a snapshot of a database, with placeholders for its data file.
+pub(crate) fn snapshot_statement(database: &str) -> String {
+    format!(
+        "CREATE DATABASE {} ON (NAME = [DATA FILE], FILENAME = N'PATH.ss') AS SNAPSHOT OF {}",
+        quote_identifier(&format!("{database}_lost")),
+        quote_identifier(database)
     )
 }
 

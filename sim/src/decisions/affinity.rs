@@ -52,7 +52,7 @@ fn affinity_rule_partners(
     })
 }
 
-fn share_anti_affinity_class(estate: &Estate, a: GroupId, b: GroupId) -> bool {
+pub(crate) fn share_anti_affinity_class(estate: &Estate, a: GroupId, b: GroupId) -> bool {
     let classes = &estate.groups[b].anti_affinity_class_names;
     estate.groups[a].anti_affinity_class_names.iter().any(|class| classes.contains(class))
 }

@@ -152,6 +152,8 @@ verbs! {
     SiteLoss "site-loss" Site [], [],
         "the nodes of a site lose power at the same moment, and so does a witness share that stands there",
         Sites ["wsfc:W-HB-02"];
+    Repair "repair" Anything ["fault"], ["node"],
+        "ends a `fault` that no other verb ends, such as `disk-path-loss`; `target` and `node` are those of the fault";
 }
 
 impl Verb {

@@ -3,7 +3,7 @@
 //! [`RunEffects`] describes one run. [`Assessment`] repeats the run for the other outcomes of its random
 //! choices and for other values of the settings that were not imported ("unread"), and says `yes` only if all
 //! of them end well. Every search for harm runs its faults through a [`trial::Trial`], and [`survival`] sums
-//! up all single faults. Nothing here formats text.
+//! up all single faults. [`recovery`] finds the way out of the harm. Nothing here formats text.
 
 mod assessment;
 pub mod availability;
@@ -14,6 +14,7 @@ mod evaluated;
 mod evidence;
 mod next_failure;
 mod orders;
+pub mod recovery;
 pub mod survival;
 mod takeover;
 pub mod trial;

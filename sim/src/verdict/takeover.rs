@@ -11,8 +11,9 @@ use crate::chain::{
     self, BatchStartTime, SETTLE_TIMEOUT, ScriptStepBatch, StopCondition, WhatIfSequence,
     WhatIfSequenceOutcome,
 };
+use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::placement;
-use crate::model::ids::{GroupId, NodeId};
+use crate::model::ids::{GroupId, NodeId, ResourceId};
 use crate::model::scenario::ScriptStep;
 use crate::model::time::SimTime;
 use crate::model::verb::{Action, Verb};
@@ -27,6 +28,8 @@ pub struct RoleTakeover {
     pub assessment_and_new_owner: Option<(Assessment, NodeId)>,
     /// The effects of moving the role to each node that could take it.
     pub effects_by_candidate_node: Vec<(NodeId, RunEffects)>,
+    /// The failover cluster instance that the role follows, as the primary of its availability group.
+    pub carrying_instance: Option<ResourceId>,
 }
 
 impl RoleTakeover {
@@ -70,7 +73,10 @@ impl RoleTakeover {
             (!effects.failed_commands.iter().any(is_refused)).then_some((node, effects))
         };
         let candidates = placement::choose(estate, world, role, cause).candidates;
+        let group = estate.availability_group_in_role(role);
         RoleTakeover {
+            carrying_instance: group
+                .and_then(|group| AvailabilityGroupView { estate, world, group }.clustered_primary()),
             assessment_and_new_owner: result,
             effects_by_candidate_node: candidates.into_iter().filter_map(move_to).collect(),
         }

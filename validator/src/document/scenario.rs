@@ -182,6 +182,8 @@ pub struct ScriptDocument {
     pub time_of_day: Field<String>,
     /// Whether the failover is forced, as with FORCE_FAILOVER_ALLOW_DATA_LOSS (`failover`).
     pub allow_data_loss: Field<Flag>,
+    /// The verb of the fault that ends, such as "disk-path-loss" (`repair`).
+    pub fault: Field<String>,
 }
 
 /// A fixed outcome for one random choice of the simulation.

@@ -142,6 +142,19 @@ pub(super) fn lower_action(step: &Step, estate: &Estate, lowered: &ModelIdsAndSt
         ServiceRef::Resource(resource) => ServiceTarget::Resource(ids.resources[resource]),
         ServiceRef::OnNode(node, service) => ServiceTarget::Service(ids.services[node][service]),
     };
+    let lower_fault = |fault: &FaultRef| match fault {
+        FaultRef::ServiceHang(target) => Fault::ServiceHang(service(target)),
+        FaultRef::ClusterServiceHang(node) => Fault::ClusterServiceHang(ids.nodes[*node]),
+        FaultRef::DllHang(resource) => Fault::DllHang(ids.resources[*resource]),
+        FaultRef::DiskPathLoss { disk, node } => {
+            Fault::DiskPathLoss { disk: ids.resources[*disk], node: node.map(|node| ids.nodes[node]) }
+        }
+        FaultRef::DiskCorrupt(disk) => Fault::DiskCorrupt(ids.resources[*disk]),
+        FaultRef::IpConflict(address) => Fault::IpConflict(ids.resources[*address]),
+        FaultRef::NodeHang(node) => Fault::NodeHang(ids.nodes[*node]),
+        FaultRef::DnsLoss => Fault::DnsLoss,
+        FaultRef::AdLoss => Fault::AdLoss,
+    };
     let package = |name: &str| {
         lowered.interned_storage.find_package(name).expect("every package of the script is interned")
     };
@@ -165,19 +178,8 @@ pub(super) fn lower_action(step: &Step, estate: &Estate, lowered: &ModelIdsAndSt
         Step::WitnessLoss => Action::WitnessLoss,
         Step::WitnessReturn => Action::WitnessReturn,
         Step::ServiceKill(target) => Action::ServiceKill(service(target)),
-        Step::Fault { fault, .. } => Action::Fault(match fault {
-            FaultRef::ServiceHang(target) => Fault::ServiceHang(service(target)),
-            FaultRef::ClusterServiceHang(node) => Fault::ClusterServiceHang(ids.nodes[*node]),
-            FaultRef::DllHang(resource) => Fault::DllHang(ids.resources[*resource]),
-            FaultRef::DiskPathLoss { disk, node } => {
-                Fault::DiskPathLoss { disk: ids.resources[*disk], node: node.map(|node| ids.nodes[node]) }
-            }
-            FaultRef::DiskCorrupt(disk) => Fault::DiskCorrupt(ids.resources[*disk]),
-            FaultRef::IpConflict(address) => Fault::IpConflict(ids.resources[*address]),
-            FaultRef::NodeHang(node) => Fault::NodeHang(ids.nodes[*node]),
-            FaultRef::DnsLoss => Fault::DnsLoss,
-            FaultRef::AdLoss => Fault::AdLoss,
-        }),
+        Step::Fault { fault, .. } => Action::Fault(lower_fault(fault)),
+        Step::Repair(fault) => Action::FaultEnds(lower_fault(fault)),
         Step::OnlineResource(resource) => Action::OnlineResource(ids.resources[*resource]),
         Step::OnlineGroup(group) => Action::OnlineGroup(ids.groups[*group]),
         Step::OfflineResource(resource) => Action::OfflineResource(ids.resources[*resource]),

@@ -1,10 +1,9 @@
 //! Explains why an availability group stays down or refuses an action, and what an administrator must do.
 
-use callboard_sim::decisions::availability::recovery::RecoveryAction;
 use callboard_sim::model::availability_group::SystemPermission;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, NodeSet, ResourceId};
-use callboard_sim::model::verb::Verb;
+use callboard_sim::model::verb::{Action, Verb};
 use callboard_sim::verdict::CommandFailure;
 use callboard_sim::verdict::availability::{
     AvailabilityGroupOutage, FailoverObstacle, GroupOutageCause, IneligibleReplica, ReplicaCommandFailure,
@@ -12,7 +11,8 @@ use callboard_sim::verdict::availability::{
 use callboard_sim::world::reason::Reason;
 
 use super::quoted_group_name;
-use crate::answer::wording::{format_node, format_nodes};
+use crate::answer::failure_causes::Remedy;
+use crate::answer::wording::{format_node, format_nodes, format_resource, format_role};
 use crate::text::phrases::{display_duration, join_list};
 use crate::text::tsql;
 
@@ -86,121 +86,23 @@ pub(in crate::answer) fn describe_outage_cause(estate: &Estate, outage: &Availab
     }
 }
 
-/// Returns the advice for bringing an availability group back online.
-pub(in crate::answer) fn recovery_advice(estate: &Estate, outage: &AvailabilityGroupOutage) -> String {
-    let (resource, name) = (outage.availability_group, &estate.resources[outage.availability_group].name);
-    if let GroupOutageCause::TooFewSynchronizedSecondaries { unfit, .. } = &outage.cause {
-        let repair = unfit
-            .iter()
-            .min()
-            .map_or("Reconnect the secondaries".to_owned(), |one| replica_repair_advice(estate, one));
-        let primary = format_node(estate, outage.primary_node);
-        return format!(
-            "{repair}. Or give up that protection, and run on {primary}: {}",
-            tsql::commit_without_secondary_statement(name)
-        );
-    }
-    let nearest = match &outage.cause {
-        GroupOutageCause::NoFailoverTarget(unfit) => unfit.first(),
-        _ => None,
+/// Returns the change that lets a replica take over, if a mistake in its setup keeps it from that.
+pub(in crate::answer) fn prevention(estate: &Estate, outage: &AvailabilityGroupOutage) -> Option<String> {
+    let GroupOutageCause::NoFailoverTarget(unfit) = &outage.cause else { return None };
+    let nearest = unfit.first()?;
+    let remedy = lowercase_first(&replica_repair_advice(estate, nearest));
+    let end = match nearest.obstacle {
+        FailoverObstacle::SystemAccountLacksPermissions => "",
+        FailoverObstacle::NoListenerAddress => ".",
+        _ => return None,
     };
-    let is_lossless = outage.recovery_procedure.is_some_and(|(recovery, _)| !recovery.can_lose_data);
-    match nearest {
-        _ if outage.primary_replica_obstacle == Some(FailoverObstacle::NodePaused)
-            && outage.cause != GroupOutageCause::ForcedQuorum =>
-        {
-            return format!(
-                "Resume {}, and bring {} online there.",
-                format_node(estate, outage.primary_node),
-                quoted_group_name(estate, resource)
-            );
-        }
-        Some(one) if one.obstacle == FailoverObstacle::SystemAccountLacksPermissions && !is_lossless => {
-            return format!("{}; {}", replica_repair_advice(estate, one), tsql::failover_statement(name));
-        }
-        Some(one)
-            if one.obstacle == FailoverObstacle::NodePaused && outage.primary_replica_obstacle.is_some() =>
-        {
-            return format!(
-                "{}, and run there: {}",
-                replica_repair_advice(estate, one),
-                tsql::failover_statement(name)
-            );
-        }
-        _ => {}
-    }
-    let restore = lossless_repair_advice(estate, outage, is_lossless);
-    let Some((recovery, on)) = outage.recovery_procedure else {
-        return match restore {
-            Some(restore) => {
-                let is_stale = |one: &&IneligibleReplica| {
-                    one.obstacle.is_replica_unavailable() && !outage.unavailable_replicas.contains(one)
-                };
-                let otherwise = nearest.filter(is_stale).map(|one| {
-                    format!(
-                        " If you can't, {} and force a failover there, which can lose data.",
-                        lowercase_first(&replica_repair_advice(estate, one))
-                    )
-                });
-                format!("{restore}: that loses nothing.{}", otherwise.unwrap_or_default())
-            }
-            None => {
-                format!(
-                    "Repair a replica of {}, then bring the role online.",
-                    quoted_group_name(estate, resource)
-                )
-            }
-        };
-    };
-    let on = format_node(estate, on);
-    let failover_advice = |run: &str| match recovery.action {
-        RecoveryAction::StartRole => format!("Bring {} online.", quoted_group_name(estate, resource)),
-        RecoveryAction::PlannedFailover => format!("{run} on {on}: {}", tsql::failover_statement(name)),
-        RecoveryAction::ForcedFailover if recovery.forces_quorum => {
-            format!("force quorum on {on} and run there: {}", tsql::forced_failover_statement(name))
-        }
-        RecoveryAction::ForcedFailover => format!("{run} on {on}: {}", tsql::forced_failover_statement(name)),
-    };
-    match restore.filter(|_| recovery.can_lose_data || recovery.forces_quorum) {
-        Some(restore) => format!("{restore}: that loses nothing. If you can't, {}", failover_advice("run")),
-        None => failover_advice("Run"),
-    }
-}
-
-/// Returns the repair that brings an availability group back without data loss, if one is needed.
-fn lossless_repair_advice(
-    estate: &Estate,
-    outage: &AvailabilityGroupOutage,
-    can_go_on_without_loss: bool,
-) -> Option<String> {
-    let Some(first) = outage.unavailable_replicas.first().filter(|_| !can_go_on_without_loss) else {
-        let is_stopped = outage.cause == GroupOutageCause::NoQuorum;
-        return is_stopped.then(|| "Bring the lost nodes, network or witness back".to_owned());
-    };
-    let alike: NodeSet = outage
-        .unavailable_replicas
-        .iter()
-        .filter(|replica| replica.obstacle == first.obstacle)
-        .map(|replica| replica.node)
-        .collect();
-    let any = join_list(alike.iter().map(|one| format_node(estate, one)), "or");
-    let then =
-        if outage.cause == GroupOutageCause::ForcedQuorum { " and force the failover there" } else { "" };
-    Some(restore_replica_advice(first.obstacle, &any) + then)
+    Some(format!("To let {} take over, {remedy}{end}", format_node(estate, nearest.node)))
 }
 
 /// Lowercases the first letter of a sentence, which must be ASCII, to embed it in another.
 fn lowercase_first(sentence: &str) -> String {
     let (first, rest) = sentence.split_at(1);
     first.to_lowercase() + rest
-}
-
-fn restore_replica_advice(absence: FailoverObstacle, nodes: &str) -> String {
-    match absence {
-        FailoverObstacle::InstanceStopped => format!("Start SQL Server on {nodes}"),
-        FailoverObstacle::InstanceHangs => format!("Restart SQL Server on {nodes}"),
-        _ => format!("Bring {nodes} back"),
-    }
 }
 
 /// Returns the advice for making a replica able to take over, without a final period.
@@ -232,10 +134,9 @@ pub(super) fn replica_repair_advice(estate: &Estate, unfit: &IneligibleReplica) 
         FailoverObstacle::AsynchronousCommit => {
             format!("Make {on} synchronous, and wait until it is synchronized")
         }
-        FailoverObstacle::InstanceStopped
-        | FailoverObstacle::InstanceHangs
-        | FailoverObstacle::NotInCluster
-        | FailoverObstacle::NodeDown => restore_replica_advice(unfit.obstacle, &on),
+        FailoverObstacle::InstanceStopped => format!("Start SQL Server on {on}"),
+        FailoverObstacle::InstanceHangs => format!("Restart SQL Server on {on}"),
+        FailoverObstacle::NotInCluster | FailoverObstacle::NodeDown => format!("Bring {on} back"),
     }
 }
 
@@ -246,8 +147,25 @@ pub(in crate::answer) fn explain_failed_action(
     failure: CommandFailure,
     refusal: &ReplicaCommandFailure,
     what: &str,
-) -> (String, Option<String>) {
+) -> (String, Option<Remedy>) {
     let name = quoted_group_name(estate, refusal.availability_group);
+    let is_drain = matches!(failure, CommandFailure::DrainFailed(_));
+    if let Some(instance) = refusal.carrying_instance {
+        let (group, to) = (estate.resources[instance].group, refusal.target_node);
+        let text = format!(
+            "{} role {}{}: {name} follows its instance.",
+            if is_drain { "First move" } else { "Move" },
+            format_role(estate, group),
+            to.map(|to| format!(" to {}", format_node(estate, to))).unwrap_or_default()
+        );
+        return (
+            format!(
+                "{what}, because {name} goes only with its instance {}",
+                format_resource(estate, instance)
+            ),
+            Some(Remedy { text, actions: vec![Action::Move { group, to }], is_preparation: is_drain }),
+        );
+    }
     let why = match (refusal.sql_server_reason, refusal.ineligible_replicas.as_slice(), refusal.target_node) {
         (Some(reason @ (Reason::QuorumWasForced | Reason::AlreadyPrimary | Reason::Locked)), ..)
         | (Some(reason), [], _) => reason.to_string(),
@@ -267,7 +185,34 @@ pub(in crate::answer) fn explain_failed_action(
     let stays =
         refusal.online_primary_node.filter(|_| matches!(failure, CommandFailure::Refused(Verb::Failover, _)));
     let stays = stays.map(|on| format!(". Role {name} stays online on {}", format_node(estate, on)));
-    (clause + &stays.unwrap_or_default(), advice_after_refusal(estate, failure, refusal))
+    let remedy = failover_in_sql_server(estate, failure, refusal)
+        .or_else(|| advice_after_refusal(estate, failure, refusal).map(Remedy::from));
+    (clause + &stays.unwrap_or_default(), remedy)
+}
+
+fn is_by_cluster(failure: CommandFailure) -> bool {
+    matches!(failure, CommandFailure::DrainFailed(_) | CommandFailure::Refused(Verb::Move, _))
+}
+
+/// Returns the planned failover that does what the cluster's own tools could not.
+fn failover_in_sql_server(
+    estate: &Estate,
+    failure: CommandFailure,
+    refusal: &ReplicaCommandFailure,
+) -> Option<Remedy> {
+    let ready = refusal.working_failover_target.filter(|ready| {
+        is_by_cluster(failure) && refusal.target_node.is_none_or(|target| target == *ready)
+    })?;
+    let (availability_group, is_drain) =
+        (refusal.availability_group, matches!(failure, CommandFailure::DrainFailed(_)));
+    let text = format!(
+        "{} over in SQL Server. Run on {}: {}",
+        if is_drain { "First fail" } else { "Fail" },
+        format_node(estate, ready),
+        tsql::failover_statement(&estate.resources[availability_group].name)
+    );
+    let failover = Action::Failover { availability_group, to: Some(ready), allow_data_loss: false };
+    Some(Remedy { text, actions: vec![failover], is_preparation: is_drain })
 }
 
 fn advice_after_refusal(
@@ -276,35 +221,25 @@ fn advice_after_refusal(
     refusal: &ReplicaCommandFailure,
 ) -> Option<String> {
     let name = &estate.resources[refusal.availability_group].name;
-    let is_by_cluster =
-        matches!(failure, CommandFailure::DrainFailed(_) | CommandFailure::Refused(Verb::Move, _));
-    match (refusal.sql_server_reason, refusal.working_failover_target) {
-        (Some(Reason::AutomaticNeedsSynchronous), _) => {
+    match refusal.sql_server_reason {
+        Some(Reason::AutomaticNeedsSynchronous) => {
             return Some(
                 "Make a replica synchronous before it gets automatic failover, and manual before it \
                      becomes asynchronous."
                     .to_owned(),
             );
         }
-        (Some(Reason::TooManyReplicasInMode), _) => {
+        Some(Reason::TooManyReplicasInMode) => {
             return Some("First take another replica out of that mode.".to_owned());
         }
-        (Some(Reason::QuorumWasForced), _) => {
+        Some(Reason::QuorumWasForced) => {
             return Some(format!(
                 "Run on the replica that is to go on: {}",
                 tsql::forced_failover_statement(name)
             ));
         }
-        (Some(Reason::AlreadyPrimary | Reason::Locked), _) => return None,
+        Some(Reason::AlreadyPrimary | Reason::Locked) => return None,
         _ if matches!(failure, CommandFailure::Refused(Verb::Set | Verb::Resume, _)) => return None,
-        (None, Some(ready)) if is_by_cluster && refusal.target_node.is_none_or(|target| target == ready) => {
-            let first = if matches!(failure, CommandFailure::DrainFailed(_)) { "First fail" } else { "Fail" };
-            return Some(format!(
-                "{first} over in SQL Server. Run on {}: {}",
-                format_node(estate, ready),
-                tsql::failover_statement(name)
-            ));
-        }
         _ => {}
     }
     let alternative = refusal.working_failover_target.filter(|ready| Some(*ready) != refusal.target_node);
@@ -312,7 +247,7 @@ fn advice_after_refusal(
         format!(
             "Fail over to {}{}.",
             format_node(estate, ready),
-            if is_by_cluster { " in SQL Server" } else { "" }
+            if is_by_cluster(failure) { " in SQL Server" } else { "" }
         )
     });
     let remedy = refusal.ineligible_replicas.first().map(|unfit| {

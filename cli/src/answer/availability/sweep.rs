@@ -1,26 +1,29 @@
 //! Describes a sweep's results for availability groups: which faults take each down, for how long, and how to
 //! recover.
 
-use callboard_sim::decisions::availability::recovery::RecoveryAction;
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::NodeSet;
-use callboard_sim::verdict::OfflineCause;
 use callboard_sim::verdict::availability::{
     AvailabilityGroupDowntime, AvailabilityGroupSweep, FaultSequence,
 };
+use callboard_sim::verdict::recovery::Recovery;
+use callboard_sim::verdict::trial::Trial;
 
 use super::{QUERY_REPLICA_STATES_ADVICE, quoted_group_name};
 use crate::answer::actions::describe_action;
 use crate::answer::failure_causes;
 use crate::answer::parts::Topic;
 use crate::answer::wording::format_node;
-use crate::answer::{Answer, Unknown};
+use crate::answer::{Answer, Unknown, recovery};
+use crate::json::advice::AdviceV1;
 use crate::json::availability::AvailabilityGroupDowntimeV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_duration, join_list, singular_or_plural, to_sentence};
 
 const MAX_LISTED_DOWNTIMES: usize = 4;
+/// The limit on searches for a recovery times resources, for one list of downtimes.
+const MAX_RECOVERY_WORK: usize = 4_000;
+const NO_SEARCH: &str = "For a recovery, give these faults to `callboard what-if`.";
 
 /// Adds a count of the faults that keep an availability group down, and a summary of the first few cases.
 pub(in crate::answer) fn add_downtime_summary(
@@ -81,7 +84,7 @@ pub(in crate::answer) fn add_downtime_summary(
             risky => format!("{risky} of them {} data at risk", singular_or_plural(risky, "puts", "put")),
         }
     ));
-    for downtime in found.downtimes.iter().take(MAX_LISTED_DOWNTIMES) {
+    for (downtime, recovery) in with_recoveries(estate, found).take(MAX_LISTED_DOWNTIMES) {
         let subject = if has_several {
             format!("{} is ", quoted_group_name(estate, downtime.availability_group))
         } else {
@@ -92,7 +95,7 @@ pub(in crate::answer) fn add_downtime_summary(
             describe_faults(estate, downtime),
             describe_duration(downtime),
             describe_data_loss(estate, downtime),
-            short_recovery_advice(estate, downtime)
+            recovery.map_or(NO_SEARCH.to_owned(), |recovery| recovery::summary(estate, &recovery))
         ));
     }
 }
@@ -101,8 +104,9 @@ pub(in crate::answer) fn add_downtime_summary(
 /// availability group.
 pub(crate) fn downtime_detail_lines(estate: &Estate, found: &AvailabilityGroupSweep) -> Vec<String> {
     let mut lines = Vec::new();
-    for downtime in &found.downtimes {
-        let (why, to_do) = cause_and_advice(estate, downtime);
+    for (downtime, recovery) in with_recoveries(estate, found) {
+        let role = estate.resources[downtime.availability_group].group;
+        let why = failure_causes::describe_offline_cause(estate, role, &downtime.cause);
         lines.push(format!("  If {}:", describe_faults(estate, downtime)));
         lines.push(format!(
             "    {} is {}: {why}.",
@@ -110,7 +114,9 @@ pub(crate) fn downtime_detail_lines(estate: &Estate, found: &AvailabilityGroupSw
             describe_duration(downtime)
         ));
         lines.push(format!("    {}", to_sentence(&describe_data_loss(estate, downtime))));
-        lines.push(format!("    To do: {to_do}"));
+        for (at, advice) in full_advice(estate, downtime, recovery).iter().enumerate() {
+            lines.push(format!("    {} {}", if at == 0 { "To do:" } else { "      " }, advice.text));
+        }
     }
     lines.push(match found.longest_outage {
         Some(longest) => format!(
@@ -122,24 +128,41 @@ pub(crate) fn downtime_detail_lines(estate: &Estate, found: &AvailabilityGroupSw
     lines
 }
 
-/// Fills in the recovery advice (`to_do`) of each availability group downtime in the JSON result.
+/// Fills in the recovery advice (`advice` and `to_do`) of each availability group downtime in the JSON result.
 pub(crate) fn add_recovery_advice(
     rows: &mut [AvailabilityGroupDowntimeV1],
     estate: &Estate,
     found: &AvailabilityGroupSweep,
 ) {
-    for (row, downtime) in rows.iter_mut().zip(&found.downtimes) {
-        row.to_do = cause_and_advice(estate, downtime).1;
+    for (row, (downtime, recovery)) in rows.iter_mut().zip(with_recoveries(estate, found)) {
+        row.advice = full_advice(estate, downtime, recovery);
+        row.to_do = row.advice.iter().map(|advice| &*advice.text).collect::<Vec<_>>().join(" ");
     }
 }
 
-fn cause_and_advice(estate: &Estate, downtime: &AvailabilityGroupDowntime) -> (String, String) {
-    failure_causes::explain_offline_role(
-        estate,
-        estate.resources[downtime.availability_group].group,
-        &downtime.cause,
-        NodeSet::EMPTY,
-    )
+/// Pairs each downtime with the recovery from its first fault sequence, as far as the budget goes.
+fn with_recoveries<'a>(
+    estate: &'a Estate,
+    found: &'a AvailabilityGroupSweep,
+) -> impl Iterator<Item = (&'a AvailabilityGroupDowntime, Option<Recovery>)> {
+    let most = (MAX_RECOVERY_WORK / estate.resources.len().max(1)).max(MAX_LISTED_DOWNTIMES);
+    let mut trial = None;
+    found.downtimes.iter().enumerate().map(move |(at, downtime)| {
+        let trial = trial.get_or_insert_with(|| Trial::new(estate.clone()));
+        (downtime, (at < most).then(|| downtime.find_recovery(trial)).flatten())
+    })
+}
+
+fn full_advice(
+    estate: &Estate,
+    downtime: &AvailabilityGroupDowntime,
+    recovery: Option<Recovery>,
+) -> Vec<AdviceV1> {
+    let role = estate.resources[downtime.availability_group].group;
+    let mut advice =
+        recovery.map_or(vec![AdviceV1::other(NO_SEARCH)], |found| recovery::advice(estate, &found));
+    advice.extend(failure_causes::advice_on_cause(estate, role, &downtime.cause));
+    advice
 }
 
 /// Describes the first fault sequence that causes the downtime, and counts the others.
@@ -176,23 +199,5 @@ pub(crate) fn describe_data_loss(estate: &Estate, downtime: &AvailabilityGroupDo
             format!("going on with {with} can lose about {} of data", display_duration(lag))
         }
         DataLoss::Possible { .. } => format!("going on with {with} can lose data"),
-    }
-}
-
-/// Returns the advice for bringing an availability group back online, in a short form without T-SQL.
-fn short_recovery_advice(estate: &Estate, downtime: &AvailabilityGroupDowntime) -> String {
-    let recovery = match &downtime.cause {
-        OfflineCause::AvailabilityGroupDown(outage) => outage.recovery_procedure,
-        _ => None,
-    };
-    let Some((recovery, on)) = recovery else { return cause_and_advice(estate, downtime).1 };
-    let on = format_node(estate, on);
-    match recovery.action {
-        RecoveryAction::StartRole => "Bring the role online.".to_owned(),
-        RecoveryAction::PlannedFailover => format!("Fail over to {on}."),
-        RecoveryAction::ForcedFailover if recovery.forces_quorum => {
-            format!("Repair that, or force quorum and a failover on {on}.")
-        }
-        RecoveryAction::ForcedFailover => format!("Repair that, or force a failover to {on}."),
     }
 }

@@ -12,7 +12,7 @@ use crate::model::availability_group::{
     AvailabilityGroup, ReplicaInstance, ReplicaRole, SynchronizationState,
 };
 use crate::model::estate::Estate;
-use crate::model::ids::{NodeId, NodeSet, ReplicaId};
+use crate::model::ids::{NodeId, NodeSet, ReplicaId, ResourceId};
 use crate::world::replicas::ReplicaSessionState;
 use crate::world::{ClusterService, ResourceState, World};
 
@@ -58,11 +58,21 @@ impl<'a> AvailabilityGroupView<'a> {
     }
 
     /// Returns the replica that is on a node now. If a failover cluster instance has moved to the node of
-    /// another replica, the primary is preferred.
-    pub(crate) fn replica_on_node(self, node: NodeId) -> Option<ReplicaId> {
-        std::iter::once(self.primary())
-            .chain(self.secondaries())
-            .find(|replica| self.replica_node(*replica) == node)
+    /// another replica, the primary is preferred, unless it only lies there offline for lack of a possible owner.
+    pub fn replica_on_node(self, node: NodeId) -> Option<ReplicaId> {
+        let replicas = std::iter::once(self.primary()).chain(self.secondaries());
+        let mut here = replicas.filter(|replica| self.replica_node(*replica) == node);
+        let (first, second) = (here.next()?, here.next());
+        second.filter(|_| !self.estate.replica_nodes(first).contains(node)).or(Some(first))
+    }
+
+    /// Returns the failover cluster instance that is the primary replica, if it is one. The group then moves
+    /// with that instance (`ag:AG-92`).
+    pub fn clustered_primary(self) -> Option<ResourceId> {
+        match self.estate.replicas[self.primary()].instance {
+            ReplicaInstance::Clustered(instance) => Some(instance),
+            ReplicaInstance::StandAlone(_) => None,
+        }
     }
 
     /// Returns whether the process of a replica's SQL Server instance is running.

@@ -32,6 +32,13 @@ pub enum RecoveryAction {
 }
 
 impl AvailabilityGroupView<'_> {
+    /// Ranks a replica as the next primary: the lower, the less data can be lost.
+    pub(crate) fn risk_of_going_on_with(self, replica: ReplicaId) -> impl Ord + use<> {
+        let lag = self.estate.replicas[replica].estimated_data_loss;
+        let is_suspended = self.world.replica(replica).is_suspended;
+        (replica != self.primary(), !self.has_all_commits(replica), is_suspended, lag.is_none(), lag)
+    }
+
     /// Returns the manual steps that bring the availability group online; `None` if it is online already, or
     /// if no instance could take it.
     pub fn recovery_procedure(self) -> Option<RecoveryProcedure> {
@@ -49,12 +56,8 @@ impl AvailabilityGroupView<'_> {
                 && info.grants_cluster_permissions(&self.estate.assumptions)
                 && super::listener::has_listener_address_on(self.estate, self.group.resource, node)
         };
-        let risk = |replica: &ReplicaId| {
-            let lag = self.estate.replicas[*replica].estimated_data_loss;
-            let is_suspended = self.world.replica(*replica).is_suspended;
-            (*replica != self.primary(), !self.has_all_commits(*replica), is_suspended, lag.is_none(), lag)
-        };
-        let replica = self.group.replicas.iter().copied().filter(is_usable).min_by_key(risk)?;
+        let usable = self.group.replicas.iter().copied().filter(is_usable);
+        let replica = usable.min_by_key(|replica| self.risk_of_going_on_with(*replica))?;
         let can_lose_data = !self.has_all_commits(replica);
         let was_forced = self.world.availability_group(self.group.resource).needs_forced_failover;
         let action = if forces_quorum || was_forced || can_lose_data {

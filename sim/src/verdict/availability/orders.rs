@@ -32,6 +32,8 @@ pub struct ReplicaCommandFailure {
     pub online_primary_node: Option<NodeId>,
     /// The node to which a planned failover would work after the command, if any.
     pub working_failover_target: Option<NodeId>,
+    /// The failover cluster instance with which alone the group can go where the command sends it.
+    pub carrying_instance: Option<ResourceId>,
 }
 
 /// Explains a failed command by the state of the replicas; `None` if they are not the cause. `recorded` is
@@ -76,7 +78,14 @@ pub(in crate::verdict) fn explain_failed_command(
         world: states.iter().rev().find(is_before).unwrap_or(run.initial_world()),
         group,
     };
+    let carrying_instance = at_command.clustered_primary().filter(|_| {
+        let mut others = estate.replica_nodes(at_command.primary());
+        others.remove(at_command.owner_node());
+        initiator == FailoverInitiator::Cluster
+            && target.map_or(!others.is_empty(), |node| others.contains(node))
+    });
     let unfit = match target {
+        _ if carrying_instance.is_some() => Vec::new(),
         _ if matches!(step.action.verb(), Verb::Set | Verb::Resume) => Vec::new(),
         Some(node) => at_command
             .replica_on_node(node)
@@ -98,7 +107,9 @@ pub(in crate::verdict) fn explain_failed_command(
         .outages()
         .iter()
         .any(|one| one.resource == group.resource && one.to.is_none_or(|end| end > step.at));
-    (reason.is_some() || !unfit.is_empty() || lacks_replica).then(|| ReplicaCommandFailure {
+    let is_explained = reason.is_some() || !unfit.is_empty() || lacks_replica || carrying_instance.is_some();
+    is_explained.then(|| ReplicaCommandFailure {
+        carrying_instance,
         availability_group: group.resource,
         sql_server_reason: reason,
         target_node: target,

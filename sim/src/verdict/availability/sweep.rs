@@ -22,7 +22,8 @@ use crate::sweep::{Mode, Settings};
 use crate::verdict::causes::{self, OfflineCause};
 use crate::verdict::effects::CompletedRun;
 use crate::verdict::evaluated::with_temporary_script;
-use crate::verdict::trial::{Coverage, Harm, Outcome, Pace, Search};
+use crate::verdict::recovery::Recovery;
+use crate::verdict::trial::{Budget, Coverage, Harm, MAX_OUTCOMES, Outcome, Pace, Search, Trial};
 
 /// The effects of permanent faults on the availability groups with replicas.
 #[derive(Debug, Clone, Default)]
@@ -71,6 +72,29 @@ pub struct AvailabilityGroupDowntime {
 }
 
 impl AvailabilityGroupDowntime {
+    /// Simulates the first fault sequence again, and searches for the ways to bring the group back. Returns
+    /// `None` if the outcome that left it down does not come up again.
+    pub fn find_recovery(&self, trial: &mut Trial) -> Option<Recovery> {
+        let (sequence, group) = (self.fault_sequences.first()?, self.availability_group);
+        let role = trial.estate().resources[group].group;
+        trial.set_up(&sequence.faults, if sequence.is_simultaneous { Pace::Together } else { Pace::InTurn });
+        let (mut worst, budget) = (None, Budget::of(if self.depends_on_chance { MAX_OUTCOMES } else { 1 }));
+        // An outcome that is left out was not seen by the sweep either.
+        let _ = trial.each_outcome(
+            Budget { tries_each_node: false, ..budget },
+            |Outcome { what_if, simulated, .. }| {
+                let estate = &what_if.scenario.estate;
+                let loss = worst_data_loss(estate, &simulated.run).get(&group).copied();
+                if !simulated.run.last.serving(estate, group)
+                    && worst.as_ref().is_none_or(|(known, _)| loss > *known)
+                {
+                    worst = Some((loss, simulated.run));
+                }
+            },
+        );
+        Recovery::find(&trial.what_if().scenario, &worst?.1, &[role])
+    }
+
     fn harm(&self) -> Harm {
         Harm::while_down(self.recovers_after.is_some(), self.data_loss)
     }

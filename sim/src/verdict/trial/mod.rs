@@ -4,13 +4,15 @@
 mod harm;
 pub(super) mod outcomes;
 mod search;
+mod sequel;
 
 use std::borrow::BorrowMut;
 
 pub use self::harm::Harm;
 pub use self::outcomes::{Budget, Coverage};
 use self::outcomes::{OutcomeChoices, OutcomeEnumerator};
-pub(super) use self::search::Search;
+pub(super) use self::search::{MAX_OUTCOMES, Search};
+pub(super) use self::sequel::{Sequel, Settled};
 use super::{Assessment, AssessmentOptions};
 use crate::chain::{
     self, BatchStartTime, InitialState, SETTLE_TIMEOUT, ScriptStepBatch, WhatIfSequence,

@@ -10,7 +10,7 @@ use crate::sweep::Settings;
 /// The limit on runs times resources, for one search.
 const MAX_WORK: usize = 500_000;
 /// The most random outcomes that are simulated for one sequence of faults.
-const MAX_OUTCOMES: usize = 16;
+pub(in crate::verdict) const MAX_OUTCOMES: usize = 16;
 
 pub(in crate::verdict) struct Search<'a> {
     trial: Trial,

@@ -66,8 +66,12 @@ fn the_four_usual_questions_get_their_answers() {
     );
     assert_eq!(
         disaster["to_do"],
-        json!(["Bring N1 or N2 back: that loses nothing. If you can't, force quorum on N3 and run there: \
-                ALTER AVAILABILITY GROUP [Orders AG] FORCE_FAILOVER_ALLOW_DATA_LOSS"])
+        json!([
+            "Bring N1 back. Simulated: \"Orders\" is then online, and no committed data is lost.",
+            "If you can't, force quorum on N3, then force a failover of \"Orders\" to N3. Simulated: \"Orders\" \
+             is then online, but committed data can be lost. To fail over, run on N3: ALTER AVAILABILITY GROUP \
+             [Orders AG] FORCE_FAILOVER_ALLOW_DATA_LOSS"
+        ])
     );
 
     let patch = what_if(&manual, "patch");
@@ -93,7 +97,7 @@ fn the_four_usual_questions_get_their_answers() {
     assert_eq!((&refused["verdict"], &refused["reasons"][0]["sql_error"]), (&json!("no"), &json!(41142)));
     assert_eq!(
         refused["to_do"],
-        json!(["Fail over to N2. Or make N3 synchronous, and wait until it is synchronized."])
+        json!(["Fail over to N2. Or make N3 synchronous, and wait until it is synchronized. Not simulated."])
     );
 }
 
@@ -124,13 +128,13 @@ fn a_group_that_stays_down_has_a_cause_and_a_way_forward() {
     let required =
         estate(PAIR, &[("databases", "required-synchronized-secondaries-to-commit = 1\ndatabases")]);
     for (text, steps, cause, advice) in [
-        (&manual, "lose N1", "manual-failover", "Run on N2: ALTER AVAILABILITY GROUP [Sales AG] FAILOVER"),
+        (&manual, "lose N1", "manual-failover", "run on N2: ALTER AVAILABILITY GROUP [Sales AG] FAILOVER"),
         (&manual.replace("Sales AG", "A]; --"), "lose N1", "manual-failover", "GROUP [A]]; --] FAILOVER"),
         (
             &pair_with("synchronization-state = 'SYNCHRONIZING'"),
             "lose N1",
             "not-synchronized",
-            "Bring N1 back: that loses nothing",
+            "Bring N1 back. Simulated: \"Sales\" is then online, and no committed data is lost.",
         ),
         (
             &pair_with("synchronization-state = 'NOT SYNCHRONIZING'"),
@@ -156,7 +160,7 @@ fn a_group_that_stays_down_has_a_cause_and_a_way_forward() {
             &estate(PAIR, &[]).replace("Sales AG", "AG"),
             "service-kill AG then service-start AG then service-kill AG",
             "failover-threshold",
-            "Run on N1: ALTER AVAILABILITY GROUP [AG] FAILOVER",
+            "run on N1: ALTER AVAILABILITY GROUP [AG] FAILOVER",
         ),
     ] {
         let answer = what_if(text, steps);
@@ -166,7 +170,10 @@ fn a_group_that_stays_down_has_a_cause_and_a_way_forward() {
             (&json!("no"), Some(&json!(cause))),
             "{answer:#}"
         );
-        assert!(answer["to_do"][0].as_str().unwrap().contains(advice), "{answer:#}");
+        assert!(
+            items(&answer["to_do"]).iter().any(|one| one.as_str().unwrap().contains(advice)),
+            "{answer:#}"
+        );
     }
 }
 

@@ -6,5 +6,6 @@ mod compare;
 mod diff;
 mod diff_settings;
 mod explain_estate;
+mod recovery_laws;
 mod verdict_laws;
 mod what_if;

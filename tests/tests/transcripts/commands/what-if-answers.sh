@@ -148,7 +148,7 @@ resource = [
 END
 callboard what-if estate.toml move Shop to=N3 | head -2
 #> If you move role "Shop" to N3, the cluster refuses, because N3 is not a possible owner of "Data".
-#> To do: Choose another node, or prepare N3 and make it a possible owner.
+#> To do: Choose another node, or prepare N3 and make it a possible owner. Not simulated.
 
 ## Each lost role gets the failure of its own resource as the reason
 cat > estate.toml <<'END'
@@ -181,12 +181,12 @@ END
 callboard what-if estate.toml lose N1 | grep -e '^If' -e '^Reason' -e '^To do'
 #> If N1 loses power, role "Shop" ("IP East" and "SHOP") stays offline until somebody acts.
 #> Reason: a role can't run on N2 without an address in that node's subnet.
-#> To do: Bring N1 back. To prevent this, give each role an address in every subnet.
+#> To do: Bring N1 back, then move "Shop" to N1. Simulated: "Shop" is then online.
 sed -i 's/^#2//; s/\[IP East\]/& or [IP West]/' estate.toml
 callboard what-if estate.toml disk-corrupt Data then lose N1 | grep -e '^If' -e '^Reason' -e '^To do'
 #> If "Data" is damaged and N1 loses power, "Data" in "Shop" stays offline until somebody acts.
 #> Reason: "Data" fails on N3 (the file system on the disk is damaged).
-#> To do: Remove what makes "Data" fail, then bring "Shop" online.
+#> To do: Repair or restore disk "Data", then bring "Shop" online. Simulated: "Shop" is then online; what the damage has destroyed is unknown.
 
 ## A client's request is unknown where nobody stated the DCOM access
 callboard explain shipped:k2d | sed '/^dcom-access/d' > estate.toml

@@ -145,6 +145,11 @@ impl<'a> CommandLineAction<'a> {
                 None => line.targets.push(word),
             }
         }
+        // Names that look like keys or options can be given only with `target=`, so that key may repeat.
+        if line.targets.is_empty() {
+            let keyed = line.key_values.extract_if(.., |(key, _)| key.value == "target");
+            line.targets.extend(keyed.map(|(_, name)| name));
+        }
         if let (Some(at), Some(span)) = (&requested.at, &spans.time_span) {
             let at = Located::new(at.as_str(), place(span));
             line.key_values.push((Located::new("at", at.place), at));

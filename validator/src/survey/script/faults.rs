@@ -2,7 +2,41 @@
 
 use super::*;
 
+/// The faults that `repair` ends. The others end with verbs of their own, such as `node-start`.
+const REPAIRABLE_FAULTS: [Verb; 8] = [
+    Verb::DiskPathLoss,
+    Verb::DiskCorrupt,
+    Verb::IpConflict,
+    Verb::DnsLoss,
+    Verb::AdLoss,
+    Verb::NodeHang,
+    Verb::ServiceHang,
+    Verb::DllHang,
+];
+
 impl StepParser<'_, '_> {
+    /// Parses a `repair` step, whose target and node are read as those of the fault that it names.
+    pub(super) fn parse_repair(&mut self) -> Option<Step> {
+        let written = self.step_document.value.fault.located()?;
+        let Some(verb) = Verb::named(written.value).filter(|verb| REPAIRABLE_FAULTS.contains(verb)) else {
+            let names = REPAIRABLE_FAULTS.map(|verb| verb.info().name).join(", ");
+            self.report_invalid_step(written.place, format!("`repair` does not end `{}`", written.value))
+                .help(format!(
+                    "it ends {names}; for other faults use `node-start`, `network-heal` or `witness-return`"
+                ));
+            return None;
+        };
+        if let Some(place) =
+            self.step_document.value.node.place().filter(|_| !verb.info().optional.contains(&"node"))
+        {
+            self.report_invalid_step(place, format!("`{}` has no `node`", written.value)).help("remove it");
+        }
+        match self.parse_arguments(verb)? {
+            Step::Fault { fault, .. } => Some(Step::Repair(fault)),
+            _ => None,
+        }
+    }
+
     /// Builds the script step for a fault. Without the key `lasts`, the fault persists to the end of the
     /// simulation.
     pub(super) fn parse_fault_step(&mut self, fault: FaultRef) -> Option<Step> {

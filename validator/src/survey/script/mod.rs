@@ -97,6 +97,7 @@ pub enum Step {
     ModifyReplica { availability_group: usize, node: usize, change: ModeChange },
     ServiceStart(ServiceRef),
     SiteLoss(usize),
+    Repair(FaultRef),
 }
 
 /// A fault that persists for some time, such as a hung service. The numbers are the indexes of nodes and
@@ -174,8 +175,14 @@ impl<'a> StepParser<'a, '_> {
             return None;
         };
         self.check_step_keys(verb);
-        let target = self.parse_target(verb)?;
+        self.parse_arguments(verb)
+    }
+
+    fn parse_arguments(&mut self, verb: Verb) -> Option<Step> {
+        // The target of a repair is that of its fault.
+        let target = if verb == Verb::Repair { None } else { self.parse_target(verb)? };
         Some(match verb {
+            Verb::Repair => return self.parse_repair(),
             Verb::WitnessLoss => return self.with_optional_duration(Step::WitnessLoss),
             Verb::WitnessReturn => Step::WitnessReturn,
             Verb::Clock => Step::Clock { time_of_day: self.parse_time_of_day()? },

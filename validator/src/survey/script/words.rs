@@ -128,6 +128,7 @@ impl StepParser<'_, '_> {
             ("value", document.value.place()),
             ("time-of-day", document.time_of_day.place()),
             ("allow-data-loss", document.allow_data_loss.place()),
+            ("fault", document.fault.place()),
         ];
         for (key, place) in present {
             let takes = info.required.contains(&key) || info.optional.contains(&key);

@@ -1,0 +1,156 @@
+//! Turns a simulated recovery into advice: its sentence, its commands, and the words that replay it.
+
+mod commands;
+mod phrases;
+mod words;
+
+use std::collections::BTreeSet;
+
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::GroupId;
+use callboard_sim::model::verb::{Action, Fault};
+use callboard_sim::verdict::recovery::{Path, Recovery, Way, commands_succeed};
+
+use super::failure_causes::{Remedy, availability_group_of_role};
+use super::impact::AssessedRun;
+use super::wording::{format_resources, format_roles};
+use super::{Answer, Urgency};
+use crate::json::advice::{AdviceKindV1, AdviceV1, WayBackV1};
+use crate::text::phrases::{singular_or_plural, to_sentence};
+use crate::text::{count_with_noun, printable};
+
+/// The most steps that the sentence of a recovery names. Its commands have all.
+const MAX_NAMED_STEPS: usize = 5;
+
+impl AssessedRun<'_> {
+    /// Adds the ways to bring back the roles that stay offline.
+    pub(super) fn add_recovery(&self, answer: &mut Answer) {
+        let roles: Vec<GroupId> =
+            self.effects().roles_left_offline.iter().map(|lost| lost.impact.role).collect();
+        if let Some(recovery) = Recovery::find(self.scenario, self.run, &roles) {
+            answer.offer(Urgency::Recovery, advice(self.estate(), &recovery));
+        }
+    }
+
+    /// Adds the remedies for failed commands. They count as simulated if together they get the only command of
+    /// the question done.
+    pub(super) fn add_remedies(&self, answer: &mut Answer, remedies: Vec<Remedy>) {
+        let mut commands: Vec<Action> = remedies.iter().flat_map(|remedy| remedy.actions.clone()).collect();
+        commands.dedup();
+        let works = match self.injected_actions[..] {
+            [(_, asked)] if !commands.is_empty() => {
+                commands.extend(remedies.iter().any(|remedy| remedy.is_preparation).then(|| asked.clone()));
+                commands_succeed(self.scenario, self.initial_state, &commands)
+            }
+            _ => false,
+        };
+        let to_advice = |remedy: Remedy| match works && !remedy.actions.is_empty() {
+            true => AdviceV1 { simulated: true, ..AdviceV1::other(remedy.text) },
+            false => AdviceV1::untried(AdviceKindV1::Other, &remedy.text),
+        };
+        answer.offer(Urgency::Step, remedies.into_iter().map(to_advice));
+    }
+}
+
+/// Returns the advice for each way of a recovery, and a sentence about the roles that none brings back.
+pub(super) fn advice(estate: &Estate, recovery: &Recovery) -> Vec<AdviceV1> {
+    let ways = recovery.ways.iter().enumerate().map(|(at, way)| {
+        let sentences = [
+            Some(instruction(estate, recovery, at)),
+            Some(describe_result(estate, way)),
+            describe_rest(estate, recovery, way),
+            only_failover(estate, way),
+        ];
+        AdviceV1 {
+            text: sentences.into_iter().flatten().collect::<Vec<_>>().join(" "),
+            kind: AdviceKindV1::Recovery,
+            simulated: true,
+            actions: words::of_path(estate, &way.path),
+            restores: way.restores.iter().map(|role| estate.groups[*role].name.clone()).collect(),
+            loses_data: way.loses_data,
+            commands: commands::of_recovery(estate, way),
+            way_back: way.way_back.as_ref().map(|back| WayBackV1 {
+                actions: words::of_path(estate, &back.path),
+                commands: commands::of_way_back(estate, way, back),
+            }),
+        }
+    });
+    ways.chain(dead_end(estate, &recovery.unrestored).map(AdviceV1::other)).collect()
+}
+
+/// Returns what to do in a few words, without results and commands.
+pub(super) fn summary(estate: &Estate, recovery: &Recovery) -> String {
+    let ways = (0..recovery.ways.len()).map(|at| instruction(estate, recovery, at));
+    ways.chain(dead_end(estate, &recovery.unrestored)).collect::<Vec<_>>().join(" ")
+}
+
+fn instruction(estate: &Estate, recovery: &Recovery, at: usize) -> String {
+    let (earlier, way) = (&recovery.ways[..at], &recovery.ways[at]);
+    let lead = match earlier.first() {
+        None => "",
+        Some(first) if first.path.needs_repair() && !way.path.needs_repair() => "if you can't, ",
+        Some(_) => "or ",
+    };
+    to_sentence(&format!("{lead}{}", describe_steps(estate, &way.path)))
+}
+
+fn describe_steps(estate: &Estate, path: &Path) -> String {
+    let mut steps: Vec<String> =
+        path.steps.iter().map(|step| phrases::describe(estate, &step.before, &step.actions)).collect();
+    if steps.len() > MAX_NAMED_STEPS {
+        let more = steps.split_off(MAX_NAMED_STEPS - 1).len();
+        steps.push(format!("take {}", count_with_noun(more, "more step")));
+    }
+    steps.join(", then ")
+}
+
+fn describe_result(estate: &Estate, way: &Way) -> String {
+    let (roles, count) = (format_roles(estate, &way.restores), way.restores.len());
+    let does = |wanted: fn(&Action) -> bool| way.path.actions().any(wanted);
+    let data = if way.loses_data {
+        ", but committed data can be lost"
+    } else if does(|action| matches!(action, Action::Set(_))) {
+        ", but a commit no longer waits for a second copy"
+    } else if does(|action| matches!(action, Action::FaultEnds(Fault::DiskCorrupt(_)))) {
+        "; what the damage has destroyed is unknown"
+    } else if way.restores.iter().any(|role| estate.availability_group_in_role(*role).is_some()) {
+        ", and no committed data is lost"
+    } else if does(|action| matches!(action, Action::Move { .. }))
+        && way.restores.iter().any(|role| availability_group_of_role(estate, *role).is_some())
+    {
+        ", if that replica is synchronized"
+    } else {
+        ""
+    };
+    let wrong = match &way.misconfigured[..] {
+        [] => String::new(),
+        services => format!(" {} would have a wrong configuration.", format_resources(estate, services)),
+    };
+    format!("Simulated: {roles} {} then online{data}.{wrong}", singular_or_plural(count, "is", "are"))
+}
+
+/// Names the roles that only another way brings back.
+fn describe_rest(estate: &Estate, recovery: &Recovery, way: &Way) -> Option<String> {
+    let restorable = recovery.ways.iter().flat_map(|other| &other.restores);
+    let rest: BTreeSet<&GroupId> = restorable.filter(|role| !way.restores.contains(role)).collect();
+    let stay = singular_or_plural(rest.len(), "stays", "stay");
+    (!rest.is_empty()).then(|| format!("{} {stay} offline.", format_roles(estate, rest)))
+}
+
+/// Returns the statement of a way's failover, if it has just one. It is the command that a reader looks for.
+fn only_failover(estate: &Estate, way: &Way) -> Option<String> {
+    let mut steps = way.path.steps.iter().filter(|step| matches!(step.actions[0], Action::Failover { .. }));
+    let (step, None) = (steps.next()?, steps.next()) else { return None };
+    let [failover] = &step.actions[..] else { return None };
+    let (server, statement) = commands::for_action(estate, &step.before, failover)?;
+    Some(format!("To fail over, run on {}: {statement}", printable(&server)))
+}
+
+fn dead_end(estate: &Estate, roles: &[GroupId]) -> Option<String> {
+    (!roles.is_empty()).then(|| {
+        format!(
+            "Remove the cause first: callboard found no repair or start that brings {} back.",
+            format_roles(estate, roles)
+        )
+    })
+}

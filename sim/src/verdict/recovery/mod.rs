@@ -1,0 +1,129 @@
+//! Finds what a person can do to bring back the roles that a run leaves offline.
+//!
+//! The search is greedy. It repairs and starts whatever is down, tries the commands for each role from the
+//! mildest to the harshest, and then drops every action without which the result is the same. Each step is
+//! simulated, so a [`Way`] is its own proof.
+
+mod candidates;
+mod search;
+mod way_back;
+
+use self::search::Search;
+use crate::decisions::quiescence::{self, Quiescence};
+use crate::model::ids::{GroupId, ResourceId};
+use crate::model::scenario::Scenario;
+use crate::model::verb::{Action, StartKind};
+use crate::run::Run;
+use crate::world::{Machine, World};
+
+/// The ways to bring back the roles that a run leaves offline.
+#[derive(Debug, Clone)]
+pub struct Recovery {
+    /// The alternatives, in the order in which a person should consider them. One that loses nothing is first.
+    pub ways: Vec<Way>,
+    /// The roles that none of the ways brings back.
+    pub unrestored: Vec<GroupId>,
+}
+
+/// A simulated sequence of steps that brings roles back.
+#[derive(Debug, Clone)]
+pub struct Way {
+    /// The steps, and the state that they lead to.
+    pub path: Path,
+    /// The roles that are online at the end, and were not at the start.
+    pub restores: Vec<GroupId>,
+    /// Whether committed data can be lost.
+    pub loses_data: bool,
+    /// The services that come back with a wrong configuration.
+    pub misconfigured: Vec<ResourceId>,
+    /// What follows a forced recovery, once the lost components can return.
+    pub way_back: Option<WayBack>,
+}
+
+/// The return to the state before the failure.
+#[derive(Debug, Clone)]
+pub struct WayBack {
+    /// The steps, which begin where the recovery ends.
+    pub path: Path,
+    /// The availability groups that could not be returned to their former primary.
+    pub displaced: Vec<ResourceId>,
+}
+
+/// Steps that follow each other, each once the cluster has settled.
+#[derive(Debug, Clone)]
+pub struct Path {
+    /// The steps in order.
+    pub steps: Vec<Step>,
+    /// The state after the last step.
+    pub end: World,
+}
+
+/// One command, which can have several targets.
+#[derive(Debug, Clone)]
+pub struct Step {
+    /// The actions, at least one. They differ only in their targets, and happen at the same moment.
+    pub actions: Vec<Action>,
+    /// The state in which the step begins.
+    pub before: World,
+    loses_data: bool,
+}
+
+impl Recovery {
+    /// Searches for the ways to bring back `roles`, which `run` leaves offline. Returns `None` if there are no
+    /// such roles, or if the cluster is still changing.
+    pub fn find(scenario: &Scenario, run: &Run, roles: &[GroupId]) -> Option<Recovery> {
+        if roles.is_empty()
+            || run.given_up
+            || quiescence::remaining_activity(&run.last) == Quiescence::UnderWay
+        {
+            return None;
+        }
+        let ways = Search::after(scenario, run, roles).find_ways();
+        let is_unrestored = |role: &GroupId| ways.iter().all(|way| !way.restores.contains(role));
+        Some(Recovery { unrestored: roles.iter().copied().filter(is_unrestored).collect(), ways })
+    }
+}
+
+/// Returns whether commands, given one after the other in the state `from`, are all carried out and leave
+/// nothing offline.
+pub fn commands_succeed(scenario: &Scenario, from: &World, commands: &[Action]) -> bool {
+    Search::new(scenario, from).carries_out(commands)
+}
+
+impl Path {
+    fn at(end: World) -> Path {
+        Path { steps: Vec::new(), end }
+    }
+
+    /// Returns the actions of all steps.
+    pub fn actions(&self) -> impl Iterator<Item = &Action> {
+        self.steps.iter().flat_map(|step| &step.actions)
+    }
+
+    /// Returns whether a step needs a failed component back, which may not be possible soon.
+    pub fn needs_repair(&self) -> bool {
+        self.steps.iter().any(|step| {
+            step.actions.iter().any(|action| match action {
+                Action::NodeStart { node, .. } => step.before.nodes[*node].machine == Machine::Off,
+                _ => matches!(action, Action::NetworkHeal(_) | Action::WitnessReturn | Action::FaultEnds(_)),
+            })
+        })
+    }
+
+    /// Returns whether a step starts the cluster without a majority.
+    pub fn forces_quorum(&self) -> bool {
+        self.actions().any(|action| matches!(action, Action::NodeStart { how: StartKind::ForceQuorum, .. }))
+    }
+
+    /// Returns whether a step overrides a protection of the cluster or of SQL Server.
+    fn uses_force(&self) -> bool {
+        self.forces_quorum()
+            || (self.actions()).any(|action| {
+                matches!(action, Action::Failover { allow_data_loss: true, .. } | Action::Set(_))
+            })
+    }
+
+    fn loses_data(&self) -> bool {
+        self.steps.iter().any(|step| step.loses_data)
+    }
+}

@@ -1,0 +1,407 @@
+//! Builds the ways of a recovery from the candidates, and shortens them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::candidates::Candidates;
+use super::{Path, Step, Way};
+use crate::impact;
+use crate::model::effect::SettingSideEffects;
+use crate::model::estate::Estate;
+use crate::model::ids::{GroupId, ResourceId};
+use crate::model::scenario::Scenario;
+use crate::model::verb::{Action, Setting, SettingTarget, StartKind};
+use crate::run::Run;
+use crate::verdict::trial::{Sequel, Settled};
+use crate::world::World;
+
+/// The engine steps that one phase may spend on further attempts, or on dropping actions.
+const WORK_PER_PHASE: usize = 6_000;
+/// The most nodes on which forced quorum is tried.
+const MAX_FORCED_NODES: usize = 4;
+/// The most targets of a step that are dropped one by one.
+const MAX_TARGETS_TO_THIN: usize = 16;
+/// The most availability groups that give up their secondaries. With the way back, that makes the eight `set`
+/// steps that a what-if may have.
+const MAX_UNPROTECTED_GROUPS: usize = 4;
+
+/// The actions that should bring a role back, in order.
+type Attempt = (GroupId, Vec<Action>);
+
+pub(super) struct Search<'a> {
+    pub(super) scenario: &'a Scenario,
+    pub(super) estate: &'a Estate,
+    pub(super) start: &'a World,
+    sequel: Sequel,
+    /// The resources that must serve at the end: those to restore, and those that serve at the start.
+    needed: Vec<ResourceId>,
+    /// The amount of work at which the current phase stops trying.
+    work_limit: usize,
+}
+
+impl<'a> Search<'a> {
+    pub(super) fn new(scenario: &'a Scenario, start: &'a World) -> Self {
+        let estate = scenario.estate_version(start.estate);
+        let serving =
+            |one: &ResourceId| impact::is_needed_by_clients(estate, *one) && start.serving(estate, *one);
+        let needed = estate.resources.ids().filter(serving).collect();
+        Search { scenario, estate, start, sequel: Sequel::new(scenario), needed, work_limit: 0 }
+    }
+
+    pub(super) fn after(scenario: &'a Scenario, run: &'a Run, roles: &[GroupId]) -> Self {
+        let mut search = Search::new(scenario, &run.last);
+        let (estate, roles) = (search.estate, BTreeSet::from_iter(roles));
+        let lost = run.outages.iter().filter(|outage| outage.to.is_none()).map(|outage| outage.resource);
+        search.needed.extend(lost.filter(|one| {
+            roles.contains(&estate.resources[*one].group) && impact::is_needed_by_clients(estate, *one)
+        }));
+        search
+    }
+
+    pub(super) fn find_ways(&mut self) -> Vec<Way> {
+        let mut unaided = Path::at(self.start.clone());
+        self.start_roles(&mut unaided);
+        if self.is_done(&unaided) {
+            return Vec::from_iter(self.finish(unaided));
+        }
+        let mut repaired = Path::at(self.start.clone());
+        self.repair(&mut repaired, StartKind::Normal);
+        let has_repairs = !repaired.steps.is_empty();
+        if has_repairs {
+            self.start_roles(&mut repaired);
+        } else {
+            repaired = unaided.clone();
+        }
+        // A way with the survivors only is worth showing beside one that may have to wait for a repair.
+        let phases = [(&repaired, false), (&unaided, true), (&repaired, true)];
+        let mut ways: Vec<Way> = Vec::new();
+        for (path, allows_loss) in phases.into_iter().take(if has_repairs { 3 } else { 2 }) {
+            let is_with_survivors = !path.needs_repair();
+            let mut open = self.offline_roles(self.start);
+            for way in ways.iter().filter(|way| !is_with_survivors || !way.path.needs_repair()) {
+                open.retain(|role| !way.restores.contains(role));
+            }
+            if !open.is_empty() {
+                let forced = self.force(path, allows_loss);
+                ways.extend(
+                    self.finish(forced).filter(|way| way.restores.iter().any(|role| open.contains(role))),
+                );
+            }
+        }
+        ways
+    }
+
+    pub(super) fn carries_out(&mut self, commands: &[Action]) -> bool {
+        let steps = commands.iter().map(std::slice::from_ref);
+        self.replay(Path::at(self.start.clone()), steps).is_some_and(|path| self.is_done(&path))
+    }
+
+    pub(super) fn candidates<'b>(&self, path: &'b Path) -> Candidates<'b>
+    where
+        'a: 'b,
+    {
+        Candidates { estate: self.estate, world: &path.end }
+    }
+
+    pub(super) fn offline_roles(&self, world: &World) -> BTreeSet<GroupId> {
+        self.offline_resources(world).map(|one| self.estate.resources[one].group).collect()
+    }
+
+    fn offline_resources(&self, world: &World) -> impl Iterator<Item = ResourceId> {
+        self.needed.iter().copied().filter(move |one| !world.serving(self.estate, *one))
+    }
+
+    fn is_done(&self, path: &Path) -> bool {
+        self.offline_resources(&path.end).next().is_none()
+    }
+
+    fn begin_phase(&mut self) {
+        self.work_limit = self.sequel.work + WORK_PER_PHASE;
+    }
+
+    fn has_budget(&self) -> bool {
+        self.sequel.work < self.work_limit
+    }
+
+    /// Brings back every failed component.
+    pub(super) fn repair(&mut self, path: &mut Path, how: StartKind) {
+        self.take(path, self.candidates(path).repairs(&self.scenario.script));
+        self.take(path, self.candidates(path).power_ons(how));
+    }
+
+    /// Starts, resumes or ends whatever else keeps a running machine from taking roles.
+    pub(super) fn prepare(&mut self, path: &mut Path) {
+        self.take(path, self.candidates(path).cluster_service_starts());
+        self.take(path, self.candidates(path).node_resumes());
+        self.take(path, self.candidates(path).kills_of_hung_services());
+        self.take(path, self.candidates(path).instance_starts());
+        self.take(path, self.candidates(path).replica_resumes());
+    }
+
+    /// Brings as many roles online as is possible without a repair and without force.
+    fn start_roles(&mut self, path: &mut Path) {
+        if self.is_done(path) {
+            return;
+        }
+        self.prepare(path);
+        self.begin_phase();
+        // One role can need another, as an availability group needs its failover cluster instance.
+        while !path.end.working_members().is_empty() {
+            let offline = self.offline_roles(&path.end);
+            self.attempt_each(path, |state, role| Some(vec![state.online(role)?]));
+            self.fail_over(path, false, false);
+            for node in path.end.working_members().iter() {
+                if self.has_budget() {
+                    self.attempt_each(path, |state, role| state.start_on(role, node));
+                }
+            }
+            self.start_single_resources(path);
+            if self.offline_roles(&path.end) == offline {
+                return;
+            }
+        }
+    }
+
+    /// Starts only the resources that were lost, for a role with another that can't start.
+    fn start_single_resources(&mut self, path: &mut Path) {
+        let mut lost: BTreeMap<GroupId, Vec<Action>> = BTreeMap::new();
+        for resource in self.offline_resources(&path.end) {
+            lost.entry(self.estate.resources[resource].group)
+                .or_default()
+                .push(Action::OnlineResource(resource));
+        }
+        if self.has_budget() {
+            self.attempt_each(path, |state, role| state.online(role).and(lost.get(&role).cloned()));
+        }
+    }
+
+    fn fail_over(&mut self, path: &mut Path, is_forced: bool, allows_loss: bool) {
+        let most = self.estate.availability_groups.iter().map(|group| group.replicas.len()).max();
+        for choice in 0..most.unwrap_or(0) {
+            self.attempt_each(path, |state, role| {
+                Some(vec![state.failovers(role, is_forced, allows_loss).into_iter().nth(choice)?])
+            });
+        }
+    }
+
+    /// Continues a path with forced quorum, if the cluster is down, and with forced failovers.
+    fn force(&mut self, path: &Path, allows_loss: bool) -> Path {
+        let mut best = path.clone();
+        if !path.end.working_members().is_empty() {
+            self.force_groups(&mut best, allows_loss);
+            return best;
+        }
+        let nodes = self.candidates(path).nodes_to_force(self.offline_roles(&path.end).into_iter());
+        for &node in nodes.iter().take(MAX_FORCED_NODES) {
+            let mut forced = path.clone();
+            self.take(&mut forced, vec![Action::NodeStart { node, how: StartKind::ForceQuorum }]);
+            self.start_roles(&mut forced);
+            self.force_groups(&mut forced, allows_loss);
+            let reaches_all = nodes.iter().all(|other| forced.end.is_alive(*other));
+            if self.offline_roles(&forced.end).len() < self.offline_roles(&best.end).len() {
+                best = forced;
+            }
+            // Another node would form the same cluster.
+            if reaches_all || self.is_done(&best) {
+                break;
+            }
+        }
+        best
+    }
+
+    fn force_groups(&mut self, path: &mut Path, allows_loss: bool) {
+        let step_count = path.steps.len();
+        self.fail_over(path, true, allows_loss);
+        if path.steps.len() > step_count {
+            self.take(path, self.candidates(path).replica_resumes());
+        }
+        if allows_loss {
+            let state = self.candidates(path);
+            let blocked =
+                self.offline_roles(&path.end).into_iter().filter(|role| state.waits_for_secondaries(*role));
+            let groups = blocked.filter_map(|role| self.estate.availability_group_in_role(role));
+            let groups: Vec<_> = groups.map(|group| group.resource).take(MAX_UNPROTECTED_GROUPS).collect();
+            self.require_secondaries(path, &groups, 0);
+        }
+    }
+
+    /// Sets the number of secondaries that must confirm a commit.
+    pub(super) fn require_secondaries(&mut self, path: &mut Path, groups: &[ResourceId], count: u8) {
+        let mut version = path.end.estate;
+        let mut settings = Vec::new();
+        for &resource in groups {
+            let next = self.sequel.add_version(version, |estate| {
+                let changed =
+                    estate.availability_groups.iter_mut().filter(|group| group.resource == resource);
+                changed.for_each(|group| group.required_synchronized_secondaries = count);
+            });
+            settings.push(Action::Set(Setting {
+                of: SettingTarget::Resource(resource),
+                property: "required-synchronized-secondaries-to-commit".to_owned(),
+                value: count.to_string(),
+                next: vec![(std::mem::replace(&mut version, next), next)],
+                side_effects: SettingSideEffects::default(),
+            }));
+        }
+        // Each setting builds on the one before, so none can be left out.
+        if let Some(longer) = self.replay(path.clone(), [&settings[..]].into_iter()) {
+            *path = longer;
+        }
+    }
+
+    /// Tries the actions that `plan` gives for each offline role, all at once. It keeps those of the roles that
+    /// come back, unless they cost another role.
+    fn attempt_each(
+        &mut self,
+        path: &mut Path,
+        plan: impl Fn(Candidates<'_>, GroupId) -> Option<Vec<Action>>,
+    ) {
+        let (state, offline) = (self.candidates(path), self.offline_roles(&path.end));
+        let open = offline.iter().copied().filter(|role| !state.waits_for_secondaries(*role));
+        let mut attempts: Vec<Attempt> = open.filter_map(|role| Some((role, plan(state, role)?))).collect();
+        while let Some(length) = attempts.iter().map(|(_, actions)| actions.len()).max() {
+            let mut tried = path.clone();
+            for at in 0..length {
+                self.take(
+                    &mut tried,
+                    attempts.iter().filter_map(|(_, actions)| actions.get(at).cloned()).collect(),
+                );
+            }
+            let (count, state, left) =
+                (attempts.len(), self.candidates(&tried), self.offline_roles(&tried.end));
+            attempts.retain(|(role, _)| !left.contains(role) || state.waits_for_secondaries(*role));
+            if attempts.len() == count {
+                if left.is_subset(&offline) {
+                    *path = tried;
+                }
+                return;
+            }
+        }
+    }
+
+    /// Appends actions to a path, in as few steps as possible, and leaves out those that are refused.
+    pub(super) fn take(&mut self, path: &mut Path, mut actions: Vec<Action>) {
+        while let Some(first) = actions.first().cloned() {
+            let mut batch: Vec<Action>;
+            (batch, actions) = actions.into_iter().partition(|action| is_same_command(action, &first));
+            while !batch.is_empty() {
+                match self.sequel.perform(&path.end, &batch) {
+                    Ok(settled) => path.push(std::mem::take(&mut batch), settled),
+                    Err(refused) => {
+                        let is_refused = |action: &Action| refused.contains(&action.target().0);
+                        let is_explained = batch.iter().any(is_refused);
+                        batch.retain(|action| is_explained && !is_refused(action));
+                    }
+                }
+            }
+        }
+    }
+
+    /// Appends steps to a path; `None` if one of them is refused.
+    fn replay<'b>(&mut self, mut path: Path, steps: impl Iterator<Item = &'b [Action]>) -> Option<Path> {
+        for actions in steps.filter(|actions| !actions.is_empty()) {
+            let settled = self.sequel.perform(&path.end, actions).ok()?;
+            path.push(actions.to_vec(), settled);
+        }
+        Some(path)
+    }
+
+    /// Makes a way of a path; `None` if it restores no role, or takes one offline.
+    fn finish(&mut self, path: Path) -> Option<Way> {
+        let (estate, offline) = (self.estate, self.offline_roles(self.start));
+        let left = self.offline_roles(&path.end);
+        if left == offline || !left.is_subset(&offline) {
+            return None;
+        }
+        let mut path = self.shorten(path);
+        let restores: Vec<GroupId> = offline.difference(&self.offline_roles(&path.end)).copied().collect();
+        let mut way_back = None;
+        if path.uses_force() {
+            // The roles do not need their secondaries, but until these are resumed the log grows.
+            let resumes = self.candidates(&path).replica_resumes();
+            self.take(&mut path, resumes);
+            way_back = self.way_back(&path);
+        }
+        // Without its replicas, nothing shows that a group has all its data on the nodes that were forced.
+        let is_unlisted = |one: &ResourceId| {
+            estate.resources[*one].is_availability_group() && estate.availability_group(*one).is_none()
+        };
+        let has_unlisted_group =
+            restores.iter().any(|role| estate.groups[*role].resources.iter().any(is_unlisted));
+        let wrong = impact::wrong_configurations(estate, &path.end).into_iter().map(|(service, _)| service);
+        Some(Way {
+            loses_data: path.loses_data() || path.forces_quorum() && has_unlisted_group,
+            misconfigured: wrong.filter(|one| restores.contains(&estate.resources[*one].group)).collect(),
+            path,
+            restores,
+            way_back,
+        })
+    }
+
+    /// Drops the steps and targets that the result does not need. Repairs come first, so they go first.
+    fn shorten(&mut self, mut path: Path) -> Path {
+        self.begin_phase();
+        loop {
+            let (count, mut at) = (path.actions().count(), 0);
+            while at < path.steps.len() {
+                if let Some(shorter) = self.with_step_replaced(&path, at, &[]) {
+                    path = shorter;
+                    continue;
+                }
+                let actions = &path.steps[at].actions;
+                let is_divisible =
+                    actions.len() <= MAX_TARGETS_TO_THIN && !matches!(actions[0], Action::Set(_));
+                for target in (0..actions.len()).rev().filter(|_| is_divisible) {
+                    let mut fewer = path.steps[at].actions.clone();
+                    fewer.remove(target);
+                    if !fewer.is_empty() {
+                        path = self.with_step_replaced(&path, at, &fewer).unwrap_or(path);
+                    }
+                }
+                at += 1;
+            }
+            if path.actions().count() == count {
+                return path;
+            }
+        }
+    }
+
+    /// Returns the path with other actions in one step; `None` if it ends worse, or the budget is used up.
+    fn with_step_replaced(&mut self, path: &Path, at: usize, actions: &[Action]) -> Option<Path> {
+        if !self.has_budget() {
+            return None;
+        }
+        let start = Path { steps: path.steps[..at].to_vec(), end: path.steps[at].before.clone() };
+        let later = path.steps[at + 1..].iter().map(|step| &step.actions[..]);
+        let other = self.replay(start, [actions].into_iter().chain(later))?;
+        let wrong = |path: &Path| impact::wrong_configurations(self.estate, &path.end).len();
+        let is_as_good = self.offline_roles(&other.end).is_subset(&self.offline_roles(&path.end))
+            && (path.loses_data() || !other.loses_data())
+            && wrong(&other) <= wrong(path);
+        is_as_good.then_some(other)
+    }
+}
+
+impl Path {
+    fn push(&mut self, actions: Vec<Action>, Settled { world, loses_data }: Settled) {
+        self.steps.push(Step { actions, before: std::mem::replace(&mut self.end, world), loses_data });
+    }
+}
+
+/// Returns whether two actions differ at most in their targets, so that one command line has both.
+fn is_same_command(one: &Action, other: &Action) -> bool {
+    use Action::*;
+    match (one, other) {
+        (NodeStart { how: a, .. }, NodeStart { how: b, .. }) => a == b,
+        (Resume { failback: a, .. }, Resume { failback: b, .. }) => a == b,
+        (OnlineGroup(_), OnlineGroup(_)) | (OnlineResource(_), OnlineResource(_)) => true,
+        (Move { to: a, .. }, Move { to: b, .. }) => a == b,
+        (Failover { to: a, allow_data_loss: x, .. }, Failover { to: b, allow_data_loss: y, .. }) => {
+            (a, x) == (b, y)
+        }
+        (ResumeReplica { node: a, .. }, ResumeReplica { node: b, .. }) => a == b,
+        (ModifyReplica { node: a, change: x, .. }, ModifyReplica { node: b, change: y, .. }) => {
+            (a, x) == (b, y)
+        }
+        _ => one == other,
+    }
+}

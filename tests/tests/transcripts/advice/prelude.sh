@@ -1,0 +1,43 @@
+# What the cases about advice share.
+
+# Prints only the advice of an answer.
+to_do() { callboard "$@" | sed -n '/^To do/,/^\($\|Unknown\)/p' | sed '/^\($\|Unknown\)/d'; }
+
+# Two synchronous replicas and the witness in one site, and an asynchronous replica without a vote in another.
+two_sites() {
+cat > sites.toml <<'END'
+windows-server = "2022"
+quorum = { quorum-resource = "Witness" }
+node = [{ name = "A1", site = "Main" }, { name = "A2", site = "Main" }, { name = "DR1", site = "DR", node-weight = 0 }]
+share = [{ path = '\\FS1\wit', site = "Main" }]
+group = [{ name = "Cluster Group", owner-node = "A1" }, { name = "AG1", owner-node = "A1" }]
+resource = [
+    { name = "Witness", type = "File Share Witness", group = "Cluster Group", share-path = '\\FS1\wit' },
+    { name = "AG1", type = "SQL Server Availability Group", group = "AG1", databases = ["Shop"] },
+]
+replica = [
+    { availability-group = "AG1", replica-server-name = "A1", availability-mode = "SYNCHRONOUS_COMMIT", failover-mode = "AUTOMATIC" },
+    { availability-group = "AG1", replica-server-name = "A2", availability-mode = "SYNCHRONOUS_COMMIT", failover-mode = "AUTOMATIC" },
+    { availability-group = "AG1", replica-server-name = "DR1", availability-mode = "ASYNCHRONOUS_COMMIT", failover-mode = "MANUAL" },
+]
+END
+}
+
+# The primary is a failover cluster instance on N1 and N2.
+clustered_primary() {
+cat > hr.toml <<'END'
+windows-server = "2022"
+node = [{ name = "N1" }, { name = "N2" }, { name = "DR1" }]
+group = [{ name = "HR", owner-node = "N1" }, { name = "AG1", owner-node = "N1" }]
+resource = [
+    { name = "HR IP", type = "IP Address", group = "HR", address = "192.0.2.31" },
+    { name = "HR Name", type = "Network Name", group = "HR", dns-name = "VHR", depends-on = ["HR IP"] },
+    { name = "HR SQL", type = "SQL Server", group = "HR", instance-name = "HR", virtual-server-name = "VHR", depends-on = ["HR Name"], possible-owners = ["N1", "N2"] },
+    { name = "AG1", type = "SQL Server Availability Group", group = "AG1", databases = ["Staff"] },
+]
+replica = [
+    { availability-group = "AG1", replica-server-name = 'VHR\HR', availability-mode = "SYNCHRONOUS_COMMIT", failover-mode = "MANUAL" },
+    { availability-group = "AG1", replica-server-name = "DR1", availability-mode = "ASYNCHRONOUS_COMMIT", failover-mode = "MANUAL" },
+]
+END
+}

@@ -1,0 +1,138 @@
+# The advice after a failure is simulated before it is shown.
+
+## After the loss of a site with the witness, two votes must come back; the forced way goes on to the way back
+two_sites
+to_do what-if sites.toml lose Main
+callboard what-if sites.toml lose Main --show recovery | sed -n '/^recovery 1/,$p'
+#> To do: Bring A1 and A2 back. Simulated: "AG1" is then online, and no committed data is lost.
+#>        If you can't, force quorum on DR1, then force a failover of "AG1" to DR1. Simulated: "AG1" is then online, but committed data can be lost. To fail over, run on DR1: ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS
+#> recovery 1
+#>    1. Bring A1 back.
+#>    2. Bring A2 back.
+#>   To replay it, add: --then node-start A1 A2
+#>
+#> recovery 2 (can lose committed data)
+#>    1. Make sure that no other node still runs these roles, and keep clients away from those that are lost. Not simulated.
+#>    2. Force quorum on DR1.
+#>       on DR1: Stop-Service ClusSvc; Start-ClusterNode -Name 'DR1' -FixQuorum
+#>    3. Force a failover of "AG1" to DR1.
+#>       on DR1: ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS
+#>    4. Give DR1 a vote. Not simulated.
+#>       on DR1: (Get-ClusterNode -Name 'DR1').NodeWeight = 1
+#>    5. Take the vote from A1 and A2. Not simulated.
+#>       on DR1: (Get-ClusterNode -Name 'A1').NodeWeight = 0; (Get-ClusterNode -Name 'A2').NodeWeight = 0
+#>   To replay it, add: --then node-start DR1 how=force-quorum --then failover AG1 to=DR1 allow-data-loss=true
+#>
+#> the way back from recovery 2
+#>    1. Bring the witness back.
+#>    2. Bring A1 back, to join the running cluster only.
+#>       on A1: Stop-Service ClusSvc; Start-ClusterNode -Name 'A1' -PreventQuorum
+#>    3. Bring A2 back, to join the running cluster only.
+#>       on A2: Stop-Service ClusSvc; Start-ClusterNode -Name 'A2' -PreventQuorum
+#>    4. Resume data movement of "AG1" to A2.
+#>       on A2: ALTER DATABASE [Shop] SET HADR RESUME
+#>    5. Save what only A1 has, because resuming rolls it back for good. Fill in a name and a path for each data file. Not simulated.
+#>       on A1: CREATE DATABASE [Shop_lost] ON (NAME = [DATA FILE], FILENAME = N'PATH.ss') AS SNAPSHOT OF [Shop]
+#>    6. Resume data movement of "AG1" to A1.
+#>       on A1: ALTER DATABASE [Shop] SET HADR RESUME
+#>    7. Make the replica of "AG1" on DR1 synchronous.
+#>       on DR1: ALTER AVAILABILITY GROUP [AG1] MODIFY REPLICA ON N'DR1' WITH (AVAILABILITY_MODE = SYNCHRONOUS_COMMIT)
+#>    8. Wait until each database is SYNCHRONIZED on A1.
+#>       on DR1: SELECT DB_NAME(d.database_id), d.synchronization_state_desc FROM sys.dm_hadr_database_replica_states d JOIN sys.availability_replicas r ON r.replica_id = d.replica_id JOIN sys.availability_groups g ON g.group_id = r.group_id WHERE g.name = N'AG1' AND r.replica_server_name = N'A1'
+#>    9. Fail "AG1" over to A1.
+#>       on A1: ALTER AVAILABILITY GROUP [AG1] FAILOVER
+#>   10. Make the replica of "AG1" on DR1 asynchronous again.
+#>       on A1: ALTER AVAILABILITY GROUP [AG1] MODIFY REPLICA ON N'DR1' WITH (AVAILABILITY_MODE = ASYNCHRONOUS_COMMIT)
+#>   11. Give A1 and A2 a vote. Not simulated.
+#>       on DR1: (Get-ClusterNode -Name 'A1').NodeWeight = 1; (Get-ClusterNode -Name 'A2').NodeWeight = 1
+#>   12. Take the vote from DR1. Not simulated.
+#>       on DR1: (Get-ClusterNode -Name 'DR1').NodeWeight = 0
+#>   To replay it, add: --then witness-return --then node-start A1 A2 how=prevent-quorum --then resume AG1 node=A2 --then resume AG1 node=A1 --then set AG1 node=DR1 property=availability-mode value=SYNCHRONOUS_COMMIT --then failover AG1 to=A1 --then set AG1 node=DR1 property=availability-mode value=ASYNCHRONOUS_COMMIT
+
+## With the witness elsewhere, one node is enough
+two_sites
+sed -i '/^share/s/"Main"/"DR"/' sites.toml
+to_do what-if sites.toml lose Main | head -1
+#> To do: Bring A1 back. Simulated: "AG1" is then online, and no committed data is lost.
+
+## If only a node with all data is back, quorum is forced there and nothing is lost
+two_sites
+to_do what-if sites.toml lose Main then start A2
+#> To do: Bring A1 back. Simulated: "AG1" is then online, and no committed data is lost.
+#>        If you can't, force quorum on A2, then force a failover of "AG1" to A2, then resume data movement of "AG1" to DR1. Simulated: "AG1" is then online, and no committed data is lost. To fail over, run on A2: ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS
+
+## A lone replica can commit only after the required secondaries are given up
+two_sites
+sed -i 's/databases =/required-synchronized-secondaries-to-commit = 1, &/' sites.toml
+to_do what-if sites.toml lose Main
+#> To do: Bring A1 and A2 back. Simulated: "AG1" is then online, and no committed data is lost.
+#>        If you can't, force quorum on DR1, then force a failover of "AG1" to DR1, then set REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT of "AG1" to 0. Simulated: "AG1" is then online, but committed data can be lost. To fail over, run on DR1: ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS
+
+## A sweep gives the same ways
+two_sites
+callboard sweep sites.toml --show groups | grep -A 4 '^  If site'
+#>   If site "Main" loses power (A1, A2 and the witness together):
+#>     "AG1" is down until somebody acts: the cluster has no quorum.
+#>     Going on with DR1 can lose data.
+#>     To do: Bring A1 and A2 back. Simulated: "AG1" is then online, and no committed data is lost.
+#>            If you can't, force quorum on DR1, then force a failover of "AG1" to DR1. Simulated: "AG1" is then online, but committed data can be lost. To fail over, run on DR1: ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS
+
+## Forced quorum alone brings nothing of Contoso back, and two roles can't run in the branch
+to_do what-if shipped:contoso lose "Head office" | head -2
+#> To do: Bring SQL1 back. Simulated: "Documents", "Finance" and "Orders" are then online, and no committed data is lost.
+#>        If you can't, force quorum on SQL3, then force a failover of "Orders" to SQL3. Simulated: "Orders" is then online, but committed data can be lost. "Documents" and "Finance" stay offline. To fail over, run on SQL3\SHOP: ALTER AVAILABILITY GROUP [Orders availability group] FORCE_FAILOVER_ALLOW_DATA_LOSS
+
+## A repair names what failed
+to_do what-if shipped:k2 network-cut "Cluster Network 1"
+to_do what-if shipped:k2 disk-path-loss "Disk S"
+to_do what-if shipped:k2 ad-loss then restart SQLV1
+#> To do: Repair network "Cluster Network 1", then bring "SQLG" online. Simulated: "SQLG" is then online.
+#> To do: Reconnect disk "Disk S", then bring "SQLG" online. Simulated: "SQLG" is then online.
+#> To do: Bring a domain controller back, then bring "SQLG" online. Simulated: "SQLG" is then online.
+
+## A role that no repair brings back gets no recovery
+two_sites
+sed -i 's/failover-mode = "[A-Z]*"/&, granted-to-system = []/' sites.toml
+to_do what-if sites.toml restart AG1 | head -1
+#> To do: Remove the cause first: callboard found no repair or start that brings "AG1" back.
+
+## A repair takes only what its fault takes
+callboard what-if shipped:k2 repair N1 fault=node-power-off
+callboard what-if shipped:k2 repair "Disk S" fault=disk-corrupt node=N1
+#> callboard: `repair` does not end `node-power-off`; it ends disk-path-loss, disk-corrupt, ip-conflict, dns-loss, ad-loss, node-hang, service-hang, dll-hang; for other faults use `node-start`, `network-heal` or `witness-return`
+#> [exit 2]
+#> callboard: `disk-corrupt` has no `node`; remove it
+#> [exit 2]
+
+## A group whose primary is a clustered instance moves with that instance
+clustered_primary
+callboard what-if hr.toml drain N1 | grep '^If\|^To do'
+callboard what-if hr.toml move AG1 to=N2 | grep '^If\|^To do'
+callboard explain placement hr.toml AG1 | head -6
+#> If you drain N1, the drain fails: role "AG1" can't move, because "AG1" goes only with its instance "HR SQL".
+#> To do: First move role "HR": "AG1" follows its instance.
+#> If you move role "AG1" to N2, the cluster refuses `move`, because "AG1" goes only with its instance "HR SQL".
+#> To do: Move role "HR" to N2: "AG1" follows its instance.
+#> If its owner is lost, role "AG1" goes with its instance "HR SQL" to N2. Until then it is Online on N1.
+#>
+#> NODE  CHOICE   WHY
+#> N2    skipped  it gets the role only with the instance HR SQL
+#> DR1   skipped  its replica is asynchronous
+#> N1    skipped  it owns the role already
+
+## Without both nodes of that instance, the far replica can be forced
+clustered_primary
+to_do what-if hr.toml lose N1 N2
+#> To do: Bring N1 back. Simulated: "AG1" and "HR" are then online, and no committed data is lost.
+#>        If you can't, force quorum on DR1, then force a failover of "AG1" to DR1. Simulated: "AG1" is then online, but committed data can be lost. "HR" stays offline. To fail over, run on DR1: ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS
+
+## Placement names the mode of a replica, not the list of owners that SQL Server keeps
+two_sites
+sed -i '/"A2"/s/AUTOMATIC/MANUAL/' sites.toml
+callboard explain placement sites.toml AG1 | head -6
+#> If its owner is lost, role "AG1" has no node to go to. Until then it is Online on A1.
+#>
+#> NODE  CHOICE   WHY
+#> A2    skipped  its replica has manual failover
+#> DR1   skipped  its replica is asynchronous
+#> A1    skipped  it owns the role already
