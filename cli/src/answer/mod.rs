@@ -4,6 +4,7 @@ pub(crate) mod actions;
 pub(crate) mod availability;
 pub(crate) mod broken_chains;
 pub(crate) mod chains;
+pub(crate) mod checkup;
 pub(crate) mod compare;
 pub(crate) mod diff;
 mod effects;

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::verdict::{SettingInfluence, UnknownSetting};
 use callboard_validator::change::Setting;
 
-use super::{Answer, risks, unknown};
-use crate::json::answer::{AnswerV1, InterruptedRoleV1, TableV1};
+use super::{Answer, checkup, risks, unknown};
+use crate::json::answer::{AnswerV1, InterruptedRoleV1, TableV1, Verdict};
 use crate::json::availability::DataLossV1;
 use crate::json::plan::{PlanV1, SimulatedPlanStepV1};
 use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
@@ -24,6 +24,7 @@ const MAX_LISTED_PLAN_STEPS: usize = 50;
 /// Builds the answer for a plan. `next` is the advice to show if the plan is ready.
 pub(crate) fn plan_answer(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV1 {
     let steps = count_with_noun(document.steps.len(), "step");
+    let problems = document.origin.problems.as_ref();
     let mut answer = Answer::new(match (document.gate.open, document.steps.len()) {
         (false, _) => {
             format!(
@@ -34,7 +35,9 @@ pub(crate) fn plan_answer(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV
         (true, 0) if !document.not_included.is_empty() => {
             "Nothing to change by script; the rest is for a person.".to_owned()
         }
-        (true, 0) => "Nothing to change: the cluster is as desired.".to_owned(),
+        (true, 0) => problems
+            .map_or("Nothing to change: the cluster is as desired.", checkup::describe_empty_plan)
+            .to_owned(),
         (true, _) => {
             format!(
                 "Ready: {steps}. {}. {}",
@@ -48,6 +51,11 @@ pub(crate) fn plan_answer(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV
     answer.notes(truncate_lines(document.gate.reason_texts().cloned().collect()));
     if document.gate.open && !document.phases.is_empty() {
         answer.notes(document.other_orders.iter().take(1).cloned());
+    }
+    if let Some(problems) = problems {
+        checkup::add_to_plan(&mut answer, problems);
+    } else if document.origin.desired.is_none() {
+        checkup::add_unfit_replicas(&mut answer, plan.initial_cluster.estate());
     }
     add_warnings(&mut answer, plan, document);
     if !document.gate.open {
@@ -75,6 +83,10 @@ pub(crate) fn plan_answer(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV
     }
     let has_manual_steps = document.steps.iter().any(SimulatedPlanStepV1::is_manual);
     answer.verdict = Some(plan.verdict(document.gate.overridden.is_some(), has_manual_steps).into());
+    // A plan that can do nothing about a problem must not read as "yes".
+    if document.steps.is_empty() && problems.is_some_and(|problems| !problems.is_empty()) {
+        answer.verdict = Some(Verdict::Unknown);
+    }
     if document.gate.open && !document.steps.is_empty() {
         answer.note(format!("Hash to approve: {}", document.hash));
     }

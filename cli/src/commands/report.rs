@@ -159,7 +159,8 @@ fn add_estate_report(page: &mut ReportV1, path: &Path, io: &mut Io<'_>) -> Resul
     }
     let examined = sweep::sweep_with_defaults(name, &estate, report, None, io)?;
     let _progress = ProgressLine::start("simulating the replays", io);
-    page.estates.push(EstateReportV1::from_analysis(&examined, &io.stop));
+    let describe = || ClusterDescription::read(io.files.as_ref(), &examined.fault_sweep_result.path);
+    page.estates.push(EstateReportV1::from_analysis(&examined, describe, &io.stop));
     Ok(())
 }
 
@@ -185,5 +186,6 @@ fn embedded_estate_report(
     let mut report = check::estate(&description.files(), ESTATE_FILE);
     let Some(estate) = report.estate.take() else { return Ok(None) };
     let examined = sweep::sweep_with_defaults(ESTATE_FILE.to_owned(), &estate, report, Some(1), io)?;
-    Ok(Some(EstateReportV1::from_analysis(&examined, &io.stop)))
+    // The page of a plan shows no cures.
+    Ok(Some(EstateReportV1::from_analysis(&examined, || None, &io.stop)))
 }

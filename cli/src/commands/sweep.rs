@@ -8,11 +8,14 @@ use callboard_sim::model::scenario::Scenario;
 use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_sim::sweep::vocabulary::{self, MAX_FAULTS, TooManyFaults};
 use callboard_sim::sweep::{Mode, Settings, explore};
+use callboard_sim::verdict::diagnosis::Known;
 use callboard_sim::verdict::{CallChainSweep, SweepUncertainty, WitnessSiteRisk};
+use callboard_validator::change::ClusterDescription;
 use callboard_validator::finding::Report;
 use clap::ValueEnum;
 
 use super::read_estate;
+use crate::analysis::checkup::Checkup;
 use crate::analysis::counter_example;
 use crate::analysis::findings::roles_with_unsimulated_problems;
 use crate::analysis::sweep::{SweepResult, sweep_with_other_assumptions};
@@ -158,9 +161,17 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     match args.format.answer_format() {
         None => render::sweep::lines(&sweep, io.out)?,
         Some(format) => {
+            let mut answer = answer::sweep::sweep_answer(&sweep, &result, &report);
+            // Each candidate repeats the search, which is quick only for single faults.
+            let is_quick = estate.promises.iter().all(|promise| promise.after.most == Some(1));
+            if !sweep.found.broken.is_empty() && is_quick && sweep.found.is_complete() {
+                let describe = || ClusterDescription::read(io.files.as_ref(), &sweep.path);
+                let checkup = Checkup::new(&estate, &report.findings, Known::default(), describe, &io.stop);
+                answer::checkup::add_cures_of_promises(&mut answer, &sweep.path, &checkup);
+            }
             args.view.write_answer(
                 format,
-                &answer::sweep::sweep_answer(&sweep, &result, &report).finish(),
+                &answer.finish(),
                 || &result,
                 (render::sweep::available_sections(&sweep), &|name, out| {
                     render::sweep::print_section(&sweep, &result, name, out)

@@ -5,8 +5,10 @@ use std::sync::atomic::AtomicBool;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::verdict::Verdict;
-use callboard_sim::verdict::survival::{Survival, Survives};
+use callboard_sim::verdict::diagnosis::Known;
+use callboard_sim::verdict::survival::{Survival, Survives, Swept};
 use callboard_sim::world::World;
+use callboard_validator::change::ClusterDescription;
 use callboard_validator::finding::Report;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -14,6 +16,7 @@ use serde::Serialize;
 use super::basis::{PromiseResultV1, ReportLimitsV1};
 use super::connections::ConnectionsV1;
 use super::data_loss::DataLossRiskV1;
+use super::diagnosis::DiagnosisV1;
 use super::drawing::ClusterDrawingV1;
 use super::findings::FindingGroupsV1;
 use super::first_action::MostUrgentActionV1;
@@ -22,12 +25,14 @@ use super::source::SourceV1;
 use super::statements::{self, VerdictStatementV1};
 use super::survival::{self, Component};
 use super::table::FailureTableV1;
+use crate::analysis::checkup::Checkup;
 use crate::analysis::sweep::SweepResult;
 use crate::answer::{self, Answer, unknown};
 use crate::json::sweep::SweepV1;
 use crate::text::phrases::quoted_name;
 
 const MAX_LISTED_ROLES: usize = 40;
+const MAX_LISTED_DOUBTS: usize = 3;
 
 /// The results of `validate` and `sweep` for one estate.
 pub(crate) struct EstateAnalysis {
@@ -49,6 +54,8 @@ pub(crate) struct EstateReportV1 {
     sql_server: Option<u16>,
     node_count: usize,
     role_count: usize,
+    /// What is broken now, the mistakes, and the limits of the design.
+    diagnosis: DiagnosisV1,
     /// The statements that answer "Would we survive?".
     pub(super) verdict: Vec<VerdictStatementV1>,
     data: DataLossRiskV1,
@@ -67,7 +74,12 @@ pub(crate) struct EstateReportV1 {
 }
 
 impl EstateReportV1 {
-    pub(crate) fn from_analysis(examined: &EstateAnalysis, stop: &AtomicBool) -> EstateReportV1 {
+    /// `describe` reads the estate in its editable form, which is needed only to search for cures.
+    pub(crate) fn from_analysis(
+        examined: &EstateAnalysis,
+        describe: impl FnOnce() -> Option<ClusterDescription>,
+        stop: &AtomicBool,
+    ) -> EstateReportV1 {
         let EstateAnalysis {
             validation_report: report,
             fault_sweep_result: swept,
@@ -79,14 +91,9 @@ impl EstateReportV1 {
         let Survival { components: parts, is_complete, is_uncertain } = survival::judge(swept, report, stop);
         let mut verdict = describe_caveats(swept, is_complete, &world);
         let roles = roles::reported_roles(estate);
-        verdict.extend(match roles.is_empty() {
-            true => vec![VerdictStatementV1::new(
-                Survives::Unknown,
-                "Nothing to judge: the estate has no roles",
-                Vec::new(),
-            )],
-            false => statements::build_survival_verdict(estate, &parts),
-        });
+        verdict.extend(statements::build_survival_verdict(estate, &parts));
+        let checkup = check_up(swept, report, &parts, describe, stop);
+        let diagnosis = DiagnosisV1::new(&swept.path, &checkup, estate, &parts);
         let findings = FindingGroupsV1::from_validation(estate, report, &parts);
         let unknown = collect_unknown_facts(answer, &parts);
         EstateReportV1 {
@@ -100,10 +107,12 @@ impl EstateReportV1 {
             data: DataLossRiskV1::from_sweep(swept, is_uncertain),
             first: MostUrgentActionV1::choose_most_urgent(
                 estate,
+                &diagnosis,
                 &findings,
-                unknown.first().filter(|_| is_uncertain),
+                unknown.first().filter(|_| !diagnosis.problems.undecided.is_empty()),
                 &parts,
             ),
+            diagnosis,
             verdict,
             unknown,
             drawing: ClusterDrawingV1::from_cluster_state(estate, &world),
@@ -120,19 +129,34 @@ impl EstateReportV1 {
         }
     }
 
-    /// Adds the verdict, the risk of data loss and the most urgent action to the short answer. `label` tells
+    /// Adds the diagnosis and the risk of data loss to the short answer. `label` tells
     /// this estate from others.
     pub(super) fn summarize(&self, answer: &mut Answer, label: &str) {
         answer.note(format!("{label}Would {} survive?", quoted_name(&self.name)));
-        for statement in &self.verdict {
-            answer.note(format!("{}.", statement.heading));
-            answer.notes(statement.details.iter().map(|detail| format!("- {detail}")));
-        }
+        self.diagnosis.summarize(answer, label);
         answer.note(format!("Data: {}", self.data.sentences.join(" ")));
-        let lines = self.first.iter().flat_map(MostUrgentActionV1::to_lines);
-        answer.advise_all(lines.map(|line| format!("{label}{line}")));
+        answer.notes(self.diagnosis.problems.undecided.iter().take(MAX_LISTED_DOUBTS).cloned());
         self.unknown.iter().for_each(|fact| answer.lacks(format!("{label}{fact}")));
     }
+}
+
+/// Diagnoses the estate. What the sweep has already shown is not simulated again.
+fn check_up(
+    sweep: &SweepResult,
+    report: &Report,
+    parts: &[Component<'_>],
+    describe: impl FnOnce() -> Option<ClusterDescription>,
+    stop: &AtomicBool,
+) -> Checkup {
+    let SweepResult { vocabulary: faults, settings, found, evidence, .. } = sweep;
+    // A sweep does not see the cluster stop unless a role goes down with it.
+    let is_proven = |part: &&Component<'_>| {
+        part.survives == Survives::Yes && (!part.damage.is_empty() || part.worst_replay().is_some())
+    };
+    let cases = parts.iter().filter(is_proven).flat_map(|part| &part.cases);
+    let survived: Vec<_> = cases.map(|case| case.fault).collect();
+    let known = Known { survived: &survived, swept: Some(Swept { faults, settings, found, evidence }) };
+    Checkup::new(&faults.estate, &report.findings, known, describe, stop)
 }
 
 /// Returns the caveats that precede the verdict: existing problems, missing facts, and an incomplete search.

@@ -1,14 +1,15 @@
 //! Chooses the most urgent action that a report recommends.
 
 use callboard_sim::model::estate::Estate;
-use callboard_sim::verdict::survival::ComponentKind;
-use callboard_validator::finding::Severity;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::diagnosis::DiagnosisV1;
 use super::findings::{FindingGroupV1, FindingGroupsV1};
 use super::survival::{Component, first_recovery_advice};
 use crate::answer::actions;
+use crate::json::checkup::{ProblemV1, ProblemsV1};
+use crate::text::phrases::to_sentence;
 
 /// The most urgent action that the report recommends.
 #[derive(Serialize, JsonSchema)]
@@ -16,50 +17,43 @@ use crate::answer::actions;
 pub(super) struct MostUrgentActionV1 {
     /// The purpose of the action, in words that need no knowledge of clusters.
     goal: String,
-    /// The problem that the action solves, if a validation rule found it.
+    /// The problem that the action solves, unless it is a missing fact or a limit of the design.
     problem: Option<String>,
     action: String,
 }
 
 impl MostUrgentActionV1 {
-    /// Chooses the most urgent action. In order of priority, it addresses an error, a missing fact that
-    /// decides the verdict, a warning whose harm a simulation shows, a server whose loss needs manual
-    /// recovery, any other warning, or any other failure that needs manual recovery.
+    /// Chooses the most urgent action. In order of priority, it addresses what is broken now, a mistake, a
+    /// missing fact that decides the verdict, a warning, or a failure that needs manual recovery.
     pub(super) fn choose_most_urgent(
         estate: &Estate,
+        diagnosis: &DiagnosisV1,
         findings: &FindingGroupsV1,
         deciding_fact: Option<&String>,
         parts: &[Component<'_>],
     ) -> Option<MostUrgentActionV1> {
-        let finding = |fits: fn(&FindingGroupV1) -> bool| {
-            findings
-                .groups
-                .iter()
-                .filter(|group| group.is_urgent && fits(group))
-                .find_map(MostUrgentActionV1::from_finding)
-        };
-        let failure = |fits: fn(ComponentKind) -> bool| {
-            parts
-                .iter()
-                .filter(|part| fits(part.kind))
-                .find_map(|part| MostUrgentActionV1::from_failure(estate, part))
-        };
-        finding(|group| group.level == Severity::Error)
+        let ProblemsV1 { broken_now, mistakes, .. } = &diagnosis.problems;
+        // Without a mistake, the harm that a warning predicts is a limit of the design.
+        let mut warnings =
+            findings.groups.iter().filter(|group| group.is_urgent && group.related_failure.is_none());
+        (broken_now.first().map(|one| MostUrgentActionV1::from_problem("Repair what is broken now.", one)))
+            .or_else(|| Some(MostUrgentActionV1::from_problem("Fix the setup.", mistakes.first()?)))
             .or_else(|| deciding_fact.map(|fact| MostUrgentActionV1::from_missing_fact(fact)))
-            .or_else(|| finding(|group| group.related_failure.is_some()))
-            .or_else(|| failure(|kind| kind == ComponentKind::Server))
-            .or_else(|| finding(|_| true))
-            .or_else(|| failure(|_| true))
+            .or_else(|| warnings.find_map(MostUrgentActionV1::from_warning))
+            .or_else(|| parts.iter().find_map(|part| MostUrgentActionV1::from_failure(estate, part)))
     }
 
-    fn from_finding(group: &FindingGroupV1) -> Option<MostUrgentActionV1> {
-        let goal = match &group.related_failure {
-            Some(failure) => format!("Fix the setup of {}: it breaks if {}.", failure.victim, failure.fault),
-            None if group.level == Severity::Error => "Fix an error in the setup.".to_owned(),
-            None => "Decide about a warning on the setup.".to_owned(),
-        };
+    fn from_problem(goal: &str, problem: &ProblemV1) -> MostUrgentActionV1 {
+        MostUrgentActionV1 {
+            goal: goal.to_owned(),
+            problem: Some(to_sentence(&problem.text)),
+            action: problem.advice.clone(),
+        }
+    }
+
+    fn from_warning(group: &FindingGroupV1) -> Option<MostUrgentActionV1> {
         Some(MostUrgentActionV1 {
-            goal,
+            goal: "Decide about a warning on the setup.".to_owned(),
             problem: Some(group.findings[0].message.clone()),
             action: group.fix.clone()?,
         })
@@ -82,10 +76,5 @@ impl MostUrgentActionV1 {
                 first_recovery_advice(part)?
             ),
         })
-    }
-
-    /// Returns the goal, the problem and the action as lines of text.
-    pub(super) fn to_lines(&self) -> Vec<String> {
-        [&self.goal].into_iter().chain(&self.problem).chain([&self.action]).cloned().collect()
     }
 }

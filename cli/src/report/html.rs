@@ -29,6 +29,7 @@ const SHARED_TEMPLATES: &[(&str, &str)] = &[
     ("parts.html", include_str!("templates/parts.html")),
     ("cluster.html", include_str!("templates/cluster.html")),
     ("survival.html", include_str!("templates/survival.html")),
+    ("diagnosis.html", include_str!("templates/diagnosis.html")),
     ("findings.html", include_str!("templates/findings.html")),
     ("failures.html", include_str!("templates/failures.html")),
     ("connections.html", include_str!("templates/connections.html")),

@@ -10,6 +10,8 @@ pub(crate) mod calls;
 mod connections;
 mod consequence;
 mod data_loss;
+mod design_limits;
+mod diagnosis;
 mod drawing;
 pub(crate) mod estate;
 mod findings;

@@ -136,7 +136,11 @@ fn describe_verdict_details(estate: &Estate, survives: Survives, parts: &[&Compo
 }
 
 /// Describes the consequence of the components' failures as a clause, with a qualifier if it is not certain.
-fn describe_failure_outcome(estate: &Estate, survives: Survives, parts: &[&Component<'_>]) -> String {
+pub(super) fn describe_failure_outcome(
+    estate: &Estate,
+    survives: Survives,
+    parts: &[&Component<'_>],
+) -> String {
     let qualifier = match (survives, parts.iter().any(|part| has_lasting_damage(&part.damage))) {
         (Survives::No, false) => return "clients lose access or data; the replay says how".to_owned(),
         (Survives::Unknown, true) => "at worst ",
@@ -182,9 +186,8 @@ fn describe_node_loss(parts: &[&Component<'_>], all_servers: usize) -> String {
     }
 }
 
-/// Describes the failure of components of one kind, other than servers and sites, as a clause that can follow
-/// "if".
-fn describe_component_failure(estate: &Estate, parts: &[&Component<'_>]) -> String {
+/// Describes the failure of components of one kind as a clause that can follow "if".
+pub(super) fn describe_component_failure(estate: &Estate, parts: &[&Component<'_>]) -> String {
     match parts.iter().map(|part| part.names.len()).sum::<usize>() {
         count @ ..=2 if count == parts.len() => {
             join_list(parts.iter().map(|part| actions::describe_action(estate, part.cases[0].fault)), "or")

@@ -162,11 +162,14 @@ pub enum MissingEvidence {
 /// Something that a run leaves broken, such as a role, a client's access or committed data. Runs are compared
 /// by the sets of these.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum HarmedObject {
+pub enum HarmedObject {
+    /// The cluster stops.
     Cluster,
+    /// The role is offline, or does not work as intended.
     Role(GroupId),
     /// The run may lose committed transactions of the availability group in this role.
     CommittedData(GroupId),
+    /// The client is refused.
     Client(ClientId),
     /// A failed command that concerns no single role.
     FailedCommand,

@@ -8,6 +8,7 @@
 mod cluster;
 mod description;
 mod drive_letter;
+mod edit;
 mod estate_files;
 mod machines;
 mod manual;

@@ -97,11 +97,9 @@ impl ClusterDescription {
         list_items_mut(&mut self.table_mut(Kind::Estate, "")[Key::Replicas])
     }
 
-    fn set_replica_value(&mut self, work: &ReplicaTask, key: &str, value: Json) {
+    pub(super) fn set_replica_value(&mut self, group: &str, replica: &str, key: &str, value: Json) {
         let mut all = self.replicas_mut().iter_mut();
-        if let Some(table) =
-            all.find(|table| is_table_of_replica(table, &work.availability_group, &work.replica))
-        {
+        if let Some(table) = all.find(|table| is_table_of_replica(table, group, replica)) {
             table[key] = value;
         }
     }
@@ -173,7 +171,7 @@ impl LiveCluster {
         let state = *view.world.replica(replica);
         self.start_action(&Action::ModifyReplica { availability_group, node, change })?;
         let (mut next, (key, value)) = (self.snapshot(), change.key_and_value());
-        next.set_replica_value(work, key, json!(value));
+        next.set_replica_value(&work.availability_group, &work.replica, key, json!(value));
         // A stated SYNCHRONIZING is normal for an asynchronous replica, but marks a synchronous one as
         // lagging for good.
         if let ModeChange::Availability(mode) = change
@@ -181,7 +179,12 @@ impl LiveCluster {
         {
             let stays_behind = state.never_synchronizes && mode == AvailabilityMode::SynchronousCommit;
             let stated = stays_behind.then_some(SynchronizationState::Synchronizing.name());
-            next.set_replica_value(work, Key::SynchronizationState.name(), json!(stated));
+            next.set_replica_value(
+                &work.availability_group,
+                &work.replica,
+                Key::SynchronizationState.name(),
+                json!(stated),
+            );
         }
         Ok(next)
     }
@@ -199,7 +202,7 @@ impl LiveCluster {
         }
         // Whoever waited has now seen the state, so it is no longer unknown.
         let mut next = self.snapshot();
-        next.set_replica_value(work, UNREAD_KEYS_LIST_KEY, Json::Null);
+        next.set_replica_value(&work.availability_group, &work.replica, UNREAD_KEYS_LIST_KEY, Json::Null);
         Ok(next)
     }
 
@@ -217,7 +220,7 @@ impl LiveCluster {
             self.start_action(&Action::ResumeReplica { availability_group, node })?;
         }
         let mut next = self.snapshot();
-        next.set_replica_value(work, key.name(), value);
+        next.set_replica_value(&work.availability_group, &work.replica, key.name(), value);
         Ok(next)
     }
 

@@ -5,6 +5,7 @@ use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::promise::CoveredFaults;
 use callboard_sim::quorum::{VoteResult, WitnessState};
 use callboard_sim::record::RecordKind;
+use callboard_sim::verdict::diagnosis::is_built_to_survive;
 use callboard_sim::world::{Partition, Votes};
 
 use crate::finding::{Findings, Grade, Severity};
@@ -102,6 +103,11 @@ fn check_single_failures<'a>(
             };
             let fact = format!("the cluster can stop if it loses {lost}{with}");
             let help = match part.has_witness {
+                // Microsoft advises against votes in a site that is only for recovery.
+                _ if !is_built_to_survive(estate, part.members) => {
+                    "leave the votes as they are, since no role can fail over from there by itself; \
+                     practice forcing quorum, and acknowledge CLU007"
+                }
                 true => "move the witness to a separate site",
                 false => "spread the votes so that the other sites or subnets keep a majority",
             };

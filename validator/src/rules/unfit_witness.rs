@@ -178,6 +178,8 @@ fn check_witness_site(
     let Some(site) = survey.share_containing(path).and_then(|share| share.site.text()) else { return };
     if sites.len() == 2 && sites.contains(&site.trim().to_lowercase()) {
         let fact = format!("is in site `{site}`, so it fails together with the nodes there");
-        report_witness_problem(survey, witness, place, &fact, "move the witness to a third site", findings);
+        let help = "if roles must fail over between the sites by themselves, move the witness to a third site; \
+                    otherwise it belongs in the main site";
+        report_witness_problem(survey, witness, place, &fact, help, findings);
     }
 }

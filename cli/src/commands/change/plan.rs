@@ -2,14 +2,17 @@
 
 use std::path::PathBuf;
 
+use callboard_sim::verdict::diagnosis::Known;
+use callboard_validator::change::ClusterDescription;
 use callboard_validator::source::text::decode;
 use clap::ValueEnum;
 use jiff::Timestamp;
 
 use super::stored;
+use crate::analysis::checkup::Checkup;
 use crate::commands::options::files::prepare_output_file;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
-use crate::commands::read_editable_estate;
+use crate::commands::{read_editable_estate, read_estate};
 use crate::disk::portable_file_name;
 use crate::disk::write::{self, PendingWrite};
 use crate::error::Error;
@@ -35,6 +38,7 @@ use crate::{answer, inputs, render};
 #[command(after_help = "Examples:
   callboard plan shipped:k2-before shipped:k2 -o plan.json
   callboard plan shipped:k2d --change patch
+  callboard plan shipped:contoso --change fix
   callboard plan plan.json -o new-plan.json")]
 pub(crate) struct Args {
     /// The current cluster, as an estate or its exports; or, as the only argument, a stored plan to make
@@ -71,10 +75,12 @@ pub(crate) struct Args {
     output: Option<PathBuf>,
 }
 
-#[derive(Debug, Clone, Copy, ValueEnum)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum PredefinedChange {
     /// Drain, update, restart and resume the nodes, one after the other
     Patch,
+    /// Cure the mistakes that `report` finds, with changes that were simulated
+    Fix,
 }
 
 #[derive(Debug, Clone, Copy, ValueEnum)]
@@ -134,6 +140,8 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     let origin = if args.desired.is_none() && args.change.is_none() {
         read_stored_plan_inputs(args, io)?
+    } else if args.change == Some(PredefinedChange::Fix) {
+        find_cures(args, io)?
     } else {
         let Some(origin) = read_plan_inputs(args, io)? else { return Ok(Exit::Stale) };
         origin
@@ -201,7 +209,37 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
         renames: args.renames.clone(),
         update: args.update.clone(),
         overridden: args.overridden.clone(),
+        problems: None,
     }))
+}
+
+/// Reads the current estate, and takes it with the cures of its mistakes as the desired one.
+fn find_cures(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
+    if args.update.is_some() || args.since.is_some() {
+        return Err(Error::Usage {
+            what: "plan",
+            help: "--update and --since go with --change patch".to_owned(),
+        });
+    }
+    let name = inputs::resolve_estate(&args.current, io)?;
+    let (estate, report) = read_estate(&name, io)?;
+    let current = ClusterDescription::read(io.files.as_ref(), &name).ok_or(Error::NothingToPlay { name })?;
+    let _progress = ProgressLine::start("looking for cures", io);
+    let checkup =
+        Checkup::new(&estate, &report.findings, Known::default(), || Some(current.clone()), &io.stop);
+    let desired = checkup.fixed.as_ref().unwrap_or(&current);
+    let embed = |one: &ClusterDescription, other| {
+        EmbeddedEstateV1::from_cluster_description(&one.without_unneeded_secrets(other))
+    };
+    Ok(PlanInputsV1 {
+        current: embed(&current, desired),
+        desired: Some(embed(desired, &current)),
+        renames: Vec::new(),
+        update: None,
+        since: None,
+        overridden: args.overridden.clone(),
+        problems: Some(answer::checkup::describe_problems(&checkup)),
+    })
 }
 
 /// Reads the estates embedded in a stored plan. The plan's `--override` reason is dropped, because this
@@ -209,7 +247,8 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
 fn read_stored_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
     let usage = || Error::Usage {
         what: "plan",
-        help: "name the desired estate too, or --change patch; only a stored plan stands alone".to_owned(),
+        help: "name the desired estate too, or --change patch or fix; only a stored plan stands alone"
+            .to_owned(),
     };
     if args.update.is_some() || args.since.is_some() {
         return Err(usage());

@@ -192,6 +192,10 @@ pub(crate) struct PlanInputsV1 {
     pub(crate) since: Option<String>,
     #[serde(rename = "override")]
     pub(crate) overridden: Option<String>,
+    /// With `--change fix`: what is wrong with the current cluster. The desired estate has each remedy of the
+    /// kind `change`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) problems: Option<super::checkup::ProblemsV1>,
 }
 
 /// The text of `estate.toml` and of the files that it refers to, by name. The text of a UTF-16 file begins

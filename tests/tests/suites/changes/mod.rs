@@ -1,6 +1,7 @@
 //! `plan`, `apply`, `gate` and `serve`, and the PowerShell that callboard prints.
 
 mod change_script;
+mod fix;
 mod key_laws;
 mod plan;
 pub(crate) mod plan_laws;

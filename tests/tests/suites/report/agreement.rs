@@ -165,13 +165,12 @@ impl Subject {
         let machines = || self.rows().iter().filter(|row| ["server", "site"].contains(&string(&row["kind"])));
         let statements = items(&self.report["verdict"]);
         assert!(machines().all(|row| statements.iter().any(|one| one["survives"] == row["survives"])));
+        let diagnosis = &self.report["diagnosis"];
+        assert!(["headline", "survival"].iter().all(|key| first_screen.contains(string(&diagnosis[key]))));
+        if diagnosis["status"] == "nothing-to-fix" && machines().any(|row| row["survives"] != "yes") {
+            assert!(!items(&diagnosis["limits"]).is_empty(), "{diagnosis}");
+        }
         for statement in statements {
-            assert!(
-                items(&statement["details"])
-                    .iter()
-                    .chain([&statement["heading"]])
-                    .all(|line| first_screen.contains(string(line)))
-            );
             let cells =
                 machines().filter(|row| row["survives"] == "yes").flat_map(|row| items(&row["cells"]));
             let longest = cells.map(|cell| &cell["offline_ms"]).max_by_key(|ms| ms.as_u64());

@@ -14,11 +14,12 @@ fn first_screen(page: &str) -> String {
 fn the_example_says_what_survives_what_does_not_and_what_comes_first() {
     let page = page(&[CONTOSO]);
     for expected in [
-        "Yes, if server SQL2 or SQL3 fails, or the whole site \"Branch\" Replay Everything runs again within 31.6 s",
-        "No, if server SQL1 fails Replay Everything looks fine again within 47.6 s, but \"Import service\" runs with the wrong",
-        "No, if the whole site \"Head office\" fails Replay All 3 roles stay offline until somebody acts.",
-        "Do this first Fix the setup of \"Import service\": it breaks if SQL1 loses power.",
-        "Would we lose data? Yes, we can",
+        "The setup has 1 mistake to fix It survives the loss of SQL2, SQL3, the witness or site \"Branch\".",
+        "It does not survive the loss of SQL1.",
+        "Mistake in the setup \"Import service\" comes back on SQL2 with the wrong configuration if SQL1 fails.",
+        "If site \"Head office\" is lost: All 3 roles stay offline until somebody acts. Replay",
+        "Do this first Fix the setup. Give \"Import service\" a registry checkpoint",
+        "Would we lose data? Yes, after some failures",
     ] {
         assert!(first_screen(&page).contains(expected), "{expected}\n{}", first_screen(&page));
     }
@@ -30,7 +31,10 @@ fn the_correction_in_the_example_makes_it_survive_any_server() {
     let corrected =
         edited_example(&[("# [[checkpoint]]\n# resource", "[[checkpoint]]\nresource"), ("# key =", "key =")]);
     let shown = first_screen(&page_on(corrected, &[CONTOSO]));
-    assert!(shown.contains("Yes, if any one server fails") && !shown.contains("wrong"), "{shown}");
+    assert!(
+        shown.contains("Nothing to fix It survives the loss of any one server") && !shown.contains("wrong"),
+        "{shown}"
+    );
 }
 
 #[test]
@@ -38,7 +42,7 @@ fn unread_facts_are_on_the_first_screen_and_nothing_is_called_fine() {
     let page = page(&PARTIAL_EXPORT);
     let shown = first_screen(&page);
     assert!(
-        shown.contains("Unknown: facts about this cluster are missing")
+        shown.contains("No mistake found, but not everything is known")
             && shown.contains("Would we lose data? Unknown"),
         "{shown}"
     );
@@ -53,9 +57,10 @@ fn unread_facts_are_on_the_first_screen_and_nothing_is_called_fine() {
 fn a_role_that_is_offline_today_goes_before_the_verdict() {
     let stopped =
         edited_example(&[("type = \"File Server\"", "type = \"File Server\"\nstate = \"Offline\"")]);
-    let shown = text(between(&page_on(stopped, &[CONTOSO]), "<ul class=\"verdict\">", "</li>"));
+    let shown = first_screen(&page_on(stopped, &[CONTOSO]));
     assert!(
-        shown.contains("Not everything works today \"Documents file server\" is offline from the start."),
+        shown.contains("Broken now \"Documents file server\" of role \"Documents\" is offline.")
+            && shown.find("Broken now") < shown.find("Mistake in the setup"),
         "{shown}"
     );
 }

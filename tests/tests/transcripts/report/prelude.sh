@@ -18,3 +18,27 @@ END
 
 # The text of the row of the table of failures that has this name.
 row() { callboard report estate.toml -o - | tr '\n' ' ' | sed 's/<tr/\n&/g' | grep '^<tr class="part"> *<th scope="row">\(<a[^>]*>\)\?'"$1[ <]" | sed 's/<\/tr>.*//; s/<[^>]*>/ /g; s/&quot;/"/g' | tr -s ' ' | sed 's/^ //'; }
+
+# The short answer of `report` on e.toml.
+diagnose() { callboard report e.toml | sed '/^Would /d; /^Data: /d; /^Wrote /d; /^$/d' | without_basis; }
+
+# Two nodes with a file server and an availability group; each argument is a script of sed that spoils them.
+pair() {
+    cat > e.toml <<'END'
+windows-server = "2022"
+quorum = { quorum-resource = "Witness" }
+node = [{ name = "N1" }, { name = "N2" }]
+group = [{ name = "Cluster Group", owner-node = "N1" }, { name = "Files", owner-node = "N1" }, { name = "Sales", owner-node = "N1" }]
+resource = [
+    { name = "Witness", type = "Cloud Witness", group = "Cluster Group" },
+    { name = "IP", type = "IP Address", group = "Files" },
+    { name = "Disk", type = "Physical Disk", group = "Files" },
+    { name = "AG", type = "SQL Server Availability Group", group = "Sales" },
+]
+replica = [
+    { availability-group = "AG", replica-server-name = "N1", availability-mode = "SYNCHRONOUS_COMMIT", failover-mode = "AUTOMATIC" },
+    { availability-group = "AG", replica-server-name = "N2", availability-mode = "SYNCHRONOUS_COMMIT", failover-mode = "AUTOMATIC" },
+]
+END
+    for script; do sed -i "$script" e.toml; done
+}

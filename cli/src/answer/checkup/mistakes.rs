@@ -1,0 +1,162 @@
+//! Words a mistake: what it costs, and why.
+
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::GroupId;
+use callboard_sim::model::verb::Action;
+use callboard_sim::verdict::availability::{FailoverObstacle, GroupOutageCause, IneligibleReplica};
+use callboard_sim::verdict::diagnosis::{Breach, Consequence, Damage};
+use callboard_sim::verdict::{HarmedObject, OfflineCause};
+
+use super::name_loss;
+use crate::analysis::checkup::{Exam, Mistake, Symptom};
+use crate::answer::actions::describe_action_sequence;
+use crate::answer::broken_chains::describe_chain_change;
+use crate::answer::validation::finding_clause;
+use crate::answer::wording::{describe_promise, format_node, format_nodes, format_resource, format_role};
+use crate::text::phrases::{display_host, join_list};
+
+pub(super) fn describe(exam: &Exam, mistake: &Mistake) -> String {
+    let estate = &exam.estate;
+    let (lead, others) = (&mistake.symptoms[0], &mistake.symptoms[1..]);
+    let mut text = match lead {
+        Symptom::Error(error) => finding_clause(error),
+        Symptom::BrokenPromise(breach) => describe_breach(estate, breach),
+        Symptom::Harm(_, harm) => {
+            let losses = mistake.symptoms.iter().filter_map(|symptom| match symptom {
+                Symptom::Harm(fault, other) if other.victim == harm.victim => Some(name_loss(estate, fault)),
+                _ => None,
+            });
+            describe_harm(estate, harm, &join_list(losses, "or"))
+        }
+    };
+    let error = others.iter().find_map(|symptom| match symptom {
+        Symptom::Error(error) => Some(finding_clause(error)),
+        _ => None,
+    });
+    let cause = match lead {
+        Symptom::Harm(_, harm) => describe_cause(estate, harm),
+        _ => None,
+    };
+    match (cause, error) {
+        (Some(cause), _) => text += &format!(", because {cause}"),
+        (None, Some(error)) if !matches!(lead, Symptom::Error(_)) => text += &format!(". Error: {error}"),
+        _ => {}
+    }
+    if others.iter().any(|symptom| matches!(symptom, Symptom::BrokenPromise(_))) {
+        text += ". That breaks a promise";
+    }
+    text
+}
+
+fn describe_breach(estate: &Estate, breach: &Breach) -> String {
+    let faults: Vec<&Action> = breach.faults.iter().collect();
+    let when = match faults[..] {
+        [] => "even without a fault".to_owned(),
+        _ => format!("if {}", describe_action_sequence(estate, &faults)),
+    };
+    format!("a promise is broken {when} ({})", describe_promise(estate, &estate.promises[breach.promise]))
+}
+
+fn describe_harm(estate: &Estate, harm: &Consequence, lost: &str) -> String {
+    let verb = |certain, by_chance| if harm.is_by_chance { by_chance } else { certain };
+    match (harm.victim, &harm.damage) {
+        (_, Damage::WrongConfiguration(service, node, _)) => format!(
+            "{} {} on {} with the wrong configuration if {lost} fails",
+            format_resource(estate, *service),
+            verb("comes back", "can come back"),
+            format_node(estate, *node)
+        ),
+        (_, Damage::BrokenChain(chain)) => {
+            format!("a chain of calls breaks if {lost} fails: {}", describe_chain_change(estate, chain))
+        }
+        (HarmedObject::Role(role), _) => {
+            format!("{} {} offline if {lost} fails", format_role(estate, role), verb("stays", "can stay"))
+        }
+        (HarmedObject::CommittedData(role), _) => {
+            format!("{} can lose committed data if {lost} fails", format_role(estate, role))
+        }
+        (HarmedObject::Client(client), _) => {
+            format!(
+                "client {} loses access to packages if {lost} fails",
+                display_host(&estate.clients[client].name)
+            )
+        }
+        _ => format!("the whole cluster can stop if {lost} fails"),
+    }
+}
+
+fn describe_cause(estate: &Estate, harm: &Consequence) -> Option<String> {
+    match (harm.victim, &harm.damage) {
+        (HarmedObject::Cluster, _) => Some(describe_votes(estate)),
+        (HarmedObject::Role(role), Damage::Outage(Some(cause))) => {
+            describe_offline_cause(estate, role, cause)
+        }
+        _ => None,
+    }
+}
+
+fn describe_votes(estate: &Estate) -> String {
+    let cluster = &estate.cluster;
+    let voteless = cluster.all_nodes().difference(cluster.weighted_nodes());
+    match cluster.witness {
+        _ if cluster.nodes.len() == 1 => "it has no other server".to_owned(),
+        _ if cluster.disk_only => "only the witness disk votes".to_owned(),
+        _ if !voteless.is_empty() => {
+            format!("too few votes are left (none for {})", format_nodes(estate, voteless))
+        }
+        None => "too few votes are left, and there is no witness".to_owned(),
+        Some(_) => "too few votes are left".to_owned(),
+    }
+}
+
+fn describe_offline_cause(estate: &Estate, role: GroupId, cause: &OfflineCause) -> Option<String> {
+    let threshold = |limit: u32| format!("its failover threshold is {limit}");
+    Some(match cause {
+        OfflineCause::NoPossibleOwner(owners) => {
+            let resources = estate.groups[role].resources.iter();
+            let narrowest = resources.copied().find(|one| estate.resources[*one].possible_owners == *owners);
+            let what = narrowest.map_or("all its resources".to_owned(), |one| format_resource(estate, one));
+            format!("only {} may own {what}", format_nodes(estate, *owners))
+        }
+        OfflineCause::BlockedByAntiAffinity => "enforced anti-affinity leaves it no server".to_owned(),
+        OfflineCause::NoAddressInSubnet(node) => {
+            format!("it has no address in the subnet of {}", format_node(estate, *node))
+        }
+        OfflineCause::FailoverThresholdReached { limit, .. } => threshold(*limit),
+        OfflineCause::ResourcesFailed { failure, .. } => format!(
+            "{} fails on {} ({})",
+            format_resource(estate, failure.resource),
+            format_node(estate, failure.node),
+            failure.reason
+        ),
+        OfflineCause::AvailabilityGroupDown(outage) => match &outage.cause {
+            GroupOutageCause::FailoverThresholdReached { limit, .. } => threshold(*limit),
+            GroupOutageCause::TooFewSynchronizedSecondaries { required, .. } => {
+                format!("each commit needs more synchronized secondaries ({required}) than are left")
+            }
+            GroupOutageCause::NoFailoverTarget(unfit) => unfit
+                .first()
+                .map_or("it has no second replica".to_owned(), |one| describe_obstacle(estate, one)),
+            _ => return None,
+        },
+        _ => return None,
+    })
+}
+
+fn describe_obstacle(estate: &Estate, unfit: &IneligibleReplica) -> String {
+    let name = display_host(&estate.replicas[unfit.replica].server_name);
+    match unfit.obstacle {
+        FailoverObstacle::SystemAccountLacksPermissions => {
+            format!("the cluster lacks permissions on replica {name}")
+        }
+        FailoverObstacle::NoListenerAddress => format!("its listener has no address in the subnet of {name}"),
+        FailoverObstacle::NotAPossibleOwner => {
+            format!("its possible owners were set by hand, without {name}")
+        }
+        FailoverObstacle::ManualFailoverMode => format!("replica {name} has manual failover"),
+        FailoverObstacle::ManualFailoverModeOnPrimary => "its primary replica has manual failover".to_owned(),
+        FailoverObstacle::AsynchronousCommit => format!("replica {name} is asynchronous"),
+        FailoverObstacle::AsynchronousCommitOnPrimary => "its primary replica is asynchronous".to_owned(),
+        _ => "no other replica is ready".to_owned(),
+    }
+}

@@ -1,0 +1,193 @@
+//! Words the remedy of a mistake, with its simulated result and its price.
+
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::{NodeId, ResourceId};
+use callboard_sim::model::verb::Action;
+use callboard_sim::verdict::availability::{FailoverObstacle, GroupOutageCause};
+use callboard_sim::verdict::diagnosis::Damage;
+use callboard_sim::verdict::{HarmedObject, OfflineCause};
+use callboard_validator::suggestion::{Edit as FileEdit, EstateEdit};
+
+use super::defects::name_replica;
+use crate::analysis::checkup::{Cure, Edit, Mistake, Remedy, Symptom};
+use crate::answer::validation::help_clause;
+use crate::answer::wording::{format_node, format_resource, format_resources, format_role};
+use crate::json::checkup::RemedyV1;
+use crate::text::phrases::{display_host, quoted_name, rough_duration, to_sentence};
+
+pub(super) fn describe(estate: &Estate, mistake: &Mistake) -> (RemedyV1, String) {
+    match &mistake.remedy {
+        Remedy::Change(cure) => (RemedyV1::Change, describe_cure(estate, mistake, cure)),
+        Remedy::Decision(cure) => {
+            (RemedyV1::Decision, format!("Your decision: {}", describe_cure(estate, mistake, cure)))
+        }
+        Remedy::Witness => (
+            RemedyV1::Decision,
+            "Your decision: Which witness? Set up a file share or cloud witness that fails with no server or \
+             site of the cluster. Simulated: the cluster then keeps quorum."
+                .to_owned(),
+        ),
+        Remedy::NotFound => {
+            (RemedyV1::Other, format!("{} Not simulated.", to_sentence(&describe_open_question(estate, mistake))))
+        }
+        Remedy::NotSought => {
+            (RemedyV1::Other, "The search for cures reached its limit. Fix the others, and ask again.".to_owned())
+        }
+    }
+}
+
+fn describe_cure(estate: &Estate, mistake: &Mistake, cure: &Cure) -> String {
+    let mut steps: Vec<String> = Vec::new();
+    for step in cure.edits.iter().map(|edit| to_sentence(&describe_edit(estate, edit, &cure.edits))) {
+        if !steps.contains(&step) {
+            steps.push(step);
+        }
+    }
+    let result = match (&mistake.symptoms[0], cure.outage) {
+        (Symptom::Error(_), _) => "the error is gone, and no loss of a server ends worse".to_owned(),
+        (Symptom::BrokenPromise(_), _) => "the promise is then kept".to_owned(),
+        (Symptom::Harm(_, harm), outage) => match (harm.victim, outage) {
+            (HarmedObject::Role(role), Some(outage)) => {
+                format!("{} then works again within {}", format_role(estate, role), rough_duration(outage))
+            }
+            (HarmedObject::Role(role), None) => format!("{} then works again", format_role(estate, role)),
+            (HarmedObject::Cluster, _) => "the cluster then keeps quorum".to_owned(),
+            _ => "that harm is then gone".to_owned(),
+        },
+    };
+    let doubt = if cure.is_in_doubt { ", as far as the facts are known" } else { "" };
+    let mut prices: Vec<String> = cure.edits.iter().filter_map(|edit| describe_price(estate, edit)).collect();
+    prices.dedup();
+    let price = if prices.is_empty() { String::new() } else { format!(" The price: {}.", prices.join("; ")) };
+    format!("{} Simulated: {result}{doubt}.{price}", steps.join(" "))
+}
+
+/// `all` are the edits of the cure, so that those of one node's ownership share a sentence.
+fn describe_edit(estate: &Estate, edit: &Edit, all: &[Edit]) -> String {
+    let node = |id: &NodeId| format_node(estate, *id);
+    match edit {
+        // The help on a checkpoint also asks for work that the checkpoint makes needless.
+        Edit::Suggestion(finding) => match &finding.suggestion[..] {
+            [FileEdit::Estate(EstateEdit::Checkpoint { resource, key })] => {
+                format!("give {} a registry checkpoint for `{key}`", quoted_name(resource))
+            }
+            _ => help_clause(finding).unwrap_or_else(|| format!("correct {}", finding.code)),
+        },
+        Edit::AllowOwner(_, owner) => {
+            let resources = all.iter().filter_map(|edit| match edit {
+                Edit::AllowOwner(resource, other) if other == owner => Some(resource),
+                _ => None,
+            });
+            format!("let {} own {}", node(owner), format_resources(estate, resources))
+        }
+        Edit::ResetOwners(group) => format!(
+            "leave the possible owners of {} to SQL Server, which sets them when a failover mode is set",
+            format_resource(estate, *group)
+        ),
+        Edit::Synchronous(replica) => format!("set {} to synchronous commit", name_replica(estate, *replica)),
+        Edit::Automatic(replica) => format!("set {} to automatic failover", name_replica(estate, *replica)),
+        Edit::GrantPermissions(replica) => {
+            format!(r"grant NT AUTHORITY\SYSTEM its three permissions on {}", name_replica(estate, *replica))
+        }
+        Edit::RequiredSecondaries(group, count) => format!(
+            "set REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT of {} to {count}",
+            format_resource(estate, *group)
+        ),
+        Edit::StartType(on, service, start_type) => {
+            format!(
+                "set the startup type of the service {} on {} to {start_type}",
+                quoted_name(service),
+                node(on)
+            )
+        }
+        Edit::Install(on, service) => format!("install the service {} on {}", quoted_name(service), node(on)),
+        Edit::FailoverThreshold(role, limit) => {
+            format!("raise the failover threshold of {} to {limit}", format_role(estate, *role))
+        }
+        Edit::RestartAndFailOver(resource) => {
+            format!(
+                "let {} restart after a failure, and then fail its role over",
+                format_resource(estate, *resource)
+            )
+        }
+        Edit::AutoStart(role) => {
+            format!("give {} the priority Medium, so that it starts", format_role(estate, *role))
+        }
+        Edit::RelaxAntiAffinity => "stop enforcing anti-affinity".to_owned(),
+        Edit::Vote(voter) => format!("give {} a vote", node(voter)),
+        Edit::DynamicQuorum => "turn dynamic quorum on".to_owned(),
+        Edit::NodeAndDiskMajority => "let the nodes vote beside the witness disk".to_owned(),
+    }
+}
+
+fn describe_price(estate: &Estate, edit: &Edit) -> Option<String> {
+    let is_disk = |resource: &ResourceId| estate.resources[*resource].is_disk();
+    Some(match edit {
+        Edit::AllowOwner(disk, node) if is_disk(disk) => {
+            format!("the storage must be attached to {}", format_node(estate, *node))
+        }
+        Edit::Synchronous(_) => "commits wait for the secondary, and get slower".to_owned(),
+        Edit::RequiredSecondaries(..) => "a commit is then sure of fewer copies".to_owned(),
+        Edit::RestartAndFailOver(_) => "its failure can then interrupt the whole role".to_owned(),
+        Edit::RelaxAntiAffinity => "roles that are kept apart can then share a server".to_owned(),
+        Edit::Vote(_) if edit.is_decision(estate) => {
+            "a failure of the other site, or of the link to it, then counts against quorum".to_owned()
+        }
+        _ => return None,
+    })
+}
+
+/// Says what a person must provide or find out where no candidate works.
+fn describe_open_question(estate: &Estate, mistake: &Mistake) -> String {
+    let help = mistake.symptoms.iter().find_map(|symptom| match symptom {
+        Symptom::Error(error) => help_clause(error),
+        _ => None,
+    });
+    let harm = match &mistake.symptoms[0] {
+        Symptom::Harm(Action::SiteLoss(_), harm) if harm.victim == HarmedObject::Cluster => {
+            return "decide whether the other site must take over by itself. If so, give both sites as many \
+                    votes, with a witness in a third place; if not, acknowledge CLU007"
+                .to_owned();
+        }
+        Symptom::Harm(_, harm) => Some(harm),
+        Symptom::BrokenPromise(_) => {
+            return "no setting was found that keeps the promise. Change the design or the promise; \
+                    `callboard sweep` shows how it breaks"
+                .to_owned();
+        }
+        Symptom::Error(_) => None,
+    };
+    let of_harm = harm.and_then(|harm| match (harm.victim, &harm.damage) {
+        (_, Damage::BrokenChain(_) | Damage::Refusal) => {
+            Some("choose one of the fixes that `callboard hop` simulates".to_owned())
+        }
+        (HarmedObject::Cluster, _) => {
+            Some("add a server, so that most votes outlast any one failure".to_owned())
+        }
+        (_, Damage::Outage(Some(cause))) => describe_need(estate, cause),
+        _ => None,
+    });
+    of_harm.or(help).unwrap_or_else(|| {
+        "no setting was found that cures it; `callboard what-if` shows the cause".to_owned()
+    })
+}
+
+fn describe_need(estate: &Estate, cause: &OfflineCause) -> Option<String> {
+    let address = |node: &str| format!("choose an address for the role in the subnet of {node}");
+    match cause {
+        OfflineCause::NoAddressInSubnet(node) => Some(address(&format_node(estate, *node))),
+        OfflineCause::NoPossibleOwner(_) => Some(
+            "give the role a second server that has its storage, its subnet or a replica of it".to_owned(),
+        ),
+        OfflineCause::AvailabilityGroupDown(outage) => match &outage.cause {
+            GroupOutageCause::NoFailoverTarget(unfit) => Some(match unfit.first() {
+                Some(one) if one.obstacle == FailoverObstacle::NoListenerAddress => {
+                    address(&display_host(&estate.replicas[one.replica].server_name))
+                }
+                _ => "add a synchronous replica with automatic failover, or acknowledge CLU042".to_owned(),
+            }),
+            _ => None,
+        },
+        _ => None,
+    }
+}

@@ -1,0 +1,132 @@
+//! Finds what is broken in the stated state of a cluster.
+
+use crate::decisions::availability::AvailabilityGroupView;
+use crate::decisions::ssis::EffectiveConfig;
+use crate::impact;
+use crate::model::availability_group::SynchronizationState;
+use crate::model::estate::Estate;
+use crate::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
+use crate::model::object::Object;
+use crate::model::scenario::Scenario;
+use crate::model::unknown::UnknownFact;
+use crate::verdict::availability::SYNCHRONIZATION_STATE_KEY;
+use crate::verdict::lacks_quorum;
+use crate::world::World;
+
+/// Something that is wrong before any further failure, the worst kind first.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Defect {
+    /// The nodes that run have no quorum.
+    NoQuorum,
+    /// Clients can't use these resources of a role.
+    Offline(GroupId, Vec<ResourceId>),
+    /// A service is Online with a wrong configuration.
+    WrongConfiguration(ResourceId, EffectiveConfig),
+    /// A node is down.
+    NodeDown(NodeId),
+    /// The witness has no vote.
+    WitnessOffline(ResourceId),
+    /// A secondary replica gets no data.
+    ReplicaWithoutData(ReplicaId),
+    /// A synchronous replica has not caught up.
+    ReplicaBehind(ReplicaId),
+    /// A node takes no roles.
+    NodePaused(NodeId),
+}
+
+/// Lists what is broken in the stated state, the worst kind first.
+pub fn find_defects(estate: &Estate) -> Vec<Defect> {
+    let (world, nodes) = (World::new(&Scenario::without_script(estate.clone())), &estate.cluster.nodes);
+    let mut all = Vec::new();
+    if lacks_quorum(estate) {
+        all.push(Defect::NoQuorum);
+    } else {
+        all.extend(estate.groups.ids().filter_map(|role| offline_resources(estate, &world, role)));
+    }
+    let wrong = impact::wrong_configurations(estate, &world).into_iter();
+    all.extend(wrong.map(|(service, effective)| Defect::WrongConfiguration(service, effective)));
+    all.extend(nodes.ids().filter(|node| !nodes[*node].starts_up).map(Defect::NodeDown));
+    let witness = estate.cluster.witness.map(|witness| witness.resource);
+    all.extend(witness.filter(|one| !estate.resources[*one].starts_online).map(Defect::WitnessOffline));
+    for view in AvailabilityGroupView::all(estate, &world) {
+        all.extend(view.secondaries().filter_map(|replica| replica_defect(view, replica)));
+    }
+    all.extend(
+        nodes.ids().filter(|id| nodes[*id].starts_up && nodes[*id].starts_paused).map(Defect::NodePaused),
+    );
+    all
+}
+
+fn offline_resources(estate: &Estate, world: &World, role: GroupId) -> Option<Defect> {
+    let group = &estate.groups[role];
+    let is_down = |one: &ResourceId| !world.serving(estate, *one) && !estate.is_helper(*one);
+    let mut down: Vec<ResourceId> = impact::services(estate, role).into_iter().filter(is_down).collect();
+    if down.is_empty() {
+        let is_wanted = |one: &ResourceId| {
+            let resource = &estate.resources[*one];
+            (resource.starts_failed || resource.persistent_state)
+                && !estate.is_alternative(*one)
+                && estate.cluster.witness.is_none_or(|witness| witness.resource != *one)
+        };
+        down.extend(group.resources.iter().copied().filter(is_wanted).filter(is_down));
+    }
+    (!down.is_empty() && !group.is_available_storage).then_some(Defect::Offline(role, down))
+}
+
+fn replica_defect(view: AvailabilityGroupView<'_>, replica: ReplicaId) -> Option<Defect> {
+    match view.estate.replicas[replica].synchronization_state {
+        SynchronizationState::NotSynchronizing => Some(Defect::ReplicaWithoutData(replica)),
+        SynchronizationState::Synchronizing if view.is_synchronous(replica) => {
+            Some(Defect::ReplicaBehind(replica))
+        }
+        _ => None,
+    }
+}
+
+/// Returns the estate with its nodes, witness and replicas repaired; `None` if they need no repair. Roles
+/// that are offline stay so, because no other role needs them to fail over.
+pub(super) fn repair(estate: &Estate, defects: &[Defect]) -> Option<Estate> {
+    let mut repaired = None;
+    for defect in defects {
+        match *defect {
+            Defect::NodeDown(node) | Defect::NodePaused(node) => {
+                let estate = repaired.get_or_insert_with(|| estate.clone());
+                let stated = &mut estate.cluster.nodes[node];
+                (stated.starts_up, stated.starts_paused) = (true, false);
+                let replicas: Vec<ReplicaId> =
+                    estate.replicas.ids().filter(|one| estate.replica_nodes(*one).contains(node)).collect();
+                replicas.into_iter().for_each(|replica| synchronize(estate, replica));
+            }
+            Defect::WitnessOffline(witness) => {
+                let stated = &mut repaired.get_or_insert_with(|| estate.clone()).resources[witness];
+                (stated.starts_online, stated.starts_failed, stated.persistent_state) = (true, false, true);
+            }
+            Defect::ReplicaWithoutData(replica) | Defect::ReplicaBehind(replica) => {
+                synchronize(repaired.get_or_insert_with(|| estate.clone()), replica);
+            }
+            Defect::NoQuorum | Defect::Offline(..) | Defect::WrongConfiguration(..) => {}
+        }
+    }
+    repaired
+}
+
+fn synchronize(estate: &mut Estate, replica: ReplicaId) {
+    let stated = &mut estate.replicas[replica];
+    stated.synchronization_state = match stated.modes.is_synchronous() {
+        true => SynchronizationState::Synchronized,
+        false => SynchronizationState::Synchronizing,
+    };
+    // SQL Server puts a partner back among the possible owners when it is ready (`ag:AG-42`).
+    let groups = estate.availability_groups.iter_mut().filter(|group| group.replicas.contains(&replica));
+    groups.for_each(|group| group.initial_possible_owners = None);
+}
+
+pub(super) fn unread_states(estate: &Estate) -> Vec<UnknownFact> {
+    let replicas = estate.availability_groups.iter().filter(|group| {
+        let mut secondaries = group.replicas.iter().filter(|one| **one != group.initial_primary);
+        secondaries.any(|one| estate.replicas[*one].synchronization_state_is_unknown)
+    });
+    let replicas = replicas
+        .map(|group| UnknownFact { of: Object::Resource(group.resource), key: SYNCHRONIZATION_STATE_KEY });
+    estate.unknown.iter().copied().filter(|fact| fact.key == "state").chain(replicas).collect()
+}
