@@ -4,6 +4,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::world::World;
 
 use super::asked::{RequestedAction, normalize_action_words};
+use super::losses;
 use crate::survey::Survey;
 use crate::syntax::nearest::nearest;
 use crate::words::keywords::{find_keyword, same_word};
@@ -13,7 +14,7 @@ use crate::words::keywords::{find_keyword, same_word};
 const VERB_ALIASES: [(&[&str], &[&str], Option<&str>); 7] = [
     (&["reboot"], &["node-reboot"], Some("node-reboot")),
     (&["restart"], &["node-reboot"], None),
-    (&["lose", "crash", "fail"], &["node-power-off"], Some("fail")),
+    (&["crash", "fail"], &["node-power-off"], Some("fail")),
     (&["shutdown"], &["node-stop", "how=shutdown"], Some("node-stop")),
     (&["stop"], &["node-stop"], Some("offline")),
     (&["start"], &["node-start"], Some("online")),
@@ -45,6 +46,11 @@ pub(crate) fn expand_aliases(
                     // The order of a rolling upgrade depends on where the primaries are by then.
                     let state = if survey.replicas.is_empty() { None } else { state_after(&expanded) };
                     expanded.extend(expand_patch_shorthand(rest, normalized.at.clone(), survey, state));
+                }
+                Some((verb, _)) if same_word(verb, "lose") => {
+                    // Losses of several kinds must stay one action, so that they happen at the same time.
+                    let only = <[_; 1]>::try_from(losses::split(&normalized, survey));
+                    expanded.push(only.map_or(normalized, |[loss]| loss));
                 }
                 _ => expanded.push(expand_verb_alias(&action, normalized, survey)),
             }
@@ -78,7 +84,7 @@ fn expand_verb_alias(
         let others = [Survey::node, Survey::group, Survey::resource];
         survey.find_site(name).is_some() && others.iter().all(|find| find(survey, name).is_none())
     });
-    let is_loss = find_keyword(verb, &["lose", "crash", "fail", "node-power-off"]).is_some();
+    let is_loss = find_keyword(verb, &["crash", "fail", "node-power-off"]).is_some();
     let expanded: &[&str] = if is_site && is_loss { &["site-loss"] } else { expanded };
     match expanded.split_first() {
         Some((expanded, arguments)) if expanded != verb => {

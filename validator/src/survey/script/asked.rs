@@ -4,6 +4,7 @@
 
 use callboard_sim::model::verb::VERBS;
 
+use super::losses;
 use crate::document::scenario::ScriptDocument;
 use crate::reader::Reader;
 use crate::source::{Located, Place, SourceId};
@@ -33,17 +34,17 @@ pub(crate) fn parse_actions(
     survey: &Survey,
     reader: &mut Reader<'_>,
 ) -> Vec<Vec<Located<ScriptDocument>>> {
-    let requested: Vec<RequestedAction> =
-        requested.iter().map(|action| normalize_action_words(action, survey)).collect();
     let mut text = String::new();
-    let spans: Vec<WordSpans> =
-        requested.iter().map(|action| WordSpans::append_action(action, &mut text)).collect();
+    let mut with_spans = |action| (WordSpans::append_action(&action, &mut text), action);
+    let batches: Vec<Vec<(WordSpans, RequestedAction)>> = (requested.iter())
+        .map(|action| losses::split(&normalize_action_words(action, survey), survey))
+        .map(|parts| parts.into_iter().map(&mut with_spans).collect())
+        .collect();
     let source = reader.sources.add(COMMAND_LINE, text);
-    requested
-        .iter()
-        .zip(&spans)
-        .map(|(action, spans)| CommandLineAction::new(action, spans, source).to_script_steps(reader))
-        .collect()
+    let mut to_steps = |(spans, action): &(WordSpans, RequestedAction)| {
+        CommandLineAction::new(action, spans, source).to_script_steps(reader)
+    };
+    batches.iter().map(|parts| parts.iter().flat_map(&mut to_steps).collect()).collect()
 }
 
 /// Normalizes a command-line action to one word per target and argument. Handles `N1,N2`, `To=N2`, `to = N2`,

@@ -4,6 +4,7 @@ pub(crate) mod aliases;
 pub mod asked;
 mod faults;
 mod files;
+mod losses;
 mod lost_edits;
 pub mod network;
 mod nodes;

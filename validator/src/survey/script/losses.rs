@@ -1,0 +1,64 @@
+//! Resolves the command-line word `lose` to the fault that lasts for each kind of target.
+
+use super::asked::RequestedAction;
+use crate::survey::{ResourceType, Survey, same_name};
+use crate::syntax::nearest::nearest;
+use crate::words::keywords::same_word;
+
+/// The only verb of a loss that takes no target.
+const WITNESS_LOSS: &str = "witness-loss";
+
+/// Splits a normalized `lose` into one action for each verb that its targets need. Any other action is
+/// returned as it is.
+pub(super) fn split(action: &RequestedAction, survey: &Survey) -> Vec<RequestedAction> {
+    let Some((_, rest)) = action.words.split_first().filter(|(verb, _)| same_word(verb, "lose")) else {
+        return vec![action.clone()];
+    };
+    let (mut losses, mut arguments): (Vec<Vec<String>>, Vec<String>) = (Vec::new(), Vec::new());
+    for word in rest {
+        // `target=NAME` is the long way to write a target.
+        let word = word.strip_prefix("target=").unwrap_or(word);
+        let verb = match lasting_fault(word, survey) {
+            Some(verb) => verb,
+            None if word.contains('=') => {
+                arguments.push(word.to_owned());
+                continue;
+            }
+            None => guess(word, survey),
+        };
+        let target = (verb != WITNESS_LOSS).then(|| word.to_owned());
+        match losses.iter_mut().find(|words| words[0] == verb) {
+            Some(words) => words.extend(target),
+            None => losses.push([verb.to_owned()].into_iter().chain(target).collect()),
+        }
+    }
+    if losses.is_empty() {
+        losses.push(vec!["fail".to_owned()]);
+    }
+    let action =
+        |words| RequestedAction { words: [words, arguments.clone()].concat(), at: action.at.clone() };
+    losses.into_iter().map(action).collect()
+}
+
+/// Returns the verb for the loss of a named object. No fault makes other resources fail for good.
+fn lasting_fault(name: &str, survey: &Survey) -> Option<&'static str> {
+    let witness = survey.quorum_resource();
+    let share = witness.and_then(|one| survey.document.resource[one].value.share_path.text());
+    Some(match survey.resource(name) {
+        found @ Some(_) if found == witness => WITNESS_LOSS,
+        Some(disk) if survey.resources[disk].kind == ResourceType::PhysicalDisk => "disk-path-loss",
+        Some(_) => "fail",
+        None if survey.node(name).is_some() => "node-power-off",
+        None if survey.group(name).is_some() => "fail",
+        None if survey.find_site(name).is_some() => "site-loss",
+        None if survey.network(name).is_some() => "network-cut",
+        None if same_word(name, "witness") || share.is_some_and(|path| same_name(path, name)) => WITNESS_LOSS,
+        None => return None,
+    })
+}
+
+/// Returns a verb for an unknown name, so that its error lists the kind of object that was probably meant.
+fn guess(name: &str, survey: &Survey) -> &'static str {
+    let nodes = survey.nodes.iter().map(|node| node.name.value.as_str());
+    if nearest(name, nodes).is_some() { "node-power-off" } else { "fail" }
+}
