@@ -102,8 +102,8 @@ fn open_answer(diff: &DiffV1, findings: Vec<String>, result: &str) -> Answer {
     let apart = if findings.is_empty() { "" } else { "Apart from that: " };
     // If only chains differ, they are the headline: it would otherwise say that all results are the same.
     let only_chains = diff.differences.is_empty() && !diff.chains.is_empty();
-    let headlines = findings.into_iter().chain([format!("{apart}{result}")]);
-    answer.say(Weight::Headline, headlines.skip(usize::from(only_chains)));
+    let result = (!only_chains).then(|| format!("{apart}{result}"));
+    answer.say(Weight::Headline, findings.into_iter().chain(result));
     answer.basis = simulation_disclaimer("both files");
     answer
 }
