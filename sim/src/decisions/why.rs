@@ -6,9 +6,11 @@ use crate::decisions::{quorum, ssis, start_failures};
 use crate::model::estate::Estate;
 use crate::model::expectation::Subject;
 use crate::model::ids::*;
+use crate::model::object::Object;
 use crate::model::resource::{MaintenanceMode, ResourceKind};
 use crate::model::service::StartType;
 use crate::model::states::{NodeStatus, ResourceState};
+use crate::model::unknown::UnknownFact;
 use crate::world::event::Event;
 use crate::world::reason::Reason;
 use crate::world::{ClusterService, Machine, World};
@@ -306,6 +308,12 @@ impl StateReasonCollector<'_> {
                 return true;
             }
         }
+        if self.is_probably_standby(resource) {
+            let text = "this is probably normal, because the role uses its other address and this one may \
+                        be for another subnet (its network was not read)";
+            self.add_reason_if(true, text, &["wsfc:W-IP-01", "wsfc:W-DEP-06"]);
+            return true;
+        }
         if let Some(reason) = start_failures::misconfiguration_reason(estate, resource) {
             self.add_reason(reason);
         }
@@ -320,6 +328,29 @@ impl StateReasonCollector<'_> {
             self.add_reason(quorum::witness_loss_reason(world));
         }
         false
+    }
+
+    /// Returns whether an address of an unknown network is idle from the start, beside one that is online.
+    fn is_probably_standby(&self, resource: ResourceId) -> bool {
+        let (estate, world) = (self.estate, self.world);
+        let info = &estate.resources[resource];
+        let is_online_address = |one: &ResourceId| {
+            matches!(estate.resources[*one].kind, ResourceKind::IpAddress { .. })
+                && world.serving(estate, *one)
+        };
+        let is_unread = |of, key| estate.unknown.contains(&UnknownFact { of: Object::Resource(of), key });
+        let may_be_spare = match &info.dependents[..] {
+            [] => estate.groups[info.group].resources.iter().any(|one| is_unread(*one, "depends-on")),
+            names => {
+                estate.is_alternative(resource)
+                    && names.iter().all(|name| world.are_dependencies_online(estate, *name))
+            }
+        };
+        matches!(info.kind, ResourceKind::IpAddress { network } if network.is_none() || is_unread(resource, "network"))
+            && !info.starts_online
+            && world.resources[resource].state == ResourceState::Offline
+            && may_be_spare
+            && estate.groups[info.group].resources.iter().any(is_online_address)
     }
 
     fn explain_resource_not_online(&mut self, resource: ResourceId) {

@@ -15,7 +15,7 @@ use crate::model::ids::ResourceId;
 use crate::model::scenario::Scenario;
 use crate::model::time::SimTime;
 use crate::second_hop::words;
-use crate::world::World;
+use crate::world::{ResourceState, World};
 
 /// The result of checking one expectation.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -58,6 +58,17 @@ struct ExpectedStateTracker<'a> {
     expected_state: &'a StateExpectation,
     matching_intervals: Vec<(SimTime, Option<SimTime>)>,
     is_in_state_now: bool,
+}
+
+impl ExpectedStateTracker<'_> {
+    fn observe(&mut self, now: SimTime, is_in_state: bool) {
+        match (self.is_in_state_now, is_in_state) {
+            (false, true) => self.matching_intervals.push((now, None)),
+            (true, false) => close_last_interval(&mut self.matching_intervals, now),
+            _ => {}
+        }
+        self.is_in_state_now = is_in_state;
+    }
 }
 
 /// Observes every state of a run, and checks the scenario's expectations at its end.
@@ -113,14 +124,11 @@ impl<'a> ExpectationChecker<'a> {
 
     pub(crate) fn observe(&mut self, world: &World, records: &[Record]) {
         let estate = self.scenario.estate_version(world.estate);
-        for watch in self.timed_state_trackers.iter_mut().chain(&mut self.forbidden_states) {
-            let seen = is_in_expected_state(estate, world, watch.expected_state);
-            match (watch.is_in_state_now, seen) {
-                (false, true) => watch.matching_intervals.push((world.now, None)),
-                (true, false) => close_last_interval(&mut watch.matching_intervals, world.now),
-                _ => {}
-            }
-            watch.is_in_state_now = seen;
+        for watch in &mut self.timed_state_trackers {
+            watch.observe(world.now, is_certainly_in_state(estate, world, watch.expected_state));
+        }
+        for watch in &mut self.forbidden_states {
+            watch.observe(world.now, is_in_expected_state(estate, world, watch.expected_state));
         }
         for log in &mut self.outages {
             let serving = world.serving(estate, log.resource);
@@ -268,6 +276,17 @@ pub(crate) fn is_in_expected_state(estate: &Estate, world: &World, expected: &St
         && configuration_matches(pattern.configuration, configuration)
 }
 
+/// Like [`is_in_expected_state`], but a configuration that nobody has read does not pass for the intended one.
+fn is_certainly_in_state(estate: &Estate, world: &World, expected: &StateExpectation) -> bool {
+    let is_unproven = |resource| {
+        expected.pattern.configuration == ConfigurationPattern::AsIntended
+            && world.resources[resource].state == ResourceState::Online
+            && ssis::effective_config(estate, world, resource) == Some(EffectiveConfig::Unknown)
+    };
+    is_in_expected_state(estate, world, expected)
+        && !matches!(expected.subject, Subject::Resource(resource) if is_unproven(resource))
+}
+
 fn configuration_matches(pattern: ConfigurationPattern, seen: Option<EffectiveConfig>) -> bool {
     match (pattern, seen) {
         (ConfigurationPattern::Any, _) => true,
@@ -280,7 +299,7 @@ fn configuration_matches(pattern: ConfigurationPattern, seen: Option<EffectiveCo
 fn judge_final_state(estate: &Estate, world: &World, expected: &StateExpectation) -> Judgement {
     Judgement {
         text: expected.text.clone(),
-        held: is_in_expected_state(estate, world, expected),
+        held: is_certainly_in_state(estate, world, expected),
         at: Some(world.now),
         detail: format!("{FINAL_STATE_PREFIX}{}", state_text(estate, world, expected.subject)),
     }
