@@ -71,6 +71,7 @@ mod registry_export_syntax;
 mod rejected_replica;
 mod remote_client_without_dcom;
 mod replica_accounts_differ;
+mod replica_not_started_at_boot;
 mod required_provider_missing;
 mod resource_not_online;
 mod retry_before_restart_period;
@@ -200,6 +201,7 @@ pub static RULES: &[&Rule] = &[
     &replica_accounts_differ::RULE,
     &modes_contradict_promise::RULE,
     &rejected_replica::RULE,
+    &replica_not_started_at_boot::RULE,
     &toml_syntax::RULE,
     &unknown_key::RULE,
     &wrong_value::RULE,
