@@ -1,9 +1,12 @@
 //! Selects the validation findings that affect a simulation's answer: errors, and problems that the
 //! simulation cannot show.
 
+use callboard_sim::impact::{LostCoordinator, lost_coordinators};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, ResourceId};
+use callboard_sim::model::scenario::Scenario;
 use callboard_sim::verdict::RunEffects;
+use callboard_sim::world::World;
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
@@ -94,6 +97,8 @@ pub(crate) struct FindingChanges {
     /// The resources to leave out when two estates are compared: those of a SQL Server role that lacks a
     /// dependency on its disks, because it would wrongly appear to survive their loss.
     pub(crate) excluded_resources: Vec<String>,
+    /// Each clustered MSDTC that SQL Server may use in the first estate, and can't in the second.
+    pub(crate) lost_coordinators: Vec<LostCoordinator>,
 }
 
 impl FindingChanges {
@@ -122,6 +127,10 @@ impl FindingChanges {
             .filter(|error| Some(error.code) != changes.first_new_finding.as_ref().map(|first| first.code))
             .cloned()
             .collect();
+        if a.0.resources.iter().any(|one| one.is_transaction_coordinator) {
+            let [first, second] = [a.0, b.0].map(|one| World::new(&Scenario::without_script(one.clone())));
+            changes.lost_coordinators = lost_coordinators((a.0, &first), (b.0, &second));
+        }
         changes
     }
 }

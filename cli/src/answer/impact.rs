@@ -1,8 +1,9 @@
 //! Turns the assessment of a run into an answer: its effects, the risks and notes after them, and its table.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use callboard_sim::impact::{Overload, RoleImpact};
+use callboard_sim::impact::{Overload, RoleImpact, lost_coordinators};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::ids::NodeSet;
@@ -11,17 +12,20 @@ use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::model::verb::Action;
 use callboard_sim::run::Run;
 use callboard_sim::ssis;
-use callboard_sim::verdict::{Assessment, MissingEvidence, RunEffects};
+use callboard_sim::verdict::{Absence, Assessment, MissingEvidence, RunEffects};
 use callboard_sim::world::World;
 use callboard_validator::finding::Finding;
 
 use super::availability::{notes, upgrade};
 use super::wording::{self, format_node, format_resource, format_resources, format_role};
-use super::{Answer, Weight, existing_problems, failure_causes, membership, risks, timeline, uncertainty};
+use super::{
+    Answer, Weight, events, existing_problems, failure_causes, membership, risks, timeline, uncertainty,
+};
 use crate::json::answer::{InterruptedRoleV1, TableV1};
 use crate::json::reasons::VerdictReasonV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_duration, join_list, quoted_name, singular_or_plural};
+use crate::text::transactions::describe_lost_coordinator;
 
 const MAX_TABLE_ROWS: usize = 10;
 /// Maximum number of outage causes, failed actions, client requests or overloads that an answer lists, per
@@ -47,6 +51,9 @@ impl AssessedRun<'_> {
         let unlucky = uncertainty::add_random_outcomes(&mut answer, estate, assessment);
         self.add_effects(&mut answer);
         self.add_recovery(&mut answer);
+        answer.say(Weight::Effect, events::deciding_event(self));
+        answer.say(Weight::Effect, events::describe_absences(estate, &self.absences()));
+        answer.say(Weight::Effect, self.lost_coordinators());
         let mut remarks = unlucky
             .into_iter()
             .chain(self.stale_configurations())
@@ -96,6 +103,11 @@ impl AssessedRun<'_> {
         self.initial_state.working_members().difference(self.run.last.working_members())
     }
 
+    pub(super) fn absences(&self) -> Vec<Absence> {
+        let actions: Vec<&Action> = self.injected_actions.iter().map(|(_, action)| *action).collect();
+        Absence::find(self.estate(), &actions, (self.initial_state, &self.run.last), self.effects())
+    }
+
     /// Returns true if a step after the first brings a role or resource online manually.
     pub(super) fn has_manual_recovery(&self) -> bool {
         let mut later = self.injected_actions.iter().skip(1);
@@ -122,6 +134,12 @@ impl AssessedRun<'_> {
         format_node(self.estate(), self.run.last.groups[hit.role].owner)
     }
 
+    fn lost_coordinators(&self) -> Vec<String> {
+        let first = self.scenario.estate_version(self.initial_state.estate);
+        let lost = lost_coordinators((first, self.initial_state), (self.estate(), &self.run.last));
+        lost.iter().take(MAX_EFFECTS_PER_KIND).map(describe_lost_coordinator).collect()
+    }
+
     fn stale_configurations(&self) -> impl Iterator<Item = String> {
         let estate = self.estate();
         (estate.intended.iter())
@@ -140,10 +158,12 @@ impl AssessedRun<'_> {
     }
 
     fn overloads(&self) -> impl Iterator<Item = String> {
-        let certain = self.effects().lasting_consequences.overloads.iter().map(|(_, one)| (one, ""));
+        let mut certain: Vec<_> =
+            self.effects().lasting_consequences.overloads.iter().map(|(_, one)| (one, "")).collect();
+        certain.sort_by_key(|(one, _)| Reverse(one.load.saturating_mul(100) / one.capacity.max(1)));
         let possible =
             self.assessment.possible_overloads.first().map(|one| (one, " if Windows picks it at random"));
-        certain.chain(possible).take(MAX_EFFECTS_PER_KIND).map(|(overload, condition)| {
+        certain.into_iter().chain(possible).take(MAX_EFFECTS_PER_KIND).map(|(overload, condition)| {
             let Overload { node, resources, load, unit, capacity, .. } = overload;
             format!(
                 "{} is overloaded{condition}: {} {} {load} {unit}, and its capacity is {capacity}.",
@@ -268,7 +288,7 @@ impl AssessedRun<'_> {
             .chain(wording::describe_assumed_times(estate, self.run))
             .collect();
         if self.injected_actions.iter().any(|(_, action)| matches!(action, Action::NodeReboot(_))) {
-            answer.lacks(format!(
+            answer.lacks_detail(format!(
                 "how long updates{} take; here a restart takes {}",
                 if estate.replicas.is_empty() { "" } else { " and catching up" },
                 display_duration(estate.cluster.node_boot.nominal())

@@ -33,7 +33,7 @@ pub(super) fn add_unsimulated_health_checks(assessed: &AssessedRun<'_>, answer: 
         && estate.assumptions.has(assumed::LostWitnessShare::Fails)
         && estate.cluster.witness.is_some_and(|witness| !estate.resources[witness.resource].separate_monitor)
     {
-        answer.lacks(
+        answer.lacks_detail(
             "whether the lost share hangs its health check, which restarts other roles on that node; \
                  try `dll-hang` on the witness",
         );

@@ -8,6 +8,7 @@ pub(crate) mod checkup;
 pub(crate) mod compare;
 pub(crate) mod diff;
 mod effects;
+mod events;
 mod existing_problems;
 pub(crate) mod explain;
 mod failure_causes;

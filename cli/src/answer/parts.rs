@@ -1,5 +1,7 @@
 //! An answer while it is being built: parts with a weight each, which [`Answer::finish`] puts in order.
 
+use callboard_sim::verdict::SettingInfluence;
+
 use crate::json::advice::{AdviceKindV1, AdviceV1};
 use crate::json::answer::{AnswerV1, InterruptedRoleV1, RiskV1, TableV1, Verdict};
 use crate::json::availability::{DataLossV1, ListenerV1};
@@ -40,6 +42,8 @@ pub(crate) struct Unknown {
     pub(crate) text: String,
     /// The fact and its objects, if it has more than one wording.
     about: Option<(Topic, Vec<String>)>,
+    /// The weight of the fact. Only the first few are printed.
+    influence: SettingInfluence,
 }
 
 /// The facts whose wording depends on the command or on the run.
@@ -54,7 +58,11 @@ pub(super) enum Topic {
 
 impl Unknown {
     pub(super) fn about(topic: Topic, objects: impl IntoIterator<Item = String>, text: String) -> Unknown {
-        Unknown { text, about: Some((topic, objects.into_iter().collect())) }
+        Unknown { about: Some((topic, objects.into_iter().collect())), ..text.into() }
+    }
+
+    pub(super) fn weighing(influence: SettingInfluence, text: String) -> Unknown {
+        Unknown { text, about: None, influence }
     }
 
     /// Returns true if a reader who has seen `other` does not need this one.
@@ -70,7 +78,7 @@ impl Unknown {
 
 impl From<String> for Unknown {
     fn from(text: String) -> Unknown {
-        Unknown { text, about: None }
+        Unknown::weighing(SettingInfluence::DecidesVerdict, text)
     }
 }
 
@@ -135,6 +143,11 @@ impl Answer {
         self.unknown.push(fact.into().into());
     }
 
+    /// Adds a missing fact that changes no verdict.
+    pub(super) fn lacks_detail(&mut self, fact: impl Into<String>) {
+        self.unknown.push(Unknown::weighing(SettingInfluence::AffectsOnlyDetails, fact.into()));
+    }
+
     pub(super) fn has_advice(&self) -> bool {
         !self.advice.is_empty()
     }
@@ -157,6 +170,7 @@ impl Answer {
 
     /// Flattens the parts, the heaviest first.
     pub(crate) fn finish(mut self) -> AnswerV1 {
+        self.unknown.sort_by_key(|fact| fact.influence);
         self.sentences.sort_by_key(|(weight, _)| *weight);
         self.advice.sort_by_key(|(urgency, _)| *urgency);
         AnswerV1 {

@@ -133,7 +133,9 @@ fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
         plan.steps[step.id - 1].checks.broken_promises.iter().any(|promise| !objections.contains(promise))
     });
     answer.notes(breaking.map(|steps| format!("After {steps} a promise is not kept for a while.")));
-    let warnings = (document.warnings.iter())
+    let mut warnings: Vec<_> = document.warnings.iter().collect();
+    warnings.sort_by_key(|one| one.weight);
+    let warnings = (warnings.into_iter())
         .map(|one| format!("Warning{} {}", if one.rule.is_some() { "" } else { ":" }, one.to_line()));
     answer.notes(truncate_lines(warnings.collect()));
     if !document.older_errors.is_empty() {

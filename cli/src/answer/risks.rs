@@ -1,17 +1,19 @@
 //! Describes the further failures that the cluster would not survive during or after a run.
 
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use callboard_sim::impact::Risk;
+use callboard_sim::impact::{Risk, is_needed_by_clients};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
+use callboard_sim::model::network::LinkSelection;
 use callboard_sim::model::verb::Action;
 use callboard_validator::written;
 
 use super::actions::describe_connection;
-use super::wording::{format_node, format_nodes, format_resource, format_role};
+use super::wording::{format_node, format_nodes, format_resource, format_role, format_roles};
 use crate::json::answer::RiskV1;
-use crate::text::phrases::{join_list, singular_or_plural};
+use crate::text::phrases::{join_list, quoted_name, singular_or_plural};
 
 /// Describes the further failures that the cluster would not survive, in one sentence per set of unavailable
 /// nodes. `until` is the opening phrase of the sentence about risks that remain although all nodes are up.
@@ -23,6 +25,8 @@ pub(super) fn describe_risks(estate: &Estate, risks: &[Risk], until: &str) -> Ve
             node_sets.push(risk.away);
         }
     }
+    node_sets
+        .sort_by_cached_key(|away| Reverse(risks.iter().filter(|risk| risk.away == *away).map(weight).max()));
     let sentence = |away: &NodeSet| {
         let risks: Vec<&Risk> = risks.iter().filter(|risk| risk.away == *away).collect();
         let when = match away.len() as usize {
@@ -64,11 +68,23 @@ pub(super) fn describe_risks(estate: &Estate, risks: &[Risk], until: &str) -> Ve
     sentences
 }
 
+/// Ranks a risk: one that outlasts the run first, then by its harm.
+fn weight(risk: &Risk) -> (bool, bool, bool, bool) {
+    (risk.lasts, risk.stops_cluster, !risk.roles_losing_data.is_empty(), !risk.offline.is_empty())
+}
+
 /// Names the component that fails in a fault.
 fn failing_component(estate: &Estate, fault: &Action) -> String {
     match fault {
         Action::NodePowerOff(id) => format_node(estate, *id),
         Action::Fail(id) => format_resource(estate, *id),
+        Action::SiteLoss(site) => format!("site {}", quoted_name(&estate.cluster.sites[*site].name)),
+        Action::NetworkCut(LinkSelection::Between { those, .. }) => {
+            match estate.cluster.sites.iter().find(|site| site.nodes == *those) {
+                Some(site) => format!("the link to site {}", quoted_name(&site.name)),
+                None => format!("the link to the subnet of {}", format_nodes(estate, *those)),
+            }
+        }
         Action::NetworkCut(id) => describe_connection(estate, id),
         _ => "the witness".to_owned(),
     }
@@ -88,6 +104,10 @@ fn describe_consequences(estate: &Estate, risks: &[&Risk]) -> String {
         .filter(|(names, _)| !names.is_empty());
     let mut costs: Vec<String> =
         costs.map(|(names, cost)| format!("{} {would} {cost}", join_list(names, "and"))).collect();
+    let chains: BTreeSet<_> = risks.iter().flat_map(|risk| &risk.roles_breaking_chains).collect();
+    if !chains.is_empty() {
+        costs.push(format!("a chain of calls through {} could break", format_roles(estate, chains)));
+    }
     let loses_data = risks.iter().any(|risk| !risk.roles_losing_data.is_subset(&risk.offline));
     costs.extend(loses_data.then(|| "going on could lose data".to_owned()));
     join_list(costs, "and")
@@ -101,5 +121,18 @@ pub(super) fn risk_to_json(estate: &Estate, risk: &Risk) -> RiskV1 {
         offline: risk.offline.iter().map(|role| estate.groups[*role].name.clone()).collect(),
         wrong: risk.wrong.iter().map(|service| estate.resources[*service].name.clone()).collect(),
         data_loss: risk.roles_losing_data.iter().map(|role| estate.groups[*role].name.clone()).collect(),
+        broken_chains: risk
+            .roles_breaking_chains
+            .iter()
+            .map(|role| estate.groups[*role].name.clone())
+            .collect(),
     }
+}
+
+/// Says that no further failure has become more dangerous, and names those that were tried.
+pub(super) fn describe_no_new_risk(estate: &Estate) -> String {
+    let parts = if estate.cluster.sites.len() > 1 { "a node, a site" } else { "a node" };
+    let has_roles = estate.resources.ids().any(|one| is_needed_by_clients(estate, one));
+    let cost = if has_roles { "cost no more roles than it does" } else { "be no more dangerous than it is" };
+    format!("One more failure of {parts} or the witness would {cost} today.")
 }

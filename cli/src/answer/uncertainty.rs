@@ -1,19 +1,23 @@
 //! Sentences about the causes of an uncertain verdict: random choices, facts missing from the estate, and
 //! effects that are not simulated.
 
+use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::decision::ChoicePoint;
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::NodeSet;
 use callboard_sim::verdict::{
     Assessment, DecidingRandomChoice, MissingEvidence, RunEffects, SettingInfluence, SweepUncertainty,
     list_unknown_settings, roles_without_resources,
 };
+use callboard_validator::keys::ExportSource;
 
 use super::impact::AssessedRun;
 use super::parts::Topic;
 use super::wording::{self, format_node, format_resource, format_role};
 use super::{Answer, Unknown, Weight, failure_causes, unknown, validation};
 use crate::analysis::findings;
-use crate::text::phrases::{join_list, singular_or_plural, to_sentence};
+use crate::text::phrases::{display_host, join_list, singular_or_plural, to_sentence};
+use crate::text::powershell::string_literal_for_console;
 
 const MAX_UNSIMULATED_PROBLEMS_SHOWN: usize = 2;
 
@@ -95,7 +99,8 @@ pub(super) fn add_random_outcomes(
     if chance.choice_point == ChoicePoint::TieBreakerVote {
         answer.by_coin_toss = true;
         answer.lacks(
-            "which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0",
+            "which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0. \
+             Run this on any node: Get-ClusterNode | Format-Table Name, DynamicWeight",
         );
         answer.suggest_change(
             "Give the cluster a witness that works, so that quorum does not depend on chance.",
@@ -137,8 +142,9 @@ pub(super) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut 
             MissingEvidence::UnknownRequestResult(_) => {}
             MissingEvidence::UnknownDcomAccess(on) => {
                 answer.lacks(format!(
-                    "who has DCOM access on {}; state it as `dcom-access`",
-                    format_node(estate, on)
+                    "who has DCOM access on {}; state it as `dcom-access`, or {}",
+                    format_node(estate, on),
+                    unknown::how_to_read(estate, ExportSource::SsisSettings, NodeSet::of(on))
                 ));
             }
             MissingEvidence::SettingChangeNotSimulated(_) => {
@@ -160,8 +166,29 @@ pub(super) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut 
                 unplaced.push(format_role(estate, estate.resources[one].group));
             }
             MissingEvidence::RoleResourcesNotImported(one) => restarted.push(format_role(estate, one)),
-            MissingEvidence::AddressNotRegisteredInDns(name) => {
-                unregistered.push(format_resource(estate, name));
+            MissingEvidence::AddressNotRegisteredInDns(name) => unregistered.push(name),
+            MissingEvidence::ReplicasShareNode(replica, on) => {
+                let (replica, node) = (&estate.replicas[replica], format_node(estate, on));
+                clauses.push(format!(
+                    "role {} may not work on {node}: {node} would have two of its replicas, and SQL Server \
+                     may drop replica {} (CLU047)",
+                    format_role(estate, estate.resources[replica.availability_group].group),
+                    display_host(&replica.server_name)
+                ));
+                if let ReplicaInstance::Clustered(instance) = replica.instance {
+                    let instance = format_resource(estate, instance);
+                    answer.advise(format!("First remove {node} from the possible owners of {instance}."));
+                }
+            }
+            MissingEvidence::ListenerAccountChanges { from, to, .. } => {
+                let role = estate.resources[estate.replicas[to].availability_group].group;
+                let [from, to] = [from, to].map(|one| display_host(&estate.replicas[one].server_name));
+                clauses.push(format!(
+                    "Kerberos logons to the listener of role {} may fail: replica {to} runs under another \
+                     account than {from} (CLU045)",
+                    format_role(estate, role)
+                ));
+                answer.advise("First run every replica under the account that has the SPN of the listener.");
             }
             MissingEvidence::RoleMayFailOnNode(one, on) => {
                 let about = findings::unsimulated_problems(assessed.findings)
@@ -193,13 +220,16 @@ pub(super) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut 
             join_list(unplaced, "and")
         ));
     }
-    if !unregistered.is_empty() {
+    if let Some(first) = unregistered.first() {
+        let names: Vec<String> = unregistered.iter().map(|name| format_resource(estate, *name)).collect();
         let text = format!(
             "whether clients find {}: the new address was not registered, so DNS has it only if \
-             RegisterAllProvidersIP is 1",
-            join_list(unregistered.clone(), "and")
+             RegisterAllProvidersIP is 1. Run this on any node: Get-ClusterResource -Name {} | \
+             Get-ClusterParameter RegisterAllProvidersIP",
+            join_list(names.clone(), "and"),
+            string_literal_for_console(&estate.resources[*first].name)
         );
-        answer.unknown.push(Unknown::about(Topic::DnsAddress, unregistered, text));
+        answer.unknown.push(Unknown::about(Topic::DnsAddress, names, text));
     }
     clauses
 }

@@ -3,40 +3,48 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::ResourceId;
+use callboard_sim::model::ids::{NodeSet, ResourceId};
 use callboard_sim::model::object::Object;
 use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::record_text::object_name;
 use callboard_sim::ssis::MissingInformation;
+use callboard_sim::verdict::UnknownSetting;
 use callboard_sim::verdict::availability::SYNCHRONIZATION_STATE_KEY;
-use callboard_sim::verdict::{SettingInfluence, UnknownSetting};
-use callboard_validator::keys::command_for_unknown_fact;
+use callboard_validator::keys::{ExportSource, source_of_unknown_fact};
 
 use super::availability::QUERY_REPLICA_STATES_ADVICE;
 use super::parts::Topic;
-use super::wording::{format_node, format_resource};
+use super::wording::{format_node, format_nodes, format_resource};
 use super::{Answer, Unknown};
 use crate::text::phrases::{join_list, quoted_name};
 
 pub(super) const UNKNOWN_WITNESS_SITE: &str = "where the witness share stands. If it is in the lost site, the cluster \
-     loses its vote too; state `share-path` of the witness, and `site` in a `[[share]]` with that `path`";
+     loses its vote too; state `share-path` of the witness, and `site` in a `[[share]]` with that `path`. \
+     For the path, run this on any node: (Get-ClusterQuorum).QuorumResource | Get-ClusterParameter SharePath";
 
 pub(super) fn describe_unknown_configuration(
     estate: &Estate,
     service: ResourceId,
     gap: MissingInformation,
 ) -> Unknown {
-    let to_do = match gap {
-        MissingInformation::File(file) => {
-            format!("add a copy of {} to the estate as `file`", quoted_name(&estate.files[file].path))
-        }
-        MissingInformation::Registry(id) => {
-            format!("add the registry export of {} as `registry`", format_node(estate, id))
-        }
-        MissingInformation::Checkpoints => {
-            "add what `Get-ClusterCheckpoint` shows as `[[checkpoint]]`".to_owned()
-        }
+    let (source, nodes, by_hand) = match gap {
+        MissingInformation::File(file) => (
+            ExportSource::SsisSettings,
+            NodeSet::EMPTY,
+            format!("add a copy of {} to the estate as `file`", quoted_name(&estate.files[file].path)),
+        ),
+        MissingInformation::Registry(id) => (
+            ExportSource::SsisSettings,
+            NodeSet::of(id),
+            format!("add the registry export of {} as `registry`", format_node(estate, id)),
+        ),
+        MissingInformation::Checkpoints => (
+            ExportSource::Checkpoints,
+            NodeSet::EMPTY,
+            "add what `Get-ClusterCheckpoint` shows as `[[checkpoint]]`".to_owned(),
+        ),
     };
+    let to_do = format!("{by_hand}, or {}", how_to_read(estate, source, nodes));
     let service = format_resource(estate, service);
     let text = format!("which configuration {service} reads; {to_do}");
     Unknown::about(Topic::Configuration, [service], text)
@@ -45,21 +53,40 @@ pub(super) fn describe_unknown_configuration(
 /// Adds to an answer one line per missing estate key, with the way to find its value. The most influential
 /// come first.
 pub(crate) fn list_missing_facts(answer: &mut Answer, estate: &Estate, facts: &[UnknownSetting]) {
-    let mut by_key: BTreeMap<(SettingInfluence, &str, Option<&str>), Vec<String>> = BTreeMap::new();
+    let mut by_key: BTreeMap<_, (Option<ExportSource>, Vec<&UnknownFact>)> = BTreeMap::new();
     for UnknownSetting { object_and_key: fact, influence } in facts {
-        by_key
-            .entry((*influence, fact.key, command_for_unknown_fact(estate, fact)))
-            .or_default()
-            .push(object_label(estate, fact));
+        let source = source_of_unknown_fact(estate, fact);
+        let key = (*influence, fact.key, source.map(ExportSource::command));
+        by_key.entry(key).or_insert((source, Vec::new())).1.push(fact);
     }
-    answer.unknown.extend(by_key.into_iter().map(|((_, key, command), objects)| {
-        let to_do = match command {
+    answer.unknown.extend(by_key.into_iter().map(|((influence, key, _), (source, facts))| {
+        let nodes =
+            facts.iter().filter_map(|fact| if let Object::Node(node) = fact.of { Some(node) } else { None });
+        let to_do = match source {
             _ if key == SYNCHRONIZATION_STATE_KEY => QUERY_REPLICA_STATES_ADVICE.to_owned(),
-            Some(command) => format!("import the output of: {command}"),
+            Some(source) => how_to_read(estate, source, nodes.collect()),
             None => "state it in the estate".to_owned(),
         };
-        format!("`{key}` of {}; {to_do}", join_list(objects, "and")).into()
+        let objects = join_list(facts.iter().map(|fact| object_label(estate, fact)), "and");
+        Unknown::weighing(influence, format!("`{key}` of {objects}; {to_do}"))
     }));
+}
+
+/// Says what to run for an export, and where. `nodes` are those that the missing facts are about, if any.
+pub(super) fn how_to_read(estate: &Estate, source: ExportSource, nodes: NodeSet) -> String {
+    let place =
+        match source {
+            ExportSource::Replicas => return QUERY_REPLICA_STATES_ADVICE.to_owned(),
+            ExportSource::ResourceParameters | ExportSource::Checkpoints | ExportSource::Accounts => {
+                "any node".to_owned()
+            }
+            // Only a node itself shows its services, registry and files.
+            ExportSource::Volumes | ExportSource::Services | ExportSource::SsisSettings => {
+                if nodes.is_empty() { "each node".to_owned() } else { format_nodes(estate, nodes) }
+            }
+            cmdlet => return format!("run this on any node, and import the output: {}", cmdlet.command()),
+        };
+    format!("run collect.ps1 (callboard import --collector) on {place}, and import the output")
 }
 
 /// Summarizes the facts that an estate does not state, as a short noun phrase; `None` if there are none.

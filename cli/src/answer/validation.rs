@@ -1,14 +1,18 @@
 //! Sentences about validation findings that affect the answer of a simulation.
 
+use std::cmp::Reverse;
+
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
 use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::rule::Implication;
 
 use super::{Answer, Urgency, Weight};
 use crate::analysis::findings::{self, FindingChanges};
 
 use crate::text::count_with_noun;
 use crate::text::phrases::quote_argument;
+use crate::text::transactions::describe_lost_coordinator;
 
 /// Formats a finding as a clause with its rule code. Answers put names in quotes, and keep backticks for what
 /// the reader types.
@@ -51,7 +55,13 @@ pub(super) fn add_new_findings(answer: &mut Answer, new: &[Finding]) {
     const MAX_NAMED_FINDINGS: usize = 2;
     let mut new: Vec<&Finding> = new.iter().filter(|one| one.acknowledged.is_none()).collect();
     // A finding that forbids the change must not be cut off by milder ones.
-    new.sort_by_key(|one| !findings::is_blocking_finding(one));
+    new.sort_by_key(|one| {
+        (
+            !findings::is_blocking_finding(one),
+            Reverse(one.severity),
+            !one.implies(Implication::NoFailoverTarget),
+        )
+    });
     let named = new.iter().take(MAX_NAMED_FINDINGS);
     answer.say(Weight::Caveat, named.map(|one| format!("After the change, {}.", finding_clause(one))));
     let help = new.first().filter(|one| findings::is_blocking_finding(one)).and_then(|one| help_clause(one));
@@ -84,5 +94,6 @@ pub(super) fn describe_finding_changes(changes: &FindingChanges, a: &str, b: &st
         .map(|finding| format!("{b} is worse at a failover: {}.", finding_clause(finding)));
     let corrected = (changes.first_corrected_finding.iter())
         .map(|one| format!("{b} is better at a failover. It corrects this in {a}: {}.", finding_clause(one)));
-    errors.into_iter().chain(introduced).chain(corrected).collect()
+    let transactions = changes.lost_coordinators.iter().map(describe_lost_coordinator);
+    errors.into_iter().chain(introduced).chain(transactions).chain(corrected).collect()
 }

@@ -5,15 +5,16 @@ use std::collections::BTreeSet;
 use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::model::effect::{RuntimeProperty, SettingEffect};
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::verb::{Action, SettingTarget};
 use callboard_sim::verdict::{Assessment, Verdict};
 use callboard_validator::finding::{Finding, Report};
 use callboard_validator::words::names::same_name;
 
-use super::Answer;
 use super::impact::AssessedRun;
-use super::validation;
 use super::wording::format_nodes;
+use super::{Answer, Weight, risks, validation};
+use crate::analysis::findings::victim_of_finding;
 use crate::text::phrases::{quote_argument, quoted_name};
 
 pub(crate) fn what_if_answer(
@@ -38,8 +39,12 @@ pub(crate) fn what_if_answer(
     };
     let mut answer = simulated.build_answer();
     let (estate, effects, lost_nodes) = (&scenario.estate, &assessment.effects, simulated.lost_nodes());
+    if !simulated.has_manual_recovery() {
+        answer
+            .say(Weight::Effect, script.iter().find_map(|step| restart_note(estate, outcome, &step.action)));
+    }
     if assessment.verdict == Verdict::Yes && effects.cluster_stop.is_none() {
-        answer.note("One more failure of a node or the witness would cost no more roles than it does today.");
+        answer.note(risks::describe_no_new_risk(estate));
     }
     if !answer.has_advice() && !lost_nodes.is_empty() {
         let needs_no_help = assessment.verdict < Verdict::Unknown && !simulated.has_manual_recovery();
@@ -48,10 +53,12 @@ pub(crate) fn what_if_answer(
     }
     let affected_roles: BTreeSet<_> =
         outcome.run.outages.iter().map(|outage| estate.resources[outage.resource].group).collect();
-    let older: Vec<Finding> =
+    let mut older: Vec<Finding> =
         findings.iter().filter(|finding| !new_findings.contains(finding)).cloned().collect();
     validation::add_new_findings(&mut answer, new_findings);
     answer.notes(script.iter().find_map(|step| delayed_setting_note(estate, &step.action)));
+    // The error that explains the harm of this run outweighs the others.
+    older.sort_by_key(|finding| victim_of_finding(estate, finding, effects).is_none());
     validation::add_first_error(&mut answer, estate, &older, &|role| affected_roles.contains(&role));
     // The advice for a wrong configuration already points to `validate`.
     if !effects.has_wrong_configuration() {
@@ -60,6 +67,20 @@ pub(crate) fn what_if_answer(
     answer.notes(script.iter().find_map(|step| ambiguous_name_note(estate, &step.action)));
     answer.notes(shared_volume_caveat(estate, outcome, report));
     answer
+}
+
+/// Says that the failure of a resource is over once the cluster has restarted it, if that is how the run ends.
+fn restart_note(estate: &Estate, outcome: &WhatIfSequenceOutcome, action: &Action) -> Option<String> {
+    let Action::Fail(failed) = *action else { return None };
+    let can_be_lost = estate.resources[failed].kind == ResourceKind::PhysicalDisk
+        || estate.cluster.witness.is_some_and(|witness| witness.resource == failed);
+    outcome.run.last.serving(estate, failed).then(|| {
+        format!(
+            "This failure does not last: the cluster restarts {}.{}",
+            quoted_name(&estate.resources[failed].name),
+            if can_be_lost { " For a lasting one, use `lose`." } else { "" }
+        )
+    })
 }
 
 /// Says what is not simulated about the Cluster Shared Volumes that the run interrupts.

@@ -123,6 +123,9 @@ pub struct RiskV1 {
     /// The roles whose availability groups could fail over only with a possible loss of committed data.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub data_loss: Vec<String>,
+    /// The roles that would fail over to a node on which a chain of calls through them breaks.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub broken_chains: Vec<String>,
 }
 
 /// A table of display text.

@@ -183,7 +183,9 @@ impl VerdictReasonV1 {
         {
             add(MissingFact, Some(fact.key), &[fact.of]);
         }
-        for (detail, objects) in effects.missing_evidence.iter().map(describe_missing_information) {
+        for (detail, objects) in
+            effects.missing_evidence.iter().map(|one| describe_missing_information(estate, one))
+        {
             add(NotSimulated, Some(detail), &objects);
         }
         assessment.assumptions.iter().for_each(|one| add(Assumption, Some(one.name()), &[]));
@@ -238,7 +240,7 @@ fn describe_failed_command(order: &FailedCommand) -> (&'static str, Vec<Object>)
     }
 }
 
-fn describe_missing_information(missing: &MissingEvidence) -> (&'static str, Vec<Object>) {
+fn describe_missing_information(estate: &Estate, missing: &MissingEvidence) -> (&'static str, Vec<Object>) {
     match *missing {
         MissingEvidence::RunUnfinished => ("unfinished", vec![]),
         MissingEvidence::UnknownWitnessShareSite => ("share-site", vec![]),
@@ -256,8 +258,14 @@ fn describe_missing_information(missing: &MissingEvidence) -> (&'static str, Vec
         MissingEvidence::NewValidationError => ("new-error", vec![]),
         MissingEvidence::UnknownCallChainResult(one) => ("chain", vec![role_id_to_object(one)]),
         MissingEvidence::UnknownReplicaNodes(group) => ("replicas", vec![resource_id_to_object(group)]),
-        MissingEvidence::RoleMayFailOnNode(one, on) => {
-            ("finding", vec![role_id_to_object(one), node_id_to_object(on)])
+        MissingEvidence::RoleMayFailOnNode(..)
+        | MissingEvidence::ReplicasShareNode(..)
+        | MissingEvidence::ListenerAccountChanges { .. } => {
+            let doubted = missing.doubted_role(estate).into_iter();
+            (
+                "finding",
+                doubted.flat_map(|(one, on)| [role_id_to_object(one), node_id_to_object(on)]).collect(),
+            )
         }
     }
 }

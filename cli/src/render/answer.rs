@@ -72,7 +72,15 @@ pub(super) fn print_unknown(answer: &AnswerV1, layout: &mut LayoutWriter<'_>) ->
 }
 
 pub(super) fn print_table(table: &TableV1, max_rows: usize, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
-    let shown = TableV1 { columns: table.columns.clone(), ..TableV1::of(&[], table.rows.clone(), max_rows) };
+    let mut shown =
+        TableV1 { columns: table.columns.clone(), ..TableV1::of(&[], table.rows.clone(), max_rows) };
+    // A timeline without its end would suggest another one, so it loses rows in the middle.
+    if table.columns.is_empty() && shown.more > 0 && max_rows > 0 {
+        let (start, end) = (max_rows / 2, max_rows / 2 + shown.more);
+        let gap =
+            vec![String::new(), format!("... {} (-v)", count_with_noun(take(&mut shown.more), "more row"))];
+        shown.rows = [&table.rows[..start], &[gap], &table.rows[end..]].concat();
+    }
     if !shown.rows.is_empty() {
         layout.print_table(&shown)?;
     }

@@ -64,8 +64,12 @@ pub(crate) fn print_section(
 }
 
 fn print_fault_risk(risk: &RiskV1, out: &mut dyn Write) -> io::Result<()> {
-    let parts =
-        [("without", &risk.while_away), ("offline:", &risk.offline), ("wrong configuration:", &risk.wrong)];
+    let parts = [
+        ("without", &risk.while_away),
+        ("offline:", &risk.offline),
+        ("wrong configuration:", &risk.wrong),
+        ("calls break through:", &risk.broken_chains),
+    ];
     let parts: String = parts
         .iter()
         .filter(|(_, names)| !names.is_empty())

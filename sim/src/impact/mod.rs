@@ -1,11 +1,13 @@
 //! The impact of a run on users: which roles they lose, for how long, and which further failure would hurt.
 
 mod aftermath;
+mod coordinators;
 mod overload;
 mod risk;
 mod roles;
 
 pub use aftermath::RunConsequences;
+pub use coordinators::{LostCoordinator, lost_coordinators};
 pub use overload::{Overload, overloads, overloads_during};
 pub use risk::Risk;
 pub use roles::{

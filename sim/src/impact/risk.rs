@@ -20,8 +20,20 @@ pub struct Risk {
     pub wrong: BTreeSet<ResourceId>,
     /// The roles whose availability groups could continue only with a possible loss of committed data.
     pub roles_losing_data: BTreeSet<GroupId>,
+    /// The roles that would fail over to a node on which a chain of calls through them breaks.
+    pub roles_breaking_chains: BTreeSet<GroupId>,
     /// Whether the whole cluster would stop.
     pub stops_cluster: bool,
     /// Whether the cluster is still vulnerable to this failure at the end of the run.
     pub lasts: bool,
+}
+
+impl Risk {
+    /// Returns whether the failure would harm a role in any way.
+    pub fn harms_roles(&self) -> bool {
+        !(self.offline.is_empty()
+            && self.wrong.is_empty()
+            && self.roles_losing_data.is_empty()
+            && self.roles_breaking_chains.is_empty())
+    }
 }

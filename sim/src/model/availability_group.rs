@@ -80,6 +80,9 @@ pub struct Replica {
     pub estimated_data_loss: Option<Millis>,
     /// The service account of the replica's SQL Server instance, if known.
     pub account: Option<String>,
+    /// An index for that account, if the group has a listener. Replicas of a group with the same index share
+    /// an account, however it is spelled.
+    pub listener_account: Option<usize>,
     /// The permissions that `NT AUTHORITY\SYSTEM` lacks on the replica's SQL Server instance. If `None`, the
     /// assumption `system-permissions` decides (`ag:AG-90`).
     pub missing_permissions: Option<Vec<SystemPermission>>,

@@ -91,6 +91,8 @@ pub struct Resource {
     /// The health check settings for the primary's SQL Server instance, if the resource is an availability
     /// group with listed replicas (`ag:AG-20`).
     pub primary_replica_health_check: Option<SqlHealth>,
+    /// Whether the resource is a clustered MSDTC.
+    pub is_transaction_coordinator: bool,
 }
 
 /// A configuration error with which a resource cannot come online on any node.

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::availability::AvailabilityGroupEffects;
 use super::causes::{self, OfflineCause, ResourceFailure};
+use super::doubts;
 use super::orders::{self, CommandFailure, FailedCommand};
 use crate::call_chain::{ChainRegression, regressions_after_change};
 use crate::chain::WhatIfSequenceOutcome;
@@ -13,9 +14,10 @@ use crate::decisions::ssis::{self, MissingInformation};
 use crate::engine::due::{self, UpcomingEvent};
 use crate::history::record::{Record, RecordKind};
 use crate::impact::{self, RoleImpact, RunConsequences};
+use crate::model::availability_group::ReplicaInstance;
 use crate::model::effect::SettingEffect;
 use crate::model::estate::Estate;
-use crate::model::ids::{ClientId, GroupId, NodeId, NodeSet, ResourceId};
+use crate::model::ids::{ClientId, GroupId, NodeId, NodeSet, ReplicaId, ResourceId};
 use crate::model::object::Object;
 use crate::model::resource::ResourceKind;
 use crate::model::scenario::{Scenario, ScriptStep};
@@ -73,7 +75,7 @@ impl CompletedRun<'_> {
 pub struct RunEffects {
     /// The roles that are interrupted, the worst first.
     pub interrupted_roles: Vec<RoleImpact>,
-    /// The roles that are offline at the end.
+    /// The roles that are offline at the end, first those that need a person.
     pub roles_left_offline: Vec<OfflineRole>,
     /// The stop of the whole cluster, even if it starts again; `None` if it keeps running.
     pub cluster_stop: Option<ClusterStop>,
@@ -157,6 +159,32 @@ pub enum MissingEvidence {
     UnknownReplicaNodes(ResourceId),
     /// It is unknown whether a chain of calls through this role works on its new node.
     UnknownCallChainResult(GroupId),
+    /// This replica, a failover cluster instance, moves to this node, which has another replica of its group.
+    /// SQL Server may then drop it (`ag:AG-93`).
+    ReplicasShareNode(ReplicaId, NodeId),
+    /// A listener goes to a primary that runs under another account, so its SPN may not fit (`ag:AG-80`).
+    ListenerAccountChanges {
+        /// The primary before the run.
+        from: ReplicaId,
+        /// The new primary.
+        to: ReplicaId,
+        /// The node of the new primary.
+        node: NodeId,
+    },
+}
+
+impl MissingEvidence {
+    /// Returns the role and the node, if a validation rule says that the role may not work there.
+    pub fn doubted_role(self, estate: &Estate) -> Option<(GroupId, NodeId)> {
+        match self {
+            MissingEvidence::RoleMayFailOnNode(role, node) => Some((role, node)),
+            MissingEvidence::ReplicasShareNode(replica, node)
+            | MissingEvidence::ListenerAccountChanges { to: replica, node, .. } => {
+                Some((estate.resources[estate.replicas[replica].availability_group].group, node))
+            }
+            _ => None,
+        }
+    }
 }
 
 /// Something that a run leaves broken, such as a role, a client's access or committed data. Runs are compared
@@ -222,8 +250,9 @@ impl RunEffects {
         effects
             .regressed_call_chains
             .sort_by_key(|change| !change.outcome_after_failover.verdict.is_broken());
+        effects.roles_left_offline.sort_by_key(|lost| lost.recovers_at.is_some());
         effects.new_client_refusals = effects.find_new_client_refusals(run);
-        effects.missing_evidence = effects.find_missing_evidence(run, suspects);
+        effects.missing_evidence = effects.find_missing_evidence(run, states, suspects);
         effects
     }
 
@@ -272,13 +301,16 @@ impl RunEffects {
             .wrong_starts
             .extend(self.lasting_consequences.wrong_starts.iter().filter(|(one, _)| is_own(**one)));
         own.missing_evidence.extend(self.missing_evidence.iter().filter(|one| match **one {
-            MissingEvidence::RoleResourcesNotImported(of)
-            | MissingEvidence::RoleMayFailOnNode(of, _)
-            | MissingEvidence::UnknownCallChainResult(of) => of == role,
+            MissingEvidence::RoleResourcesNotImported(of) | MissingEvidence::UnknownCallChainResult(of) => {
+                of == role
+            }
             MissingEvidence::UnknownSsisConfiguration(of, _)
             | MissingEvidence::AddressNotRegisteredInDns(of)
             | MissingEvidence::UnknownReplicaNodes(of) => is_own(of),
-            _ => false,
+            MissingEvidence::ReplicasShareNode(replica, _) => {
+                matches!(estate.replicas[replica].instance, ReplicaInstance::Clustered(of) if is_own(of))
+            }
+            other => other.doubted_role(estate).is_some_and(|(of, _)| of == role),
         }));
         own
     }
@@ -333,7 +365,12 @@ impl RunEffects {
         lost
     }
 
-    fn find_missing_evidence(&self, run: &CompletedRun<'_>, suspects: &[GroupId]) -> Vec<MissingEvidence> {
+    fn find_missing_evidence(
+        &self,
+        run: &CompletedRun<'_>,
+        states: &[World],
+        suspects: &[GroupId],
+    ) -> Vec<MissingEvidence> {
         let estate = run.estate();
         let starts = self.lasting_consequences.unknown_starts.iter();
         let mut all: Vec<_> =
@@ -357,6 +394,8 @@ impl RunEffects {
                 self.new_owners(run.initial_world(), *role).iter().next()?,
             ))
         }));
+        let reached = states.iter().chain([run.final_world()]);
+        all.extend(reached.flat_map(|state| doubts::between(estate, run.initial_world(), state)));
         let empty = super::roles_without_resources(estate);
         all.extend(
             empty.filter(|role| leaves_owner_node(run, *role)).map(MissingEvidence::RoleResourcesNotImported),

@@ -5,14 +5,17 @@
 //! of them end well. Every search for harm runs its faults through a [`trial::Trial`], and [`survival`] sums
 //! up all single faults. [`recovery`] finds the way out of the harm. Nothing here formats text.
 
+mod absences;
 mod assessment;
 pub mod availability;
 mod causes;
 mod chain_sweep;
 pub mod diagnosis;
+mod doubts;
 mod effects;
 mod evaluated;
 mod evidence;
+mod locations;
 mod next_failure;
 mod orders;
 pub mod recovery;
@@ -23,6 +26,7 @@ mod unread;
 mod variants;
 mod witness_site;
 
+pub use absences::{Absence, ReplicaAbsence};
 pub use assessment::{Assessment, AssessmentOptions, CiFailureConditions, DecidingRandomChoice};
 pub use causes::{OfflineCause, ResourceFailure};
 pub use chain_sweep::{CallChainBreak, CallChainSweep};

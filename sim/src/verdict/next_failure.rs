@@ -6,6 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::availability::groups_with_data_at_risk;
 use super::trial::outcomes::{self, OutcomeEnumerator};
 use super::trial::{Budget, Harm};
+use super::{doubts, locations};
+use crate::call_chain::regressions_after_failover;
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::engine::step::{simulate_script_step_at, step_into};
 use crate::history::record::{RecordKind, StepOutput, TraceDetailLevel};
@@ -41,6 +43,8 @@ pub(super) struct FailureSearchStats {
 struct FailureDamage {
     outcome_count: usize,
     harmed: BTreeMap<(Harm, ResourceId), usize>,
+    /// The roles whose failover breaks a chain of calls, counted in the same way.
+    broken_chains: BTreeMap<GroupId, usize>,
     stops_cluster: bool,
     assumptions: AssumptionSet,
 }
@@ -53,10 +57,20 @@ impl FailureDamage {
         harm: Harm,
     ) -> impl Iterator<Item = ResourceId> + 'a {
         self.harmed.iter().filter_map(move |(key, count)| {
-            let is_worse = (earlier.harmed.get(key))
-                .is_none_or(|before| *before < earlier.outcome_count && *count == self.outcome_count);
-            (key.0 == harm && is_worse).then_some(key.1)
+            (key.0 == harm && self.is_worse(*count, earlier, earlier.harmed.get(key))).then_some(key.1)
         })
+    }
+
+    /// Like [`FailureDamage::worse_than`], for the roles whose failover breaks a chain of calls.
+    fn worse_chains_than(&self, earlier: &FailureDamage) -> BTreeSet<GroupId> {
+        (self.broken_chains.iter())
+            .filter(|(role, count)| self.is_worse(**count, earlier, earlier.broken_chains.get(role)))
+            .map(|(role, _)| *role)
+            .collect()
+    }
+
+    fn is_worse(&self, count: usize, earlier: &FailureDamage, earlier_count: Option<&usize>) -> bool {
+        earlier_count.is_none_or(|before| *before < earlier.outcome_count && count == self.outcome_count)
     }
 
     fn add(&mut self, harm: Harm, resources: impl Iterator<Item = ResourceId>) {
@@ -79,13 +93,16 @@ pub(super) fn add_further_failure_risks(
     let usual = available_nodes(&before).union(states.last().map(available_nodes).unwrap_or_default());
     let picks = outcomes::can_placement_matter(&scenario.estate)
         .then(|| OutcomeEnumerator::new(RoleCoupling::from_scenario(scenario), &scenario.estate));
+    // Without roles, as under an Exchange database availability group, quorum is all that there is to lose.
+    let judges_quorum =
+        !scenario.estate.resources.ids().any(|one| is_needed_by_clients(&scenario.estate, one));
     for (from_end, state) in states.iter().rev().enumerate() {
         let state = settled_state(scenario, state);
         let away = usual.difference(available_nodes(&state));
         for fault in further_failures(scenario.estate_version(state.estate), &state) {
             scenario.script = vec![ScriptStep { at: SimTime::START, action: fault.clone() }];
             let now = simulate_damage(scenario, &state, picks.as_ref(), &mut search);
-            if now.harmed.is_empty() {
+            if now.harmed.is_empty() && now.broken_chains.is_empty() && !now.stops_cluster {
                 continue;
             }
             let earlier = simulate_damage(scenario, &before, picks.as_ref(), &mut search);
@@ -96,33 +113,34 @@ pub(super) fn add_further_failure_risks(
             let wrong = now.worse_than(&earlier, Harm::WrongConfiguration).collect();
             let at_risk = now.worse_than(&earlier, Harm::DataLoss);
             let data_loss = at_risk.map(|one| scenario.estate.resources[one].group).collect();
-            merge_risk(
-                risks,
-                Risk {
-                    fault,
-                    away,
-                    offline,
-                    wrong,
-                    roles_losing_data: data_loss,
-                    stops_cluster: now.stops_cluster,
-                    lasts: from_end == 0,
-                },
-            );
+            let risk = Risk {
+                // A failure that stops the cluster today as well is not news for that reason.
+                stops_cluster: now.stops_cluster && !(earlier.stops_cluster && offline.is_empty()),
+                fault,
+                away,
+                offline,
+                wrong,
+                roles_losing_data: data_loss,
+                roles_breaking_chains: now.worse_chains_than(&earlier),
+                lasts: from_end == 0,
+            };
+            if risk.harms_roles() || judges_quorum && risk.stops_cluster {
+                merge_risk(risks, risk);
+            }
         }
     }
     search
 }
 
-/// Adds a further failure and its harm to `risks`, or merges it with the entry for the same failure. A
-/// failure without harm is dropped.
+/// Adds a further failure and its harm to `risks`, or merges it with the entry for the same failure.
 fn merge_risk(risks: &mut Vec<Risk>, risk: Risk) {
     match risks.iter_mut().find(|known| known.fault == risk.fault && known.away == risk.away) {
         Some(known) => {
             known.offline.extend(risk.offline);
             known.wrong.extend(risk.wrong);
             known.roles_losing_data.extend(risk.roles_losing_data);
+            known.roles_breaking_chains.extend(risk.roles_breaking_chains);
         }
-        None if risk.offline.is_empty() && risk.wrong.is_empty() && risk.roles_losing_data.is_empty() => {}
         None => risks.push(risk),
     }
 }
@@ -131,8 +149,8 @@ fn available_nodes(world: &World) -> NodeSet {
     world.working_members().iter().filter(|node| !world.nodes[*node].paused).collect()
 }
 
-/// Returns the further failures to try: each node, the witness, the networks once one is cut, and each
-/// resource that was recently restarted.
+/// Returns the further failures to try: each node, the witness, sites and their links, the networks once one
+/// is cut, and each resource that was recently restarted.
 fn further_failures(estate: &Estate, world: &World) -> Vec<Action> {
     let nodes = world.working_members().iter().map(Action::NodePowerOff);
     let witness = estate.cluster.witness.map(|_| Action::WitnessLoss);
@@ -142,7 +160,8 @@ fn further_failures(estate: &Estate, world: &World) -> Vec<Action> {
         .ids()
         .filter(|_| !world.links.is_intact())
         .map(|network| Action::NetworkCut(LinkSelection::Network(network)));
-    nodes.chain(witness).chain(networks).chain(world.restarts.ids().map(Action::Fail)).collect()
+    let sites = locations::faults(&estate.cluster, world.working_members());
+    nodes.chain(witness).chain(sites).chain(networks).chain(world.restarts.ids().map(Action::Fail)).collect()
 }
 
 /// Advances a copy of the state until it settles, with no further script steps and no node returning.
@@ -214,7 +233,13 @@ fn add_outcome_damage(
         wrong_configurations(estate, world).into_iter().map(|(resource, _)| resource).collect()
     };
     let changed = possibly_changed_resources(estate, &after, &AvailabilitySnapshot::new(state));
-    damage.add(Harm::Offline, changed.into_iter().filter(is_lost));
+    let crowded = doubts::crowded_primaries(estate, state, &after).filter(|one| !is_lost(one));
+    damage.add(Harm::Offline, changed.into_iter().filter(is_lost).chain(crowded));
+    let chains = regressions_after_failover(estate, state, &after).into_iter();
+    let broken = chains.filter(|chain| chain.outcome_after_failover.verdict.is_broken());
+    for role in broken.flat_map(|chain| chain.moved_roles).collect::<BTreeSet<_>>() {
+        *damage.broken_chains.entry(role).or_default() += 1;
+    }
     damage.add(Harm::WrongConfiguration, wrong(&after).difference(&wrong(state)).copied());
     damage.add(Harm::DataLoss, groups_with_data_at_risk(estate, &after).filter(is_lost));
     damage.stops_cluster |= after.working_members().is_empty();

@@ -146,6 +146,7 @@ impl Lowering<'_, '_> {
             catch_up_time: self.duration_if_set(Key::CatchUpTime, &document.catch_up_time),
             estimated_data_loss: self.duration_if_set(Key::EstimatedDataLoss, &document.estimated_data_loss),
             account: facts.service_account.as_ref().map(|account| account.value.clone()),
+            listener_account: self.survey.listener_account(facts),
             missing_permissions: facts.missing_permissions.clone(),
         }
     }

@@ -120,6 +120,7 @@ impl Lowering<'_, '_> {
                 .then(|| self.duration_or_default(Key::LeaseTimeout, &document.lease_timeout)),
             restart_action_is_assumed,
             primary_replica_health_check: None,
+            is_transaction_coordinator: facts.kind == ResourceType::DistributedTransactionCoordinator,
         }
     }
 

@@ -18,6 +18,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("rejected_replica.md"),
     harm: HarmDemonstration::None("SQL Server refuses such a replica, or drops it"),
     checks: &[Check::Estate(check_replicas)],
+    implies: [Unworkable],
 };
 
 fn check_replicas(survey: &Survey, findings: &mut Findings<'_>) {

@@ -29,20 +29,13 @@ fn check_replica_accounts(survey: &Survey, findings: &mut Findings<'_>) {
             continue;
         };
         let facts = &survey.resources[resource];
-        let is_name = |one: usize| {
-            matches!(
-                survey.resources[one].kind,
-                ResourceType::NetworkName | ResourceType::DistributedNetworkName
-            )
-        };
-        let has_listener = facts.group.is_some_and(|role| survey.resources_in(role).any(is_name));
         let message = format!(
             "replica `{first}` of `{}` runs under `{}`, and `{other}` under `{}`: the SPN of a listener can be on only one of them, so Kerberos fails after a failover",
             facts.name.value, account.value, other_account.value
         );
         findings
             .report(&facts.name.value, other_account.place, message)
-            .severity(if has_listener { Severity::Warning } else { Severity::Info })
+            .severity(if survey.has_listener(resource) { Severity::Warning } else { Severity::Info })
             .add_related(account.place, "the other account")
             .help("run every replica under one domain account, and register the SPN of the listener on it");
     }

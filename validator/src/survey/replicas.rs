@@ -71,6 +71,27 @@ fn sql_service_name(instance: &str) -> String {
 }
 
 impl Survey {
+    /// Returns whether the role of an availability group has a name for clients.
+    pub(crate) fn has_listener(&self, resource: usize) -> bool {
+        let is_name = |one: usize| {
+            matches!(
+                self.resources[one].kind,
+                ResourceType::NetworkName | ResourceType::DistributedNetworkName
+            )
+        };
+        self.resources[resource].group.is_some_and(|role| self.resources_in(role).any(is_name))
+    }
+
+    /// Returns the position of the first replica in the group with the same account; `None` if the account is
+    /// not stated, or the group has no listener.
+    pub(crate) fn listener_account(&self, replica: &ReplicaFacts) -> Option<usize> {
+        let group = replica.availability_group;
+        let account = replica.service_account.as_ref().filter(|_| self.has_listener(group))?;
+        self.replicas_of(group).position(|other| {
+            other.service_account.as_ref().is_some_and(|other| same_account(&other.value, &account.value))
+        })
+    }
+
     /// Iterates over the replicas of an availability group, in file order.
     pub(crate) fn replicas_of(&self, resource: usize) -> impl Iterator<Item = &ReplicaFacts> + Clone {
         let first = self.replicas.partition_point(|replica| replica.availability_group < resource);

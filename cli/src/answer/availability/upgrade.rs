@@ -30,9 +30,7 @@ pub(in crate::answer) fn risks_beyond_manual_failover(
         risk.offline
             .retain(|role| !manual.contains(role) && (risk.lasts || !risk.roles_losing_data.contains(role)));
     }
-    risks.retain(|risk| {
-        !(risk.offline.is_empty() && risk.wrong.is_empty() && risk.roles_losing_data.is_empty())
-    });
+    risks.retain(Risk::harms_roles);
     risks
 }
 

@@ -146,8 +146,25 @@ pub(crate) struct PlanOutageV1 {
 pub(crate) struct PlanWarningV1 {
     /// The code of the validation rule, if the warning comes from one.
     pub(crate) rule: Option<&'static str>,
+    #[serde(skip)]
+    pub(crate) weight: WarningWeight,
     #[serde(flatten)]
     pub(crate) reason: SafetyCheckProblemV1,
+}
+
+/// The weight of a warning, heaviest first. The short answer has room for only a few.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum WarningWeight {
+    /// Something stops working, without a further failure.
+    Harm,
+    /// The verdict is unknown because of it.
+    Doubt,
+    /// One failure costs more than today, also after the plan.
+    LastingRisk,
+    /// During the plan, one failure stops the cluster or puts data at risk.
+    GraveRisk,
+    Caution,
+    Note,
 }
 
 /// A precondition or postcondition that the plan's PowerShell script checks on the real cluster.

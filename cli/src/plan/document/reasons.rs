@@ -3,9 +3,10 @@
 use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::change::Setting;
 use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::rule::Implication;
 
 use super::join_with_and;
-use crate::json::plan::{PlanSafetyGateV1, PlanWarningV1, SafetyCheckProblemV1};
+use crate::json::plan::{PlanSafetyGateV1, PlanWarningV1, SafetyCheckProblemV1, WarningWeight};
 use crate::plan::commands::by_hand;
 use crate::plan::planner::gate::SafetyGate;
 use crate::plan::planner::gate::reasons::{
@@ -14,6 +15,7 @@ use crate::plan::planner::gate::reasons::{
 use crate::plan::planner::rehearsal::end_state::{BadOwner, ProblemAfterMove};
 use crate::plan::planner::rehearsal::failures::FailureEvent;
 use crate::text::phrases::{quote_argument, singular_or_plural, to_sentence};
+use crate::text::transactions::describe_lost_coordinator;
 
 pub(super) fn safety_gate_to_json(gate: &SafetyGate, overridden: Option<String>) -> PlanSafetyGateV1 {
     let unread: Vec<SafetyCheckProblemV1> =
@@ -33,18 +35,53 @@ pub(super) fn safety_gate_to_json(gate: &SafetyGate, overridden: Option<String>)
 }
 
 pub(super) fn warnings_to_json(gate: &SafetyGate) -> Vec<PlanWarningV1> {
-    let cautions = gate
-        .uncertainties
-        .iter()
-        .map(describe_uncertainty)
-        .chain(gate.warnings.iter().map(describe_plan_warning))
-        .map(|reason| PlanWarningV1 { rule: None, reason });
+    let doubts = gate.uncertainties.iter().map(|one| (WarningWeight::Doubt, describe_uncertainty(one)));
+    let cautions = doubts
+        .chain(gate.warnings.iter().map(|one| (warning_weight(one), describe_plan_warning(one))))
+        .map(|(weight, reason)| PlanWarningV1 { rule: None, weight, reason });
     cautions.chain(gate.non_blocking_findings.iter().map(finding_to_warning)).collect()
+}
+
+fn warning_weight(warning: &PlanWarning) -> WarningWeight {
+    use PlanWarning::*;
+    match warning {
+        ClientRequestRefused(_)
+        | ClientAccessLost { .. }
+        | CoordinatorLost(_)
+        | PossiblyRenamedDisk { .. }
+        | SsisdbInAvailabilityGroup(_)
+        | NodeOverload { is_permanent: true, .. } => WarningWeight::Harm,
+        NewSinglePointOfFailure { .. } => WarningWeight::LastingRisk,
+        ReducedRedundancy { stops_cluster: true, .. } | ReducedRedundancy { can_lose_data: true, .. } => {
+            WarningWeight::GraveRisk
+        }
+        ReducedRedundancy { .. }
+        | NoAutomaticFailover { .. }
+        | NodeOverload { .. }
+        | PossibleNodeOverload { .. }
+        | ResourceStartFails { .. }
+        | AddressInNewSubnet(_)
+        | PendingFailback(_)
+        | NoCheckpointCmdlets(_) => WarningWeight::Caution,
+        PromiseNotKept(_) => WarningWeight::Note,
+    }
+}
+
+fn finding_weight(finding: &Finding) -> WarningWeight {
+    use Implication::{NoFailoverTarget, QuorumLoss, UnsimulatedFailure};
+    let is_risk =
+        [NoFailoverTarget, QuorumLoss, UnsimulatedFailure].into_iter().any(|one| finding.implies(one));
+    match finding.severity {
+        Severity::Info => WarningWeight::Note,
+        _ if is_risk => WarningWeight::LastingRisk,
+        _ => WarningWeight::Caution,
+    }
 }
 
 pub(super) fn finding_to_warning(finding: &Finding) -> PlanWarningV1 {
     PlanWarningV1 {
         rule: Some(finding.code),
+        weight: finding_weight(finding),
         reason: plan_wide_safety_problem("finding", &[&finding.object], to_sentence(&finding.message)),
     }
 }
@@ -248,11 +285,13 @@ fn describe_risk_period(step: usize, unavailable_nodes: &[String]) -> String {
 }
 
 /// Lists the parts of the cluster that must not fail while its redundancy is reduced.
-fn list_single_points_of_failure(nodes: &[String], needs_witness: bool) -> String {
-    let mut parts: Vec<&str> =
-        nodes.iter().map(String::as_str).chain(needs_witness.then_some("the witness")).collect();
+fn list_single_points_of_failure(nodes: &[String], witness: bool, sites: &[String], link: bool) -> String {
+    let mut parts = nodes.to_vec();
+    parts.extend(witness.then(|| "the witness".to_owned()));
+    parts.extend(sites.iter().map(|site| format!("site {site}")));
+    parts.extend(link.then(|| "the link between the sites or subnets".to_owned()));
     if parts.is_empty() {
-        parts.push("the networks and resources");
+        parts.push("the networks and resources".to_owned());
     }
     join_with_and(parts)
 }
@@ -306,12 +345,16 @@ fn describe_plan_warning(caution: &PlanWarning) -> SafetyCheckProblemV1 {
             unavailable_nodes: away,
             nodes,
             needs_witness: witness,
+            sites,
+            needs_link,
             stops_cluster,
             roles,
             can_lose_data,
         } => {
-            let (when, parts) =
-                (describe_risk_period(*step, away), list_single_points_of_failure(nodes, *witness));
+            let (when, parts) = (
+                describe_risk_period(*step, away),
+                list_single_points_of_failure(nodes, *witness, sites, *needs_link),
+            );
             let cost = describe_failure_impact(*stops_cluster, roles);
             let loss = if *can_lose_data { ", and going on could lose data" } else { "" };
             safety_problem_at_step(
@@ -369,6 +412,9 @@ fn describe_plan_warning(caution: &PlanWarning) -> SafetyCheckProblemV1 {
             &[group],
             format!("From step {step} to step {until}, {group} does not fail over by itself."),
         ),
+        PlanWarning::CoordinatorLost(lost) => {
+            plan_wide_safety_problem("msdtc-lost", &[&lost.name], describe_lost_coordinator(lost))
+        }
         PlanWarning::NoCheckpointCmdlets(version) => plan_wide_safety_problem(
             "no-cmdlets",
             &[],

@@ -218,6 +218,8 @@ impl Assessment {
                     matches!(
                         one,
                         MissingEvidence::RoleMayFailOnNode(..)
+                            | MissingEvidence::ReplicasShareNode(..)
+                            | MissingEvidence::ListenerAccountChanges { .. }
                             | MissingEvidence::NewValidationError
                             | MissingEvidence::UnknownReplicaNodes(_)
                     )
@@ -328,7 +330,7 @@ impl<'a> OutcomeComparison<'a> {
     fn try_random_outcomes(&mut self, trial: &mut Trial<impl BorrowMut<WhatIfSequence>>) {
         let decisions = &self.reported_outcome.random_decisions;
         let varies_votes = outcomes::includes_random_choice(decisions, ChoicePoint::TieBreakerVote)
-            && outcomes::can_quorum_tie_break_matter(self.reported_run);
+            && outcomes::can_quorum_tie_break_matter(trial.estate(), self.reported_run);
         if !varies_votes && !outcomes::includes_random_choice(decisions, ChoicePoint::Placement) {
             return;
         }

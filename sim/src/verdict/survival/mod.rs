@@ -151,6 +151,7 @@ fn roles_needing_replay(estate: &Estate, suspects: &[GroupId]) -> BTreeSet<Group
     ssis.chain(estate.availability_groups_with_unknown_owners.iter().copied())
         .map(|one| estate.resources[one].group)
         .chain(estate.call_graph.service_roles())
+        .chain(super::doubts::roles(estate))
         .chain(suspects.iter().copied())
         .collect()
 }

@@ -13,6 +13,7 @@ use crate::model::time::Millis;
 use crate::sweep::coupling::RoleCoupling;
 use crate::sweep::exhaustive::Exhaustive;
 use crate::sweep::side_by_side::for_each_outcome;
+use crate::verdict::{doubts, locations};
 use crate::world::choices::Choices;
 
 /// The source of the random choices for one simulated outcome. A clone made before the run replays it.
@@ -124,12 +125,16 @@ impl OutcomeEnumerator {
 
 /// Returns whether the random choice of the node that loses its vote can affect a run. That needs half of the
 /// voters to be lost, counting one further failure.
-pub(in crate::verdict) fn can_quorum_tie_break_matter(simulated: &WhatIfSequenceOutcome) -> bool {
+pub(in crate::verdict) fn can_quorum_tie_break_matter(
+    estate: &Estate,
+    simulated: &WhatIfSequenceOutcome,
+) -> bool {
     let changed = simulated.run.trace.iter().filter_map(|record| match record.what {
         RecordKind::NodeStateChanged { node, .. } => Some(node),
         _ => None,
     });
-    simulated.before.votes.nodes.len() <= 2 * (changed.collect::<NodeSet>().len() + 1)
+    simulated.before.votes.nodes.len()
+        <= 2 * (changed.collect::<NodeSet>().len() + locations::largest_loss(&estate.cluster))
 }
 
 /// Returns whether a role may work on one of its possible owner nodes and not on another. If not, the random
@@ -152,5 +157,6 @@ pub(in crate::verdict) fn can_placement_matter(estate: &Estate) -> bool {
     estate.cluster.enforced_anti_affinity
         || !estate.intended.is_empty()
         || estate.call_graph.service_roles().next().is_some()
+        || doubts::roles(estate).next().is_some()
         || estate.resources.iter().any(differs)
 }

@@ -94,3 +94,26 @@ callboard diff old.toml new.toml --show settings | without_basis
 #>
 #>
 #> node N2: registry key 130\ssis\serviceconfigfile = S:/SSIS/old.ini.xml -> S:/SSIS/new.ini.xml
+
+## Where only chains and findings differ, the findings stay and no line says that the results are the same
+take scenarios/estates/double-hop/listener-with-two-accounts.toml
+mv listener-with-two-accounts.toml a.toml
+cat >> a.toml <<'END'
+[[group]]
+name = "Files"
+owner-node = "N1"
+[[resource]]
+name = "Root"
+type = "Physical Disk"
+group = "Files"
+volumes = ["E:"]
+[[resource]]
+name = "Log"
+type = "Physical Disk"
+group = "Files"
+volumes = ["L:"]
+END
+sed "s/svc-sql2/svc-sql1/; s/\"L:\"/'E:\\\\Log'/" a.toml > b.toml
+callboard diff a.toml b.toml | grep '^Chains\|at a failover\|same results'
+#> Chains of calls differ between a.toml and b.toml in 1 case, and 0 are worse.
+#> b.toml is worse at a failover: "Log" is mounted at "E:\Log" on "Root", but does not depend on it, so its path can be missing while it is online (CLU037).

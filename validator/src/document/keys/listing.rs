@@ -71,6 +71,11 @@ impl ExportSource {
 
 /// Returns the command that shows a value missing from the estate. `None` if the user must enter it by hand.
 pub fn command_for_unknown_fact(estate: &Estate, fact: &UnknownFact) -> Option<&'static str> {
+    source_of_unknown_fact(estate, fact).map(ExportSource::command)
+}
+
+/// Returns the export that has a value missing from the estate. `None` if the user must enter it by hand.
+pub fn source_of_unknown_fact(estate: &Estate, fact: &UnknownFact) -> Option<ExportSource> {
     let tables: &[TableKind] = match fact.of {
         Object::Network(_) => &[TableKind::Network],
         Object::Node(_) => &[TableKind::Node],
@@ -78,12 +83,11 @@ pub fn command_for_unknown_fact(estate: &Estate, fact: &UnknownFact) -> Option<&
         Object::Resource(_) => &[TableKind::Resource],
         _ => &[TableKind::Estate, TableKind::Cluster, TableKind::Quorum],
     };
-    let listing = match (tables.iter().find_map(|table| table.key(fact.key))?, fact.of) {
+    Some(match (tables.iter().find_map(|table| table.key(fact.key))?, fact.of) {
         // SQL Server sets the possible owners of an availability group from its replicas.
         (Key::PossibleOwners, Object::Resource(id)) if estate.resources[id].is_availability_group() => {
             ExportSource::Replicas
         }
         (key, _) => key.row().export_source?,
-    };
-    Some(listing.command())
+    })
 }

@@ -95,6 +95,12 @@ pub fn fault_step_keys(estate: &Estate, action: &Action) -> Vec<(&'static str, S
 
 /// Describes a fault on one line, such as `node-power-off N1`.
 pub fn describe_fault(estate: &Estate, action: &Action) -> String {
+    if let Action::NetworkCut(LinkSelection::Between { these, those, on: None }) = *action {
+        let side = |nodes: NodeSet| {
+            nodes.iter().map(|node| estate.cluster.nodes[node].name.as_str()).collect::<Vec<_>>().join("+")
+        };
+        return format!("{} between={},{}", action.verb().info().name, side(these), side(those));
+    }
     let parts = fault_step_keys(estate, action).into_iter().map(|(key, value)| match key {
         "node" | "on" | "lasts" => format!("{key} {value}"),
         _ => value,

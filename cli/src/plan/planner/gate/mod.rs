@@ -7,7 +7,7 @@ mod script;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use callboard_sim::impact::{overloads, wrong_configurations};
+use callboard_sim::impact::{lost_coordinators, overloads, wrong_configurations};
 use callboard_validator::change::{LiveCluster, Setting, Value};
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
@@ -83,6 +83,7 @@ impl SafetyGate {
                 .extend(rehearsal.bad_owners.iter().cloned().map(OverridableBlocker::BadOwner));
             gate.check_ssis_configurations(start, steps, &rehearsal.bad_owners);
             gate.check_overloads(start, steps, end);
+            gate.check_coordinators(start, end);
             gate.check_step_failures(steps, &rehearsal.failures);
             gate.warnings.extend(
                 rehearsal
@@ -149,6 +150,11 @@ impl SafetyGate {
                 new.map(|(resource, node)| OverridableBlocker::WrongConfiguration { step, resource, node }),
             );
         }
+    }
+
+    fn check_coordinators(&mut self, start: &LiveCluster, end: &LiveCluster) {
+        let [before, after] = [start, end].map(|one| (one.estate(), one.simulation().world()));
+        self.warnings.extend(lost_coordinators(before, after).into_iter().map(PlanWarning::CoordinatorLost));
     }
 
     fn check_overloads(&mut self, start: &LiveCluster, steps: &[PlanStep], end: &LiveCluster) {

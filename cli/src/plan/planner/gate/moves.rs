@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use callboard_sim::impact::Risk;
 use callboard_sim::model::decision::ChoicePoint;
 use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
+use callboard_sim::model::network::LinkSelection;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::verdict::MissingEvidence;
 
@@ -88,6 +89,10 @@ impl RoleMoveAssessment {
         let lost = risks
             .iter()
             .filter_map(|risk| if let Action::NodePowerOff(node) = risk.fault { Some(node) } else { None });
+        let sites: BTreeSet<String> = (risks.iter())
+            .filter_map(|risk| if let Action::SiteLoss(site) = risk.fault { Some(site) } else { None })
+            .map(|site| self.cluster.estate().cluster.sites[site].name.clone())
+            .collect();
         let names = |nodes: NodeSet| nodes.iter().map(|node| self.node_name(node)).collect::<Vec<_>>();
         let affected_roles: BTreeSet<GroupId> = risks
             .iter()
@@ -95,6 +100,7 @@ impl RoleMoveAssessment {
                 risk.offline
                     .iter()
                     .chain(&risk.roles_losing_data)
+                    .chain(&risk.roles_breaking_chains)
                     .copied()
                     .chain(risk.wrong.iter().map(|one| self.cluster.estate().resources[*one].group))
             })
@@ -104,6 +110,10 @@ impl RoleMoveAssessment {
             unavailable_nodes: names(risks.iter().flat_map(|risk| risk.away.iter()).collect()),
             nodes: names(lost.collect()),
             needs_witness: risks.iter().any(|risk| risk.fault == Action::WitnessLoss),
+            sites: sites.into_iter().collect(),
+            needs_link: risks
+                .iter()
+                .any(|risk| matches!(risk.fault, Action::NetworkCut(LinkSelection::Between { .. }))),
             stops_cluster: risks.iter().any(|risk| risk.stops_cluster),
             can_lose_data: risks.iter().any(|risk| !risk.roles_losing_data.is_empty()),
             roles: affected_roles.into_iter().map(|role| self.role_name(role)).collect(),
@@ -134,10 +144,13 @@ impl RoleMoveAssessment {
             MissingEvidence::AddressNotRegisteredInDns(name) => {
                 PlanUncertainty::AddressNotInDns(self.resource_name(name))
             }
-            MissingEvidence::RoleMayFailOnNode(role, node) => {
-                PlanUncertainty::RoleMayFailOnNode { role: self.role_name(role), node: self.node_name(node) }
-            }
-            _ => PlanUncertainty::IncompleteSimulation { step },
+            other => match other.doubted_role(self.cluster.estate()) {
+                Some((role, node)) => PlanUncertainty::RoleMayFailOnNode {
+                    role: self.role_name(role),
+                    node: self.node_name(node),
+                },
+                None => PlanUncertainty::IncompleteSimulation { step },
+            },
         });
         chance.chain(missing).collect()
     }

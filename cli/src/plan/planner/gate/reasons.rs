@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::impact::LostCoordinator;
 use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::change::{Property, Refusal, Setting, Value};
 use callboard_validator::finding::Finding;
@@ -101,6 +102,7 @@ pub(crate) enum PlanWarning {
         old: String,
         new: String,
     },
+    CoordinatorLost(LostCoordinator),
     NoCheckpointCmdlets(WindowsVersion),
     /// SSISDB is in this availability group while nodes are updated.
     SsisdbInAvailabilityGroup(String),
@@ -117,6 +119,9 @@ pub(crate) enum PlanWarning {
         unavailable_nodes: Vec<String>,
         nodes: Vec<String>,
         needs_witness: bool,
+        sites: Vec<String>,
+        /// Whether a link between sites or subnets must not fail.
+        needs_link: bool,
         stops_cluster: bool,
         roles: Vec<String>,
         /// Whether an availability group could fail over only with a possible loss of data.

@@ -1,0 +1,106 @@
+//! Sentences about the event that decides a run, and about whatever stays away at its end.
+
+use callboard_sim::model::cluster::HangRecoveryAction;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::service::StartType;
+use callboard_sim::model::time::Millis;
+use callboard_sim::record::{Record, RecordKind};
+use callboard_sim::verdict::{Absence, ReplicaAbsence};
+use callboard_sim::world::reason::Reason;
+
+use super::impact::AssessedRun;
+use super::wording::{format_node, format_nodes};
+use crate::text::phrases::{display_duration, display_host, singular_or_plural};
+
+const MAX_ABSENCES: usize = 3;
+
+/// Describes, as a clause, a measure of Windows that hits more than the part that failed.
+pub(super) fn describe_intervention(estate: &Estate, record: &Record) -> Option<String> {
+    let name = |node| format_node(estate, node);
+    Some(match record.what {
+        RecordKind::ClusterServiceHung { node, action: HangRecoveryAction::Bugcheck } => {
+            format!("Windows stops {} with a bugcheck (0x9E) and restarts it", name(node))
+        }
+        RecordKind::ClusterServiceHung { node, action: HangRecoveryAction::EndProcess } => {
+            format!("Windows ends the Cluster service on {}", name(node))
+        }
+        RecordKind::NodeStateChanged { node, .. } if matches!(record.reason, Reason::NoReplies { .. }) => {
+            format!("the cluster removes {}, which does not answer", name(node))
+        }
+        RecordKind::NodeQuarantined { node, .. } => format!("the cluster quarantines {}", name(node)),
+        RecordKind::MonitorRestarted { node } => format!(
+            "the cluster ends a Resource Hosting Subsystem (RHS) on {}, with all resources in it",
+            name(node)
+        ),
+        _ => return None,
+    })
+}
+
+/// Describes the gravest such measure in a run.
+pub(super) fn deciding_event(assessed: &AssessedRun<'_>) -> Option<String> {
+    let stops_machine = |record: &Record| {
+        matches!(record.what, RecordKind::ClusterServiceHung { action: HangRecoveryAction::Bugcheck, .. })
+    };
+    let (record, clause) = (assessed.run.trace.iter())
+        .filter_map(|record| Some((record, describe_intervention(assessed.estate(), record)?)))
+        .min_by_key(|(record, _)| !stops_machine(record))?;
+    let more = match record.what {
+        _ if stops_machine(record) => ": all that runs there outside the cluster stops too".to_owned(),
+        RecordKind::NodeQuarantined { .. } => format!(": {}", record.reason),
+        _ => String::new(),
+    };
+    Some(format!("After {}, {clause}{more}.", display_duration(Millis(record.at.0))))
+}
+
+/// Says why nodes, replicas or the witness are away at the end.
+pub(super) fn describe_absences(estate: &Estate, absences: &[Absence]) -> Vec<String> {
+    let mut sentences = Vec::new();
+    for sentence in absences.iter().map(|absence| describe_absence(estate, absence)) {
+        // One instance can have the replicas of many groups.
+        if !sentences.contains(&sentence) {
+            sentences.push(sentence);
+        }
+    }
+    if sentences.len() > MAX_ABSENCES {
+        let more = sentences.split_off(MAX_ABSENCES - 1).len();
+        sentences.push(format!("{more} more parts of the cluster stay away (--show after)."));
+    }
+    sentences
+}
+
+fn describe_absence(estate: &Estate, absence: &Absence) -> String {
+    match absence {
+        Absence::Partitioned(nodes) => format!(
+            "{} {} cannot reach all other nodes.",
+            format_nodes(estate, *nodes),
+            singular_or_plural(
+                nodes.len() as usize,
+                "stays out of the cluster: it",
+                "stay out of the cluster: they"
+            )
+        ),
+        Absence::Node(node, reason) => {
+            format!("{} stays out of the cluster: {}.", format_node(estate, *node), reason.text)
+        }
+        Absence::Replica(replica, reason) => {
+            let reason = match reason {
+                ReplicaAbsence::Stopped(StartType::Automatic) => "its SQL Server is not running",
+                ReplicaAbsence::Stopped(StartType::Manual) => {
+                    "its SQL Server is not running, and does not start at boot (startup type Manual)"
+                }
+                ReplicaAbsence::Stopped(StartType::Disabled) => "its SQL Server service is disabled",
+                ReplicaAbsence::Hung => "its SQL Server does not respond",
+                ReplicaAbsence::Unreachable => "it cannot reach the primary",
+            };
+            format!(
+                "Replica {} gets no data: {reason}.",
+                display_host(&estate.replicas[*replica].server_name)
+            )
+        }
+        Absence::Witness(reason) => format!("The witness stays offline: {}.", reason.text),
+        Absence::WitnessUntilRetry(at) => format!(
+            "The witness stays offline until the cluster retries it, {} after the start.",
+            display_duration(Millis(at.0))
+        ),
+    }
+}
