@@ -51,7 +51,7 @@ fn warning_weight(warning: &PlanWarning) -> WarningWeight {
         | PossiblyRenamedDisk { .. }
         | SsisdbInAvailabilityGroup(_)
         | NodeOverload { is_permanent: true, .. } => WarningWeight::Harm,
-        NewSinglePointOfFailure { .. } => WarningWeight::LastingRisk,
+        NewSinglePointOfFailure { .. } | NewWeakSite { .. } => WarningWeight::LastingRisk,
         ReducedRedundancy { stops_cluster: true, .. } | ReducedRedundancy { can_lose_data: true, .. } => {
             WarningWeight::GraveRisk
         }
@@ -318,6 +318,11 @@ fn describe_plan_warning(caution: &PlanWarning) -> SafetyCheckProblemV1 {
             "fragile",
             &[node],
             format!("Afterwards the loss of {node} leaves {} offline.", join_with_and(offline)),
+        ),
+        PlanWarning::NewWeakSite { site, offline } => plan_wide_safety_problem(
+            "fragile",
+            &[site],
+            format!("Afterwards the loss of site {site} leaves {} offline.", join_with_and(offline)),
         ),
         PlanWarning::NodeOverload { step, node, unit, load, capacity, is_permanent: lasts } => {
             safety_problem_at_step(

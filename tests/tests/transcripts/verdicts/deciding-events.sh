@@ -89,7 +89,8 @@ callboard what-if estate.toml witness-loss lasts=1m | without_basis
 
 ## A damaged witness says so
 verdict shipped:k2 disk-corrupt Witness | head -2
-#>
+#> yes-if: If "Witness" is damaged, no role is interrupted.
+#> The witness stays offline: the file system on the disk is damaged.
 
 ## A role that fails on its next node is not said to be taken over
 pair

@@ -22,11 +22,11 @@ verdict estate.toml lose N1
 #> To do: First remove N3 from the possible owners of "SQL Server".
 callboard report estate.toml -o report.html | head -6
 #> Would "Clustered replica" survive?
-#> Yes, if server N2 or N3 fails.
-#> - No role is interrupted.
-#> Unknown, if server N1 fails.
-#> - If N1 loses power, role "Sales" may not work on N3: N3 would have two of its replicas, and SQL Server may drop replica SQLV1 (CLU047).
-#> - As far as simulated, everything runs again within 45.6 s; databases may need longer to recover.
+#> No mistake found, but not everything is known. It survives the loss of N2 or N3.
+#> By design, a person must act if network "Cluster Network 1" fails or if disk "Data" is lost. The report has the steps.
+#> Data: No failover after a single failure loses committed data.
+#> Unknown for N1 only: `callboard what-if` says what is missing.
+#>
 
 ## Another account matters only on the replica that has it
 take scenarios/estates/two-data-centers.toml

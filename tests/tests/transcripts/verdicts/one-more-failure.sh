@@ -38,6 +38,12 @@ callboard plan estate.toml --change patch | grep Warning
 #> Warning: While A3 is paused or down, site Far and the link between the sites or subnets must not fail: the whole cluster could stop.
 #> Warning: While A1 is paused or down, site Far and the link between the sites or subnets must not fail: the whole cluster could stop.
 
+## And of a change after which the other site decides
+two_sites
+sed 's/name = "A[23]"/&, node-weight = 0/' estate.toml > desired.toml
+callboard plan estate.toml desired.toml | grep 'loss of site'
+#> Warning: Afterwards the loss of site Far leaves Mail Service offline.
+
 ## Without roles, quorum is what one more failure can cost
 pair
 sed -i '/"Sales"/d' estate.toml

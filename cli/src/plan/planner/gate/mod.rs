@@ -92,6 +92,8 @@ impl SafetyGate {
                     .cloned()
                     .map(|(node, offline)| PlanWarning::NewSinglePointOfFailure { node, offline }),
             );
+            let sites = rehearsal.weak_sites.iter().cloned();
+            gate.warnings.extend(sites.map(|(site, offline)| PlanWarning::NewWeakSite { site, offline }));
         }
         gate.add_move_warnings(&rehearsal.moves);
         gate.check_replicas(start, &differences.desired, steps);

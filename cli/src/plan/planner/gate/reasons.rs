@@ -89,6 +89,11 @@ pub(crate) enum PlanWarning {
         node: String,
         offline: Vec<String>,
     },
+    /// The same for the loss of this site.
+    NewWeakSite {
+        site: String,
+        offline: Vec<String>,
+    },
     NodeOverload {
         step: usize,
         node: String,

@@ -1,8 +1,10 @@
-//! Tries moves and node losses on the cluster that the plan leaves, and keeps what has become worse.
+//! Tries moves and the loss of nodes and sites on the cluster that the plan leaves, and keeps what has become worse.
 
 use std::collections::BTreeSet;
 
 use callboard_sim::impact::{services, wrong_configurations};
+use callboard_sim::model::cluster::FaultDomain;
+use callboard_sim::model::ids::SiteId;
 use callboard_sim::model::scenario::Action;
 use callboard_validator::change::{Kind, LiveCluster};
 
@@ -84,4 +86,40 @@ pub(super) fn new_weak_nodes(
         (!lost.is_empty()).then_some((node, lost))
     };
     end.description().names(Kind::Node).into_iter().filter_map(weakness).collect()
+}
+
+/// Like [`new_weak_nodes`], for the sites that have several nodes, but not all.
+pub(super) fn new_weak_sites(
+    start: &LiveCluster,
+    end: &LiveCluster,
+    workloads: &WorkloadIndex,
+) -> Vec<(String, Vec<String>)> {
+    let offline_without = |cluster: &LiveCluster, site: SiteId| {
+        let mut cluster = cluster.clone();
+        // The action is refused if the site is down already, which is fine.
+        let _ = cluster.start_action(&Action::SiteLoss(site));
+        run_until_stable(&mut cluster);
+        workloads.offline(&cluster)
+    };
+    let runs_in = |cluster: &LiveCluster, site: &FaultDomain, workload: &str| {
+        let owner = cluster.owner(cluster.description().role_of(workload));
+        owner.and_then(|node| cluster.node(node).ok()).is_some_and(|node| site.nodes.contains(node))
+    };
+    let (before, after) = (&start.estate().cluster, &end.estate().cluster);
+    let sites =
+        after.sites.pairs().filter(|(_, site)| site.nodes.len() > 1 && site.nodes != after.all_nodes());
+    let weakness = |(id, site): (SiteId, &FaultDomain)| {
+        let mut lost = &offline_without(end, id) - &workloads.offline(end);
+        for (old_id, old) in before.sites.pairs() {
+            let is_concerned = |name: &String| {
+                old.name == site.name || runs_in(start, old, name) && runs_in(end, site, name)
+            };
+            if lost.iter().any(is_concerned) {
+                let today = offline_without(start, old_id);
+                lost.retain(|name| !(today.contains(name) && is_concerned(name)));
+            }
+        }
+        (!lost.is_empty()).then(|| (site.name.clone(), lost.into_iter().collect()))
+    };
+    sites.filter_map(weakness).collect()
 }

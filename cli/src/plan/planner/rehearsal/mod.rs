@@ -34,6 +34,8 @@ pub(super) struct Rehearsal {
     pub(super) bad_owners: Vec<BadOwner>,
     /// The nodes that become a single point of failure, each with the workloads that need it.
     pub(super) weak_nodes: Vec<(String, Vec<String>)>,
+    /// The same for sites.
+    pub(super) weak_sites: Vec<(String, Vec<String>)>,
 }
 
 impl Rehearsal {
@@ -65,10 +67,11 @@ impl Rehearsal {
             let halves =
                 [early, late].map(|periods| spawn_or_run_later(scope, move || check_and_assess(periods)));
             let failures = failures::simulate_step_failures(steps, &order.changed_settings, workloads);
-            let (bad_owners, weak_nodes) = match is_complete {
+            let (bad_owners, weak_nodes, weak_sites) = match is_complete {
                 true => (
                     end_state::new_bad_owners(start, steps, &end),
                     end_state::new_weak_nodes(start, &end, workloads),
+                    end_state::new_weak_sites(start, &end, workloads),
                 ),
                 false => Default::default(),
             };
@@ -91,6 +94,7 @@ impl Rehearsal {
                 after: after(),
                 bad_owners,
                 weak_nodes,
+                weak_sites,
             }
         });
         if !can_undo_updates {
