@@ -84,9 +84,8 @@ impl FaultClass {
         Self::class_and_rule_ids(action).map(|(class, _)| class)
     }
 
-    /// Looks up a fault's class and the ids of its documented rules in the table of script commands. An
-    /// action that ends a fault has neither.
+    /// Looks up a fault's class and the ids of its documented rules in the table of script commands.
     fn class_and_rule_ids(action: &Action) -> Option<(FaultClass, &'static [&'static str])> {
-        if matches!(action, Action::FaultEnds(_)) { None } else { action.verb().info().fault }
+        action.verb().info().fault
     }
 }

@@ -4,7 +4,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, NodeSet, ResourceId};
 use callboard_sim::model::network::LinkSelection;
 use callboard_sim::model::object::Object;
-use callboard_sim::model::verb::{Action, StartKind, Verb};
+use callboard_sim::model::verb::{Action, StartKind};
 use callboard_sim::record_text::object_name;
 use callboard_sim::verdict::recovery::Path;
 use callboard_validator::words::names::same_name;
@@ -15,7 +15,6 @@ pub(super) fn of_path(estate: &Estate, path: &Path) -> Vec<Vec<String>> {
 
 fn of_step(estate: &Estate, actions: &[Action]) -> Vec<String> {
     let first = &actions[0];
-    let verb = if matches!(first, Action::FaultEnds(_)) { Verb::Repair } else { first.verb() };
     let mut targets: Vec<String> = actions.iter().filter_map(|action| target(estate, action)).collect();
     let mut keys = keys(estate, first);
     if !targets.iter().all(|name| is_plain(name)) {
@@ -26,7 +25,7 @@ fn of_step(estate: &Estate, actions: &[Action]) -> Vec<String> {
         }
     }
     let keys = keys.into_iter().map(|(key, value)| format!("{key}={value}"));
-    [verb.info().name.to_owned()].into_iter().chain(targets).chain(keys).collect()
+    [first.verb().info().name.to_owned()].into_iter().chain(targets).chain(keys).collect()
 }
 
 /// Returns whether a name can't be taken for an option, a key, a list or a keyword.

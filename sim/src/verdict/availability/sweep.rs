@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
 
 use super::{worst_data_loss, worst_failovers};
+use crate::decisions::availability::AvailabilityGroupView;
 use crate::history::record::RecordKind;
 use crate::impact::{self, RunConsequences};
 use crate::model::availability_group::{DataLoss, ReplicaInstance};
@@ -76,7 +77,6 @@ impl AvailabilityGroupDowntime {
     /// `None` if the outcome that left it down does not come up again.
     pub fn find_recovery(&self, trial: &mut Trial) -> Option<Recovery> {
         let (sequence, group) = (self.fault_sequences.first()?, self.availability_group);
-        let role = trial.estate().resources[group].group;
         trial.set_up(&sequence.faults, if sequence.is_simultaneous { Pace::Together } else { Pace::InTurn });
         let (mut worst, budget) = (None, Budget::of(if self.depends_on_chance { MAX_OUTCOMES } else { 1 }));
         // An outcome that is left out was not seen by the sweep either.
@@ -92,7 +92,14 @@ impl AvailabilityGroupDowntime {
                 }
             },
         );
-        Recovery::find(&trial.what_if().scenario, &worst?.1, &[role])
+        let ((_, run), estate) = (worst?, trial.estate());
+        // The group can't come back without a failover cluster instance that is its primary.
+        let view =
+            AvailabilityGroupView { estate, world: &run.last, group: estate.availability_group(group)? };
+        let instance = view.clustered_primary().filter(|one| !run.last.serving(estate, *one));
+        let roles: Vec<_> =
+            instance.into_iter().chain([group]).map(|one| estate.resources[one].group).collect();
+        Recovery::find(&trial.what_if().scenario, &run, &roles)
     }
 
     fn harm(&self) -> Harm {

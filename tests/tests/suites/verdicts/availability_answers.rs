@@ -160,7 +160,7 @@ fn a_group_that_stays_down_has_a_cause_and_a_way_forward() {
             &estate(PAIR, &[]).replace("Sales AG", "AG"),
             "service-kill AG then service-start AG then service-kill AG",
             "failover-threshold",
-            "run on N1: ALTER AVAILABILITY GROUP [AG] FAILOVER",
+            "Start SQL Server on N2. Simulated:",
         ),
     ] {
         let answer = what_if(text, steps);

@@ -136,3 +136,8 @@ callboard explain placement sites.toml AG1 | head -6
 #> A2    skipped  its replica has manual failover
 #> DR1   skipped  its replica is asynchronous
 #> A1    skipped  it owns the role already
+
+## In a sweep, the recovery of such a group starts its instance too
+clustered_primary
+callboard sweep hr.toml --show groups | grep 'To do.*online' | sort -u
+#>     To do: Repair network "Cluster Network 1". Simulated: "AG1" and "HR" are then online, and no committed data is lost.
