@@ -1,5 +1,8 @@
 //! An answer while it is being built: parts with a weight each, which [`Answer::finish`] puts in order.
 
+use callboard_sim::verdict::SettingInfluence;
+
+use crate::json::advice::{AdviceKindV1, AdviceV1};
 use crate::json::answer::{AnswerV1, InterruptedRoleV1, RiskV1, TableV1, Verdict};
 use crate::json::availability::{DataLossV1, ListenerV1};
 use crate::json::reasons::VerdictReasonV1;
@@ -28,12 +31,9 @@ pub(crate) enum Urgency {
     Objection,
     /// It must be done before the other steps.
     Preparation,
+    /// It brings roles back, which is more pressing than their causes.
+    Recovery,
     Step,
-}
-
-struct Advice {
-    urgency: Urgency,
-    text: String,
 }
 
 /// A fact that an answer lacks, with the way to find it out.
@@ -42,6 +42,8 @@ pub(crate) struct Unknown {
     pub(crate) text: String,
     /// The fact and its objects, if it has more than one wording.
     about: Option<(Topic, Vec<String>)>,
+    /// The weight of the fact. Only the first few are printed.
+    influence: SettingInfluence,
 }
 
 /// The facts whose wording depends on the command or on the run.
@@ -56,7 +58,11 @@ pub(super) enum Topic {
 
 impl Unknown {
     pub(super) fn about(topic: Topic, objects: impl IntoIterator<Item = String>, text: String) -> Unknown {
-        Unknown { text, about: Some((topic, objects.into_iter().collect())) }
+        Unknown { about: Some((topic, objects.into_iter().collect())), ..text.into() }
+    }
+
+    pub(super) fn weighing(influence: SettingInfluence, text: String) -> Unknown {
+        Unknown { text, about: None, influence }
     }
 
     /// Returns true if a reader who has seen `other` does not need this one.
@@ -72,7 +78,7 @@ impl Unknown {
 
 impl From<String> for Unknown {
     fn from(text: String) -> Unknown {
-        Unknown { text, about: None }
+        Unknown::weighing(SettingInfluence::DecidesVerdict, text)
     }
 }
 
@@ -80,7 +86,7 @@ impl From<String> for Unknown {
 #[derive(Default)]
 pub(crate) struct Answer {
     sentences: Vec<(Weight, String)>,
-    advice: Vec<Advice>,
+    advice: Vec<(Urgency, AdviceV1)>,
     pub(crate) unknown: Vec<Unknown>,
     pub(crate) assumed: Vec<String>,
     pub(crate) table: TableV1,
@@ -111,8 +117,13 @@ impl Answer {
         self.say(Weight::Note, sentences);
     }
 
+    /// Adds advice of any kind. The methods that take text add advice of the kind `other`.
+    pub(crate) fn offer(&mut self, urgency: Urgency, advice: impl IntoIterator<Item = AdviceV1>) {
+        self.advice.extend(advice.into_iter().map(|advice| (urgency, advice)));
+    }
+
     pub(crate) fn urge(&mut self, urgency: Urgency, advice: impl IntoIterator<Item = String>) {
-        self.advice.extend(advice.into_iter().map(|text| Advice { urgency, text }));
+        self.offer(urgency, advice.into_iter().map(AdviceV1::other));
     }
 
     pub(crate) fn advise(&mut self, step: impl Into<String>) {
@@ -123,8 +134,18 @@ impl Answer {
         self.urge(Urgency::Step, steps);
     }
 
+    /// Adds an edit of the estate that was not simulated, and says so.
+    pub(crate) fn suggest_change(&mut self, text: &str) {
+        self.offer(Urgency::Step, [AdviceV1::untried(AdviceKindV1::Change, text)]);
+    }
+
     pub(crate) fn lacks(&mut self, fact: impl Into<String>) {
         self.unknown.push(fact.into().into());
+    }
+
+    /// Adds a missing fact that changes no verdict.
+    pub(super) fn lacks_detail(&mut self, fact: impl Into<String>) {
+        self.unknown.push(Unknown::weighing(SettingInfluence::AffectsOnlyDetails, fact.into()));
     }
 
     pub(super) fn has_advice(&self) -> bool {
@@ -133,24 +154,25 @@ impl Answer {
 
     /// Drops advice and unknown facts that repeat the one before, as those of two roles with one cause do.
     pub(super) fn dedup(&mut self) {
-        self.advice.sort_by_key(|advice| advice.urgency);
-        self.advice.dedup_by(|later, earlier| later.text == earlier.text);
+        self.advice.sort_by_key(|(urgency, _)| *urgency);
+        self.advice.dedup_by(|(_, later), (_, earlier)| later.text == earlier.text);
         self.unknown.dedup();
     }
 
     /// Adds the answer to a second question, all of which weighs less than this one.
     pub(crate) fn append(&mut self, other: Answer) {
-        let AnswerV1 { sentences, to_do, unknown, assumed, .. } = other.finish();
+        let AnswerV1 { sentences, advice, unknown, assumed, .. } = other.finish();
         self.notes(sentences);
-        self.advise_all(to_do);
+        self.offer(Urgency::Step, advice);
         self.unknown.extend(unknown.into_iter().map(Unknown::from));
         self.assumed.extend(assumed);
     }
 
     /// Flattens the parts, the heaviest first.
     pub(crate) fn finish(mut self) -> AnswerV1 {
+        self.unknown.sort_by_key(|fact| fact.influence);
         self.sentences.sort_by_key(|(weight, _)| *weight);
-        self.advice.sort_by_key(|advice| advice.urgency);
+        self.advice.sort_by_key(|(urgency, _)| *urgency);
         AnswerV1 {
             schema: "answer/1",
             verdict: self.verdict,
@@ -162,7 +184,8 @@ impl Answer {
             risks: self.risks,
             by_coin_toss: self.by_coin_toss,
             table: self.table,
-            to_do: self.advice.into_iter().map(|advice| advice.text).collect(),
+            to_do: self.advice.iter().map(|(_, advice)| advice.text.clone()).collect(),
+            advice: self.advice.into_iter().map(|(_, advice)| advice).collect(),
             unknown: self.unknown.into_iter().map(|fact| fact.text).collect(),
             assumed: self.assumed,
             basis: self.basis,

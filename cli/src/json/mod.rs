@@ -1,10 +1,12 @@
 //! The JSON output formats. They have their own types, so that internal types can change freely. Fields may
 //! be added, but never removed or renamed.
 
+pub mod advice;
 pub mod answer;
 pub(crate) mod apply;
 pub mod availability;
 pub mod chains;
+pub(crate) mod checkup;
 pub mod comparison;
 pub mod diff;
 mod due;

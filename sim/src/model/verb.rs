@@ -152,6 +152,8 @@ verbs! {
     SiteLoss "site-loss" Site [], [],
         "the nodes of a site lose power at the same moment, and so does a witness share that stands there",
         Sites ["wsfc:W-HB-02"];
+    Repair "repair" Anything ["fault"], ["node"],
+        "ends a `fault` that no other verb ends, such as `disk-path-loss`; `target` and `node` are those of the fault";
 }
 
 impl Verb {
@@ -500,7 +502,8 @@ impl Action {
             Action::WitnessLoss => Verb::WitnessLoss,
             Action::WitnessReturn => Verb::WitnessReturn,
             Action::ServiceKill(_) | Action::ClusterServiceKill(_) => Verb::ServiceKill,
-            Action::Fault(fault) | Action::FaultEnds(fault) => fault.verb(),
+            Action::Fault(fault) => fault.verb(),
+            Action::FaultEnds(_) => Verb::Repair,
             Action::OnlineResource(_) | Action::OnlineGroup(_) => Verb::Online,
             Action::OfflineResource(_) | Action::OfflineGroup(_) => Verb::Offline,
             Action::Move { .. } => Verb::Move,

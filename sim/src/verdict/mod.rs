@@ -3,17 +3,22 @@
 //! [`RunEffects`] describes one run. [`Assessment`] repeats the run for the other outcomes of its random
 //! choices and for other values of the settings that were not imported ("unread"), and says `yes` only if all
 //! of them end well. Every search for harm runs its faults through a [`trial::Trial`], and [`survival`] sums
-//! up all single faults. Nothing here formats text.
+//! up all single faults. [`recovery`] finds the way out of the harm. Nothing here formats text.
 
+mod absences;
 mod assessment;
 pub mod availability;
 mod causes;
 mod chain_sweep;
+pub mod diagnosis;
+mod doubts;
 mod effects;
 mod evaluated;
 mod evidence;
+mod locations;
 mod next_failure;
 mod orders;
+pub mod recovery;
 pub mod survival;
 mod takeover;
 pub mod trial;
@@ -21,10 +26,11 @@ mod unread;
 mod variants;
 mod witness_site;
 
+pub use absences::{Absence, ReplicaAbsence};
 pub use assessment::{Assessment, AssessmentOptions, CiFailureConditions, DecidingRandomChoice};
 pub use causes::{OfflineCause, ResourceFailure};
 pub use chain_sweep::{CallChainBreak, CallChainSweep};
-pub use effects::{ClusterStop, MissingEvidence, OfflineRole, RunEffects};
+pub use effects::{ClusterStop, HarmedObject, MissingEvidence, OfflineRole, RunEffects};
 pub use evidence::{SweepUncertainty, lacks_quorum, list_unknown_settings};
 pub use orders::{CommandFailure, CommandFailureCause, FailedCommand};
 pub use takeover::RoleTakeover;

@@ -23,7 +23,7 @@ pub(crate) struct PlanV1 {
     pub(crate) version: &'static str,
     /// The hash that a reviewer approves: the SHA-256 of all other fields except `answer`.
     pub(crate) hash: String,
-    /// The SHA-256 of the plan's summary (the field `answer`), without its advice (`to_do`). Missing before
+    /// The SHA-256 of the plan's summary (the field `answer`), without its advice (`to_do`, `advice`). Missing before
     /// callboard 0.1.2.
     #[schemars(default)]
     pub(crate) answer_hash: String,
@@ -146,8 +146,25 @@ pub(crate) struct PlanOutageV1 {
 pub(crate) struct PlanWarningV1 {
     /// The code of the validation rule, if the warning comes from one.
     pub(crate) rule: Option<&'static str>,
+    #[serde(skip)]
+    pub(crate) weight: WarningWeight,
     #[serde(flatten)]
     pub(crate) reason: SafetyCheckProblemV1,
+}
+
+/// The weight of a warning, heaviest first. The short answer has room for only a few.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum WarningWeight {
+    /// Something stops working, without a further failure.
+    Harm,
+    /// The verdict is unknown because of it.
+    Doubt,
+    /// One failure costs more than today, also after the plan.
+    LastingRisk,
+    /// During the plan, one failure stops the cluster or puts data at risk.
+    GraveRisk,
+    Caution,
+    Note,
 }
 
 /// A precondition or postcondition that the plan's PowerShell script checks on the real cluster.
@@ -192,6 +209,10 @@ pub(crate) struct PlanInputsV1 {
     pub(crate) since: Option<String>,
     #[serde(rename = "override")]
     pub(crate) overridden: Option<String>,
+    /// With `--change fix`: what is wrong with the current cluster. The desired estate has each remedy of the
+    /// kind `change`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) problems: Option<super::checkup::ProblemsV1>,
 }
 
 /// The text of `estate.toml` and of the files that it refers to, by name. The text of a UTF-16 file begins

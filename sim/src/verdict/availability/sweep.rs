@@ -7,6 +7,7 @@ use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
 
 use super::{worst_data_loss, worst_failovers};
+use crate::decisions::availability::AvailabilityGroupView;
 use crate::history::record::RecordKind;
 use crate::impact::{self, RunConsequences};
 use crate::model::availability_group::{DataLoss, ReplicaInstance};
@@ -22,7 +23,8 @@ use crate::sweep::{Mode, Settings};
 use crate::verdict::causes::{self, OfflineCause};
 use crate::verdict::effects::CompletedRun;
 use crate::verdict::evaluated::with_temporary_script;
-use crate::verdict::trial::{Coverage, Harm, Outcome, Pace, Search};
+use crate::verdict::recovery::Recovery;
+use crate::verdict::trial::{Budget, Coverage, Harm, MAX_OUTCOMES, Outcome, Pace, Search, Trial};
 
 /// The effects of permanent faults on the availability groups with replicas.
 #[derive(Debug, Clone, Default)]
@@ -71,6 +73,35 @@ pub struct AvailabilityGroupDowntime {
 }
 
 impl AvailabilityGroupDowntime {
+    /// Simulates the first fault sequence again, and searches for the ways to bring the group back. Returns
+    /// `None` if the outcome that left it down does not come up again.
+    pub fn find_recovery(&self, trial: &mut Trial) -> Option<Recovery> {
+        let (sequence, group) = (self.fault_sequences.first()?, self.availability_group);
+        trial.set_up(&sequence.faults, if sequence.is_simultaneous { Pace::Together } else { Pace::InTurn });
+        let (mut worst, budget) = (None, Budget::of(if self.depends_on_chance { MAX_OUTCOMES } else { 1 }));
+        // An outcome that is left out was not seen by the sweep either.
+        let _ = trial.each_outcome(
+            Budget { tries_each_node: false, ..budget },
+            |Outcome { what_if, simulated, .. }| {
+                let estate = &what_if.scenario.estate;
+                let loss = worst_data_loss(estate, &simulated.run).get(&group).copied();
+                if !simulated.run.last.serving(estate, group)
+                    && worst.as_ref().is_none_or(|(known, _)| loss > *known)
+                {
+                    worst = Some((loss, simulated.run));
+                }
+            },
+        );
+        let ((_, run), estate) = (worst?, trial.estate());
+        // The group can't come back without a failover cluster instance that is its primary.
+        let view =
+            AvailabilityGroupView { estate, world: &run.last, group: estate.availability_group(group)? };
+        let instance = view.clustered_primary().filter(|one| !run.last.serving(estate, *one));
+        let roles: Vec<_> =
+            instance.into_iter().chain([group]).map(|one| estate.resources[one].group).collect();
+        Recovery::find(&trial.what_if().scenario, &run, &roles)
+    }
+
     fn harm(&self) -> Harm {
         Harm::while_down(self.recovers_after.is_some(), self.data_loss)
     }
