@@ -200,10 +200,10 @@ pub enum ResourceKind {
     },
     /// `SQL Server Agent`: the job scheduler of a failover cluster instance.
     SqlServerAgent,
-    /// `SQL Server Availability Group`: an availability group, with or without listed replicas.
-    AvailabilityGroup,
     /// A witness, or any other resource type without simulated behavior of its own.
     Other,
+    /// `SQL Server Availability Group`: an availability group, with or without listed replicas.
+    AvailabilityGroup,
 }
 
 /// The health check settings of a SQL Server failover cluster instance or availability group

@@ -18,9 +18,12 @@ use crate::words::keywords::{FAILBACK_TYPES, NETWORK_ROLES, QUORUM_TYPES, RESTAR
 use crate::words::resource_types::ResourceType::{self, *};
 
 /// Generates the enums `TableKind` and `Key`, and each key's metadata, from a list of the estate's TOML
-/// tables and their keys.
+/// tables and their keys. The numbers of the variants are released, so new keys follow at the end.
 macro_rules! keys {
-    ($($table:ident [$($header:literal)|+] $(in $listing:path)? { $($key:ident $($name:literal)|+ => $row:expr,)* })*) => {
+    (
+        $($table:ident [$($header:literal)|+] $(in $listing:path)? { $($key:ident $($name:literal)|+ => $row:expr,)* })*
+        $(+ $of:ident: $new:ident $new_name:literal => $new_row:expr,)*
+    ) => {
         /// A kind of TOML table in an estate file, such as `[cluster]` or `[[node]]`.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
         #[allow(missing_docs, reason = "the variants are named after their headers")]
@@ -29,14 +32,16 @@ macro_rules! keys {
         /// A key of an estate file. Keys of the same name in different tables are different variants.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
         #[allow(missing_docs, reason = "docs/keys.md describes them")]
-        pub enum Key { $($($key,)*)* }
+        pub enum Key { $($($key,)*)* $($new,)* }
 
-        static KEY_INFOS: &[KeyInfo] =
-            &[$($($row.in_table(TableKind::$table, TableKind::$table.export_source(), &[$($name),+]),)*)*];
+        static KEY_INFOS: &[KeyInfo] = &[
+            $($($row.in_table(TableKind::$table, TableKind::$table.export_source(), &[$($name),+]),)*)*
+            $($new_row.in_table(TableKind::$of, TableKind::$of.export_source(), &[$new_name]),)*
+        ];
 
         impl Key {
             /// Every key of an estate file, in the order of the key table.
-            pub const ALL: &[Key] = &[$($(Key::$key,)*)*];
+            pub const ALL: &[Key] = &[$($(Key::$key,)*)* $(Key::$new,)*];
 
             /// Returns the metadata of this estate key, such as its type and default.
             pub const fn row(self) -> &'static KeyInfo {
@@ -59,11 +64,10 @@ macro_rules! keys {
 
             /// Finds an estate key of this TOML table by name.
             pub fn key(self, name: &str) -> Option<Key> {
-                match self {
-                    $(TableKind::$table => match name {
-                        $($($name)|+ => Some(Key::$key),)*
-                        _ => None,
-                    },)*
+                match (self, name) {
+                    $($((TableKind::$table, $($name)|+) => Some(Key::$key),)*)*
+                    $((TableKind::$of, $new_name) => Some(Key::$new),)*
+                    _ => None,
                 }
             }
 
@@ -227,7 +231,6 @@ keys! {
         NodeFolders "folder" => set_by_cmdlet(Table(T::Folder)).read_from_export(L::SsisSettings).not_settable(CANNOT_CHANGE_FOLDERS_HELP),
         NodeCapacity "capacity" => non_windows_key(Table(T::Units)),
         OpenKeys "open-keys" => non_windows_key(UnorderedList(M::RegistryKey)),
-        ReadAt "read-at" => non_windows_key(PLAIN_TEXT_VALUE_TYPE),
     }
 
     Role ["group"] in L::Roles {
@@ -558,4 +561,6 @@ keys! {
         OfferedAuthentication "authentication" => changed_with_table(PLAIN_TEXT_VALUE_TYPE).with_default(DerivedFromOtherKeys("that of the client; `negotiate` from a service")),
         IncludePortInSpn "include-port-in-spn" => changed_with_table(Flag).default_to_number(0),
     }
+
+    + Node: ReadAt "read-at" => non_windows_key(PLAIN_TEXT_VALUE_TYPE),
 }
