@@ -8,6 +8,7 @@ use crate::decisions::ssis::EffectiveConfig;
 use crate::impact::RoleImpact;
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
+use crate::model::resource::RestartAction;
 use crate::model::unknown::UnknownFact;
 use crate::model::verb::Action;
 use crate::verdict::trial::{Pace, Trial};
@@ -85,9 +86,12 @@ pub(super) fn try_each(estate: &Estate, intent: &Intent, survived: &[&Action]) -
     let faults = (up.iter().map(Action::NodePowerOff))
         .chain(witness.map(|_| Action::WitnessLoss))
         .chain(sites.map(Action::SiteLoss));
-    // A helper never decides whether a role survives.
+    // A helper does not decide whether a role survives, unless its failure fails the role over.
+    let is_harmless = |one: &ResourceId| {
+        estate.is_helper(*one) && estate.resources[*one].restart_action != RestartAction::RestartNotify
+    };
     let mut essential = estate.clone();
-    estate.resources.ids().filter(|one| estate.is_helper(*one)).for_each(|one| stop(&mut essential, one));
+    estate.resources.ids().filter(is_harmless).for_each(|one| stop(&mut essential, one));
     let mut trial = Trial::new(essential);
     let simulate = |fault| {
         let mut loss = Loss { fault, consequences: Vec::new(), doubt: None, outages: Vec::new() };

@@ -124,8 +124,10 @@ impl<'a, T> Component<'a, T> {
 
     /// Returns whether its faults interrupt only a helper of a database, which decides nothing.
     pub fn is_helper(&self, estate: &Estate) -> bool {
-        !self.damage.is_empty()
-            && self.damage.values().flat_map(|hit| &hit.resources).all(|one| estate.is_helper(*one))
+        // Its hung DLL can briefly interrupt other roles, so only the worst harm counts.
+        let worst = worst_damage_and_outage(&self.damage).0;
+        let hits = self.damage.values().filter(|hit| Some(hit.harm) == worst);
+        worst.is_some() && hits.flat_map(|hit| &hit.resources).all(|one| estate.is_helper(*one))
     }
 
     /// Counts the component's faults that interrupt a role.

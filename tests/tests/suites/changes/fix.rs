@@ -89,18 +89,23 @@ fn embedded<'a>(plan: &'a Json, which: &str) -> &'a str {
 }
 
 /// Asks `what-if` and `validate`, which know nothing of cures: the node losses that are not survived, each
-/// with a role that stays offline, and the codes of the errors.
+/// with a role that stays offline, and whether there is an error.
 fn troubles(estate: &str) -> BTreeSet<String> {
     let (files, mut all) = (Change::between(estate, ""), BTreeSet::new());
+    all.extend((files.run("validate @current.toml").code != 0).then(|| "error".to_owned()));
     for node in estate.parse::<toml::Table>().unwrap()["node"].as_array().unwrap() {
         let node = node["name"].as_str().unwrap();
         let said = files.run(&format!("what-if @current.toml lose {node} --format json"));
+        if said.out.is_empty() && all.contains("error") {
+            break;
+        }
         let answer = serde_json::from_str::<Json>(&said.out).unwrap()["answer"].take();
-        let offline = answer["roles"].as_array().unwrap().iter().filter(|role| role["offline_ms"].is_null());
+        let offline =
+            answer["roles"].as_array().into_iter().flatten().filter(|role| role["offline_ms"].is_null());
         all.extend(offline.map(|role| format!("{node}: {}", role["role"].as_str().unwrap())));
         all.extend((!answer["verdict"].as_str().unwrap().starts_with("yes")).then(|| node.to_owned()));
     }
-    all.extend((files.run("validate @current.toml").code != 0).then(|| "error".to_owned()));
+
     all
 }
 
