@@ -87,6 +87,15 @@ pub fn regressions_after_change(before: (&Estate, &World), after: (&Estate, &Wor
     routes.iter().zip(earlier_routes.as_ref().unwrap_or(&routes)).filter_map(change).collect()
 }
 
+/// Counts the call chains that are certain to fail with the stated owner nodes.
+pub(crate) fn count_broken_chains(estate: &Estate) -> usize {
+    let is_broken = |route: &&CallRoute| {
+        let stated = RolePlacement::from_stated_owners(estate, &route.roles());
+        simulate_chain(route, &stated, KdcMode::Windows).verdict.is_broken()
+    };
+    routes_through_services(estate, |_| true).iter().filter(is_broken).count()
+}
+
 /// Lists the distinct failures that working call chains would have if their roles ran on other possible
 /// owners. The returned flag is false if some chain has too many combinations of owners to try.
 pub fn regressions_on_other_owners(estate: &Estate) -> (Vec<ChainRegression>, bool) {

@@ -30,6 +30,7 @@ pub use answer::{ChainAnswer, ChainQuery, MAX_FIX_SEARCHES, MAX_SIMULATIONS_PER_
 pub use assumption::ChainAssumption;
 pub use change::{CallChange, ClientChange, RouteChange, ServiceChange};
 pub use endpoint::ServiceEndpoint;
+pub(crate) use failover::count_broken_chains;
 pub use failover::{
     ChainRegression, regressions_after_change, regressions_after_failover, regressions_on_other_owners,
 };

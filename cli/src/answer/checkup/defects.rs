@@ -34,6 +34,10 @@ pub(super) fn describe(estate: &Estate, defect: &Defect) -> ProblemV1 {
                 format!("Correct the configuration of {name}, and restart it"),
             )
         }
+        Defect::BrokenChains(count) => (
+            format!("{count} {}", singular_or_plural(*count, "chain of calls fails", "chains of calls fail")),
+            "Choose one of the fixes that `callboard hop` simulates".to_owned(),
+        ),
         Defect::NodeDown(node) => {
             let name = format_node(estate, *node);
             (format!("server {name} is down"), format!("Find out why {name} is down, and start it"))

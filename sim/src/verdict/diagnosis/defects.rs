@@ -1,5 +1,6 @@
 //! Finds what is broken in the stated state of a cluster.
 
+use crate::call_chain::count_broken_chains;
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::ssis::EffectiveConfig;
 use crate::impact;
@@ -22,6 +23,8 @@ pub enum Defect {
     Offline(GroupId, Vec<ResourceId>),
     /// A service is Online with a wrong configuration.
     WrongConfiguration(ResourceId, EffectiveConfig),
+    /// This many chains of calls fail.
+    BrokenChains(usize),
     /// A node is down.
     NodeDown(NodeId),
     /// The witness has no vote.
@@ -45,6 +48,7 @@ pub fn find_defects(estate: &Estate) -> Vec<Defect> {
     }
     let wrong = impact::wrong_configurations(estate, &world).into_iter();
     all.extend(wrong.map(|(service, effective)| Defect::WrongConfiguration(service, effective)));
+    all.extend(Some(count_broken_chains(estate)).filter(|count| *count > 0).map(Defect::BrokenChains));
     all.extend(nodes.ids().filter(|node| !nodes[*node].starts_up).map(Defect::NodeDown));
     let witness = estate.cluster.witness.map(|witness| witness.resource);
     all.extend(witness.filter(|one| !estate.resources[*one].starts_online).map(Defect::WitnessOffline));
@@ -104,7 +108,10 @@ pub(super) fn repair(estate: &Estate, defects: &[Defect]) -> Option<Estate> {
             Defect::ReplicaWithoutData(replica) | Defect::ReplicaBehind(replica) => {
                 synchronize(repaired.get_or_insert_with(|| estate.clone()), replica);
             }
-            Defect::NoQuorum | Defect::Offline(..) | Defect::WrongConfiguration(..) => {}
+            Defect::NoQuorum
+            | Defect::Offline(..)
+            | Defect::WrongConfiguration(..)
+            | Defect::BrokenChains(_) => {}
         }
     }
     repaired

@@ -17,7 +17,7 @@ pub struct Intent {
     pub pinned_roles: Vec<GroupId>,
     /// Whether a single failure may cost quorum.
     pub accepts_quorum_loss: bool,
-    /// Whether a failover may lock clients out.
+    /// Whether clients may be refused, now or after a failover.
     pub accepts_refusals: bool,
 }
 

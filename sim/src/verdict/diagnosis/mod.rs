@@ -47,7 +47,8 @@ pub struct Known<'a> {
 impl Diagnosis {
     /// Diagnoses an estate that has a cluster.
     pub fn new(estate: &Estate, intent: &Intent, known: Known<'_>, stop: &AtomicBool) -> Diagnosis {
-        let defects = find_defects(estate);
+        let mut defects = find_defects(estate);
+        defects.retain(|defect| !(intent.accepts_refusals && matches!(defect, Defect::BrokenChains(_))));
         let stated = match defects.contains(&Defect::NoQuorum) {
             true => Vec::new(),
             false => losses::try_each(estate, intent, known.survived),

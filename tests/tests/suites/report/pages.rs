@@ -80,7 +80,7 @@ fn uniform_estate(nodes: usize, roles: usize) -> Overlay {
 fn interchangeable_roles_are_all_named() {
     let shown = first_screen(&page_on(uniform_estate(3, 4), &["e.toml"]));
     assert!(
-        shown.contains("If one of 4 disks fails, \"R0\", \"R1\", \"R2\" or \"R3\" stays offline"),
+        shown.contains("If one of 4 disks fails: \"R0\", \"R1\", \"R2\" or \"R3\" stays offline"),
         "{shown}"
     );
 }
@@ -119,7 +119,7 @@ fn chains_are_drawn_with_the_verdict_of_hop() {
         );
     }
     let shown = first_screen(&page(&["shipped:listener-with-two-accounts"]));
-    assert!(shown.contains("No, if server N1 fails"), "{shown}");
+    assert!(shown.contains("a chain of calls breaks if N1 fails"), "{shown}");
 }
 
 #[test]

@@ -93,7 +93,7 @@ diagnose | grep -v '^By design'
 callboard plan e.toml --change fix --format brief | head -n 2
 #> No mistake found, but not everything is known. It survives the loss of N2 or the witness.
 #> Unknown for N1 only: the result depends on a fact that was not read (`possible-owners` of "IP").
-#> Unknown: `possible-owners` of "IP"; import the output of: Get-ClusterResource | Get-ClusterOwnerNode | Format-List *
+#> Unknown: `possible-owners` of "IP"; run this on any node, and import the output: Get-ClusterResource | Get-ClusterOwnerNode | Format-List *
 #> unknown: No step to plan: no mistake was found, but not everything is known.
 #> Unknown for N1 only: the result depends on a fact that was not read (`possible-owners` of "IP").
 
@@ -103,3 +103,11 @@ echo 'promise = [{ group = "Files", is = "Online", after = "any-one-loss" }]' >>
 callboard sweep e.toml | grep -A 1 'Let N2'
 #>        Let N2 own "IP". Simulated: "Files" then works again within about 40 s.
 #>        Plan it: callboard plan e.toml --change fix
+
+## A chain of calls that fails on the present owner is broken now
+cp "$PROJECT/scenarios/estates/double-hop/listener-with-two-accounts.toml" e.toml
+diagnose | head -n 1
+sed -i 's/owner-node = "N1"/owner-node = "N2"/' e.toml
+diagnose | head -n 1
+#> 1 mistake: a chain of calls breaks if N1 fails: with "Sales" on N2, Anna cannot log on to "Orders".
+#> Broken now: 1 chain of calls fails.

@@ -180,7 +180,7 @@ END
 }
 with_sites West
 #> warning CLU017   s.toml:6: the witness `Witness` is in site `East`, so it fails together with the nodes there
-#>         fix      move the witness to a third site
+#>         fix      if roles must fail over between the sites by themselves, move the witness to a third site; otherwise it belongs in the main site
 #> warning CLU007   shipped:m4w: the cluster can stop if it loses site `East` with the witness in it
 #>         fix      move the witness to a separate site
 with_sites South
@@ -306,7 +306,7 @@ change.share = [{ path = '\\FS1\witness', site = 'North' }, { path = '\\FS1\witn
 change.resource = [{ name = 'Witness', share-path = '\\FS1\witness2' }]
 END
 #> warning CLU017   s.toml:6: the witness `Witness` is in site `East`, so it fails together with the nodes there
-#>         fix      move the witness to a third site
+#>         fix      if roles must fail over between the sites by themselves, move the witness to a third site; otherwise it belongs in the main site
 #> warning CLU007   shipped:m4w: the cluster can stop if it loses site `East` with the witness in it
 #>         fix      move the witness to a separate site
 
