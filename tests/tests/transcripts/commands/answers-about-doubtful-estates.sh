@@ -102,7 +102,7 @@ END
 ask() { callboard what-if estate.toml "$@" --format brief | grep -e '^[a-z-]*:' -e '^Unknown'; }
 ask lose N3
 #> unknown: If N3 loses power, the result depends on a fact that was not read (`owner-node` of "Shop"). What follows assumes the defaults.
-#> Unknown: `owner-node` of "Shop"; import the output of: Get-ClusterGroup | Format-List *
+#> Unknown: `owner-node` of "Shop"; run this on any node, and import the output: Get-ClusterGroup | Format-List *
 ask fail Post
 #> yes: If "Post" fails, role "Mail" ("Post") is offline for 3.5 s and then runs on N2. Role "Shop" stays online.
 
@@ -116,11 +116,11 @@ END
 ask() { callboard what-if estate.toml "$@" --format brief | grep -e '^[a-z-]*:' -e '^Unknown'; }
 ask move Shop
 #> yes: If you move role "Shop", role "Shop" ("Till") is offline for 4 s and then runs on N2.
-#> Unknown: `preferred-owners` of "Shop"; import the output of: Get-ClusterGroup | Get-ClusterOwnerNode | Format-List *
+#> Unknown: `preferred-owners` of "Shop"; run this on any node, and import the output: Get-ClusterGroup | Get-ClusterOwnerNode | Format-List *
 echo "unknown = ['group']" >> estate.toml
 ask pause N3
 #> unknown: If you pause N3, the result depends on a list that was not read (`[[group]]`). What follows assumes the defaults.
-#> Unknown: `group` of the cluster; import the output of: Get-ClusterGroup | Format-List *
+#> Unknown: `group` of the cluster; run this on any node, and import the output: Get-ClusterGroup | Format-List *
 
 ## Unknown votes leave open whether the cluster stops, but only where the stated ones don't suffice
 cat > estate.toml <<'END'
@@ -142,9 +142,9 @@ group = [{ name = 'Shop', owner-node = 'N1', unknown = ['failover-period'] }]
 resource = [{ name = 'Till', type = 'Physical Disk', group = 'Shop', unknown = ['possible-owners'] }]
 END
 callboard sweep estate.toml --format brief | grep '^Unknown'
-#> Unknown: `node-weight` of "N1"; import the output of: Get-ClusterNode | Format-List *
-#> Unknown: `possible-owners` of "Till"; import the output of: Get-ClusterResource | Get-ClusterOwnerNode | Format-List *
-#> Unknown: `cross-subnet-delay` of the cluster; import the output of: Get-Cluster | Format-List *
+#> Unknown: `node-weight` of "N1"; run this on any node, and import the output: Get-ClusterNode | Format-List *
+#> Unknown: `possible-owners` of "Till"; run this on any node, and import the output: Get-ClusterResource | Get-ClusterOwnerNode | Format-List *
+#> Unknown: `cross-subnet-delay` of the cluster; run this on any node, and import the output: Get-Cluster | Format-List *
 
 ## A plan is unknown only if a fact is missing about the roles or votes that it touches
 cat > now.toml <<'END'
@@ -159,12 +159,12 @@ END
 plan() { sed "$1" now.toml > desired.toml; callboard plan now.toml desired.toml --format brief | grep -e '^[a-z-]*:' -e '^Unknown'; }
 plan 's/threshold = 1/threshold = 5/'
 #> unknown: Ready: 1 step. Set FailoverThreshold of Shop to 5. Nothing is interrupted.
-#> Unknown: `possible-owners` of "Till"; import the output of: Get-ClusterResource | Get-ClusterOwnerNode | Format-List *
+#> Unknown: `possible-owners` of "Till"; run this on any node, and import the output: Get-ClusterResource | Get-ClusterOwnerNode | Format-List *
 plan 's/threshold = 2/threshold = 5/'
 #> yes: Ready: 1 step. Set FailoverThreshold of Mail to 5. Nothing is interrupted.
 plan 's/node-weight = 1/node-weight = 0/'
 #> no: Not ready: the gate is closed, for 1 reason.
-#> Unknown: `node-weight` of "N1"; import the output of: Get-ClusterNode | Format-List *
+#> Unknown: `node-weight` of "N1"; run this on any node, and import the output: Get-ClusterNode | Format-List *
 
 ## `hop` says when the directory was not read
 { echo "unknown = ['directory']"; callboard explain shipped:k2d; } | callboard hop - | grep '^Unknown'
@@ -187,11 +187,11 @@ ask witness-loss
 ask offline Witness
 ask fail Witness
 #> unknown: If the witness fails, the result depends on a fact that was not read (`node-weight` of "N2"). What follows assumes the defaults.
-#> Unknown: `node-weight` of "N2"; import the output of: Get-ClusterNode | Format-List *
+#> Unknown: `node-weight` of "N2"; run this on any node, and import the output: Get-ClusterNode | Format-List *
 #> [exit 1]
 #> unknown: If you take "Witness" offline, the result depends on a fact that was not read (`node-weight` of "N2"). What follows assumes the defaults.
-#> Unknown: `node-weight` of "N2"; import the output of: Get-ClusterNode | Format-List *
+#> Unknown: `node-weight` of "N2"; run this on any node, and import the output: Get-ClusterNode | Format-List *
 #> [exit 1]
 #> unknown: If "Witness" fails, the result depends on a fact that was not read (`node-weight` of "N2"). What follows assumes the defaults.
-#> Unknown: `node-weight` of "N2"; import the output of: Get-ClusterNode | Format-List *
+#> Unknown: `node-weight` of "N2"; run this on any node, and import the output: Get-ClusterNode | Format-List *
 #> [exit 1]

@@ -103,7 +103,8 @@ callboard what-if shipped:k2d lose N2 --horizon 15s --format brief | without_bas
 #>    0 s  N2 loses power
 #>    5 s  N1 loses contact with N2
 #> 11.6 s  N1 wins the witness and keeps quorum
-#> 11.6 s  N1 takes over role "ISG"
+#> 11.6 s  role "ISG" moves to N1
+#> 26.6 s  the cluster brings role "ISG" back
 #> To do: Bring N2 back.
 #> Unknown: how it ends; the cluster is still changing when the simulation stops
 
@@ -192,17 +193,17 @@ callboard what-if estate.toml disk-corrupt Data then lose N1 | grep -e '^If' -e 
 callboard explain shipped:k2d | sed '/^dcom-access/d' > estate.toml
 callboard what-if estate.toml client-list C1 store=file-system --format brief | grep -e '^unknown' -e '^Unknown'
 #> unknown: As the cluster is set up, client C1 can list packages in the package folder.
-#> Unknown: who has DCOM access on N2; state it as `dcom-access`
+#> Unknown: who has DCOM access on N2; state it as `dcom-access`, or run collect.ps1 (callboard import --collector) on N2, and import the output
 callboard what-if estate.toml client-list C1 store=file-system --format json | grep -i dcom
 #>         "detail": "dcom-access",
-#>       "who has DCOM access on N2; state it as `dcom-access`"
+#>       "who has DCOM access on N2; state it as `dcom-access`, or run collect.ps1 (callboard import --collector) on N2, and import the output"
 #>       "DCOM permissions on N2: not stated, so callboard assumes that every user has access"
 
 ## A client's request is unknown where the configuration file is
 callboard explain shipped:k2d | sed '/^\[\[resource.file/,/^from/d; s/^volumes = \["P:"\]/&\nunknown = ["file"]/' > estate.toml
 callboard what-if estate.toml client-list C1 store=file-system --format brief | grep -e '^[a-z-]*:' -e '^Unknown'
 #> unknown: As the cluster is set up, it is unknown whether client C1 can list packages in the package folder.
-#> Unknown: which configuration "SSIS" reads; add a copy of "P:\SSIS\MsDtsSrvr.ini.xml" to the estate as `file`
+#> Unknown: which configuration "SSIS" reads; add a copy of "P:\SSIS\MsDtsSrvr.ini.xml" to the estate as `file`, or run collect.ps1 (callboard import --collector) on each node, and import the output
 
 ## A lost access is told even when another role is lost as well
 callboard explain shipped:k2d | sed '0,/^dcom-access.*/s//dcom-access = []/' > estate.toml

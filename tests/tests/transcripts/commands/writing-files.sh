@@ -204,7 +204,7 @@ mkdir build elsewhere
 ln -s ../elsewhere build/prod
 take tests/tests/exports/alma.collected.json
 callboard import alma.collected.json -o build/prod --confine-to build | head -1
-#> Imported cluster ALMA with 3 nodes, 7 roles, 28 resources and 3 accounts into build/prod/estate.toml.
+#> Imported cluster ALMA with 3 nodes, 5 roles, 28 resources and 3 accounts into build/prod/estate.toml.
 rm -r elsewhere/files && ln -s .. elsewhere/files
 callboard import alma.collected.json -o build/prod --confine-to build | head -1
 #> callboard: cannot write `build/prod/files/of-alma2.reg`: a link leads out of the folder of `--confine-to`

@@ -66,7 +66,7 @@ take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
 sed -i '/^\[\[resource.file/,/^rights = \["Modify/d' k2d.toml
 callboard what-if k2d.toml move ISG --format brief | grep -i '^unknown'
 #> unknown: If you move role "ISG", role "ISG" ("SSIS") is offline for 22 s and then runs on N1. Role "SQLG" stays online.
-#> Unknown: which configuration "SSIS" reads; add a copy of "P:\SSIS\MsDtsSrvr.ini.xml" to the estate as `file`
+#> Unknown: which configuration "SSIS" reads; add a copy of "P:\SSIS\MsDtsSrvr.ini.xml" to the estate as `file`, or run collect.ps1 (callboard import --collector) on each node, and import the output
 callboard what-if k2d.toml move ISG --format lines | grep configuration-read
 #> t=17000 service=MsDtsServer130 node=N1 action=configuration-read to="P:\\SSIS\\MsDtsSrvr.ini.xml: no known folder" rule=wsfc:W-GS-02,tension:T14
 # `hop` asks about a store, whatever the file says.
@@ -81,7 +81,7 @@ callboard what-if k2.toml move SQLG --format brief | head -1
 sed -i "1a unknown = ['checkpoint']" k2.toml
 callboard what-if k2.toml move SQLG --format brief | grep -i '^unknown'
 #> unknown: If you move role "SQLG", role "SQLG" ("SQL Server" and "SSIS") is offline for 52 s and then runs on N2.
-#> Unknown: which configuration "SSIS" reads; add what `Get-ClusterCheckpoint` shows as `[[checkpoint]]`
+#> Unknown: which configuration "SSIS" reads; add what `Get-ClusterCheckpoint` shows as `[[checkpoint]]`, or run collect.ps1 (callboard import --collector) on any node, and import the output
 
 ## A checkpoint with a copy of its own is known without the registry of any node
 take scenarios/estates/k2.toml scenarios/estates/k2

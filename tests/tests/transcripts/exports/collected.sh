@@ -61,7 +61,7 @@ import old.json new.json
 #>   old.json: collect.ps1
 #> findings
 #>   old.json:2: `priority` of `Sales` is 1000 here, but 3000 at new.json:2, which the estate has
-#> [[node]]  name = "N1"
+#> [[node]]  name = "N1"  read-at = "2026-03-14T09:00:00Z"
 #> [[group]]  name = "Sales"  priority = 3000
 
 ## A file of a later version of the script is refused

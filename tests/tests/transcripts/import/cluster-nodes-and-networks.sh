@@ -120,21 +120,21 @@ quorum() {
     grep quorum- "$2/estate.toml"
 }
 quorum 'Disk Q' DiskOnly
-#> Imported cluster PROD with 1 role and 1 resource into DiskOnly/estate.toml.
+#> Imported cluster PROD with 1 resource into DiskOnly/estate.toml.
 #> quorum-resource = "Disk Q"
 #> quorum-type = "DiskOnly"
 quorum 'Disk Q' NodeAndDiskMajority
-#> Imported cluster PROD with 1 role and 1 resource into NodeAndDiskMajority/estate.toml.
+#> Imported cluster PROD with 1 resource into NodeAndDiskMajority/estate.toml.
 #> quorum-resource = "Disk Q"
 quorum '' Majority
-#> Imported cluster PROD with 1 role and 1 resource into Majority/estate.toml.
+#> Imported cluster PROD with 1 resource into Majority/estate.toml.
 
 ## A type of quorum that is a number contradicts no other file, because the numbers differ between releases
 echo '{ "Cluster": "PROD", "QuorumResource": "Disk Q", "QuorumType": 3 }' > quorum.json
 printf 'Cluster,QuorumResource,QuorumType\nPROD,Disk Q,DiskOnly\n' > quorum.csv
 printf 'Name,State,OwnerGroup,ResourceType\nDisk Q,Online,Cluster Group,Physical Disk\n' > resources.csv
 callboard import quorum.json quorum.csv resources.csv | sed '/^To do/,$d'
-#> Imported cluster PROD with 1 role and 1 resource into imported/estate.toml.
+#> Imported cluster PROD with 1 resource into imported/estate.toml.
 grep '^quorum' imported/estate.toml
 #> quorum-resource = "Disk Q"
 #> quorum-type = "DiskOnly"

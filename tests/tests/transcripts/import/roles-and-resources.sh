@@ -79,7 +79,7 @@ callboard import part.reg --show not-understood | grep Loader
 ## The core group of a German server is found by its type, or by its witness, and keeps its real name
 printf 'Name,State,GroupType\nAblage,Online,FileServer\nClustergruppe,Online,Cluster\n' > roles.csv
 callboard import roles.csv -o by-type | head -1
-#> Imported a cluster with 2 roles into by-type/estate.toml.
+#> Imported a cluster with 1 role into by-type/estate.toml.
 grep name\ = by-type/estate.toml
 #> name = "Ablage"
 #> name = "Cluster Group"
@@ -110,7 +110,7 @@ Cluster Name,Online,Cluster Group,Network Name
 Old Witness,Offline,Leftovers,File Share Witness
 END
 callboard import resources.csv | head -1
-#> Imported a cluster with 2 roles and 2 resources into imported/estate.toml.
+#> Imported a cluster with 1 role and 2 resources into imported/estate.toml.
 grep -E '^(name|real-name|group) ' imported/estate.toml
 #> name = "Cluster Group"
 #> name = "Leftovers"
