@@ -101,6 +101,9 @@ pub(crate) fn summarize_missing_facts(
         [UnknownFact { of: Object::Cluster, key: key @ ("node" | "group" | "resource" | "network") }] => {
             format!("a list that was not read (`[[{key}]]`)")
         }
+        [UnknownFact { of: Object::Node(node), key: "service" }] => {
+            format!("a fact that was not read (the services of {})", format_node(estate, node))
+        }
         [fact] => format!("a fact that was not read (`{}` of {})", fact.key, object_label(estate, &fact)),
         _ => format!(
             "facts that were not read ({})",

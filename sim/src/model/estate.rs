@@ -183,7 +183,7 @@ impl Estate {
         let starts_like = |prefix: &str| {
             service_name.get(..prefix.len()).is_some_and(|start| start.eq_ignore_ascii_case(prefix))
         };
-        let is_telemetry = info.name.starts_with("SQL Server CEIP")
+        let is_telemetry = info.name.split(' ').any(|word| word == "CEIP")
             || starts_like("SQLTELEMETRY")
             || starts_like("SSASTELEMETRY")
             || starts_like("SSISTELEMETRY");

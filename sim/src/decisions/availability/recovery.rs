@@ -57,7 +57,11 @@ impl AvailabilityGroupView<'_> {
                 && super::listener::has_listener_address_on(self.estate, self.group.resource, node)
         };
         let usable = self.group.replicas.iter().copied().filter(is_usable);
-        let replica = usable.min_by_key(|replica| self.risk_of_going_on_with(*replica))?;
+        // Clients can't reach a replica whose network is down, however complete its data is.
+        let is_unreachable =
+            |replica| self.world.lacks_client_interface(self.estate, self.replica_node(replica));
+        let replica =
+            usable.min_by_key(|replica| (is_unreachable(*replica), self.risk_of_going_on_with(*replica)))?;
         let can_lose_data = !self.has_all_commits(replica);
         let was_forced = self.world.availability_group(self.group.resource).needs_forced_failover;
         let action = if forces_quorum || was_forced || can_lose_data {

@@ -95,7 +95,7 @@ pub(super) fn transfer_ownership(
 ) {
     let from = cx.world.groups[group].owner;
     let now = cx.world.now;
-    cx.world.groups[group].owner = to;
+    set_owner(cx, group, to);
     cx.world.failovers.entry(group).record(now, cause, cx.estate.groups[group].failover_period);
     for resource in &cx.estate.groups[group].resources {
         clear_failure_state_after_move(cx, *resource);
@@ -144,6 +144,14 @@ fn update_after_owner_change(cx: &mut StepContext<'_>, group: GroupId, from: Nod
     failback::schedule_failback_window_opening(cx, group);
 }
 
+fn set_owner(cx: &mut StepContext<'_>, group: GroupId, to: NodeId) {
+    cx.world.groups[group].owner = to;
+    // A drain of that node must look at its groups again.
+    if let Some(drain) = cx.world.drains.get_mut(to) {
+        drain.has_queue = true;
+    }
+}
+
 /// Gives a group a new owner without bringing it online (`wsfc:W-PLC-07`).
 pub(super) fn assign_owner_without_starting(
     cx: &mut StepContext<'_>,
@@ -152,7 +160,7 @@ pub(super) fn assign_owner_without_starting(
     cause: MoveCause,
 ) {
     let from = cx.world.groups[group].owner;
-    cx.world.groups[group].owner = to;
+    set_owner(cx, group, to);
     cx.world.groups[group].queued = false;
     cx.record(Some(to), RecordKind::GroupMoved { group, from, to, cause }, Reason::OwnedOffline);
 }

@@ -97,8 +97,9 @@ impl<'a, T> Survival<'a, T> {
                 .map(|case| (worst_damage_and_outage(&case.damage).0, case.verdict))
                 .collect();
             // A what-if tries the missing facts itself, so they leave only the cases without one in doubt.
-            let is_uncertain =
-                is_unsound || lacks_facts && cases.iter().any(|(_, verdict)| verdict.is_none());
+            // Of merged components, only the first has cases.
+            let is_untried = component.names.len() > 1 || cases.iter().any(|(_, verdict)| verdict.is_none());
+            let is_uncertain = is_unsound || lacks_facts && is_untried;
             component.survives = decide(&cases, is_uncertain, lacks_replay);
         }
         let is_uncertain = lacks_facts || is_unsound;

@@ -46,10 +46,11 @@ fn unread_facts_are_on_the_first_screen_and_nothing_is_called_fine() {
             && shown.contains("Would we lose data? Unknown"),
         "{shown}"
     );
+    // The votes were not read, so the loss of no server is known to be survived.
+    let servers = text(between(&page, ">A server<", ">The network<"));
     assert!(
-        !shown.contains("Yes")
-            && !text(between(&page, "<table class=\"failures\"", "class=\"replays\""))
-                .contains("not affected")
+        !shown.contains("Yes") && servers.contains("unknown") && !servers.contains("not affected"),
+        "{servers}"
     );
 }
 

@@ -1,5 +1,9 @@
 # The advice after a failure is simulated before it is shown.
 
+## A replica whose network is down is not the one to go on with
+callboard what-if shipped:contoso network-cut "Head office LAN" | grep -i '^going on'
+#>
+
 ## After the loss of a site with the witness, two votes must come back; the forced way goes on to the way back
 two_sites
 to_do what-if sites.toml lose Main
