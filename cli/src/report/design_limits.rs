@@ -106,7 +106,10 @@ fn describe_condition(estate: &Estate, parts: &[&Component<'_>]) -> String {
 }
 
 fn recovery(part: &Component<'_>) -> Option<String> {
-    let mut advice = part.worst_replay()?.kept.answer.advice.iter();
-    let first = advice.find(|advice| advice.kind == AdviceKindV1::Recovery);
-    first.map(|advice| advice.text.clone()).or_else(|| first_recovery_advice(part))
+    let advice = part.worst_replay()?.kept.answer.advice.iter();
+    let ways =
+        advice.filter(|advice| advice.kind == AdviceKindV1::Recovery).map(|advice| advice.text.as_str());
+    // A site may be gone for good, so the way without it matters as much as the way that brings it back.
+    let ways: Vec<&str> = ways.take(if part.kind == ComponentKind::Site { 2 } else { 1 }).collect();
+    (!ways.is_empty()).then(|| ways.join(" ")).or_else(|| first_recovery_advice(part))
 }

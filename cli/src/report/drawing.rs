@@ -1,7 +1,7 @@
 //! The drawing of a cluster: sites, nodes, roles on their owner nodes, replicas and the witness.
 
 use callboard_sim::impact;
-use callboard_sim::model::availability_group::ReplicaInstance;
+use callboard_sim::model::availability_group::{ReplicaInstance, SynchronizationState};
 use callboard_sim::model::cluster::WitnessKind;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, NodeSet};
@@ -66,6 +66,8 @@ struct DrawnReplicaV1 {
     is_synchronous: bool,
     /// Whether the replica's failover mode is automatic.
     is_automatic: bool,
+    /// Whether the estate states that it gets no data from the primary.
+    gets_no_data: bool,
 }
 
 #[derive(Serialize, JsonSchema)]
@@ -122,6 +124,7 @@ fn draw_node(estate: &Estate, world: &World, roles: &[GroupId], node: NodeId) ->
             role: estate.groups[estate.resources[replica.availability_group].group].name.clone(),
             is_synchronous: world.replica(id).modes.is_synchronous(),
             is_automatic: world.replica(id).modes.is_automatic(),
+            gets_no_data: replica.synchronization_state == SynchronizationState::NotSynchronizing,
         })
         .collect();
     let more = owned.len().saturating_sub(MAX_DRAWN_ITEMS_PER_NODE)

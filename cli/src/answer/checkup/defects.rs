@@ -81,5 +81,6 @@ pub(super) fn name_replica(estate: &Estate, replica: ReplicaId) -> String {
 /// The lag has grown since it was measured, so it is only a lower bound.
 fn describe_lag(estate: &Estate, replica: ReplicaId) -> String {
     let lag = estate.replicas[replica].estimated_data_loss.filter(|lag| *lag > Millis::ZERO);
-    lag.map(|lag| format!(", and is at least {} behind", display_duration(lag))).unwrap_or_default()
+    lag.map(|lag| format!(", is at least {} behind, and falls further behind", display_duration(lag)))
+        .unwrap_or_default()
 }

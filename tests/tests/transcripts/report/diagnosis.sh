@@ -19,7 +19,7 @@ diagnose
 cp "$PROJECT/scenarios/estates/two-data-centers.toml" e.toml
 sed -i 's/^estimated-data-loss = .*/estimated-data-loss = "9d"\nsynchronization-state = "NOT SYNCHRONIZING"/' e.toml
 diagnose
-#> Broken now: replica N3 of "Orders" gets no data, and is at least 9 days behind.
+#> Broken now: replica N3 of "Orders" gets no data, is at least 9 days behind, and falls further behind.
 #> It survives the loss of any one server, the witness or site "Recovery". Roles are back within about 30 s.
 #> By design, a person must act if site "Main" is lost or if network "Main network" fails. The report has the steps.
 #> To do: Find out why N3 gets no data: read connected_state_desc in sys.dm_hadr_availability_replica_states and suspend_reason_desc in sys.dm_hadr_database_replica_states. Not simulated.
