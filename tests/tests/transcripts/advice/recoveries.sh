@@ -2,7 +2,7 @@
 
 ## A replica whose network is down is not the one to go on with
 callboard what-if shipped:contoso network-cut "Head office LAN" | grep -i '^going on'
-#>
+#> Going on with SQL3 can lose data of Orders: it is asynchronous, and is about 24.6 s behind, with the time in which the primary worked without it.
 
 ## After the loss of a site with the witness, two votes must come back; the forced way goes on to the way back
 two_sites
