@@ -29,7 +29,7 @@ pub(super) fn candidates(exam: &Exam, symptom: &Symptom) -> Vec<Vec<Edit>> {
     };
     match symptom.victim(&exam.estate) {
         Some(HarmedObject::Cluster) if matches!(symptom, Symptom::Error(_)) => {
-            all.extend(for_quorum(&exam.estate))
+            all.extend(for_quorum(&exam.estate));
         }
         Some(victim) => all.push(suggestions_about(exam, victim)),
         None => {}

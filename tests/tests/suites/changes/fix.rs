@@ -1,5 +1,7 @@
 //! `plan --change fix`, and the diagnosis that it shares with `report`.
 
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
 use std::collections::BTreeSet;
 
 use callboard_tests::changes::Change;

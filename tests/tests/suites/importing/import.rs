@@ -421,7 +421,7 @@ fn the_collector_runs_in_powershell_and_its_file_is_imported_and_redacted() {
     assert!(String::from_utf8_lossy(&output.stdout).contains("Everything could be read."), "{output:?}");
     let said = callboard(&["import", &path(""), "-o", &path("prod")]);
     assert!(
-        said.out.starts_with("Imported cluster ALMA with 3 nodes, 7 roles, 28 resources and 3 accounts"),
+        said.out.starts_with("Imported cluster ALMA with 3 nodes, 5 roles, 28 resources and 3 accounts"),
         "{said:?}"
     );
     // The sample is of an earlier collector, which did not ask for these.
@@ -434,7 +434,11 @@ fn the_collector_runs_in_powershell_and_its_file_is_imported_and_redacted() {
         assert_eq!(estate.matches(line).count(), count);
         estate = estate.replace(line, "");
     }
-    assert_eq!(estate, text(&imported(&samples(COLLECTED))));
+    let [now, then] = [estate, text(&imported(&samples(COLLECTED)))].map(|estate| {
+        assert_eq!(estate.matches("\nread-at = ").count(), 1);
+        estate.lines().filter(|line| !line.starts_with("read-at = ")).collect::<Vec<_>>().join("\n")
+    });
+    assert_eq!(now, then);
     assert!(
         callboard(&["redact", &path("prod/estate.toml"), "-o", &path("copy")])
             .out

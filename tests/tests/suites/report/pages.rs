@@ -47,7 +47,7 @@ fn unread_facts_are_on_the_first_screen_and_nothing_is_called_fine() {
         "{shown}"
     );
     // The votes were not read, so the loss of no server is known to be survived.
-    let servers = text(between(&page, ">A server<", ">The network<"));
+    let servers = text(between(&page, ">A server<", "</tbody>"));
     assert!(
         !shown.contains("Yes") && servers.contains("unknown") && !servers.contains("not affected"),
         "{servers}"
