@@ -228,6 +228,16 @@ impl AvailabilitySnapshot {
         }
     }
 
+    /// Makes this snapshot equal to another, copying only what differs.
+    pub(crate) fn reset_to(&mut self, other: &AvailabilitySnapshot) {
+        (self.estate, self.links_are_intact) = (other.estate, other.links_are_intact);
+        self.nodes.clone_from(&other.nodes);
+        self.networks.clone_from(&other.networks);
+        self.groups.clone_from(&other.groups);
+        self.services.clone_from(&other.services);
+        self.resources.clone_from(&other.resources);
+    }
+
     /// Refreshes the snapshot, copying only what has changed.
     pub(crate) fn update(&mut self, world: &World) {
         (self.estate, self.links_are_intact) = (world.estate, world.links.is_intact());

@@ -11,6 +11,21 @@ use crate::model::ids::Id;
 /// The number of items in a chunk, which is the unit that a write copies. The last chunk is padded with
 /// copies of the last item.
 const CHUNK_LEN: usize = 8;
+/// The number of chunks that are compared at once.
+const BLOCK_LEN: usize = 16;
+
+/// Counts the chunks at the start of two lists that they share. This runs after every event and nearly all
+/// are shared, so whole blocks are compared without a branch, which compiles to vector instructions.
+#[inline]
+fn count_shared<T>(these: &[Arc<T>], those: &[Arc<T>]) -> usize {
+    let difference = |(a, b): (&Arc<T>, &Arc<T>)| Arc::as_ptr(a).addr() ^ Arc::as_ptr(b).addr();
+    let blocks = these.as_chunks::<BLOCK_LEN>().0.iter().zip(those.as_chunks::<BLOCK_LEN>().0);
+    let skipped = BLOCK_LEN
+        * blocks
+            .take_while(|(a, b)| a.iter().zip(*b).fold(0, |all, pair| all | difference(pair)) == 0)
+            .count();
+    skipped + these[skipped..].iter().zip(&those[skipped..]).take_while(|pair| difference(*pair) == 0).count()
+}
 
 /// A copy-on-write vector indexed by an id. Clones share each chunk until one of them writes to it.
 pub struct CowIdVec<I, T> {
@@ -70,10 +85,9 @@ impl<I: Id, T> CowIdVec<I, T> {
 
     /// The ids of the items that may differ from those in `other`. All other items are equal.
     pub fn changed_since<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = I> + use<'a, I, T> {
-        // This runs after every event, and nearly all chunks are shared, so they are skipped in a tight loop.
         let next_changed = move |from: usize| {
-            let pairs = self.chunks.get(from..)?.iter().zip(other.chunks.get(from..).unwrap_or_default());
-            let number = from + pairs.take_while(|(mine, theirs)| Arc::ptr_eq(mine, theirs)).count();
+            let number =
+                from + count_shared(self.chunks.get(from..)?, other.chunks.get(from..).unwrap_or_default());
             (number < self.chunks.len()).then_some(number)
         };
         std::iter::successors(next_changed(0), move |number| next_changed(number + 1))
@@ -98,10 +112,10 @@ impl<I, T> Clone for CowIdVec<I, T> {
         self.len = other.len;
         self.chunks.truncate(other.chunks.len());
         let missing = self.chunks.len()..;
-        for (mine, theirs) in self.chunks.iter_mut().zip(&other.chunks) {
-            if !Arc::ptr_eq(mine, theirs) {
-                *mine = Arc::clone(theirs);
-            }
+        let mut number = count_shared(&self.chunks, &other.chunks);
+        while number < self.chunks.len() {
+            self.chunks[number] = Arc::clone(&other.chunks[number]);
+            number += 1 + count_shared(&self.chunks[number + 1..], &other.chunks[number + 1..]);
         }
         self.chunks.extend_from_slice(&other.chunks[missing]);
     }
@@ -189,6 +203,18 @@ mod tests {
         copy[id(9)] = 9;
         assert_eq!(copy, first);
         assert!(!copy.is_same(&first), "equal items in a piece of its own");
+    }
+
+    #[test]
+    fn changes_are_found_in_every_block_and_beyond_the_other_end() {
+        let first: CowIdVec<ResourceId, usize> = (0..600).collect();
+        let mut copy = first.clone();
+        (copy[id(255)], copy[id(599)]) = (0, 0);
+        let changed: Vec<_> = copy.changed_since(&first).collect();
+        assert_eq!(changed, (248..256).chain(592..600).map(id).collect::<Vec<_>>());
+        assert_eq!(first.changed_since(&(0..8).collect()).count(), 600);
+        copy.clone_from(&first);
+        assert!(copy.is_same(&first));
     }
 
     #[test]

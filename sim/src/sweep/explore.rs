@@ -1,6 +1,7 @@
 //! The breadth-first search over fault sequences. Each level adds one fault, and each simulation state is
 //! visited once.
 
+use std::cell::Cell;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
@@ -285,6 +286,7 @@ impl<'a> SweepWorker<'a> {
         // Outages are measured only for single faults.
         let watch =
             (faults == 0).then(|| OutageWatch::new(&sweep.scenario.estate, &sweep.watched_resources, world));
+        let spare_watch = Cell::new(None);
         for fault in &job.faults {
             let action = &sweep.scenario.script[usize::from(*fault)].action;
             if !classes.is_representative(action) {
@@ -298,6 +300,7 @@ impl<'a> SweepWorker<'a> {
                 let place = FaultInjectionContext {
                     world,
                     watch: watch.as_ref(),
+                    spare_watch: &spare_watch,
                     fault_timing: timing,
                     earlier_fault_count: faults,
                     are_all_faults_node_losses: only_losses,

@@ -1,5 +1,7 @@
 //! Injects one fault at one state, and simulates every random outcome of the recovery.
 
+use std::cell::Cell;
+
 use super::encoding::Encoded;
 use super::enumeration::OutcomeEnumeration;
 use super::exhaustive::Exhaustive;
@@ -92,6 +94,8 @@ pub(super) struct FaultInjectionContext<'a> {
     pub world: &'a World,
     /// The outages in that state; `None` if they are not measured.
     pub watch: Option<&'a OutageWatch<'a>>,
+    /// The watch of the last run. Resetting it costs far less than a new copy.
+    pub spare_watch: &'a Cell<Option<OutageWatch<'a>>>,
     /// The timing of the fault, relative to the recovery from the previous one.
     pub fault_timing: FaultTiming,
     /// The number of earlier faults in the sequence.
@@ -171,15 +175,15 @@ fn are_all_node_losses(sweep: &Sweep<'_>, point: &FaultInjectionContext<'_>, fau
     point.are_all_faults_node_losses && FaultClass::of(action) == Some(FaultClass::Nodes)
 }
 
-struct FaultInjection<'a> {
-    sweep: &'a Sweep<'a>,
-    context: &'a FaultInjectionContext<'a>,
+struct FaultInjection<'a, 'b> {
+    sweep: &'b Sweep<'b>,
+    context: &'b FaultInjectionContext<'a>,
     fault: u16,
-    visited_states: &'a Visited,
+    visited_states: &'b Visited,
     are_all_faults_node_losses: bool,
 }
 
-impl<'a> FaultInjection<'a> {
+impl<'a> FaultInjection<'a, '_> {
     /// Simulates the random outcomes of the fault one after the other, up to the limits, and adds their
     /// number to `total`.
     fn simulate_random_outcomes<'s>(
@@ -264,7 +268,8 @@ impl<'a> FaultInjection<'a> {
             Some((earlier, observed, work)) => {
                 run.resume(earlier);
                 found.work_units_used += work;
-                observed.clone()
+                let outage_tracker = self.copy_watch(observed.outage_tracker.as_ref());
+                RunObserver { outage_tracker, promise_checker: observed.promise_checker.clone(), ..*observed }
             }
             None => self.inject(run, found)?,
         };
@@ -286,7 +291,14 @@ impl<'a> FaultInjection<'a> {
         if let (Some(timeline), Some(settled)) = (&mut run.timeline, observed.settled_at) {
             timeline.finish(&run.world, settled, observed.last_deadline);
         }
+        self.context.spare_watch.set(observed.outage_tracker);
         Ok(())
+    }
+
+    fn copy_watch(&self, watch: Option<&OutageWatch<'a>>) -> Option<OutageWatch<'a>> {
+        let Some(mut spare) = self.context.spare_watch.take() else { return watch.cloned() };
+        spare.reset_to(watch?);
+        Some(spare)
     }
 
     /// Injects the fault, and simulates the rest of that instant.
@@ -304,7 +316,7 @@ impl<'a> FaultInjection<'a> {
         Ok(RunObserver {
             last_deadline: promise_checker.latest_deadline(),
             promise_checker,
-            outage_tracker: self.context.watch.cloned(),
+            outage_tracker: self.copy_watch(self.context.watch),
             replayed_choice_count,
             observed_instant_count: 0,
             settled_at: None,

@@ -180,6 +180,17 @@ impl<'a> OutageWatch<'a> {
         }
     }
 
+    /// Makes this watch equal to another one of the same resources, copying only what differs.
+    pub(super) fn reset_to(&mut self, other: &Self) {
+        self.outages.clone_from(&other.outages);
+        self.roles.clone_from(&other.roles);
+        if let Some(((own, _), (other, _))) =
+            self.change_detection_state.as_mut().zip(other.change_detection_state.as_ref())
+        {
+            own.reset_to(other);
+        }
+    }
+
     /// Updates the outages with the current state.
     pub fn observe(&mut self, estate: &Estate, world: &World) {
         let Some((seen, positions)) = &mut self.change_detection_state else {
