@@ -23,10 +23,16 @@ pub(super) fn group_stays_on_lost_owner(cx: &StepContext<'_>, group: GroupId) ->
         Some(ResiliencyLevel::AlwaysIsolate) => true,
     };
     let online = |resource: &ResourceId| cx.world.resources[*resource].state == ResourceState::Online;
+    // A start, a stop or a restart needs the cluster, so it can't go on on a node outside of it.
+    let is_changing = |resource: &ResourceId| {
+        let state = &cx.world.resources[*resource];
+        state.state.is_pending() || state.state == ResourceState::Failed && state.timer.is_some()
+    };
     info.virtual_machine
         && by_level
         && cx.world.groups[group].moving.is_none()
         && info.resources.iter().any(online)
+        && !info.resources.iter().any(is_changing)
 }
 
 /// Marks a removed node as Isolated if it has virtual machines that may still be running.

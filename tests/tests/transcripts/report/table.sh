@@ -42,3 +42,8 @@ callboard report estate.toml -o - | grep -o 'The file does not say.*'
 #> <b>Facts read on 2026-03-14 to 2026-03-16</b>, on N1 and N2.</p>
 #> No difference between estate.toml and later.toml in 28 simulated cases.
 #> The file does not say when its facts were read.
+
+## A role with a virtual machine fails over if its address is being restarted when its node is cut off
+sales '{ name = "N1" }, { name = "N2" }' '{ name = "VM", type = "Virtual Machine", group = "Sales" }'
+callboard what-if estate.toml network-cut N1 | grep '^If'
+#> If the network of N1 fails, role "Sales" ("SQL Server" and "VM") is offline for 44.6 s and then runs on N2.
