@@ -69,6 +69,16 @@ pub(crate) fn remove_replica_statement(group: &str, replica: &str) -> String {
     )
 }
 
+/// Returns a query for one column of a replica's row in `sys.availability_replicas`.
+pub(crate) fn replica_column_query(group: &str, replica: &str, column: &str) -> String {
+    format!(
+        "SELECT r.{column} FROM sys.availability_replicas r JOIN sys.availability_groups g ON g.group_id = \
+         r.group_id WHERE g.name = {} AND r.replica_server_name = {}",
+        quote_literal(group),
+        quote_literal(replica)
+    )
+}
+
 /// Returns a query for the synchronization state of each database of a replica, to be run on the primary.
 pub(crate) fn synchronization_states_query(group: &str, replica: &str) -> String {
     format!(

@@ -1,6 +1,7 @@
 //! `plan/1`: the stored plan, from which the script and the check list are generated and which `gate` checks.
 
 mod call;
+mod sql;
 mod step;
 
 use std::collections::BTreeMap;
@@ -9,6 +10,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 pub(crate) use self::call::{PowerShellArgument, PowerShellCall};
+pub(crate) use self::sql::{SqlActionV1, SqlFactV1};
 pub(crate) use self::step::{
     DocumentationLinkV1, ManualInstructionsV1, PlanChangeV1, SideEffectV1, SimulatedPlanStepV1,
 };

@@ -3,7 +3,7 @@
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::{PowerShellCall, ScriptConditionV1};
+use super::{PowerShellCall, ScriptConditionV1, SqlActionV1};
 
 /// One step of a change plan: a group of changes that must be made together.
 #[derive(Serialize, JsonSchema)]
@@ -29,6 +29,9 @@ pub(crate) struct SimulatedPlanStepV1 {
     /// PowerShell remoting.
     pub(crate) run_on: String,
     pub(crate) seconds: u64,
+    /// Whether the step lasts as long as an update or a person's work, so that `seconds` is no prediction.
+    #[schemars(default)]
+    pub(crate) open_ended: bool,
     /// The resources and services that are offline during or after the step.
     pub(crate) interrupts: Vec<String>,
     /// The interrupted resources and services with their outage times, as display text.
@@ -37,6 +40,9 @@ pub(crate) struct SimulatedPlanStepV1 {
     pub(crate) undo: String,
     /// The reason why the step cannot be undone, if it cannot.
     pub(crate) no_way_back: Option<String>,
+    /// Whether the step is the point of no return: once it is made, the script takes nothing back.
+    #[schemars(default)]
+    pub(crate) point_of_no_return: bool,
     /// A description of the cluster's state after the step.
     pub(crate) now: String,
     /// The usual cause if the step fails.
@@ -76,6 +82,12 @@ pub(crate) struct PlanChangeV1 {
     pub(crate) make: Option<PowerShellCall>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) undo: Option<PowerShellCall>,
+    /// The work in SQL Server that makes the change. The script runs its statements only with `-RunSql`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) sql: Vec<SqlActionV1>,
+    /// The work in SQL Server that takes the change back.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) undo_sql: Vec<SqlActionV1>,
     /// Other settings of the plan that change as a side effect.
     pub(crate) also: Vec<SideEffectV1>,
     /// Whether the value may contain a password, and so is never displayed.

@@ -4,6 +4,7 @@ pub(super) mod by_hand;
 mod call;
 mod manual;
 mod replicas;
+pub(super) mod sql;
 
 use callboard_sim::model::resource::ResourceKind;
 use callboard_validator::change::{

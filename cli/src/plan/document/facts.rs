@@ -41,6 +41,7 @@ pub(super) fn condition_to_json(
             letters.to_string(),
             PowerShellCall::new("Read-DriveLetter").with_text("Name", disk),
         ),
+        StepCondition::Sql(fact) => (fact.what.clone(), fact.is.clone(), commands::sql::read_call(fact)),
         StepCondition::NoPendingRestart(node) => (
             format!("Pending restart of {node}"),
             Value::None.to_string(),

@@ -10,7 +10,7 @@ use super::{facts, join_with_and, reasons, seconds_rounded_up, sources};
 use crate::json::plan::{
     ManualInstructionsV1, PlanChangeV1, PlanInputsV1, PowerShellCall, SideEffectV1, SimulatedPlanStepV1,
 };
-use crate::plan::commands::{self, SettingTransition, by_hand};
+use crate::plan::commands::{self, SettingTransition, by_hand, sql};
 use crate::plan::planner::rehearsal::checks::Checks;
 use crate::plan::planner::rehearsal::conditions::StepCondition;
 use crate::plan::planner::rehearsal::failures::{FailureResult, Recovery};
@@ -69,6 +69,7 @@ fn step_to_json(
         .collect();
     sources.dedup();
     let no_way_back = match step.changes.iter().any(|change| is_old_value_unknown(change, plan)) {
+        _ if step.point_of_no_return.is_some() => step.point_of_no_return.clone(),
         true => Some("the old value was not read".to_owned()),
         false => failures.undo_outage_times.as_ref().err().map(ToString::to_string),
     };
@@ -116,6 +117,8 @@ fn step_to_json(
             false => vec!["The step, its failures and its undo are not simulated.".to_owned()],
         },
         no_way_back,
+        point_of_no_return: step.point_of_no_return.is_some(),
+        open_ended: step.is_open_ended(),
         requires: facts(&conditions.preconditions),
         undo_requires: facts(&conditions.undo_preconditions),
         results: facts(&conditions.postconditions),
@@ -291,6 +294,8 @@ fn change_to_json(
         cluster_after: &change.cluster_before,
         is_undo: true,
     };
+    let (sql, undo_sql) =
+        (sql::sql_actions(&to_setting_transition(change)), sql::sql_actions(&undo_transition));
     let (make, by_hand) =
         (change.lifecycle != Lifecycle::Removed).then(|| commands(to_setting_transition(change))).unzip();
     let (undo, undo_by_hand) = (change.lifecycle != Lifecycle::Created && *from != Value::Unknown)
@@ -312,6 +317,8 @@ fn change_to_json(
             })
             .collect(),
         sensitive: matches!(setting, Setting::Property(_, property) if property.may_hold_password()),
+        sql: if make.is_some() { sql } else { Vec::new() },
+        undo_sql: if undo.is_some() { undo_sql } else { Vec::new() },
         make,
         undo,
         by_hand,

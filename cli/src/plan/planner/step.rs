@@ -46,6 +46,8 @@ pub(crate) struct PlanStep {
     pub(crate) changes: Vec<SettingChange>,
     /// Whether the simulation covers the effect of every change in the step. If not, a person does the step.
     pub(crate) is_simulated: bool,
+    /// Why nothing can be taken back once this step is made, if that is so.
+    pub(crate) point_of_no_return: Option<String>,
 }
 
 /// Returns the kind and name of the object that a setting belongs to.
@@ -222,6 +224,11 @@ pub(crate) fn time_between(before: &LiveCluster, after: &LiveCluster) -> Millis 
 }
 
 impl PlanStep {
+    /// Returns true if the step lasts as long as an update or a person's work.
+    pub(crate) fn is_open_ended(&self) -> bool {
+        self.changes.iter().any(|change| matches!(change.setting, Setting::Update(_)))
+    }
+
     pub(crate) fn cluster_before(&self) -> &LiveCluster {
         &self.changes[0].cluster_before
     }

@@ -67,7 +67,7 @@ fn rename_step(cluster: &LiveCluster, kind: Kind, old: &str, new: &str) -> Resul
     let change =
         SettingChange::simulate(cluster, &setting, &Value::Text(new.to_owned()), Lifecycle::Kept, &[])?;
     let title = format!("Rename the {} {old} to {new}", kind.display_name());
-    Ok(PlanStep { title, changes: vec![change], is_simulated: true })
+    Ok(PlanStep { title, changes: vec![change], is_simulated: true, point_of_no_return: None })
 }
 
 fn names_only_in_first(one: &LiveCluster, other: &LiveCluster, kind: Kind) -> Vec<String> {

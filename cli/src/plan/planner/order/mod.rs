@@ -76,7 +76,12 @@ fn simulate_tasks(
         match next {
             Ok((_, changes)) if changes.is_empty() => {}
             Ok((task, changes)) => {
-                steps.push(PlanStep { title: task.title.clone(), changes, is_simulated: false });
+                steps.push(PlanStep {
+                    title: task.title.clone(),
+                    changes,
+                    is_simulated: false,
+                    point_of_no_return: task.point_of_no_return.clone(),
+                });
             }
             Err(blocked) => return (steps, Some(blocked)),
         }

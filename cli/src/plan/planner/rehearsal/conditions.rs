@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting, Value};
 use callboard_validator::words::names::same_name;
 
+use crate::json::plan::SqlFactV1;
 use crate::plan::planner::addresses;
 use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange};
 use crate::plan::planner::workloads::WorkloadIndex;
@@ -22,6 +23,7 @@ pub(crate) enum StepCondition {
         disk: String,
         letters: Value,
     },
+    Sql(SqlFactV1),
 }
 
 /// The conditions that the script checks before a step, before its undo, and after it.

@@ -5,17 +5,19 @@ mod cluster;
 pub(super) mod disks;
 mod instances;
 mod machines;
+mod patch;
 mod regrouping;
 mod replicas;
 mod resources;
 
 use std::collections::BTreeMap;
 
-use callboard_validator::change::{Kind, LiveCluster, Setting, Value};
+use callboard_validator::change::{Kind, Setting, Value};
 use callboard_validator::words::names::folded;
 use callboard_validator::words::names::same_name;
 
 use self::disks::DiskChanges;
+pub(super) use self::patch::rolling_patch_tasks;
 use super::differences::Differences;
 use super::step::{Lifecycle, owning_object};
 
@@ -86,6 +88,8 @@ pub(super) struct Task {
     /// A setting and value that make the task unnecessary: it is skipped if the setting already has the
     /// value.
     pub(super) skip_if_already_set: Option<(Setting, Value)>,
+    /// Why nothing can be taken back once this task is done, if that is so.
+    pub(super) point_of_no_return: Option<String>,
 }
 
 impl Task {
@@ -97,7 +101,13 @@ impl Task {
             provided: Vec::new(),
             required: Vec::new(),
             skip_if_already_set: None,
+            point_of_no_return: None,
         }
+    }
+
+    /// Marks the task as the one after which the script takes nothing back. `why` is a clause.
+    fn point_of_no_return(self, why: &str) -> Task {
+        Task { point_of_no_return: Some(why.to_owned()), ..self }
     }
 
     /// Creates a plan task that changes no setting. Its only purpose is to make one point of progress
@@ -173,39 +183,6 @@ pub(super) fn build_tasks(differences: &Differences) -> Vec<Task> {
         task.writes.last().is_some_and(|(setting, to, _)| differences.should_defer_change(setting, to))
     });
     tasks
-}
-
-/// Builds the tasks that patch one node after the other. Nodes with the fewest resources go first, so that
-/// most resources move only once, to an updated node. Availability groups use the rolling upgrade order
-/// instead.
-pub(super) fn rolling_patch_tasks(cluster: &LiveCluster) -> Vec<Task> {
-    if !cluster.estate().availability_groups.is_empty() {
-        return order_sequentially("patch", replicas::rolling_upgrade_tasks(cluster));
-    }
-    let roles = cluster.estate().groups.iter().filter(|role| !role.core && !role.resources.is_empty());
-    let mut nodes = cluster.description().names(Kind::Node);
-    nodes.sort_by_key(|node| {
-        roles
-            .clone()
-            .filter(|role| cluster.owner(&role.name) == Some(node))
-            .map(|role| role.resources.len())
-            .sum::<usize>()
-    });
-    order_sequentially("patch", nodes.iter().flat_map(|node| node_patch_tasks(cluster, node)).collect())
-}
-
-/// Builds the drain, update and resume tasks for one node; none if the node is down.
-fn node_patch_tasks(cluster: &LiveCluster, node: &str) -> Vec<Task> {
-    let state = Setting::Node(node.to_owned());
-    match cluster.read(&state) {
-        was if was == Value::DOWN => Vec::new(),
-        was => vec![
-            Task::new(format!("Drain {node}")).with_write(state.clone(), Value::PAUSED),
-            Task::new(format!("Update and restart {node}"))
-                .with_write(Setting::Update(node.to_owned()), Value::DONE),
-            Task::new(format!("Resume {node}")).with_write(state, was),
-        ],
-    }
 }
 
 /// Chains plan tasks into a named sequence, in which each waits for the one before it. Sequences with

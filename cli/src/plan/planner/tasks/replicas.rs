@@ -1,7 +1,6 @@
 //! Plan tasks for availability groups with replicas: rolling upgrades, mode changes and failovers.
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
-use callboard_sim::decisions::availability::upgrade::{UpgradeStep, rolling_upgrade};
 use callboard_sim::model::availability_group::{
     AvailabilityMode, FailoverMode, ModeChange, ReplicaInstance, ReplicaLimits, ReplicaModes,
 };
@@ -9,7 +8,7 @@ use callboard_sim::model::ids::ReplicaId;
 use callboard_validator::change::{Key, LiveCluster, ReplicaOperation, ReplicaTask, Setting, Value};
 
 use super::Milestone::*;
-use super::{Task, node_patch_tasks, order_sequentially};
+use super::{Task, order_sequentially};
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::differences::replicas::{
     availability_group_name, availability_groups, group_role_name, manually_changed_replica_keys,
@@ -21,7 +20,11 @@ const TO_ASYNCHRONOUS_COMMIT: ModeChange = ModeChange::Availability(Availability
 const TO_AUTOMATIC_FAILOVER: ModeChange = ModeChange::Failover(FailoverMode::Automatic);
 const TO_MANUAL_FAILOVER: ModeChange = ModeChange::Failover(FailoverMode::Manual);
 
-fn replica_task(group: AvailabilityGroupView<'_>, replica: ReplicaId, operation: ReplicaOperation) -> Task {
+pub(super) fn replica_task(
+    group: AvailabilityGroupView<'_>,
+    replica: ReplicaId,
+    operation: ReplicaOperation,
+) -> Task {
     let (replica, group) =
         (group.estate.replicas[replica].server_name.clone(), availability_group_name(group).to_owned());
     let title = match &operation {
@@ -43,7 +46,7 @@ fn replica_task(group: AvailabilityGroupView<'_>, replica: ReplicaId, operation:
     )
 }
 
-fn set_mode_task(group: AvailabilityGroupView<'_>, replica: ReplicaId, to: ModeChange) -> Task {
+pub(super) fn set_mode_task(group: AvailabilityGroupView<'_>, replica: ReplicaId, to: ModeChange) -> Task {
     let from = match to {
         TO_SYNCHRONOUS_COMMIT => TO_ASYNCHRONOUS_COMMIT,
         TO_ASYNCHRONOUS_COMMIT => TO_SYNCHRONOUS_COMMIT,
@@ -53,48 +56,9 @@ fn set_mode_task(group: AvailabilityGroupView<'_>, replica: ReplicaId, to: ModeC
     replica_task(group, replica, ReplicaOperation::SetMode { from, to })
 }
 
-fn failover_task(group: AvailabilityGroupView<'_>, node: &str) -> Task {
+pub(super) fn failover_task(group: AvailabilityGroupView<'_>, node: &str) -> Task {
     Task::new(format!("Fail {} over to {node}", availability_group_name(group)))
         .with_write(Setting::Owner(group_role_name(group).to_owned()), Value::Text(node.to_owned()))
-}
-
-fn replica_node_name(group: AvailabilityGroupView<'_>, replica: ReplicaId) -> &str {
-    &group.estate.cluster.nodes[group.replica_node(replica)].name
-}
-
-/// Builds the tasks of a rolling upgrade, with the same steps as `what-if patch` (`ag:AG-100`).
-pub(super) fn rolling_upgrade_tasks(cluster: &LiveCluster) -> Vec<Task> {
-    let (estate, world) = (cluster.estate(), cluster.simulation().world());
-    let group_of = |replica: ReplicaId| {
-        availability_groups(cluster)
-            .find(|one| one.group.replicas.contains(&replica))
-            .expect("a replica has a group")
-    };
-    let (mut tasks, mut failovers) = (Vec::new(), 0);
-    for step in rolling_upgrade(estate, world, &[]) {
-        match step {
-            UpgradeStep::SetReplicaMode(replica, to) => {
-                tasks.push(set_mode_task(group_of(replica), replica, to));
-            }
-            UpgradeStep::FailOver(replica) => {
-                let group = group_of(replica);
-                failovers += 1;
-                tasks.push(replica_task(group, replica, ReplicaOperation::Synchronize(failovers)));
-                tasks.push(failover_task(group, replica_node_name(group, replica)));
-            }
-            UpgradeStep::MoveClusteredInstance(role, node) => {
-                let (role, node) = (&estate.groups[role].name, &estate.cluster.nodes[node].name);
-                tasks.push(
-                    Task::new(format!("Move the role {role} to {node}"))
-                        .with_write(Setting::Owner(role.clone()), Value::Text(node.clone())),
-                );
-            }
-            UpgradeStep::PatchNode(node) => {
-                tasks.extend(node_patch_tasks(cluster, &estate.cluster.nodes[node].name));
-            }
-        }
-    }
-    tasks
 }
 
 /// Builds the tasks for all availability groups, as one sequence.

@@ -1,0 +1,56 @@
+//! The JSON types for what a change of `plan/1` does and reads in SQL Server.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+/// One piece of work on an instance of SQL Server.
+#[derive(Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct SqlActionV1 {
+    /// The instance to connect to, as `replica_server_name` has it.
+    pub(crate) server: String,
+    /// One T-SQL statement, to be run alone and in master. Missing for work that only a person can do, such
+    /// as running Setup.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) statement: Option<String>,
+    /// What is true once the work has had its effect. Missing if the cluster shows the effect, or if the
+    /// statement is harmless to repeat.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) effect: Option<SqlFactV1>,
+}
+
+/// A value that the script reads from SQL Server.
+#[derive(Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct SqlFactV1 {
+    /// The name of the setting, which is the same in every change of it.
+    pub(crate) what: String,
+    /// The instances that can answer the query. The first that does is believed.
+    pub(crate) servers: Vec<String>,
+    /// A query with one column.
+    pub(crate) query: String,
+    /// The distinct values that the query must return, sorted and separated by commas, or `none`.
+    pub(crate) is: String,
+}
+
+impl SqlActionV1 {
+    pub(crate) fn run(server: &str, statement: String) -> SqlActionV1 {
+        SqlActionV1 { server: server.to_owned(), statement: Some(statement), effect: None }
+    }
+
+    /// Returns work without a statement, whose effect the script can still read.
+    pub(crate) fn by_person(server: &str, effect: SqlFactV1) -> SqlActionV1 {
+        SqlActionV1 { server: server.to_owned(), statement: None, effect: Some(effect) }
+    }
+
+    pub(crate) fn until(self, effect: SqlFactV1) -> SqlActionV1 {
+        SqlActionV1 { effect: Some(effect), ..self }
+    }
+}
+
+impl SqlFactV1 {
+    /// The value of a query that returns no row, or only NULL.
+    pub(crate) const NONE: &str = "none";
+
+    pub(crate) fn new(what: String, servers: Vec<String>, query: String, is: &str) -> SqlFactV1 {
+        SqlFactV1 { what, servers, query, is: is.to_owned() }
+    }
+}

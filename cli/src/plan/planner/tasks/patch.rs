@@ -1,0 +1,82 @@
+//! Plan tasks that update and restart one node after the other.
+
+use callboard_sim::decisions::availability::AvailabilityGroupView;
+use callboard_sim::decisions::availability::upgrade::{UpgradeStep, rolling_upgrade};
+use callboard_sim::model::ids::ReplicaId;
+use callboard_validator::change::{Kind, LiveCluster, ReplicaOperation, Setting, Value};
+
+use super::replicas::{failover_task, replica_task, set_mode_task};
+use super::{Task, order_sequentially};
+use crate::plan::planner::differences::replicas::availability_groups;
+
+/// Builds the tasks that patch one node after the other. Nodes with the fewest resources go first, so that
+/// most resources move only once, to an updated node. Availability groups use the rolling upgrade order
+/// instead.
+pub(in crate::plan::planner) fn rolling_patch_tasks(cluster: &LiveCluster) -> Vec<Task> {
+    if !cluster.estate().availability_groups.is_empty() {
+        return order_sequentially("patch", rolling_upgrade_tasks(cluster));
+    }
+    let roles = cluster.estate().groups.iter().filter(|role| !role.core && !role.resources.is_empty());
+    let mut nodes = cluster.description().names(Kind::Node);
+    nodes.sort_by_key(|node| {
+        roles
+            .clone()
+            .filter(|role| cluster.owner(&role.name) == Some(node))
+            .map(|role| role.resources.len())
+            .sum::<usize>()
+    });
+    order_sequentially("patch", nodes.iter().flat_map(|node| node_patch_tasks(cluster, node)).collect())
+}
+
+/// Builds the drain, update and resume tasks for one node; none if the node is down.
+fn node_patch_tasks(cluster: &LiveCluster, node: &str) -> Vec<Task> {
+    let state = Setting::Node(node.to_owned());
+    match cluster.read(&state) {
+        was if was == Value::DOWN => Vec::new(),
+        was => vec![
+            Task::new(format!("Drain {node}")).with_write(state.clone(), Value::PAUSED),
+            Task::new(format!("Update and restart {node}"))
+                .with_write(Setting::Update(node.to_owned()), Value::DONE),
+            Task::new(format!("Resume {node}")).with_write(state, was),
+        ],
+    }
+}
+
+fn replica_node_name(group: AvailabilityGroupView<'_>, replica: ReplicaId) -> &str {
+    &group.estate.cluster.nodes[group.replica_node(replica)].name
+}
+
+/// Builds the tasks of a rolling upgrade, with the same steps as `what-if patch` (`ag:AG-100`).
+fn rolling_upgrade_tasks(cluster: &LiveCluster) -> Vec<Task> {
+    let (estate, world) = (cluster.estate(), cluster.simulation().world());
+    let group_of = |replica: ReplicaId| {
+        availability_groups(cluster)
+            .find(|one| one.group.replicas.contains(&replica))
+            .expect("a replica has a group")
+    };
+    let (mut tasks, mut failovers) = (Vec::new(), 0);
+    for step in rolling_upgrade(estate, world, &[]) {
+        match step {
+            UpgradeStep::SetReplicaMode(replica, to) => {
+                tasks.push(set_mode_task(group_of(replica), replica, to));
+            }
+            UpgradeStep::FailOver(replica) => {
+                let group = group_of(replica);
+                failovers += 1;
+                tasks.push(replica_task(group, replica, ReplicaOperation::Synchronize(failovers)));
+                tasks.push(failover_task(group, replica_node_name(group, replica)));
+            }
+            UpgradeStep::MoveClusteredInstance(role, node) => {
+                let (role, node) = (&estate.groups[role].name, &estate.cluster.nodes[node].name);
+                tasks.push(
+                    Task::new(format!("Move the role {role} to {node}"))
+                        .with_write(Setting::Owner(role.clone()), Value::Text(node.clone())),
+                );
+            }
+            UpgradeStep::PatchNode(node) => {
+                tasks.extend(node_patch_tasks(cluster, &estate.cluster.nodes[node].name));
+            }
+        }
+    }
+    tasks
+}
