@@ -39,11 +39,13 @@ pub enum Target {
     ExportLog,
     /// A ZIP archive of exports.
     ExportZip,
+    /// T-SQL: it is read, and its queries are run.
+    Tsql,
 }
 
 impl Target {
     /// Every one.
-    pub const ALL: [Target; 9] = [
+    pub const ALL: [Target; 10] = [
         Target::Estate,
         Target::Scenario,
         Target::IniXml,
@@ -53,6 +55,7 @@ impl Target {
         Target::ExportTree,
         Target::ExportLog,
         Target::ExportZip,
+        Target::Tsql,
     ];
 
     /// The name of the fuzz target and of the folder with its kept inputs.
@@ -67,6 +70,7 @@ impl Target {
             Target::ExportTree => "export_tree",
             Target::ExportLog => "export_log",
             Target::ExportZip => "export_zip",
+            Target::Tsql => "tsql",
         }
     }
 
@@ -84,6 +88,7 @@ impl Target {
                 hold_log(bytes);
             }
             Target::ExportZip => hold_export(&[b"PK\x03\x04", bytes.get(4..).unwrap_or_default()].concat()),
+            Target::Tsql => crate::tsql::hold(&String::from_utf8_lossy(bytes)),
             Target::Commands => drop(crate::command_sequences::hold(bytes)),
         }
     }

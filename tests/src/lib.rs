@@ -23,6 +23,7 @@ pub mod rounds;
 pub mod schemas;
 pub mod small_clusters;
 pub mod traces;
+pub mod tsql;
 pub mod twin;
 
 use std::collections::BTreeMap;

@@ -13,6 +13,7 @@
 //! * [`import::import`] builds an estate from the exports of a real cluster.
 //! * [`logs::LogSet`] finds the incidents in cluster.log, SQL Server's error log and event log exports.
 //! * [`change::LiveCluster`] is a simulated cluster whose settings are read and written one by one.
+//! * [`tsql::read`] reads the T-SQL that creates, changes and queries availability groups.
 //! * [`keys::Key`] lists each key of an estate with its unit, range, default and name in Windows.
 //! * [`what_if::read`] turns an estate and command-line actions into a chain of steps to simulate.
 //!
@@ -39,6 +40,7 @@ pub mod settings;
 pub mod source;
 pub mod survey;
 pub mod syntax;
+pub mod tsql;
 pub mod words;
 
 pub use check::what_if;

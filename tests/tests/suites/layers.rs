@@ -37,7 +37,7 @@ const SIM: &[&str] = &[
 /// The folders of `validator/src`, from the top down.
 const VALIDATOR: &[&str] = &[
     "compat", "import", "logs", "redact", "change", "settings", "check", "lower", "rules", "survey",
-    "reader", "recorded", "finding", "document", "artefact", "syntax", "source", "words",
+    "reader", "recorded", "finding", "document", "artefact", "syntax", "source", "tsql", "words",
 ];
 
 #[test]

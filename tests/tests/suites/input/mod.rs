@@ -8,4 +8,5 @@ pub(crate) mod key_table;
 mod letter_case;
 mod saved_files;
 mod too_much;
+mod tsql;
 mod words;

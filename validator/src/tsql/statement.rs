@@ -1,0 +1,258 @@
+//! The statements that callboard reads, as types. Names are without their quotes.
+
+use callboard_sim::model::availability_group::{AvailabilityMode, FailoverMode};
+use callboard_sim::model::time::Millis;
+use callboard_sim::model::version::SqlVersion;
+
+use super::query::Query;
+
+/// A statement of T-SQL.
+#[derive(Debug, Clone, PartialEq)]
+#[non_exhaustive]
+#[allow(missing_docs, reason = "the fields are names")]
+pub enum Statement {
+    /// `CREATE AVAILABILITY GROUP`.
+    CreateGroup(GroupDefinition),
+    /// `ALTER AVAILABILITY GROUP`.
+    AlterGroup { group: String, action: GroupAction },
+    /// `DROP AVAILABILITY GROUP`.
+    DropGroup(String),
+    /// `ALTER DATABASE ... SET HADR`.
+    SetHadr { database: String, action: HadrAction },
+    /// `ALTER DATABASE ... SET RECOVERY`.
+    SetRecovery { database: String, is_full: bool },
+    /// `CREATE DATABASE`, also of a snapshot.
+    CreateDatabase(String),
+    /// `DROP DATABASE`.
+    DropDatabase { database: String, if_exists: bool },
+    /// `BACKUP DATABASE` or `BACKUP LOG`.
+    Backup { database: String, is_log: bool },
+    /// `RESTORE DATABASE` or `RESTORE LOG`. It recovers the database unless it says `NORECOVERY`.
+    Restore { database: String, is_log: bool, recovers: bool },
+    /// `CREATE ENDPOINT ... FOR DATABASE_MIRRORING`.
+    CreateEndpoint { name: String, port: Option<u16>, is_started: bool },
+    /// `ALTER ENDPOINT ... STATE`.
+    AlterEndpoint { name: String, is_started: bool },
+    /// `CREATE LOGIN ... FROM WINDOWS`.
+    CreateLogin(String),
+    /// `GRANT` or `REVOKE`, on the server or on an endpoint. Permissions are in capitals.
+    Permit { permissions: Vec<String>, endpoint: Option<String>, login: String, is_granted: bool },
+    /// `USE`.
+    Use(String),
+    /// `SET NOCOUNT ON` and other options of a session that change no result.
+    SetSessionOption,
+    /// `WAITFOR DELAY`.
+    Wait(Millis),
+    /// `SELECT`.
+    Select(Box<Query>),
+    /// Any other statement, by its first words in capitals, such as `ALTER EVENT` or `IF`.
+    Other(String),
+}
+
+/// The content of `CREATE AVAILABILITY GROUP`.
+#[derive(Debug, Clone, PartialEq)]
+pub struct GroupDefinition {
+    /// The name of the group.
+    pub name: String,
+    /// The options after `WITH`.
+    pub options: Vec<Setting>,
+    /// The databases after `FOR DATABASE`.
+    pub databases: Vec<String>,
+    /// The replicas; of a distributed group, its two availability groups.
+    pub replicas: Vec<ReplicaDefinition>,
+    /// The listener, if the same statement creates it.
+    pub listener: Option<ListenerDefinition>,
+}
+
+/// A replica with its options.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ReplicaDefinition {
+    /// `HOST` or `HOST\INSTANCE`.
+    pub server: String,
+    /// The options after `WITH`. Those in `PRIMARY_ROLE (...)` and `SECONDARY_ROLE (...)` are listed too.
+    pub options: Vec<Setting>,
+}
+
+impl ReplicaDefinition {
+    /// Returns `AVAILABILITY_MODE`; `None` if it is absent or `CONFIGURATION_ONLY`.
+    pub fn availability_mode(&self) -> Option<AvailabilityMode> {
+        OptionName::AvailabilityMode.value_in(&self.options)?.one_of(AvailabilityMode::NAMED)
+    }
+
+    /// Returns `FAILOVER_MODE`; `None` if it is absent or `EXTERNAL`.
+    pub fn failover_mode(&self) -> Option<FailoverMode> {
+        OptionName::FailoverMode.value_in(&self.options)?.one_of(FailoverMode::NAMED)
+    }
+}
+
+/// A listener with its addresses.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ListenerDefinition {
+    /// The DNS name.
+    pub name: String,
+    /// The static addresses. Empty for `WITH DHCP`.
+    pub addresses: Vec<ListenerAddress>,
+    /// `PORT`, if it is given.
+    pub port: Option<u16>,
+}
+
+/// An address of a listener, as it is written.
+#[derive(Debug, Clone, PartialEq)]
+pub struct ListenerAddress {
+    /// The IPv4 or IPv6 address.
+    pub address: String,
+    /// The subnet mask of an IPv4 address.
+    pub mask: Option<String>,
+}
+
+/// The action of `ALTER AVAILABILITY GROUP`. Each is named as in T-SQL.
+#[derive(Debug, Clone, PartialEq)]
+#[non_exhaustive]
+#[allow(missing_docs, reason = "the names are those of T-SQL")]
+pub enum GroupAction {
+    Set(Vec<Setting>),
+    AddDatabase(Vec<String>),
+    RemoveDatabase(Vec<String>),
+    AddReplica(Vec<ReplicaDefinition>),
+    ModifyReplica(ReplicaDefinition),
+    RemoveReplica(Vec<String>),
+    Join,
+    GrantCreateAnyDatabase,
+    DenyCreateAnyDatabase,
+    Failover,
+    ForceFailover,
+    Offline,
+    AddListener(ListenerDefinition),
+    AddListenerAddress { listener: String, address: ListenerAddress },
+    RemoveListenerAddress { listener: String, address: ListenerAddress },
+    SetListenerPort { listener: String, port: u16 },
+    RestartListener(String),
+    RemoveListener(String),
+}
+
+/// The action of `ALTER DATABASE ... SET HADR`.
+#[derive(Debug, Clone, PartialEq)]
+pub enum HadrAction {
+    /// `AVAILABILITY GROUP = name`.
+    Join(String),
+    /// `OFF`.
+    Off,
+    /// `SUSPEND`.
+    Suspend,
+    /// `RESUME`.
+    Resume,
+}
+
+/// An option of a group or a replica, with a value that the option takes.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Setting {
+    /// The option.
+    pub name: OptionName,
+    /// Its value.
+    pub value: OptionValue,
+}
+
+/// The value of an option.
+#[derive(Debug, Clone, PartialEq)]
+pub enum OptionValue {
+    /// A keyword in capitals. An option that has no value, such as `BASIC`, is `ON`.
+    Word(&'static str),
+    /// A number, in the unit of T-SQL.
+    Number(i64),
+    /// An address.
+    Text(String),
+    /// A routing list. The replicas of an inner list share the load. Empty for `NONE`.
+    Routes(Vec<Vec<String>>),
+}
+
+impl OptionValue {
+    /// Returns the item of `named` that has this keyword.
+    pub fn one_of<T: Copy>(&self, named: &[(&'static str, T)]) -> Option<T> {
+        named.iter().find(|(word, _)| *self == OptionValue::Word(word)).map(|(_, item)| *item)
+    }
+}
+
+/// The list of options in which an option stands.
+#[derive(Debug, Clone, Copy, PartialEq)]
+pub(super) enum Scope {
+    Group,
+    Replica,
+    PrimaryRole,
+    SecondaryRole,
+}
+
+/// The values that an option takes.
+#[derive(Debug, Clone, Copy)]
+pub(super) enum Form {
+    Flag,
+    Words(&'static [&'static str]),
+    Number(i64, i64),
+    Text,
+    Routes,
+}
+
+const MAX_INT: i64 = i32::MAX as i64;
+
+/// Defines the options: `Variant scope "KEYWORD" form, first release;`.
+macro_rules! options {
+    ($($variant:ident $scope:ident $keyword:literal $form:expr, $since:ident;)*) => {
+        /// An option of a group or a replica.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+        #[non_exhaustive]
+        pub enum OptionName {
+            $(#[doc = concat!("`", $keyword, "`.")] $variant,)*
+        }
+
+        pub(super) const OPTIONS: &[(OptionName, Scope, &str, Form, SqlVersion)] = {
+            use Form::{Flag, Number, Routes, Text, Words};
+            &[$((OptionName::$variant, Scope::$scope, $keyword, $form, SqlVersion::$since)),*]
+        };
+    };
+}
+
+options! {
+    AutomatedBackupPreference Group "AUTOMATED_BACKUP_PREFERENCE"
+        Words(&["PRIMARY", "SECONDARY_ONLY", "SECONDARY", "NONE"]), Sql2012;
+    FailureConditionLevel Group "FAILURE_CONDITION_LEVEL" Number(1, 5), Sql2012;
+    HealthCheckTimeout Group "HEALTH_CHECK_TIMEOUT" Number(15_000, u32::MAX as i64), Sql2012;
+    DbFailover Group "DB_FAILOVER" Words(&["OFF", "ON"]), Sql2016;
+    DtcSupport Group "DTC_SUPPORT" Words(&["NONE", "PER_DB"]), Sql2016;
+    RequiredSynchronizedSecondaries Group "REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT" Number(0, 8), Sql2017;
+    ClusterType Group "CLUSTER_TYPE" Words(&["WSFC", "NONE", "EXTERNAL"]), Sql2017;
+    Basic Group "BASIC" Flag, Sql2016;
+    Distributed Group "DISTRIBUTED" Flag, Sql2016;
+    Contained Group "CONTAINED" Flag, Sql2022;
+    ReuseSystemDatabases Group "REUSE_SYSTEM_DATABASES" Flag, Sql2022;
+    AutoseedingSystemDatabases Group "AUTOSEEDING_SYSTEM_DATABASES" Flag, Sql2022;
+    ClusterConnectionOptions Group "CLUSTER_CONNECTION_OPTIONS" Text, Sql2025;
+    EndpointUrl Replica "ENDPOINT_URL" Text, Sql2012;
+    ListenerUrl Replica "LISTENER_URL" Text, Sql2016;
+    AvailabilityMode Replica "AVAILABILITY_MODE"
+        Words(&["ASYNCHRONOUS_COMMIT", "SYNCHRONOUS_COMMIT", "CONFIGURATION_ONLY"]), Sql2012;
+    FailoverMode Replica "FAILOVER_MODE" Words(&["AUTOMATIC", "MANUAL", "EXTERNAL"]), Sql2012;
+    SeedingMode Replica "SEEDING_MODE" Words(&["AUTOMATIC", "MANUAL"]), Sql2016;
+    BackupPriority Replica "BACKUP_PRIORITY" Number(0, 100), Sql2012;
+    SessionTimeout Replica "SESSION_TIMEOUT" Number(5, MAX_INT), Sql2012;
+    SecondaryConnections SecondaryRole "ALLOW_CONNECTIONS" Words(&["NO", "READ_ONLY", "ALL"]), Sql2012;
+    ReadOnlyRoutingUrl SecondaryRole "READ_ONLY_ROUTING_URL" Text, Sql2012;
+    PrimaryConnections PrimaryRole "ALLOW_CONNECTIONS" Words(&["ALL", "READ_WRITE"]), Sql2012;
+    ReadOnlyRoutingList PrimaryRole "READ_ONLY_ROUTING_LIST" Routes, Sql2012;
+    ReadWriteRoutingUrl PrimaryRole "READ_WRITE_ROUTING_URL" Text, Sql2019;
+}
+
+impl OptionName {
+    /// Returns the keyword of the option in T-SQL.
+    pub fn keyword(self) -> &'static str {
+        OPTIONS[self as usize].2
+    }
+
+    /// Returns the first release of SQL Server that has the option.
+    pub fn since(self) -> SqlVersion {
+        OPTIONS[self as usize].4
+    }
+
+    /// Returns the value of the option in a list of settings.
+    pub fn value_in(self, settings: &[Setting]) -> Option<&OptionValue> {
+        settings.iter().find(|setting| setting.name == self).map(|setting| &setting.value)
+    }
+}
