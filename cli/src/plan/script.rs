@@ -6,6 +6,7 @@ use crate::text::powershell::{escape_comment, string_literal_for_script};
 
 const APPLY_SCRIPT_TEMPLATE: &str = include_str!("../../powershell/apply/runner.ps1");
 const POWERSHELL_SETTING_FUNCTIONS: &str = include_str!("../../powershell/apply/settings.ps1");
+const POWERSHELL_RELEASE_FUNCTIONS: &str = include_str!("../../powershell/apply/releases.ps1");
 const ANSIBLE_TASK: &str = include_str!("../../powershell/apply/ansible.yml");
 
 pub(crate) fn render_script(plan: &PlanV1) -> String {
@@ -13,7 +14,9 @@ pub(crate) fn render_script(plan: &PlanV1) -> String {
     for line in APPLY_SCRIPT_TEMPLATE.lines() {
         match line {
             "#PLAN#" => lines.extend(plan_to_powershell(plan)),
-            "#SETTINGS#" => lines.push(POWERSHELL_SETTING_FUNCTIONS.to_owned()),
+            "#SETTINGS#" => {
+                lines.extend([POWERSHELL_SETTING_FUNCTIONS, POWERSHELL_RELEASE_FUNCTIONS].map(str::to_owned))
+            }
             _ => lines.push(line.to_owned()),
         }
     }

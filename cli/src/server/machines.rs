@@ -116,6 +116,7 @@ fn node_services(cluster: &LiveCluster, node: NodeId) -> Vec<Json> {
             entries[at]["Account"] = json!(service_start_name(&service.account));
         }
     }
+    super::releases::add_program_paths(cluster, node, &mut entries);
     entries
 }
 

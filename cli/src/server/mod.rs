@@ -11,6 +11,7 @@ mod machines;
 pub(crate) mod module;
 mod objects;
 mod properties;
+mod releases;
 mod requests;
 
 use std::path::Path;

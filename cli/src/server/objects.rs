@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use callboard_sim::model::ids::{GroupId, NetworkId, NodeId, ResourceId};
 use callboard_sim::model::resource::{MaintenanceMode, ResourceKind};
 use callboard_sim::model::states::NodeStatus;
+use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting};
 use callboard_validator::keys::TableKind;
 use callboard_validator::words::names::same_name;
@@ -45,11 +46,8 @@ pub(super) fn object_guid(cluster: &LiveCluster, kind: Kind, name: &str) -> Stri
         .map_or_else(|| guid_from_text(&format!("{} {name}", kind.display_name())), str::to_owned)
 }
 
-fn windows_build(cluster: &LiveCluster) -> [u32; 4] {
-    WINDOWS_BUILDS
-        .iter()
-        .find(|(release, _)| *release == cluster.estate().cluster.windows.name())
-        .map_or([0; 4], |(_, build)| *build)
+fn windows_build(windows: WindowsVersion) -> [u32; 4] {
+    WINDOWS_BUILDS.iter().find(|(release, _)| *release == windows.name()).map_or([0; 4], |(_, build)| *build)
 }
 
 /// Returns every cluster object, keyed by `TYPE/ID`.
@@ -159,7 +157,7 @@ fn cluster_object(cluster: &LiveCluster) -> Json {
     json!({
         "Name": if estate.cluster.name.is_empty() { &estate.name } else { &estate.cluster.name },
         "Domain": cluster.description().get(Kind::Estate, "")[Key::Directory][Key::Domain],
-        "ClusterFunctionalLevel": windows_build(cluster)[3],
+        "ClusterFunctionalLevel": windows_build(estate.cluster.windows)[3],
         "WitnessDynamicWeight": u8::from(world.votes.witness),
         "AvailableStorage": localized_role(cluster, AVAILABLE_STORAGE),
         "BuiltInAccounts": WindowsLanguage::detect(cluster).built_in_accounts(),
@@ -168,8 +166,8 @@ fn cluster_object(cluster: &LiveCluster) -> Json {
 }
 
 fn node_object(cluster: &LiveCluster, id: NodeId) -> Json {
-    let (node, world, [major, minor, build, _]) =
-        (&cluster.estate().cluster.nodes[id], cluster.simulation().world(), windows_build(cluster));
+    let (node, world) = (&cluster.estate().cluster.nodes[id], cluster.simulation().world());
+    let [major, minor, build, _] = windows_build(node.windows);
     let drain = match world.nodes[id].status {
         NodeStatus::DrainInProgress => "InProgress",
         NodeStatus::DrainCompleted => "Completed",

@@ -9,7 +9,7 @@ use callboard_validator::change::{
 use serde_json::Value as Json;
 
 use super::language::WindowsLanguage;
-use super::{machines, objects, properties};
+use super::{machines, objects, properties, releases};
 
 #[derive(Clone, Copy)]
 pub(super) struct CmdletRequest<'a>(pub(super) &'a Json);
@@ -45,6 +45,7 @@ pub(super) fn execute_cmdlet(cluster: &mut LiveCluster, request: CmdletRequest<'
     } else {
         match request.str_field("do") {
             "set" => properties::set_property(cluster, request)?,
+            "upgrade" => releases::upgrade(cluster, request)?,
             "add-role" | "add-resource" => add_role_or_resource(cluster, request, name)?,
             _ => machines::execute_machine_request(cluster, request)?,
         }

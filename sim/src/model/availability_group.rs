@@ -86,6 +86,8 @@ pub struct Replica {
     /// The permissions that `NT AUTHORITY\SYSTEM` lacks on the replica's SQL Server instance. If `None`, the
     /// assumption `system-permissions` decides (`ag:AG-90`).
     pub missing_permissions: Option<Vec<SystemPermission>>,
+    /// The release of a stand-alone instance, if one of its replicas states it. Else it has that of its node.
+    pub release: Option<SqlVersion>,
 }
 
 impl Replica {

@@ -6,14 +6,15 @@ use super::ids::{IdVec, NetworkId, NodeId, NodeSet, ResourceId, SiteId};
 use super::network::{Network, NetworkRole, Route};
 use super::registry::Values;
 use super::time::{Millis, Timing};
-use super::version::WindowsVersion;
+use super::version::{SqlVersion, WindowsVersion};
 
 /// A Windows failover cluster: its nodes, networks, quorum and cluster-wide settings.
 #[derive(Debug, Clone)]
 pub struct Cluster {
     /// The name of the cluster, which is also the network name in `Cluster Group`.
     pub name: String,
-    /// The Windows Server release, which is the same on all nodes.
+    /// The Windows Server release whose features the cluster has: its functional level. During a rolling
+    /// upgrade, nodes can run the next release.
     pub windows: WindowsVersion,
     /// The nodes of the cluster, in ascending NodeID order.
     pub nodes: IdVec<NodeId, Node>,
@@ -247,6 +248,10 @@ pub struct Node {
     pub dcom: Vec<Access>,
     /// The time at which facts were read on this node, as the estate writes it. It decides nothing.
     pub read_at: Option<String>,
+    /// The Windows Server release on the node.
+    pub windows: WindowsVersion,
+    /// The SQL Server release on the node, if it states one of its own.
+    pub sql_server: Option<SqlVersion>,
 }
 
 impl Cluster {

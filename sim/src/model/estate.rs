@@ -27,7 +27,7 @@ use super::version::SqlVersion;
 pub struct Estate {
     /// The name of the estate, which describes one cluster.
     pub name: String,
-    /// The SQL Server release of the SSIS service.
+    /// The SQL Server release of the SSIS service, and of each instance that has no other.
     pub sql_server: Option<SqlVersion>,
     /// The cluster and its nodes.
     pub cluster: Cluster,

@@ -23,6 +23,7 @@ pub mod object;
 pub mod promise;
 pub mod rates;
 pub mod registry;
+mod releases;
 pub mod resource;
 pub mod scenario;
 pub mod service;

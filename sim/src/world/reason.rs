@@ -361,6 +361,8 @@ reasons! {
     RequiredSecondaries { required: u8 } ("REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT is {required}") &["ag:AG-09"];
     CatalogWentOffline ("SSISDB went offline with its availability group, and packages do not restart automatically")
         &["ag:AG-110"];
+    ReplicaIsOlder ("the replica has an older release of SQL Server, and cannot read the upgraded databases (41142)")
+        &["ag:AG-101"], &[(SqlServerMessage, &[41142])];
 }
 
 /// Describes how long a resource took to come online, including any disk arbitration.

@@ -107,8 +107,8 @@ impl LiveCluster {
             index_by_name: build_name_index(&estate),
             manual_work: ManualTaskStatuses::new(&estate),
             simulation: Simulation::new(estate),
+            spare: Arc::new(spare.with_releases_stated_for(&description)),
             description: Arc::new(description),
-            spare: Arc::new(spare),
             stalled_checkpoints: Vec::new(),
         };
         cluster.copy_registries_from_simulation();

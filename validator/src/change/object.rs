@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::{Index, IndexMut};
 
+use callboard_sim::model::version::WindowsVersion;
 use serde_json::{Value as Json, json};
 
 use crate::document::keys::Key;
@@ -26,6 +27,8 @@ pub(super) struct ObjectMetadata {
     pub(super) node_id: Option<u64>,
     /// The networks that an evicted node is connected to.
     pub(super) networks_before_eviction: Option<Vec<String>>,
+    /// The release of Windows Server that an evicted node runs.
+    pub(super) windows_before_eviction: Option<WindowsVersion>,
     /// Whether a node has had its updates installed and has been restarted.
     pub(super) has_installed_updates: bool,
     /// Whether installing the SSIS service added the node's configuration file, so that uninstalling removes

@@ -5,6 +5,7 @@ use std::fmt;
 use super::description::Kind;
 use super::properties::Property;
 use super::registry::RegistryData;
+use super::releases::Software;
 use super::replicas::ReplicaTask;
 use crate::document::keys::{Key, SettingEffect};
 use crate::survey::dependencies;
@@ -75,6 +76,8 @@ pub enum Setting {
     SqlFilePathsUpdated(String),
     /// Whether a person has completed a manual task on a replica of an availability group.
     ReplicaTaskDone(Box<ReplicaTask>),
+    /// The release of Windows or SQL Server, by its name in an estate.
+    Release(Software),
 }
 
 impl Setting {
@@ -161,6 +164,7 @@ impl fmt::Display for Setting {
             Setting::DiskFilesMoved { from, .. } => write!(f, "Move of the files of {from}"),
             Setting::SqlFilePathsUpdated(resource) => write!(f, "New file paths in {resource}"),
             Setting::ReplicaTaskDone(work) => write!(f, "{work}"),
+            Setting::Release(software) => write!(f, "{software}"),
             Setting::Update(node) => write!(f, "Update of {node}"),
             Setting::Other { kind, name, key: "" } => write!(f, "The {} {name}", kind.display_name()),
             Setting::Other { name, key, .. } if name.is_empty() => write!(f, "The setting {key}"),

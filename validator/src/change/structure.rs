@@ -5,6 +5,7 @@ use std::sync::Arc;
 use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::model::scenario::{Action, ResumeFailback, StartKind, StopKind};
+use callboard_sim::model::version::WindowsVersion;
 use serde_json::{Value as Json, json};
 
 use super::cluster::{LiveCluster, Refusal};
@@ -47,6 +48,12 @@ impl LiveCluster {
         let (source, template) =
             if self.spare.has(Kind::Node, name) { (&self.spare, name) } else { (&self.description, first) };
         let mut node = source.object(Kind::Node, template).cloned().unwrap_or_default();
+        let stated = node.estate_table[Key::NodeWindowsServer].as_str().and_then(WindowsVersion::named);
+        if let Some(release) = node.metadata.windows_before_eviction.take().or(stated) {
+            self.require_admitted(release)?;
+            let differs = release != self.estate().cluster.windows;
+            node.estate_table[Key::NodeWindowsServer] = json!(differs.then(|| release.name()));
+        }
         let is_free =
             |number: &u64| self.estate().cluster.nodes.iter().all(|other| u64::from(other.number) != *number);
         node.metadata.node_id = node.metadata.node_id.into_iter().chain(1..).find(is_free);
@@ -97,6 +104,7 @@ impl LiveCluster {
         let networks = self.estate().cluster.networks.iter().filter(|network| network.nodes.contains(node));
         machine.metadata.networks_before_eviction =
             Some(networks.map(|network| network.name.clone()).collect());
+        machine.metadata.windows_before_eviction = Some(self.estate().cluster.nodes[node].windows);
         let is_evicted_node = |reference: &Json| {
             same_name(text_or_empty(reference), name) || *reference == json!(machine.metadata.node_id)
         };

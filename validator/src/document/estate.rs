@@ -35,11 +35,12 @@ pub struct EstateDocument {
     /// A name for the estate, shown in output. Default: `estate`.
     pub name: Field<String>,
     /// The release of Windows Server on every node: "2008", "2008 R2", "2012", "2012 R2", "2016", "2019",
-    /// "2022" or "2025". Failure detection, quorum, draining and defaults follow it. Required.
+    /// "2022" or "2025". Failure detection, quorum, draining and defaults follow it. If nodes state the next
+    /// release, this is the functional level of the cluster. Required.
     pub windows_server: Field<String>,
-    /// The SQL Server release of the SSIS service: "2005" to "2025". It decides the service name, registry
-    /// key and paths. A resource may run the service of another release only if both are installed. Default:
-    /// unknown.
+    /// The release of SQL Server: "2005" to "2025". Nodes and replicas may state another. For SSIS it decides
+    /// the service name, registry key and paths. A resource may run the SSIS service of another release only
+    /// if both are installed. Default: unknown.
     pub sql_server: Field<String>,
     /// The SSIS service name and registry key that validation expects: "sql2005" to "sql2025", or
     /// "seed-strict". The latter expects `MsDtsServer` and the number 100, as in Microsoft's original

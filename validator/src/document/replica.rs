@@ -41,6 +41,9 @@ pub struct ReplicaDocument {
     /// The permissions of `NT AUTHORITY\SYSTEM` on the instance: any of "ALTER ANY AVAILABILITY GROUP",
     /// "CONNECT SQL" and "VIEW SERVER STATE". The cluster needs all three. Default: all three (assumed).
     pub granted_to_system: Field<Vec<Located<String>>>,
+    /// The release of the replica's stand-alone instance, such as "2022". A secondary that is older than the
+    /// primary receives nothing. Default: that of its node.
+    pub sql_server: Field<String>,
     /// The keys of this table whose values were not read from the real cluster: only "synchronization-state".
     /// A result that depends on it says so.
     pub unknown: Vec<Located<String>>,

@@ -82,7 +82,7 @@ impl Lowering<'_, '_> {
         Cluster {
             name: document.name.text().unwrap_or("").to_owned(),
             windows,
-            nodes: self.lower_nodes(registry),
+            nodes: self.lower_nodes(registry, windows),
             thresholds_are_assumed: windows == WindowsVersion::Ws2012R2
                 && self.survey.has_heartbeat_update().is_none()
                 && (document.same_subnet_threshold.0.is_none()
@@ -313,7 +313,7 @@ impl Lowering<'_, '_> {
         }
     }
 
-    fn lower_nodes(&mut self, registry: &InternedRegistry) -> IdVec<NodeId, Node> {
+    fn lower_nodes(&mut self, registry: &InternedRegistry, level: WindowsVersion) -> IdVec<NodeId, Node> {
         let (mut nodes, mut subnets) = (Vec::new(), Vec::new());
         for index in indexes_in_id_order(&self.ids.nodes) {
             let survey = self.survey;
@@ -339,6 +339,8 @@ impl Lowering<'_, '_> {
                     .collect(),
                 dcom: self.lower_dcom_access(index),
                 read_at: document.read_at.text().map(str::to_owned),
+                windows: facts.windows.unwrap_or(level),
+                sql_server: facts.sql_server,
             });
         }
         nodes.into_iter().collect()

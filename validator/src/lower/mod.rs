@@ -306,6 +306,7 @@ impl Lowering<'_, '_> {
             availability_groups_with_unknown_owners: Vec::new(),
             call_graph: CallGraph::default(),
         };
+        resources::keep_instances_on_their_release(&mut estate);
         self.add_availability_groups(&mut estate);
         self.mark_standby_addresses_persistent(&mut estate);
         estate.call_graph = self.lower_call_graph(&estate);

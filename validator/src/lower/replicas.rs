@@ -148,6 +148,7 @@ impl Lowering<'_, '_> {
             account: facts.service_account.as_ref().map(|account| account.value.clone()),
             listener_account: self.survey.listener_account(facts),
             missing_permissions: facts.missing_permissions.clone(),
+            release: facts.release,
         }
     }
 }

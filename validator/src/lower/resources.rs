@@ -307,6 +307,21 @@ impl Lowering<'_, '_> {
     }
 }
 
+/// Takes the nodes with another release than its owner node off the possible owners of each failover cluster
+/// instance, as Setup does during an upgrade.
+pub(super) fn keep_instances_on_their_release(estate: &mut Estate) {
+    for id in estate.resources.ids() {
+        let resource = &estate.resources[id];
+        if matches!(resource.kind, ResourceKind::SqlServer { .. }) {
+            let release = estate.sql_release_on(estate.groups[resource.group].owner_node);
+            let fits = |node: &NodeId| {
+                release.zip(estate.sql_release_on(*node)).is_none_or(|(one, other)| one == other)
+            };
+            estate.resources[id].possible_owners = resource.possible_owners.iter().filter(fits).collect();
+        }
+    }
+}
+
 /// Returns the assumed time that a resource of this type needs to come online.
 fn default_online_time(of_type: &ResourceTypeInfo, windows: Option<WindowsVersion>) -> Timing {
     Timing::Fixed(match of_type.kind {

@@ -36,8 +36,9 @@ fn availability_group_name<'a>(survey: &'a Survey, replica: &ReplicaFacts) -> &'
 }
 
 fn check_replica_limits(survey: &Survey, replicas: &[ReplicaFacts], findings: &mut Findings<'_>) {
-    let limits = ReplicaLimits::for_release(survey.sql);
-    let release = survey.sql.map(|release| format!(" {release}")).unwrap_or_default();
+    let oldest = replicas.iter().filter_map(|replica| survey.replica_release(replica)).min();
+    let limits = ReplicaLimits::for_release(oldest);
+    let release = oldest.map(|release| format!(" {release}")).unwrap_or_default();
     let beyond = [
         ("replicas", limits.max_replicas, replicas.get(limits.max_replicas)),
         (

@@ -5,11 +5,12 @@ mod storage;
 use std::collections::BTreeSet;
 
 use callboard_sim::model::ids::NodeSet;
-use callboard_sim::model::version::{SSIS_RELEASE_NAMES, SqlVersion, WindowsVersion};
+use callboard_sim::model::version::{SSIS_RELEASE_NAMES, WindowsVersion};
 
 use super::dependencies::Expression;
 use super::placement::Placement;
 use super::registry::CheckpointFacts;
+use super::releases::{parse_sql_field, parse_windows_field};
 use super::*;
 use crate::reader::Reader;
 use crate::reader::names::{parse_keyword_field, report_unknown_name};
@@ -73,6 +74,8 @@ impl Survey {
         survey.resolve_ssis_resources(reader);
         survey.sql_servers = survey.find_sql_servers();
         survey.resolve_replicas(reader);
+        survey.resolve_node_releases(reader);
+        survey.resolve_replica_releases(reader);
         survey.dependency_problems = survey.find_dependency_problems();
         survey.check_name_references(reader);
         survey
@@ -97,18 +100,8 @@ impl Survey {
     }
 
     fn resolve_windows_and_sql_versions(&mut self, document: &EstateDocument, reader: &mut Reader<'_>) {
-        self.windows = parse_keyword_field(
-            reader,
-            &document.windows_server,
-            WindowsVersion::named,
-            &WindowsVersion::ALL.map(|(_, name)| name),
-        );
-        self.sql = parse_keyword_field(
-            reader,
-            &document.sql_server,
-            SqlVersion::named,
-            &SSIS_RELEASE_NAMES.map(|row| row.name),
-        );
+        self.windows = parse_windows_field(reader, &document.windows_server);
+        self.sql = parse_sql_field(reader, &document.sql_server);
         let profiles: Vec<SsisNameProfile> = SSIS_RELEASE_NAMES
             .iter()
             .map(|row| ssis_profile_for_release(row.version))
@@ -193,6 +186,8 @@ impl Survey {
             self.nodes.push(NodeFacts {
                 number: number.unwrap_or_else(|| u16::try_from(position + 1).unwrap_or(u16::MAX)),
                 registry_known: registry.is_some(),
+                windows: parse_windows_field(reader, &node.value.windows_server),
+                sql_server: parse_sql_field(reader, &node.value.sql_server),
                 registry: registry.unwrap_or_default(),
                 services: self.resolve_services(&node.value.service, reader),
                 dcom: node

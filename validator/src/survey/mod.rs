@@ -19,6 +19,7 @@ pub mod paths;
 pub mod placement;
 mod providers;
 pub mod registry;
+mod releases;
 pub(crate) mod replicas;
 pub mod rights;
 pub mod script;
@@ -202,6 +203,10 @@ pub struct NodeFacts {
     pub services: Vec<ServiceFacts>,
     /// The accounts that have remote DCOM access to SSIS. `None` if not stated.
     pub dcom: Option<Vec<String>>,
+    /// The Windows Server release on the node, if the file states a valid one.
+    pub windows: Option<WindowsVersion>,
+    /// The SQL Server release on the node, if it states one of its own.
+    pub sql_server: Option<SqlVersion>,
 }
 
 /// The name of the default network, which connects all nodes if an estate lists no networks.

@@ -3,6 +3,7 @@
 use callboard_sim::model::availability_group::{
     AvailabilityMode, FailoverMode, ReplicaModes, SynchronizationState, SystemPermission,
 };
+use callboard_sim::model::version::SqlVersion;
 
 use super::{NameProblem, ResourceType, ServiceFacts, Survey, folded, same_name};
 use crate::document::estate::ServiceDocument;
@@ -39,6 +40,8 @@ pub(crate) struct ReplicaFacts {
     pub(crate) service_account: Option<Located<String>>,
     /// The SQL Server permissions that `NT AUTHORITY\SYSTEM` lacks. `None` if the estate does not state them.
     pub(crate) missing_permissions: Option<Vec<SystemPermission>>,
+    /// The release that a replica of the same instance states.
+    pub(crate) release: Option<SqlVersion>,
 }
 
 /// The SQL Server instance that hosts a replica.
@@ -217,6 +220,7 @@ impl Survey {
             is_sync_state_unknown: lists_state_as_unknown(document, reader) && stated.is_none(),
             service_account: self.resolve_service_account(instance?, &document.account, reader),
             missing_permissions: find_missing_permissions(document, reader),
+            release: None,
         };
         check_replica_modes(&replica, document, reader);
         Some(replica)

@@ -58,7 +58,7 @@ internal static class Wmi
             case "win32_service":
                 return NodeService.All().Select(s => Make(space, "Win32_Service", null, "Name", s.Name, "DisplayName", s.DisplayName,
                     "State", s.Status.ToString(), "Started", s.Status == ServiceStatus.Running, "StartMode", s.StartType == ServiceStart.Automatic ? "Auto" : s.StartType.ToString(),
-                    "StartName", s.UserName, "ExitCode", 0u, "PathName", null));
+                    "StartName", s.UserName, "ExitCode", 0u, "PathName", s.BinaryPathName));
             case "win32_process":
                 return Machine.Processes().Select(p => Make(space, "Win32_Process", null, "Name", Machine.ProgramOf(p.CommandLine),
                     "ProcessId", (uint)p.Id, "ParentProcessId", (uint)p.Parent, "CreationDate", p.StartTime, "CommandLine", p.CommandLine));

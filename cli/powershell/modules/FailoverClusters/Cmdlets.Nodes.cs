@@ -114,3 +114,16 @@ public class RemoveClusterNodeCommand : NodeCmdlet
             if (Agreed(node.Name, Force)) Session.Ask("remove-node", new { name = node.Name, wait = Limit(Wait) });
     }
 }
+
+[Cmdlet("Update", "ClusterFunctionalLevel"), OutputType(typeof(Cluster))]
+public class UpdateClusterFunctionalLevelCommand : PipedCmdlet
+{
+    [Parameter] public SwitchParameter Force { get; set; }
+    [Parameter] public SwitchParameter WhatIf { get; set; }
+    protected override void Run()
+    {
+        if (WhatIf || !Force && !ShouldContinue("This cannot be undone. Continue?", MyInvocation.MyCommand.Name)) return;
+        Session.Ask("upgrade", new { how = "level" });
+        WriteObject(Mirror.Cluster);
+    }
+}

@@ -15,7 +15,8 @@
         'Remove-ClusterResourceDependency', 'Resume-ClusterNode', 'Resume-ClusterResource', 'Set-ClusterOwnerNode', 'Set-ClusterParameter',
         'Set-ClusterQuorum', 'Set-ClusterResourceDependency', 'Start-ClusterGroup', 'Start-ClusterNode', 'Start-ClusterResource',
         'Stop-ClusterGroup', 'Stop-ClusterNode', 'Stop-ClusterResource', 'Suspend-ClusterNode', 'Suspend-ClusterResource',
-        'Test-ClusterResourceFailure', 'Get-Acl', 'Get-HotFix', 'Get-WinEvent', 'Get-Service', 'New-Service', 'Remove-Service',
+        'Test-ClusterResourceFailure', 'Update-ClusterFunctionalLevel',
+        'Get-Acl', 'Get-HotFix', 'Get-WinEvent', 'Get-Service', 'New-Service', 'Remove-Service',
         'Restart-Service', 'Set-Service', 'Start-Service', 'Stop-Service', 'Get-Partition', 'Set-Partition'
     )
     FunctionsToExport = @(

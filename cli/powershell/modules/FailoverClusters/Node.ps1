@@ -134,7 +134,15 @@ function icacls.exe {
 function setup.exe {
     # That of SQL Server: setup.exe /ACTION=AddNode /INSTANCENAME=SALES, or /ACTION=RemoveNode.
     $line = "$args" -replace '"'
-    if ($line -notmatch '/ACTION=(Add|Remove)Node\b') { throw 'The simulated Setup knows only /ACTION=AddNode and /ACTION=RemoveNode.' }
+    # An upgrade, also that of Windows (setup.exe /auto upgrade), names the release of its media: /RELEASE=2022.
+    if ($line -match '/ACTION=Upgrade\b|/auto upgrade\b') {
+        $product = $line -match '/auto' ? 'windows' : 'sql'
+        $release = $line -match '/RELEASE=([^/]+)' ? $Matches[1].Trim() : ''
+        try { $Machine::Upgrade($product, $release, ($line -match '/INSTANCENAME=(\S+)') ? $Matches[1] : 'MSSQLSERVER'); $global:LASTEXITCODE = 0 }
+        catch { $_.Exception.GetBaseException().Message; $global:LASTEXITCODE = 1 }
+        return
+    }
+    if ($line -notmatch '/ACTION=(Add|Remove)Node\b') { throw 'The simulated Setup knows only /auto upgrade, /ACTION=Upgrade, /ACTION=AddNode and /ACTION=RemoveNode.' }
     $how = $Matches[1].ToLower()
     try { $Machine::RunSetup($how, ($line -match '/INSTANCENAME=(\S+)') ? $Matches[1] : 'MSSQLSERVER'); $global:LASTEXITCODE = 0 }
     catch { $_.Exception.GetBaseException().Message; $global:LASTEXITCODE = 1 }

@@ -20,6 +20,7 @@ public class NodeService(string machine, string name)
     public string DisplayName => name == "ClusSvc" ? "Cluster Service" : name;
     public ServiceStart StartType => Enum.Parse<ServiceStart>(Facts.Text("StartType"));
     public string UserName => Facts.Text("Account");
+    public string BinaryPathName => Facts.Text("PathName");
     public string MachineName => machine;
     public override string ToString() => name;
     public void Refresh() => Session.Refresh();

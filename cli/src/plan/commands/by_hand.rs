@@ -8,7 +8,7 @@ use callboard_validator::change::{
 use callboard_validator::words::accounts::built_in_sid;
 use callboard_validator::words::resource_types::{ResourceType, ResourceTypeInfo};
 
-use super::SettingTransition;
+use super::{SettingTransition, releases};
 use crate::json::plan::PowerShellCall;
 use crate::plan::planner::addresses;
 use crate::plan::planner::step::owning_object;
@@ -96,6 +96,7 @@ pub(in crate::plan) fn console_read_command(setting: &Setting) -> String {
         Setting::Rights { path, .. } => {
             invoke_on_owning_node(setting, &format!("icacls.exe {}", literal(path)))
         }
+        Setting::Release(software) => releases::console_read_command(software).to_owned(),
         Setting::Update(_) => invoke_on_owning_node(setting, "Get-HotFix"),
         Setting::ReplicaTaskDone(_) => REPLICA_QUERY.to_owned(),
         Setting::Other { .. } if setting.key() == Some(Key::Replicas) => REPLICA_QUERY.to_owned(),
@@ -425,6 +426,7 @@ pub(in crate::plan) fn usual_failure_cause(
         Setting::Rights { .. } | Setting::ServiceAccount { .. } => {
             "the account does not exist in this domain."
         }
+        Setting::Release(software) => releases::usual_failure_cause(software),
         Setting::Update(_) => "the restart takes longer than expected.",
         Setting::InstanceSetupOnNode { .. } => {
             "the node waits for a restart, or the cluster has no current validation report."

@@ -3,6 +3,7 @@
 pub(super) mod by_hand;
 mod call;
 mod manual;
+mod releases;
 mod replicas;
 pub(super) mod sql;
 
@@ -132,6 +133,7 @@ pub(super) fn read_setting_call(setting: &Setting, plan: &Plan, origin: &PlanInp
         Setting::Rights { volume, path, account } => {
             file_system_call("Read-Right", volume, path).with_text("Account", account)
         }
+        Setting::Release(software) => releases::read_call(software, &plan.initial_cluster),
         Setting::Update(node) => match &origin.update {
             Some(update) => {
                 PowerShellCall::new("Read-Update").with_text("Node", node).with_text("Id", update)
@@ -300,6 +302,7 @@ pub(super) fn write_setting_call(
         Setting::Rights { volume, path, account } => file_system_call("Set-Right", volume, path)
             .with_text("Account", account)
             .with_text("Letters", if is_removed { "" } else { &text }),
+        Setting::Release(software) => releases::write_call(software, transition),
         Setting::Update(node) => manual_task_call(&format!(
             "{} {} on {node}, restart it, and wait until the cluster shows it as Paused.",
             if is_removed { "Remove" } else { "Install" },

@@ -4,6 +4,7 @@ mod facts;
 mod origin;
 mod procedure;
 mod reasons;
+mod releases;
 mod sources;
 mod steps;
 
@@ -171,6 +172,9 @@ fn join_with_and(items: impl IntoIterator<Item = impl ToString>) -> String {
 fn plan_title(plan: &Plan, origin: &PlanInputsV1) -> String {
     if origin.desired.is_none() {
         return "Update the nodes one after the other".to_owned();
+    }
+    if let Some(title) = releases::upgrade_title(plan) {
+        return title;
     }
     if let Some(ssis) = procedure::created_ssis_resource(plan) {
         return format!(

@@ -5,7 +5,7 @@ use callboard_validator::change::Setting;
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
-use super::join_with_and;
+use super::{join_with_and, releases};
 use crate::json::plan::{PlanSafetyGateV1, PlanWarningV1, SafetyCheckProblemV1, WarningWeight};
 use crate::plan::commands::by_hand;
 use crate::plan::planner::gate::SafetyGate;
@@ -63,6 +63,7 @@ fn warning_weight(warning: &PlanWarning) -> WarningWeight {
         | AddressInNewSubnet(_)
         | PendingFailback(_)
         | NoCheckpointCmdlets(_) => WarningWeight::Caution,
+        Release(warning) => releases::weight(warning),
         PromiseNotKept(_) => WarningWeight::Note,
     }
 }
@@ -94,7 +95,11 @@ pub(super) fn describe_failure_event(event: &FailureEvent) -> String {
     }
 }
 
-fn plan_wide_safety_problem(kind: &'static str, objects: &[&String], text: String) -> SafetyCheckProblemV1 {
+pub(super) fn plan_wide_safety_problem(
+    kind: &'static str,
+    objects: &[&String],
+    text: String,
+) -> SafetyCheckProblemV1 {
     SafetyCheckProblemV1 {
         kind,
         step: None,
@@ -103,7 +108,7 @@ fn plan_wide_safety_problem(kind: &'static str, objects: &[&String], text: Strin
     }
 }
 
-fn safety_problem_at_step(
+pub(super) fn safety_problem_at_step(
     step: usize,
     kind: &'static str,
     objects: &[&String],
@@ -131,6 +136,7 @@ fn describe_hard_blocker(obstacle: &HardPlanBlocker) -> SafetyCheckProblemV1 {
             &[],
             format!("The step \"{title}\" cannot be done: {why}."),
         ),
+        HardPlanBlocker::ReleaseCannotFollow(obstacle) => releases::describe_obstacle(*obstacle),
         HardPlanBlocker::WitnessPathMissing => plan_wide_safety_problem(
             "witness-path",
             &[],
@@ -186,6 +192,9 @@ fn describe_overridable_blocker(objection: &OverridableBlocker) -> SafetyCheckPr
                  Look at `owner-node`, possible owners, networks and services."
             ),
         ),
+        OverridableBlocker::UnsupportedRelease { windows, sql } => {
+            releases::describe_unsupported(*windows, *sql)
+        }
         OverridableBlocker::WorkloadsLeftOffline(names) => plan_wide_safety_problem(
             "left-offline",
             &Vec::from_iter(names),
@@ -311,6 +320,7 @@ fn describe_plan_warning(caution: &PlanWarning) -> SafetyCheckProblemV1 {
             &[],
             format!("A promise is not kept, before or after: {promise}."),
         ),
+        PlanWarning::Release(warning) => releases::describe_warning(warning),
         PlanWarning::ClientRequestRefused(refusal) => {
             plan_wide_safety_problem("client-refused", &[], format!("Afterwards {refusal}."))
         }
@@ -465,6 +475,7 @@ fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheckProblemV1 {
                 "The role {role} must start again. Its resources were not read, so its outage is unknown."
             ),
         ),
+        PlanUncertainty::UnknownSqlRelease(windows) => releases::describe_unknown_release(*windows),
         PlanUncertainty::AddressNotInDns(name) => plan_wide_safety_problem(
             "dns-registration",
             &[name],

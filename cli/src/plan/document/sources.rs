@@ -1,7 +1,7 @@
 //! Links to Microsoft's documentation for each kind of change.
 
 use callboard_sim::model::availability_group::ModeChange;
-use callboard_validator::change::{Key, Kind, ReplicaOperation, Setting, Value};
+use callboard_validator::change::{Key, Kind, ReplicaOperation, Setting, Software, Value};
 
 use crate::json::plan::DocumentationLinkV1;
 use crate::plan::planner::step::SettingChange;
@@ -58,6 +58,14 @@ const ROLLING_UPGRADE_PAGE: (&str, &str) = (
     "Upgrade availability group replicas",
     "sql/database-engine/availability-groups/windows/upgrading-always-on-availability-group-replica-instances",
 );
+const WINDOWS_UPGRADE_PAGE: (&str, &str) = (
+    "Cluster operating system rolling upgrade",
+    "windows-server/failover-clustering/cluster-operating-system-rolling-upgrade",
+);
+const INSTANCE_UPGRADE_PAGE: (&str, &str) = (
+    "Upgrade a failover cluster instance",
+    "sql/sql-server/failover-clusters/windows/upgrade-a-sql-server-failover-cluster-instance",
+);
 const ALTER_AVAILABILITY_GROUP_PAGE: (&str, &str) =
     ("ALTER AVAILABILITY GROUP", "sql/t-sql/statements/alter-availability-group-transact-sql");
 
@@ -80,6 +88,9 @@ pub(super) fn documentation_links(change: &SettingChange) -> Vec<DocumentationLi
         (Setting::Update(_), _) if !change.cluster_before.estate().availability_groups.is_empty() => {
             &[ROLLING_UPGRADE_PAGE]
         }
+        (Setting::Release(Software::SqlServer { instance: Some(_), .. }), _) => &[ROLLING_UPGRADE_PAGE],
+        (Setting::Release(Software::SqlServer { .. }), _) => &[INSTANCE_UPGRADE_PAGE],
+        (Setting::Release(_), _) => &[WINDOWS_UPGRADE_PAGE],
         (Setting::Update(_), _) => &[CLUSTER_AWARE_UPDATING_PAGE],
         (Setting::SqlFilePathsUpdated(_), _) => {
             &[DEPENDENCIES_PAGE, USER_DATABASES_PAGE, SYSTEM_DATABASES_PAGE]

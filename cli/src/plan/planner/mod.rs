@@ -9,11 +9,12 @@
 //! | `rehearsal` | [`Rehearsal`]: what failures, undos and moves would do |
 //! | `gate` | [`SafetyGate`]: the reasons against running the plan |
 //!
-//! All stages share `workloads`, `step`, `services` and `addresses`. `verdict` and `position` read the
+//! All stages share `workloads`, `step`, `databases`, `services` and `addresses`. `verdict` and `position` read the
 //! finished [`Plan`].
 
 pub(crate) mod addresses;
-mod differences;
+pub(crate) mod databases;
+pub(crate) mod differences;
 pub(crate) mod gate;
 pub(crate) mod order;
 pub(crate) mod position;
@@ -76,7 +77,9 @@ pub(crate) struct Plan {
 /// Finds the steps that take the current estate to the goal, simulates them, and runs the safety checks.
 pub(crate) fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result<Plan, Refusal> {
     let (desired, renames) = match goal {
-        PlanGoal::ReachDesiredEstate { desired, renames } => (desired.clone(), &renames[..]),
+        PlanGoal::ReachDesiredEstate { desired, renames } => {
+            (desired.clone().with_releases_stated_for(&current), &renames[..])
+        }
         PlanGoal::PatchNodes { .. } => (current.clone(), &[][..]),
     };
     let start = LiveCluster::new(current, desired.clone())?;
@@ -84,7 +87,7 @@ pub(crate) fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result
 
     let differences = Differences::between(&start, &desired, renames)?;
     let (tasks, can_undo_updates) = match goal {
-        PlanGoal::ReachDesiredEstate { .. } => (tasks::build_tasks(&differences), true),
+        PlanGoal::ReachDesiredEstate { .. } => (tasks::tasks_in_phases(&differences)?, true),
         PlanGoal::PatchNodes { can_be_removed } => (tasks::rolling_patch_tasks(&start), *can_be_removed),
     };
     let order = Order::of(tasks, &differences);

@@ -139,6 +139,7 @@ fn export_reliably_shows_setting(export: &LiveCluster, setting: &Setting) -> boo
     match setting {
         Setting::Folder(..) => export.read(setting) != Value::None,
         Setting::File(..) | Setting::Rights { .. } => is_specified_in_estate(export, setting),
+        Setting::Release(_) => export.is_known(setting),
         // An export contains only some of the manually changed keys.
         Setting::Other { .. } => is_specified_in_estate(export, setting) || !export.is_known(setting),
         _ => true,

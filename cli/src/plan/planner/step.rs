@@ -73,6 +73,7 @@ pub(crate) fn owning_object(setting: &Setting) -> (Kind, &str) {
         }
         Setting::ReplicaTaskDone(work) => (Kind::Resource, &work.availability_group),
         Setting::Property(name, property) => (property.of, name),
+        Setting::Release(software) => software.node().map_or((Kind::Cluster, ""), |node| (Kind::Node, node)),
         Setting::Witness => (Kind::Quorum, ""),
         Setting::Other { kind, name, .. } | Setting::ObjectName { kind, new: name, .. } => (*kind, name),
     }
@@ -226,7 +227,8 @@ pub(crate) fn time_between(before: &LiveCluster, after: &LiveCluster) -> Millis 
 impl PlanStep {
     /// Returns true if the step lasts as long as an update or a person's work.
     pub(crate) fn is_open_ended(&self) -> bool {
-        self.changes.iter().any(|change| matches!(change.setting, Setting::Update(_)))
+        self.changes.iter().any(|change| change.setting.serviced_node().is_some())
+            || !self.database_upgrades().is_empty()
     }
 
     pub(crate) fn cluster_before(&self) -> &LiveCluster {

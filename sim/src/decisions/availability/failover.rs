@@ -52,6 +52,7 @@ impl AvailabilityGroupView<'_> {
                 Err(Reason::QuorumWasForced)
             }
             _ if self.has_all_commits(replica) => Ok(()),
+            _ if self.is_older_than_primary(replica) => Err(Reason::ReplicaIsOlder),
             _ if !self.is_synchronous(replica) => Err(Reason::ReplicaIsAsynchronous),
             _ if self.world.replica(replica).is_suspended => Err(Reason::ReplicaIsSuspended),
             _ => Err(Reason::ReplicaIsNotSynchronized),

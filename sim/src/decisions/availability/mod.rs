@@ -13,6 +13,7 @@ use crate::model::availability_group::{
 };
 use crate::model::estate::Estate;
 use crate::model::ids::{NodeId, NodeSet, ReplicaId, ResourceId};
+use crate::model::version::SqlVersion;
 use crate::world::replicas::ReplicaSessionState;
 use crate::world::{ClusterService, ResourceState, World};
 
@@ -122,10 +123,29 @@ impl<'a> AvailabilityGroupView<'a> {
             && self.is_replica_up(self.primary())
     }
 
-    /// Returns whether a secondary replica is up and has a network route to the primary.
+    /// Returns the release of a replica's SQL Server instance, if the estate states it.
+    pub fn release(self, replica: ReplicaId) -> Option<SqlVersion> {
+        self.estate.replicas[replica]
+            .release
+            .or_else(|| self.estate.sql_release_on(self.replica_node(replica)))
+    }
+
+    /// Returns the oldest release among the replicas, which limits the options of the group.
+    pub fn oldest_release(self) -> Option<SqlVersion> {
+        self.group.replicas.iter().filter_map(|replica| self.release(*replica)).min()
+    }
+
+    /// Returns whether a replica has an older release than the primary, whose log it then cannot read
+    /// (`ag:AG-101`).
+    pub fn is_older_than_primary(self, replica: ReplicaId) -> bool {
+        self.release(replica).is_some_and(|own| Some(own) < self.release(self.primary()))
+    }
+
+    /// Returns whether a secondary replica is up, has a network route to the primary, and can read its log.
     pub(crate) fn reaches_primary(self, replica: ReplicaId) -> bool {
         let (from, to) = (self.replica_node(replica), self.replica_node(self.primary()));
         self.is_replica_up(replica)
+            && !self.is_older_than_primary(replica)
             && (from == to || self.world.links.can_communicate(&self.estate.cluster, from, to))
     }
 
@@ -142,7 +162,8 @@ impl<'a> AvailabilityGroupView<'a> {
 
     /// Returns whether a replica has every committed transaction.
     pub fn has_all_commits(self, replica: ReplicaId) -> bool {
-        replica == self.primary() || self.world.replica(replica).is_failover_ready
+        replica == self.primary()
+            || self.world.replica(replica).is_failover_ready && !self.is_older_than_primary(replica)
     }
 
     /// Returns whether the availability group is online but cannot commit, because too few secondaries are

@@ -135,7 +135,7 @@ fn check_mode_change(
     let modes = change.apply_to(cx.world.replica(replica).modes);
     let all =
         group.replicas.iter().map(|one| if *one == replica { modes } else { cx.world.replica(*one).modes });
-    let limits = ReplicaLimits::for_release(cx.estate.sql_server);
+    let limits = ReplicaLimits::for_release(availability_group_view(cx, group).oldest_release());
     let is_too_many = match change {
         ModeChange::Availability(_) => {
             modes.is_synchronous()

@@ -67,6 +67,12 @@ pub struct NodeDocument {
     /// The time at which the collector ran on this node, such as `2026-03-14T20:00:00Z`. `import` writes it,
     /// pages show it, and `diff` ignores it. Default: none.
     pub read_at: Field<String>,
+    /// The release of Windows Server on this node during a rolling upgrade, such as "2019". Default: that of
+    /// the estate.
+    pub windows_server: Field<String>,
+    /// The release of the SQL Server instances on this node during an upgrade, such as "2022". A failover
+    /// cluster instance runs only on nodes with the release of its owner node. Default: that of the estate.
+    pub sql_server: Field<String>,
     /// Services installed on the node.
     pub service: Vec<Located<ServiceDocument>>,
     /// Files on the node's own disks.

@@ -110,6 +110,7 @@ const AVAILABILITY_GROUP_TYPES: &[ResourceType] = &[AvailabilityGroup];
 const TYPES_WITH_SQL_DIAGNOSTICS: &[ResourceType] = &[SqlServer, AvailabilityGroup];
 
 const CANNOT_RENAME_HELP: &str = "names cannot change during a simulation";
+const CANNOT_UPGRADE_HELP: &str = "state the release in the estate; `callboard plan` rehearses an upgrade";
 const CANNOT_CHANGE_FOLDERS_HELP: &str = "folders cannot change during a simulation";
 const CANNOT_SET_INITIAL_STATE_HELP: &str =
     "it sets only the initial state; use `online`, `offline`, `node-start` or `node-stop`";
@@ -563,4 +564,9 @@ keys! {
     }
 
     + Node: ReadAt "read-at" => non_windows_key(PLAIN_TEXT_VALUE_TYPE),
+    + Node: NodeWindowsServer "windows-server" => set_manually(Text(M::WindowsRelease)).read_from_export(L::Nodes)
+        .with_default(DerivedFromOtherKeys("that of the estate")).not_settable(CANNOT_UPGRADE_HELP),
+    + Node: NodeSqlServer "sql-server" => set_manually(Text(M::SqlRelease))
+        .with_default(DerivedFromOtherKeys("that of the estate")).not_settable(CANNOT_UPGRADE_HELP),
+    + Replica: ReplicaSqlServer "sql-server" => changed_with_table(Text(M::SqlRelease)).with_default(DerivedFromOtherKeys("that of its node")),
 }

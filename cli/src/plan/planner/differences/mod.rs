@@ -1,6 +1,7 @@
 //! Stage 1: finds the objects to rename and the settings to change. A setting that the desired estate does
 //! not specify keeps its current value.
 
+pub(crate) mod releases;
 mod renames;
 pub(super) mod replicas;
 
@@ -12,6 +13,7 @@ use callboard_validator::change::{
 };
 use callboard_validator::words::names::same_name;
 
+use self::releases::ReleaseObstacle;
 use super::addresses::{network_of_address, nodes_of_network, subnet_mask};
 use super::services::{WindowsServiceKind, is_sql_instance};
 use super::step::{PlanStep, owning_object};
@@ -44,6 +46,8 @@ pub(super) struct Differences {
     /// The manual work that the operator must do before the first step of the plan.
     pub(super) manual_preparations: Vec<String>,
     pub(super) manual_follow_ups: Vec<String>,
+    /// The releases that cannot follow the current ones. If there is one, `changes` has no release.
+    pub(super) release_obstacles: BTreeSet<ReleaseObstacle>,
 }
 
 /// Returns the union of two clusters' settings, without duplicates.
@@ -121,6 +125,7 @@ impl Differences {
             changes: Vec::new(),
             manual_preparations: Vec::new(),
             manual_follow_ups: not_included,
+            release_obstacles: BTreeSet::new(),
         };
         for setting in union_of_settings(&differences.desired, &current) {
             if replicas::is_derived_from_replicas(&setting, [&current, &differences.desired]) {
@@ -132,6 +137,7 @@ impl Differences {
             }
             differences.note_manual_work(&setting);
         }
+        differences.compare_releases();
         if differences.changes.len() > MAX_CHANGES {
             return Err(Refusal(format!(
                 "the estates differ in {} settings, and the limit is {MAX_CHANGES}; make several plans",

@@ -2,6 +2,7 @@
 
 mod moves;
 pub(crate) mod reasons;
+pub(crate) mod releases;
 mod replicas;
 mod script;
 
@@ -97,6 +98,7 @@ impl SafetyGate {
         }
         gate.add_move_warnings(&rehearsal.moves);
         gate.check_replicas(start, &differences.desired, steps);
+        gate.check_releases(differences, steps);
         gate
     }
 

@@ -4,10 +4,12 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::impact::LostCoordinator;
-use callboard_sim::model::version::WindowsVersion;
+use callboard_sim::model::version::{SqlVersion, WindowsVersion};
 use callboard_validator::change::{Property, Refusal, Setting, Value};
 use callboard_validator::finding::Finding;
 
+use super::releases::ReleaseWarning;
+use crate::plan::planner::differences::releases::ReleaseObstacle;
 use crate::plan::planner::rehearsal::end_state::BadOwner;
 use crate::plan::planner::rehearsal::failures::FailureEvent;
 
@@ -34,6 +36,7 @@ pub(crate) enum HardPlanBlocker {
         step: usize,
     },
     NoClusterCmdlets(WindowsVersion),
+    ReleaseCannotFollow(ReleaseObstacle),
 }
 
 /// A harmful effect that blocks a change plan, unless `--override` accepts it.
@@ -64,6 +67,10 @@ pub(crate) enum OverridableBlocker {
         start_type: Value,
     },
     BadOwner(BadOwner),
+    UnsupportedRelease {
+        windows: WindowsVersion,
+        sql: SqlVersion,
+    },
     WrongConfiguration {
         step: usize,
         resource: String,
@@ -108,6 +115,7 @@ pub(crate) enum PlanWarning {
         new: String,
     },
     CoordinatorLost(LostCoordinator),
+    Release(ReleaseWarning),
     NoCheckpointCmdlets(WindowsVersion),
     /// SSISDB is in this availability group while nodes are updated.
     SsisdbInAvailabilityGroup(String),
@@ -172,6 +180,8 @@ pub(crate) enum PlanUncertainty {
     UnknownReplicas(String),
     /// The new address of this network name is not registered in DNS.
     AddressNotInDns(String),
+    /// The estates do not say whether this new release of Windows supports their SQL Server.
+    UnknownSqlRelease(WindowsVersion),
     /// A validation rule says that the role may not work on the node, although it comes online in the
     /// simulation.
     RoleMayFailOnNode {

@@ -1,7 +1,7 @@
 //! Checks what the steps mean for availability groups.
 
 use callboard_sim::decisions::availability::{AvailabilityGroupView, catalog};
-use callboard_validator::change::{Key, LiveCluster, Setting};
+use callboard_validator::change::{Key, LiveCluster, Setting, Software};
 
 use super::SafetyGate;
 use super::reasons::PlanWarning;
@@ -23,7 +23,12 @@ impl SafetyGate {
         if availability_groups(desired).map(availability_group_name).any(is_unread) {
             self.settings_with_unknown_value.push(Setting::from_key("", Key::Replicas));
         }
-        let updates = steps.iter().any(|step| matches!(step.last_change().setting, Setting::Update(_)));
+        let updates = steps.iter().any(|step| {
+            matches!(
+                step.last_change().setting,
+                Setting::Update(_) | Setting::Release(Software::SqlServer { .. })
+            )
+        });
         for group in availability_groups(current) {
             let name = availability_group_name(group);
             if updates && catalog::task_before_sql_update(group.group).is_some() {

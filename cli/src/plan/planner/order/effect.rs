@@ -46,6 +46,7 @@ pub(super) fn is_simulated(change: &SettingChange, differences: &Differences) ->
         | Setting::File(..)
         | Setting::Rights { .. }
         | Setting::Update(_)
+        | Setting::Release(_)
         | Setting::InstanceSetupOnNode { .. }
         | Setting::DiskFilesMoved { .. }
         | Setting::SqlFilePathsUpdated(_) => true,

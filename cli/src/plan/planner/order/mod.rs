@@ -12,6 +12,7 @@ use callboard_validator::words::names::same_name;
 
 use self::checkpoints::OverwrittenRegistryEdit;
 use self::queue::{Blocked, Queue};
+use super::databases::DatabaseUpgrade;
 use super::differences::Differences;
 use super::step::{Lifecycle, PlanStep, SettingChange};
 use super::tasks::Task;
@@ -46,6 +47,10 @@ impl Order {
         };
         for step in &mut steps {
             add_moved_resources_to_title(step);
+            if let Some(DatabaseUpgrade { resource, from, .. }) = step.database_upgrades().first() {
+                step.point_of_no_return =
+                    Some(format!("SQL Server {from} cannot open the upgraded databases of {resource}"));
+            }
             step.is_simulated = step.changes.iter().all(|change| effect::is_simulated(change, differences));
         }
         steps.splice(..0, renames.iter().cloned());

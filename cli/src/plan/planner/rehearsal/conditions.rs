@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting, Value};
+use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting, Software, Value};
 use callboard_validator::words::names::same_name;
 
 use crate::json::plan::SqlFactV1;
@@ -103,7 +103,7 @@ impl EarlierStepEffects {
                     conditions.preconditions.push(StepCondition::NoPendingRestart(node.clone()));
                 }
             }
-            Setting::Update(node) => {
+            Setting::Update(node) | Setting::Release(Software::Windows { node }) => {
                 conditions.preconditions.push(self.owned_roles_condition(before, node));
                 conditions.preconditions.extend(quorum_conditions(before, Some(node)));
                 conditions.undo_preconditions.push(self.owned_roles_condition(after, node));
@@ -132,6 +132,12 @@ impl EarlierStepEffects {
                 conditions.postconditions.extend(companions.map(|(key, to)| {
                     StepCondition::SettingHasValue(addresses::property_setting(name, key), Value::Text(to))
                 }));
+            }
+            Setting::Release(software) => {
+                conditions.preconditions.extend(node_state_conditions(before, None));
+                conditions
+                    .preconditions
+                    .extend(software.node().map(|node| StepCondition::NoPendingRestart(node.to_owned())));
             }
             // SQL Server Setup refuses to run while a restart is pending.
             Setting::InstanceSetupOnNode { node, .. } => {

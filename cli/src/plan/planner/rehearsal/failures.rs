@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::impact::wrong_configurations;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::Millis;
-use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Value};
+use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Software, Value};
 
 use crate::plan::planner::step::{
     PlanStep, SettingChange, begin_setting_change, owning_object, run_until_stable, time_between,
@@ -323,7 +323,7 @@ impl FailureSimulator<'_> {
         {
             if matches!(
                 &change.setting,
-                Setting::Node(node) | Setting::Update(node)
+                Setting::Node(node) | Setting::Update(node) | Setting::Release(Software::Windows { node })
                     if cluster.require_powered_on(node).is_err()
             ) {
                 continue;

@@ -6,7 +6,7 @@
 use callboard_sim::model::scenario::{Action, ResumeFailback, StopKind};
 use callboard_sim::verdict::trial::{Pace, Trial};
 use callboard_sim::verdict::{Assessment, AssessmentOptions};
-use callboard_validator::change::{LiveCluster, Setting, Value};
+use callboard_validator::change::{LiveCluster, Setting, Software, Value};
 use callboard_validator::words::names::same_name;
 
 use super::checks::Checker;
@@ -33,11 +33,15 @@ fn are_assessed_together(one: &PlanStep, next: &PlanStep) -> bool {
         (Setting::Owner(_), Setting::Owner(_)) => {
             one.last_change().lifecycle == Lifecycle::Kept && next.last_change().lifecycle == Lifecycle::Kept
         }
-        (Setting::Node(node), Setting::Update(other)) | (Setting::Update(node), Setting::Node(other)) => {
-            same_name(node, other)
+        (Setting::Node(node), other) | (other, Setting::Node(node)) => {
+            restarted_node(other).is_some_and(|other| same_name(node, other))
         }
         _ => false,
     }
+}
+
+fn restarted_node(setting: &Setting) -> Option<&str> {
+    setting.serviced_node().filter(|_| !matches!(setting, Setting::Release(Software::SqlServer { .. })))
 }
 
 /// Converts a step to a simulator action; `None` if the step cannot move a role.
@@ -51,7 +55,6 @@ fn step_to_move_action(cluster: &LiveCluster, step: &PlanStep) -> Option<Action>
             group: cluster.role(role).ok()?,
             to: Some(cluster.node(&change.to.to_string()).ok()?),
         },
-        Setting::Update(node) => Action::NodeReboot(cluster.node(node).ok()?),
         Setting::Node(node) => match (cluster.node(node).ok()?, &change.to) {
             (node, to) if *to == Value::PAUSED => Action::Drain { node, to: None, force: false },
             (node, to) if *to == Value::DOWN => Action::NodeStop { node, how: StopKind::ClusterService },
@@ -60,7 +63,7 @@ fn step_to_move_action(cluster: &LiveCluster, step: &PlanStep) -> Option<Action>
             }
             _ => return None,
         },
-        _ => return None,
+        other => Action::NodeReboot(cluster.node(restarted_node(other)?).ok()?),
     })
 }
 

@@ -6,7 +6,9 @@ pub(super) mod disks;
 mod instances;
 mod machines;
 mod patch;
+mod phases;
 mod regrouping;
+mod releases;
 mod replicas;
 mod resources;
 
@@ -18,6 +20,7 @@ use callboard_validator::words::names::same_name;
 
 use self::disks::DiskChanges;
 pub(super) use self::patch::rolling_patch_tasks;
+pub(super) use self::phases::tasks_in_phases;
 use super::differences::Differences;
 use super::step::{Lifecycle, owning_object};
 
@@ -72,6 +75,8 @@ pub(super) enum Milestone {
     /// A plan milestone that is reached when one task of a fixed sequence is done, so that the next one can
     /// start.
     TaskInSequenceDone,
+    /// Reached when all tasks of the named phase of a plan are done.
+    PhaseDone,
 }
 
 /// A plan step that is not ordered yet: the settings that it writes, and the points of progress (milestones)
@@ -153,7 +158,7 @@ impl Task {
 
 /// Builds all tasks, in order of preference. Tasks that end an outage come first. The rest follows
 /// Microsoft's SSIS procedure: the resource, its checkpoint, folders and files, then the registry.
-pub(super) fn build_tasks(differences: &Differences) -> Vec<Task> {
+fn build_tasks(differences: &Differences) -> Vec<Task> {
     let disks = DiskChanges::from_differences(differences);
     let stopped = resources::resources_to_stop(differences, &disks);
     let mut tasks = [

@@ -1,0 +1,126 @@
+//! Turns the reasons against an upgrade, and its risks, into sentences.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::model::version::{SqlVersion, WindowsVersion};
+use callboard_validator::change::{Setting, Software};
+
+use super::reasons::{plan_wide_safety_problem, safety_problem_at_step};
+use super::{join_with_and, setting_changes};
+use crate::json::plan::{SafetyCheckProblemV1, WarningWeight};
+use crate::plan::planner::Plan;
+use crate::plan::planner::databases::DatabaseUpgrade;
+use crate::plan::planner::differences::releases::ReleaseObstacle;
+use crate::plan::planner::gate::releases::{Period, ReleaseWarning};
+
+pub(super) fn describe_obstacle(obstacle: ReleaseObstacle) -> SafetyCheckProblemV1 {
+    let text = match obstacle {
+        ReleaseObstacle::Windows { from, to } => {
+            let why = match from.rolls_to() {
+                _ if to < from => "a functional level cannot be lowered. Build a new cluster".to_owned(),
+                Some(next) => format!(
+                    "a rolling upgrade goes only to the next release. Plan {next} first, or build a new cluster"
+                ),
+                None => "rolling upgrades begin with 2012 R2. Build a new cluster".to_owned(),
+            };
+            format!("Windows Server {to} cannot follow {from}: {why}.")
+        }
+        ReleaseObstacle::SqlServer { from, to } if to < from => format!(
+            "SQL Server {to} cannot follow {from}: an older release cannot open the databases (error 948)."
+        ),
+        ReleaseObstacle::SqlServer { from, to } => format!(
+            "SQL Server {to} cannot follow {from}: its Setup upgrades only {} and later. Plan that release first.",
+            to.upgrades_from()
+        ),
+    };
+    plan_wide_safety_problem("release-cannot-follow", &[], text)
+}
+
+fn supported_releases(windows: WindowsVersion) -> String {
+    let (oldest, newest) = windows.supported_sql_releases();
+    format!("SQL Server {oldest} to {newest}")
+}
+
+pub(super) fn describe_unsupported(windows: WindowsVersion, sql: SqlVersion) -> SafetyCheckProblemV1 {
+    let text = format!(
+        "Microsoft does not support SQL Server {sql} on Windows Server {windows}, only {}. Change \
+         `sql-server` or `windows-server` in the desired estate.",
+        supported_releases(windows)
+    );
+    plan_wide_safety_problem("release-not-supported", &[], text)
+}
+
+pub(super) fn describe_unknown_release(windows: WindowsVersion) -> SafetyCheckProblemV1 {
+    let text = format!(
+        "Windows Server {windows} supports only {}, and the estates do not say which release you have. \
+         State `sql-server`.",
+        supported_releases(windows)
+    );
+    plan_wide_safety_problem("release-unknown", &[], text)
+}
+
+pub(super) fn weight(warning: &ReleaseWarning) -> WarningWeight {
+    match warning {
+        ReleaseWarning::DatabasesUpgraded { .. } => WarningWeight::Harm,
+        ReleaseWarning::OlderReplicas { period, .. } | ReleaseWarning::SingleOwner { period, .. }
+            if period.until.is_none() =>
+        {
+            WarningWeight::LastingRisk
+        }
+        ReleaseWarning::SingleOwner { .. } => WarningWeight::GraveRisk,
+        ReleaseWarning::OlderReplicas { .. } | ReleaseWarning::MixedCluster(_) => WarningWeight::Caution,
+    }
+}
+
+fn describe_period(Period { from, until }: Period) -> String {
+    until.map_or_else(
+        || format!("From step {from} on"),
+        |until| format!("From step {from} until step {until}"),
+    )
+}
+
+pub(super) fn describe_warning(warning: &ReleaseWarning) -> SafetyCheckProblemV1 {
+    match warning {
+        ReleaseWarning::DatabasesUpgraded { step, upgrade: DatabaseUpgrade { resource, from, to } } => {
+            let text = format!(
+                "Step {step} upgrades the databases of {resource} to SQL Server {to}. Its outage grows with \
+                 their number, and only a backup from before leads back to {from}."
+            );
+            safety_problem_at_step(*step, "databases-upgraded", &[resource], text)
+        }
+        ReleaseWarning::MixedCluster(period) => {
+            let text = format!(
+                "{}, the cluster is in mixed mode, which should last four weeks at most. Manage it from an \
+                 upgraded node, and create or resize no storage.",
+                describe_period(*period)
+            );
+            safety_problem_at_step(period.from, "mixed-mode", &[], text)
+        }
+        ReleaseWarning::OlderReplicas { period, group } => {
+            let text = format!(
+                "{}, the replicas of {group} with the old release receive nothing, and cannot take over.",
+                describe_period(*period)
+            );
+            safety_problem_at_step(period.from, "older-replicas", &[group], text)
+        }
+        ReleaseWarning::SingleOwner { period, instance } => {
+            let text = format!(
+                "{}, {instance} cannot fail over: Setup lets it run only on nodes with the same release.",
+                describe_period(*period)
+            );
+            safety_problem_at_step(period.from, "single-owner", &[instance], text)
+        }
+    }
+}
+
+/// Returns the title of a plan that installs new releases.
+pub(super) fn upgrade_title(plan: &Plan) -> Option<String> {
+    let products = setting_changes(plan).filter_map(|change| match &change.setting {
+        Setting::Release(Software::SqlServer { .. }) => Some(format!("SQL Server {}", change.to)),
+        Setting::Release(_) => Some(format!("Windows Server {}", change.to)),
+        _ => None,
+    });
+    let products: BTreeSet<String> = products.collect();
+    (!products.is_empty() && plan.steps.len() > 1)
+        .then(|| format!("Go to {}, node by node", join_with_and(products)))
+}

@@ -1,0 +1,43 @@
+//! Finds the steps in which a newer release of SQL Server opens databases, and so upgrades them.
+
+use callboard_sim::model::ids::ResourceId;
+use callboard_sim::model::version::SqlVersion;
+use callboard_validator::change::LiveCluster;
+
+use super::services::is_sql_instance;
+use super::step::PlanStep;
+
+/// The upgrade of the databases of an availability group or a failover cluster instance.
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) struct DatabaseUpgrade {
+    pub(crate) resource: String,
+    pub(crate) from: SqlVersion,
+    pub(crate) to: SqlVersion,
+}
+
+/// Returns the release that has the databases of a resource open.
+fn release_of_databases(cluster: &LiveCluster, resource: ResourceId) -> Option<SqlVersion> {
+    let (estate, world) = (cluster.estate(), cluster.simulation().world());
+    match cluster.availability_group(&estate.resources[resource].name) {
+        Some(group) => group.release(group.primary()),
+        None if is_sql_instance(&estate.resources[resource]) => {
+            estate.sql_release_on(world.owner_of(estate, resource))
+        }
+        None => None,
+    }
+}
+
+impl PlanStep {
+    pub(crate) fn database_upgrades(&self) -> Vec<DatabaseUpgrade> {
+        let (before, after) = (self.cluster_before(), self.cluster_after());
+        let candidates =
+            after.estate().resources.pairs().filter(|(_, one)| one.is_sql_instance_or_availability_group());
+        candidates
+            .filter_map(|(id, one)| {
+                let from = release_of_databases(before, before.resource(&one.name).ok()?)?;
+                let to = release_of_databases(after, id).filter(|to| *to > from)?;
+                Some(DatabaseUpgrade { resource: one.name.clone(), from, to })
+            })
+            .collect()
+    }
+}

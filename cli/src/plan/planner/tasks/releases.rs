@@ -1,0 +1,216 @@
+//! Plan tasks that give one node after the other a new release of Windows or SQL Server.
+
+use callboard_sim::decisions::availability::AvailabilityGroupView;
+use callboard_sim::decisions::availability::upgrade::{UpgradeStep, rolling_upgrade};
+use callboard_sim::model::availability_group::ReplicaInstance;
+use callboard_sim::model::ids::{NodeId, ReplicaId};
+use callboard_sim::model::version::WindowsVersion;
+use callboard_validator::change::{Kind, LiveCluster, ReplicaOperation, Setting, Software, Value, Witness};
+use callboard_validator::words::names::same_name;
+
+use super::Milestone::PhaseDone;
+use super::Task;
+use super::phases::{Sequence, has_fixed_owner};
+use super::replicas::{failover_task, replica_task, set_mode_task};
+use crate::plan::planner::differences::Differences;
+use crate::plan::planner::differences::releases::sql_release;
+use crate::plan::planner::differences::replicas::availability_groups;
+
+/// The software that gets a new release in one pass over the nodes, with that release.
+type Round<'a> = [(&'a Software, &'a Value)];
+
+/// Appends a round for Windows and one for SQL Server. Windows goes first, unless its new release does not
+/// support the old SQL Server.
+pub(super) fn upgrade_nodes(sequence: &mut Sequence, differences: &Differences) {
+    let (windows, sql): (Vec<_>, Vec<_>) = differences
+        .upgrades()
+        .filter(|(software, _)| software.node().is_some())
+        .partition(|(software, _)| matches!(software, Software::Windows { .. }));
+    let outlives_windows = |(software, _): &(&Software, &Value)| {
+        let node = differences.desired.node(software.node()?).ok()?;
+        let windows = differences.desired.estate().cluster.nodes[node].windows;
+        Some(windows.supports(sql_release(&differences.current, software)?))
+    };
+    let rounds = if sql.iter().filter_map(outlives_windows).all(|fits| fits) {
+        [windows, sql]
+    } else {
+        [sql, windows]
+    };
+    for round in rounds.iter().filter(|round| !round.is_empty()) {
+        add_round(sequence, differences, round);
+    }
+}
+
+/// Follows Microsoft's order for availability groups (`ag:AG-100`) up to the last node.
+fn add_round(sequence: &mut Sequence, differences: &Differences, round: &Round<'_>) {
+    let start = sequence.cluster.clone();
+    let (estate, nodes) = (start.estate(), nodes_in_order(&start, round));
+    let mut steps = rolling_upgrade(estate, start.simulation().world(), &nodes);
+    steps.truncate(
+        steps.iter().rposition(|step| matches!(step, UpgradeStep::PatchNode(_))).map_or(0, |last| last + 1),
+    );
+    let group_of = |replica: ReplicaId| {
+        availability_groups(&start)
+            .find(|group| group.group.replicas.contains(&replica))
+            .filter(|group| is_interrupted_by(*group, round))
+    };
+    for (at, step) in steps.into_iter().enumerate() {
+        match step {
+            UpgradeStep::SetReplicaMode(replica, to) => {
+                group_of(replica)
+                    .into_iter()
+                    .for_each(|group| sequence.push(set_mode_task(group, replica, to)));
+            }
+            UpgradeStep::FailOver(replica) => {
+                let Some(group) = group_of(replica) else { continue };
+                sequence.push(replica_task(group, replica, ReplicaOperation::Synchronize(at + 1)));
+                sequence.push(failover_task(group, &estate.cluster.nodes[group.replica_node(replica)].name));
+            }
+            // The tasks of the node move the instance, or leave that to Setup.
+            UpgradeStep::MoveClusteredInstance(..) => {}
+            UpgradeStep::PatchNode(node) => {
+                let name = &estate.cluster.nodes[node].name;
+                for (software, to) in round.iter().filter(|(software, _)| software.node() == Some(name)) {
+                    match software {
+                        Software::Windows { .. } => upgrade_windows(sequence, differences, name, to),
+                        _ => upgrade_sql_server(sequence, differences, software, node),
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// Returns true if the round stops an instance that has a replica of the group.
+fn is_interrupted_by(group: AvailabilityGroupView<'_>, round: &Round<'_>) -> bool {
+    let stops = |software: &Software, replica: ReplicaId| match (
+        software,
+        group.estate.stand_alone_instance(replica),
+    ) {
+        (Software::SqlServer { node, instance: Some(name) }, Some((host, instance))) => {
+            same_name(node, &group.estate.cluster.nodes[host].name) && same_name(name, instance)
+        }
+        (Software::SqlServer { instance, .. }, _) => {
+            instance.is_none()
+                && matches!(group.estate.replicas[replica].instance, ReplicaInstance::Clustered(_))
+        }
+        _ => true,
+    };
+    round.iter().any(|(software, _)| group.group.replicas.iter().any(|replica| stops(software, *replica)))
+}
+
+/// Orders the nodes of a round: primaries last, synchronous secondaries before them, and otherwise the least
+/// busy first, so that most roles move only once, to an upgraded node.
+fn nodes_in_order(cluster: &LiveCluster, round: &Round<'_>) -> Vec<NodeId> {
+    let (estate, world) = (cluster.estate(), cluster.simulation().world());
+    let recommended = rolling_upgrade(estate, world, &[]).into_iter().filter_map(|step| match step {
+        UpgradeStep::PatchNode(node) => Some(node),
+        _ => None,
+    });
+    let is_due =
+        |node: &NodeId| round.iter().any(|(one, _)| one.node() == Some(&estate.cluster.nodes[*node].name));
+    let mut nodes: Vec<NodeId> = recommended.filter(is_due).collect();
+    nodes.sort_by_key(|node| {
+        let rank = |group: AvailabilityGroupView<'_>| {
+            // The passive nodes of a primary that is a failover cluster instance count as the primary's.
+            let clustered = group.clustered_primary().map(|sql| estate.resources[sql].group);
+            let may_be_primary = group.owner_node() == *node
+                || clustered.is_some_and(|role| cluster.clustered_instances_on(*node).contains(&role));
+            (may_be_primary, group.replica_on_node(*node).is_some_and(|one| group.is_synchronous(one)))
+        };
+        let roles = estate.groups.pairs().filter(|(id, role)| !role.core && world.groups[*id].owner == *node);
+        (
+            availability_groups(cluster).map(rank).max(),
+            roles.map(|(_, role)| role.resources.len()).sum::<usize>(),
+        )
+    });
+    nodes
+}
+
+/// Lists the nodes other than `node`, those with the newest Windows first, and then in the role's order of
+/// preference.
+fn other_nodes(cluster: &LiveCluster, role: &str, node: &str) -> Vec<String> {
+    let preferred = cluster.read(&Setting::PreferredOwners(role.to_owned())).names();
+    let mut others: Vec<_> =
+        cluster.estate().cluster.nodes.iter().filter(|other| other.name != node).collect();
+    others.sort_by_key(|other| {
+        let preference = preferred.iter().position(|one| same_name(one, &other.name));
+        (std::cmp::Reverse(other.windows), preference.unwrap_or(preferred.len()))
+    });
+    others.into_iter().map(|other| other.name.clone()).collect()
+}
+
+fn upgrade_windows(sequence: &mut Sequence, differences: &Differences, node: &str, to: &Value) {
+    // The script must know where a role is that a later step moves, so a drain may not choose its node.
+    for role in sequence.cluster.description().names(Kind::Role) {
+        let cluster = &sequence.cluster;
+        let is_replica =
+            |id| cluster.estate().replicas.iter().any(|one| one.instance == ReplicaInstance::Clustered(id));
+        let hosts_replica = cluster
+            .role(&role)
+            .is_ok_and(|id| cluster.estate().groups[id].resources.iter().copied().any(is_replica));
+        if cluster.owner(&role) == Some(node)
+            && cluster.availability_group_in_role(&role).is_none()
+            && (hosts_replica || has_fixed_owner(differences, &role))
+        {
+            sequence.move_role(&role, other_nodes(cluster, &role, node));
+        }
+    }
+    let (state, windows) = (Setting::Node(node.to_owned()), Software::Windows { node: node.to_owned() });
+    let was = sequence.cluster.read(&state);
+    if was == Value::UP {
+        sequence.push(Task::new(format!("Drain {node}")).with_write(state.clone(), Value::PAUSED));
+    }
+    let title = format!("Install Windows Server {to} on {node}");
+    sequence.push(Task::new(title).with_write(Setting::Release(windows), to.clone()));
+    if was == Value::UP {
+        sequence.push(Task::new(format!("Resume {node}")).with_write(state, was));
+    }
+}
+
+fn upgrade_sql_server(sequence: &mut Sequence, differences: &Differences, software: &Software, node: NodeId) {
+    let (cluster, Some(to)) = (sequence.cluster.clone(), sql_release(&differences.desired, software)) else {
+        return;
+    };
+    let host = &cluster.estate().cluster.nodes[node].name;
+    if matches!(software, Software::SqlServer { instance: None, .. }) {
+        for id in cluster.clustered_instances_on(node) {
+            let role = &cluster.estate().groups[id].name;
+            if cluster.owner(role) == Some(host) && cluster.setup_moves_instance_to(id, to).is_none() {
+                sequence.move_role(role, other_nodes(&cluster, role, host));
+            }
+        }
+    }
+    let what = match software {
+        Software::SqlServer { instance: Some(name), .. } if !same_name(name, "MSSQLSERVER") => {
+            format!(r"{host}\{name}")
+        }
+        _ => host.clone(),
+    };
+    let task = Task::new(format!("Install SQL Server {to} on {what}"));
+    sequence.push(task.with_write(Setting::Release(software.clone()), Value::Text(to.to_string())));
+}
+
+/// Adds the task that raises the functional level. It has no way back, so it follows every task that does not
+/// need the new level.
+pub(super) fn with_functional_level(tasks: Vec<Task>, differences: &Differences) -> Vec<Task> {
+    let setting = Setting::Release(Software::FunctionalLevel);
+    let Some(to) = differences.desired_value(&setting) else { return tasks };
+    let level = differences.current.estate().cluster.windows;
+    let needs_level = |task: &Task| {
+        task.writes.iter().any(|(setting, to, _)| match to {
+            Value::Witness(Witness::Cloud, _) => level < WindowsVersion::Ws2016,
+            _ => setting.key().is_some_and(|key| key.row().first_windows_release > Some(level)),
+        })
+    };
+    let raise = Task::new(format!("Raise the functional level of the cluster to Windows Server {to}"))
+        .with_write(setting, to.clone())
+        .point_of_no_return(&format!("no node with Windows Server {level} can join the cluster again"))
+        .requires(PhaseDone, "old level")
+        .provides(PhaseDone, "new level");
+    let ordered = tasks.into_iter().map(|task| match needs_level(&task) {
+        true => task.requires(PhaseDone, "new level"),
+        false => task.provides(PhaseDone, "old level"),
+    });
+    ordered.chain([raise]).collect()
+}

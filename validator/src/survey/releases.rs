@@ -1,0 +1,76 @@
+//! The releases that single nodes and replicas state, in the middle of an upgrade.
+
+use callboard_sim::model::version::{SSIS_RELEASE_NAMES, SqlVersion, WindowsVersion};
+
+use super::Survey;
+use super::replicas::{InstanceRef, ReplicaFacts};
+use crate::reader::Reader;
+use crate::reader::names::parse_keyword_field;
+use crate::syntax::field::Field;
+
+pub(super) fn parse_windows_field(reader: &mut Reader<'_>, field: &Field<String>) -> Option<WindowsVersion> {
+    parse_keyword_field(reader, field, WindowsVersion::named, &WindowsVersion::ALL.map(|(_, name)| name))
+}
+
+pub(super) fn parse_sql_field(reader: &mut Reader<'_>, field: &Field<String>) -> Option<SqlVersion> {
+    parse_keyword_field(reader, field, SqlVersion::named, &SSIS_RELEASE_NAMES.map(|row| row.name))
+}
+
+impl Survey {
+    /// Returns the release of a replica's instance, on the node where it runs when a scenario starts.
+    pub(crate) fn replica_release(&self, replica: &ReplicaFacts) -> Option<SqlVersion> {
+        let of_node = || self.nodes[self.initial_replica_node(replica)?].sql_server;
+        replica.release.or_else(of_node).or(self.sql)
+    }
+
+    /// Gives each node its release of Windows. The cluster works at the level of its oldest node.
+    pub(super) fn resolve_node_releases(&mut self, reader: &mut Reader<'_>) {
+        let Some(default) = self.windows else { return };
+        let level =
+            self.nodes.iter_mut().map(|node| *node.windows.get_or_insert(default)).fold(default, Ord::min);
+        self.windows = Some(level);
+        for (node, document) in self.nodes.iter().zip(&self.document.node) {
+            let Some(own) = node.windows.filter(|own| !level.admits(*own)) else { continue };
+            let message = format!(
+                "{} runs Windows Server {own}, so it cannot be in a cluster of Windows Server {level}",
+                node.name.value
+            );
+            let help = match level.rolls_to() {
+                Some(next) => format!("a node can be one release newer than its cluster: {next}"),
+                None => "before 2012 R2, all nodes have the same release".to_owned(),
+            };
+            let place = document.value.windows_server.place().unwrap_or(node.name.place);
+            reader.report("SYN003", &node.name.value, place, message).help(help);
+        }
+    }
+
+    /// Gives the release that one replica states to all replicas of the same instance.
+    pub(super) fn resolve_replica_releases(&mut self, reader: &mut Reader<'_>) {
+        let mut known: Vec<(InstanceRef, SqlVersion)> = Vec::new();
+        for replica in &self.replicas {
+            let field = &self.document.replica[replica.document_index].value.sql_server;
+            let Some((release, place)) = parse_sql_field(reader, field).zip(field.place()) else { continue };
+            let name = &replica.name.value;
+            let (message, help) = match known.iter().find(|(instance, _)| *instance == replica.instance) {
+                _ if matches!(replica.instance, InstanceRef::Clustered(_)) => (
+                    format!("`{name}` is a failover cluster instance, which has a release on each node"),
+                    "state `sql-server` on its nodes",
+                ),
+                Some((_, other)) if *other != release => (
+                    format!("`{name}` runs SQL Server {release} here, but {other} in another group"),
+                    "state the release once, or correct one of the two",
+                ),
+                Some(_) => continue,
+                None => {
+                    known.push((replica.instance, release));
+                    continue;
+                }
+            };
+            reader.report("SYN003", name, place, message).help(help);
+        }
+        for replica in &mut self.replicas {
+            let stated = known.iter().find(|(instance, _)| *instance == replica.instance);
+            replica.release = stated.map(|(_, release)| *release);
+        }
+    }
+}
