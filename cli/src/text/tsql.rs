@@ -5,7 +5,7 @@ use callboard_sim::model::availability_group::SystemPermission;
 use super::printable;
 
 /// Quotes a name as a bracket-delimited identifier.
-fn quote_identifier(name: &str) -> String {
+pub(crate) fn quote_identifier(name: &str) -> String {
     format!("[{}]", printable(name).replace(']', "]]"))
 }
 
@@ -48,7 +48,7 @@ pub(crate) fn grant_to_local_system_statement(permissions: impl Iterator<Item = 
 }
 
 /// Quotes text as a Unicode string literal.
-fn quote_literal(text: &str) -> String {
+pub(crate) fn quote_literal(text: &str) -> String {
     format!("N'{}'", printable(text).replace('\'', "''"))
 }
 

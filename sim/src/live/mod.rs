@@ -12,6 +12,7 @@ use crate::decisions::quiescence::{self, Quiescence};
 use crate::engine::context::StepContext;
 use crate::engine::membership::votes;
 use crate::engine::operator::{script, settings};
+use crate::engine::resources::replicas::sessions;
 use crate::engine::resources::{health, services};
 use crate::engine::step::{apply_immediate_consequences, step_into};
 use crate::history::record::{RecordKind, StepOutput, WindowsEvent};
@@ -19,7 +20,7 @@ use crate::history::record_text::sentence;
 use crate::model::dependency::DependencyExpression;
 use crate::model::effect::SettingSideEffects;
 use crate::model::estate::Estate;
-use crate::model::ids::{NodeSet, ResourceId, ServiceId};
+use crate::model::ids::{NodeSet, ReplicaId, ResourceId, ServiceId};
 use crate::model::scenario::{Action, Scenario, SettingTarget};
 use crate::model::service::StartType;
 use crate::model::time::{Millis, SimTime};
@@ -154,6 +155,21 @@ impl Simulation {
                 health::mark_crashed(cx, resource);
             }
         });
+    }
+
+    /// Suspends data movement to a secondary, like `SET HADR SUSPEND` for each of its databases.
+    pub fn suspend_replica(&mut self, replica: ReplicaId) {
+        self.run_engine_command(&|cx| sessions::suspend(cx, replica));
+    }
+
+    /// Makes a secondary catch up anew, as after it was added or has got a new database (`ag:AG-07`).
+    pub fn resynchronize_replica(&mut self, replica: ReplicaId) {
+        self.run_engine_command(&|cx| sessions::disconnect_session(cx, replica));
+    }
+
+    /// Sets whether a secondary cannot become ready for a failover, as while a database is copied to it.
+    pub fn hold_replica_back(&mut self, replica: ReplicaId, is_held: bool) {
+        self.run_engine_command(&|cx| cx.world.replica_mut(replica).never_synchronizes = is_held);
     }
 
     /// Checks whether a resource may get these dependencies and possible owners now, and returns the reason

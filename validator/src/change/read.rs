@@ -157,6 +157,7 @@ impl LiveCluster {
             Setting::InstanceSetupOnNode { .. }
             | Setting::DiskFilesMoved { .. }
             | Setting::SqlFilePathsUpdated(_)
+            | Setting::GroupTaskDone(_)
             | Setting::ReplicaTaskDone(_) => self.manual_work.task_status(setting),
             Setting::Release(software) => self.read_release(software)?,
             Setting::Update(node) => {
@@ -302,6 +303,7 @@ impl LiveCluster {
             }
             Setting::Rights { volume, path, .. } => description.are_folder_rights_known(volume, path),
             Setting::Update(_)
+            | Setting::GroupTaskDone(_)
             | Setting::ReplicaTaskDone(_)
             | Setting::InstanceSetupOnNode { .. }
             | Setting::DiskFilesMoved { .. }

@@ -3,8 +3,11 @@
 use std::fmt;
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
-use callboard_sim::model::availability_group::{AvailabilityMode, ModeChange, SynchronizationState};
-use callboard_sim::model::ids::ReplicaId;
+use callboard_sim::live::SETTLE_TIMEOUT;
+use callboard_sim::model::availability_group::{
+    AvailabilityMode, ModeChange, ReplicaInstance, ReplicaLimits, SynchronizationState,
+};
+use callboard_sim::model::ids::{ReplicaId, ServiceId};
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::Millis;
 use serde_json::{Value as Json, json};
@@ -12,12 +15,16 @@ use serde_json::{Value as Json, json};
 use super::cluster::{LiveCluster, Refusal};
 use super::description::{ClusterDescription, Kind};
 use super::object::{list_items, list_items_mut, text_or_empty};
+use super::options::SqlOption;
 use crate::document::keys::{Key, UNREAD_KEYS_LIST_KEY};
 use crate::words::keywords::same_word;
 use crate::words::names::same_name;
 
 /// The longest wait for a replica to catch up.
 const MAX_CATCH_UP_TIME: Millis = Millis::hours(24);
+
+/// The assumed time for which a stand-alone instance is down while it restarts.
+const INSTANCE_RESTART_TIME: Millis = Millis::seconds(10);
 
 /// A manual task in SQL Server on one replica of an availability group. No cmdlet shows its result, so only
 /// its completion is tracked.
@@ -93,7 +100,7 @@ impl ClusterDescription {
         all.find(|table| is_table_of_replica(table, group, replica)).unwrap_or(&Json::Null)
     }
 
-    fn replicas_mut(&mut self) -> &mut Vec<Json> {
+    pub(super) fn replicas_mut(&mut self) -> &mut Vec<Json> {
         list_items_mut(&mut self.table_mut(Kind::Estate, "")[Key::Replicas])
     }
 
@@ -147,11 +154,18 @@ impl LiveCluster {
             Some(ReplicaOperation::Synchronize(_)) => self.wait_until_synchronized(work)?,
             Some(ReplicaOperation::SetEstateKey { key, to, .. }) => self.set_replica_key(work, key, to)?,
             Some(ReplicaOperation::Add(table)) => {
-                let mut next = self.snapshot();
-                next.replicas_mut().push(table);
-                next
+                return self
+                    .change_atomically(|cluster| cluster.add_replica(&work.availability_group, table));
             }
             Some(ReplicaOperation::Remove(_)) => {
+                self.require_primary(&work.availability_group)?;
+                let (view, replica) = self.find_replica(&work.availability_group, &work.replica)?;
+                if replica == view.primary() {
+                    return Err(Refusal(format!(
+                        "{} is the primary; fail the group over first",
+                        work.replica
+                    )));
+                }
                 let mut next = self.snapshot();
                 next.replicas_mut()
                     .retain(|table| !is_table_of_replica(table, &work.availability_group, &work.replica));
@@ -159,6 +173,44 @@ impl LiveCluster {
             }
         };
         self.commit_description(next)
+    }
+
+    fn add_replica(&mut self, group: &str, table: Json) -> Result<(), Refusal> {
+        self.require_primary(group)?;
+        let mut next = self.snapshot();
+        next.replicas_mut().push(table.clone());
+        self.commit_description(next)?;
+        self.admit_replica(group, &table)
+    }
+
+    /// Checks a replica that has just been added against what its release allows (`ag:AG-02`), and lets it
+    /// catch up.
+    pub(super) fn admit_replica(&mut self, group: &str, table: &Json) -> Result<(), Refusal> {
+        SqlOption::of_replica()
+            .try_for_each(|option| self.check_option(group, option.key, &table[option.key]))?;
+        let (view, replica) = self.find_replica(group, text_or_empty(&table[Key::ReplicaServerName]))?;
+        let limits = ReplicaLimits::for_release(self.group_release(group));
+        let modes = || view.group.replicas.iter().map(|id| view.world.replica(*id).modes);
+        let counts = [
+            ("replicas", modes().count(), limits.max_replicas),
+            (
+                "synchronous replicas",
+                modes().filter(|one| one.is_synchronous()).count(),
+                limits.max_synchronous_replicas,
+            ),
+            (
+                "replicas with automatic failover",
+                modes().filter(|one| one.is_automatic()).count(),
+                limits.max_automatic_failover_replicas,
+            ),
+        ];
+        if let Some((what, _, limit)) = counts.into_iter().find(|(_, count, limit)| count > limit) {
+            return Err(Refusal(format!("this release of SQL Server allows {limit} {what} in a group")));
+        }
+        if replica != view.primary() {
+            self.simulate(|simulation| simulation.resynchronize_replica(replica));
+        }
+        Ok(())
     }
 
     fn set_replica_mode(
@@ -214,13 +266,61 @@ impl LiveCluster {
     ) -> Result<ClusterDescription, Refusal> {
         let (view, replica) = self.find_replica(&work.availability_group, &work.replica)?;
         let (availability_group, node) = (view.group.resource, view.replica_node(replica));
-        if key == Key::SynchronizationState
-            && !same_word(text_or_empty(&value), SynchronizationState::NotSynchronizing.name())
-        {
-            self.start_action(&Action::ResumeReplica { availability_group, node })?;
+        let suspends = same_word(text_or_empty(&value), SynchronizationState::NotSynchronizing.name());
+        match (key, view.estate.replicas[replica].instance) {
+            (Key::SynchronizationState, _) if !suspends => {
+                self.start_action(&Action::ResumeReplica { availability_group, node })?;
+            }
+            (Key::SynchronizationState, _) if replica == view.primary() => {
+                return Err(Refusal(format!(
+                    "{} is the primary; suspend its secondaries instead",
+                    work.replica
+                )));
+            }
+            (Key::SynchronizationState | Key::GrantedToSystem, _)
+                if !view.is_instance_responding(replica) =>
+            {
+                return Err(Refusal(format!("the instance {} does not run", work.replica)));
+            }
+            (Key::SynchronizationState, _) => self.simulate(|simulation| simulation.suspend_replica(replica)),
+            (Key::ReplicaAccount, ReplicaInstance::StandAlone(service)) => {
+                return self.set_instance_account(service, &value);
+            }
+            _ if SqlOption::of(key).is_some() => {
+                self.require_primary(&work.availability_group)?;
+                self.check_option(&work.availability_group, key, &value)?;
+            }
+            _ => {}
         }
         let mut next = self.snapshot();
         next.set_replica_value(&work.availability_group, &work.replica, key.name(), value);
+        Ok(next)
+    }
+
+    /// Restarts a stand-alone instance under another account, as Configuration Manager does. The account
+    /// changes for its service and for each of its replicas.
+    fn set_instance_account(
+        &mut self,
+        service: ServiceId,
+        account: &Json,
+    ) -> Result<ClusterDescription, Refusal> {
+        self.simulate(|simulation| {
+            simulation.stop_service(service);
+            simulation.wait(INSTANCE_RESTART_TIME);
+            simulation.start_service(service).map(|()| simulation.settle(SETTLE_TIMEOUT))
+        })?;
+        let (estate, mut next) = (self.estate(), self.snapshot());
+        let installed = &estate.services[service];
+        let node = &estate.cluster.nodes[installed.node].name;
+        for table in next.table_mut(Kind::Node, node)[Key::Services].as_array_mut().into_iter().flatten() {
+            if same_name(text_or_empty(&table[Key::InstalledService]), &installed.name) {
+                table[Key::ServiceAccount] = account.clone();
+            }
+        }
+        for one in estate.replicas.iter().filter(|one| one.instance == ReplicaInstance::StandAlone(service)) {
+            let group = &estate.resources[one.availability_group].name;
+            next.set_replica_value(group, &one.server_name, Key::ReplicaAccount.name(), account.clone());
+        }
         Ok(next)
     }
 

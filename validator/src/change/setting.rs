@@ -3,6 +3,7 @@
 use std::fmt;
 
 use super::description::Kind;
+use super::groups::GroupTask;
 use super::properties::Property;
 use super::registry::RegistryData;
 use super::releases::Software;
@@ -78,6 +79,8 @@ pub enum Setting {
     ReplicaTaskDone(Box<ReplicaTask>),
     /// The release of Windows or SQL Server, by its name in an estate.
     Release(Software),
+    /// Whether a task in SQL Server on an availability group is completed.
+    GroupTaskDone(Box<GroupTask>),
 }
 
 impl Setting {
@@ -165,6 +168,7 @@ impl fmt::Display for Setting {
             Setting::SqlFilePathsUpdated(resource) => write!(f, "New file paths in {resource}"),
             Setting::ReplicaTaskDone(work) => write!(f, "{work}"),
             Setting::Release(software) => write!(f, "{software}"),
+            Setting::GroupTaskDone(work) => write!(f, "{work}"),
             Setting::Update(node) => write!(f, "Update of {node}"),
             Setting::Other { kind, name, key: "" } => write!(f, "The {} {name}", kind.display_name()),
             Setting::Other { name, key, .. } if name.is_empty() => write!(f, "The setting {key}"),

@@ -18,7 +18,7 @@ use crate::words::names::{folded, same_name};
 use crate::words::resource_types::ResourceType;
 
 impl LiveCluster {
-    fn run_action_until_stable(&mut self, action: &Action) -> Result<(), Refusal> {
+    pub(super) fn run_action_until_stable(&mut self, action: &Action) -> Result<(), Refusal> {
         self.start_action(action)?;
         self.simulate(|simulation| simulation.settle(SETTLE_TIMEOUT));
         Ok(())
@@ -318,7 +318,7 @@ impl LiveCluster {
 }
 
 /// Removes a resource, its checkpoints, and all dependencies on it.
-fn remove_resource(next: &mut ClusterDescription, name: &str) -> ClusterObject {
+pub(super) fn remove_resource(next: &mut ClusterDescription, name: &str) -> ClusterObject {
     for other in next.names(Kind::Resource) {
         let mut parts = next.dependencies(&other);
         if parts.iter().flatten().any(|provider| same_name(provider, name)) {

@@ -51,6 +51,9 @@ impl LiveCluster {
             Setting::ReplicaTaskDone(work) => self
                 .perform_replica_task(work, *to == Value::None)
                 .map(|()| self.manual_work.set_task_status(setting, to)),
+            Setting::GroupTaskDone(work) => self
+                .change_group(&work.availability_group, &work.directed(*to == Value::None))
+                .map(|()| self.manual_work.set_task_status(setting, to)),
             Setting::Witness => self.set_witness(to),
             Setting::Owner(role) => self.start_action(&Action::Move {
                 group: self.role(role)?,
@@ -80,7 +83,7 @@ impl LiveCluster {
 
     /// Sets an estate key on the named object, with the same checks and side effects as the `set` action in a
     /// scenario's script.
-    fn set_key(&mut self, name: &str, key: Key, value: Json) -> Result<(), Refusal> {
+    pub(super) fn set_key(&mut self, name: &str, key: Key, value: Json) -> Result<(), Refusal> {
         let kind = Kind::from_key(key);
         self.require_object(kind, name)?;
         if let Some(why) = value.as_str().and_then(|text| key.row().value_type.address_syntax_error(text)) {

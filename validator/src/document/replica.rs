@@ -44,6 +44,17 @@ pub struct ReplicaDocument {
     /// The release of the replica's stand-alone instance, such as "2022". A secondary that is older than the
     /// primary receives nothing. Default: that of its node.
     pub sql_server: Field<String>,
+    /// ENDPOINT_URL, such as `TCP://n1.example.com:5022`. Only `plan` uses it. Default: unknown; a plan then
+    /// assumes the name of the host and port 5022.
+    pub endpoint_url: Field<String>,
+    /// SEEDING_MODE, how the replica gets a copy of a database: "AUTOMATIC", or "MANUAL" by backup and
+    /// restore. Default "MANUAL", but a plan seeds automatically unless this is stated.
+    pub seeding_mode: Field<String>,
+    /// BACKUP_PRIORITY, 0 to 100. Only `plan` uses it. Default 50.
+    pub backup_priority: Field<u32>,
+    /// ALLOW_CONNECTIONS as a secondary, whether clients can read there: "NO", "READ_ONLY" or "ALL". Only
+    /// `plan` uses it. Default "NO".
+    pub allow_connections: Field<String>,
     /// The keys of this table whose values were not read from the real cluster: only "synchronization-state".
     /// A result that depends on it says so.
     pub unknown: Vec<Located<String>>,

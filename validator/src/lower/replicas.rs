@@ -7,9 +7,10 @@ use callboard_sim::model::resource::SqlHealth;
 use callboard_sim::model::time::Millis;
 
 use super::Lowering;
-use crate::document::keys::Key;
+use crate::document::keys::{Key, ValueType};
 use crate::survey::ResourceType;
-use crate::survey::replicas::{InstanceRef, ReplicaFacts};
+use crate::survey::replicas::{InstanceRef, ReplicaFacts, parse_sql_keyword};
+use crate::syntax::field::Field;
 
 impl Lowering<'_, '_> {
     /// Adds the availability groups to the simulator's model of the cluster, which must otherwise be
@@ -18,6 +19,9 @@ impl Lowering<'_, '_> {
         let survey = self.survey;
         let mut groups: Vec<usize> = survey.resources_of_type(ResourceType::AvailabilityGroup).collect();
         groups.sort_by_key(|index| self.ids.resources[*index]);
+        for index in survey.resources_of_type(ResourceType::NetworkName) {
+            self.number_if_set(Key::ListenerPort, &survey.document.resource[index].value.port, u32::MAX);
+        }
         for index in groups {
             estate.listeners.extend(self.lower_listeners(index));
             match survey.initial_primary(index) {
@@ -25,6 +29,13 @@ impl Lowering<'_, '_> {
                 None if self.has_explicit_possible_owners(index) => {}
                 None => estate.availability_groups_with_unknown_owners.push(self.ids.resources[index]),
             }
+        }
+    }
+
+    /// Reports a word that a key does not take. The model has no place for the value.
+    fn check_keyword(&mut self, key: Key, field: &Field<String>) {
+        if let ValueType::NamedEnum(words) = key.row().value_type {
+            parse_sql_keyword(self.reader, field, &Vec::from_iter(words.iter().map(|word| (word[0], ()))));
         }
     }
 
@@ -89,6 +100,7 @@ impl Lowering<'_, '_> {
             names.dedup();
             names
         });
+        self.check_keyword(Key::BackupPreference, &document.automated_backup_preference);
         AvailabilityGroup {
             resource: self.ids.resources[index],
             replicas,
@@ -130,6 +142,9 @@ impl Lowering<'_, '_> {
     fn lower_replica(&mut self, facts: &ReplicaFacts) -> Replica {
         let document = &self.survey.document.replica[facts.document_index].value;
         let session_timeout = self.duration_or_default(Key::SessionTimeout, &document.session_timeout);
+        self.check_keyword(Key::SeedingMode, &document.seeding_mode);
+        self.check_keyword(Key::AllowConnections, &document.allow_connections);
+        self.number_if_set(Key::BackupPriority, &document.backup_priority, u32::MAX);
         Replica {
             availability_group: self.ids.resources[facts.availability_group],
             server_name: facts.name.value.clone(),

@@ -30,6 +30,10 @@ impl Subnet {
         )
     }
 
+    pub(crate) fn mask(self) -> Ipv4Addr {
+        !(self.broadcast_address() & !self.network_address)
+    }
+
     pub(crate) fn contains(self, address: Ipv4Addr) -> bool {
         (self.network_address..=self.broadcast_address()).contains(&address)
     }

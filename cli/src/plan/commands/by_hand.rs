@@ -2,8 +2,8 @@
 //! failure.
 
 use callboard_validator::change::{
-    AVAILABLE_STORAGE, Key, Kind, LiveCluster, Property, RegistryData, Setting, Value, Volume, Witness,
-    parent_of,
+    AVAILABLE_STORAGE, GroupOperation, Key, Kind, LiveCluster, Property, RegistryData, Setting, Value,
+    Volume, Witness, parent_of,
 };
 use callboard_validator::words::accounts::built_in_sid;
 use callboard_validator::words::resource_types::{ResourceType, ResourceTypeInfo};
@@ -98,8 +98,14 @@ pub(in crate::plan) fn console_read_command(setting: &Setting) -> String {
         }
         Setting::Release(software) => releases::console_read_command(software).to_owned(),
         Setting::Update(_) => invoke_on_owning_node(setting, "Get-HotFix"),
-        Setting::ReplicaTaskDone(_) => REPLICA_QUERY.to_owned(),
-        Setting::Other { .. } if setting.key() == Some(Key::Replicas) => REPLICA_QUERY.to_owned(),
+        Setting::ReplicaTaskDone(_) | Setting::GroupTaskDone(_) => REPLICA_QUERY.to_owned(),
+        Setting::Other { .. }
+            if setting
+                .key()
+                .is_some_and(|key| key.row().export_source == Key::Replicas.row().export_source) =>
+        {
+            REPLICA_QUERY.to_owned()
+        }
         Setting::Other { .. }
         | Setting::InstanceSetupOnNode { .. }
         | Setting::DiskFilesMoved { .. }
@@ -119,9 +125,14 @@ pub(in crate::plan) fn console_read_command(setting: &Setting) -> String {
 ///
 /// Only the changes for which the script uses its own functions or other parameters are written out here.
 pub(in crate::plan) fn console_write_command(
-    &SettingTransition { setting, from, to, cluster_before: before, cluster_after: after, .. }: &SettingTransition<'_>,
+    transition @ &SettingTransition {
+        setting, from, to, cluster_before: before, cluster_after: after, ..
+    }: &SettingTransition<'_>,
     call: &PowerShellCall,
 ) -> String {
+    if let Some(address) = super::groups::address_for_cmdlet(transition) {
+        return call.to_console_text(&object_lookup_command(Kind::Resource, &address));
+    }
     let ((kind, name), text) = (owning_object(setting), literal(&to.to_string()));
     let object = if kind == Kind::Role {
         object_lookup_command(kind, &localized_role_name(after, name))
@@ -405,6 +416,15 @@ pub(in crate::plan) fn usual_failure_cause(
         Setting::Owner(role) if after.availability_group_in_role(role).is_some() => {
             "the replica is not synchronized (error 41142), or the statement was not run on it."
         }
+        Setting::GroupTaskDone(task) => match task.operation {
+            GroupOperation::Create(_) | GroupOperation::AddDatabase(_) => {
+                "a database has no full backup, or a secondary lacks its folders or already has one of that name."
+            }
+            GroupOperation::AddListener(_) | GroupOperation::AddAddress { .. } => {
+                "the name or an address is in use, or the cluster may not create the computer object."
+            }
+            _ => "the statement was not run on the primary.",
+        },
         Setting::ReplicaTaskDone(_) => {
             "the statement was not run on the primary, or a replica is disconnected."
         }

@@ -2,10 +2,14 @@
 
 pub(super) mod by_hand;
 mod call;
+mod groups;
 mod manual;
+mod reads;
 mod releases;
 mod replicas;
 pub(super) mod sql;
+mod statements;
+mod work;
 
 use callboard_sim::model::resource::ResourceKind;
 use callboard_validator::change::{
@@ -142,7 +146,9 @@ pub(super) fn read_setting_call(setting: &Setting, plan: &Plan, origin: &PlanInp
                 .with_text("Node", node)
                 .with_text("Since", origin.since.as_deref().unwrap_or_default()),
         },
-        Setting::ReplicaTaskDone(_) => operator_confirmation_call("Read-Confirmation", setting),
+        Setting::ReplicaTaskDone(_) | Setting::GroupTaskDone(_) => {
+            operator_confirmation_call("Read-Confirmation", setting)
+        }
         Setting::ObjectName { kind, old, new } => {
             let kind = match kind {
                 Kind::Role => "Role",
@@ -170,6 +176,7 @@ pub(super) fn needs_confirmation(setting: &Setting, plan: &Plan) -> bool {
             | Setting::DiskFilesMoved { .. }
             | Setting::SqlFilePathsUpdated(_)
             | Setting::ReplicaTaskDone(_)
+            | Setting::GroupTaskDone(_)
     ) && manual::verification_call(setting, plan).is_none()
 }
 
@@ -222,12 +229,15 @@ pub(super) fn write_setting_call(
                      ALTER AVAILABILITY GROUP ... FAILOVER, on that node."
                 )
             };
-            manual_task_call(
-                &replicas::failover_instruction(role, transition).unwrap_or_else(without_replicas),
-            )
+            manual_task_call(&sql::work_of(transition).map_or_else(without_replicas, |work| work.task()))
         }
-        Setting::ReplicaTaskDone(work) => operator_confirmation_call("Request-Confirmation", setting)
-            .with_text("Task", &replicas::replica_instruction(work, transition)),
+        Setting::ReplicaTaskDone(_) | Setting::GroupTaskDone(_) => {
+            match groups::address_for_cmdlet(transition) {
+                Some(address) => resource(&address, "Remove-ClusterResource").with_switch("Force"),
+                None => operator_confirmation_call("Request-Confirmation", setting)
+                    .with_text("Task", &sql::work_of(transition).unwrap_or_default().task()),
+            }
+        }
         Setting::Owner(role) => {
             object_lookup_call(Kind::Role, role).pipe_to("Move-ClusterGroup").with_text("Node", &text)
         }

@@ -1,99 +1,121 @@
-//! Instructions, with T-SQL, for manual changes to an availability group.
+//! The work in SQL Server for a failover, and for a change of one replica.
 
-use callboard_sim::model::availability_group::SynchronizationState;
-use callboard_validator::change::{Key, LiveCluster, ReplicaOperation, ReplicaTask, Value};
+use callboard_sim::model::availability_group::{SynchronizationState, SystemPermission};
+use callboard_validator::change::{Key, LiveCluster, ReplicaOperation, ReplicaTask, SqlOption};
 use callboard_validator::words::keywords::same_word;
-use serde_json::Value as Json;
+use serde_json::{Value as Json, json};
 
-use super::SettingTransition;
+use super::work::{GroupWork, SqlWork};
+use super::{SettingTransition, reads, statements};
 use crate::text::tsql;
 
-/// Returns the instruction for a planned failover; `None` if the estate does not list the role's replicas.
-pub(super) fn failover_instruction(
-    role: &str,
-    &SettingTransition { to, cluster_before: before, .. }: &SettingTransition<'_>,
-) -> Option<String> {
+/// Returns the work for a planned failover; `None` if the estate does not list the role's replicas.
+pub(super) fn failover_work(role: &str, transition: &SettingTransition<'_>) -> Option<SqlWork> {
+    let before = transition.cluster_before;
     let view = before.availability_group_in_role(role)?;
-    let replica = view.estate.replica_able_to_run_on(view.group, before.node(&to.to_string()).ok()?)?;
-    Some(format!(
-        "Connect to {}. Never force the failover: if SQL Server refuses it, wait until the replica is \
-         SYNCHRONIZED. Run: {};",
-        view.estate.replicas[replica].server_name,
-        tsql::failover_statement(&view.estate.resources[view.group.resource].name)
-    ))
+    let target =
+        view.estate.replica_able_to_run_on(view.group, before.node(&transition.to.to_string()).ok()?)?;
+    let statement = tsql::failover_statement(&view.estate.resources[view.group.resource].name);
+    let mut work = SqlWork::default();
+    work.note(
+        "Never force the failover: if SQL Server refuses it, wait until the replica is SYNCHRONIZED."
+            .to_owned(),
+    );
+    work.run(&view.estate.replicas[target].server_name, statement, None);
+    Some(work)
 }
 
-/// Returns the instruction for an operation on an availability group replica, or for its undo.
-pub(super) fn replica_instruction(
-    work: &ReplicaTask,
-    &SettingTransition { cluster_before: before, is_undo, .. }: &SettingTransition<'_>,
-) -> String {
-    let ReplicaTask { availability_group: group, replica, .. } = work;
-    let connect = format!("Connect to {}", describe_primary(before, group));
-    match if is_undo { work.operation.inverse() } else { Some(work.operation.clone()) } {
-        None => "A wait leaves nothing to take back.".to_owned(),
+/// Returns the work for an operation on a replica, or for its undo.
+pub(super) fn replica_work(task: &ReplicaTask, transition: &SettingTransition<'_>) -> SqlWork {
+    let ReplicaTask { availability_group: group, replica, operation } = task;
+    let mut change = GroupWork::new(group, transition);
+    match if transition.is_undo { operation.inverse() } else { Some(operation.clone()) } {
+        None => change.work.note("A wait leaves nothing to take back.".to_owned()),
+        Some(ReplicaOperation::Synchronize(_)) => {
+            change.work.note(format!("Wait until every database of {group} is SYNCHRONIZED on {replica}."));
+        }
         Some(ReplicaOperation::SetMode { to, .. }) => {
-            let (key, value) = to.key_and_value();
-            format!("{connect}, and run: {};", tsql::modify_replica_statement(group, replica, key, value))
+            let (name, value) = to.key_and_value();
+            let key =
+                if name == Key::FailoverMode.name() { Key::FailoverMode } else { Key::AvailabilityMode };
+            change.set_key(replica, key, &json!(value));
         }
-        Some(ReplicaOperation::Synchronize(_)) => format!(
-            "{connect}, and repeat this query until it shows every database as SYNCHRONIZED: {};",
-            tsql::synchronization_states_query(group, replica)
-        ),
-        Some(ReplicaOperation::SetEstateKey { key, to, .. }) => {
-            replica_setting_instruction(work, key, to, &connect)
-        }
-        Some(ReplicaOperation::Add(table)) => format!(
-            "Add {replica} to {group} with {} and {} (ALTER AVAILABILITY GROUP ... ADD REPLICA), join it, \
-             and seed its databases.",
-            Value::Other(table[Key::AvailabilityMode].clone()),
-            Value::Other(table[Key::FailoverMode].clone())
-        ),
-        Some(ReplicaOperation::Remove(_)) if is_primary(before, work) => {
-            format!("Check that {replica} is the only replica left. It goes with {group}, in a later step.")
+        Some(ReplicaOperation::SetEstateKey { key, to, .. }) => change.set_key(replica, key, &to),
+        Some(ReplicaOperation::Add(table)) => {
+            change.prepare_instance(replica);
+            let statement = statements::add_replica(group, &change.completed(&table));
+            change.on_primary(statement, change.reads.has_replica(replica, true));
+            change.join(replica);
         }
         Some(ReplicaOperation::Remove(_)) => {
-            format!("{connect}, and run: {};", tsql::remove_replica_statement(group, replica))
+            change.on_primary(
+                tsql::remove_replica_statement(group, replica),
+                change.reads.has_replica(replica, false),
+            );
         }
     }
+    change.work
 }
 
-fn is_primary(cluster: &LiveCluster, work: &ReplicaTask) -> bool {
-    cluster.find_replica(&work.availability_group, &work.replica).is_ok_and(|(view, id)| view.primary() == id)
-}
+impl GroupWork<'_> {
+    fn set_key(&mut self, replica: &str, key: Key, to: &Json) {
+        match (key, SqlOption::of(key)) {
+            (_, Some(option)) => {
+                let assignment = statements::assignment(option, to).unwrap_or_default();
+                let statement = statements::modify_replica(self.group, replica, &assignment);
+                self.on_primary(statement, self.reads.replica_option(replica, option, to));
+            }
+            (Key::SynchronizationState, _) => {
+                let state = to.as_str().unwrap_or_default();
+                self.set_data_movement(
+                    replica,
+                    same_word(state, SynchronizationState::NotSynchronizing.name()),
+                );
+            }
+            (Key::GrantedToSystem, _) => self.set_permissions(replica),
+            _ => self.work.note(format!(
+                "In SQL Server Configuration Manager, let the instance {replica} log on as {}, and let it \
+                 restart. Do not use services.msc. Move its SPNs to that account.",
+                to.as_str().unwrap_or("its old account")
+            )),
+        }
+    }
 
-fn describe_primary(cluster: &LiveCluster, group: &str) -> String {
-    cluster.availability_group(group).map_or_else(
-        || "the primary".to_owned(),
-        |view| format!("the primary, {}", view.estate.replicas[view.primary()].server_name),
-    )
-}
+    fn set_data_movement(&mut self, replica: &str, suspends: bool) {
+        let (action, of_any) =
+            (if suspends { "SUSPEND" } else { "RESUME" }, self.reads.suspension(replica, None, suspends));
+        let Some(databases) = self.reads.databases() else {
+            let sentence = format!(
+                "On {replica}, run ALTER DATABASE ... SET HADR {action} for each database of {}.",
+                self.group
+            );
+            return self.work.ask(replica, sentence, of_any);
+        };
+        // A replica counts as suspended if any database is, so a step that resumes it cannot tell which are.
+        let is_each_known = suspends != self.is_undo;
+        for (database, number) in databases.iter().zip(1..) {
+            let effect = match is_each_known {
+                true => Some(self.reads.suspension(replica, Some(database), suspends)),
+                false => (number == databases.len()).then(|| of_any.clone()),
+            };
+            self.work.run(replica, statements::set_hadr(database, action), effect);
+        }
+    }
 
-fn replica_setting_instruction(
-    ReplicaTask { availability_group: group, replica, .. }: &ReplicaTask,
-    key: Key,
-    to: Json,
-    connect: &str,
-) -> String {
-    let (is_stated, to) = (!to.is_null(), Value::Other(to).to_string());
-    match key {
-        Key::SessionTimeout => format!(
-            "{connect}, and set SESSION_TIMEOUT of {replica} to {} (ALTER AVAILABILITY GROUP ... MODIFY \
-             REPLICA).",
-            if is_stated { &to } else { "its default" }
-        ),
-        Key::SynchronizationState => format!(
-            "Connect to {replica}, and run ALTER DATABASE ... SET HADR {} for each database of {group}.",
-            if same_word(&to, SynchronizationState::NotSynchronizing.name()) { "SUSPEND" } else { "RESUME" }
-        ),
-        Key::GrantedToSystem => format!(
-            "Connect to {replica}, and let NT AUTHORITY\\SYSTEM have these permissions: {}.",
-            if is_stated { &to } else { "all that the cluster needs" }
-        ),
-        _ => format!(
-            "Change {} of the instance {replica} to {}, in SQL Server Configuration Manager.",
-            key.name(),
-            if is_stated { &to } else { "what it was" }
-        ),
+    fn set_permissions(&mut self, replica: &str) {
+        let is_granted = |cluster: &LiveCluster, permission: SystemPermission| {
+            cluster.find_replica(self.group, replica).is_ok_and(|(view, id)| {
+                !view.estate.replicas[id].missing_permissions.iter().flatten().any(|one| *one == permission)
+            })
+        };
+        for &(name, permission) in SystemPermission::NAMED {
+            let statement = match [self.before, self.after].map(|cluster| is_granted(cluster, permission)) {
+                [false, true] => tsql::grant_to_local_system_statement([permission].into_iter()),
+                [true, false] => format!("REVOKE {name} FROM [NT AUTHORITY\\SYSTEM]"),
+                _ => continue,
+            };
+            let effect = reads::system_permission(replica, permission, is_granted(self.after, permission));
+            self.work.run(replica, statement, Some(effect));
+        }
     }
 }

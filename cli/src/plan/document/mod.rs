@@ -1,6 +1,7 @@
 //! Converts a simulated change plan to the JSON format `plan/1`.
 
 mod facts;
+mod groups;
 mod origin;
 mod procedure;
 mod reasons;
@@ -53,7 +54,7 @@ impl PlanV1 {
             interruptions: interruptions_to_json(plan, &steps),
             warnings: reasons::warnings_to_json(gate),
             older_errors: gate.preexisting_errors.iter().map(reasons::finding_to_warning).collect(),
-            preparations: plan.manual_preparations.clone(),
+            preparations: [plan.manual_preparations.clone(), groups::preparations(plan)].concat(),
             other_orders: plan
                 .overwritten_registry_edits
                 .iter()
@@ -280,6 +281,7 @@ fn manual_follow_ups(plan: &Plan, origin: &PlanInputsV1) -> Vec<String> {
             _ => {}
         }
     }
+    all.extend(groups::follow_ups(plan));
     if origin.desired.is_none() {
         let down = described
             .names(Kind::Node)

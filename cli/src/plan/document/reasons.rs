@@ -5,12 +5,12 @@ use callboard_validator::change::Setting;
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
-use super::{join_with_and, releases};
+use super::{groups, join_with_and, releases};
 use crate::json::plan::{PlanSafetyGateV1, PlanWarningV1, SafetyCheckProblemV1, WarningWeight};
 use crate::plan::commands::by_hand;
 use crate::plan::planner::gate::SafetyGate;
 use crate::plan::planner::gate::reasons::{
-    HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning,
+    GroupWarning, HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning,
 };
 use crate::plan::planner::rehearsal::end_state::{BadOwner, ProblemAfterMove};
 use crate::plan::planner::rehearsal::failures::FailureEvent;
@@ -65,6 +65,7 @@ fn warning_weight(warning: &PlanWarning) -> WarningWeight {
         | NoCheckpointCmdlets(_) => WarningWeight::Caution,
         Release(warning) => releases::weight(warning),
         PromiseNotKept(_) => WarningWeight::Note,
+        Group { group, warning } => groups::describe_warning(group, warning).1,
     }
 }
 
@@ -137,6 +138,7 @@ fn describe_hard_blocker(obstacle: &HardPlanBlocker) -> SafetyCheckProblemV1 {
             format!("The step \"{title}\" cannot be done: {why}."),
         ),
         HardPlanBlocker::ReleaseCannotFollow(obstacle) => releases::describe_obstacle(*obstacle),
+        HardPlanBlocker::NoStatement(text) => plan_wide_safety_problem("no-statement", &[], text.clone()),
         HardPlanBlocker::WitnessPathMissing => plan_wide_safety_problem(
             "witness-path",
             &[],
@@ -260,6 +262,11 @@ fn describe_overridable_blocker(objection: &OverridableBlocker) -> SafetyCheckPr
             &[resource, node],
             format!("In step {step}, {resource} comes online on {node} with a wrong configuration."),
         ),
+        OverridableBlocker::ReplicaCannotTakeOver { group, replica, why } => plan_wide_safety_problem(
+            "cannot-take-over",
+            &[group, replica],
+            format!("Afterwards {replica} cannot take over {group}, even by a forced failover: {why}."),
+        ),
         OverridableBlocker::QuorumLost { step } => safety_problem_at_step(
             *step,
             "quorum-lost",
@@ -315,6 +322,11 @@ fn describe_failure_impact(stops_cluster: bool, roles: &[String]) -> String {
 
 fn describe_plan_warning(caution: &PlanWarning) -> SafetyCheckProblemV1 {
     match caution {
+        PlanWarning::Group { group, warning } => {
+            let (kind, _, text) = groups::describe_warning(group, warning);
+            let step = if let GroupWarning::Seeding { step, .. } = warning { Some(*step) } else { None };
+            SafetyCheckProblemV1 { step, ..plan_wide_safety_problem(kind, &[group], text) }
+        }
         PlanWarning::PromiseNotKept(promise) => plan_wide_safety_problem(
             "promise-not-kept",
             &[],
@@ -476,6 +488,14 @@ fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheckProblemV1 {
             ),
         ),
         PlanUncertainty::UnknownSqlRelease(windows) => releases::describe_unknown_release(*windows),
+        PlanUncertainty::DistributedGroup { group, distributed } => plan_wide_safety_problem(
+            "distributed-group",
+            &[group, distributed],
+            format!(
+                "{group} is a member of the distributed group {distributed}, which is not simulated. Its other \
+                 member needs this listener, these databases, and a release that is not older."
+            ),
+        ),
         PlanUncertainty::AddressNotInDns(name) => plan_wide_safety_problem(
             "dns-registration",
             &[name],

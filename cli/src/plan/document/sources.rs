@@ -76,6 +76,7 @@ pub(super) fn documentation_links(change: &SettingChange) -> Vec<DocumentationLi
         (Setting::Node(_), _) if change.from == Value::None => &[ADD_NODE_PAGE],
         (Setting::Node(_), _) if change.to == Value::None => &[EVICT_NODE_PAGE],
         (Setting::Node(_), _) if change.to == Value::PAUSED => &[DRAIN_NODE_PAGE],
+        (Setting::GroupTaskDone(_), _) => &[ALTER_AVAILABILITY_GROUP_PAGE],
         (Setting::ReplicaTaskDone(work), _) => match work.operation {
             ReplicaOperation::SetMode { to: ModeChange::Availability(_), .. } => &[AVAILABILITY_MODE_PAGE],
             ReplicaOperation::SetMode { .. } => &[FAILOVER_MODE_PAGE],

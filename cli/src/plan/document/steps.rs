@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use callboard_sim::model::time::Millis;
-use callboard_validator::change::{Kind, ReplicaOperation, Setting, Value};
+use callboard_validator::change::{GroupOperation, Key, Kind, ReplicaOperation, Setting, SqlOption, Value};
 use callboard_validator::finding::Severity;
 
 use super::{facts, join_with_and, reasons, seconds_rounded_up, sources};
@@ -231,6 +231,11 @@ fn describe_failure(failure: &FailureResult) -> String {
     )
 }
 
+fn back_to_option(key: Key, old: &serde_json::Value) -> String {
+    let value = SqlOption::of(key).and_then(|option| option.value(old));
+    value.map_or_else(|| "the old value".to_owned(), |value| format!("back to {value}"))
+}
+
 fn undo_summary(change: &SettingChange, count: usize) -> String {
     match (&change.setting, &change.from, &change.to) {
         (Setting::Property(..), ..) if count > 1 => "the old values",
@@ -241,9 +246,30 @@ fn undo_summary(change: &SettingChange, count: usize) -> String {
         (Setting::ReplicaTaskDone(work), ..) => match &work.operation {
             ReplicaOperation::SetMode { from, .. } => return format!("back to {}", from.key_and_value().1),
             ReplicaOperation::Synchronize(_) => "only a confirmation",
-            ReplicaOperation::SetEstateKey { .. } => "the old value",
+            ReplicaOperation::SetEstateKey { key: Key::SynchronizationState, .. } => {
+                let state = change.cluster_after.find_replica(&work.availability_group, &work.replica);
+                if state.is_ok_and(|(view, id)| view.world.replica(id).is_suspended) {
+                    "resume it"
+                } else {
+                    "suspend it"
+                }
+            }
+            ReplicaOperation::SetEstateKey { key, from, .. } => return back_to_option(*key, from),
             ReplicaOperation::Add(_) => "remove it",
             ReplicaOperation::Remove(_) => "add it again",
+        },
+        (Setting::GroupTaskDone(work), ..) => match &work.operation {
+            GroupOperation::Create(_) => "drop it",
+            GroupOperation::Drop(_) => "create it again",
+            GroupOperation::SetOption { key, from, .. } => return back_to_option(*key, from),
+            GroupOperation::SetPort { from: Some(port), .. } => return format!("back to {port}"),
+            GroupOperation::SetPort { .. } => "only a confirmation",
+            GroupOperation::AddDatabase(_)
+            | GroupOperation::AddListener(_)
+            | GroupOperation::AddAddress { .. } => "remove it",
+            GroupOperation::RemoveDatabase(_)
+            | GroupOperation::RemoveListener(_)
+            | GroupOperation::RemoveAddress { .. } => "add it again",
         },
         (Setting::SqlFilePathsUpdated(_), ..) => "the old paths",
         (Setting::Folder(..), Value::None, _) => "delete it if it is empty",
@@ -284,7 +310,8 @@ fn change_to_json(
             ));
         }
         let task = call.manual_instruction().map(str::to_owned);
-        (call, ManualInstructionsV1 { menu: by_hand::gui_menu_path(&transition), command, task })
+        let statements = sql::work_of(&transition).unwrap_or_default().statements;
+        (call, ManualInstructionsV1 { menu: by_hand::gui_menu_path(&transition), command, task, statements })
     };
     let undo_transition = SettingTransition {
         setting,

@@ -9,8 +9,8 @@
 //! | `rehearsal` | [`Rehearsal`]: what failures, undos and moves would do |
 //! | `gate` | [`SafetyGate`]: the reasons against running the plan |
 //!
-//! All stages share `workloads`, `step`, `databases`, `services` and `addresses`. `verdict` and `position` read the
-//! finished [`Plan`].
+//! All stages share `workloads`, `step`, `databases`, `services`, `addresses`, `seeding` and `protection`.
+//! `verdict` and `position` read the finished [`Plan`].
 
 pub(crate) mod addresses;
 pub(crate) mod databases;
@@ -18,7 +18,9 @@ pub(crate) mod differences;
 pub(crate) mod gate;
 pub(crate) mod order;
 pub(crate) mod position;
+pub(crate) mod protection;
 pub(crate) mod rehearsal;
+pub(crate) mod seeding;
 pub(crate) mod services;
 pub(crate) mod step;
 mod tasks;

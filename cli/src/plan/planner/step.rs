@@ -3,7 +3,11 @@
 use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::Millis;
-use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Value};
+use callboard_validator::change::{
+    GroupOperation, Kind, LiveCluster, Refusal, ReplicaOperation, Setting, Value,
+};
+
+use super::protection::unfitness;
 
 /// The assumed duration of one command of the change script.
 pub(crate) const ASSUMED_COMMAND_DURATION: Millis = Millis::seconds(1);
@@ -72,6 +76,7 @@ pub(crate) fn owning_object(setting: &Setting) -> (Kind, &str) {
             (volume.kind(), volume.name())
         }
         Setting::ReplicaTaskDone(work) => (Kind::Resource, &work.availability_group),
+        Setting::GroupTaskDone(work) => (Kind::Resource, &work.availability_group),
         Setting::Property(name, property) => (property.of, name),
         Setting::Release(software) => software.node().map_or((Kind::Cluster, ""), |node| (Kind::Node, node)),
         Setting::Witness => (Kind::Quorum, ""),
@@ -100,9 +105,13 @@ pub(super) fn begin_setting_change(
     setting: &Setting,
     to: &Value,
 ) -> Result<(), Refusal> {
-    match planned_failover(cluster, setting, to) {
-        Some(failover) => cluster.start_action(&failover),
-        None => cluster.write(setting, to),
+    let Some(failover) = planned_failover(cluster, setting, to) else { return cluster.write(setting, to) };
+    // SQL Server would accept the statement, and the group would then fail on its target.
+    let group =
+        cluster.availability_group_in_role(owning_object(setting).1).zip(cluster.node(&to.to_string()).ok());
+    match group.and_then(|(group, node)| unfitness(group, group.replica_on_node(node)?)) {
+        Some(why) => Err(Refusal(why.to_string())),
+        None => cluster.start_action(&failover),
     }
 }
 
@@ -204,6 +213,17 @@ impl SettingChange {
             Ok(())
         } else {
             apply_and_verify(cluster, &self.setting, &self.from, &implied)
+        }
+    }
+
+    /// Returns true if secondaries get copies of databases, which takes as long as their size demands.
+    pub(crate) fn copies_databases(&self) -> bool {
+        match &self.setting {
+            Setting::GroupTaskDone(task) => {
+                matches!(task.operation, GroupOperation::Create(_) | GroupOperation::AddDatabase(_))
+            }
+            Setting::ReplicaTaskDone(task) => matches!(task.operation, ReplicaOperation::Add(_)),
+            _ => false,
         }
     }
 

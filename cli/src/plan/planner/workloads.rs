@@ -7,7 +7,7 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{AVAILABLE_STORAGE, Kind, LiveCluster, Setting};
 
 use super::services::resources_of_service;
-use super::step::PlanStep;
+use super::step::{PlanStep, time_between};
 
 /// The names and roles of a plan's workloads: the resources and services that clients use when the plan
 /// starts.
@@ -176,6 +176,16 @@ impl WorkloadIndex {
                 all[at].time_per_step.insert(number, time);
             }
             let offline = self.offline_with_auxiliary(step.cluster_after());
+            // The simulation does not track a resource between its removal and the step that makes it anew.
+            for (_, at) in ongoing.iter().filter(|(name, _)| !offline.contains(*name)) {
+                let outage = &mut all[*at];
+                for missed in outage.last_step() + 1..=number {
+                    let step = &steps[missed - 1];
+                    outage
+                        .time_per_step
+                        .insert(missed, time_between(step.cluster_before(), step.cluster_after()));
+                }
+            }
             ongoing.retain(|name, _| offline.contains(name));
         }
         ongoing.values().for_each(|at| all[*at].is_permanent = true);

@@ -84,13 +84,18 @@ impl AvailabilityGroupView<'_> {
         if self.world.groups[role].moving.is_some() {
             return Err(Reason::AlreadyMoving);
         }
-        if !super::listener::has_listener_address_on(self.estate, self.group.resource, node) {
+        if !self.has_listener_address(replica) {
             return Err(Reason::NoListenerAddress);
         }
         match Eligibility::for_sql_server_failover(self.estate, self.world, role).nodes().contains(node) {
             true => Ok(()),
             false => Err(Reason::TargetNotEligible),
         }
+    }
+
+    /// Returns whether each listener has an address in the subnet of a replica (`ag:AG-80`).
+    pub fn has_listener_address(self, replica: ReplicaId) -> bool {
+        super::listener::has_listener_address_on(self.estate, self.group.resource, self.replica_node(replica))
     }
 
     /// Returns whether a replica is on a node that was started with forced quorum while the cluster runs

@@ -202,6 +202,20 @@ pub struct ResourceDocument {
     /// SQL Server Availability Group: the names of its databases, so that answers can name them. Default:
     /// unknown.
     pub databases: Field<Vec<Located<String>>>,
+    /// SQL Server Availability Group: AUTOMATED_BACKUP_PREFERENCE, where backup jobs should run: "PRIMARY",
+    /// "SECONDARY_ONLY", "SECONDARY" or "NONE". Only `plan` uses it. Default "SECONDARY".
+    pub automated_backup_preference: Field<String>,
+    /// SQL Server Availability Group: whether it is a basic group of Standard Edition, with at most two
+    /// replicas and one database. Default 0.
+    pub basic: Field<Flag>,
+    /// SQL Server Availability Group: whether it is a contained group, with system databases of its own.
+    /// Default 0.
+    pub contained: Field<Flag>,
+    /// SQL Server Availability Group: the distributed availability group that it is a member of. The other
+    /// member is not simulated. Default: none.
+    pub distributed_group: Field<String>,
+    /// Network Name: the TCP port of a listener. Only `plan` uses it. Default 1433.
+    pub port: Field<u32>,
 }
 
 /// A registry checkpoint: a key that the cluster saves with a resource and restores on its next owner node.

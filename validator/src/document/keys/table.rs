@@ -118,6 +118,7 @@ const MAY_HOLD_PASSWORD_REASON: &str = "it may hold a password";
 const NOT_IN_RECENT_WINDOWS_REASON: &str =
     "the objects of the module are those of a recent release, and do not have it";
 const NO_GROUP_SET_CMDLETS_REASON: &str = "the module has no cmdlets for group sets and affinity rules";
+const FIXED_AT_CREATION_HELP: &str = "only CREATE AVAILABILITY GROUP sets it";
 const NO_AD_CMDLETS_REASON: &str = "the module has no cmdlets for Active Directory";
 
 const fn default_keyword(default: &'static str) -> DefaultValue {
@@ -569,4 +570,14 @@ keys! {
     + Node: NodeSqlServer "sql-server" => set_manually(Text(M::SqlRelease))
         .with_default(DerivedFromOtherKeys("that of the estate")).not_settable(CANNOT_UPGRADE_HELP),
     + Replica: ReplicaSqlServer "sql-server" => changed_with_table(Text(M::SqlRelease)).with_default(DerivedFromOtherKeys("that of its node")),
+    + Resource: BackupPreference "automated-backup-preference" => set_manually(NamedEnum(&[&["PRIMARY"], &["SECONDARY_ONLY"], &["SECONDARY"], &["NONE"]])).read_from_export(L::Replicas)
+        .for_resource_types(AVAILABILITY_GROUP_TYPES).takes_effect(AppliesImmediately).with_default(default_keyword("SECONDARY")),
+    + Resource: BasicGroup "basic" => set_manually(Flag).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES).default_to_number(0).not_settable(FIXED_AT_CREATION_HELP),
+    + Resource: ContainedGroup "contained" => set_manually(Flag).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES).default_to_number(0).not_settable(FIXED_AT_CREATION_HELP),
+    + Resource: DistributedGroup "distributed-group" => set_manually(Text(M::OtherObjectName)).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES).with_default(Empty),
+    + Resource: ListenerPort "port" => set_manually(Number(1, 65_535)).read_from_export(L::Replicas).for_resource_types(&[NetworkName]).default_to_number(1433),
+    + Replica: EndpointUrl "endpoint-url" => changed_with_table(Text(M::HostEndpoint)).read_from_export(L::Replicas),
+    + Replica: SeedingMode "seeding-mode" => changed_with_table(NamedEnum(&[&["AUTOMATIC"], &["MANUAL"]])).read_from_export(L::Replicas).with_default(default_keyword("MANUAL")),
+    + Replica: BackupPriority "backup-priority" => changed_with_table(Number(0, 100)).read_from_export(L::Replicas).default_to_number(50),
+    + Replica: AllowConnections "allow-connections" => changed_with_table(NamedEnum(&[&["NO"], &["READ_ONLY"], &["ALL"]])).read_from_export(L::Replicas).with_default(default_keyword("NO")),
 }

@@ -1,6 +1,7 @@
 //! Stage 1: finds the objects to rename and the settings to change. A setting that the desired estate does
 //! not specify keeps its current value.
 
+pub(crate) mod groups;
 pub(crate) mod releases;
 mod renames;
 pub(super) mod replicas;
@@ -13,6 +14,7 @@ use callboard_validator::change::{
 };
 use callboard_validator::words::names::same_name;
 
+use self::groups::GroupDifferences;
 use self::releases::ReleaseObstacle;
 use super::addresses::{network_of_address, nodes_of_network, subnet_mask};
 use super::services::{WindowsServiceKind, is_sql_instance};
@@ -43,6 +45,8 @@ pub(super) struct Differences {
     pub(super) desired: LiveCluster,
     /// The settings to change, with their desired values. The settings of removed objects are not listed.
     pub(super) changes: Vec<(Setting, Value)>,
+    /// What SQL Server changes for availability groups. It is not in `changes`.
+    pub(super) groups: GroupDifferences,
     /// The manual work that the operator must do before the first step of the plan.
     pub(super) manual_preparations: Vec<String>,
     pub(super) manual_follow_ups: Vec<String>,
@@ -123,6 +127,7 @@ impl Differences {
             current: current.clone(),
             desired,
             changes: Vec::new(),
+            groups: GroupDifferences::default(),
             manual_preparations: Vec::new(),
             manual_follow_ups: not_included,
             release_obstacles: BTreeSet::new(),
@@ -144,6 +149,7 @@ impl Differences {
                 differences.changes.len()
             )));
         }
+        differences.separate_groups();
         differences.note_read_only_changes();
         differences
             .manual_follow_ups

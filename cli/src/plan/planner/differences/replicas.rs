@@ -3,8 +3,8 @@
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::availability_group::{Replica, SynchronizationState};
 use callboard_sim::model::ids::ReplicaId;
-use callboard_validator::change::{Key, LiveCluster, Setting};
-use callboard_validator::words::accounts::same_account;
+use callboard_validator::change::{Key, LiveCluster, ReplicaOperation, Setting, SqlOption};
+use serde_json::Value as Json;
 
 pub(crate) fn availability_groups(cluster: &LiveCluster) -> impl Iterator<Item = AvailabilityGroupView<'_>> {
     AvailabilityGroupView::all(cluster.estate(), cluster.simulation().world())
@@ -50,28 +50,32 @@ pub(crate) fn is_derived_from_replicas(setting: &Setting, both: [&LiveCluster; 2
     }
 }
 
-fn is_data_movement_suspended(replica: &Replica) -> bool {
+pub(crate) fn is_data_movement_suspended(replica: &Replica) -> bool {
     replica.synchronization_state == SynchronizationState::NotSynchronizing
 }
 
-/// Returns the differing keys of a replica, other than its modes, that must be changed manually.
-pub(crate) fn manually_changed_replica_keys(old: &Replica, new: &Replica) -> Vec<Key> {
+/// Returns the operations that change a replica's options, permissions and data movement, given the replica and
+/// its table in each estate. Modes and the account have tasks of their own.
+pub(crate) fn replica_key_changes(
+    [old, new]: [&Replica; 2],
+    [from, to]: [&Json; 2],
+) -> Vec<ReplicaOperation> {
     let missing = |replica: &Replica| replica.missing_permissions.clone().unwrap_or_default();
-    let has_other_account = new
-        .account
-        .as_ref()
-        .is_some_and(|new| old.account.as_ref().is_none_or(|old| !same_account(old, new)));
-    let all = [
-        (Key::SessionTimeout, old.session_timeout != new.session_timeout),
-        (
-            Key::SynchronizationState,
-            !new.synchronization_state_is_unknown
-                && is_data_movement_suspended(old) != is_data_movement_suspended(new),
-        ),
-        (Key::GrantedToSystem, missing(old) != missing(new)),
-        (Key::ReplicaAccount, has_other_account),
-    ];
-    all.into_iter().filter_map(|(key, differs)| differs.then_some(key)).collect()
+    let changes_movement = !new.synchronization_state_is_unknown
+        && is_data_movement_suspended(old) != is_data_movement_suspended(new);
+    let options = SqlOption::of_replica().filter(|option| match option.key {
+        Key::AvailabilityMode | Key::FailoverMode => false,
+        // A plan chooses these for a replica that does not state them, so leaving them out asks for nothing.
+        Key::EndpointUrl | Key::SeedingMode if to[option.key].is_null() => false,
+        key => !option.is_same(&from[key], &to[key]),
+    });
+    let others =
+        [(Key::SynchronizationState, changes_movement), (Key::GrantedToSystem, missing(old) != missing(new))];
+    options
+        .map(|option| option.key)
+        .chain(others.into_iter().filter_map(|(key, differs)| differs.then_some(key)))
+        .map(|key| ReplicaOperation::SetEstateKey { key, from: from[key].clone(), to: to[key].clone() })
+        .collect()
 }
 
 /// Returns the estate keys that differ between two versions of a replica, and that describe its observed

@@ -73,7 +73,7 @@ impl SafetyGate {
             );
         } else {
             // A guessed value would only give false alarms here.
-            if gate.settings_with_unknown_value.is_empty() {
+            if gate.settings_with_unknown_value.is_empty() && differences.groups.obstacles.is_empty() {
                 gate.check_end_state(differences, end, &order.workloads);
                 gate.check_progress_is_detectable(steps);
             }
@@ -97,7 +97,7 @@ impl SafetyGate {
             gate.warnings.extend(sites.map(|(site, offline)| PlanWarning::NewWeakSite { site, offline }));
         }
         gate.add_move_warnings(&rehearsal.moves);
-        gate.check_replicas(start, &differences.desired, steps);
+        gate.check_replicas(differences, steps, order.blocked.is_none().then_some(end));
         gate.check_releases(differences, steps);
         gate
     }
@@ -222,7 +222,7 @@ impl SafetyGate {
     }
 
     fn check_end_state(&mut self, differences: &Differences, end: &LiveCluster, workloads: &WorkloadIndex) {
-        for (setting, wanted) in differences.changes.iter().cloned() {
+        for (setting, wanted) in differences.changes.iter().chain(&differences.groups.results).cloned() {
             let found = read_setting_even_offline(end, &setting);
             if !found.is_equivalent_to(&wanted) {
                 self.hard_blockers.push(HardPlanBlocker::DesiredValueNotReached { setting, found, wanted });

@@ -10,6 +10,7 @@ use callboard_validator::finding::Finding;
 
 use super::releases::ReleaseWarning;
 use crate::plan::planner::differences::releases::ReleaseObstacle;
+use crate::plan::planner::protection::Unfitness;
 use crate::plan::planner::rehearsal::end_state::BadOwner;
 use crate::plan::planner::rehearsal::failures::FailureEvent;
 
@@ -37,6 +38,8 @@ pub(crate) enum HardPlanBlocker {
     },
     NoClusterCmdlets(WindowsVersion),
     ReleaseCannotFollow(ReleaseObstacle),
+    /// No statement of SQL Server can make a change, as this sentence says.
+    NoStatement(String),
 }
 
 /// A harmful effect that blocks a change plan, unless `--override` accepts it.
@@ -70,6 +73,12 @@ pub(crate) enum OverridableBlocker {
     UnsupportedRelease {
         windows: WindowsVersion,
         sql: SqlVersion,
+    },
+    /// After the plan, not even a forced failover brings a group to this replica.
+    ReplicaCannotTakeOver {
+        group: String,
+        replica: String,
+        why: Unfitness,
     },
     WrongConfiguration {
         step: usize,
@@ -116,6 +125,10 @@ pub(crate) enum PlanWarning {
     },
     CoordinatorLost(LostCoordinator),
     Release(ReleaseWarning),
+    Group {
+        group: String,
+        warning: GroupWarning,
+    },
     NoCheckpointCmdlets(WindowsVersion),
     /// SSISDB is in this availability group while nodes are updated.
     SsisdbInAvailabilityGroup(String),
@@ -160,6 +173,36 @@ pub(crate) enum PlanWarning {
     },
 }
 
+/// What a plan costs an availability group or its clients.
+#[derive(PartialEq)]
+pub(crate) enum GroupWarning {
+    /// No secondary is left that has every committed transaction.
+    NoLosslessFailover,
+    /// No secondary is left outside the site of this primary.
+    NoRemoteReplica(String),
+    /// None of these secondaries outside the primary's site has every committed transaction any more.
+    RemoteDataLoss(Vec<String>),
+    /// Data movement to this secondary stays suspended.
+    Suspended(String),
+    /// The databases are in no group afterwards. The list is empty if the estate does not name them.
+    DatabasesLeave {
+        databases: Vec<String>,
+        server: String,
+    },
+    ListenerGone(String),
+    ListenerMadeAnew(String),
+    OtherPort {
+        listener: String,
+        from: u16,
+        to: u16,
+    },
+    /// No secondary is ready for a failover until it has this new database.
+    Seeding {
+        step: usize,
+        database: String,
+    },
+}
+
 /// A reason why the real result of a plan may be worse than the simulated one. It does not block the plan,
 /// but makes the verdict unknown.
 #[derive(PartialEq)]
@@ -178,6 +221,11 @@ pub(crate) enum PlanUncertainty {
     UnknownResources(String),
     /// This availability group moves to another node, and its replicas are missing from the estate.
     UnknownReplicas(String),
+    /// The group is a member of a distributed group, whose other member is in another cluster.
+    DistributedGroup {
+        group: String,
+        distributed: String,
+    },
     /// The new address of this network name is not registered in DNS.
     AddressNotInDns(String),
     /// The estates do not say whether this new release of Windows supports their SQL Server.

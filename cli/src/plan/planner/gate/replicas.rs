@@ -1,53 +1,204 @@
-//! Checks what the steps mean for availability groups.
+//! Checks what the steps mean for availability groups: for their data, their clients and their recovery.
 
 use callboard_sim::decisions::availability::{AvailabilityGroupView, catalog};
-use callboard_validator::change::{Key, LiveCluster, Setting, Software};
+use callboard_validator::change::{
+    GroupOperation, GroupTask, Key, LiveCluster, Refusal, ReplicaOperation, Setting, Software,
+};
+use callboard_validator::words::names::same_name;
 
 use super::SafetyGate;
-use super::reasons::PlanWarning;
+use super::reasons::{GroupWarning, HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning};
+use crate::plan::planner::differences::Differences;
 use crate::plan::planner::differences::replicas::{availability_group_name, availability_groups};
-use crate::plan::planner::step::PlanStep;
+use crate::plan::planner::protection::Protection;
+use crate::plan::planner::step::{PlanStep, SettingChange};
 
 fn has_automatic_failover_partner(group: AvailabilityGroupView<'_>) -> bool {
     group.secondaries().any(|replica| group.is_automatic_failover_partner(replica))
 }
 
+fn primary_name(group: AvailabilityGroupView<'_>) -> String {
+    group.estate.replicas[group.primary()].server_name.clone()
+}
+
 impl SafetyGate {
+    /// Checks the groups. `end` is the cluster after the plan, if all its steps can be done.
     pub(super) fn check_replicas(
         &mut self,
-        current: &LiveCluster,
-        desired: &LiveCluster,
+        differences: &Differences,
+        steps: &[PlanStep],
+        end: Option<&LiveCluster>,
+    ) {
+        let Differences { current, desired, groups, .. } = differences;
+        let is_unread = |name| current.resource(name).is_ok() && current.availability_group(name).is_none();
+        let replicas = availability_groups(desired).map(availability_group_name).any(is_unread);
+        for setting in
+            replicas.then(|| Setting::from_key("", Key::Replicas)).into_iter().chain(groups.unread.clone())
+        {
+            if self.settings_with_unknown_value.iter().all(|known| known.identity() != setting.identity()) {
+                self.settings_with_unknown_value.push(setting);
+            }
+        }
+        self.hard_blockers.extend(groups.obstacles.iter().cloned().map(HardPlanBlocker::NoStatement));
+        availability_groups(current).for_each(|group| self.check_group_meanwhile(current, group, steps));
+        for (number, step) in (1..).zip(steps) {
+            for change in &step.changes {
+                // The undo of a new endpoint needs the old one, which has no default.
+                if let Setting::ReplicaTaskDone(task) = &change.setting
+                    && matches!(&task.operation, ReplicaOperation::SetEstateKey { key: Key::EndpointUrl, from, .. } if from.is_null())
+                {
+                    self.settings_with_unknown_value.push(change.setting.clone());
+                }
+                self.check_copies_can_be_made(step, change);
+                if let (Setting::GroupTaskDone(task), Some(end)) = (&change.setting, end) {
+                    self.check_group_task(number, task, change, end);
+                }
+            }
+        }
+        for group in end.into_iter().flat_map(availability_groups) {
+            self.check_protection(current.availability_group(availability_group_name(group)), group);
+        }
+    }
+
+    fn warn_of(&mut self, group: &str, warning: GroupWarning) {
+        self.warnings.push(PlanWarning::Group { group: group.to_owned(), warning });
+    }
+
+    fn check_group_meanwhile(
+        &mut self,
+        start: &LiveCluster,
+        group: AvailabilityGroupView<'_>,
         steps: &[PlanStep],
     ) {
-        let is_unread = |name| current.resource(name).is_ok() && current.availability_group(name).is_none();
-        if availability_groups(desired).map(availability_group_name).any(is_unread) {
-            self.settings_with_unknown_value.push(Setting::from_key("", Key::Replicas));
-        }
+        let name = availability_group_name(group);
         let updates = steps.iter().any(|step| {
             matches!(
                 step.last_change().setting,
                 Setting::Update(_) | Setting::Release(Software::SqlServer { .. })
             )
         });
-        for group in availability_groups(current) {
-            let name = availability_group_name(group);
-            if updates && catalog::task_before_sql_update(group.group).is_some() {
-                self.warnings.push(PlanWarning::SsisdbInAvailabilityGroup(name.to_owned()));
+        if updates && catalog::task_before_sql_update(group.group).is_some() {
+            self.warnings.push(PlanWarning::SsisdbInAvailabilityGroup(name.to_owned()));
+        }
+        let role = start.description().role_of(name);
+        let mut changes = steps.iter().flat_map(|step| &step.changes);
+        if let Some(distributed) = start.description().text_value(name, Key::DistributedGroup)
+            && changes.any(|one| matches!(one.setting, Setting::Node(_)) || one.role() == Some(role))
+        {
+            let (group, distributed) = (name.to_owned(), distributed.to_owned());
+            self.uncertainties.push(PlanUncertainty::DistributedGroup { group, distributed });
+        }
+        let is_manual = |step: &PlanStep| {
+            step.cluster_after()
+                .availability_group(name)
+                .is_none_or(|then| !has_automatic_failover_partner(then))
+        };
+        // If the group ends without an automatic partner, the check of the final state warns instead.
+        if let Some((first, last)) = steps.iter().position(is_manual).zip(steps.iter().rposition(is_manual))
+            && has_automatic_failover_partner(group)
+            && last + 1 < steps.len()
+        {
+            let (step, until) = (first + 1, last + 2);
+            self.warnings.push(PlanWarning::NoAutomaticFailover { step, until, group: name.to_owned() });
+        }
+    }
+
+    /// Blocks a step with statements for a secondary that does not run. The primary would accept its own.
+    fn check_copies_can_be_made(&mut self, step: &PlanStep, change: &SettingChange) {
+        let (group, only) = match &change.setting {
+            Setting::GroupTaskDone(task) if change.copies_databases() => (&task.availability_group, None),
+            Setting::ReplicaTaskDone(task) if matches!(task.operation, ReplicaOperation::Add(_)) => {
+                (&task.availability_group, Some(&task.replica))
             }
-            let is_manual = |step: &PlanStep| {
-                step.cluster_after()
-                    .availability_group(name)
-                    .is_none_or(|then| !has_automatic_failover_partner(then))
+            _ => return,
+        };
+        let Some(view) = change.cluster_after.availability_group(group) else { return };
+        let down = view
+            .secondaries()
+            .filter(|id| !view.is_replica_up(*id))
+            .map(|id| &view.estate.replicas[id].server_name);
+        self.hard_blockers.extend(down.filter(|name| only.is_none_or(|only| same_name(only, name))).map(
+            |name| {
+                let why = Refusal(format!("{name} does not run, so it cannot get its copy"));
+                HardPlanBlocker::StepRefused { title: step.title.clone(), why }
+            },
+        ));
+    }
+
+    fn check_group_task(&mut self, step: usize, task: &GroupTask, change: &SettingChange, end: &LiveCluster) {
+        let group = &task.availability_group;
+        let Some(before) = change.cluster_before.availability_group(group) else { return };
+        let unprotected = |databases: Vec<String>| {
+            let is_in_a_group = |name: &String| {
+                end.estate().availability_groups.iter().flat_map(|one| one.databases.iter().flatten()).any(
+                    |one| {
+                        same_name(one, name)
+                            && change.cluster_after.estate().availability_groups.iter().all(|then| {
+                                !then.databases.iter().flatten().any(|known| same_name(known, name))
+                            })
+                    },
+                )
             };
-            // If the group ends without an automatic partner, the check of the final state warns instead.
-            if let Some((first, last)) =
-                steps.iter().position(is_manual).zip(steps.iter().rposition(is_manual))
-                && has_automatic_failover_partner(group)
-                && last + 1 < steps.len()
-            {
-                let (step, until) = (first + 1, last + 2);
-                self.warnings.push(PlanWarning::NoAutomaticFailover { step, until, group: name.to_owned() });
+            (databases.is_empty() || !databases.iter().all(is_in_a_group))
+                .then(|| GroupWarning::DatabasesLeave { databases, server: primary_name(before) })
+        };
+        let warning = match task.operation.clone() {
+            GroupOperation::AddDatabase(database) if !Protection::of(before).lossless.is_empty() => {
+                Some(GroupWarning::Seeding { step, database })
             }
+            GroupOperation::RemoveDatabase(database) => unprotected(vec![database]),
+            GroupOperation::Drop(spec) => unprotected(spec.databases.unwrap_or_default()),
+            GroupOperation::SetPort { listener, from: Some(from), to: Some(to) } => {
+                Some(GroupWarning::OtherPort { listener, from, to })
+            }
+            GroupOperation::RemoveListener(old) => {
+                let all =
+                    availability_groups(end).flat_map(|one| end.listeners(availability_group_name(one)));
+                match all.map(|one| one.spec).find(|new| same_name(&new.name, &old.name)) {
+                    None => Some(GroupWarning::ListenerGone(old.name)),
+                    Some(new) if new.port != old.port => {
+                        Some(GroupWarning::OtherPort { listener: old.name, from: old.port, to: new.port })
+                    }
+                    Some(_) => Some(GroupWarning::ListenerMadeAnew(old.name)),
+                }
+            }
+            _ => None,
+        };
+        warning.into_iter().for_each(|warning| self.warn_of(group, warning));
+    }
+
+    /// Compares what a failure costs a group afterwards with what it costs today.
+    fn check_protection(
+        &mut self,
+        before: Option<AvailabilityGroupView<'_>>,
+        after: AvailabilityGroupView<'_>,
+    ) {
+        let (group, old, new) =
+            (availability_group_name(after), before.map(Protection::of), Protection::of(after));
+        for (replica, why) in &new.unfit {
+            if old.as_ref().is_none_or(|old| old.unfit.iter().all(|(known, _)| !same_name(known, replica))) {
+                let (group, replica, why) = (group.to_owned(), replica.clone(), why.clone());
+                self.overridable_blockers.push(OverridableBlocker::ReplicaCannotTakeOver {
+                    group,
+                    replica,
+                    why,
+                });
+            }
+        }
+        let Some(old) = old else { return };
+        let loses = |list: fn(&Protection) -> &Vec<String>| !list(&old).is_empty() && list(&new).is_empty();
+        let warnings = [
+            loses(|one| &one.lossless).then_some(GroupWarning::NoLosslessFailover),
+            loses(|one| &one.remote).then(|| GroupWarning::NoRemoteReplica(primary_name(after))),
+            (old.is_lossless_remotely()
+                && !new.is_lossless_remotely()
+                && !new.remote.is_empty()
+                && !new.lossless.is_empty())
+            .then(|| GroupWarning::RemoteDataLoss(new.remote.clone())),
+        ];
+        let suspended = new.suspended.iter().filter(|one| !old.suspended.contains(one)).cloned();
+        for warning in warnings.into_iter().flatten().chain(suspended.map(GroupWarning::Suspended)) {
+            self.warn_of(group, warning);
         }
     }
 }

@@ -1,6 +1,7 @@
 //! Decides whether the simulation covers the effect of a change. The match is exhaustive, so each new kind of
 //! setting must be classified.
 
+use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_validator::change::{Key, ReplicaOperation, Setting, SettingEffect, Value};
 
 use crate::plan::planner::differences::Differences;
@@ -27,9 +28,14 @@ pub(super) fn is_simulated(change: &SettingChange, differences: &Differences) ->
         Setting::Property(..) | Setting::Other { .. } => {
             setting.when_effective() != SettingEffect::InterruptionNotSimulated
         }
+        // A failover cluster instance changes its account through its resource.
         Setting::ReplicaTaskDone(work) => {
-            matches!(work.operation, ReplicaOperation::SetMode { .. } | ReplicaOperation::Synchronize(_))
+            !matches!(work.operation, ReplicaOperation::SetEstateKey { key: Key::ReplicaAccount, .. })
+                || change.cluster_before.find_replica(&work.availability_group, &work.replica).is_ok_and(
+                    |(view, id)| matches!(view.estate.replicas[id].instance, ReplicaInstance::StandAlone(_)),
+                )
         }
+        Setting::GroupTaskDone(_) => true,
         Setting::Node(_)
         | Setting::Role(_)
         | Setting::Resource(_)

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::impact::wrong_configurations;
+use callboard_sim::model::ids::ReplicaId;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Software, Value};
@@ -155,7 +156,31 @@ fn fail_over_availability_groups(
         .collect();
     let accepted = failovers.iter().filter(|failover| cluster.start_action(failover).is_ok()).count();
     run_until_stable(cluster);
+    // A forced failover suspends the other secondaries, and the group may need them to commit (`ag:AG-09`).
+    let resumes = groups.iter().filter_map(|name| cluster.availability_group(name)).flat_map(|view| {
+        let availability_group = view.group.resource;
+        view.secondaries()
+            .map(move |id| Action::ResumeReplica { availability_group, node: view.replica_node(id) })
+    });
+    for resume in resumes.filter(|_| allow_data_loss).collect::<Vec<_>>() {
+        // The lost replica refuses, which is fine.
+        let _ = cluster.start_action(&resume);
+        run_until_stable(cluster);
+    }
     accepted > 0
+}
+
+/// Returns the secondaries that are not ready while a change copies a new database to them (`ag:AG-07`).
+fn secondaries_being_seeded(change: &SettingChange) -> Vec<ReplicaId> {
+    let Setting::GroupTaskDone(task) = &change.setting else { return Vec::new() };
+    let group = change
+        .cluster_before
+        .availability_group(&task.availability_group)
+        .filter(|_| change.copies_databases());
+    group
+        .into_iter()
+        .flat_map(|view| view.secondaries().filter(move |id| view.has_all_commits(*id)))
+        .collect()
 }
 
 /// Returns the nodes whose loss could affect a step. For a change of quorum votes, that is every node.
@@ -233,8 +258,16 @@ impl FailureSimulator<'_> {
                 simulation.wait(Millis(time_between(before, after).0 / 2));
             });
         }
+        let seeded = secondaries_being_seeded(last);
+        let hold_back = |cluster: &mut LiveCluster, is_held: bool| {
+            seeded
+                .iter()
+                .for_each(|id| cluster.simulate(|simulation| simulation.hold_replica_back(*id, is_held)));
+        };
+        hold_back(&mut half_way, true);
         for node in nodes_affecting_step(step) {
-            let cluster = simulate_node_loss(&half_way, &node);
+            let mut cluster = simulate_node_loss(&half_way, &node);
+            hold_back(&mut cluster, false);
             results.push(self.evaluate_failure(at, FailureEvent::NodeLost(node), before, &cluster));
         }
         results

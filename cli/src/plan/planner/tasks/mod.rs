@@ -3,7 +3,9 @@
 
 mod cluster;
 pub(super) mod disks;
+mod groups;
 mod instances;
+mod listeners;
 mod machines;
 mod patch;
 mod phases;
@@ -177,7 +179,7 @@ fn build_tasks(differences: &Differences) -> Vec<Task> {
         resources::resource_stop_tasks(differences, &stopped),
         regrouping::transfer_tasks(differences, &disks),
         cluster::role_move_tasks(differences),
-        replicas::availability_group_tasks(differences),
+        groups::availability_group_tasks(differences),
         resources::resource_removal_tasks(differences),
         cluster::object_removal_tasks(differences),
     ]

@@ -1,18 +1,23 @@
-//! Plan tasks for availability groups with replicas: rolling upgrades, mode changes and failovers.
+//! Plan tasks for availability groups with replicas: their settings, modes and accounts, and failovers.
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::availability_group::{
     AvailabilityMode, FailoverMode, ModeChange, ReplicaInstance, ReplicaLimits, ReplicaModes,
 };
 use callboard_sim::model::ids::ReplicaId;
-use callboard_validator::change::{Key, LiveCluster, ReplicaOperation, ReplicaTask, Setting, Value};
+use callboard_validator::change::{
+    Key, LiveCluster, ReplicaOperation, ReplicaTask, Setting, SqlOption, Value,
+};
+use callboard_validator::words::accounts::same_account;
+use callboard_validator::words::names::same_name;
+use serde_json::json;
 
 use super::Milestone::*;
-use super::{Task, order_sequentially};
+use super::Task;
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::differences::replicas::{
-    availability_group_name, availability_groups, group_role_name, manually_changed_replica_keys,
-    matching_replica,
+    availability_group_name, availability_groups, group_role_name, is_data_movement_suspended,
+    matching_replica, replica_key_changes,
 };
 
 const TO_SYNCHRONOUS_COMMIT: ModeChange = ModeChange::Availability(AvailabilityMode::SynchronousCommit);
@@ -25,6 +30,7 @@ pub(super) fn replica_task(
     replica: ReplicaId,
     operation: ReplicaOperation,
 ) -> Task {
+    let is_suspended = is_data_movement_suspended(&group.estate.replicas[replica]);
     let (replica, group) =
         (group.estate.replicas[replica].server_name.clone(), availability_group_name(group).to_owned());
     let title = match &operation {
@@ -34,8 +40,18 @@ pub(super) fn replica_task(
         ReplicaOperation::Synchronize(_) => {
             format!("Wait until the replica {replica} of {group} is synchronized")
         }
-        ReplicaOperation::SetEstateKey { key, .. } => {
-            format!("Change {} of the replica {replica} of {group}", key.name())
+        ReplicaOperation::SetEstateKey { key, to, .. } => {
+            match (key, SqlOption::of(*key).and_then(|one| one.value(to))) {
+                (_, Some(value)) => format!("Set {key} of the replica {replica} of {group} to {value}"),
+                (Key::SynchronizationState, _) if is_suspended => {
+                    format!("Resume data movement of {group} to {replica}")
+                }
+                (Key::SynchronizationState, _) => format!("Suspend data movement of {group} to {replica}"),
+                (Key::ReplicaAccount, _) => {
+                    format!("Restart {replica} under the account {}", to.as_str().unwrap_or_default())
+                }
+                _ => format!("Change the permissions of SYSTEM on {replica}"),
+            }
         }
         ReplicaOperation::Add(_) => format!("Add the replica {replica} to {group}"),
         ReplicaOperation::Remove(_) => format!("Remove the replica {replica} from {group}"),
@@ -61,29 +77,65 @@ pub(super) fn failover_task(group: AvailabilityGroupView<'_>, node: &str) -> Tas
         .with_write(Setting::Owner(group_role_name(group).to_owned()), Value::Text(node.to_owned()))
 }
 
-/// Builds the tasks for all availability groups, as one sequence.
-pub(super) fn availability_group_tasks(differences: &Differences) -> Vec<Task> {
-    let mut tasks = Vec::new();
-    for old in availability_groups(&differences.current) {
-        if differences.desired.resource(availability_group_name(old)).is_ok() {
-            tasks.extend(AvailabilityGroupChange::new(differences, old).build_tasks());
-        } else {
-            tasks.extend(
-                old.secondaries().chain([old.primary()]).map(|id| remove_replica_task(differences, old, id)),
-            );
+/// The tasks for the replicas of a group that stays.
+pub(super) struct ReplicaTasks {
+    /// What a new database needs first: options and data movement of the secondaries, and no dead ones.
+    pub(super) preparations: Vec<Task>,
+    pub(super) changes: Vec<Task>,
+    /// Whether the group gets a replica or another primary.
+    pub(super) may_reach_new_subnet: bool,
+}
+
+impl ReplicaTasks {
+    pub(super) fn of(differences: &Differences, group: &str) -> Option<ReplicaTasks> {
+        Some(
+            AvailabilityGroupChange::new(differences, differences.current.availability_group(group)?)
+                .build_tasks(),
+        )
+    }
+}
+
+/// Builds the tasks that restart instances under other accounts, as the last ones: secondaries first. A
+/// primary hands its groups to a synchronous secondary for that time, if it has one.
+pub(super) fn account_tasks(differences: &Differences) -> Vec<Task> {
+    let groups = || availability_groups(&differences.desired);
+    let mut instances: Vec<(&str, Vec<Task>)> = Vec::new();
+    for (group, id) in groups().flat_map(|group| group.group.replicas.iter().map(move |id| (group, *id))) {
+        let (new, old) = (&group.estate.replicas[id], matching_replica(group, id, &differences.current));
+        let Some((old, to)) =
+            old.map(|old| &differences.current.estate().replicas[old]).zip(new.account.as_ref())
+        else {
+            continue;
+        };
+        // The resource of a failover cluster instance has a task of its own for the account that it states.
+        let has_own_task = matches!(new.instance, ReplicaInstance::Clustered(_))
+            && replica_settings(&differences.desired, group, id)[Key::ReplicaAccount].is_null();
+        let is_listed = instances.iter().any(|(name, _)| same_name(name, &new.server_name));
+        if has_own_task || is_listed || old.account.as_ref().is_some_and(|from| same_account(from, to)) {
+            continue;
         }
+        let operation = ReplicaOperation::SetEstateKey {
+            key: Key::ReplicaAccount,
+            from: json!(old.account),
+            to: json!(to),
+        };
+        let (mut away, mut back) = (Vec::new(), Vec::new());
+        for hosted in groups().filter(|one| one.estate.replicas[one.primary()].instance == new.instance) {
+            let Some(partner) = hosted.secondaries().find(|one| hosted.has_all_commits(*one)) else {
+                continue;
+            };
+            for (tasks, target, number) in [(&mut away, partner, 2), (&mut back, hosted.primary(), 3)] {
+                let node = &hosted.estate.cluster.nodes[hosted.replica_node(target)].name;
+                tasks.extend([
+                    replica_task(hosted, target, ReplicaOperation::Synchronize(number)),
+                    failover_task(hosted, node),
+                ]);
+            }
+        }
+        instances.push((&new.server_name, [away, vec![replica_task(group, id, operation)], back].concat()));
     }
-    for new in availability_groups(&differences.desired)
-        .filter(|new| differences.current.resource(availability_group_name(*new)).is_err())
-    {
-        tasks.extend(
-            [new.primary()]
-                .into_iter()
-                .chain(new.secondaries())
-                .map(|id| add_replica_task(differences, new, id)),
-        );
-    }
-    order_sequentially("replicas", tasks)
+    instances.sort_by_key(|(_, tasks)| tasks.len());
+    instances.into_iter().flat_map(|(_, tasks)| tasks).collect()
 }
 
 fn replica_settings(
@@ -100,7 +152,6 @@ fn replica_settings(
 fn add_replica_task(differences: &Differences, new: AvailabilityGroupView<'_>, replica: ReplicaId) -> Task {
     replica_task(new, replica, ReplicaOperation::Add(replica_settings(&differences.desired, new, replica)))
         .requires(NodesAdded, "")
-        .requires(ResourceCreated, availability_group_name(new))
 }
 
 fn remove_replica_task(
@@ -217,9 +268,23 @@ impl<'a> AvailabilityGroupChange<'a> {
     /// Orders the group's tasks. Only a synchronous replica can be AUTOMATIC (`ag:AG-04`), so MANUAL is set
     /// first and AUTOMATIC last. An old synchronous replica is dropped after the new ones are added, unless
     /// the replica limits forbid having both.
-    fn build_tasks(&self) -> Vec<Task> {
+    fn build_tasks(&self) -> ReplicaTasks {
         let is_full = self.exceeds_replica_limits();
-        let goes_first = |one: &ReplicaChange<'_>| is_full && !one.is_in_failover;
+        let is_dead = |one: &ReplicaChange<'_>| {
+            one.is_removed && !one.group.is_replica_up(one.id) && !one.is_in_failover
+        };
+        let goes_first =
+            |one: &ReplicaChange<'_>| (is_full || self.is_in_the_way(one)) && !one.is_in_failover;
+        let (suspensions, mut preparations): (Vec<_>, Vec<_>) = self
+            .current_group
+            .group
+            .replicas
+            .iter()
+            .flat_map(|id| self.replica_setting_tasks(*id))
+            .partition(|(suspends, _)| *suspends);
+        let dead = self.replicas.iter().filter(|one| is_dead(one));
+        preparations
+            .extend(dead.map(|one| (false, remove_replica_task(self.differences, one.group, one.id))));
         let set = |to: ModeChange, is_due: fn(&ReplicaChange<'_>) -> bool| -> Vec<Task> {
             self.replicas
                 .iter()
@@ -233,9 +298,13 @@ impl<'a> AvailabilityGroupChange<'a> {
                 false => (one.is_ever_synchronous() && !one.new_modes.is_synchronous())
                     .then(|| set_mode_task(one.group, one.id, TO_ASYNCHRONOUS_COMMIT)),
             };
-            self.replicas.iter().filter(|replica| goes_first(replica) == is_early).filter_map(task).collect()
+            self.replicas
+                .iter()
+                .filter(|replica| goes_first(replica) == is_early && !is_dead(replica))
+                .filter_map(task)
+                .collect()
         };
-        [
+        let changes = [
             set(TO_MANUAL_FAILOVER, |one| one.old_modes.is_automatic() && !one.new_modes.is_automatic()),
             demote_or_remove(true),
             self.replicas
@@ -243,29 +312,39 @@ impl<'a> AvailabilityGroupChange<'a> {
                 .filter(|replica| replica.is_new)
                 .map(|replica| add_replica_task(self.differences, replica.group, replica.id))
                 .collect(),
-            self.current_group.group.replicas.iter().flat_map(|id| self.replica_setting_tasks(*id)).collect(),
             set(TO_SYNCHRONOUS_COMMIT, |one| one.is_ever_synchronous() && !one.old_modes.is_synchronous()),
             self.failover_tasks(),
             demote_or_remove(false),
             set(TO_AUTOMATIC_FAILOVER, |one| !one.old_modes.is_automatic() && one.new_modes.is_automatic()),
-        ]
-        .concat()
+            suspensions.into_iter().map(|(_, task)| task).collect(),
+        ];
+        ReplicaTasks {
+            preparations: preparations.into_iter().map(|(_, task)| task).collect(),
+            changes: changes.concat(),
+            may_reach_new_subnet: self.new_owner.is_some() || self.replicas.iter().any(|one| one.is_new),
+        }
     }
 
-    fn replica_setting_tasks(&self, replica: ReplicaId) -> Vec<Task> {
-        let (old, desired) = (self.current_group, &self.differences.desired);
-        let Some(id) = matching_replica(old, replica, desired) else { return Vec::new() };
-        let (from, to) = (
-            replica_settings(&self.differences.current, old, replica),
-            replica_settings(desired, old, replica),
-        );
-        manually_changed_replica_keys(&old.estate.replicas[replica], &desired.estate().replicas[id])
-            .into_iter()
-            // If the replica states no account, it uses that of its service, which has its own task.
-            .filter(|key| *key != Key::ReplicaAccount || !to[*key].is_null())
-            .map(|key| ReplicaOperation::SetEstateKey { key, from: from[key].clone(), to: to[key].clone() })
-            .map(|operation| replica_task(old, replica, operation))
-            .collect()
+    /// Returns true if a new replica takes the node of one that is removed. A node has only one (`ag:AG-01`).
+    fn is_in_the_way(&self, old: &ReplicaChange<'_>) -> bool {
+        let node = |one: &ReplicaChange<'_>| {
+            one.group.estate.cluster.nodes[one.group.replica_node(one.id)].name.clone()
+        };
+        old.is_removed && self.replicas.iter().any(|new| new.is_new && same_name(&node(new), &node(old)))
+    }
+
+    /// Builds the tasks for the keys of a replica, each with whether it suspends data movement.
+    fn replica_setting_tasks(&self, replica: ReplicaId) -> Vec<(bool, Task)> {
+        let (group, Differences { current, desired, .. }) = (self.current_group, self.differences);
+        let Some(id) = matching_replica(group, replica, desired) else { return Vec::new() };
+        let [old, new] = [&group.estate.replicas[replica], &desired.estate().replicas[id]];
+        let tables = [current, desired].map(|one| replica_settings(one, group, replica));
+        let task = |operation: ReplicaOperation| {
+            let is_movement =
+                matches!(operation, ReplicaOperation::SetEstateKey { key: Key::SynchronizationState, .. });
+            (is_movement && is_data_movement_suspended(new), replica_task(group, replica, operation))
+        };
+        replica_key_changes([old, new], tables.each_ref()).into_iter().map(task).collect()
     }
 
     /// Builds the failover tasks. They wait for the moves of failover cluster instances, because the group

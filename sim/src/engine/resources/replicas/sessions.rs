@@ -113,11 +113,16 @@ fn begin_catch_up(cx: &mut StepContext<'_>, replica: ReplicaId) {
     );
 }
 
-/// Suspends data movement to a replica after a forced failover (`ag:AG-51`).
-pub(super) fn suspend_data_movement(cx: &mut StepContext<'_>, group: &AvailabilityGroup, replica: ReplicaId) {
+/// Suspends data movement to a replica until somebody resumes it (`ag:AG-07`).
+pub(crate) fn suspend(cx: &mut StepContext<'_>, replica: ReplicaId) {
     disconnect_session(cx, replica);
     let state = cx.world.replica_mut(replica);
     (state.is_suspended, state.is_failover_ready, state.sync_state_is_unknown) = (true, false, false);
+}
+
+/// Suspends data movement to a replica after a forced failover (`ag:AG-51`).
+pub(super) fn suspend_data_movement(cx: &mut StepContext<'_>, group: &AvailabilityGroup, replica: ReplicaId) {
+    suspend(cx, replica);
     let what = RecordKind::DataMovementSuspended { replica, suspended: true };
     cx.record(
         Some(availability_group_view(cx, group).replica_node(replica)),

@@ -1,0 +1,102 @@
+//! The work in SQL Server for a change of a whole availability group: its existence, databases, options and
+//! listener.
+
+use callboard_validator::change::{GroupOperation, GroupSpec, GroupTask, Setting, SqlOption};
+
+use super::SettingTransition;
+use super::statements::{self, alter_group, modify_listener, modify_replica};
+use super::work::{GroupWork, SqlWork};
+use crate::json::plan::SqlActionV1;
+use crate::plan::planner::differences::groups::can_remove_address;
+use crate::plan::planner::seeding::stated_seeding_mode;
+use crate::text::tsql::{quote_identifier, quote_literal};
+
+pub(super) fn group_work(task: &GroupTask, transition: &SettingTransition<'_>) -> SqlWork {
+    let group = task.availability_group.as_str();
+    let mut change = GroupWork::new(group, transition);
+    let (statement, effect) = match task.directed(transition.is_undo) {
+        GroupOperation::Create(spec) => return change.create(spec),
+        GroupOperation::AddDatabase(name) => return change.add_database(&name),
+        GroupOperation::Drop(_) => {
+            (format!("DROP AVAILABILITY GROUP {}", quote_identifier(group)), change.reads.group_exists(false))
+        }
+        GroupOperation::RemoveDatabase(name) => (
+            alter_group(group, &format!("REMOVE DATABASE {}", quote_identifier(&name))),
+            change.reads.has_database(&name, false),
+        ),
+        GroupOperation::SetOption { key, to, .. } => {
+            let Some(option) = SqlOption::of(key) else { return change.work };
+            let assignment = statements::assignment(option, &to).unwrap_or_default();
+            (alter_group(group, &format!("SET ({assignment})")), change.reads.option(option, &to))
+        }
+        GroupOperation::AddListener(spec) => {
+            (statements::add_listener(group, &spec), change.reads.listener())
+        }
+        GroupOperation::RemoveListener(spec) => (
+            alter_group(group, &format!("REMOVE LISTENER {}", quote_literal(&spec.name))),
+            change.reads.listener(),
+        ),
+        GroupOperation::AddAddress { listener, address } => {
+            let addition = format!("ADD IP {}", statements::address_and_mask(&address));
+            (modify_listener(group, &listener, &addition), change.reads.listener())
+        }
+        GroupOperation::RemoveAddress { .. } if address_for_cmdlet(transition).is_some() => {
+            change.work.actions.push(SqlActionV1::by_person(&change.primary, change.reads.listener()));
+            return change.work;
+        }
+        GroupOperation::RemoveAddress { listener, address } => {
+            let removal = format!("REMOVE IP ({})", quote_literal(&address.address));
+            (modify_listener(group, &listener, &removal), change.reads.listener())
+        }
+        GroupOperation::SetPort { listener, to: Some(port), .. } => {
+            (modify_listener(group, &listener, &format!("PORT = {port}")), change.reads.port(&listener, port))
+        }
+        GroupOperation::SetPort { listener, to: None, .. } => {
+            change.work.note(format!("The port goes with the listener {listener}, in a later step."));
+            return change.work;
+        }
+    };
+    change.on_primary(statement, effect);
+    change.work
+}
+
+/// Returns the resource of an address that a cmdlet must remove, because the release has no `REMOVE IP`. Only
+/// an undo does that: to make the listener anew would interrupt its clients.
+pub(super) fn address_for_cmdlet(transition: &SettingTransition<'_>) -> Option<String> {
+    let Setting::GroupTaskDone(task) = transition.setting else { return None };
+    let (group, before) = (&task.availability_group, transition.cluster_before);
+    let GroupOperation::RemoveAddress { address, .. } = task.directed(transition.is_undo) else {
+        return None;
+    };
+    let listeners = before.listeners(group).into_iter().filter(|_| !can_remove_address(before, group));
+    let mut all = listeners.flat_map(|one| one.address_resources.into_iter().zip(one.spec.addresses));
+    all.find(|(_, one)| one.address == address.address).map(|(resource, _)| resource)
+}
+
+impl GroupWork<'_> {
+    fn create(mut self, spec: GroupSpec) -> SqlWork {
+        let secondaries = self.secondaries();
+        [self.primary.clone()].iter().chain(&secondaries).for_each(|replica| self.prepare_instance(replica));
+        let replicas = spec.replicas.iter().map(|table| self.completed(table)).collect();
+        let statement = statements::create_group(self.group, &GroupSpec { replicas, ..spec });
+        self.on_primary(statement, self.reads.group_exists(true));
+        secondaries.iter().for_each(|replica| self.join(replica));
+        self.work
+    }
+
+    fn add_database(mut self, name: &str) -> SqlWork {
+        let (seeded, restored): (Vec<_>, Vec<_>) =
+            self.secondaries().into_iter().partition(|one| self.is_seeded(one));
+        self.restore(name, &restored);
+        let unstated = seeded.iter().filter(|one| stated_seeding_mode(self.after, self.group, one).is_none());
+        for replica in unstated {
+            let statement = modify_replica(self.group, replica, "SEEDING_MODE = AUTOMATIC");
+            self.work.run(&self.primary, statement, None);
+        }
+        seeded.iter().for_each(|replica| self.allow_seeding(replica, None));
+        let addition = alter_group(self.group, &format!("ADD DATABASE {}", quote_identifier(name)));
+        self.on_primary(addition, self.reads.has_database(name, true));
+        restored.iter().for_each(|replica| self.join_database(replica, name));
+        self.work
+    }
+}

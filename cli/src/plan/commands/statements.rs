@@ -1,0 +1,93 @@
+//! The T-SQL statements of a plan that change an availability group. All names are escaped.
+
+use callboard_validator::change::{AddressSpec, GROUP_KINDS, GroupSpec, Key, ListenerSpec, SqlOption};
+use serde_json::Value as Json;
+
+use crate::text::tsql::{quote_identifier, quote_literal};
+
+/// The folder in the statements that a person completes, because no estate names a place for backups.
+pub(super) const BACKUP_FOLDER: &str = r"\\SERVER\SHARE";
+
+pub(super) fn alter_group(group: &str, action: &str) -> String {
+    format!("ALTER AVAILABILITY GROUP {} {action}", quote_identifier(group))
+}
+
+pub(super) fn set_hadr(database: &str, action: &str) -> String {
+    format!("ALTER DATABASE {} SET HADR {action}", quote_identifier(database))
+}
+
+/// Returns `NAME = VALUE` for a value of the estate; `None` if it has none, and no default.
+pub(super) fn assignment(option: SqlOption, stated: &Json) -> Option<String> {
+    let (keyword, value) = (option.name.keyword(), option.value(stated)?);
+    Some(match option.key {
+        Key::DbFailover => format!("{keyword} = {}", if value == "0" { "OFF" } else { "ON" }),
+        Key::EndpointUrl => format!("{keyword} = {}", quote_literal(&value)),
+        Key::AllowConnections => format!("SECONDARY_ROLE ({keyword} = {value})"),
+        _ => format!("{keyword} = {value}"),
+    })
+}
+
+pub(super) fn modify_replica(group: &str, replica: &str, assignment: &str) -> String {
+    alter_group(group, &format!("MODIFY REPLICA ON {} WITH ({assignment})", quote_literal(replica)))
+}
+
+/// Returns a replica with the options that its table states.
+fn replica_definition(table: &Json) -> String {
+    let stated = SqlOption::of_replica().filter(|option| !table[option.key].is_null());
+    let options: Vec<String> = stated.filter_map(|option| assignment(option, &table[option.key])).collect();
+    let name = table[Key::ReplicaServerName].as_str().unwrap_or_default();
+    format!("{} WITH ({})", quote_literal(name), options.join(", "))
+}
+
+pub(super) fn add_replica(group: &str, table: &Json) -> String {
+    alter_group(group, &format!("ADD REPLICA ON {}", replica_definition(table)))
+}
+
+/// Returns the statement that creates a group. Options that have their default are left out, because an older
+/// release does not know them.
+pub(super) fn create_group(group: &str, spec: &GroupSpec) -> String {
+    let option = |(key, value): &(Key, Json)| match SqlOption::of(*key) {
+        Some(option) => assignment(option, value).filter(|_| !option.is_same(value, &Json::Null)),
+        None => GROUP_KINDS
+            .iter()
+            .find(|(kind, _)| kind == key && key.to_windows_number(value) == Some(1))
+            .map(|(_, name)| name.keyword().to_owned()),
+    };
+    let options: Vec<String> = spec.options.iter().filter_map(option).collect();
+    let databases: Vec<String> = spec.databases.iter().flatten().map(|name| quote_identifier(name)).collect();
+    format!(
+        "CREATE AVAILABILITY GROUP {}{} FOR {}REPLICA ON {}",
+        quote_identifier(group),
+        if options.is_empty() { String::new() } else { format!(" WITH ({})", options.join(", ")) },
+        if databases.is_empty() { String::new() } else { format!("DATABASE {} ", databases.join(", ")) },
+        Vec::from_iter(spec.replicas.iter().map(replica_definition)).join(", ")
+    )
+}
+
+pub(super) fn address_and_mask(spec: &AddressSpec) -> String {
+    format!("({}, {})", quote_literal(&spec.address), quote_literal(spec.mask.as_deref().unwrap_or_default()))
+}
+
+pub(super) fn add_listener(group: &str, spec: &ListenerSpec) -> String {
+    let (name, addresses) =
+        (quote_literal(&spec.name), Vec::from_iter(spec.addresses.iter().map(address_and_mask)));
+    alter_group(
+        group,
+        &format!("ADD LISTENER {name} (WITH IP ({}), PORT = {})", addresses.join(", "), spec.port),
+    )
+}
+
+pub(super) fn modify_listener(group: &str, listener: &str, change: &str) -> String {
+    alter_group(group, &format!("MODIFY LISTENER {} ({change})", quote_literal(listener)))
+}
+
+/// Returns the statements that back up a database and its log, and those that restore both for a secondary.
+pub(super) fn backup_and_restore(database: &str) -> [[String; 2]; 2] {
+    let name = quote_identifier(database);
+    let files = [("DATABASE", "bak"), ("LOG", "trn")]
+        .map(|(what, extension)| (what, quote_literal(&format!(r"{BACKUP_FOLDER}\{database}.{extension}"))));
+    [
+        files.clone().map(|(what, file)| format!("BACKUP {what} {name} TO DISK = {file}")),
+        files.map(|(what, file)| format!("RESTORE {what} {name} FROM DISK = {file} WITH NORECOVERY")),
+    ]
+}

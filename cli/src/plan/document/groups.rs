@@ -1,0 +1,212 @@
+//! Words what a plan means for availability groups: its warnings, and the work before and after its steps.
+
+use callboard_validator::change::{GroupOperation, Key, ReplicaOperation, Setting};
+
+use super::{join_with_and, setting_changes};
+use crate::json::plan::WarningWeight;
+use crate::plan::commands::sql::replica_servers;
+use crate::plan::planner::Plan;
+use crate::plan::planner::gate::reasons::GroupWarning;
+use crate::plan::planner::seeding::{endpoint_url, is_seeded_automatically, stated_seeding_mode};
+use crate::plan::planner::step::{Lifecycle, SettingChange};
+use crate::text::phrases::singular_or_plural;
+
+/// Returns the kind, the weight and the sentence of a warning about a group.
+pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static str, WarningWeight, String) {
+    use WarningWeight::{Caution, GraveRisk, Harm, LastingRisk};
+    match warning {
+        GroupWarning::NoLosslessFailover => (
+            "data-loss",
+            Harm,
+            format!(
+                "Afterwards every failover of {group} must be forced, and can lose committed data: no secondary stays synchronized."
+            ),
+        ),
+        GroupWarning::NoRemoteReplica(primary) => (
+            "no-disaster-recovery",
+            Harm,
+            format!(
+                "Afterwards {group} has no current replica outside the site of {primary}. If that site is lost, only backups remain."
+            ),
+        ),
+        GroupWarning::RemoteDataLoss(replicas) => (
+            "data-loss",
+            LastingRisk,
+            format!(
+                "Afterwards a recovery of {group} at the other site, on {}, can lose committed data.",
+                join_with_and(replicas)
+            ),
+        ),
+        GroupWarning::Suspended(replica) => (
+            "suspended",
+            Harm,
+            format!(
+                "Until data movement to {replica} is resumed, it falls behind, and the logs of {group} grow on the primary: they cannot be truncated."
+            ),
+        ),
+        GroupWarning::DatabasesLeave { databases, server } => {
+            let (names, count) = match databases.len() {
+                0 => (format!("the databases of {group}"), 2),
+                count => (join_with_and(databases), count),
+            };
+            let verb = singular_or_plural(count, "stays", "stay");
+            (
+                "unprotected",
+                Harm,
+                format!(
+                    "Afterwards {names} {verb} writable on {server} alone: no secondary gets new data, and no failover helps."
+                ),
+            )
+        }
+        GroupWarning::ListenerGone(name) => (
+            "listener-removed",
+            Harm,
+            format!("Afterwards clients that use the name {name} cannot connect to {group}."),
+        ),
+        GroupWarning::OtherPort { listener, from, to } => (
+            "listener-port",
+            Harm,
+            format!(
+                "Afterwards clients of {listener} must use port {to}, not {from}. Change their connection strings, the firewalls and the SPNs."
+            ),
+        ),
+        GroupWarning::ListenerMadeAnew(name) => (
+            "new-address",
+            Caution,
+            format!(
+                "{name} is removed and added again, because no statement of this release changes its addresses so. Clients may keep an old address for its HostRecordTTL."
+            ),
+        ),
+        GroupWarning::Seeding { database, .. } => (
+            "seeding",
+            GraveRisk,
+            format!(
+                "Until {database} is copied to the secondaries, {group} fails over only if forced, and can lose data. The time depends on its size."
+            ),
+        ),
+    }
+}
+
+/// Returns the replicas that a change puts into a group, with that group.
+fn added_replicas(change: &SettingChange) -> Vec<(&str, String)> {
+    match &change.setting {
+        Setting::ReplicaTaskDone(task) if matches!(task.operation, ReplicaOperation::Add(_)) => {
+            vec![(&task.availability_group, task.replica.clone())]
+        }
+        Setting::GroupTaskDone(task) if matches!(task.operation, GroupOperation::Create(_)) => {
+            let group = task.availability_group.as_str();
+            replica_servers(&change.cluster_after, group).into_iter().map(|one| (group, one)).collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// Returns what must be there before the statements of a plan work, and what the estates do not show.
+pub(super) fn preparations(plan: &Plan) -> Vec<String> {
+    let (mut databases, mut all) = (Vec::new(), Vec::new());
+    for change in setting_changes(plan) {
+        let added = added_replicas(change);
+        if !added.is_empty() {
+            let urls =
+                added.iter().map(|(group, replica)| endpoint_url(&change.cluster_after, group, replica));
+            all.push(format!(
+                "Before you start, check that {} can take a replica: the same release and folders, the logins \
+                 and jobs, and CONNECT on the endpoints for each other's accounts. The plan uses {}; if that \
+                 is wrong, state `endpoint-url`.",
+                join_with_and(added.iter().map(|(_, replica)| replica)),
+                join_with_and(urls)
+            ));
+        }
+        match &change.setting {
+            Setting::GroupTaskDone(task) => match &task.operation {
+                GroupOperation::AddDatabase(name) => databases.push(name),
+                GroupOperation::Create(spec) => databases.extend(spec.databases.iter().flatten()),
+                GroupOperation::AddListener(spec) => all.push(format!(
+                    "Before you start, let the computer account of the cluster create the computer object {}, \
+                     or prestage it.",
+                    spec.name
+                )),
+                _ => {}
+            },
+            Setting::ReplicaTaskDone(task) => {
+                if let ReplicaOperation::SetEstateKey { key: Key::ReplicaAccount, to, .. } = &task.operation {
+                    all.push(format!(
+                        "Before you start, give {} a login and CONNECT on the endpoint of each replica of {}.",
+                        to.as_str().unwrap_or_default(),
+                        task.availability_group
+                    ));
+                }
+            }
+            _ => {}
+        }
+    }
+    all.dedup();
+    all.extend((!databases.is_empty()).then(|| {
+        format!(
+            "Before you start, give {} the recovery model FULL and a full backup on the primary. The \
+             secondaries need the same folders, room, and any TDE certificate.",
+            join_with_and(databases)
+        )
+    }));
+    all
+}
+
+/// Returns what the statements of a plan leave behind.
+pub(super) fn follow_ups(plan: &Plan) -> Vec<String> {
+    let mut all = Vec::new();
+    for step in plan.steps.iter().map(|one| &one.step) {
+        let is_listener = |one: &SettingChange| matches!(&one.setting, Setting::GroupTaskDone(task) if matches!(task.operation, GroupOperation::AddListener(_)));
+        let late = step.changes.iter().filter(|one| {
+            one.lifecycle == Lifecycle::Created
+                && matches!(one.setting, Setting::Property(..))
+                && one.setting.when_effective().needs_restart()
+        });
+        if step.changes.iter().any(is_listener) {
+            all.extend(late.map(|one| format!("{} counts from the next failover on.", one.setting)));
+        }
+        all.extend(step.changes.iter().filter_map(follow_up));
+    }
+    all.dedup();
+    all
+}
+
+fn follow_up(change: &SettingChange) -> Option<String> {
+    let (before, after) = (&change.cluster_before, &change.cluster_after);
+    let secondaries = |group: &str| Vec::from_iter(replica_servers(before, group).into_iter().skip(1));
+    let copies = |what: &str, servers: Vec<String>| {
+        (!servers.is_empty()).then(|| {
+            format!(
+                "The copies of {what} on {} stay RESTORING. Drop them when you no longer need the way back.",
+                join_with_and(servers)
+            )
+        })
+    };
+    match &change.setting {
+        Setting::ReplicaTaskDone(task) if matches!(task.operation, ReplicaOperation::Remove(_)) => {
+            copies(&format!("the databases of {}", task.availability_group), vec![task.replica.clone()])
+        }
+        Setting::GroupTaskDone(task) => {
+            let group = &task.availability_group;
+            match &task.operation {
+                GroupOperation::RemoveDatabase(name) => copies(name, secondaries(group)),
+                GroupOperation::Drop(_) => copies(&format!("the databases of {group}"), secondaries(group)),
+                GroupOperation::AddDatabase(_) => {
+                    let mut switched = secondaries(group);
+                    switched.retain(|one| {
+                        is_seeded_automatically(after, group, one)
+                            && stated_seeding_mode(after, group, one).is_none()
+                    });
+                    (!switched.is_empty()).then(|| {
+                        format!(
+                            "SEEDING_MODE of {} stays AUTOMATIC, also after an undo. To use backup and restore \
+                             instead, state `seeding-mode = \"MANUAL\"`.",
+                            join_with_and(switched)
+                        )
+                    })
+                }
+                _ => None,
+            }
+        }
+        _ => None,
+    }
+}
