@@ -140,8 +140,12 @@ impl AssessedRun<'_> {
         if !permanent.is_empty() {
             let (subject, count) = self.subject(&permanent);
             let cluster = if stops { "the whole cluster stops: " } else { "" };
-            let stay = singular_or_plural(count, "stays", "stay");
-            clauses.push(format!("{cluster}{subject} {stay} offline until somebody acts"));
+            let mut lost = self.effects().roles_left_offline.iter().filter(|lost| lost.recovers_at.is_none());
+            let state = match lost.all(|lost| matches!(lost.cause, Some(OfflineCause::OutOfReach(_)))) {
+                true => format!("{} Online, but not working,", singular_or_plural(count, "is", "are")),
+                false => format!("{} offline", singular_or_plural(count, "stays", "stay")),
+            };
+            clauses.push(format!("{cluster}{subject} {state} until somebody acts"));
         } else if stops {
             clauses.push("the whole cluster stops".to_owned());
         }

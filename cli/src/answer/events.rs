@@ -91,6 +91,7 @@ fn describe_absence(estate: &Estate, absence: &Absence) -> String {
                 ReplicaAbsence::Stopped(StartType::Disabled) => "its SQL Server service is disabled",
                 ReplicaAbsence::Hung => "its SQL Server does not respond",
                 ReplicaAbsence::Unreachable => "it cannot reach the primary",
+                ReplicaAbsence::Older => "it has an older release of SQL Server than the primary",
             };
             format!(
                 "Replica {} gets no data: {reason}.",

@@ -176,6 +176,11 @@ pub(super) fn describe_offline_cause(estate: &Estate, id: GroupId, cause: &Offli
             "a change of `{property}` stops {}, on whichever node you make it",
             format_resource(estate, *one)
         ),
+        OfflineCause::OutOfReach(node) => format!(
+            "{} does not follow the address of {name} to {}, so other computers time out",
+            estate.cluster.platform.title(),
+            format_node(estate, *node)
+        ),
         OfflineCause::DerivedFromFinalState(because) => {
             format!("for {name}, {}", because.as_ref().map_or("nothing starts it", |because| &because.text))
         }
@@ -199,6 +204,9 @@ pub(super) fn advice_on_cause(estate: &Estate, id: GroupId, cause: &OfflineCause
         }
         OfflineCause::NoAddressInSubnet(_) => {
             "To prevent this, give each role an address in every subnet.".to_owned()
+        }
+        OfflineCause::OutOfReach(_) => {
+            format!("To prevent this, use {}.", estate.cluster.platform.ways_to_reach_a_role())
         }
         OfflineCause::FailoverThresholdReached { .. } => {
             format!("For a failover drill, raise the FailoverThreshold of {name} first.")

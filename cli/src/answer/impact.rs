@@ -19,7 +19,8 @@ use callboard_validator::finding::Finding;
 use super::availability::{notes, upgrade};
 use super::wording::{self, format_node, format_resource, format_resources, format_role};
 use super::{
-    Answer, Weight, events, existing_problems, failure_causes, membership, risks, timeline, uncertainty,
+    Answer, Weight, cloud, events, existing_problems, failure_causes, membership, risks, timeline,
+    uncertainty,
 };
 use crate::json::answer::{InterruptedRoleV1, TableV1};
 use crate::json::reasons::VerdictReasonV1;
@@ -287,6 +288,10 @@ impl AssessedRun<'_> {
             .map(|one| wording::format_assumption(estate, *one))
             .chain(wording::describe_assumed_times(estate, self.run))
             .collect();
+        let moved = self.effects().interrupted_roles.iter().filter(|hit| {
+            hit.offline.is_some() && !self.effects().new_owners(self.initial_state, hit.role).is_empty()
+        });
+        answer.notes(moved.filter_map(|hit| cloud::unchecked_route(estate, hit.role)).take(1));
         if self.injected_actions.iter().any(|(_, action)| matches!(action, Action::NodeReboot(_))) {
             answer.lacks_detail(format!(
                 "how long updates{} take; here a restart takes {}",

@@ -5,6 +5,7 @@ pub(crate) mod availability;
 pub(crate) mod broken_chains;
 pub(crate) mod chains;
 pub(crate) mod checkup;
+mod cloud;
 pub(crate) mod compare;
 pub(crate) mod diff;
 mod effects;

@@ -223,6 +223,7 @@ pub(super) fn offline_cause_keyword(cause: &OfflineCause) -> &'static str {
         OfflineCause::ResourcesFailed { .. } => "resource-failed",
         OfflineCause::StoppedByPropertyChange(..) => "stopped-by-setting",
         OfflineCause::AvailabilityGroupDown(outage) => outage.cause_name(),
+        OfflineCause::OutOfReach(_) => "out-of-reach",
         OfflineCause::DerivedFromFinalState(_) => "other",
     }
 }

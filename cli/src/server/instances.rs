@@ -57,7 +57,7 @@ pub(super) fn instance_services(cluster: &LiveCluster, node: NodeId) -> Vec<Json
         let account = cluster.read(&service_account_setting(&estate.resources[id].name));
         json!({
             "Name": name,
-            "Runs": world.serving(estate, id) && world.owner_of(estate, id) == node,
+            "Runs": (world.serving(estate, id) || world.is_out_of_reach(estate, id)) && world.owner_of(estate, id) == node,
             "StartType": "Manual",
             "Account": (!account.is_equivalent_to(&Value::None)).then(|| service_start_name(&account.to_string()).to_owned()),
             "Resource": estate.resources[id].name,

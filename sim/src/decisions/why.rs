@@ -259,6 +259,11 @@ impl StateReasonCollector<'_> {
             "too few secondaries are synchronized, so nothing can be committed (988)",
             &["ag:AG-09"],
         );
+        self.add_reason_if(
+            self.world.is_out_of_reach(self.estate, resource),
+            "the cloud network does not follow its address, so clients cannot reach it",
+            &["cloud:SC-60"],
+        );
         let lacks_interface = self.world.lacks_interface(self.estate, resource);
         self.add_reason_if(
             lacks_interface,

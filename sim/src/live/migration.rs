@@ -58,6 +58,7 @@ fn migrate_sparse_map<I: Id, T>(
 /// that a running service has read are added to `after` if it lacks them.
 pub(super) fn migrate_world(before: &Estate, old: &World, after: &mut Scenario) -> World {
     let map = IdMapping::between_estates(before, &after.estate);
+    map.keep_reachable_nodes(before, &mut after.estate);
     let services: Vec<_> = old_and_new_ids(&map.services)
         .map(|(from, to)| {
             (
@@ -147,6 +148,18 @@ impl IdMapping {
                     .map(|one| (&*estate.resources[one.resource].name, &*one.key))
                     .collect()
             }),
+        }
+    }
+
+    /// An estate takes an address that no cloud network follows to work on its owner node. It still works only
+    /// where it did before, wherever its role is now.
+    fn keep_reachable_nodes(&self, old: &Estate, new: &mut Estate) {
+        let known = self.map_node_set(old.cluster.all_nodes());
+        for (from, to) in old_and_new_ids(&self.resources) {
+            let (before, after) = (old.resources[from].unreachable_on, new.resources[to].unreachable_on);
+            if !before.is_empty() && !after.is_empty() {
+                new.resources[to].unreachable_on = self.map_node_set(before).union(after.difference(known));
+            }
         }
     }
 

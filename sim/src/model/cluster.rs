@@ -4,6 +4,7 @@ use super::capacity::Units;
 use super::client::Access;
 use super::ids::{IdVec, NetworkId, NodeId, NodeSet, ResourceId, SiteId};
 use super::network::{Network, NetworkRole, Route};
+use super::platform::Platform;
 use super::registry::Values;
 use super::time::{Millis, Timing};
 use super::version::{SqlVersion, WindowsVersion};
@@ -103,6 +104,8 @@ pub struct Cluster {
     /// Whether a heartbeat threshold is a default that depends on whether the Windows update KB3153887, which
     /// raises it, is installed (the assumption `kb3153887`).
     pub thresholds_are_assumed: bool,
+    /// The place where the nodes run.
+    pub platform: Platform,
 }
 
 /// The heartbeat interval and threshold for one kind of route (`wsfc:W-HB-01`).

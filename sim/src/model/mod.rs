@@ -20,6 +20,7 @@ pub mod ids;
 mod interruption;
 pub mod network;
 pub mod object;
+pub mod platform;
 pub mod promise;
 pub mod rates;
 pub mod registry;

@@ -93,6 +93,11 @@ pub struct Resource {
     pub primary_replica_health_check: Option<SqlHealth>,
     /// Whether the resource is a clustered MSDTC.
     pub is_transaction_coordinator: bool,
+    /// `ProbePort`: the port on which an IP address answers the health probe of a load balancer; 0 if none.
+    pub probe_port: u16,
+    /// The nodes on which the resource is Online, but out of reach of its clients, because a cloud network does
+    /// not follow its address there (`cloud:SC-60`).
+    pub unreachable_on: NodeSet,
 }
 
 /// A configuration error with which a resource cannot come online on any node.

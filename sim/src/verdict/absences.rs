@@ -41,6 +41,8 @@ pub enum ReplicaAbsence {
     Hung,
     /// Its node has no connection to the primary's.
     Unreachable,
+    /// Its instance has an older release than the primary.
+    Older,
 }
 
 impl Absence {
@@ -119,6 +121,7 @@ fn replicas(view: AvailabilityGroupView<'_>, before: &World) -> Vec<Absence> {
                 ReplicaAbsence::Stopped(view.estate.services[service].start_type)
             }
             ReplicaInstance::StandAlone(_) if view.is_instance_hung(replica) => ReplicaAbsence::Hung,
+            _ if view.is_older_than_primary(replica) => ReplicaAbsence::Older,
             _ if view.is_replica_up(replica) && !view.reaches_primary(replica) => ReplicaAbsence::Unreachable,
             // A failover cluster instance that is down is reported as a role.
             _ => return None,

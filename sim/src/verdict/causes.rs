@@ -66,10 +66,16 @@ pub enum OfflineCause {
     /// The role is offline for a reason that no other variant covers, derived from the cluster's final state;
     /// `None` if that state shows no reason.
     DerivedFromFinalState(Option<StateReason>),
+    /// The role is Online on this node, but a cloud network does not follow its address there.
+    OutOfReach(NodeId),
 }
 
 pub(super) fn find_offline_cause(run: &CompletedRun<'_>, impact: &RoleImpact) -> OfflineCause {
     let (estate, world, role) = (run.estate(), run.final_world(), impact.role);
+    let owner = world.groups[role].owner;
+    if world.is_alive(owner) && impact.resources.iter().all(|one| world.is_out_of_reach(estate, *one)) {
+        return OfflineCause::OutOfReach(owner);
+    }
     if let Some(outage) = AvailabilityGroupOutage::for_role(run, role) {
         return OfflineCause::AvailabilityGroupDown(outage);
     }

@@ -530,11 +530,19 @@ impl World {
         self.resources[resource].state == ResourceState::Online
             && !self.resources[resource].broken
             && !self.resources[resource].faults.is_commit_blocked
+            && !estate.resources[resource].unreachable_on.contains(group.owner)
             && !self.is_hung(estate, resource)
             && !self.lacks_path(estate, resource)
             && (!is_address || !self.lacks_interface(estate, resource))
             && self.resources[resource].maintenance < MaintenanceMode::OfflineInside
             && (member && !node.cut_off || unmonitored)
+    }
+
+    /// Whether a resource is Online on a node to which a cloud network does not follow its address
+    /// (`cloud:SC-60`).
+    pub fn is_out_of_reach(&self, estate: &Estate, resource: ResourceId) -> bool {
+        self.resources[resource].state == ResourceState::Online
+            && estate.resources[resource].unreachable_on.contains(self.owner_of(estate, resource))
     }
 
     /// Whether the process behind a resource runs without answering (`wsfc:W-GS-03`, `W-SQL-01`).

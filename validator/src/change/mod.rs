@@ -5,6 +5,7 @@
 //! simulation continues. The simulator and the validation rules therefore need no support for changes, and
 //! the commands `plan` and `serve` work on the same cluster.
 
+mod adapters;
 mod cluster;
 mod description;
 mod drive_letter;
@@ -29,6 +30,7 @@ mod structure;
 mod write;
 
 pub use crate::document::keys::{Key, SettingEffect};
+pub use adapters::{Adapter, AdapterSubnet};
 pub use cluster::{LiveCluster, Refusal};
 pub use description::{AVAILABLE_STORAGE, CORE_ROLE, ClusterDescription, Kind};
 pub use estate_files::ESTATE_FILE;

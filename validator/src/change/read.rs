@@ -159,6 +159,7 @@ impl LiveCluster {
             | Setting::SqlFilePathsUpdated(_)
             | Setting::GroupTaskDone(_)
             | Setting::ReplicaTaskDone(_) => self.manual_work.task_status(setting),
+            Setting::Adapter(adapter) => self.read_adapter(adapter)?,
             Setting::Release(software) => self.read_release(software)?,
             Setting::Update(node) => {
                 description.metadata(Kind::Node, node).has_installed_updates.then_some(Value::DONE)?
@@ -308,7 +309,7 @@ impl LiveCluster {
             | Setting::InstanceSetupOnNode { .. }
             | Setting::DiskFilesMoved { .. }
             | Setting::SqlFilePathsUpdated(_) => true,
-            Setting::Release(_) => exists(),
+            Setting::Release(_) | Setting::Adapter(_) => exists(),
             Setting::ObjectName { kind, old, new } => lists(*kind, old) || lists(*kind, new),
             Setting::Other { kind, name, key: "" } => lists(*kind, name),
             Setting::Other { name, .. } => setting.key().is_some_and(|key| has(name, key)),

@@ -59,11 +59,12 @@ impl fmt::Display for Software {
 }
 
 impl Setting {
-    /// Returns the node on which a person updates or upgrades software, for a time that nobody knows.
+    /// Returns the node on which a person installs software or changes an address, for a time that nobody knows.
     pub fn serviced_node(&self) -> Option<&str> {
         match self {
             Setting::Update(node) => Some(node),
             Setting::Release(software) => software.node(),
+            Setting::Adapter(adapter) => Some(&adapter.node),
             _ => None,
         }
     }

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use super::adapters::Adapter;
 use super::description::Kind;
 use super::groups::GroupTask;
 use super::properties::Property;
@@ -81,6 +82,8 @@ pub enum Setting {
     Release(Software),
     /// Whether a task in SQL Server on an availability group is completed.
     GroupTaskDone(Box<GroupTask>),
+    /// The subnet in which a node has an adapter, such as `192.0.2.0/24`.
+    Adapter(Box<Adapter>),
 }
 
 impl Setting {
@@ -167,6 +170,7 @@ impl fmt::Display for Setting {
             Setting::DiskFilesMoved { from, .. } => write!(f, "Move of the files of {from}"),
             Setting::SqlFilePathsUpdated(resource) => write!(f, "New file paths in {resource}"),
             Setting::ReplicaTaskDone(work) => write!(f, "{work}"),
+            Setting::Adapter(adapter) => write!(f, "{adapter}"),
             Setting::Release(software) => write!(f, "{software}"),
             Setting::GroupTaskDone(work) => write!(f, "{work}"),
             Setting::Update(node) => write!(f, "Update of {node}"),

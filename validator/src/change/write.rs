@@ -28,6 +28,7 @@ impl LiveCluster {
             Setting::Folder(volume, path) => self.set_folder(volume, path, *to != Value::None),
             Setting::File(volume, path) => self.set_file(volume, path, to),
             Setting::Rights { volume, path, account } => self.set_rights(volume, path, account, to),
+            Setting::Adapter(adapter) => self.move_adapter(adapter, to),
             Setting::Release(software) => self.set_release(software, to),
             Setting::Update(node) => {
                 self.start_action(&Action::NodeReboot(self.node(node)?))?;

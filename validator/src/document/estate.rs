@@ -99,6 +99,10 @@ pub struct EstateDocument {
     pub service: Vec<Located<CalledServiceDocument>>,
     /// The calls from clients to services, and between services.
     pub call: Vec<Located<CallDocument>>,
+    /// Where the nodes run: "on-premises", "azure" or "aws". In a cloud, clients follow a role to another node
+    /// only with a load balancer, a distributed network name, or a subnet for each node. Default
+    /// "on-premises".
+    pub platform: Field<String>,
 }
 
 /// A validation warning that you know and accept.

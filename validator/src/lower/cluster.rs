@@ -82,6 +82,7 @@ impl Lowering<'_, '_> {
         Cluster {
             name: document.name.text().unwrap_or("").to_owned(),
             windows,
+            platform: self.survey.platform,
             nodes: self.lower_nodes(registry, windows),
             thresholds_are_assumed: windows == WindowsVersion::Ws2012R2
                 && self.survey.has_heartbeat_update().is_none()

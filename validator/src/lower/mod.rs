@@ -7,6 +7,7 @@ mod called_services;
 mod calls;
 mod choices;
 mod clients;
+mod cloud;
 mod cluster;
 mod configuration;
 mod directory;
@@ -308,6 +309,7 @@ impl Lowering<'_, '_> {
         };
         resources::keep_instances_on_their_release(&mut estate);
         self.add_availability_groups(&mut estate);
+        self.mark_unreachable_resources(&mut estate);
         self.mark_standby_addresses_persistent(&mut estate);
         estate.call_graph = self.lower_call_graph(&estate);
         Some(estate)

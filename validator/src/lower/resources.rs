@@ -120,6 +120,8 @@ impl Lowering<'_, '_> {
                 .then(|| self.duration_or_default(Key::LeaseTimeout, &document.lease_timeout)),
             restart_action_is_assumed,
             primary_replica_health_check: None,
+            probe_port: document.probe_port.value().copied().unwrap_or_default(),
+            unreachable_on: NodeSet::EMPTY,
             is_transaction_coordinator: facts.kind == ResourceType::DistributedTransactionCoordinator,
         }
     }

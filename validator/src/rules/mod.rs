@@ -40,6 +40,7 @@ mod lease_outlasts_heartbeats;
 mod local_account;
 mod missing_key;
 mod misspelt_checkpoint_key;
+mod mixed_releases;
 mod modes_contradict_promise;
 mod mount_point_without_root_disk;
 mod never_brought_online;
@@ -61,6 +62,7 @@ mod packages_folder_missing;
 mod pending_timeout_is_capped;
 mod placement_contradicts_layout;
 mod preferred_owner_cannot_own;
+mod probe_port_not_read;
 pub(crate) mod problem_in_export;
 mod quorum_lost_by_planned_fault;
 mod refused_checkpoint;
@@ -95,9 +97,11 @@ mod toml_syntax;
 mod too_many_to_keep_apart;
 mod two_services_one_node;
 mod undecodable_bytes;
+mod unfit_distributed_name;
 mod unfit_witness;
 mod unknown_key;
 mod unknown_name;
+mod unreachable_in_the_cloud;
 mod unreadable_configuration;
 mod unreadable_file;
 mod use_network_name_without_name;
@@ -202,6 +206,10 @@ pub static RULES: &[&Rule] = &[
     &modes_contradict_promise::RULE,
     &rejected_replica::RULE,
     &replica_not_started_at_boot::RULE,
+    &mixed_releases::RULE,
+    &unreachable_in_the_cloud::RULE,
+    &unfit_distributed_name::RULE,
+    &probe_port_not_read::RULE,
     &toml_syntax::RULE,
     &unknown_key::RULE,
     &wrong_value::RULE,

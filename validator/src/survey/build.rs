@@ -5,12 +5,14 @@ mod storage;
 use std::collections::BTreeSet;
 
 use callboard_sim::model::ids::NodeSet;
+use callboard_sim::model::platform::Platform;
 use callboard_sim::model::version::{SSIS_RELEASE_NAMES, WindowsVersion};
 
 use super::dependencies::Expression;
 use super::placement::Placement;
 use super::registry::CheckpointFacts;
 use super::releases::{parse_sql_field, parse_windows_field};
+use super::replicas::parse_sql_keyword;
 use super::*;
 use crate::reader::Reader;
 use crate::reader::names::{parse_keyword_field, report_unknown_name};
@@ -43,6 +45,7 @@ impl Survey {
             replicas: Vec::new(),
             name_problems: Vec::new(),
             place,
+            platform: parse_sql_keyword(reader, &document.platform, &Platform::NAMED).unwrap_or_default(),
             ssis_resource_indexes: Vec::new(),
             service_installations: HashMap::new(),
             sql_servers: Vec::new(),

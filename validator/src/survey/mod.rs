@@ -6,6 +6,7 @@ pub mod after;
 pub mod build;
 mod callers;
 pub mod capacity;
+mod cloud;
 pub mod dependencies;
 pub(crate) mod directory;
 mod disks;
@@ -36,6 +37,7 @@ use std::collections::{BTreeSet, HashMap};
 use std::ops::Deref;
 use std::sync::{Arc, OnceLock};
 
+use callboard_sim::model::platform::Platform;
 use callboard_sim::model::version::{SqlVersion, SsisReleaseNames, WindowsVersion};
 
 use crate::document::estate::{ClientDocument, EstateDocument};
@@ -102,6 +104,8 @@ pub struct Survey {
     /// The SSIS service name and registry key that validation rules expect. `None` if the file states neither
     /// a SQL Server release nor a profile.
     pub profile: Option<SsisNameProfile>,
+    /// The place where the nodes run.
+    pub platform: Platform,
     /// The cluster nodes, in file order.
     pub nodes: Vec<NodeFacts>,
     /// Cluster networks, in the order of the file.

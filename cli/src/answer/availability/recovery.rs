@@ -30,6 +30,7 @@ fn describe_failover_obstacle(estate: &Estate, obstacle: FailoverObstacle, on: N
         FailoverObstacle::NotAPossibleOwner => format!("the possible owners were set by hand, and lack {on}"),
         FailoverObstacle::ManualFailoverMode => format!("{on} has manual failover"),
         FailoverObstacle::ManualFailoverModeOnPrimary => "the primary has manual failover".to_owned(),
+        FailoverObstacle::OlderRelease => format!("{on} has an older release of SQL Server than the primary"),
         FailoverObstacle::NotSynchronized => format!("{on} is not synchronized"),
         FailoverObstacle::DataMovementSuspended => format!("data movement to {on} is suspended"),
         FailoverObstacle::InstanceStopped => format!("SQL Server does not run on {on}"),
@@ -123,6 +124,9 @@ pub(super) fn replica_repair_advice(estate: &Estate, unfit: &IneligibleReplica) 
                 "Run on {on}: {}",
                 tsql::failover_statement(&estate.resources[replica.availability_group].name)
             )
+        }
+        FailoverObstacle::OlderRelease => {
+            format!("Upgrade SQL Server on {on}, and wait until it is synchronized")
         }
         FailoverObstacle::NotSynchronized => format!("Wait until {on} is synchronized"),
         FailoverObstacle::DataMovementSuspended => {

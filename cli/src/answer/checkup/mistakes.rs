@@ -66,6 +66,13 @@ fn describe_harm(estate: &Estate, harm: &Consequence, lost: &str) -> String {
             verb("comes back", "can come back"),
             format_node(estate, *node)
         ),
+        (HarmedObject::Role(role), Damage::Outage(Some(OfflineCause::OutOfReach(_)))) => {
+            format!(
+                "{} {} Online, but not working, if {lost} fails",
+                format_role(estate, role),
+                verb("is", "can be")
+            )
+        }
         (_, Damage::BrokenChain(chain)) => {
             format!("a chain of calls breaks if {lost} fails: {}", describe_chain_change(estate, chain))
         }
@@ -118,6 +125,13 @@ fn describe_offline_cause(estate: &Estate, role: GroupId, cause: &OfflineCause) 
             let what = narrowest.map_or("all its resources".to_owned(), |one| format_resource(estate, one));
             format!("only {} may own {what}", format_nodes(estate, *owners))
         }
+        OfflineCause::OutOfReach(node) => {
+            format!(
+                "{} does not follow its address to {}",
+                estate.cluster.platform.title(),
+                format_node(estate, *node)
+            )
+        }
         OfflineCause::BlockedByAntiAffinity => "enforced anti-affinity leaves it no server".to_owned(),
         OfflineCause::NoAddressInSubnet(node) => {
             format!("it has no address in the subnet of {}", format_node(estate, *node))
@@ -155,6 +169,7 @@ fn describe_obstacle(estate: &Estate, unfit: &IneligibleReplica) -> String {
         }
         FailoverObstacle::ManualFailoverMode => format!("replica {name} has manual failover"),
         FailoverObstacle::ManualFailoverModeOnPrimary => "its primary replica has manual failover".to_owned(),
+        FailoverObstacle::OlderRelease => format!("replica {name} has an older release of SQL Server"),
         FailoverObstacle::AsynchronousCommit => format!("replica {name} is asynchronous"),
         FailoverObstacle::AsynchronousCommitOnPrimary => "its primary replica is asynchronous".to_owned(),
         _ => "no other replica is ready".to_owned(),

@@ -176,6 +176,9 @@ fn describe_need(estate: &Estate, cause: &OfflineCause) -> Option<String> {
     let address = |node: &str| format!("choose an address for the role in the subnet of {node}");
     match cause {
         OfflineCause::NoAddressInSubnet(node) => Some(address(&format_node(estate, *node))),
+        OfflineCause::OutOfReach(_) => {
+            Some(format!("set up {}", estate.cluster.platform.ways_to_reach_a_role()))
+        }
         OfflineCause::NoPossibleOwner(_) => Some(
             "give the role a second server that has its storage, its subnet or a replica of it".to_owned(),
         ),
@@ -183,6 +186,12 @@ fn describe_need(estate: &Estate, cause: &OfflineCause) -> Option<String> {
             GroupOutageCause::NoFailoverTarget(unfit) => Some(match unfit.first() {
                 Some(one) if one.obstacle == FailoverObstacle::NoListenerAddress => {
                     address(&display_host(&estate.replicas[one.replica].server_name))
+                }
+                Some(one) if one.obstacle == FailoverObstacle::OlderRelease => {
+                    format!(
+                        "upgrade {} to the release of the primary",
+                        display_host(&estate.replicas[one.replica].server_name)
+                    )
                 }
                 _ => "add a synchronous replica with automatic failover, or acknowledge CLU042".to_owned(),
             }),

@@ -96,6 +96,7 @@ pub(in crate::plan) fn console_read_command(setting: &Setting) -> String {
         Setting::Rights { path, .. } => {
             invoke_on_owning_node(setting, &format!("icacls.exe {}", literal(path)))
         }
+        Setting::Adapter(_) => "Get-ClusterNetworkInterface | Format-Table Node, Network, Address".to_owned(),
         Setting::Release(software) => releases::console_read_command(software).to_owned(),
         Setting::Update(_) => invoke_on_owning_node(setting, "Get-HotFix"),
         Setting::ReplicaTaskDone(_) | Setting::GroupTaskDone(_) => REPLICA_QUERY.to_owned(),
@@ -446,6 +447,7 @@ pub(in crate::plan) fn usual_failure_cause(
         Setting::Rights { .. } | Setting::ServiceAccount { .. } => {
             "the account does not exist in this domain."
         }
+        Setting::Adapter(_) => "the two subnets are not routed, or a firewall between them blocks port 3343.",
         Setting::Release(software) => releases::usual_failure_cause(software),
         Setting::Update(_) => "the restart takes longer than expected.",
         Setting::InstanceSetupOnNode { .. } => {

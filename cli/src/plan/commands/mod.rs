@@ -9,6 +9,7 @@ mod releases;
 mod replicas;
 pub(super) mod sql;
 mod statements;
+mod subnets;
 mod work;
 
 use callboard_sim::model::resource::ResourceKind;
@@ -137,6 +138,7 @@ pub(super) fn read_setting_call(setting: &Setting, plan: &Plan, origin: &PlanInp
         Setting::Rights { volume, path, account } => {
             file_system_call("Read-Right", volume, path).with_text("Account", account)
         }
+        Setting::Adapter(adapter) => subnets::read_call(adapter),
         Setting::Release(software) => releases::read_call(software, &plan.initial_cluster),
         Setting::Update(node) => match &origin.update {
             Some(update) => {
@@ -312,6 +314,7 @@ pub(super) fn write_setting_call(
         Setting::Rights { volume, path, account } => file_system_call("Set-Right", volume, path)
             .with_text("Account", account)
             .with_text("Letters", if is_removed { "" } else { &text }),
+        Setting::Adapter(adapter) => subnets::write_call(adapter, transition),
         Setting::Release(software) => releases::write_call(software, transition),
         Setting::Update(node) => manual_task_call(&format!(
             "{} {} on {node}, restart it, and wait until the cluster shows it as Paused.",

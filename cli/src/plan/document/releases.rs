@@ -67,7 +67,7 @@ pub(super) fn weight(warning: &ReleaseWarning) -> WarningWeight {
         {
             WarningWeight::LastingRisk
         }
-        ReleaseWarning::SingleOwner { .. } => WarningWeight::GraveRisk,
+        ReleaseWarning::SingleOwner { .. } | ReleaseWarning::TwoSubnets(_) => WarningWeight::GraveRisk,
         ReleaseWarning::OlderReplicas { .. } | ReleaseWarning::MixedCluster(_) => WarningWeight::Caution,
     }
 }
@@ -83,7 +83,7 @@ pub(super) fn describe_warning(warning: &ReleaseWarning) -> SafetyCheckProblemV1
     match warning {
         ReleaseWarning::DatabasesUpgraded { step, upgrade: DatabaseUpgrade { resource, from, to } } => {
             let text = format!(
-                "Step {step} upgrades the databases of {resource} to SQL Server {to}. Its outage grows with \
+                "In step {step}, SQL Server {to} upgrades the databases of \"{resource}\". The outage grows with \
                  their number, and only a backup from before leads back to {from}."
             );
             safety_problem_at_step(*step, "databases-upgraded", &[resource], text)
@@ -95,6 +95,14 @@ pub(super) fn describe_warning(warning: &ReleaseWarning) -> SafetyCheckProblemV1
                 describe_period(*period)
             );
             safety_problem_at_step(period.from, "mixed-mode", &[], text)
+        }
+        ReleaseWarning::TwoSubnets(period) => {
+            let text = format!(
+                "{}, the nodes are in two subnets, and a role fails over only where it has an address. Clients \
+                 find a new address after HostRecordTTL at the latest.",
+                describe_period(*period)
+            );
+            safety_problem_at_step(period.from, "two-subnets", &[], text)
         }
         ReleaseWarning::OlderReplicas { period, group } => {
             let text = format!(
@@ -113,10 +121,11 @@ pub(super) fn describe_warning(warning: &ReleaseWarning) -> SafetyCheckProblemV1
     }
 }
 
-/// Returns the title of a plan that installs new releases.
+/// Returns the title of a plan that takes the nodes to a new release or subnet.
 pub(super) fn upgrade_title(plan: &Plan) -> Option<String> {
     let products = setting_changes(plan).filter_map(|change| match &change.setting {
         Setting::Release(Software::SqlServer { .. }) => Some(format!("SQL Server {}", change.to)),
+        Setting::Adapter(_) => Some(format!("the subnet {}", change.to)),
         Setting::Release(_) => Some(format!("Windows Server {}", change.to)),
         _ => None,
     });

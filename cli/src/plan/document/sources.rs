@@ -62,6 +62,10 @@ const WINDOWS_UPGRADE_PAGE: (&str, &str) = (
     "Cluster operating system rolling upgrade",
     "windows-server/failover-clustering/cluster-operating-system-rolling-upgrade",
 );
+const SUBNET_PAGE: (&str, &str) = (
+    "Change the IP address of network adapters in a cluster node",
+    "troubleshoot/windows-server/high-availability/change-network-adapters-ip-address-cluster-node",
+);
 const INSTANCE_UPGRADE_PAGE: (&str, &str) = (
     "Upgrade a failover cluster instance",
     "sql/sql-server/failover-clusters/windows/upgrade-a-sql-server-failover-cluster-instance",
@@ -91,6 +95,7 @@ pub(super) fn documentation_links(change: &SettingChange) -> Vec<DocumentationLi
         }
         (Setting::Release(Software::SqlServer { instance: Some(_), .. }), _) => &[ROLLING_UPGRADE_PAGE],
         (Setting::Release(Software::SqlServer { .. }), _) => &[INSTANCE_UPGRADE_PAGE],
+        (Setting::Adapter(_), _) => &[SUBNET_PAGE],
         (Setting::Release(_), _) => &[WINDOWS_UPGRADE_PAGE],
         (Setting::Update(_), _) => &[CLUSTER_AWARE_UPDATING_PAGE],
         (Setting::SqlFilePathsUpdated(_), _) => {

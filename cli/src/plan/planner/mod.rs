@@ -89,7 +89,9 @@ pub(crate) fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result
 
     let differences = Differences::between(&start, &desired, renames)?;
     let (tasks, can_undo_updates) = match goal {
-        PlanGoal::ReachDesiredEstate { .. } => (tasks::tasks_in_phases(&differences)?, true),
+        PlanGoal::ReachDesiredEstate { .. } => {
+            (tasks::tasks_in_phases(&differences, order::complete_steps)?, true)
+        }
         PlanGoal::PatchNodes { can_be_removed } => (tasks::rolling_patch_tasks(&start), *can_be_removed),
     };
     let order = Order::of(tasks, &differences);

@@ -8,7 +8,6 @@ use callboard_validator::change::{Key, LiveCluster, Setting, Value, Witness};
 use callboard_validator::words::names::same_name;
 
 use super::Plan;
-use super::addresses::nodes_of_network;
 use super::differences::replicas::{self, availability_group_name, availability_groups, matching_replica};
 use super::differences::{is_specified_in_estate, resource_types, union_of_settings};
 use super::rehearsal::conditions::{StepCondition, roles_owned_by};
@@ -140,7 +139,7 @@ fn export_reliably_shows_setting(export: &LiveCluster, setting: &Setting) -> boo
     match setting {
         Setting::Folder(..) => export.read(setting) != Value::None,
         Setting::File(..) | Setting::Rights { .. } => is_specified_in_estate(export, setting),
-        Setting::Release(_) => export.is_known(setting),
+        Setting::Release(_) | Setting::Adapter(_) => export.is_known(setting),
         // An export contains only some of the manually changed keys.
         Setting::Other { .. } => is_specified_in_estate(export, setting) || !export.is_known(setting),
         _ => true,
@@ -196,7 +195,7 @@ fn find_drift(plan: &Plan, planned_state: &LiveCluster, export: &LiveCluster) ->
                             .all(|all| !cluster.description().is_marked_unknown("", *all))
                     };
                     let [planned, found] =
-                        [planned_state, export].map(|cluster| Value::Set(nodes_of_network(cluster, name)));
+                        [planned_state, export].map(|cluster| Value::Set(cluster.nodes_of_network(name)));
                     [planned_state, export].iter().all(is_listed) && !planned.is_equivalent_to(&found)
                 }
                 // An import lists a resource type only if a resource of that type exists.

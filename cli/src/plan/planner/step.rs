@@ -78,6 +78,7 @@ pub(crate) fn owning_object(setting: &Setting) -> (Kind, &str) {
         Setting::ReplicaTaskDone(work) => (Kind::Resource, &work.availability_group),
         Setting::GroupTaskDone(work) => (Kind::Resource, &work.availability_group),
         Setting::Property(name, property) => (property.of, name),
+        Setting::Adapter(adapter) => (Kind::Node, &adapter.node),
         Setting::Release(software) => software.node().map_or((Kind::Cluster, ""), |node| (Kind::Node, node)),
         Setting::Witness => (Kind::Quorum, ""),
         Setting::Other { kind, name, .. } | Setting::ObjectName { kind, new: name, .. } => (*kind, name),
@@ -100,11 +101,7 @@ pub(super) fn planned_failover(cluster: &LiveCluster, setting: &Setting, to: &Va
 }
 
 /// Starts a change in the simulated cluster, without waiting for it to finish.
-pub(super) fn begin_setting_change(
-    cluster: &mut LiveCluster,
-    setting: &Setting,
-    to: &Value,
-) -> Result<(), Refusal> {
+fn begin_setting_change(cluster: &mut LiveCluster, setting: &Setting, to: &Value) -> Result<(), Refusal> {
     let Some(failover) = planned_failover(cluster, setting, to) else { return cluster.write(setting, to) };
     // SQL Server would accept the statement, and the group would then fail on its target.
     let group =
@@ -192,9 +189,18 @@ impl SettingChange {
         })
     }
 
+    /// Returns the settings that the same command changes, with their new values.
+    pub(super) fn implied_writes(&self) -> Vec<(Setting, Value)> {
+        self.implied_changes.iter().map(|(setting, _, to)| (setting.clone(), to.clone())).collect()
+    }
+
+    /// Starts the change in another state of the cluster, without waiting for it to finish.
+    pub(super) fn begin(&self, cluster: &mut LiveCluster) -> Result<(), Refusal> {
+        write_with_implied_settings(cluster, &self.setting, &self.to, &self.implied_writes())
+    }
+
     pub(super) fn redo(&self, cluster: &mut LiveCluster) -> Result<(), Refusal> {
-        let implied: Vec<_> =
-            self.implied_changes.iter().map(|(setting, _, to)| (setting.clone(), to.clone())).collect();
+        let implied = self.implied_writes();
         if self.lifecycle == Lifecycle::Removed {
             Ok(())
         } else {

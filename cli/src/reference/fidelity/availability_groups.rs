@@ -123,7 +123,7 @@ rows! {
         "No node may be a possible owner of a failover cluster instance and host another replica (19405).";
     "AG-100" Documented Simulated ["tests/tests/suites/engine/availability_groups.rs::patch_follows_the_rolling_upgrade"]
         "A rolling upgrade sets MANUAL, patches the secondaries, fails over, patches the old primary and sets AUTOMATIC again.";
-    "AG-101" Documented OutOfScope "an estate has one release of SQL Server, and no builds"
+    "AG-101" Documented Simulated []
         "A newer primary cannot send to an older secondary.";
     "AG-110" Documented Simulated ["tests/tests/suites/engine/availability_groups.rs::ssisdb_needs_more_than_a_failover"]
         "Packages of the SSIS catalog that run during a failover are lost.";

@@ -35,6 +35,8 @@ pub enum FailoverObstacle {
     AsynchronousCommitOnPrimary,
     /// The replica uses asynchronous commit (`ag:AG-05`).
     AsynchronousCommit,
+    /// The replica has an older release of SQL Server than the primary (`ag:AG-101`).
+    OlderRelease,
 }
 
 impl FailoverObstacle {
@@ -48,6 +50,7 @@ impl FailoverObstacle {
             FailoverObstacle::ManualFailoverMode | FailoverObstacle::ManualFailoverModeOnPrimary => {
                 "manual-failover"
             }
+            FailoverObstacle::OlderRelease => "older-release",
             FailoverObstacle::NotSynchronized => "not-synchronized",
             FailoverObstacle::DataMovementSuspended => "suspended",
             FailoverObstacle::InstanceStopped | FailoverObstacle::InstanceHangs => "instance-not-running",
@@ -98,6 +101,7 @@ pub(super) fn find_obstacle(
         (!view.is_instance_running(replica), FailoverObstacle::InstanceStopped),
         (!view.is_instance_responding(replica), FailoverObstacle::InstanceHangs),
         (!view.is_replica_up(replica), FailoverObstacle::NotInCluster),
+        (view.is_older_than_primary(replica), FailoverObstacle::OlderRelease),
         (is_behind && !state.modes.is_synchronous(), FailoverObstacle::AsynchronousCommit),
         (is_behind && !view.is_synchronous(replica), FailoverObstacle::AsynchronousCommitOnPrimary),
         (is_behind && state.is_suspended, FailoverObstacle::DataMovementSuspended),

@@ -482,6 +482,7 @@ fn add_witness(estate: &mut Estate, is_online: bool) {
         vetoes_moves: false,
         checkpoints: Vec::new(),
         lease_timeout: None,
+        unreachable_on: NodeSet::EMPTY,
         load: Default::default(),
         ..template.clone()
     };

@@ -184,8 +184,8 @@ pub struct ResourceDocument {
     /// IP Address: SubnetMask, for `plan` and `serve`. An invalid mask keeps the address from coming online;
     /// routing is not simulated. Default: that of its network.
     pub subnet_mask: Field<String>,
-    /// IP Address: ProbePort of a load balancer, 0 to 65535, for `plan` and `serve`. Not simulated. Default
-    /// 0.
+    /// IP Address: ProbePort of a load balancer, 0 to 65535, as in Azure. With a port, the load balancer is
+    /// taken to work. Default 0.
     pub probe_port: Field<u16>,
     /// Network Name: HostRecordTTL in seconds: how long clients of a listener can keep an address. Default
     /// 1200.

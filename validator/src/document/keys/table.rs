@@ -580,4 +580,5 @@ keys! {
     + Replica: SeedingMode "seeding-mode" => changed_with_table(NamedEnum(&[&["AUTOMATIC"], &["MANUAL"]])).read_from_export(L::Replicas).with_default(default_keyword("MANUAL")),
     + Replica: BackupPriority "backup-priority" => changed_with_table(Number(0, 100)).read_from_export(L::Replicas).default_to_number(50),
     + Replica: AllowConnections "allow-connections" => changed_with_table(NamedEnum(&[&["NO"], &["READ_ONLY"], &["ALL"]])).read_from_export(L::Replicas).with_default(default_keyword("NO")),
+    + Estate: Platform "platform" => non_windows_key(NamedEnum(&[&["on-premises"], &["azure"], &["aws"]])).with_default(default_keyword("on-premises")),
 }

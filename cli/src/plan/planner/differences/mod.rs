@@ -5,6 +5,7 @@ pub(crate) mod groups;
 pub(crate) mod releases;
 mod renames;
 pub(super) mod replicas;
+pub(crate) mod subnets;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,7 +17,8 @@ use callboard_validator::words::names::same_name;
 
 use self::groups::GroupDifferences;
 use self::releases::ReleaseObstacle;
-use super::addresses::{network_of_address, nodes_of_network, subnet_mask};
+use self::subnets::SubnetMove;
+use super::addresses::subnet_mask;
 use super::services::{WindowsServiceKind, is_sql_instance};
 use super::step::{PlanStep, owning_object};
 
@@ -52,6 +54,7 @@ pub(super) struct Differences {
     pub(super) manual_follow_ups: Vec<String>,
     /// The releases that cannot follow the current ones. If there is one, `changes` has no release.
     pub(super) release_obstacles: BTreeSet<ReleaseObstacle>,
+    pub(super) subnet_moves: Vec<SubnetMove>,
 }
 
 /// Returns the union of two clusters' settings, without duplicates.
@@ -110,7 +113,13 @@ impl Differences {
         desired: &LiveCluster,
         stated: &[[String; 2]],
     ) -> Result<Self, Refusal> {
-        let renames = renames::rename_steps(start, desired, stated)?;
+        let mut renames = renames::rename_steps(start, desired, stated)?;
+        let subnet_moves =
+            subnets::subnet_moves(renames.last().map_or(start, PlanStep::cluster_after), desired);
+        for SubnetMove { old_network, new_network, .. } in &subnet_moves {
+            let cluster = renames.last().map_or(start, PlanStep::cluster_after);
+            renames.push(renames::rename_step(cluster, Kind::Network, new_network, old_network)?);
+        }
         let current = renames.last().map_or(start, PlanStep::cluster_after).clone();
         let mut desired = desired.with_owner_nodes_from(&current)?;
         let mut not_included = Vec::new();
@@ -128,7 +137,8 @@ impl Differences {
             desired,
             changes: Vec::new(),
             groups: GroupDifferences::default(),
-            manual_preparations: Vec::new(),
+            manual_preparations: subnet_moves.iter().map(SubnetMove::preparation).collect(),
+            subnet_moves,
             manual_follow_ups: not_included,
             release_obstacles: BTreeSet::new(),
         };
@@ -263,7 +273,7 @@ impl Differences {
                 }
                 Setting::Property(_, property) if property.estate_key() == Key::Network => {
                     let [old, new] = [current, desired]
-                        .map(|one| network_of_address(one, name).map(|name| name.to_lowercase()));
+                        .map(|one| one.network_of_address(name).map(|name| name.to_lowercase()));
                     old != new
                 }
                 Setting::Property(..) if setting.key() == Some(Key::SubnetMask) => {
@@ -349,7 +359,8 @@ impl Differences {
 
     /// Returns the nodes of a network, limited to those that exist in both estates.
     fn shared_network_nodes(&self, cluster: &LiveCluster, network: &str) -> BTreeSet<String> {
-        let nodes = nodes_of_network(cluster, network)
+        let nodes = cluster
+            .nodes_of_network(network)
             .into_iter()
             .filter(|node| self.exists_in_both(Kind::Node, node));
         nodes.map(|node| node.to_lowercase()).collect()

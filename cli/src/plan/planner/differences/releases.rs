@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::decisions::availability::catalog;
 use callboard_sim::model::version::{SqlVersion, WindowsVersion};
 use callboard_validator::change::{Key, Kind, LiveCluster, Setting, Software, Value};
 
@@ -123,6 +124,14 @@ impl Differences {
                  service pack that Setup requires. Let backups run on the primary meanwhile."
                     .to_owned(),
             );
+            let groups = &self.current.estate().availability_groups;
+            if groups.iter().any(|group| catalog::task_before_sql_update(group).is_some()) {
+                self.manual_follow_ups.push(
+                    "Enable Always On support for SSISDB again. The catalog is out of its group during the \
+                     upgrade, so packages run only on the old primary."
+                        .to_owned(),
+                );
+            }
         }
     }
 }

@@ -11,9 +11,7 @@ use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Ref
 use callboard_validator::survey::DEFAULT_NETWORK_NAME;
 use callboard_validator::words::names::{folded, same_name};
 
-use crate::plan::planner::addresses::{
-    network_of_address, nodes_of_network, non_empty_text, property_setting,
-};
+use crate::plan::planner::addresses::{non_empty_text, property_setting};
 use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange};
 
 /// Maximum number of object names that only one estate has. If both estates have more, they have little in
@@ -62,7 +60,12 @@ pub(super) fn rename_steps(
     Ok(steps)
 }
 
-fn rename_step(cluster: &LiveCluster, kind: Kind, old: &str, new: &str) -> Result<PlanStep, Refusal> {
+pub(super) fn rename_step(
+    cluster: &LiveCluster,
+    kind: Kind,
+    old: &str,
+    new: &str,
+) -> Result<PlanStep, Refusal> {
     let setting = Setting::ObjectName { kind, old: old.to_owned(), new: new.to_owned() };
     let change =
         SettingChange::simulate(cluster, &setting, &Value::Text(new.to_owned()), Lifecycle::Kept, &[])?;
@@ -154,13 +157,13 @@ fn is_same_network(current: &LiveCluster, old: &str, desired: &LiveCluster, new:
     };
     let members = |cluster: &LiveCluster, name: &str| {
         let estate = cluster.estate();
-        let nodes = nodes_of_network(cluster, name).into_iter().map(|node| folded(&node));
+        let nodes = cluster.nodes_of_network(name).into_iter().map(|node| folded(&node));
         let addresses = estate
             .resources
             .iter()
             .filter(|resource| matches!(resource.kind, ResourceKind::IpAddress { .. }))
             .filter(|resource| {
-                network_of_address(cluster, &resource.name).is_some_and(|network| same_name(&network, name))
+                cluster.network_of_address(&resource.name).is_some_and(|network| same_name(&network, name))
             })
             .filter_map(|resource| resource_identifier(cluster, &resource.name));
         nodes.chain(addresses).collect::<BTreeSet<String>>()

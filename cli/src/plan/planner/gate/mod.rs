@@ -99,6 +99,7 @@ impl SafetyGate {
         gate.add_move_warnings(&rehearsal.moves);
         gate.check_replicas(differences, steps, order.blocked.is_none().then_some(end));
         gate.check_releases(differences, steps);
+        gate.check_subnet_moves(differences, steps);
         gate
     }
 

@@ -1,4 +1,4 @@
-//! Checks the releases that a plan leads to, and the time in which they are mixed.
+//! Checks the releases that a plan leads to, and the time in which releases or subnets are mixed.
 
 use callboard_sim::model::version::{SqlVersion, WindowsVersion};
 use callboard_validator::change::{Key, LiveCluster, Setting, Software};
@@ -12,7 +12,7 @@ use crate::plan::planner::differences::replicas::{availability_group_name, avail
 use crate::plan::planner::services::is_sql_instance;
 use crate::plan::planner::step::PlanStep;
 
-/// A risk that comes with a new release.
+/// A risk that comes with a new release or subnet.
 #[derive(PartialEq)]
 pub(crate) enum ReleaseWarning {
     DatabasesUpgraded {
@@ -21,6 +21,8 @@ pub(crate) enum ReleaseWarning {
     },
     /// The nodes run two releases of Windows.
     MixedCluster(Period),
+    /// Some nodes are in the old subnet, and some in the new one.
+    TwoSubnets(Period),
     /// An availability group has secondaries that are older than its primary.
     OlderReplicas {
         period: Period,
@@ -80,6 +82,16 @@ impl SafetyGate {
                 }));
         }
         self.warnings.extend(mixed_states(&differences.current, steps).into_iter().map(PlanWarning::Release));
+    }
+
+    pub(super) fn check_subnet_moves(&mut self, differences: &Differences, steps: &[PlanStep]) {
+        for change in &differences.subnet_moves {
+            let is_split = |one: &LiveCluster| {
+                one.is_client_network(&change.old_network) && one.is_client_network(&change.new_network)
+            };
+            self.warnings
+                .extend(period_of(steps, is_split).map(ReleaseWarning::TwoSubnets).map(PlanWarning::Release));
+        }
     }
 
     fn check_support(&mut self, differences: &Differences, steps: &[PlanStep]) {

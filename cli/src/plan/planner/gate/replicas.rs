@@ -2,7 +2,7 @@
 
 use callboard_sim::decisions::availability::{AvailabilityGroupView, catalog};
 use callboard_validator::change::{
-    GroupOperation, GroupTask, Key, LiveCluster, Refusal, ReplicaOperation, Setting, Software,
+    GroupOperation, GroupTask, Key, LiveCluster, Refusal, ReplicaOperation, Setting,
 };
 use callboard_validator::words::names::same_name;
 
@@ -71,12 +71,7 @@ impl SafetyGate {
         steps: &[PlanStep],
     ) {
         let name = availability_group_name(group);
-        let updates = steps.iter().any(|step| {
-            matches!(
-                step.last_change().setting,
-                Setting::Update(_) | Setting::Release(Software::SqlServer { .. })
-            )
-        });
+        let updates = steps.iter().any(|step| matches!(step.last_change().setting, Setting::Update(_)));
         if updates && catalog::task_before_sql_update(group.group).is_some() {
             self.warnings.push(PlanWarning::SsisdbInAvailabilityGroup(name.to_owned()));
         }

@@ -53,6 +53,7 @@ pub(super) fn is_simulated(change: &SettingChange, differences: &Differences) ->
         | Setting::Rights { .. }
         | Setting::Update(_)
         | Setting::Release(_)
+        | Setting::Adapter(_)
         | Setting::InstanceSetupOnNode { .. }
         | Setting::DiskFilesMoved { .. }
         | Setting::SqlFilePathsUpdated(_) => true,

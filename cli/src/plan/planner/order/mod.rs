@@ -59,6 +59,12 @@ impl Order {
     }
 }
 
+/// Returns the steps of some tasks in their order; `None` if one of the tasks cannot be done.
+pub(super) fn complete_steps(tasks: Vec<Task>, differences: &Differences) -> Option<Vec<PlanStep>> {
+    let order = Order::of(tasks, differences);
+    order.blocked.is_none().then_some(order.steps)
+}
+
 fn simulate_tasks(
     start: &LiveCluster,
     tasks: &[Task],

@@ -133,6 +133,11 @@ impl EarlierStepEffects {
                     StepCondition::SettingHasValue(addresses::property_setting(name, key), Value::Text(to))
                 }));
             }
+            Setting::Adapter(adapter) if before.is_client_network(&adapter.subnets[0].network) => {
+                conditions.preconditions.push(self.owned_roles_condition(before, &adapter.node));
+                conditions.preconditions.extend(quorum_conditions(before, None));
+                conditions.undo_preconditions.push(self.owned_roles_condition(after, &adapter.node));
+            }
             Setting::Release(software) => {
                 conditions.preconditions.extend(node_state_conditions(before, None));
                 conditions

@@ -8,9 +8,7 @@ use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{Kind, LiveCluster, Refusal, Setting, Software, Value};
 
-use crate::plan::planner::step::{
-    PlanStep, SettingChange, begin_setting_change, owning_object, run_until_stable, time_between,
-};
+use crate::plan::planner::step::{PlanStep, SettingChange, owning_object, run_until_stable, time_between};
 use crate::plan::planner::workloads::WorkloadIndex;
 
 /// Maximum number of simulated failed starts. It exceeds any restart threshold used in practice.
@@ -253,7 +251,7 @@ impl FailureSimulator<'_> {
         }
         // A node is lost while the last command is under way, when the roles that it moves are in between.
         let mut half_way = before.clone();
-        if begin_setting_change(&mut half_way, &last.setting, &last.to).is_ok() {
+        if last.begin(&mut half_way).is_ok() {
             half_way.simulate(|simulation| {
                 simulation.wait(Millis(time_between(before, after).0 / 2));
             });

@@ -41,7 +41,10 @@ fn are_assessed_together(one: &PlanStep, next: &PlanStep) -> bool {
 }
 
 fn restarted_node(setting: &Setting) -> Option<&str> {
-    setting.serviced_node().filter(|_| !matches!(setting, Setting::Release(Software::SqlServer { .. })))
+    match setting {
+        Setting::Update(node) | Setting::Release(Software::Windows { node }) => Some(node),
+        _ => None,
+    }
 }
 
 /// Converts a step to a simulator action; `None` if the step cannot move a role.

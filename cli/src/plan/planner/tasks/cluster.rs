@@ -7,7 +7,6 @@ use super::Milestone::*;
 use super::disks::DiskChanges;
 use super::regrouping::temporary_owner_nodes;
 use super::{Task, is_plain_stored_setting, setting_task};
-use crate::plan::planner::addresses::nodes_of_network;
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::step::Lifecycle;
 
@@ -74,7 +73,9 @@ pub(super) fn object_addition_tasks(differences: &Differences, disks: &DiskChang
                 let task = Task::new(setting.to_string().replacen("The", "Change the", 1))
                     .with_write(setting.clone(), to.clone());
                 let cuts_a_node_off = setting.key() == Some(Key::NetworkNodes)
-                    && nodes_of_network(&differences.current, name)
+                    && differences
+                        .current
+                        .nodes_of_network(name)
                         .iter()
                         .any(|node| !differences.exists_in_both(Kind::Node, node));
                 if cuts_a_node_off { task.requires(NodesRemoved, "") } else { task }
@@ -90,7 +91,7 @@ pub(super) fn object_addition_tasks(differences: &Differences, disks: &DiskChang
 /// by its adapters, and drops it with the last one.
 fn node_adding_or_removing_network(differences: &Differences, network: &str) -> Option<String> {
     let changing = |cluster: &LiveCluster| {
-        let nodes = nodes_of_network(cluster, network);
+        let nodes = cluster.nodes_of_network(network);
         let mut in_order = cluster.description().names(Kind::Node);
         in_order.retain(|node| nodes.contains(node) && !differences.exists_in_both(Kind::Node, node));
         (nodes.len(), in_order)

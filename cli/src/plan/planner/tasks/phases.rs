@@ -1,21 +1,41 @@
-//! Plans a change in phases. An upgrade takes the nodes one by one in a fixed order, and is planned first. The
-//! other tasks then lead from the state that it leaves to the desired estate, so they also bring the roles and
-//! the modes of the replicas back.
+//! Plans a change in phases. A move to another subnet and an upgrade take the nodes one by one in a fixed
+//! order, and are planned first. The other tasks then lead from the state that they leave to the desired
+//! estate, so they also bring the roles and the modes of the replicas back.
 
+use callboard_sim::decisions::availability::AvailabilityGroupView;
+use callboard_sim::decisions::availability::upgrade::{UpgradeStep, rolling_upgrade};
+use callboard_sim::model::ids::NodeId;
 use callboard_validator::change::{
     AVAILABLE_STORAGE, ClusterDescription, Key, Kind, LiveCluster, Refusal, Setting, Value,
 };
 use callboard_validator::words::names::same_name;
 
 use super::Milestone::PhaseDone;
-use super::{Task, build_tasks, order_sequentially, releases};
+use super::{Task, build_tasks, order_sequentially, releases, subnets};
 use crate::plan::planner::differences::Differences;
-use crate::plan::planner::step::{Lifecycle, SettingChange};
+use crate::plan::planner::differences::replicas::availability_groups;
+use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange};
+
+/// The next stage, which puts the tasks of a phase in order; `None` if one of them cannot be done.
+type OrderTasks = fn(Vec<Task>, &Differences) -> Option<Vec<PlanStep>>;
 
 /// Tasks in a fixed order, with the cluster that they leave.
 pub(super) struct Sequence {
     pub(super) cluster: LiveCluster,
     tasks: Vec<Task>,
+    order: OrderTasks,
+}
+
+fn offline_count(cluster: &LiveCluster) -> usize {
+    cluster.simulation().availability().offline().count()
+}
+
+/// Returns the task that makes the changes of a step again.
+fn repeat(step: &PlanStep) -> Task {
+    step.changes.iter().fold(Task::new(step.title.clone()), |task, change| {
+        task.with_writes(vec![(change.setting.clone(), change.to.clone())], change.lifecycle)
+            .with_implied_settings(change.implied_writes())
+    })
 }
 
 impl Sequence {
@@ -29,35 +49,110 @@ impl Sequence {
         self.tasks.push(task);
     }
 
-    /// Appends the move of a role to the first of `nodes` on which it works, if there is one.
-    pub(super) fn move_role(&mut self, role: &str, nodes: impl IntoIterator<Item = String>) {
-        let (owner, offline) = (Setting::Owner(role.to_owned()), |one: &LiveCluster| {
-            one.simulation().availability().offline().count()
-        });
+    /// Returns the steps that lead to an estate on the way; none if one of them cannot be done.
+    pub(super) fn steps_to(&self, goal: ClusterDescription) -> Vec<PlanStep> {
+        LiveCluster::new(goal, ClusterDescription::default())
+            .and_then(|goal| Differences::between(&self.cluster, &goal, &[]))
+            .ok()
+            .and_then(|differences| (self.order)(build_tasks(&differences), &differences))
+            .unwrap_or_default()
+    }
+
+    pub(super) fn append(&mut self, steps: &[PlanStep]) {
+        if let Some(last) = steps.last() {
+            self.cluster = last.cluster_after().clone();
+        }
+        self.tasks.extend(steps.iter().map(repeat));
+    }
+
+    /// Appends the steps that lead to an estate with a role on another node, unless they fail or leave
+    /// something offline. Returns whether it did.
+    pub(super) fn reach(&mut self, estate: &ClusterDescription, role: &str, node: &str) -> bool {
+        let goal = estate.with_value(role, Key::OwnerNode, node.into());
+        let steps = goal.map(|goal| self.steps_to(goal)).unwrap_or_default();
+        let works = steps
+            .last()
+            .is_some_and(|last| offline_count(last.cluster_after()) <= offline_count(&self.cluster));
+        if works {
+            self.append(&steps);
+        }
+        works
+    }
+
+    /// Appends the move of a role from `node` to the first other node on which it works, if there is one.
+    pub(super) fn move_role_off(&mut self, role: &str, node: &str) {
+        let owner = Setting::Owner(role.to_owned());
         let works_on = |node: &Value| {
             SettingChange::simulate(&self.cluster, &owner, node, Lifecycle::Kept, &[])
-                .is_ok_and(|change| offline(&change.cluster_after) <= offline(&self.cluster))
+                .is_ok_and(|change| offline_count(&change.cluster_after) <= offline_count(&self.cluster))
         };
-        if let Some(node) = nodes.into_iter().map(Value::Text).find(works_on) {
+        if let Some(node) = self.other_nodes(role, node).into_iter().map(Value::Text).find(works_on) {
             self.push(Task::new(format!("Move the role {role} to {node}")).with_write(owner, node));
         }
+    }
+
+    /// Lists the nodes other than `node`, those with the newest Windows first, and then in the role's order of
+    /// preference.
+    pub(super) fn other_nodes(&self, role: &str, node: &str) -> Vec<String> {
+        let preferred = self.cluster.read(&Setting::PreferredOwners(role.to_owned())).names();
+        let mut others: Vec<_> =
+            self.cluster.estate().cluster.nodes.iter().filter(|other| other.name != node).collect();
+        others.sort_by_key(|other| {
+            let preference = preferred.iter().position(|one| same_name(one, &other.name));
+            (std::cmp::Reverse(other.windows), preference.unwrap_or(preferred.len()))
+        });
+        others.into_iter().map(|other| other.name.clone()).collect()
+    }
+
+    /// Lists the nodes in the order of their turns: primaries last, synchronous secondaries before them, and
+    /// otherwise the least busy first, so that most roles move only once.
+    pub(super) fn nodes_in_order(&self) -> Vec<String> {
+        let (cluster, estate, world) =
+            (&self.cluster, self.cluster.estate(), self.cluster.simulation().world());
+        let recommended = rolling_upgrade(estate, world, &[]).into_iter().filter_map(|step| match step {
+            UpgradeStep::PatchNode(node) => Some(node),
+            _ => None,
+        });
+        let mut nodes: Vec<NodeId> = recommended.collect();
+        // A node that is down has no turn in a patch night. Here its turn comes, and is refused.
+        let skipped: Vec<NodeId> = estate.cluster.nodes.ids().filter(|node| !nodes.contains(node)).collect();
+        nodes.extend(skipped);
+        nodes.sort_by_key(|node| {
+            let rank = |group: AvailabilityGroupView<'_>| {
+                // The passive nodes of a primary that is a failover cluster instance count as the primary's.
+                let clustered = group.clustered_primary().map(|sql| estate.resources[sql].group);
+                let may_be_primary = group.owner_node() == *node
+                    || clustered.is_some_and(|role| cluster.clustered_instances_on(*node).contains(&role));
+                (may_be_primary, group.replica_on_node(*node).is_some_and(|one| group.is_synchronous(one)))
+            };
+            let roles =
+                estate.groups.pairs().filter(|(id, role)| !role.core && world.groups[*id].owner == *node);
+            (
+                availability_groups(cluster).map(rank).max(),
+                roles.map(|(_, role)| role.resources.len()).sum::<usize>(),
+            )
+        });
+        nodes.into_iter().map(|node| estate.cluster.nodes[node].name.clone()).collect()
     }
 }
 
 /// Builds the tasks of all phases.
-pub(in crate::plan::planner) fn tasks_in_phases(differences: &Differences) -> Result<Vec<Task>, Refusal> {
-    let mut upgrade = Sequence { cluster: differences.current.clone(), tasks: Vec::new() };
-    releases::upgrade_nodes(&mut upgrade, differences);
-    let rest = match upgrade.tasks.is_empty() {
+pub(in crate::plan::planner) fn tasks_in_phases(
+    differences: &Differences,
+    order: OrderTasks,
+) -> Result<Vec<Task>, Refusal> {
+    let mut first = Sequence { cluster: differences.current.clone(), tasks: Vec::new(), order };
+    subnets::move_nodes(&mut first, differences);
+    releases::upgrade_nodes(&mut first, differences);
+    let rest = match first.tasks.is_empty() {
         true => build_tasks(differences),
-        false => build_tasks(&Differences::between(&upgrade.cluster, &destination(differences)?, &[])?),
+        false => build_tasks(&Differences::between(&first.cluster, &destination(differences)?, &[])?),
     };
-    let first = order_sequentially("upgrade", upgrade.tasks)
-        .into_iter()
-        .map(|task| task.provides(PhaseDone, "upgrade"));
+    let first =
+        order_sequentially("nodes", first.tasks).into_iter().map(|task| task.provides(PhaseDone, "nodes"));
     let rest = releases::with_functional_level(rest, differences)
         .into_iter()
-        .map(|task| task.requires(PhaseDone, "upgrade"));
+        .map(|task| task.requires(PhaseDone, "nodes"));
     Ok(first.chain(rest).collect())
 }
 

@@ -2,19 +2,24 @@
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::decisions::availability::upgrade::{UpgradeStep, rolling_upgrade};
-use callboard_sim::model::availability_group::ReplicaInstance;
+use callboard_sim::model::availability_group::{ReplicaInstance, SSISDB};
 use callboard_sim::model::ids::{NodeId, ReplicaId};
 use callboard_sim::model::version::WindowsVersion;
-use callboard_validator::change::{Kind, LiveCluster, ReplicaOperation, Setting, Software, Value, Witness};
+use callboard_validator::change::{
+    GroupOperation, Kind, ReplicaOperation, Setting, Software, Value, Witness,
+};
 use callboard_validator::words::names::same_name;
 
 use super::Milestone::PhaseDone;
 use super::Task;
+use super::groups::group_task;
 use super::phases::{Sequence, has_fixed_owner};
 use super::replicas::{failover_task, replica_task, set_mode_task};
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::differences::releases::sql_release;
-use crate::plan::planner::differences::replicas::availability_groups;
+use crate::plan::planner::differences::replicas::{
+    availability_group_name, availability_groups, group_role_name,
+};
 
 /// The software that gets a new release in one pass over the nodes, with that release.
 type Round<'a> = [(&'a Software, &'a Value)];
@@ -44,7 +49,10 @@ pub(super) fn upgrade_nodes(sequence: &mut Sequence, differences: &Differences) 
 /// Follows Microsoft's order for availability groups (`ag:AG-100`) up to the last node.
 fn add_round(sequence: &mut Sequence, differences: &Differences, round: &Round<'_>) {
     let start = sequence.cluster.clone();
-    let (estate, nodes) = (start.estate(), nodes_in_order(&start, round));
+    let is_due = |node: &String| round.iter().any(|(software, _)| software.node() == Some(node));
+    let nodes: Vec<NodeId> =
+        sequence.nodes_in_order().into_iter().filter(is_due).flat_map(|node| start.node(&node)).collect();
+    let estate = start.estate();
     let mut steps = rolling_upgrade(estate, start.simulation().world(), &nodes);
     steps.truncate(
         steps.iter().rposition(|step| matches!(step, UpgradeStep::PatchNode(_))).map_or(0, |last| last + 1),
@@ -54,6 +62,20 @@ fn add_round(sequence: &mut Sequence, differences: &Differences, round: &Round<'
             .find(|group| group.group.replicas.contains(&replica))
             .filter(|group| is_interrupted_by(*group, round))
     };
+    // Setup upgrades the catalog of SSIS only while it is in no group. The last phase adds it again.
+    let is_sql = round.iter().all(|(software, _)| matches!(software, Software::SqlServer { .. }));
+    let with_catalog: Vec<_> = availability_groups(&start)
+        .filter(|group| is_sql && is_interrupted_by(*group, round))
+        .filter_map(|group| {
+            Some((group, group.group.databases.iter().flatten().find(|name| same_name(name, SSISDB))?))
+        })
+        .collect();
+    for (group, catalog) in &with_catalog {
+        sequence.push(group_task(
+            availability_group_name(*group),
+            GroupOperation::RemoveDatabase((*catalog).clone()),
+        ));
+    }
     for (at, step) in steps.into_iter().enumerate() {
         match step {
             UpgradeStep::SetReplicaMode(replica, to) => {
@@ -79,6 +101,11 @@ fn add_round(sequence: &mut Sequence, differences: &Differences, round: &Round<'
             }
         }
     }
+    // The catalog has stayed on the old primary, and can join only from there.
+    for (group, _) in with_catalog {
+        let node = &estate.cluster.nodes[group.owner_node()].name;
+        sequence.reach(&sequence.cluster.snapshot(), group_role_name(group), node);
+    }
 }
 
 /// Returns true if the round stops an instance that has a replica of the group.
@@ -99,47 +126,6 @@ fn is_interrupted_by(group: AvailabilityGroupView<'_>, round: &Round<'_>) -> boo
     round.iter().any(|(software, _)| group.group.replicas.iter().any(|replica| stops(software, *replica)))
 }
 
-/// Orders the nodes of a round: primaries last, synchronous secondaries before them, and otherwise the least
-/// busy first, so that most roles move only once, to an upgraded node.
-fn nodes_in_order(cluster: &LiveCluster, round: &Round<'_>) -> Vec<NodeId> {
-    let (estate, world) = (cluster.estate(), cluster.simulation().world());
-    let recommended = rolling_upgrade(estate, world, &[]).into_iter().filter_map(|step| match step {
-        UpgradeStep::PatchNode(node) => Some(node),
-        _ => None,
-    });
-    let is_due =
-        |node: &NodeId| round.iter().any(|(one, _)| one.node() == Some(&estate.cluster.nodes[*node].name));
-    let mut nodes: Vec<NodeId> = recommended.filter(is_due).collect();
-    nodes.sort_by_key(|node| {
-        let rank = |group: AvailabilityGroupView<'_>| {
-            // The passive nodes of a primary that is a failover cluster instance count as the primary's.
-            let clustered = group.clustered_primary().map(|sql| estate.resources[sql].group);
-            let may_be_primary = group.owner_node() == *node
-                || clustered.is_some_and(|role| cluster.clustered_instances_on(*node).contains(&role));
-            (may_be_primary, group.replica_on_node(*node).is_some_and(|one| group.is_synchronous(one)))
-        };
-        let roles = estate.groups.pairs().filter(|(id, role)| !role.core && world.groups[*id].owner == *node);
-        (
-            availability_groups(cluster).map(rank).max(),
-            roles.map(|(_, role)| role.resources.len()).sum::<usize>(),
-        )
-    });
-    nodes
-}
-
-/// Lists the nodes other than `node`, those with the newest Windows first, and then in the role's order of
-/// preference.
-fn other_nodes(cluster: &LiveCluster, role: &str, node: &str) -> Vec<String> {
-    let preferred = cluster.read(&Setting::PreferredOwners(role.to_owned())).names();
-    let mut others: Vec<_> =
-        cluster.estate().cluster.nodes.iter().filter(|other| other.name != node).collect();
-    others.sort_by_key(|other| {
-        let preference = preferred.iter().position(|one| same_name(one, &other.name));
-        (std::cmp::Reverse(other.windows), preference.unwrap_or(preferred.len()))
-    });
-    others.into_iter().map(|other| other.name.clone()).collect()
-}
-
 fn upgrade_windows(sequence: &mut Sequence, differences: &Differences, node: &str, to: &Value) {
     // The script must know where a role is that a later step moves, so a drain may not choose its node.
     for role in sequence.cluster.description().names(Kind::Role) {
@@ -153,7 +139,7 @@ fn upgrade_windows(sequence: &mut Sequence, differences: &Differences, node: &st
             && cluster.availability_group_in_role(&role).is_none()
             && (hosts_replica || has_fixed_owner(differences, &role))
         {
-            sequence.move_role(&role, other_nodes(cluster, &role, node));
+            sequence.move_role_off(&role, node);
         }
     }
     let (state, windows) = (Setting::Node(node.to_owned()), Software::Windows { node: node.to_owned() });
@@ -177,7 +163,7 @@ fn upgrade_sql_server(sequence: &mut Sequence, differences: &Differences, softwa
         for id in cluster.clustered_instances_on(node) {
             let role = &cluster.estate().groups[id].name;
             if cluster.owner(role) == Some(host) && cluster.setup_moves_instance_to(id, to).is_none() {
-                sequence.move_role(role, other_nodes(&cluster, role, host));
+                sequence.move_role_off(role, host);
             }
         }
     }

@@ -11,7 +11,7 @@ use super::Milestone::*;
 use super::disks::{DiskChanges, volumes_setting};
 use super::regrouping::owner_nodes_during_plan;
 use super::{Task, is_plain_stored_setting, machines, setting_task};
-use crate::plan::planner::addresses::{network_of_address, property_setting, subnet_changes};
+use crate::plan::planner::addresses::{property_setting, subnet_changes};
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::services::{engine_service_name, is_sql_instance, sql_instance_name};
 use crate::plan::planner::step::Lifecycle;
@@ -381,7 +381,9 @@ fn subnet_change_task(
             .any(|cluster| cluster.read(&setting) != Value::None);
         is_stated.then(|| (setting, value.unwrap_or(Value::None)))
     });
-    let network = network_of_address(&differences.desired, name)
+    let network = differences
+        .desired
+        .network_of_address(name)
         .map(|network| format!(" in {network}"))
         .unwrap_or_default();
     Some(

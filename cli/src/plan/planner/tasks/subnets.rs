@@ -1,0 +1,105 @@
+//! Plan tasks that move a cluster network to another subnet, one node after the other. Each role goes ahead to
+//! a node that is there already, and gets its new addresses on the way.
+
+use callboard_validator::change::{
+    AVAILABLE_STORAGE, Adapter, AdapterSubnet, Key, Kind, LiveCluster, Setting, Value,
+};
+use callboard_validator::words::names::same_name;
+
+use super::Task;
+use super::phases::Sequence;
+use crate::plan::planner::differences::Differences;
+use crate::plan::planner::differences::replicas::availability_group_name;
+use crate::plan::planner::differences::subnets::SubnetMove;
+use crate::plan::planner::step::{Lifecycle, SettingChange};
+
+pub(super) fn move_nodes(sequence: &mut Sequence, differences: &Differences) {
+    for change in &differences.subnet_moves {
+        let mut nodes = sequence.nodes_in_order();
+        nodes.retain(|node| sequence.cluster.nodes_of_network(&change.old_network).contains(node));
+        for node in &nodes {
+            let start = sequence.cluster.clone();
+            if start.is_client_network(&change.old_network) {
+                let roles = start.description().names(Kind::Role).into_iter();
+                for role in roles
+                    .filter(|role| start.owner(role) == Some(node) && !same_name(role, AVAILABLE_STORAGE))
+                {
+                    move_role_away(sequence, &differences.desired, change, &role, node);
+                }
+            }
+            sequence.push(adapter_task(differences, change, node));
+        }
+    }
+}
+
+fn move_role_away(
+    sequence: &mut Sequence,
+    desired: &LiveCluster,
+    change: &SubnetMove,
+    role: &str,
+    node: &str,
+) {
+    let cluster = sequence.cluster.clone();
+    let mut addresses = cluster.addresses_in(&change.old_network);
+    addresses.retain(|address| same_name(cluster.description().role_of(address), role));
+    let moved = cluster.nodes_of_network(&change.new_network);
+    let mut targets = sequence.other_nodes(role, node);
+    // A synchronous replica takes over without a change of modes, and a moved node saves a second move.
+    let is_asynchronous = |target: &String| {
+        let (group, id) = cluster.availability_group_in_role(role).zip(cluster.node(target).ok())?;
+        Some(!group.is_synchronous(group.replica_on_node(id)?))
+    };
+    targets.sort_by_key(|target| (is_asynchronous(target), !moved.contains(target)));
+    let now = cluster.snapshot();
+    // SQL Server wants an address for the subnet of each replica, so a listener keeps its old one for now.
+    let readdressed = match cluster.availability_group_in_role(role) {
+        _ if addresses.is_empty() => now.clone(),
+        Some(group) => now.with_listener_addresses_added(availability_group_name(group), desired),
+        None => now.with_addresses_of(role, desired),
+    };
+    if !targets
+        .iter()
+        .any(|target| sequence.reach(if moved.contains(target) { &readdressed } else { &now }, role, target))
+    {
+        take_offline(sequence, &addresses);
+    }
+}
+
+/// Stops the addresses of a role that can run nowhere else. The last phase changes and starts them.
+fn take_offline(sequence: &mut Sequence, addresses: &[String]) {
+    let stop = |cluster: LiveCluster, address: &String| {
+        SettingChange::simulate(
+            &cluster,
+            &Setting::State(address.clone()),
+            &Value::OFFLINE,
+            Lifecycle::Kept,
+            &[],
+        )
+        .map_or(cluster, |change| change.cluster_after)
+    };
+    let stopped = addresses.iter().fold(sequence.cluster.clone(), stop);
+    sequence.append(&sequence.steps_to(stopped.snapshot()));
+}
+
+fn adapter_task(differences: &Differences, change: &SubnetMove, node: &str) -> Task {
+    let of_node = |cluster: &LiveCluster| cluster.description().value(node, Key::Subnet).clone();
+    // The key describes the address for clients, and keeps its value if the desired estate leaves it out.
+    let wanted = Some(of_node(&differences.desired))
+        .filter(|wanted| !wanted.is_null() && differences.current.is_client_network(&change.old_network));
+    let subnets = [
+        AdapterSubnet {
+            prefix: change.old_prefix.clone(),
+            network: change.old_network.clone(),
+            of_node: of_node(&differences.current),
+        },
+        AdapterSubnet {
+            prefix: change.new_prefix.clone(),
+            network: change.new_network.clone(),
+            of_node: wanted.unwrap_or_else(|| of_node(&differences.current)),
+        },
+    ];
+    Task::new(format!("Give {node} an address in {}", change.new_prefix)).with_write(
+        Setting::Adapter(Box::new(Adapter { node: node.to_owned(), subnets })),
+        Value::Text(change.new_prefix.clone()),
+    )
+}
