@@ -4,10 +4,14 @@ param(
     [switch]$Step,
     # Take back what was changed, from any point.
     [switch]$Undo,
-    # You have done the step that the script asked for and cannot check.
+    # You have done what the last run asked for and cannot check.
     [switch]$Done,
     # Print the result as JSON (apply/1) instead of text.
-    [switch]$Json
+    [switch]$Json,
+    # Run the T-SQL statements of the plan too. Without this, they are your steps.
+    [switch]$RunSql,
+    # The longest wait for a replica that is catching up.
+    [ValidateRange(0, 10000)][int]$WaitMinutes = 120
 )
 
 function Text([string]$Escaped) {
@@ -16,7 +20,7 @@ function Text([string]$Escaped) {
 }
 
 #==============================================================================
-# THE PLAN. The rest of this file is the same for every plan, byte for byte.
+# THE PLAN. Each later part of this file is the same for every plan, byte for byte.
 # Each change has a command that reads the setting, one that makes the change,
 # and one that takes it back. Without From, the step has just made the object.
 # Without To, the step removes it. Also: what else changes with it.
@@ -24,8 +28,9 @@ function Text([string]$Escaped) {
 #==============================================================================
 #PLAN#
 
+#WORK#
 #==============================================================================
-# THE RUNNER (version 2). It knows nothing of any plan.
+# THE RUNNER (version 3). It knows nothing of any plan.
 # It reads a setting, changes it, and reads it again. It keeps no log: each time
 # it starts, it asks the cluster how far the plan has come.
 #==============================================================================
@@ -41,7 +46,9 @@ $Began = $false          # true as soon as a command may have changed something
 $Current = $Steps[-1]    # the step that runs now, or ran last
 $Standing = 0            # so many steps are done, counted from the first
 $Silent = @()            # nodes that do not answer
-$Notes = @()             # further lines for the last message
+$Details = @()           # lines that follow the reason in the last message
+$Notes = @()             # lines at its end
+$Final = $false          # true in the last comparison, where nothing may be half done
 
 $Changes = @($Steps | ForEach-Object { $_.Changes })
 $Settings = $null        # each setting once, with the changes that it goes through
@@ -49,6 +56,7 @@ $Settings = $null        # each setting once, with the changes that it goes thro
 $Result = [ordered]@{
     schema = 'apply/1'; plan = $Plan.Id; lineage = [ordered]@{ cluster = $Plan.Cluster; id = $Plan.ClusterId }
     exit = 0; message = ''; changed = $false; restart_required = $false; override = $Plan.Override; differences = @(); steps = @()
+    statements = @(); unverified = @()
 }
 foreach ($s in $Steps) {
     $Result.steps += [ordered]@{
@@ -61,15 +69,13 @@ foreach ($s in $Steps) {
 function Invoke-Plan {
     Assert-Place
     Initialize-Setting
+    if ($Plan.HasWork) { Read-Mark }
     $made = Find-Position
     if ($made -lt 0) { Stop-Run 3 'The cluster is not as this plan expects it.' }
-    $unknown = @($Settings.Values | Where-Object { $_.Problem -and $_.Course[-1].Number -gt $made })
-    if ($unknown.Count -gt 0 -and -not $Undo) { Stop-Run 2 $unknown[0].Problem }
-    $needs = @($Plan.Needs | Where-Object { $made -eq 0 -or -not $_.OnlyAtStart })
-    if ($made -lt $Changes.Count -and -not $Undo) { Assert-Fact $needs 3 'The cluster is not ready for this plan.' }
-    if ($made -gt 0 -and -not $Undo) { Resume-Change $Changes[$made - 1] }
-    $last = $Steps | Where-Object { $_.Changes[-1].Number -eq $made -and -not $Undo }
-    Assert-Fact $last.Results 3 "Step $($last.Id) does not have the result that was rehearsed."
+    if ($Plan.HasWork) { $made = Update-Position $made }
+    $script:Standing = @($Steps | Where-Object { $_.Changes[-1].Number -le $made }).Count
+    $script:Current = $Steps[[Math]::Min($Standing, $Steps.Count - 1)]
+    if ($Undo) { Assert-WayBack $made } else { Assert-Ready $made }
     Say $Plan.Title
     Say "Checked: this is the cluster $((Get-Cluster).Name), as the plan expects it. $made of $($Changes.Count) changes are made."
 
@@ -91,18 +97,42 @@ function Invoke-Plan {
     if ($Preview) { Write-End 'This was a preview. Nothing was changed.' } else { Complete-Plan }
 }
 
+function Assert-Ready([int]$Made) {
+    $unknown = @($Settings.Values | Where-Object { $_.Problem -and -not $_.IsSql -and $_.Course[-1].Number -gt $Made })
+    if ($unknown.Count -gt 0) { Stop-Run 2 $unknown[0].Problem }
+    if ($Plan.HasWork) { if ($Made -eq 0) { Assert-Connection } else { Assert-Confirmed $Made } }
+    $isNew = $Made -eq 0 -and -not ($Plan.HasWork -and (Test-Partly $Changes[0]))
+    $needs = @($Plan.Needs | Where-Object { $isNew -or -not $_.OnlyAtStart })
+    if ($Made -lt $Changes.Count) { Assert-Fact $needs 3 'The cluster is not ready for this plan.' 'start' }
+    if ($Made -gt 0) { Resume-Change $Changes[$Made - 1] }
+    $last = $Steps | Where-Object { $_.Changes[-1].Number -eq $Made }
+    if (-not $last -or ($Plan.HasWork -and (Test-Partly $Changes[$Made]))) { return }
+    $script:Current = $last
+    Assert-Fact $last.Results 3 "Step $($last.Id) does not have the result that was rehearsed." "after step $($last.Id)"
+}
+
+function Assert-WayBack([int]$Made) {
+    $passed = $Steps | Where-Object { $_.NoReturn -and $_.Changes[0].Number -le $Made } | Select-Object -Last 1
+    if (-not $passed) { return }
+    $script:Current = $passed
+    Stop-Run 1 "This step was the point of no return, so nothing is taken back: $($passed.NoWayBack)."
+}
+
 function Invoke-Step($s, $Part) {
     $script:Current = $s
     $script:Standing = if ($Undo) { $s.Id } else { $s.Id - 1 }
     $report = $Result.steps[$s.Id - 1]
     $start = Get-Date
-    $about = if ($Undo) { '' } else { " (about $($s.Seconds) s)" }
+    $about = if ($Undo -or $s.ByPerson) { '' } else { " (about $($s.Seconds) s)" }
     Say "$(Get-Date -Format 'HH:mm:ss')  $(Get-Title)$about"
 
     if ($Undo -and $s.NoWayBack) { Stop-Run 1 "There is no way back from this step: $($s.NoWayBack)." }
+    if ($s.NoReturn) { Say "          This step is the point of no return: $($s.NoWayBack)." }
+    $isBegun = $Part.Count -lt $s.Changes.Count -or ($Plan.HasWork -and (Test-Doubtful $Part[-[int][bool]$Undo]))
     # A preview can check only its first step: the others rely on changes that it does not make.
-    if ($Part.Count -eq $s.Changes.Count -and -not ($Preview -and $Result.changed)) {
-        Assert-Fact $(if ($Undo) { $s.UndoRequires } else { $s.Requires }) 3 "The cluster is not as it was rehearsed for step $($s.Id)."
+    if (-not $isBegun -and -not ($Preview -and $Result.changed)) {
+        $facts = if ($Undo) { $s.UndoRequires } else { $s.Requires }
+        Assert-Fact $facts 3 "The cluster is not as it was rehearsed for step $($s.Id)." "for step $($s.Id)"
     }
     if (-not $Preview) { $report.outcome = 'failed' }      # until all of it is done
     if ($Undo) { $Part = $Part | Sort-Object -Property { $_.Number } -Descending }
@@ -111,7 +141,7 @@ function Invoke-Step($s, $Part) {
         if ($Undo -and $c.Undo) { Invoke-Change $c $c.Undo $c.To $c.From $report }
         if (-not $Undo -and $c.Do) { Invoke-Change $c $c.Do $c.From $c.To $report }
     }
-    if (-not $Preview -and -not $Undo) { Assert-Fact $s.Results 1 'The commands worked, but the result is not as planned.' }
+    if (-not $Preview -and -not $Undo) { Assert-Fact $s.Results 1 'The commands worked, but the result is not as planned.' "after step $($s.Id)" }
     if (-not $Preview) { $report.outcome = if ($Undo) { 'undone' } else { 'done' } }
     $report.seconds = [int]((Get-Date) - $start).TotalSeconds
     $script:Standing = if ($Undo) { $s.Id - 1 } else { $s.Id }
@@ -143,12 +173,13 @@ function Resume-Change($Change) {
 }
 
 function Set-Setting($Change, [scriptblock]$Command, [string]$From, [string]$To) {
+    $ConfirmPreference = 'None'     # The question was asked above.
+    if ("$Command" -match '^ Invoke-Work ') { $script:Began = $true; return & $Command }      # It reads for itself.
     $now = Read-Setting $Change
     if (Test-Same $now $To) { return }
     if ($From -and -not (Test-Same $now $From) -and -not (Test-DrainFailed $now)) { throw "$($Change.What) was $From. Somebody has just made it $now." }
 
     $script:Began = $true
-    $ConfirmPreference = 'None'     # The question was asked above.
     $answer = 'The command reported no error.'
     try { & $Command | Out-Null }
     catch {
@@ -177,6 +208,9 @@ function Assert-Place {
     if (-not (whoami.exe /groups | Where-Object { $_ -match 'S-1-16-(12288|16384)' })) {
         Stop-Run 2 'Administrator rights are missing. Start Windows PowerShell with "Run as administrator".'
     }
+    if ($RunSql -and $Plan.NoRunSql) {
+        Stop-Run 2 'This plan was approved when the script could not yet run T-SQL. Run it without -RunSql, or make the plan again.'
+    }
     $cluster = Get-Cluster
     if ($cluster.PSObject.TypeNames[0] -like 'Deserialized.*') {
         Stop-Run 2 'This is PowerShell 7. It changes only copies of the cluster objects. Use Windows PowerShell (powershell.exe).'
@@ -191,10 +225,15 @@ function Assert-Place {
 
 function Initialize-Setting {
     $script:Settings = New-Object System.Collections.Specialized.OrderedDictionary ([StringComparer]::Ordinal)
-    foreach ($c in $Changes) { $Settings[$c.What] = @{ What = $c.What; Read = $c.Read; Course = @(); Texts = @() } }
+    foreach ($change in $Changes) {
+        foreach ($c in @($change) + @($change.Effects) | Where-Object { $_.Read }) {
+            $Settings[$c.What] = @{ What = $c.What; Read = $c.Read; IsSql = $c -ne $change; Course = @(); Texts = @() }
+        }
+    }
     for ($i = 0; $i -lt $Changes.Count; $i++) {
-        foreach ($c in @($Changes[$i]) + @($Changes[$i].Also | Where-Object { $_ })) {
+        foreach ($c in @($Changes[$i]) + @($Changes[$i].Also) + @($Changes[$i].Effects) | Where-Object { $_ }) {
             $c.Number = $i + 1
+            if (-not $Settings[$c.What]) { continue }
             $Settings[$c.What].Course += $c
             $Settings[$c.What].Texts += $c.From, $c.To
         }
@@ -219,10 +258,11 @@ function Find-Position {
         if ($wrong.Count -eq 0) { $fits += $made }
         elseif ($null -eq $nearest -or $wrong.Count -lt $nearest.Count) { $nearest = $wrong }
     }
+    if ($Plan.HasWork) { $fits = @(Select-Position $fits) }
     if ($fits.Count -eq 1) { return $fits[0] }
     if ($fits.Count -gt 1) {
         # Too much is unknown, or a drain has failed: then it is tried again, or taken back.
-        $unknown = @($Settings.Values | Where-Object { $_.Problem })
+        $unknown = @($Settings.Values | Where-Object { $_.Problem -and -not $_.IsSql })
         if ($unknown.Count -eq 0) { return $fits[-[int][bool]$Undo] }
         Stop-Run 2 $unknown[0].Problem
     }
@@ -237,11 +277,11 @@ function Compare-Point([int]$Made) {
         if ($null -eq $setting.Now) { continue }
         $last = $next = $null
         foreach ($c in $setting.Course) { if ($c.Number -le $Made) { $last = $c } elseif (-not $next) { $next = $c } }
-        if ($last -and -not ($next -and -not $next.From)) { $should = $last.To; $not = $last.From }
+        if ($last -and ($setting.IsSql -or -not ($next -and -not $next.From))) { $should = $last.To; $not = $last.From }
         else { $should = $next.From; $not = $next.To }
         # Around the birth and the end of its object any value is good, except the planned one.
         $good = if ($should) { [string]::Equals($setting.Now, $should, 'OrdinalIgnoreCase') } else { -not (Test-Same $setting.Now $not) }
-        if ($good) { continue }
+        if ($good -or ($Plan.HasWork -and (Test-Tolerated $setting $last $next $Made))) { continue }
         if (-not $Began -and (($last.Number -eq $Made -and $last.To -eq 'Paused') -or ($next.Number -eq $Made + 1 -and $next.To -eq 'Paused'))) {
             if (Test-DrainFailed $setting.Now) { continue }
         }
@@ -256,16 +296,18 @@ function Test-DrainFailed([string]$Now) {
 }
 
 function Compare-Fact($Facts) {
-    foreach ($fact in $Facts | Where-Object { $_ }) {
+    foreach ($fact in $Facts | Where-Object { $_ -and -not $_.Ask }) {
         $now = Read-Setting $fact
         if ($fact.Is -eq 'Up' -and $Settings[$fact.What] -and (Test-DrainFailed $now)) { continue }
         if (-not (Test-Same $now $fact.Is)) { [ordered]@{ setting = $fact.What; expected = $fact.Is; found = $now } }
     }
 }
 
-function Assert-Fact($Facts, [int]$Exit, [string]$Why) {
+function Assert-Fact($Facts, [int]$Exit, [string]$Why, [string]$When) {
     $Result.differences = @(Compare-Fact $Facts)
     if ($Result.differences.Count -gt 0) { Stop-Run $Exit $Why }
+    $inSql = @($Facts | Where-Object { $_.Ask })
+    if ($inSql) { Assert-SqlFact $inSql $When }
 }
 
 function Read-Setting($Setting) {
@@ -281,20 +323,25 @@ function Read-Setting($Setting) {
 function Complete-Plan {
     # Reads everything once more: a later command can spoil an earlier setting.
     Read-All
+    $script:Final = $true
     $made = @($Steps | Where-Object { $_.Id -le $Standing } | ForEach-Object { $_.Changes }).Count
     $Result.differences = @(Compare-Point $made)
     if ($Result.differences.Count -gt 0) { Stop-Run 1 'All commands worked, but the cluster is not as planned.' }
 
-    if ($Standing -eq 0) { return Write-End 'UNDONE. The cluster is as it was before step 1.' }
+    if ($Plan.HasWork) { Add-Unverified }
+    $unchecked = @($Settings.Values | Where-Object { $_.Problem -and -not $_.IsSql } | ForEach-Object { "Not checked. $($_.Problem)" })
+    if ($Standing -eq 0) {
+        Assert-Fact $Plan.UndoProofs 1 'All steps are taken back, but the cluster is not as it was.' 'at the end'
+        return Write-End (@('UNDONE. The cluster is as it was before step 1.') + $unchecked)
+    }
     if ($Standing -lt $Steps.Count) {
         $next = if ($Undo) { $Steps[$Standing - 1] } else { $Steps[$Standing] }
         return Write-End "Done up to step $Standing of $($Steps.Count). $(Get-Standing)", "The same command goes on with step $($next.Id): $($next.Title)"
     }
-    Assert-Fact $Plan.Proofs 1 'All steps are done, but the result is not as planned.'
+    Assert-Fact $Plan.Proofs 1 'All steps are done, but the result is not as planned.' 'at the end'
     $lines = @("DONE. $(Get-Standing)")
     if (-not $Steps[-1].NoWayBack) { $lines += Get-WayBack }
-    $lines += $Settings.Values | Where-Object { $_.Problem } | ForEach-Object { "Not checked. $($_.Problem)" }
-    Write-End $lines
+    Write-End ($lines + $unchecked)
 }
 
 function Stop-Run([int]$Exit, [string]$Why) {
@@ -310,30 +357,18 @@ function Request-Person([string]$Task) {
     Stop-Run 3010 $Task
 }
 
-function Get-Note([string]$Id) {
-    if (-not $Folder) { throw 'This plan has a step that you must confirm. Run it as a file.' }
-    Join-Path $Folder "done-$($Plan.Id.Substring(0, 12))-$Id.txt"
-}
-
-function Read-Confirmation([string]$Id) { if (Test-Path -LiteralPath (Get-Note $Id)) { 'done' } }
-
-function Request-Confirmation([string]$Id, [string]$Task) {
-    # For what this script can neither do nor read. Your word is kept in a file beside it.
-    if (-not $Done -or $Result.changed) { Request-Person "$Task Then run this file with -Done." }
-    if ($Undo) { Remove-Item -LiteralPath (Get-Note $Id) } else { Set-Content -LiteralPath (Get-Note $Id) -Value $Task }
-}
-
 function Write-Stop([string]$Why) {
-    $lines = @($Why)
+    $lines = @($Why) + @($Details | Where-Object { $_ })
     foreach ($d in $Result.differences) { $lines += "  $($d.setting): should be '$($d.expected)', is '$($d.found)'" }
     if ($Result.exit -in 2, 3) {
         if ($Result.differences.Count -gt 0) { $lines += 'Put this back and run the same command again, or make a new plan.' }
-        $head = if ($Began) { "STOPPED. $(Get-Title)", "Now:              $(Get-Standing)" } else { 'NOT STARTED. Nothing was changed.' }
+        $head = if ($Began -or $Standing) { "STOPPED. $(Get-Title)", "Now:              $(Get-Standing)" } else { 'NOT STARTED. Nothing was changed.' }
         return Write-End (@($head) + $lines + 'checklist.md has the same steps by hand.')
     }
     if ($Undo -and $Current.NoWayBack) {
         return Write-End (@("STOPPED. $(Get-Title)") + $lines + "Now:              $(Get-Standing)" + "To go forward:    $File")
     }
+    if ($Current.NoReturn -and $Standing -lt $Current.Id) { $lines += "This step is the point of no return: $($Current.NoWayBack)." }
     if ($Result.exit -eq 3010) { $head = 'YOUR TURN'; $first = 'do this' }
     else {
         $head = 'STOPPED'; $first = 'remove the cause'
@@ -348,12 +383,15 @@ function Write-Stop([string]$Why) {
 }
 
 function Get-WayBack {
+    $passed = $Steps | Where-Object { $_.NoReturn -and $_.Id -le $Standing } | Select-Object -Last 1
+    if ($passed) { return "No way back:      step $($passed.Id) was the point of no return." }
     $last = $Steps | Where-Object { $_.NoWayBack -and $_.Id -le $Standing } | Select-Object -Last 1
     "To go back:       $File -Undo$(if ($last) { ". It stops at step $($last.Id), which has no way back." })"
 }
 
 function Write-End([string[]]$Lines) {
     $Lines += @($Notes | Select-Object -Unique)
+    if ($Plan.HasWork) { $Lines += @(Get-SqlNote) }
     if ($Plan.Override) { $Lines += "The gate is overridden: $($Plan.Override)" }
     Say ''
     foreach ($line in $Lines) { Say $line }

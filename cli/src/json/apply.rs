@@ -28,6 +28,20 @@ pub(crate) struct ApplyResultV1 {
     overridden: Option<String>,
     pub(crate) differences: Vec<SettingMismatchV1>,
     pub(crate) steps: Vec<AppliedStepV1>,
+    /// The T-SQL that the script asks a person to run now, in order.
+    #[serde(default)]
+    statements: Vec<OpenStatementV1>,
+    /// The steps and conditions that the script could not read, and has to take a person's word for.
+    #[serde(default)]
+    unverified: Vec<String>,
+}
+
+/// A T-SQL statement that has not had its effect yet.
+#[derive(Serialize, Deserialize, JsonSchema)]
+struct OpenStatementV1 {
+    /// The instance to run it on, in master.
+    server: String,
+    statement: String,
 }
 
 /// A setting whose actual value differs from the one that the plan expects.
@@ -71,6 +85,8 @@ impl ApplyResultV1 {
             restart_required: false,
             overridden: plan.gate.overridden.clone(),
             differences: Vec::new(),
+            statements: Vec::new(),
+            unverified: Vec::new(),
             steps: plan
                 .steps
                 .iter()

@@ -10,3 +10,5 @@ mod document;
 pub(crate) mod planner;
 pub(crate) mod script;
 pub(crate) mod stored;
+
+pub(crate) use self::commands::has_availability_group;

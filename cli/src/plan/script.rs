@@ -1,12 +1,22 @@
 //! Generates `apply.ps1`, by inserting a plan into the script template, and the Ansible task that runs it.
 
+use std::collections::BTreeSet;
+
 use super::commands::SET_SHARE_WITNESS_COMMAND;
-use crate::json::plan::{PlanChangeV1, PlanV1, ScriptConditionV1, SimulatedPlanStepV1};
+use super::commands::sql::read_call;
+use crate::json::plan::{
+    PlanChangeV1, PlanSqlV1, PlanV1, PowerShellCall, ScriptConditionV1, SimulatedPlanStepV1, SqlActionV1,
+    SqlFactV1,
+};
 use crate::text::powershell::{escape_comment, string_literal_for_script};
 
 const APPLY_SCRIPT_TEMPLATE: &str = include_str!("../../powershell/apply/runner.ps1");
 const POWERSHELL_SETTING_FUNCTIONS: &str = include_str!("../../powershell/apply/settings.ps1");
 const POWERSHELL_RELEASE_FUNCTIONS: &str = include_str!("../../powershell/apply/releases.ps1");
+/// The functions for work that no cmdlet does or shows. Only a plan with such work has them, because
+/// Configuration Manager limits the size of a script.
+const WORK_FUNCTIONS: [&str; 2] =
+    [include_str!("../../powershell/apply/work.ps1"), include_str!("../../powershell/apply/sql.ps1")];
 const ANSIBLE_TASK: &str = include_str!("../../powershell/apply/ansible.yml");
 
 pub(crate) fn render_script(plan: &PlanV1) -> String {
@@ -14,14 +24,25 @@ pub(crate) fn render_script(plan: &PlanV1) -> String {
     for line in APPLY_SCRIPT_TEMPLATE.lines() {
         match line {
             "#PLAN#" => lines.extend(plan_to_powershell(plan)),
+            "#WORK#" if has_work(plan) => lines.extend(WORK_FUNCTIONS.map(str::to_owned)),
+            "#WORK#" => {}
             "#SETTINGS#" => {
-                lines.extend([POWERSHELL_SETTING_FUNCTIONS, POWERSHELL_RELEASE_FUNCTIONS].map(str::to_owned))
+                lines.extend([POWERSHELL_SETTING_FUNCTIONS, POWERSHELL_RELEASE_FUNCTIONS].map(str::to_owned));
             }
             _ => lines.push(line.to_owned()),
         }
     }
     // Notepad on Windows Server 2016 needs CRLF line endings.
     lines.join("\n").lines().flat_map(|line| [line, "\r\n"]).collect()
+}
+
+fn has_work(plan: &PlanV1) -> bool {
+    plan.sql.is_some() || plan.steps.iter().flat_map(|step| &step.changes).any(is_work)
+}
+
+/// Returns true for a change that is made in SQL Server, or that only a person can confirm.
+fn is_work(change: &PlanChangeV1) -> bool {
+    change.read.is_confirmation() || !change.sql.is_empty() || !change.undo_sql.is_empty()
 }
 
 pub(crate) fn render_ansible_task(plan: &PlanV1) -> String {
@@ -63,6 +84,17 @@ fn script_help_header(plan: &PlanV1) -> Vec<String> {
         .into(),
     );
     section(
+        "SQL SERVER",
+        plan.sql.iter().flat_map(|sql| [
+            "The script reads SQL Server as the account that runs it. Where it cannot connect, it asks you.",
+            if sql.is_unapproved {
+                "The T-SQL statements are your steps. For -RunSql, make the plan again."
+            } else {
+                "T-SQL statements are your steps. With -RunSql the script runs them."
+            },
+        ]).map(str::to_owned).collect(),
+    );
+    section(
         "NO WAY BACK",
         plan.steps
             .iter()
@@ -90,11 +122,11 @@ fn plan_to_powershell(plan: &PlanV1) -> Vec<String> {
             .chain(plan.gate.overridden.iter().map(|reason| ("Override", reason)))
             .map(|(key, text)| format!("    {key:9} = {}", string_literal_for_script(text))),
     );
-    lines.push(format!(
-        "    NotOn     = @({})",
-        plan.not_on.iter().map(|node| string_literal_for_script(node)).collect::<Vec<_>>().join(", ")
-    ));
-    for (key, facts) in [("Needs", &plan.needs), ("Proofs", &plan.proofs)] {
+    lines.push(format!("    NotOn     = {}", list_literal(&plan.not_on)));
+    lines.extend(has_work(plan).then(|| "    HasWork   = $true".to_owned()));
+    lines.extend(plan.sql.iter().flat_map(sql_to_powershell));
+    let undo_proofs = (!plan.undo_proofs.is_empty()).then_some(("UndoProofs", &plan.undo_proofs));
+    for (key, facts) in [("Needs", &plan.needs), ("Proofs", &plan.proofs)].into_iter().chain(undo_proofs) {
         lines.push(format!("    {key:9} = @("));
         lines.extend(facts.iter().map(condition_to_powershell));
         lines.push("    )".to_owned());
@@ -105,11 +137,45 @@ fn plan_to_powershell(plan: &PlanV1) -> Vec<String> {
     lines
 }
 
+fn list_literal(texts: &[String]) -> String {
+    format!("@({})", texts.iter().map(|text| string_literal_for_script(text)).collect::<Vec<_>>().join(", "))
+}
+
+/// Renders the entries of a hash table that have a text.
+fn text_entries<const N: usize>(entries: [(&str, Option<&String>); N]) -> String {
+    let entries = entries
+        .into_iter()
+        .filter_map(|(key, text)| Some(format!("{key} = {}", string_literal_for_script(text?))));
+    entries.collect::<Vec<_>>().join("; ")
+}
+
+/// Renders an entry of a change whose value is a list of hash tables; nothing if there are none.
+fn table_list(key: &str, tables: impl Iterator<Item = String>) -> Option<String> {
+    let tables: Vec<String> = tables.map(|entries| format!("@{{ {entries} }}")).collect();
+    (!tables.is_empty()).then(|| format!("{key} = {}", tables.join(",\n                       ")))
+}
+
+fn sql_to_powershell(sql: &PlanSqlV1) -> Vec<String> {
+    let flag = |is_set: bool, key: &str| if is_set { format!("; {key} = $true") } else { String::new() };
+    let mut lines = Vec::from_iter(sql.is_unapproved.then(|| "    NoRunSql  = $true".to_owned()));
+    lines.push("    Instances = @(".to_owned());
+    lines.extend(sql.instances.iter().map(|one| {
+        let flags = flag(one.clustered, "Clustered") + &flag(one.runs_at_start, "RunsAtStart");
+        format!("        @{{ Name = {}{flags} }}", string_literal_for_script(&one.name))
+    }));
+    lines.push("    )\n    Groups    = @(".to_owned());
+    lines.extend(sql.groups.iter().map(|one| {
+        let texts = text_entries([("Name", Some(&one.name)), ("Query", Some(&one.query))]);
+        format!("        @{{ Servers = {}; {texts} }}", list_literal(&one.servers))
+    }));
+    lines.push("    )".to_owned());
+    lines
+}
+
 fn condition_to_powershell(fact: &ScriptConditionV1) -> String {
     format!(
-        "        @{{ What = {}; Is = {}; Read = {{ {} }}{} }}",
-        string_literal_for_script(&fact.what),
-        string_literal_for_script(&fact.is),
+        "        @{{ {}; Read = {{ {} }}{} }}",
+        text_entries([("What", Some(&fact.what)), ("Is", Some(&fact.is)), ("Ask", fact.ask.as_ref())]),
         fact.read,
         if fact.only_at_start { "; OnlyAtStart = $true" } else { "" }
     )
@@ -117,6 +183,8 @@ fn condition_to_powershell(fact: &ScriptConditionV1) -> String {
 
 fn step_to_powershell(step: &SimulatedPlanStepV1) -> Vec<String> {
     let mut lines = vec![format!("    @{{  Id = {}; Seconds = {}", step.id, step.seconds)];
+    let flags = [("ByPerson", step.is_manual() || step.open_ended), ("NoReturn", step.point_of_no_return)];
+    lines[0].extend(flags.iter().filter(|(_, is_set)| *is_set).map(|(key, _)| format!("; {key} = $true")));
     let texts = [("Title", step.title.as_str()), ("Now", &step.now), ("Risk", step.risk)];
     lines.extend(
         texts
@@ -140,30 +208,68 @@ fn step_to_powershell(step: &SimulatedPlanStepV1) -> Vec<String> {
 }
 
 fn change_to_powershell(change: &PlanChangeV1) -> String {
-    let values = [("From", &change.from), ("To", &change.to)]
-        .into_iter()
-        .filter_map(|(key, text)| Some(format!("{key} = {}", string_literal_for_script(text.as_ref()?))));
     let mut lines = vec![
-        format!("What = {}", string_literal_for_script(&change.what)),
-        values.collect::<Vec<_>>().join("; "),
+        text_entries([("What", Some(&change.what))]),
+        text_entries([("From", change.from.as_ref()), ("To", change.to.as_ref())]),
     ];
-    let calls = [("Read", Some(&change.read)), ("Do", change.make.as_ref()), ("Undo", change.undo.as_ref())];
-    lines.extend(calls.into_iter().filter_map(|(key, call)| Some(format!("{key:4} = {{ {} }}", call?))));
+    lines.extend((!change.read.is_confirmation()).then(|| format!("Read = {{ {} }}", change.read)));
+    for (key, call, actions) in [("Do", &change.make, &change.sql), ("Undo", &change.undo, &change.undo_sql)]
+    {
+        lines.extend(
+            call.as_ref().map(|call| format!("{key:4} = {{ {} }}", write_command(change, call, actions))),
+        );
+    }
     if change.make.as_ref().is_some_and(|call| call.command == SET_SHARE_WITNESS_COMMAND) {
         lines.push("Resumable = $true".to_owned());
     }
-    let also: Vec<String> = change
-        .also
-        .iter()
-        .map(|effect| {
-            format!(
-                "@{{ What = {}; From = {}; To = {} }}",
-                string_literal_for_script(&effect.what),
-                string_literal_for_script(&effect.from),
-                string_literal_for_script(&effect.to)
-            )
-        })
-        .collect();
-    lines.extend((!also.is_empty()).then(|| format!("Also = {}", also.join(",\n                       "))));
+    let also = change.also.iter().map(|one| {
+        text_entries([("What", Some(&one.what)), ("From", Some(&one.from)), ("To", Some(&one.to))])
+    });
+    lines.extend(table_list("Also", also));
+    lines.extend(is_work(change).then(|| "IsWork = $true".to_owned()));
+    for (key, actions) in [("Sql", &change.sql), ("UndoSql", &change.undo_sql)] {
+        lines.extend(table_list(key, actions.iter().map(action_entries)));
+    }
+    lines.extend(table_list("Effects", effect_entries(change).into_iter()));
     format!("            @{{  {}\n            }}", lines.join("\n                "))
+}
+
+/// Renders a `do` or `undo`. It goes through `Invoke-Work` unless the cluster alone shows its result.
+fn write_command(change: &PlanChangeV1, call: &PowerShellCall, actions: &[SqlActionV1]) -> String {
+    match call.manual_instruction() {
+        _ if !change.read.is_confirmation() && actions.is_empty() => call.to_string(),
+        Some(task) => format!("Invoke-Work -Task {}", string_literal_for_script(task)),
+        None => format!("Invoke-Work -Cmdlet {{ {call} }}"),
+    }
+}
+
+fn action_entries(action: &SqlActionV1) -> String {
+    let effect = action.effect.as_ref();
+    text_entries([
+        ("Server", Some(&action.server)),
+        ("Statement", action.statement.as_ref()),
+        ("What", effect.map(|fact| &fact.what)),
+        ("Is", effect.map(|fact| &fact.is)),
+    ])
+}
+
+/// Renders each setting of SQL Server that a change touches, with the values that it and its undo leave.
+fn effect_entries(change: &PlanChangeV1) -> Vec<String> {
+    fn left_by<'a>(actions: &'a [SqlActionV1], fact: &SqlFactV1) -> Option<&'a String> {
+        actions
+            .iter()
+            .filter_map(|one| one.effect.as_ref())
+            .rfind(|one| one.what == fact.what)
+            .map(|one| &one.is)
+    }
+    let mut seen = BTreeSet::new();
+    let facts = change.sql.iter().chain(&change.undo_sql).filter_map(|one| one.effect.as_ref());
+    facts
+        .filter(|fact| seen.insert(&fact.what))
+        .map(|fact| {
+            let (from, to) = (left_by(&change.undo_sql, fact), left_by(&change.sql, fact));
+            let texts = text_entries([("What", Some(&fact.what)), ("From", from), ("To", to)]);
+            format!("{texts}; Read = {{ {} }}", read_call(fact))
+        })
+        .collect()
 }

@@ -11,7 +11,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use serde_json::Value as Json;
 
 use crate::json::answer::AnswerV1;
-use crate::json::plan::{PlanInputsV1, PlanV1, PowerShellCall};
+use crate::json::plan::{PlanInputsV1, PlanV1, PowerShellCall, SqlActionV1};
 use crate::text::sha256;
 
 /// The reason why a file is rejected as a plan.
@@ -53,11 +53,23 @@ struct StoredStep {
 
 #[derive(Deserialize)]
 struct StoredChange {
+    what: String,
     read: PowerShellCall,
     #[serde(rename = "do")]
     make: Option<PowerShellCall>,
     undo: Option<PowerShellCall>,
     sensitive: bool,
+    #[serde(default)]
+    sql: Vec<SqlActionV1>,
+    #[serde(default)]
+    undo_sql: Vec<SqlActionV1>,
+}
+
+impl StoredChange {
+    /// Returns true for a wait, which was once a person's step and is now a condition of the next one.
+    fn is_wait(&self) -> bool {
+        self.read.is_confirmation() && self.what.starts_with("Wait for the replica ")
+    }
 }
 
 /// A `do` or `undo` command of a plan, with the step that it belongs to.
@@ -69,6 +81,7 @@ pub(crate) struct PlanCommand<'a> {
     pub(crate) may_contain_password: bool,
     pub(crate) call: &'a PowerShellCall,
     read_back_call: &'a PowerShellCall,
+    sql: &'a [SqlActionV1],
 }
 
 /// The first command that differs between a stored plan and the plan that is built again from its estates.
@@ -100,12 +113,32 @@ impl StoredPlan {
         }
     }
 
-    /// Returns the first command in which the stored plan and a newly built plan differ. Titles and the
-    /// grouping into steps are ignored.
+    /// Returns true if the file lists T-SQL statements for the script to run. Earlier ones had them only as
+    /// tasks of a person, so their approval does not cover `-RunSql`.
+    pub(crate) fn has_statements(&self) -> bool {
+        let mut changes = self.steps.iter().flat_map(|step| &step.changes);
+        changes.any(|change| !change.sql.is_empty() || !change.undo_sql.is_empty())
+    }
+
+    /// Returns the names of the resources that the stored commands create or remove with cluster cmdlets.
+    pub(crate) fn resources_made_by_cmdlets(&self) -> impl Iterator<Item = &str> {
+        let calls =
+            self.steps.iter().flat_map(|step| &step.changes).flat_map(|one| one.make.iter().chain(&one.undo));
+        calls.filter_map(PowerShellCall::added_resource)
+    }
+
+    /// Returns the first command in which the stored plan and a newly built plan differ. Titles, reads,
+    /// waits and the grouping into steps are ignored.
     pub(crate) fn first_mismatch<'a>(&'a self, planned: &'a PlanV1) -> Option<PlanCommandMismatch<'a>> {
         let of_stored = (1..).zip(&self.steps).flat_map(|(id, step)| {
-            step.changes.iter().flat_map(move |one| {
-                change_commands(id, &step.title, one.sensitive, &one.read, [&one.make, &one.undo])
+            step.changes.iter().filter(|one| !one.is_wait()).flat_map(move |one| {
+                change_commands(
+                    id,
+                    &step.title,
+                    one.sensitive,
+                    &one.read,
+                    [(&one.make, &one.sql), (&one.undo, &one.undo_sql)],
+                )
             })
         });
         let of_planned = planned.steps.iter().flat_map(|step| {
@@ -115,15 +148,16 @@ impl StoredPlan {
                     &step.title,
                     change.sensitive,
                     &change.read,
-                    [&change.make, &change.undo],
+                    [(&change.make, &change.sql), (&change.undo, &change.undo_sql)],
                 )
             })
         });
+        let has_statements = self.has_statements();
         let (mut of_stored, mut of_planned) = (of_stored.fuse(), of_planned.fuse());
         loop {
             match (of_stored.next(), of_planned.next()) {
                 (None, None) => return None,
-                (Some(one), Some(other)) if one.comparison_key() == other.comparison_key() => {}
+                (Some(one), Some(other)) if one.approves(&other, has_statements) => {}
                 (stored, planned) => {
                     return Some(PlanCommandMismatch { stored_command: stored, replanned_command: planned });
                 }
@@ -137,9 +171,9 @@ fn change_commands<'a>(
     title: &'a str,
     sensitive: bool,
     read: &'a PowerShellCall,
-    calls: [&'a Option<PowerShellCall>; 2],
+    calls: [(&'a Option<PowerShellCall>, &'a Vec<SqlActionV1>); 2],
 ) -> impl Iterator<Item = PlanCommand<'a>> {
-    [false, true].into_iter().zip(calls).filter_map(move |(is_undo, call)| {
+    [false, true].into_iter().zip(calls).filter_map(move |(is_undo, (call, sql))| {
         Some(PlanCommand {
             step_number: step,
             step_title: title,
@@ -147,11 +181,32 @@ fn change_commands<'a>(
             may_contain_password: sensitive,
             call: call.as_ref()?,
             read_back_call: read,
+            sql,
         })
     })
 }
 
 impl PlanCommand<'_> {
+    /// Returns true if this stored command does the same as a newly planned one.
+    fn approves(&self, planned: &PlanCommand<'_>, has_statements: bool) -> bool {
+        let is_same_call = self.comparison_key() == planned.comparison_key();
+        if has_statements {
+            return is_same_call && self.statements().eq(planned.statements());
+        }
+        // The statement was part of a person's task, which may have been confirmed in another way.
+        let task = self.call.manual_instruction().unwrap_or_default();
+        let is_same_statement = matches!(
+            planned.statements().collect::<Vec<_>>()[..],
+            [(server, statement)] if task.contains(server) && task.ends_with(&format!(" {statement};"))
+        );
+        is_same_call || is_same_statement && self.is_undo == planned.is_undo
+    }
+
+    /// Returns each T-SQL statement of the command, after its server.
+    fn statements(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.sql.iter().filter_map(|one| Some((&*one.server, one.statement.as_deref()?)))
+    }
+
     /// Returns the key for comparing commands. A manual task is identified by the node, object or service
     /// that the script checks afterwards, because a later version may reword its text.
     fn comparison_key(&self) -> (bool, Json) {

@@ -90,3 +90,19 @@ pub(crate) fn synchronization_states_query(group: &str, replica: &str) -> String
         quote_literal(replica)
     )
 }
+
+/// Returns a query with a row for each replica and database of a group, to be run on the primary. It starts
+/// from the databases of the group, so that one which a replica has not joined is listed too.
+pub(crate) fn replica_health_query(group: &str) -> String {
+    format!(
+        "SELECT r.replica_server_name, s.is_local, s.role_desc, s.connected_state_desc, a.database_name, \
+         c.is_database_joined, c.is_failover_ready, d.synchronization_state_desc, d.is_suspended FROM \
+         sys.availability_groups g JOIN sys.availability_replicas r ON r.group_id = g.group_id LEFT JOIN \
+         sys.availability_databases_cluster a ON a.group_id = g.group_id LEFT JOIN \
+         sys.dm_hadr_availability_replica_states s ON s.replica_id = r.replica_id LEFT JOIN \
+         sys.dm_hadr_database_replica_cluster_states c ON c.replica_id = r.replica_id AND \
+         c.group_database_id = a.group_database_id LEFT JOIN sys.dm_hadr_database_replica_states d ON \
+         d.replica_id = r.replica_id AND d.group_database_id = a.group_database_id WHERE g.name = {}",
+        quote_literal(group)
+    )
+}

@@ -30,6 +30,7 @@ use crate::world::choices::Nominal;
 use crate::world::event::Event;
 use crate::world::queue::MAX_EVENT_TIME;
 use crate::world::reason::Reason;
+use crate::world::replicas::ReplicaSessionState;
 
 pub use availability::{Workload, WorkloadAvailability};
 
@@ -223,6 +224,22 @@ impl Simulation {
     /// Advances the simulation until the cluster has settled, but by no more than `timeout`.
     pub fn settle(&mut self, timeout: Millis) {
         self.advance_until(timeout, &|world| quiescence::remaining_activity(world) < Quiescence::UnderWay);
+    }
+
+    /// Like [`Self::settle`], but does not wait for replicas that are catching up.
+    pub fn settle_except_replicas(&mut self, timeout: Millis) {
+        let is_awaited = |event| {
+            !matches!(event, Event::ReplicaCaughtUp(_))
+                && quiescence::activity_level_of_event(event) == Quiescence::UnderWay
+        };
+        self.advance_until(timeout, &|world| !world.queue.events().any(is_awaited));
+    }
+
+    /// Advances the simulation while a replica is catching up, but by no more than `timeout`.
+    pub fn wait_for_replica(&mut self, replica: ReplicaId, timeout: Millis) {
+        self.advance_until(timeout, &|world| {
+            world.replica(replica).session != ReplicaSessionState::CatchingUp
+        });
     }
 
     fn advance_until(&mut self, timeout: Millis, is_done: &dyn Fn(&World) -> bool) {

@@ -68,7 +68,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if args.backend != ApplyBackend::Powershell && args.switches.script_switches().next().is_some() {
         return Err(Error::Usage {
             what: "--backend",
-            help: "--what-if, --step, --undo and --done are for --backend powershell".to_owned(),
+            help: "--what-if, --step, --undo, --done and --run-sql are for --backend powershell".to_owned(),
         });
     }
     let stored = LoadedPlan::load(&args.plan, io)?;

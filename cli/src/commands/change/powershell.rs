@@ -12,6 +12,8 @@ use crate::json::plan::PlanV1;
 use crate::text::phrases::truncate_chars;
 use crate::text::printable;
 
+const MODULE_PATH: &str = "PSModulePath";
+
 #[derive(Debug, clap::Args)]
 #[command(next_help_heading = "With --backend powershell")]
 pub(super) struct ScriptOptions {
@@ -24,9 +26,12 @@ pub(super) struct ScriptOptions {
     /// Undo the steps that are done
     #[arg(long)]
     undo: bool,
-    /// Confirm that you have done the manual step that the script cannot check
+    /// Confirm that you have done what the last run asked for and cannot check
     #[arg(long)]
     done: bool,
+    /// Let the script run the T-SQL statements of the plan too
+    #[arg(long)]
+    run_sql: bool,
     /// Do not ask for confirmation
     #[arg(long, short)]
     yes: bool,
@@ -37,10 +42,16 @@ pub(super) struct ScriptOptions {
 
 impl ScriptOptions {
     pub(super) fn script_switches(&self) -> impl Iterator<Item = &'static str> {
-        [(self.what_if, "-WhatIf"), (self.step, "-Step"), (self.undo, "-Undo"), (self.done, "-Done")]
-            .into_iter()
-            .filter(|(is_set, _)| *is_set)
-            .map(|(_, switch)| switch)
+        [
+            (self.what_if, "-WhatIf"),
+            (self.step, "-Step"),
+            (self.undo, "-Undo"),
+            (self.done, "-Done"),
+            (self.run_sql, "-RunSql"),
+        ]
+        .into_iter()
+        .filter(|(is_set, _)| *is_set)
+        .map(|(_, switch)| switch)
     }
 }
 
@@ -60,6 +71,7 @@ pub(super) fn run_change_script(
         .arg(std::path::absolute(script)?)
         .arg("-Json")
         .args(switches.script_switches())
+        .envs(module_path_for(&switches.powershell).map(|folders| (MODULE_PATH, folders)))
         .stdin(Stdio::null())
         .output()
         .map_err(|why| Error::Refused {
@@ -90,6 +102,22 @@ pub(super) fn run_change_script(
         unknown.changed = !switches.what_if;
         unknown
     }))
+}
+
+/// Returns the module path for Windows PowerShell, without the folders of PowerShell 7. From those it would
+/// take modules that it cannot load, such as the one with `Get-Acl`. The other folders stay: one of them may
+/// have the simulated cluster, in whose place the real one would be changed.
+fn module_path_for(program: &Path) -> Option<String> {
+    let is_of_powershell_7 = |folder: &str| {
+        let lower = folder.to_lowercase();
+        let parts: Vec<&str> = lower.split(['\\', '/']).filter(|part| !part.is_empty()).collect();
+        matches!(parts[..], [.., "program files" | "documents", "powershell", "modules"])
+            || matches!(parts[..], [.., "powershell", version, "modules"] if version.starts_with('7'))
+            || Path::new(folder).parent().is_some_and(|home| home.join("pwsh.exe").is_file())
+    };
+    program.file_stem().filter(|name| name.eq_ignore_ascii_case("powershell"))?;
+    let inherited = std::env::var(MODULE_PATH).ok()?;
+    Some(inherited.split(';').filter(|folder| !is_of_powershell_7(folder)).collect::<Vec<_>>().join(";"))
 }
 
 fn ask_for_confirmation(plan: &PlanV1, switches: &ScriptOptions, io: &mut Io<'_>) -> Result<(), Error> {

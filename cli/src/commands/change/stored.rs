@@ -11,6 +11,7 @@ use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::apply::{ApplyResultV1, SettingMismatchV1};
 use crate::json::plan::PlanV1;
+use crate::plan::has_availability_group;
 use crate::plan::planner::position::{self, SettingMismatch};
 use crate::plan::planner::{Plan, cluster_identity_mismatch};
 use crate::plan::stored::{PlanCommand, PlanCommandMismatch, PlanFileError, StoredPlan};
@@ -59,7 +60,13 @@ impl LoadedPlan {
         let (name, file) = read_plan_file(path, io)?;
         let file = file.map_err(|defect| plan_file_error(&name, defect))?;
         let plan = file.origin.rebuild_plan()?;
-        let document = PlanV1 { hash: file.hash.clone(), ..PlanV1::from_plan(&plan, file.origin.clone()) };
+        let mut document =
+            PlanV1 { hash: file.hash.clone(), ..PlanV1::from_plan(&plan, file.origin.clone()) };
+        let runs_statements =
+            document.steps.iter().flat_map(|step| &step.changes).any(|one| !one.sql.is_empty());
+        if let Some(sql) = &mut document.sql {
+            sql.is_unapproved = runs_statements && !file.has_statements();
+        }
         Ok(LoadedPlan {
             file_name: name,
             stored_plan: file,
@@ -80,7 +87,12 @@ impl LoadedPlan {
         {
             return Ok(());
         }
-        let why = format!("this version of callboard plans the change differently. {}", self.replan_advice());
+        let sentences = ["this version of callboard plans the change differently.".to_owned()].into_iter();
+        let why = sentences
+            .chain(self.unsafe_cmdlets_reason())
+            .chain([self.replan_advice()])
+            .collect::<Vec<_>>()
+            .join(" ");
         Err(Error::Refused { why })
     }
 
@@ -171,6 +183,32 @@ impl LoadedPlan {
         ApplyResultV1::without_changes(&self.regenerated_json, 0, exit.code().into(), lines)
     }
 
+    /// Explains the refusal of a plan that makes or drops an availability group or a listener in the cluster.
+    fn unsafe_cmdlets_reason(&self) -> Option<String> {
+        let clusters = [&self.rehearsed_plan.initial_cluster, &self.rehearsed_plan.final_cluster];
+        let still_by_cmdlet = |name: &str| {
+            let changes = self.regenerated_json.steps.iter().flat_map(|step| &step.changes);
+            changes
+                .flat_map(|one| one.make.iter().chain(&one.undo))
+                .any(|call| call.added_resource() == Some(name))
+        };
+        let is_part_of_group = |name: &str| {
+            clusters.iter().any(|one| has_availability_group(one, one.description().role_of(name)))
+        };
+        let names = self
+            .stored_plan
+            .resources_made_by_cmdlets()
+            .filter(|name| is_part_of_group(name) && !still_by_cmdlet(name));
+        let names: Vec<String> = names.map(str::to_owned).collect();
+        (!names.is_empty()).then(|| {
+            format!(
+                "The plan makes or drops an availability group or listener with cluster cmdlets ({}). Microsoft \
+                 warns against that: SQL Server does not know such a group, and such a listener has no port.",
+                join_list(names, "and")
+            )
+        })
+    }
+
     fn replan_advice(&self) -> String {
         format!(
             "Make it again from the estates that it carries: callboard plan {} -o new-plan.json",
@@ -198,6 +236,7 @@ impl LoadedPlan {
             format!("  The plan:     {expected}"),
             format!("  This version: {found}"),
         ];
+        lines.splice(..0, self.unsafe_cmdlets_reason());
         lines.extend(self.regenerated_json.gate.reason_texts().cloned());
         lines.push(self.replan_advice());
         lines.push(

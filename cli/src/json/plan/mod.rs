@@ -10,7 +10,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 pub(crate) use self::call::{PowerShellArgument, PowerShellCall};
-pub(crate) use self::sql::{SqlActionV1, SqlFactV1};
+pub(crate) use self::sql::{PlanSqlV1, SqlActionV1, SqlFactV1, SqlGroupV1, SqlInstanceV1};
 pub(crate) use self::step::{
     DocumentationLinkV1, ManualInstructionsV1, PlanChangeV1, SideEffectV1, SimulatedPlanStepV1,
 };
@@ -57,6 +57,12 @@ pub(crate) struct PlanV1 {
     pub(crate) steps: Vec<SimulatedPlanStepV1>,
     /// The postconditions that the script checks at the end.
     pub(crate) proofs: Vec<ScriptConditionV1>,
+    /// The postconditions that the script checks when it has taken every step back.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) undo_proofs: Vec<ScriptConditionV1>,
+    /// What the script needs to see SQL Server. Missing if the plan does not concern it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) sql: Option<PlanSqlV1>,
     pub(crate) origin: PlanInputsV1,
 }
 
@@ -127,8 +133,11 @@ pub(crate) struct PlanInterruptionV1 {
     pub(crate) to_step: usize,
     /// Whether the resource or service is still offline, or removed, at the end of the plan.
     pub(crate) for_good: bool,
-    /// Whether the outage spans a manual step, whose duration is not included in `seconds`.
+    /// Whether an outage lasts as long as an update or a person's work, so that `seconds` is no prediction.
     pub(crate) waits_for_person: bool,
+    /// Whether that work is an update or an upgrade.
+    #[serde(skip)]
+    pub(crate) waits_for_updates: bool,
     /// The separate outages, between which the resource or service is online.
     #[schemars(default)]
     pub(crate) outages: Vec<PlanOutageV1>,
@@ -141,6 +150,9 @@ pub(crate) struct PlanOutageV1 {
     pub(crate) from_step: usize,
     pub(crate) to_step: usize,
     pub(crate) seconds: u64,
+    /// Whether the outage lasts as long as an update or a person's work, so that `seconds` is no prediction.
+    #[schemars(default)]
+    pub(crate) open_ended: bool,
 }
 
 #[derive(Serialize, JsonSchema)]
@@ -182,6 +194,10 @@ pub(crate) struct ScriptConditionV1 {
     /// Whether the plan's script checks the condition only before the first step, because a started plan
     /// should be finished regardless.
     pub(crate) only_at_start: bool,
+    /// How a person checks a condition in SQL Server. The script waits for such a condition, and asks for it
+    /// if it cannot connect.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) ask: Option<String>,
 }
 
 /// One task of Microsoft's procedure for clustering SSIS, with the plan's progress on it.

@@ -3,6 +3,38 @@
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+/// The instances and availability groups that the script of a plan reads or changes.
+#[derive(Serialize, JsonSchema)]
+pub(crate) struct PlanSqlV1 {
+    /// The instances whose connections the script tries before its first change.
+    pub(crate) instances: Vec<SqlInstanceV1>,
+    /// The availability groups whose replicas the script waits for.
+    pub(crate) groups: Vec<SqlGroupV1>,
+    /// Whether the approved file lacks the statements, because it is from before the script could run any.
+    #[serde(skip)]
+    pub(crate) is_unapproved: bool,
+}
+
+/// An instance of SQL Server that the script connects to.
+#[derive(Serialize, JsonSchema)]
+pub(crate) struct SqlInstanceV1 {
+    pub(crate) name: String,
+    /// Whether it is a failover cluster instance, whose name may have an address in each subnet.
+    pub(crate) clustered: bool,
+    /// Whether it is expected to answer before the first step. If not, the plan may first have to start it.
+    pub(crate) runs_at_start: bool,
+}
+
+/// An availability group, with the query that shows the health of its replicas.
+#[derive(Serialize, JsonSchema)]
+pub(crate) struct SqlGroupV1 {
+    pub(crate) name: String,
+    /// The instances that have a replica at any point of the plan.
+    pub(crate) servers: Vec<String>,
+    /// Gives a row for each replica and database, if it is run on the primary.
+    pub(crate) query: String,
+}
+
 /// One piece of work on an instance of SQL Server.
 #[derive(Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 pub(crate) struct SqlActionV1 {
@@ -23,7 +55,7 @@ pub(crate) struct SqlActionV1 {
 pub(crate) struct SqlFactV1 {
     /// The name of the setting, which is the same in every change of it.
     pub(crate) what: String,
-    /// The instances that can answer the query. The first that does is believed.
+    /// The instances that can answer the query. The first that has a row is believed.
     pub(crate) servers: Vec<String>,
     /// A query with one column.
     pub(crate) query: String,
@@ -39,10 +71,6 @@ impl SqlActionV1 {
     /// Returns work without a statement, whose effect the script can still read.
     pub(crate) fn by_person(server: &str, effect: SqlFactV1) -> SqlActionV1 {
         SqlActionV1 { server: server.to_owned(), statement: None, effect: Some(effect) }
-    }
-
-    pub(crate) fn until(self, effect: SqlFactV1) -> SqlActionV1 {
-        SqlActionV1 { effect: Some(effect), ..self }
     }
 }
 

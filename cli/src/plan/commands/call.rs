@@ -49,10 +49,24 @@ impl PowerShellCall {
         format!("{input}{}{}", self.command, String::from_iter(parameters))
     }
 
+    /// Returns true if this call reads a person's word, for lack of a cmdlet that shows the setting.
+    pub(in crate::plan) fn is_confirmation(&self) -> bool {
+        self.command == "Read-Confirmation"
+    }
+
     /// Returns the instruction text if this call asks the operator to do something by hand.
     pub(in crate::plan) fn manual_instruction(&self) -> Option<&str> {
+        self.text("Task")
+    }
+
+    /// Returns the name of the resource that this call creates, if it does.
+    pub(crate) fn added_resource(&self) -> Option<&str> {
+        self.text("Name").filter(|_| self.command == "Add-ClusterResource")
+    }
+
+    fn text(&self, parameter: &str) -> Option<&str> {
         self.parameters.iter().find_map(|(name, value)| match value {
-            PowerShellArgument::Text(task) if name == "Task" => Some(task.as_str()),
+            PowerShellArgument::Text(text) if name == parameter => Some(text.as_str()),
             _ => None,
         })
     }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use callboard_validator::change::{Kind, Setting, Value};
 
-use super::{join_with_and, procedure, setting_changes};
+use super::{join_with_and, procedure, setting_changes, sql};
 use crate::json::plan::{PlanInputsV1, PowerShellArgument, PowerShellCall, ScriptConditionV1};
 use crate::plan::commands;
 use crate::plan::planner::Plan;
@@ -41,14 +41,15 @@ pub(super) fn condition_to_json(
             letters.to_string(),
             PowerShellCall::new("Read-DriveLetter").with_text("Name", disk),
         ),
-        StepCondition::Sql(fact) => (fact.what.clone(), fact.is.clone(), commands::sql::read_call(fact)),
+        StepCondition::ReplicaHealthy(replica) => return sql::health_condition(replica),
+        StepCondition::NoReplicaOnNode { group, node } => return sql::no_replica_condition(group, node),
         StepCondition::NoPendingRestart(node) => (
             format!("Pending restart of {node}"),
             Value::None.to_string(),
             PowerShellCall::new("Read-PendingRestart").with_text("Node", node),
         ),
     };
-    ScriptConditionV1 { what, is, read, only_at_start: false }
+    ScriptConditionV1 { what, is, read, only_at_start: false, ask: None }
 }
 
 /// Returns the preconditions of the whole plan: the states of the nodes, the witness and the affected roles
@@ -82,7 +83,11 @@ pub(super) fn preconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptCon
     });
     let roles = initial_placement_conditions(plan)
         .map(|one| ScriptConditionV1 { only_at_start: true, ..condition_to_json(&one, plan, origin) });
-    unchanged.chain(roles).collect()
+    let replicas = sql::health_conditions(plan, &plan.initial_cluster).into_iter();
+    unchanged
+        .chain(roles)
+        .chain(replicas.map(|one| ScriptConditionV1 { only_at_start: true, ..one }))
+        .collect()
 }
 
 /// Returns the preconditions of later plan steps on which node owns which role, so that the script can check
@@ -105,8 +110,8 @@ fn initial_placement_conditions(plan: &Plan) -> impl Iterator<Item = StepConditi
     })
 }
 
-/// Returns the final checks: interrupted resources are online, SSIS has loaded its configuration, and new
-/// nodes have their services.
+/// Returns the final checks: interrupted resources are online, SSIS has loaded its configuration, new
+/// nodes have their services, and replicas are healthy.
 pub(super) fn postconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptConditionV1> {
     let mut settings: Vec<Setting> = plan
         .workloads
@@ -132,6 +137,7 @@ pub(super) fn postconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptCo
                     is: Value::None.to_string(),
                     read: PowerShellCall::new("Read-SsisWarning").with_text("Name", name),
                     only_at_start: false,
+                    ask: None,
                 });
             }
             _ => {}
@@ -141,5 +147,10 @@ pub(super) fn postconditions(plan: &Plan, origin: &PlanInputsV1) -> Vec<ScriptCo
         let value = plan.final_cluster.read(&setting);
         condition_to_json(&StepCondition::SettingHasValue(setting, value), plan, origin)
     };
-    settings.into_iter().map(at_end).chain(ssis_checks).collect()
+    settings
+        .into_iter()
+        .map(at_end)
+        .chain(ssis_checks)
+        .chain(sql::health_conditions(plan, &plan.final_cluster))
+        .collect()
 }

@@ -7,6 +7,7 @@ mod procedure;
 mod reasons;
 mod releases;
 mod sources;
+mod sql;
 mod steps;
 
 use std::cmp::Reverse;
@@ -23,6 +24,7 @@ use crate::json::plan::{
     PlanWarningV1, PowerShellEngineV1, SimulatedPlanStepV1,
 };
 use crate::plan::planner::Plan;
+use crate::plan::planner::rehearsal::conditions::roles_owned_by;
 use crate::plan::planner::step::{Lifecycle, SettingChange, owning_object};
 use crate::plan::planner::workloads::WorkloadOutage;
 use crate::text::count_with_noun;
@@ -72,6 +74,8 @@ impl PlanV1 {
                 })
                 .collect(),
             needs: facts::preconditions(plan, &origin),
+            sql: sql::sql_to_json(plan, &steps),
+            undo_proofs: sql::health_conditions(plan, &plan.initial_cluster),
             steps,
             proofs: facts::postconditions(plan, &origin),
             origin,
@@ -97,12 +101,13 @@ impl PlanV1 {
                 )
             }
             several => {
-                let each = several.iter().map(|one| {
-                    format!(
+                let each = several.iter().map(|one| match one.open_ended {
+                    true => format!("{} (no fixed time)", one.describe_step_range()),
+                    false => format!(
                         "{} ({})",
                         one.describe_step_range(),
                         display_duration(Millis::seconds(one.seconds))
-                    )
+                    ),
                 });
                 format!("{} is {}: in {}.", one.of, one.describe_duration(), join_with_and(each))
             }
@@ -137,11 +142,15 @@ impl PlanInterruptionV1 {
         if let Some(last) = self.outages.last().filter(|_| self.for_good) {
             return format!("offline from step {} on", last.from_step);
         }
-        let time = display_duration(Millis::seconds(self.seconds));
-        let person = if self.waits_for_person { " plus the time of a person" } else { "" };
+        let time = match self.waits_for_person {
+            true if self.waits_for_updates => "as long as the updates take".to_owned(),
+            true => "as long as a person's work takes".to_owned(),
+            false => display_duration(Millis::seconds(self.seconds)),
+        };
         match self.outages.len() {
-            1 => format!("offline for {time}{person}"),
-            count => format!("offline {count} times, for {time} in all{person}"),
+            1 => format!("offline for {time}"),
+            count if self.waits_for_person => format!("offline {count} times, for {time}"),
+            count => format!("offline {count} times, for {time} in all"),
         }
     }
 }
@@ -220,9 +229,15 @@ fn interruptions_to_json(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Vec<Plan
     for outage in &plan.outages {
         by_name.entry(&outage.name).or_default().push(outage);
     }
-    // An outage that begins and ends within one manual step does not depend on how long the person takes.
+    // An outage within one short manual step, such as a failover, does not depend on how long the person takes.
     let waits = |outage: &&WorkloadOutage| {
-        outage.time_per_step.len() > 1 && outage.time_per_step.keys().any(|id| steps[id - 1].is_manual())
+        let mut during = outage.time_per_step.keys().map(|id| &steps[id - 1]);
+        during.any(|step| step.open_ended || step.is_manual() && outage.time_per_step.len() > 1)
+    };
+    let is_update = |id: &usize| {
+        let step = &plan.steps[id - 1].step;
+        matches!(step.last_change().setting, Setting::Update(_) | Setting::Release(_))
+            || !step.database_upgrades().is_empty()
     };
     let mut all: Vec<PlanInterruptionV1> = by_name
         .into_iter()
@@ -233,12 +248,14 @@ fn interruptions_to_json(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Vec<Plan
             to_step: outages[outages.len() - 1].last_step(),
             for_good: outages.iter().any(|outage| outage.is_permanent),
             waits_for_person: outages.iter().any(waits),
+            waits_for_updates: outages.iter().any(|outage| outage.time_per_step.keys().any(is_update)),
             outages: outages
                 .iter()
                 .map(|outage| PlanOutageV1 {
                     from_step: outage.first_step(),
                     to_step: outage.last_step(),
                     seconds: seconds_rounded_up(outage.total_time()),
+                    open_ended: waits(outage),
                 })
                 .collect(),
         })
@@ -249,7 +266,7 @@ fn interruptions_to_json(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Vec<Plan
             .resource(name)
             .is_ok_and(|id| !is_needed_by_clients(plan.final_cluster.estate(), id))
     };
-    all.sort_by_key(|one| Reverse((one.for_good, !is_core(&one.of), one.seconds)));
+    all.sort_by_key(|one| Reverse((one.for_good, !is_core(&one.of), one.waits_for_person, one.seconds)));
     all
 }
 
@@ -288,6 +305,7 @@ fn manual_follow_ups(plan: &Plan, origin: &PlanInputsV1) -> Vec<String> {
             .into_iter()
             .filter(|node| plan.initial_cluster.read(&Setting::Node(node.clone())) == Value::DOWN);
         all.extend(down.map(|node| format!("Update {node} yourself: it is down.")));
+        all.extend(describe_displaced_roles(plan));
         if commands::has_unlisted_replicas(&plan.initial_cluster) {
             all.push(
                 "Before each drain, check that the replicas are synchronized, and fail availability \
@@ -297,4 +315,19 @@ fn manual_follow_ups(plan: &Plan, origin: &PlanInputsV1) -> Vec<String> {
         }
     }
     all
+}
+
+/// Names the roles that a patch plan leaves on another node, with one sentence for each such node.
+fn describe_displaced_roles(plan: &Plan) -> impl Iterator<Item = String> {
+    plan.final_cluster.description().names(Kind::Node).into_iter().filter_map(|node| {
+        let arrived =
+            &roles_owned_by(&plan.final_cluster, &node) - &roles_owned_by(&plan.initial_cluster, &node);
+        let [verb, them] = if arrived.len() == 1 { ["runs", "it"] } else { ["run", "them"] };
+        (!arrived.is_empty()).then(|| {
+            format!(
+                "Afterwards {} {verb} on {node}. The plan does not move {them} back.",
+                join_with_and(&arrived)
+            )
+        })
+    })
 }

@@ -10,7 +10,7 @@ use crate::json::plan::{PlanSafetyGateV1, PlanWarningV1, SafetyCheckProblemV1, W
 use crate::plan::commands::by_hand;
 use crate::plan::planner::gate::SafetyGate;
 use crate::plan::planner::gate::reasons::{
-    GroupWarning, HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning,
+    GroupWarning, HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning, WhyNotReady,
 };
 use crate::plan::planner::rehearsal::end_state::{BadOwner, ProblemAfterMove};
 use crate::plan::planner::rehearsal::failures::FailureEvent;
@@ -48,6 +48,8 @@ fn warning_weight(warning: &PlanWarning) -> WarningWeight {
         ClientRequestRefused(_)
         | ClientAccessLost { .. }
         | CoordinatorLost(_)
+        | CommitsWait { .. }
+        | FailoverDetour { .. }
         | PossiblyRenamedDisk { .. }
         | SsisdbInAvailabilityGroup(_)
         | NodeOverload { is_permanent: true, .. } => WarningWeight::Harm,
@@ -439,6 +441,29 @@ fn describe_plan_warning(caution: &PlanWarning) -> SafetyCheckProblemV1 {
             &[group],
             format!("From step {step} to step {until}, {group} does not fail over by itself."),
         ),
+        PlanWarning::CommitsWait { steps, group } => safety_problem_at_step(
+            steps[0],
+            "commits-wait",
+            &[group],
+            format!(
+                "In {} {}, {group} commits nothing (error 988) until the secondary is back and has caught up, \
+                 because of REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT. The primary must not fail meanwhile.",
+                singular_or_plural(steps.len(), "step", "steps"),
+                join_with_and(steps)
+            ),
+        ),
+        PlanWarning::FailoverDetour { step, group, target, passed_over, why } => {
+            let why = match why {
+                WhyNotReady::Stopped => "does not run",
+                WhyNotReady::Suspended => "is suspended",
+                WhyNotReady::Behind => "is not SYNCHRONIZED",
+            };
+            let text = format!(
+                "In step {step}, {group} fails over to {target}, because {passed_over} {why}. To use \
+                 {passed_over}, correct that first and plan again."
+            );
+            safety_problem_at_step(*step, "failover-detour", &[group, target, passed_over], text)
+        }
         PlanWarning::CoordinatorLost(lost) => {
             plan_wide_safety_problem("msdtc-lost", &[&lost.name], describe_lost_coordinator(lost))
         }

@@ -73,10 +73,16 @@ fn step_to_json(
         true => Some("the old value was not read".to_owned()),
         false => failures.undo_outage_times.as_ref().err().map(ToString::to_string),
     };
-    let undone =
-        failures.undo_outage_times.iter().filter(|_| no_way_back.is_none()).map(|interrupted| {
-            format!("The undo leads back, and interrupts {}.", describe_outages(interrupted))
-        });
+    let describe =
+        |interrupted: &BTreeMap<String, Millis>| match step.is_open_ended() && !interrupted.is_empty() {
+            true => format!("{} (no fixed time)", join_with_and(interrupted.keys())),
+            false => describe_outages(interrupted),
+        };
+    let undone = failures
+        .undo_outage_times
+        .iter()
+        .filter(|_| no_way_back.is_none())
+        .map(|interrupted| format!("The undo leads back, and interrupts {}.", describe(interrupted)));
     let facts =
         |all: &[StepCondition]| all.iter().map(|one| facts::condition_to_json(one, plan, origin)).collect();
     SimulatedPlanStepV1 {
@@ -90,9 +96,9 @@ fn step_to_json(
         run_on: execution_location(main),
         seconds: seconds_rounded_up(time_between(step.cluster_before(), step.cluster_after())),
         interruption: match (step.is_simulated, interrupted.is_empty()) {
-            (true, _) => describe_outages(&interrupted),
+            (true, _) => describe(&interrupted),
             (false, true) => "not simulated".to_owned(),
-            (false, false) => format!("{}; the rest is not simulated", describe_outages(&interrupted)),
+            (false, false) => format!("{}; the rest is not simulated", describe(&interrupted)),
         },
         interrupts: interrupted.into_keys().collect(),
         undo: if no_way_back.is_some() {

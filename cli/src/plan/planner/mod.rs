@@ -9,13 +9,14 @@
 //! | `rehearsal` | [`Rehearsal`]: what failures, undos and moves would do |
 //! | `gate` | [`SafetyGate`]: the reasons against running the plan |
 //!
-//! All stages share `workloads`, `step`, `databases`, `services`, `addresses`, `seeding` and `protection`.
-//! `verdict` and `position` read the finished [`Plan`].
+//! All stages share `workloads`, `step`, `health`, `databases`, `services`, `addresses`, `seeding` and
+//! `protection`. `verdict` and `position` read the finished [`Plan`].
 
 pub(crate) mod addresses;
 pub(crate) mod databases;
 pub(crate) mod differences;
 pub(crate) mod gate;
+pub(crate) mod health;
 pub(crate) mod order;
 pub(crate) mod position;
 pub(crate) mod protection;

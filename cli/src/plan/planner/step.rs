@@ -4,9 +4,10 @@ use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{
-    GroupOperation, Kind, LiveCluster, Refusal, ReplicaOperation, Setting, Value,
+    GroupOperation, Kind, LiveCluster, Refusal, ReplicaOperation, ReplicaTask, Setting, Value,
 };
 
+use super::health;
 use super::protection::unfitness;
 
 /// The assumed duration of one command of the change script.
@@ -112,6 +113,26 @@ fn begin_setting_change(cluster: &mut LiveCluster, setting: &Setting, to: &Value
     }
 }
 
+/// Refuses a planned failover, with the cause, if its target never becomes ready.
+fn await_failover_target(cluster: &mut LiveCluster, setting: &Setting, to: &Value) -> Result<(), Refusal> {
+    let Some(Action::Failover { availability_group, to: Some(node), .. }) =
+        planned_failover(cluster, setting, to)
+    else {
+        return Ok(());
+    };
+    let estate = cluster.estate();
+    let group = estate.availability_group(availability_group);
+    let Some(target) = group.and_then(|group| estate.replica_able_to_run_on(group, node)) else {
+        return Ok(());
+    };
+    let wait = ReplicaTask {
+        availability_group: estate.resources[availability_group].name.clone(),
+        replica: estate.replicas[target].server_name.clone(),
+        operation: ReplicaOperation::Synchronize(1),
+    };
+    cluster.write(&Setting::ReplicaTaskDone(Box::new(wait)), &Value::DONE)
+}
+
 /// Simulates what the script does for one change: read, write, wait, and verify.
 fn apply_and_verify(
     cluster: &mut LiveCluster,
@@ -122,6 +143,10 @@ fn apply_and_verify(
     if cluster.read(setting).is_equivalent_to(to) {
         return Ok(());
     }
+    let healthy = health::healthy_replicas(cluster);
+    let needed = health::needed_before(cluster, setting, to);
+    health::wait_for(cluster, &needed);
+    await_failover_target(cluster, setting, to)?;
     // The wait comes before a start and after a stop, because a service is unusable during both.
     let wait = |cluster: &mut LiveCluster, time| cluster.simulate(|simulation| simulation.wait(time));
     wait(cluster, if *to == Value::RUNNING { SERVICE_START_STOP_TIME } else { ASSUMED_COMMAND_DURATION });
@@ -129,7 +154,9 @@ fn apply_and_verify(
     if *to == Value::STOPPED {
         wait(cluster, SERVICE_START_STOP_TIME);
     }
-    run_until_stable(cluster);
+    cluster.simulate(|simulation| simulation.settle_except_replicas(SETTLE_TIMEOUT));
+    let disturbed = health::disturbed_by(setting, to, &healthy, cluster);
+    health::wait_for(cluster, &disturbed);
     let found = cluster.read(setting);
     if found.is_equivalent_to(to) {
         Ok(())
@@ -253,7 +280,11 @@ pub(crate) fn time_between(before: &LiveCluster, after: &LiveCluster) -> Millis 
 impl PlanStep {
     /// Returns true if the step lasts as long as an update or a person's work.
     pub(crate) fn is_open_ended(&self) -> bool {
-        self.changes.iter().any(|change| change.setting.serviced_node().is_some())
+        let is_long = |setting: &Setting| {
+            setting.serviced_node().is_some()
+                || matches!(setting, Setting::InstanceSetupOnNode { .. } | Setting::DiskFilesMoved { .. })
+        };
+        self.changes.iter().any(|change| is_long(&change.setting) || change.copies_databases())
             || !self.database_upgrades().is_empty()
     }
 

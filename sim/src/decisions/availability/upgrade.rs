@@ -19,15 +19,14 @@ pub enum UpgradeStep {
     PatchNode(NodeId),
 }
 
-/// Returns the steps to patch `nodes` in the given order. If `nodes` is empty, all nodes are patched in the
-/// recommended order.
+/// Returns the steps to patch `nodes` in the given order. If `nodes` is empty, all nodes that are up are
+/// patched in the recommended order.
 pub fn rolling_upgrade(estate: &Estate, world: &World, nodes: &[NodeId]) -> Vec<UpgradeStep> {
     let mut groups: Vec<AvailabilityGroupUpgrade<'_>> =
         AvailabilityGroupView::all(estate, world).map(AvailabilityGroupUpgrade::new).collect();
     let mut nodes = nodes.to_vec();
     if nodes.is_empty() {
-        nodes.extend(estate.cluster.nodes.ids());
-        nodes.sort_by_key(|node| groups.iter().map(|group| group.patch_order_of(*node)).max());
+        nodes = nodes_to_patch(estate, world, &groups);
     }
     let set_automatic_replicas_to = |groups: &[AvailabilityGroupUpgrade<'_>], mode| -> Vec<UpgradeStep> {
         let replicas = groups.iter().flat_map(|group| &group.state_before_upgrade.group.replicas).copied();
@@ -43,6 +42,25 @@ pub fn rolling_upgrade(estate: &Estate, world: &World, nodes: &[NodeId]) -> Vec<
     groups.iter().for_each(|group| group.restore_asynchronous_mode(&mut steps));
     steps.extend(set_automatic_replicas_to(&groups, FailoverMode::Automatic));
     steps
+}
+
+/// Returns the nodes that are up, in the order in which to patch them. Without availability groups, those with
+/// the fewest resources go first, so that most resources move only once, to an updated node.
+fn nodes_to_patch(estate: &Estate, world: &World, groups: &[AvailabilityGroupUpgrade<'_>]) -> Vec<NodeId> {
+    let mut nodes: Vec<NodeId> = world.working_members().iter().collect();
+    if nodes.is_empty() {
+        nodes.extend(estate.cluster.nodes.ids());
+    }
+    if groups.is_empty() {
+        let owned = |node| {
+            let resources = estate.resources.pairs().filter(|(_, one)| !estate.groups[one.group].core);
+            resources.filter(|(id, _)| world.owner_of(estate, *id) == node).count()
+        };
+        nodes.sort_by_cached_key(|node| owned(*node));
+    } else {
+        nodes.sort_by_key(|node| groups.iter().map(|group| group.patch_order_of(*node)).max());
+    }
+    nodes
 }
 
 /// The position of a node in the patching order, earliest first.

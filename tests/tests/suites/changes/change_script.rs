@@ -7,7 +7,7 @@ use callboard_tests::powershell;
 use crate::changes::serve::{holds, session};
 
 /// Every `on-*.state` is the desired estate, and every `back-*.state` the current one. Gives their number.
-fn assert_arrived(change: &Change) -> usize {
+pub(super) fn assert_arrived(change: &Change) -> usize {
     let names = std::fs::read_dir(change.0.path())
         .unwrap()
         .map(|entry| entry.unwrap().file_name().into_string().unwrap());

@@ -8,4 +8,5 @@ pub(crate) mod plan_laws;
 mod plan_procedures;
 mod plan_replicas;
 mod printed_commands;
+mod round_trips;
 pub(crate) mod serve;

@@ -281,6 +281,30 @@ fn a_plan_of_an_earlier_version_keeps_its_hash() {
 }
 
 #[test]
+fn a_plan_from_before_run_sql_keeps_its_hash_and_runs_no_statement() {
+    let (change, hash) = stored("patch-replicas");
+    assert_says(
+        &change,
+        &format!("gate @plan.json --approved {hash} --current shipped:replica-pair"),
+        0,
+        "Go.",
+    );
+    assert_says(&change, "apply @plan.json --backend script", 0, "Wrote");
+    let script = change.read("apply.ps1");
+    assert!(script.contains("NoRunSql  = $true") && script.contains("Read-Replica -Group 'Sales AG'"));
+    assert_says(&change, "plan @plan.json -o @again.json", 0, "Ready");
+    assert_says(&change, "apply @again.json --backend script -o @again", 0, "Wrote");
+    assert!(!change.read("again/apply.ps1").contains("NoRunSql  = $true"));
+}
+
+#[test]
+fn a_plan_that_makes_a_listener_with_cmdlets_is_refused_with_that_reason() {
+    let (change, _) = stored("listener-by-cmdlets");
+    assert_says(&change, "apply @plan.json", 3, "listener with cluster cmdlets");
+    assert_says(&change, "plan @plan.json -o @again.json", 0, "Ready");
+}
+
+#[test]
 fn a_plan_is_made_again_from_the_estates_that_it_carries() {
     let change = clustering_ssis();
     let (_, plan) = change.plan("");

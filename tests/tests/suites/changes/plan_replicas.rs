@@ -58,7 +58,6 @@ fn patching_follows_the_rolling_upgrade() {
             "Set N2 to MANUAL",
             "Update and restart N3",
             "Update and restart N2",
-            "Wait until N2 is synchronized",
             "Fail Orders AG over to N2",
             "Update and restart N1",
             "Set N1 to AUTOMATIC",
@@ -66,19 +65,123 @@ fn patching_follows_the_rolling_upgrade() {
         ]
     );
     let statement = "ALTER AVAILABILITY GROUP [Orders AG] MODIFY REPLICA ON N'N2' WITH (FAILOVER_MODE = ";
-    assert_eq!(task(&plan, 2, "do"), format!("Connect to the primary, N1, and run: {statement}MANUAL);"));
-    assert_eq!(task(&plan, 15, "do"), format!("Connect to the primary, N2, and run: {statement}AUTOMATIC);"));
-    assert!(task(&plan, 10, "do").ends_with("ALTER AVAILABILITY GROUP [Orders AG] FAILOVER;"));
-    let read = |step: usize| &plan["steps"][step - 1]["changes"][0]["read"]["command"];
-    assert_eq!([read(1), read(9), read(10)], ["Read-Confirmation", "Read-Confirmation", "Read-Owner"]);
+    assert_eq!(task(&plan, 2, "do"), format!("Connect to N1, and run in master: {statement}MANUAL);"));
+    assert_eq!(task(&plan, 14, "do"), format!("Connect to N2, and run in master: {statement}AUTOMATIC);"));
+    assert!(task(&plan, 9, "do").ends_with("ALTER AVAILABILITY GROUP [Orders AG] FAILOVER;"));
+    assert_eq!(plan["steps"][8]["changes"][0]["read"]["command"], "Read-Owner");
     assert_eq!(plan["steps"][2]["who"], "script");
     assert_eq!(each(&plan["interruptions"], "of"), ["Orders AG"]);
     assert!(
         each(&plan["warnings"], "text")
-            .contains(&"From step 1 to step 15, Orders AG does not fail over by itself.")
+            .contains(&"From step 1 to step 14, Orders AG does not fail over by itself.")
     );
     assert_eq!(each(&plan["answer"]["data_loss"], "loss"), ["none"]);
     assert!(!plan.to_string().contains("FORCE_FAILOVER"));
+}
+
+/// The replicas that the script waits for in one list of a step, each with its state.
+fn awaited(step: &Value, list: &str) -> Vec<String> {
+    let facts =
+        step[list].as_array().unwrap().iter().filter(|fact| fact["read"]["command"] == "Read-Replica");
+    let texts = facts
+        .map(|fact| [&fact["read"]["parameters"]["Replica"], &fact["is"]].map(|one| one.as_str().unwrap()));
+    texts.map(|both| both.join(" ")).collect()
+}
+
+#[test]
+fn each_replica_is_healthy_again_before_the_next_goes_down() {
+    let plan = patch(&estate("two-data-centers", &[]));
+    let step =
+        |title: &str| plan["steps"].as_array().unwrap().iter().find(|one| one["title"] == title).unwrap();
+    let all = ["N1 PRIMARY", "N2 SYNCHRONIZED", "N3 SYNCHRONIZING"];
+    assert_eq!(awaited(step("Update and restart N3"), "requires"), all[..2]);
+    assert_eq!(awaited(step("Update and restart N3"), "results"), all);
+    assert_eq!(awaited(step("Drain N2"), "requires"), [all[0], all[2]]);
+    assert_eq!(awaited(step("Fail Orders AG over to N2"), "requires"), all);
+    assert_eq!(awaited(step("Update and restart N1"), "undo_requires"), ["N2 PRIMARY", all[2]]);
+    assert_eq!(awaited(&plan, "proofs"), ["N1 SYNCHRONIZED", "N2 PRIMARY", all[2]]);
+    assert_eq!(awaited(&plan, "undo_proofs"), all);
+    assert_eq!(awaited(&plan["steps"][0], "results"), [""; 0]);
+}
+
+#[test]
+fn the_rehearsal_waits_for_a_replica_only_in_a_step_that_waits_for_it() {
+    let slow = |modes: &str| format!("{modes}, catch-up-time = 7200");
+    let (near, far) = (slow(AUTOMATIC), slow(ASYNCHRONOUS));
+    let three = |patch: &str| sales(&[&near, &near, &far], &format!("node = [{{ name = 'N3' }}]\n{patch}"));
+    let others = [
+        "group = [{ name = 'Sales', owner-node = 'N3' }]",
+        "resource = [{ name = 'Sales AG', databases = ['Audit', 'Sales'] }]",
+        "sql-server = '2022'",
+        "windows-server = '2022'",
+    ];
+    let plans = others.map(|other| plan(&three(""), &three(other)));
+    for plan in plans.into_iter().chain([patch(&three(""))]) {
+        let slow: Vec<_> = plan["steps"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .filter(|step| step["seconds"].as_u64() >= Some(7200))
+            .collect();
+        assert!(!slow.is_empty(), "{}", plan["title"]);
+        assert!(slow.iter().all(|step| !awaited(step, "results").is_empty()), "{}", plan["title"]);
+    }
+}
+
+#[test]
+fn an_outage_that_lasts_as_long_as_an_update_has_no_figure() {
+    let required = "resource = [{ name = 'Sales AG', required-synchronized-secondaries-to-commit = 1 }]";
+    let plan = patch(&sales(&[AUTOMATIC, AUTOMATIC], required));
+    assert_eq!(plan["interruptions"][0]["waits_for_person"], true);
+    assert!(plan["answer"]["sentences"][0].as_str().unwrap().ends_with("for as long as the updates take."));
+    assert!(each(&plan["warnings"], "kind").contains(&"commits-wait"));
+    let plan = patch(&sales(&[AUTOMATIC; 3], &format!("node = [{{ name = 'N3' }}]\n{required}")));
+    assert_eq!(plan["interruptions"][0]["waits_for_person"], false);
+    assert!(!each(&plan["warnings"], "kind").contains(&"commits-wait"));
+}
+
+#[test]
+fn a_failover_past_the_partner_says_why() {
+    for (state, why) in [
+        ("NOT SYNCHRONIZING", Some("is suspended")),
+        ("SYNCHRONIZING", Some("is not SYNCHRONIZED")),
+        ("SYNCHRONIZED", None),
+    ] {
+        let partner = format!("{AUTOMATIC}, synchronization-state = '{state}'");
+        let plan = patch(&sales(&[AUTOMATIC, &partner, ASYNCHRONOUS], "node = [{ name = 'N3' }]"));
+        let said = each(&plan["warnings"], "text")
+            .into_iter()
+            .find_map(|text| text.split_once("over to N3, because N2 "));
+        assert_eq!(said.and_then(|(_, rest)| rest.split('.').next()), why);
+    }
+}
+
+#[test]
+fn a_node_is_not_evicted_before_somebody_has_looked_for_its_replica() {
+    let unlisted = |patch: &str| {
+        sales(&[], &format!("resource = [{{ name = 'Sales AG', possible-owners = ['N1', 'N2'] }}]\n{patch}"))
+    };
+    let plan = plan(&unlisted("node = [{ name = 'N3' }]"), &unlisted(""));
+    let eviction = plan["steps"].as_array().unwrap().last().unwrap();
+    assert!(eviction["requires"].to_string().contains("[Sales AG] REMOVE REPLICA ON N'N3'"), "{eviction:#}");
+}
+
+#[test]
+fn what_if_and_the_plan_patch_alike() {
+    for name in ["k2", "k2d", "m4w", "two-subnets", "replica-pair", "two-data-centers", "clustered-replica"] {
+        let change = Change::between(&estate(name, &[]), "");
+        let plan = change.plan("--change patch").1;
+        let planned = each(&plan["steps"], "title")
+            .into_iter()
+            .filter_map(|title| title.strip_prefix("Update and restart "));
+        let mut planned: Vec<&str> = planned.collect();
+        let last = planned.pop().unwrap();
+        let said = change.run("what-if @current.toml patch --format json").out;
+        assert!(
+            said.contains(&format!("If you patch {} and {last} in turn", planned.join(", "))),
+            "{name}: {said}"
+        );
+    }
 }
 
 #[test]
@@ -89,10 +192,8 @@ fn an_asynchronous_secondary_is_synchronous_only_for_the_night() {
         [
             "Update and restart N2",
             "Set N2 to SYNCHRONOUS_COMMIT",
-            "Wait until N2 is synchronized",
             "Fail Sales AG over to N2",
             "Update and restart N1",
-            "Wait until N1 is synchronized",
             "Fail Sales AG over to N1",
             "Set N2 to ASYNCHRONOUS_COMMIT",
         ]
@@ -141,7 +242,7 @@ fn names_stay_names_in_statements() {
     let text = sales(&[AUTOMATIC, AUTOMATIC], "").replace("Sales AG", "A]; DROP 'x");
     let plan = patch(&text);
     assert!(task(&plan, 1, "do").contains("GROUP [A]]; DROP 'x] MODIFY"));
-    assert!(task(&plan, 6, "do").contains("g.name = N'A]; DROP ''x' AND"));
+    assert!(plan["sql"]["groups"][0]["query"].as_str().unwrap().ends_with("g.name = N'A]; DROP ''x'"));
 }
 
 #[test]
@@ -174,17 +275,12 @@ fn another_primary_is_a_planned_failover() {
     let owners = "group = [{ name = 'Sales', owner-node = 'N2', preferred-owners = ['N2'] }]
         resource = [{ name = 'Sales AG', possible-owners = ['N2'] }]";
     let manual = plan(&sales(&[MANUAL, MANUAL], ""), &sales(&[MANUAL, MANUAL], owners));
-    assert_eq!(steps(&manual), ["Wait until N2 is synchronized", "Fail Sales AG over to N2"]);
-    assert_eq!(each(&manual["steps"], "who"), ["person", "person"]);
+    assert_eq!(steps(&manual), ["Fail Sales AG over to N2"]);
+    assert_eq!(each(&manual["steps"], "who"), ["person"]);
     assert_eq!(manual["not_included"].as_array().unwrap().len(), 2);
     assert_eq!(
         steps(&plan(&sales(&[MANUAL, ASYNCHRONOUS], ""), &sales(&[ASYNCHRONOUS, MANUAL], ON_N2))),
-        [
-            "Set N2 to SYNCHRONOUS_COMMIT",
-            "Wait until N2 is synchronized",
-            "Fail Sales AG over to N2",
-            "Set N1 to ASYNCHRONOUS_COMMIT"
-        ]
+        ["Set N2 to SYNCHRONOUS_COMMIT", "Fail Sales AG over to N2", "Set N1 to ASYNCHRONOUS_COMMIT"]
     );
 }
 

@@ -60,7 +60,7 @@ ls
 #> new.toml
 #> plan.json
 callboard apply plan.json --backend script --undo
-#> callboard: invalid `--backend`: --what-if, --step, --undo and --done are for --backend powershell
+#> callboard: invalid `--backend`: --what-if, --step, --undo, --done and --run-sql are for --backend powershell
 #> [exit 2]
 
 ## A script that was signed and a check list that was ticked stay, and a script with more code is refused

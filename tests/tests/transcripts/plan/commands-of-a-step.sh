@@ -33,6 +33,7 @@ callboard plan ag3.toml --change patch --update KB1 | sed '/^Hash/d; /^More/,$d'
 #> Warning: While N3 is paused or down, N1 and N2 must not fail: the whole cluster could stop.
 #> Warning: While N1 is paused or down, N2 and N3 must not fail: the whole cluster could stop.
 #> To do: Keep the plan with -o plan.json, then: callboard apply plan.json --backend script
+#>        Afterwards Role runs on N2. The plan does not move it back.
 #>        Before each drain, check that the replicas are synchronized, and fail availability groups over in SQL Server.
 #>
 #> STEP                     WHO     INTERRUPTS  UNDO

@@ -186,7 +186,7 @@ resource = [
 END
 sed "s/'Data', 'Logs', /'Data', /" now.toml > one.toml
 callboard plan now.toml one.toml | sed '/^Hash/,$d'
-#> Ready: 5 steps. Change the role G. "SQL" is offline for 19 s plus the time of a person.
+#> Ready: 5 steps. Change the role G. "SQL" is offline for as long as a person's work takes.
 #> Warning CLU036: `SQL` does not depend on `Logs`, so a move can take that disk away while SQL Server writes to it.
 sed "s/'Data', 'Logs', //" now.toml > none.toml
 callboard plan now.toml none.toml --show gate | sed -n '/^gate/,$p'
@@ -334,6 +334,7 @@ callboard plan shipped:m2 --change patch --update KB1 --show gate | sed -n '/^ga
 #>   If N1 is lost in step 4, no way on or back brings App online.
 #>   Warning: While N2 is paused or down, N1 must not fail: the whole cluster could stop.
 #>   Warning: While N1 is paused or down, N2 must not fail: the whole cluster could stop.
+#>   Not included: Afterwards G runs on N2. The plan does not move it back.
 #> [exit 1]
 
 ## A new role is not blamed for the wrong configuration of SSIS in another
@@ -365,7 +366,7 @@ callboard plan current.toml new.toml | grep SSIS021
 take scenarios/estates/double-hop/listener-with-two-accounts.toml
 # Step 7 fails over to N2, whose account does not have the listener's SPN.
 callboard plan listener-with-two-accounts.toml --change patch | grep 'is refused'
-#> Warning: After step 7, Anna is refused what it can do today.
+#> Warning: After step 6, Anna is refused what it can do today.
 sed 's/svc-sql2/svc-sql1/' listener-with-two-accounts.toml > one-account.toml
 callboard plan one-account.toml --change patch --format json | awk '/"client-refused"/ { n++ } END { print n + 0 }'
 #> 0

@@ -127,6 +127,7 @@ callboard plan now.toml --change patch --since 2026-03-14T20:00Z | sed '/^Hash/d
 #> Warning: While N1 is paused or down, N2 and N3 must not fail: the whole cluster could stop.
 #> To do: Keep the plan with -o plan.json, then: callboard apply plan.json --backend script
 #>        Update N4 yourself: it is down.
+#>        Afterwards G runs on N2. The plan does not move it back.
 #>
 #> STEP                     WHO     INTERRUPTS  UNDO
 #> 1 Drain N2               script  -           back to Up

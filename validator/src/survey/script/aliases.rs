@@ -43,8 +43,10 @@ pub(crate) fn expand_aliases(
             let normalized = normalize_action_words(&action, survey);
             match normalized.words.split_first() {
                 Some((verb, rest)) if same_word(verb, "patch") => {
-                    // The order of a rolling upgrade depends on where the primaries are by then.
-                    let state = if survey.replicas.is_empty() { None } else { state_after(&expanded) };
+                    // The order depends on where the roles and the primaries are by then.
+                    let names_nodes = rest.iter().any(|word| !word.contains('='));
+                    let state =
+                        if names_nodes && survey.replicas.is_empty() { None } else { state_after(&expanded) };
                     expanded.extend(expand_patch_shorthand(rest, normalized.at.clone(), survey, state));
                 }
                 Some((verb, _)) if same_word(verb, "lose") => {
@@ -99,8 +101,8 @@ fn expand_verb_alias(
 }
 
 /// Expands the command-line shorthand `patch`: drains, restarts and resumes each named node in turn, or all
-/// nodes. Before Windows Server 2012 there is no drain, so the shutdown moves the roles. With availability
-/// group replicas, it plans a rolling upgrade from the cluster's state, which `state` simulates.
+/// nodes. Before Windows Server 2012 there is no drain, so the shutdown moves the roles. From the cluster's
+/// `state` it takes the order of the nodes, and the steps for replicas, as a patch plan does.
 fn expand_patch_shorthand(
     words: &[String],
     mut at: Option<String>,

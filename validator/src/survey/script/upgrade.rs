@@ -1,4 +1,4 @@
-//! Expands `patch` into a rolling upgrade, for an estate with availability group replicas.
+//! Expands `patch` into a rolling upgrade: the order of the nodes, and the steps for replicas.
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::decisions::availability::upgrade::{UpgradeStep, rolling_upgrade};

@@ -5,6 +5,7 @@ pub(crate) mod reasons;
 pub(crate) mod releases;
 mod replicas;
 mod script;
+mod updates;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -96,6 +97,7 @@ impl SafetyGate {
             let sites = rehearsal.weak_sites.iter().cloned();
             gate.warnings.extend(sites.map(|(site, offline)| PlanWarning::NewWeakSite { site, offline }));
         }
+        gate.check_updates(start, steps);
         gate.add_move_warnings(&rehearsal.moves);
         gate.check_replicas(differences, steps, order.blocked.is_none().then_some(end));
         gate.check_releases(differences, steps);

@@ -129,6 +129,19 @@ pub(crate) enum PlanWarning {
         group: String,
         warning: GroupWarning,
     },
+    /// While these steps restart a secondary, too few are left to confirm a commit.
+    CommitsWait {
+        steps: Vec<usize>,
+        group: String,
+    },
+    /// A group fails over to an asynchronous or remote replica, because a better one is not ready.
+    FailoverDetour {
+        step: usize,
+        group: String,
+        target: String,
+        passed_over: String,
+        why: WhyNotReady,
+    },
     NoCheckpointCmdlets(WindowsVersion),
     /// SSISDB is in this availability group while nodes are updated.
     SsisdbInAvailabilityGroup(String),
@@ -201,6 +214,14 @@ pub(crate) enum GroupWarning {
         step: usize,
         database: String,
     },
+}
+
+/// The reason why a replica cannot be the target of a planned failover.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum WhyNotReady {
+    Stopped,
+    Suspended,
+    Behind,
 }
 
 /// A reason why the real result of a plan may be worse than the simulated one. It does not block the plan,

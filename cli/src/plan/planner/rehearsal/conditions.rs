@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting, Software, Value};
 use callboard_validator::words::names::same_name;
 
-use crate::json::plan::SqlFactV1;
 use crate::plan::planner::addresses;
+use crate::plan::planner::health::{self, HealthyReplica};
 use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange};
 use crate::plan::planner::workloads::WorkloadIndex;
 
@@ -23,7 +23,12 @@ pub(crate) enum StepCondition {
         disk: String,
         letters: Value,
     },
-    Sql(SqlFactV1),
+    ReplicaHealthy(HealthyReplica),
+    /// An availability group whose replicas the estate does not list has none on the node.
+    NoReplicaOnNode {
+        group: String,
+        node: String,
+    },
 }
 
 /// The conditions that the script checks before a step, before its undo, and after it.
@@ -68,6 +73,7 @@ impl EarlierStepEffects {
         for change in &step.changes {
             self.add_conditions(change, &mut conditions);
         }
+        add_replica_conditions(step, &mut conditions);
         let restored = workloads
             .reported_outage_times(step.cluster_before(), step.cluster_after())
             .into_keys()
@@ -182,6 +188,58 @@ impl EarlierStepEffects {
         roles.extend(empty.map(|role| role.name.clone()).filter(|role| !same_name(role, AVAILABLE_STORAGE)));
         StepCondition::NodeOwnsOnlyRoles { node: node.to_owned(), roles }
     }
+}
+
+/// Adds the waits for replicas, and what a statement or an eviction relies on.
+fn add_replica_conditions(step: &PlanStep, conditions: &mut StepConditions) {
+    let (before, after) = (step.cluster_before(), step.cluster_after());
+    let healthy = health::healthy_replicas(before);
+    let changes = || step.changes.iter().filter(|change| change.lifecycle == Lifecycle::Kept);
+    let add = |list: &mut Vec<StepCondition>, find: &dyn Fn(&SettingChange) -> Vec<HealthyReplica>| {
+        let mut replicas = Vec::new();
+        for one in changes().flat_map(find) {
+            replicas.extend((!replicas.contains(&one)).then_some(one));
+        }
+        list.extend(replicas.into_iter().map(StepCondition::ReplicaHealthy));
+    };
+    add(&mut conditions.preconditions, &|change| health::needed_before(before, &change.setting, &change.to));
+    add(&mut conditions.undo_preconditions, &|change| {
+        health::needed_before(after, &change.setting, &change.from)
+    });
+    add(&mut conditions.postconditions, &|change| {
+        health::disturbed_by(&change.setting, &change.to, &healthy, after)
+    });
+    if let Some(group) = changes().find_map(|change| group_changed_in_sql_server(&change.setting)) {
+        conditions.preconditions.extend(primary_condition(before, group));
+        conditions.undo_preconditions.extend(primary_condition(after, group));
+    }
+    for change in changes() {
+        if let (Setting::Node(node), Value::None) = (&change.setting, &change.to) {
+            let estate = before.estate();
+            let unlisted = (estate.resources.pairs())
+                .filter(|(id, one)| one.is_availability_group() && estate.availability_group(*id).is_none());
+            conditions.preconditions.extend(unlisted.map(|(_, one)| StepCondition::NoReplicaOnNode {
+                group: one.name.clone(),
+                node: node.clone(),
+            }));
+        }
+    }
+}
+
+fn group_changed_in_sql_server(setting: &Setting) -> Option<&str> {
+    match setting {
+        Setting::ReplicaTaskDone(work) => Some(&work.availability_group),
+        Setting::GroupTaskDone(work) => Some(&work.availability_group),
+        _ => None,
+    }
+}
+
+/// Returns the condition that the primary is where it was rehearsed. Some statements succeed on the wrong
+/// replica, and do something else there. A failover cluster instance has its name on every node.
+fn primary_condition(cluster: &LiveCluster, group: &str) -> Option<StepCondition> {
+    let owner = Setting::Owner(cluster.description().role_of(group).to_owned());
+    let is_stand_alone = cluster.availability_group(group)?.clustered_primary().is_none();
+    is_stand_alone.then(|| StepCondition::SettingHasValue(owner.clone(), cluster.read(&owner)))
 }
 
 /// Returns true if this change of a node's state moves its roles away.

@@ -3,29 +3,15 @@
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::decisions::availability::upgrade::{UpgradeStep, rolling_upgrade};
 use callboard_sim::model::ids::ReplicaId;
-use callboard_validator::change::{Kind, LiveCluster, ReplicaOperation, Setting, Value};
+use callboard_validator::change::{LiveCluster, Setting, Value};
 
-use super::replicas::{failover_task, replica_task, set_mode_task};
+use super::replicas::{failover_task, set_mode_task};
 use super::{Task, order_sequentially};
 use crate::plan::planner::differences::replicas::availability_groups;
 
-/// Builds the tasks that patch one node after the other. Nodes with the fewest resources go first, so that
-/// most resources move only once, to an updated node. Availability groups use the rolling upgrade order
-/// instead.
+/// Builds the tasks that patch one node after the other.
 pub(in crate::plan::planner) fn rolling_patch_tasks(cluster: &LiveCluster) -> Vec<Task> {
-    if !cluster.estate().availability_groups.is_empty() {
-        return order_sequentially("patch", rolling_upgrade_tasks(cluster));
-    }
-    let roles = cluster.estate().groups.iter().filter(|role| !role.core && !role.resources.is_empty());
-    let mut nodes = cluster.description().names(Kind::Node);
-    nodes.sort_by_key(|node| {
-        roles
-            .clone()
-            .filter(|role| cluster.owner(&role.name) == Some(node))
-            .map(|role| role.resources.len())
-            .sum::<usize>()
-    });
-    order_sequentially("patch", nodes.iter().flat_map(|node| node_patch_tasks(cluster, node)).collect())
+    order_sequentially("patch", rolling_upgrade_tasks(cluster))
 }
 
 /// Builds the drain, update and resume tasks for one node; none if the node is down.
@@ -54,7 +40,7 @@ fn rolling_upgrade_tasks(cluster: &LiveCluster) -> Vec<Task> {
             .find(|one| one.group.replicas.contains(&replica))
             .expect("a replica has a group")
     };
-    let (mut tasks, mut failovers) = (Vec::new(), 0);
+    let mut tasks = Vec::new();
     for step in rolling_upgrade(estate, world, &[]) {
         match step {
             UpgradeStep::SetReplicaMode(replica, to) => {
@@ -62,8 +48,6 @@ fn rolling_upgrade_tasks(cluster: &LiveCluster) -> Vec<Task> {
             }
             UpgradeStep::FailOver(replica) => {
                 let group = group_of(replica);
-                failovers += 1;
-                tasks.push(replica_task(group, replica, ReplicaOperation::Synchronize(failovers)));
                 tasks.push(failover_task(group, replica_node_name(group, replica)));
             }
             UpgradeStep::MoveClusteredInstance(role, node) => {

@@ -1,12 +1,13 @@
 //! Plan tasks that move resources to another role. Both roles must be on the same node for that
 //! (`wsfc:W-GRP-06`), so one may have to move there temporarily.
 
+use callboard_sim::model::resource::{Resource, ResourceKind};
 use callboard_validator::change::{AVAILABLE_STORAGE, Kind, Setting, Value};
 use callboard_validator::words::names::same_name;
 
 use super::Milestone::*;
 use super::disks::DiskChanges;
-use super::resources::witness_kind;
+use super::resources::{transitive_dependencies, witness_kind};
 use super::{Task, order_sequentially};
 use crate::plan::planner::differences::Differences;
 
@@ -90,6 +91,20 @@ pub(super) fn owner_nodes_during_plan(differences: &Differences, resource: &str)
     if nodes.len() > 1 { nodes } else { Vec::new() }
 }
 
+/// Returns the network names that a role gets together with their addresses. They come online before anything
+/// moves into the role, because the first start of a name often fails, and takes the role along.
+fn new_network_names(differences: &Differences, role: &str) -> Vec<String> {
+    let (desired, is_new) =
+        (&differences.desired, |one: &Resource| differences.current.resource(&one.name).is_err());
+    let names = desired.estate().resources.iter().filter(|one| {
+        matches!(one.kind, ResourceKind::NetworkName { .. })
+            && same_name(desired.description().role_of(&one.name), role)
+            && is_new(one)
+            && transitive_dependencies(desired, &one.name).all(is_new)
+    });
+    names.map(|one| one.name.clone()).collect()
+}
+
 pub(super) fn transfer_tasks(differences: &Differences, disks: &DiskChanges) -> Vec<Task> {
     let mut tasks = Vec::new();
     let mut regroupings = resource_transfers(differences);
@@ -123,6 +138,7 @@ pub(super) fn transfer_tasks(differences: &Differences, disks: &DiskChanges) -> 
         tasks.push(
             ready(format!("Move {resource} into the role {to}"))
                 .with_write(setting.clone(), wanted.clone())
+                .requires_each(ResourceStarted, &new_network_names(differences, to))
                 .provides(ResourceInFinalRole, resource)
                 .provides(ResourceConfigured, resource)
                 .provides(RoleEmptied, from)

@@ -5,16 +5,14 @@ use callboard_sim::decisions::availability::upgrade::{UpgradeStep, rolling_upgra
 use callboard_sim::model::availability_group::{ReplicaInstance, SSISDB};
 use callboard_sim::model::ids::{NodeId, ReplicaId};
 use callboard_sim::model::version::WindowsVersion;
-use callboard_validator::change::{
-    GroupOperation, Kind, ReplicaOperation, Setting, Software, Value, Witness,
-};
+use callboard_validator::change::{GroupOperation, Kind, Setting, Software, Value, Witness};
 use callboard_validator::words::names::same_name;
 
 use super::Milestone::PhaseDone;
 use super::Task;
 use super::groups::group_task;
 use super::phases::{Sequence, has_fixed_owner};
-use super::replicas::{failover_task, replica_task, set_mode_task};
+use super::replicas::{failover_task, set_mode_task};
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::differences::releases::sql_release;
 use crate::plan::planner::differences::replicas::{
@@ -76,7 +74,7 @@ fn add_round(sequence: &mut Sequence, differences: &Differences, round: &Round<'
             GroupOperation::RemoveDatabase((*catalog).clone()),
         ));
     }
-    for (at, step) in steps.into_iter().enumerate() {
+    for step in steps {
         match step {
             UpgradeStep::SetReplicaMode(replica, to) => {
                 group_of(replica)
@@ -85,7 +83,6 @@ fn add_round(sequence: &mut Sequence, differences: &Differences, round: &Round<'
             }
             UpgradeStep::FailOver(replica) => {
                 let Some(group) = group_of(replica) else { continue };
-                sequence.push(replica_task(group, replica, ReplicaOperation::Synchronize(at + 1)));
                 sequence.push(failover_task(group, &estate.cluster.nodes[group.replica_node(replica)].name));
             }
             // The tasks of the node move the instance, or leave that to Setup.

@@ -124,12 +124,9 @@ pub(super) fn account_tasks(differences: &Differences) -> Vec<Task> {
             let Some(partner) = hosted.secondaries().find(|one| hosted.has_all_commits(*one)) else {
                 continue;
             };
-            for (tasks, target, number) in [(&mut away, partner, 2), (&mut back, hosted.primary(), 3)] {
+            for (tasks, target) in [(&mut away, partner), (&mut back, hosted.primary())] {
                 let node = &hosted.estate.cluster.nodes[hosted.replica_node(target)].name;
-                tasks.extend([
-                    replica_task(hosted, target, ReplicaOperation::Synchronize(number)),
-                    failover_task(hosted, node),
-                ]);
+                tasks.push(failover_task(hosted, node));
             }
         }
         instances.push((&new.server_name, [away, vec![replica_task(group, id, operation)], back].concat()));
@@ -192,9 +189,6 @@ struct AvailabilityGroupChange<'a> {
     replicas: Vec<ReplicaChange<'a>>,
     /// The new owner node of the availability group's role; `None` if it does not change.
     new_owner: Option<String>,
-    /// The index in `replicas` of the replica that becomes the primary; `None` if the primary does not
-    /// change.
-    new_primary_index: Option<usize>,
 }
 
 impl<'a> AvailabilityGroupChange<'a> {
@@ -247,13 +241,7 @@ impl<'a> AvailabilityGroupChange<'a> {
         for (at, one) in replicas.iter_mut().enumerate() {
             one.is_in_failover = target.is_some_and(|target| at == target || is_primary(one));
         }
-        AvailabilityGroupChange {
-            differences,
-            current_group: old,
-            replicas,
-            new_owner: owner,
-            new_primary_index: target,
-        }
+        AvailabilityGroupChange { differences, current_group: old, replicas, new_owner: owner }
     }
 
     /// Returns true if the old and the new replicas together are more than SQL Server accepts (`ag:AG-02`).
@@ -358,14 +346,11 @@ impl<'a> AvailabilityGroupChange<'a> {
         };
         let instances: Vec<String> =
             self.current_group.group.replicas.iter().filter_map(role_of_instance).collect();
-        let target = self.new_primary_index.map(|at| self.replicas[at]);
-        target
-            .map(|one| replica_task(one.group, one.id, ReplicaOperation::Synchronize(1)))
-            .into_iter()
-            .chain([failover_task(self.current_group, node)
+        vec![
+            failover_task(self.current_group, node)
                 .provides(RoleOnFinalNode, role)
-                .provides(NodesReadyForDrainOrEviction, "")])
-            .map(|task| task.requires_each(RoleOnFinalNode, &instances))
-            .collect()
+                .provides(NodesReadyForDrainOrEviction, "")
+                .requires_each(RoleOnFinalNode, &instances),
+        ]
     }
 }

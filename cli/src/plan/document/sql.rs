@@ -1,0 +1,123 @@
+//! What the script of a plan reads in SQL Server: the instances, and the conditions on replicas.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::decisions::availability::AvailabilityGroupView;
+use callboard_sim::model::availability_group::ReplicaInstance;
+use callboard_validator::change::{LiveCluster, Value};
+use callboard_validator::words::names::{folded, same_name};
+
+use crate::json::plan::{
+    PlanSqlV1, PowerShellCall, ScriptConditionV1, SimulatedPlanStepV1, SqlGroupV1, SqlInstanceV1,
+};
+use crate::plan::planner::Plan;
+use crate::plan::planner::health::{HealthyReplica, HealthyState, InstanceHost, healthy_replicas};
+use crate::plan::planner::rehearsal::conditions::StepCondition;
+use crate::text::tsql;
+
+/// Returns the instances and groups of a plan; `None` if it neither reads nor changes SQL Server.
+pub(super) fn sql_to_json(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Option<PlanSqlV1> {
+    let groups: Vec<SqlGroupV1> = (watched_groups(plan).into_iter())
+        .map(|name| SqlGroupV1 {
+            servers: distinct(clusters(plan).flat_map(|cluster| replica_names(cluster, name))),
+            query: tsql::replica_health_query(name),
+            name: name.to_owned(),
+        })
+        .collect();
+    let changes = steps.iter().flat_map(|step| &step.changes);
+    let actions = changes.flat_map(|change| change.sql.iter().chain(&change.undo_sql));
+    let names =
+        distinct(groups.iter().flat_map(|group| &group.servers).chain(actions.map(|one| &one.server)));
+    let asks = steps.iter().flat_map(|step| [&step.requires, &step.undo_requires, &step.results]).flatten();
+    let is_needed = !names.is_empty() || asks.into_iter().any(|fact| fact.ask.is_some());
+    let instances = names.into_iter().map(|name| instance_to_json(plan, name)).collect();
+    is_needed.then_some(PlanSqlV1 { instances, groups, is_unapproved: false })
+}
+
+fn clusters(plan: &Plan) -> impl Iterator<Item = &LiveCluster> {
+    [&plan.initial_cluster].into_iter().chain(plan.steps.iter().map(|one| one.step.cluster_after()))
+}
+
+fn distinct<'a>(names: impl Iterator<Item = &'a String>) -> Vec<String> {
+    let mut seen = BTreeSet::new();
+    names.filter(|name| seen.insert(folded(name))).cloned().collect()
+}
+
+fn replica_names<'a>(cluster: &'a LiveCluster, group: &str) -> Vec<&'a String> {
+    let Some(view) = cluster.availability_group(group) else { return Vec::new() };
+    [view.primary()]
+        .into_iter()
+        .chain(view.secondaries())
+        .map(|id| &view.estate.replicas[id].server_name)
+        .collect()
+}
+
+fn instance_to_json(plan: &Plan, name: String) -> SqlInstanceV1 {
+    let is_clustered = |cluster: &LiveCluster| {
+        (cluster.estate().replicas.iter()).any(|one| {
+            same_name(&one.server_name, &name) && matches!(one.instance, ReplicaInstance::Clustered(_))
+        })
+    };
+    let (estate, world) = (plan.initial_cluster.estate(), plan.initial_cluster.simulation().world());
+    let runs_at_start = AvailabilityGroupView::all(estate, world).any(|view| {
+        let mut replicas = view.group.replicas.iter().copied();
+        replicas.any(|id| same_name(&estate.replicas[id].server_name, &name) && view.is_replica_up(id))
+    });
+    SqlInstanceV1 { clustered: clusters(plan).any(is_clustered), runs_at_start, name }
+}
+
+/// Returns the groups for whose replicas some step waits.
+fn watched_groups(plan: &Plan) -> BTreeSet<&str> {
+    let conditions = plan.steps.iter().map(|step| &step.conditions);
+    let all = conditions
+        .flat_map(|one| [&one.preconditions, &one.undo_preconditions, &one.postconditions])
+        .flatten();
+    all.filter_map(|one| {
+        if let StepCondition::ReplicaHealthy(replica) = one { Some(&*replica.group) } else { None }
+    })
+    .collect()
+}
+
+/// Returns the conditions that the groups which a plan disturbs are as healthy as in `cluster`.
+pub(super) fn health_conditions(plan: &Plan, cluster: &LiveCluster) -> Vec<ScriptConditionV1> {
+    let groups = watched_groups(plan);
+    healthy_replicas(cluster)
+        .iter()
+        .filter(|one| groups.contains(&*one.group))
+        .map(health_condition)
+        .collect()
+}
+
+pub(super) fn health_condition(replica: &HealthyReplica) -> ScriptConditionV1 {
+    let HealthyReplica { group, name, state, node, host } = replica;
+    let read = PowerShellCall::new("Read-Replica").with_text("Group", group).with_text("Replica", name);
+    let ask = match state {
+        HealthyState::Primary => format!("Check that {name} is the primary of {group}."),
+        _ => format!("Wait until {name} is CONNECTED, and has every database of {group} {}.", state.name()),
+    };
+    ScriptConditionV1 {
+        what: format!("State of the replica {name} of {group}"),
+        is: state.name().to_owned(),
+        read: match host {
+            InstanceHost::Service(service) => read.with_text("Node", node).with_text("Service", service),
+            InstanceHost::Resource { name, .. } => read.with_text("Resource", name),
+        },
+        only_at_start: false,
+        ask: Some(ask),
+    }
+}
+
+/// Returns a condition that only a person can check, because the estate does not name the instances.
+pub(super) fn no_replica_condition(group: &str, node: &str) -> ScriptConditionV1 {
+    ScriptConditionV1 {
+        what: format!("Replica of {group} on {node}"),
+        is: Value::None.to_string(),
+        read: PowerShellCall::new("Read-Sql"),
+        only_at_start: false,
+        ask: Some(format!(
+            "If {group} has a replica on {node}, remove it. Run on the primary, in master, with the name of its \
+             instance: {};",
+            tsql::remove_replica_statement(group, node)
+        )),
+    }
+}

@@ -1,0 +1,135 @@
+//! Changes that go through SQL Server, made and taken back by the script in a real PowerShell. A new round
+//! trip is one row of `trips`.
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use callboard_tests::changes::{Change, estate};
+use serde_json::Value;
+
+use crate::changes::change_script::assert_arrived;
+use crate::changes::serve::holds;
+
+const PATCH: &str = "--change patch --update KB5050001";
+const AUTOMATIC: &str = "availability-mode = 'SYNCHRONOUS_COMMIT', failover-mode = 'AUTOMATIC'";
+const ASYNCHRONOUS: &str = "availability-mode = 'ASYNCHRONOUS_COMMIT', failover-mode = 'MANUAL'";
+const ON_N2: &str = "group = [{ name = 'Sales', owner-node = 'N2' }]";
+const ON_N3: &str = "group = [{ name = 'Sales', owner-node = 'N3' }]";
+const ONE_REQUIRED: &str =
+    "resource = [{ name = 'Sales AG', required-synchronized-secondaries-to-commit = 1 }]";
+const NO_LISTENER: &str = "resource = [{ name = 'Sales IP', remove = true }, { name = 'SALESLSN', remove = true }, \
+                           { name = 'Sales AG', depends-on = false }]";
+
+/// Three nodes with replicas of these modes on N1, N2 and so on, which take ten minutes to catch up.
+fn sales(modes: &[&str], patches: &[&str]) -> String {
+    let replicas = (1..).zip(modes).map(|(node, modes)| {
+        format!("{{ availability-group = 'Sales AG', replica-server-name = 'N{node}', {modes}, catch-up-time = 600 }}")
+    });
+    let base = format!(
+        "node = [{{ name = 'N3' }}]\ngroup = [{{ name = 'Cluster Group', owner-node = false }}]\n\
+         resource = [{{ name = 'Sales IP', subnet-mask = '255.255.255.0' }}]\nreplica = [{}]",
+        replicas.collect::<Vec<_>>().join(", ")
+    );
+    estate("replica-pair", &[&[base.as_str()][..], patches].concat())
+}
+
+/// The name of each trip, the estates at its start and its end, and the options of `plan`.
+fn trips() -> Vec<(&'static str, String, String, &'static str)> {
+    let (pair, three) = ([AUTOMATIC; 2], [AUTOMATIC, AUTOMATIC, ASYNCHRONOUS]);
+    let (plain, with) = (sales(&three, &[]), |patch| sales(&three, &[patch]));
+    vec![
+        ("patch night", plain.clone(), with(ON_N2), PATCH),
+        (
+            "patch night with a required secondary",
+            sales(&[AUTOMATIC; 3], &[ONE_REQUIRED]),
+            sales(&[AUTOMATIC; 3], &[ONE_REQUIRED, ON_N2]),
+            PATCH,
+        ),
+        ("planned failover", plain.clone(), with(ON_N2), ""),
+        ("failover to an asynchronous replica", plain.clone(), with(ON_N3), ""),
+        (
+            "new database",
+            plain.clone(),
+            with("resource = [{ name = 'Sales AG', databases = ['Audit', 'Sales'] }]"),
+            "",
+        ),
+        ("new replica", sales(&pair, &[]), plain.clone(), ""),
+        ("removed replica", plain.clone(), sales(&pair, &[]), ""),
+        ("new listener", with(NO_LISTENER), plain.clone(), ""),
+        ("upgrade of Windows", plain.clone(), with("windows-server = '2022'"), ""),
+        ("upgrade of SQL Server", plain.clone(), with("sql-server = '2022'"), ""),
+    ]
+}
+
+/// Runs a script in the folder of each chosen trip, all in one PowerShell, and checks the states that it leaves.
+/// The variable `TRIP` narrows the choice to the names that contain it.
+fn travel(is_chosen: impl Fn(&str) -> bool, script: &str) -> Vec<Change> {
+    let wanted = std::env::var("TRIP").unwrap_or_default();
+    let chosen = trips().into_iter().filter(|(name, ..)| is_chosen(name) && name.contains(&wanted));
+    let (names, changes): (Vec<_>, Vec<_>) = chosen
+        .map(|(name, current, desired, options)| {
+            (name, Change::between(&current, &desired).handed_over(options))
+        })
+        .unzip();
+    let each = names.iter().zip(&changes).map(|(name, change)| {
+        format!("Write-Host '{name}'; Open-Folder '{}'; {script}\n", change.0.path().display())
+    });
+    let all = format!(". $env:TESTS/trips.ps1\n{}", each.collect::<String>());
+    if !changes.first().is_some_and(|first| holds(first, &all)) {
+        return Vec::new();
+    }
+    for (name, change) in names.iter().zip(&changes) {
+        println!("{name}: {} states", assert_arrived(change));
+    }
+    changes
+}
+
+/// The simulated cluster was offline no more than the plan says, on the way that a state file records.
+fn assert_outages_are_named(change: &Change, state: &str) {
+    let plan: Value = serde_json::from_str(&change.read("plan.json")).unwrap();
+    let mut requests: Vec<Value> =
+        change.read(state).lines().filter_map(|line| serde_json::from_str(line).ok()).collect();
+    requests.push(serde_json::json!({ "do": "downtime" }));
+    let answers = crate::changes::serve::answers(&change.path("current.toml"), &requests);
+    let downtimes = answers.last().unwrap()["result"].as_object().unwrap();
+    for (name, millis) in downtimes {
+        let named = plan["interruptions"].as_array().unwrap().iter().find(|one| one["of"] == **name);
+        let fits = |one: &Value| {
+            one["waits_for_person"] == true
+                || millis.as_u64().unwrap() <= 1000 * (one["seconds"].as_u64().unwrap() + 5)
+        };
+        assert!(named.is_some_and(fits), "{name} was offline for {millis} ms: {:#}", plan["interruptions"]);
+    }
+    assert_eq!(downtimes.is_empty(), plan["interruptions"].as_array().unwrap().is_empty(), "{downtimes:?}");
+}
+
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_a_failover_arrives_and_goes_back_with_run_sql() {
+    travel(|name| name == "failover to an asynchronous replica", "Test-Trip script -RunSql");
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn every_trip_arrives_and_goes_back_and_causes_only_the_outages_of_its_plan() {
+    for change in travel(|_| true, "Test-Trip script -RunSql; Test-Trip person") {
+        assert_outages_are_named(&change, "on-script.state");
+        assert_outages_are_named(&change, "on-person.state");
+    }
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn every_trip_arrives_and_goes_back_without_a_connection() {
+    travel(|_| true, "Test-TripWithoutConnection");
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn every_trip_survives_a_kill_after_any_command() {
+    travel(|_| true, "Test-Trip script -RunSql; Test-TripKills script");
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn the_script_stops_refuses_and_asks_where_sql_server_is_not_as_rehearsed() {
+    travel(|name| name == "patch night", include_str!("../../powershell/sql-refusals.ps1"));
+}
