@@ -81,6 +81,10 @@ impl AssessedRun<'_> {
         answer.notes(self.broken_promises());
         answer.notes(self.aborted_packages());
         answer.notes(self.older_problems());
+        if !self.lost_nodes().is_empty() {
+            super::unknown::add_stated_vote(&mut answer, estate, self.initial_state);
+        }
+        super::unknown::add_other_roles(&mut answer, estate);
         uncertainty::add_missing_facts(&mut answer, estate, assessment);
         self.add_assumptions(&mut answer);
         answer.dedup();

@@ -2,20 +2,22 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_sim::decisions::quorum;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{NodeSet, ResourceId};
+use callboard_sim::model::ids::{NodeId, NodeSet, ResourceId};
 use callboard_sim::model::object::Object;
 use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::record_text::object_name;
 use callboard_sim::ssis::MissingInformation;
 use callboard_sim::verdict::UnknownSetting;
 use callboard_sim::verdict::availability::SYNCHRONIZATION_STATE_KEY;
+use callboard_sim::world::World;
 use callboard_validator::keys::{ExportSource, source_of_unknown_fact};
 
 use super::availability::QUERY_REPLICA_STATES_ADVICE;
 use super::parts::Topic;
 use super::wording::{format_node, format_nodes, format_resource};
-use super::{Answer, Unknown};
+use super::{Answer, Unknown, Weight};
 use crate::text::phrases::{join_list, quoted_name};
 
 pub(super) const UNKNOWN_WITNESS_SITE: &str = "where the witness share stands. If it is in the lost site, the cluster \
@@ -70,6 +72,33 @@ pub(crate) fn list_missing_facts(answer: &mut Answer, estate: &Estate, facts: &[
         let objects = join_list(facts.iter().map(|fact| object_label(estate, fact)), "and");
         Unknown::weighing(influence, format!("`{key}` of {objects}; {to_do}"))
     }));
+}
+
+/// Says that the answer covers only availability groups, if the estate was read from SQL Server.
+pub(super) fn add_other_roles(answer: &mut Answer, estate: &Estate) {
+    let sentence =
+        "callboard knows no other roles of this cluster: SQL Server shows only availability groups.";
+    answer.say(Weight::Effect, estate.has_only_availability_groups.then(|| sentence.to_owned()));
+}
+
+/// Says which node had lost its vote when the estate was read, if `start` follows that.
+pub(super) fn add_stated_vote(answer: &mut Answer, estate: &Estate, start: &World) {
+    if !estate.cluster.nodes.iter().any(|node| node.starts_without_vote) {
+        return;
+    }
+    let votes = quorum::assign_votes(estate, start, start.working_members()).votes;
+    let had_no_vote = |node: &NodeId| {
+        let stated = &estate.cluster.nodes[*node];
+        stated.starts_without_vote && stated.starts_up && stated.node_weight && !votes.nodes.contains(*node)
+    };
+    let sentences = estate.cluster.nodes.ids().filter(had_no_vote).map(|node| {
+        format!(
+            "{} had no vote when the cluster was read (DynamicWeight 0). Windows can give it to another node, \
+             for example after a restart.",
+            format_node(estate, node)
+        )
+    });
+    answer.say(Weight::Effect, sentences);
 }
 
 /// Says what to run for an export, and where. `nodes` are those that the missing facts are about, if any.

@@ -180,7 +180,10 @@ fn assign_votes_without_witness(estate: &Estate, world: &World, voters: NodeSet)
     }
     let lower_priority = cluster.lower_quorum_priority_node.filter(|_| cluster.windows.has_dynamic_witness());
     let configured_loser = lower_priority.filter(|node| voters.contains(*node));
-    let already_without_vote = voters.difference(world.votes.nodes);
+    let already_without_vote = match world.votes == Votes::default() {
+        true => voters.iter().filter(|node| cluster.nodes[*node].starts_without_vote).collect(),
+        false => voters.difference(world.votes.nodes),
+    };
     if let (None, 1, Some(node)) =
         (configured_loser, already_without_vote.len(), already_without_vote.iter().next())
     {

@@ -73,6 +73,8 @@ pub struct Replica {
     /// Whether the synchronization state was not imported, so that the default for the replica's mode is
     /// used.
     pub synchronization_state_is_unknown: bool,
+    /// The databases of the group that the replica has not joined when a scenario starts.
+    pub missing_databases: Vec<String>,
     /// The time that the replica needs to catch up with the primary; `None` is assumed to be zero
     /// (`ag:AG-08`).
     pub catch_up_time: Option<Millis>,

@@ -229,6 +229,9 @@ pub struct Node {
     pub number: u16,
     /// `NodeWeight`: whether the node has a vote (`wsfc:W-Q-03`).
     pub node_weight: bool,
+    /// Whether the node is known to have lost the tie break of dynamic quorum when the scenario starts, which
+    /// Windows shows as `DynamicWeight` 0 (`wsfc:W-Q-09`).
+    pub starts_without_vote: bool,
     /// An index for the subnet of the node's cluster address. Nodes with the same index share a subnet.
     pub subnet: u16,
     /// The name of the node's site, in lower case; always `None` before Windows Server 2016 (`wsfc:W-HB-03`,

@@ -90,6 +90,8 @@ pub struct Estate {
     pub stand_alone_sql: Option<SqlTarget>,
     /// The settings that could not be imported from the real cluster.
     pub unknown: Vec<UnknownFact>,
+    /// Whether the real cluster can have further roles, because the estate was read from SQL Server.
+    pub has_only_availability_groups: bool,
     /// The availability groups whose replicas the estate lists, in the order of their resource ids.
     pub availability_groups: Vec<AvailabilityGroup>,
     /// The replicas of all availability groups, sorted by group.

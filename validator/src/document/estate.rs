@@ -46,6 +46,9 @@ pub struct EstateDocument {
     /// "seed-strict". The latter expects `MsDtsServer` and the number 100, as in Microsoft's original
     /// procedure, whatever is installed. Default: the profile of `sql-server`.
     pub profile: Field<String>,
+    /// 1 if the estate was read from SQL Server, which shows no roles but availability groups. Answers then
+    /// say that they know no others. Default 0.
+    pub only_availability_groups: Field<super::values::Flag>,
     /// Cluster-wide properties.
     pub cluster: ClusterDocument,
     /// The quorum configuration and the witness.

@@ -30,6 +30,9 @@ pub struct ReplicaDocument {
     /// behind) or "NOT SYNCHRONIZING" (suspended until it is resumed). Default "SYNCHRONIZED"; if
     /// asynchronous, "SYNCHRONIZING".
     pub synchronization_state: Field<String>,
+    /// The databases of the group that this replica has not joined. With any, it is "NOT SYNCHRONIZING".
+    /// Default: none.
+    pub missing_databases: Vec<Located<String>>,
     /// How long the replica needs to catch up after its instance has started or data movement was resumed, in
     /// s. Default 0 (assumed).
     pub catch_up_time: Field<Quantity>,

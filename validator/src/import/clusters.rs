@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use petgraph::unionfind::UnionFind;
 
 use super::record::{ExportRecord, ObjectKind, ParsedExport};
+use super::views::member_node;
 use crate::words::names::{folded, same_name, short_computer_name};
 
 /// Removes the records of all clusters except `wanted`, which is the name of a cluster or of one of its
@@ -107,6 +108,7 @@ fn node_name_of(record: &ExportRecord) -> Option<&str> {
         ObjectKind::Group | ObjectKind::Resource | ObjectKind::SharedVolume => {
             record.get_text("ownernode").or(record.get_text("node"))
         }
+        ObjectKind::SqlRow => member_node(record),
         _ => None,
     }
     .map(short_computer_name)
@@ -154,7 +156,9 @@ impl NodesByCluster {
                         .any(|column| record.get_text(column) == Some("Cluster Group"))
                 });
             if let Some(key) = nodes.keys().next().filter(|_| nodes.len() > 1 || has_core_group) {
-                has_node_listing |= unfiltered().any(|record| record.infer_kind() == Some(ObjectKind::Node));
+                has_node_listing |= unfiltered().any(|record| {
+                    record.infer_kind() == Some(ObjectKind::Node) || member_node(record).is_some()
+                });
                 let names: Vec<&str> = nodes.values().take(2).copied().collect();
                 clusters
                     .entry(sets.find(index[key]))

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use super::implied::has_lost_its_vote;
 use super::inventory::{Inventory, InventoryObject};
 use super::notes::Notes;
 use super::record::ObjectKind;
@@ -73,11 +74,9 @@ pub(super) fn report_unhealthy_states(inventory: &Inventory, notes: &mut Notes) 
                 format!("node `{}` waits for a restart", node.name()),
             );
         }
-        if (node.number_fact("node-weight"), node.number_fact("DynamicWeight"), node.text_fact("State"))
-            == (Some(1), Some(0), Some("Up"))
-        {
+        if has_lost_its_vote(node) {
             notes.remarks.push(format!(
-                "dynamic quorum had taken the vote of `{}`; the simulation assigns the votes itself",
+                "dynamic quorum had taken the vote of `{}`; answers start from that, but the vote can move",
                 node.name()
             ));
         }

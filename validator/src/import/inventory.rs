@@ -7,6 +7,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::record::ObjectKind;
+use super::views::{ALL_LISTENERS_KNOWN_PROPERTY, MEMBER_STATE_PROPERTY};
 use crate::syntax::to_toml_string;
 use crate::words::names::{folded, same_name};
 
@@ -92,6 +93,11 @@ impl InventoryObject {
         self.facts.contains_key(key)
     }
 
+    /// Whether two values come from one line of an export.
+    pub(super) fn has_same_source(&self, key: &str, other: &str) -> bool {
+        self.facts.get(key).zip(self.facts.get(other)).is_some_and(|(one, other)| one.at == other.at)
+    }
+
     pub(super) fn is_shared_volume(&self) -> bool {
         self.number_fact(SHARED_VOLUME_MARKER_PROPERTY) == Some(1)
     }
@@ -120,13 +126,15 @@ impl InventoryObject {
 
 /// All cluster objects from the exports, sorted by name so that the order of files and rows can't affect the
 /// result.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(super) struct Inventory {
     objects: BTreeMap<(ObjectKind, Vec<String>), InventoryObject>,
     /// The kinds of object that some export lists, as opposed to only referring to them.
     pub(super) listed_object_kinds: BTreeSet<ObjectKind>,
     /// The kinds of object for which some export is known to list every one.
     pub(super) fully_listed_kinds: BTreeSet<ObjectKind>,
+    /// Whether one of the files comes from the query for replicas, even if that has failed.
+    pub(super) has_query_result: bool,
 }
 
 fn object_key(kind: ObjectKind, names: &[&str]) -> (ObjectKind, Vec<String>) {
@@ -146,6 +154,11 @@ impl Inventory {
             at: at.to_owned(),
             facts: BTreeMap::new(),
         })
+    }
+
+    /// Stores a value of an object, unless it has one.
+    pub(super) fn fill(&mut self, kind: ObjectKind, names: &[&str], key: &str, fact: Fact) {
+        self.get_or_insert(kind, names, &fact.at).facts.entry(key.to_owned()).or_insert(fact);
     }
 
     pub(super) fn get(&self, kind: ObjectKind, names: &[&str]) -> Option<&InventoryObject> {
@@ -214,6 +227,10 @@ impl Inventory {
                 .iter()
                 .map(|replica| folded(replica.parent_name()))
                 .collect(),
+            groups_with_all_listeners: (self.objects_of_kind(ObjectKind::AvailabilityGroup).iter())
+                .filter(|group| group.has_fact(ALL_LISTENERS_KNOWN_PROPERTY))
+                .map(|group| folded(group.name()))
+                .collect(),
             disks_with_all_volumes: self
                 .objects_of_kind(ObjectKind::Volume)
                 .iter()
@@ -235,9 +252,16 @@ impl Inventory {
                 || !coverage.is_fully_listed(listed_as, &names)
                 || self.get(old.kind, &names).is_some()
             {
-                let facts = &mut self.get_or_insert(old.kind, &names, &old.at).facts;
+                let object = self.get_or_insert(old.kind, &names, &old.at);
+                // SQL Server shows a paused node as UP.
+                if old.text_fact("State") == Some("Paused")
+                    && object.text_fact("State") == Some("Up")
+                    && object.has_same_source("State", MEMBER_STATE_PROPERTY)
+                {
+                    object.facts.remove("State");
+                }
                 for (key, fact) in &old.facts {
-                    facts.entry(key.clone()).or_insert_with(|| fact.clone());
+                    object.facts.entry(key.clone()).or_insert_with(|| fact.clone());
                 }
             }
         }
@@ -256,6 +280,7 @@ pub(super) struct ExportCoverage {
     disks_with_all_volumes: BTreeSet<String>,
     /// The lowercase names of the availability groups whose replicas an export lists.
     groups_with_all_replicas: BTreeSet<String>,
+    groups_with_all_listeners: BTreeSet<String>,
 }
 
 impl ExportCoverage {
@@ -277,6 +302,9 @@ impl ExportCoverage {
                 self.fully_listed_kinds.contains(&kind) && has_parent_in(&self.disks_with_all_volumes)
             }
             ObjectKind::Replica => has_parent_in(&self.groups_with_all_replicas),
+            ObjectKind::Listener | ObjectKind::ListenerAddress => {
+                has_parent_in(&self.groups_with_all_listeners)
+            }
             // A node's file has only the accounts that its own services use.
             ObjectKind::Account => false,
             _ => self.fully_listed_kinds.contains(&kind),

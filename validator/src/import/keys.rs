@@ -36,7 +36,7 @@ use ValueSyntax::*;
 /// Windows properties that are not estate keys but are used to derive some. The names are separated by
 /// spaces, and `column=Name` stores a property under another name.
 const PROPERTIES_WITHOUT_ESTATE_KEY: &[(ObjectKind, ValueSyntax, &str)] = &[
-    (ObjectKind::Cluster, Number, "ClusterFunctionalLevel"),
+    (ObjectKind::Cluster, Number, "ClusterFunctionalLevel WitnessDynamicWeight"),
     (ObjectKind::Cluster, Text, "Domain BuildNumber QuorumType"),
     (ObjectKind::Cluster, ObjectName(ObjectKind::Resource), "QuorumResource ClusterNameResource"),
     (ObjectKind::Node, Number, "DynamicWeight"),

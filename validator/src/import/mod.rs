@@ -1,14 +1,16 @@
 //! Converts the exports of a real cluster into an estate. The entry point is [`import`].
 //!
-//! `read` parses each format into records, `merge` combines them into one inventory, `estate` writes the
-//! files, and `folder` merges those with the user's earlier edits.
+//! `read` parses each format into records, `merge` combines them into one inventory, `implied` adds what
+//! follows from that, `estate` writes the files, and `folder` merges those with the user's earlier edits.
 
 mod archive;
 mod clusters;
+mod databases;
 mod estate;
 mod failovers;
 mod folder;
 mod health;
+mod implied;
 mod inventory;
 mod keys;
 mod leftovers;
@@ -22,6 +24,7 @@ mod replicas;
 mod report;
 mod states;
 mod update;
+mod views;
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -43,12 +46,15 @@ use record::{ObjectKind, ParsedExport};
 /// The text of `collect.ps1`, the PowerShell script that exports the settings of a cluster.
 pub const EXPORT_SCRIPT_TEXT: &str = include_str!("collect.ps1");
 
-/// The T-SQL query that lists the replicas of availability groups.
+/// The T-SQL query that lists availability groups with their replicas, and the cluster as SQL Server sees it.
 pub const REPLICA_QUERY: &str = include_str!("query.sql");
 
 /// The largest numbers of objects that an import accepts, far above any real cluster. Some steps take time
 /// proportional to nodes times other objects.
-const OBJECT_COUNT_LIMITS: [(ObjectKind, &str, usize); 3] = [
+const OBJECT_COUNT_LIMITS: [(ObjectKind, &str, usize); 6] = [
+    (ObjectKind::AvailabilityGroup, "availability groups", 1_000),
+    (ObjectKind::ListenerAddress, "addresses of listeners", 4_000),
+    (ObjectKind::Network, "networks", 4_000),
     (ObjectKind::Node, "nodes", 256),
     (ObjectKind::File, "configuration files and folders", 1_000),
     (ObjectKind::Resource, "resources", 60_000),
@@ -163,6 +169,12 @@ pub fn import(
     let mut exports = read_exports(files, names, &mut history, &mut notes)?;
     clusters::select_cluster(&mut exports, options.cluster.as_deref()).map_err(ImportError::Refused)?;
     exports.sort_by_key(|export| Reverse(export.export_time));
+    let is_recognized = exports.iter().any(|export| export.has_known_format);
+    let formats = exports.iter().map(|export| (export.name.clone(), export.format)).collect();
+    let other_nodes: Vec<_> =
+        exports.iter_mut().flat_map(|export| std::mem::take(&mut export.other_nodes)).collect();
+    exports.extend(other_nodes);
+    exports.sort_by_key(|export| Reverse(export.export_time));
     let last = LastImport::load(read_output_file).map_err(ImportError::Refused)?;
     let name_index = names::ObjectNameIndex::new(&exports, &last.names);
     let mut inventory = merge::merge_exports(&exports, &name_index, options.node.as_deref(), &mut notes);
@@ -177,12 +189,10 @@ pub fn import(
     last.require_same_cluster(&inventory, read_output_file).map_err(ImportError::Refused)?;
     last.add_previous_facts(&mut inventory, &mut notes);
     let cluster = inventory.cluster_name().map(str::to_owned);
-    if let Some((_, noun, limit)) =
-        OBJECT_COUNT_LIMITS.iter().find(|(kind, _, limit)| inventory.objects_of_kind(*kind).len() > *limit)
-    {
-        return Err(ImportError::Refused(format!("the files have more than {limit} {noun}")));
-    }
+    check_counts(&inventory)?;
     failovers::add_measured_times(&history, &mut inventory, &mut notes);
+    let (stated, inventory) = (&inventory, implied::complete(&inventory, &mut notes));
+    check_counts(&inventory)?;
     let counts =
         [ObjectKind::Node, ObjectKind::Group, ObjectKind::Resource, ObjectKind::Account].map(|kind| {
             let is_written = |object: &&&InventoryObject| {
@@ -210,13 +220,11 @@ pub fn import(
         || has_only_accounts
         || read_output_file(ESTATE_FILE_NAME).map_err(ImportError::Refused)?.is_some()
     {
-        last.merge_user_edits(&mut files, &inventory, name_index, read_output_file, &mut notes)
+        last.merge_user_edits(&mut files, stated, name_index, read_output_file, &mut notes)
             .map_err(ImportError::Refused)?;
     } else {
         files.0.clear();
     }
-    let is_recognized = exports.iter().any(|export| export.has_known_format);
-    let formats = exports.into_iter().map(|export| (export.name, export.format)).collect();
     let nodes =
         inventory.objects_of_kind(ObjectKind::Node).iter().map(|node| node.name().to_owned()).collect();
     Ok(Imported {
@@ -232,6 +240,16 @@ pub fn import(
         is_recognized,
         has_only_accounts,
     })
+}
+
+fn check_counts(inventory: &Inventory) -> Result<(), ImportError> {
+    match OBJECT_COUNT_LIMITS.iter().find(|(kind, _, limit)| inventory.objects_of_kind(*kind).len() > *limit)
+    {
+        Some((_, noun, limit)) => {
+            Err(ImportError::Refused(format!("the files have more than {limit} {noun}")))
+        }
+        None => Ok(()),
+    }
 }
 
 /// Whether the exports say enough about a cluster to generate an estate. A log, or a node's registry export

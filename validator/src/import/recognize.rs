@@ -4,10 +4,11 @@
 use super::keys;
 use super::record::{ExportRecord, ObjectKind, lowercase_alphanumerics};
 use super::states::is_valid_state_for;
+use super::views::View;
 use crate::words::names::short_computer_name;
 
 /// Properties that only the output of `Get-Cluster` has, and not that for nodes, roles or resources.
-const COLUMNS_UNIQUE_TO_GET_CLUSTER: [&str; 9] = [
+const COLUMNS_UNIQUE_TO_GET_CLUSTER: [&str; 10] = [
     "quorumresource",
     "quorumtype",
     "samesubnetdelay",
@@ -15,6 +16,7 @@ const COLUMNS_UNIQUE_TO_GET_CLUSTER: [&str; 9] = [
     "crosssubnetdelay",
     "crosssubnetthreshold",
     "dynamicquorum",
+    "dynamicquorumenabled",
     "witnessdynamicweight",
     "clusterfunctionallevel",
 ];
@@ -45,7 +47,7 @@ impl ExportRecord {
     /// Returns the name of the cluster that the record describes or belongs to.
     pub(super) fn cluster_name(&self) -> Option<&str> {
         let kind = self.infer_kind().filter(|kind| *kind != ObjectKind::Other)?;
-        self.get_text("cluster")
+        self.sql_value(&["cluster"])
             .or_else(|| self.get_text("name").filter(|_| kind == ObjectKind::Cluster))
             .or(self.cluster_argument.as_deref())
             .map(short_computer_name)
@@ -87,6 +89,7 @@ impl ExportRecord {
             {
                 ObjectKind::Replica
             }
+            () if View::of(self).is_some() => ObjectKind::SqlRow,
             () if self.has_all_columns(&["object", "ownernodes"]) => self
                 .command_output_kind_among(&[ObjectKind::PreferredOwners, ObjectKind::PossibleOwners])
                 .unwrap_or(ObjectKind::Owners),
@@ -119,7 +122,15 @@ impl ExportRecord {
                 .command_output_kind_among(&[ObjectKind::Resource, ObjectKind::Other])
                 .unwrap_or(ObjectKind::Group),
             () if self.has_any_column(&["parentname"]) => ObjectKind::FaultDomain,
-            () if self.has_any_column(&["nodeweight", "dynamicweight", "drainstatus"]) => ObjectKind::Node,
+            () if self.has_any_column(&[
+                "nodeweight",
+                "dynamicweight",
+                "drainstatus",
+                "nodehighestversion",
+            ]) =>
+            {
+                ObjectKind::Node
+            }
             () if self.has_valid_state_for(ObjectKind::Node)
                 && (self.get_text("type") == Some("Node")
                     || is_numbered && self.command_output_kind != Some(ObjectKind::Other)) =>

@@ -45,6 +45,13 @@ pub(super) enum ObjectKind {
     Other,
     /// A Cluster Shared Volume, which the import treats as a resource.
     SharedVolume,
+    /// A row of one of SQL Server's views, other than one about a replica.
+    SqlRow,
+    /// An instance of SQL Server, by its server name.
+    Instance,
+    /// A listener, as SQL Server describes it.
+    Listener,
+    ListenerAddress,
 }
 
 impl ObjectKind {
@@ -52,7 +59,7 @@ impl ObjectKind {
     /// `collect.ps1` output or of `cluster.log`.
     pub(super) fn from_name(name: &str) -> Option<ObjectKind> {
         let name = lowercase_alphanumerics(name.rsplit('.').next().unwrap_or(name));
-        let noun = name.trim_start_matches("get").trim_start_matches("ms");
+        let noun = name.trim_start_matches("get").trim_start_matches("ms").trim_start_matches("dbawsfc");
         Some(
             match noun
                 .strip_prefix("cluster")
@@ -203,6 +210,11 @@ impl ExportRecord {
             _ => None,
         }
     }
+
+    /// Returns the value of the first of these columns that the record has, unless it is NULL.
+    pub(super) fn sql_value(&self, columns: &[&str]) -> Option<&str> {
+        columns.iter().find_map(|column| self.get_text(column)).map(str::trim).filter(|text| *text != "NULL")
+    }
 }
 
 /// Keeps only the letters and digits of a text, in lower case.
@@ -313,6 +325,10 @@ pub(super) struct ParsedExport {
     pub(super) unreadable_row_lines: Vec<usize>,
     /// The line and the object kind of the table or list in which the file ends too early, if any.
     pub(super) truncated_listing: Option<(usize, ObjectKind)>,
+    /// Whether the file has an error or an empty result in place of a result of the query.
+    pub(super) has_failed_query: bool,
+    /// The settings that `collect.ps1 -All` has read from other nodes, each as if it were a file of its own.
+    pub(super) other_nodes: Vec<ParsedExport>,
 }
 
 impl ParsedExport {
@@ -332,6 +348,7 @@ impl ParsedExport {
         self.skipped_overflow_count += other.skipped_overflow_count;
         self.unreadable_row_lines.extend(other.unreadable_row_lines);
         self.truncated_listing = other.truncated_listing;
+        self.has_failed_query |= other.has_failed_query;
     }
 
     pub(super) fn push_skipped_item(&mut self, line: usize, what: impl Into<String>) {

@@ -8,10 +8,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::model::availability_group::{AvailabilityMode, FailoverMode, SynchronizationState};
 use jiff::civil::DateTime;
 
+use super::databases::{ReplicaHealth, ReplicaRows};
 use super::inventory::{Fact, FactValue, Inventory};
 use super::keys::parse_number;
 use super::notes::Notes;
 use super::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue, lowercase_alphanumerics};
+use super::views::{ADDED_BY_SCRIPT, SCRIPT_MARKER, View};
 use crate::words::names::folded;
 
 /// The names of the imported properties that hold a replica's availability mode and failover mode, as spelled
@@ -45,6 +47,8 @@ struct InstanceQueryResult<'a> {
     rows_by_replica: BTreeMap<String, Vec<ReplicaRow<'a>>>,
     /// The lowercase replica and database names of the rows so far, to detect where the next result begins.
     seen_replica_databases: BTreeSet<(String, String)>,
+    /// Whether the file has lost rows.
+    is_partial: bool,
 }
 
 /// Parses a keyword in its T-SQL or PowerShell spelling.
@@ -52,61 +56,29 @@ pub(super) fn parse_keyword<T: Copy>(text: &str, named: &[(&'static str, T)]) ->
     named.iter().copied().find(|(name, _)| lowercase_alphanumerics(name) == lowercase_alphanumerics(text))
 }
 
-/// Returns the value of the first of these columns that a record has, unless it is NULL.
-fn value_of_first_present_column<'a>(record: &'a ExportRecord, columns: &[&str]) -> Option<&'a str> {
-    columns.iter().find_map(|column| record.get_text(column)).map(str::trim).filter(|text| *text != "NULL")
-}
-
 impl<'a> ReplicaRow<'a> {
     fn availability_and_failover_mode(&self) -> [Option<&'a str>; 2] {
         [["availabilitymodedesc", "availabilitymode"], ["failovermodedesc", "failovermode"]]
-            .map(|columns| value_of_first_present_column(self.record, &columns))
+            .map(|columns| self.record.sql_value(&columns))
     }
 
     fn is_primary(&self) -> bool {
-        value_of_first_present_column(self.record, &["roledesc", "role"])
+        self.record
+            .sql_value(&["roledesc", "role"])
             .is_some_and(|role| lowercase_alphanumerics(role) == "primary")
     }
 
     fn database(&self) -> Option<&'a str> {
-        value_of_first_present_column(self.record, &["databasename"])
+        self.record.sql_value(&["databasename"])
     }
 
     fn last_commit(&self) -> Option<DateTime> {
         // A spreadsheet rewrites the time, and drops its seconds.
-        value_of_first_present_column(self.record, &["lastcommit"])
+        self.record
+            .sql_value(&["lastcommit"])
             .filter(|text| text.len() >= "2000-01-01T00:00:00".len())?
             .parse()
             .ok()
-    }
-
-    fn reported_synchronization_state(&self) -> Option<SynchronizationState> {
-        match lowercase_alphanumerics(value_of_first_present_column(
-            self.record,
-            &["synchronizationstatedesc", "rollupsynchronizationstate"],
-        )?)
-        .as_str()
-        {
-            "reverting" | "initializing" => Some(SynchronizationState::NotSynchronizing),
-            state => parse_keyword(state, SynchronizationState::NAMED).map(|(_, state)| state),
-        }
-    }
-
-    /// Returns a database's synchronization state. If the row has none, derives it from the failover
-    /// readiness of a synchronous replica, which any instance reports.
-    fn synchronization_state(&self) -> Option<SynchronizationState> {
-        self.reported_synchronization_state().or_else(|| {
-            let (_, mode) =
-                parse_keyword(self.availability_and_failover_mode()[0]?, AvailabilityMode::NAMED)?;
-            let is_ready =
-                parse_number(value_of_first_present_column(self.record, &["isfailoverready"])?)? != 0;
-            let state = if is_ready {
-                SynchronizationState::Synchronized
-            } else {
-                SynchronizationState::Synchronizing
-            };
-            (mode == AvailabilityMode::SynchronousCommit).then_some(state)
-        })
     }
 }
 
@@ -133,9 +105,10 @@ impl<'a> InstanceQueryResult<'a> {
             availability.and_then(|mode| parse_keyword(mode, AvailabilityMode::NAMED)).is_some()
                 && failover.and_then(|mode| parse_keyword(mode, FailoverMode::NAMED)).is_some()
         };
-        if value_of_first_present_column(first, &["isdistributed"]).and_then(parse_number) == Some(1) {
+        if first.sql_value(&["isdistributed"]).and_then(parse_number) == Some(1) {
             Some("it is a distributed availability group, which callboard does not simulate")
-        } else if value_of_first_present_column(first, &["clustertypedesc"])
+        } else if first
+            .sql_value(&["clustertypedesc"])
             .is_some_and(|kind| lowercase_alphanumerics(kind) != "wsfc")
         {
             Some("it is not managed by a Windows failover cluster")
@@ -152,17 +125,35 @@ impl<'a> InstanceQueryResult<'a> {
         }
     }
 
-    /// Returns the synchronization state of a replica's least synchronized database. `None` if a missing row
-    /// or state could hide one that is not SYNCHRONIZED.
-    fn worst_synchronization_state(&self, rows: &[ReplicaRow<'_>]) -> Option<SynchronizationState> {
-        let is_in =
-            |state: &SynchronizationState| rows.iter().any(|row| row.synchronization_state() == Some(*state));
-        let is_whole = || {
-            self.rows_by_replica.values().all(|other| other.len() <= rows.len())
-                && rows.iter().all(|row| row.synchronization_state().is_some())
-        };
-        let behind = [SynchronizationState::NotSynchronizing, SynchronizationState::Synchronizing];
-        behind.into_iter().find(is_in).or_else(|| is_whole().then_some(SynchronizationState::Synchronized))
+    fn is_scripted(&self) -> bool {
+        self.first_row().record.get(SCRIPT_MARKER).is_some()
+    }
+
+    /// Returns the databases of the group by their lowercase names.
+    fn databases(&self) -> BTreeMap<String, &'a str> {
+        self.rows().filter_map(ReplicaRow::database).map(|name| (folded(name), name)).collect()
+    }
+
+    /// Returns the databases of the group that these rows of one replica lack.
+    fn absent_databases(&self, rows: &[ReplicaRow<'a>]) -> Vec<&'a str> {
+        let mut all = self.databases();
+        for name in rows.iter().filter_map(ReplicaRow::database) {
+            all.remove(&folded(name));
+        }
+        all.into_values().collect()
+    }
+
+    fn rows_of<'v>(&'v self, rows: &'v [ReplicaRow<'a>]) -> ReplicaRows<'v> {
+        let primary = self.primary_rows();
+        ReplicaRows {
+            rows: rows.iter().map(|row| (row.record, row.file_and_line.as_str(), row.database())).collect(),
+            absent: self.absent_databases(rows),
+            // The primary has every database, so a file in which it lacks one is incomplete.
+            is_partial: self.is_partial
+                || primary.is_some_and(|rows| !self.absent_databases(rows).is_empty()),
+            is_primary: rows[0].is_primary(),
+            is_from_primary: primary.is_some(),
+        }
     }
 
     /// Returns how many seconds a replica's slowest database is behind the primary, if all commit times are
@@ -184,7 +175,17 @@ pub(super) fn add_availability_groups(
     inventory: &mut Inventory,
     notes: &mut Notes,
 ) {
+    let databases = listed_databases(exports);
     for mut views in results_by_availability_group(exports, notes).into_values() {
+        inventory.has_query_result |= !views.iter().all(InstanceQueryResult::is_scripted);
+        if views.iter().all(|view| view.first_row().record.get_text(SCRIPT_MARKER) == Some(ADDED_BY_SCRIPT)) {
+            let text = format!(
+                "the script adds replicas to `{}`, and no file has the others; add its CREATE AVAILABILITY GROUP",
+                views[0].availability_group
+            );
+            notes.push_finding(&views[0].first_row().file_and_line, text);
+            continue;
+        }
         views.retain(|view| {
             let finding = |why: &str| {
                 format!("the replicas of `{}` are not imported from here: {why}", view.availability_group)
@@ -193,9 +194,14 @@ pub(super) fn add_availability_groups(
                 .inspect(|why| notes.push_finding(&view.first_row().file_and_line, finding(why)))
                 .is_none()
         });
+        // A script says how the group was made, and a result how it is.
+        if !views.iter().all(InstanceQueryResult::is_scripted) {
+            views.retain(|view| !view.is_scripted());
+        }
         views.sort_by_key(|view| view.primary_rows().is_none());
         if !views.is_empty() {
             add_availability_group(&views, inventory);
+            add_states(&views, &databases, inventory, notes);
             report_conflicting_results(&views, notes);
         }
     }
@@ -215,9 +221,7 @@ fn results_by_availability_group<'a>(
                 Some(_) => ["name", "replicaservername"],
                 None => ["availabilitygroup", "name"],
             };
-            let [Some(group), Some(replica)] =
-                columns.map(|column| value_of_first_present_column(record, &[column]))
-            else {
+            let [Some(group), Some(replica)] = columns.map(|column| record.sql_value(&[column])) else {
                 let is_cut =
                     columns.iter().any(|column| record.get(column) == Some(&PropertyValue::Unreadable));
                 let why = if is_cut { "is cut" } else { "is missing" };
@@ -242,6 +246,7 @@ fn results_by_availability_group<'a>(
                     availability_group: group,
                     rows_by_replica: BTreeMap::new(),
                     seen_replica_databases: BTreeSet::new(),
+                    is_partial: !export.unreadable_row_lines.is_empty() || export.truncated_listing.is_some(),
                 });
             }
             let view = views.last_mut().expect("the first row of a file begins a view");
@@ -257,25 +262,23 @@ fn results_by_availability_group<'a>(
 fn add_availability_group(views: &[InstanceQueryResult<'_>], inventory: &mut Inventory) {
     let group = views[0].availability_group;
     let mut put = |kind, names: &[&str], key: &str, value, at: &str| {
-        let fact = Fact { value, at: at.to_owned() };
-        inventory.get_or_insert(kind, names, at).facts.entry(key.to_owned()).or_insert(fact);
+        inventory.fill(kind, names, key, Fact { value, at: at.to_owned() });
     };
     for view in views {
         let ReplicaRow { record, file_and_line: at, .. } = view.first_row();
         let mut set_group_fact =
             |key: &str, value| put(ObjectKind::AvailabilityGroup, &[group], key, value, at);
         for key in AVAILABILITY_GROUP_KEYS {
-            value_of_first_present_column(record, &[&lowercase_alphanumerics(key)])
+            record
+                .sql_value(&[&lowercase_alphanumerics(key)])
                 .and_then(parse_number)
                 .into_iter()
                 .for_each(|value| set_group_fact(key, FactValue::Number(value)));
         }
         if record.get("databasename").is_some() {
-            let databases: BTreeMap<String, &str> =
-                view.rows().filter_map(ReplicaRow::database).map(|name| (folded(name), name)).collect();
             set_group_fact(
                 "databases",
-                FactValue::List(databases.into_values().map(str::to_owned).collect()),
+                FactValue::List(view.databases().into_values().map(str::to_owned).collect()),
             );
         }
         set_group_fact(
@@ -285,7 +288,7 @@ fn add_availability_group(views: &[InstanceQueryResult<'_>], inventory: &mut Inv
     }
     let replicas: BTreeSet<&String> = views.iter().flat_map(|view| view.rows_by_replica.keys()).collect();
     for replica in replicas {
-        let mut results_with_replica: Vec<(&InstanceQueryResult<'_>, &[ReplicaRow<'_>])> = views
+        let results_with_replica: Vec<(&InstanceQueryResult<'_>, &[ReplicaRow<'_>])> = views
             .iter()
             .filter_map(|view| Some((view, view.rows_by_replica.get(replica)?.as_slice())))
             .collect();
@@ -299,31 +302,76 @@ fn add_availability_group(views: &[InstanceQueryResult<'_>], inventory: &mut Inv
                     set_replica_fact(key, FactValue::from_text(mode.unwrap_or_default()), row);
                 },
             );
-            if let Some(timeout) =
-                value_of_first_present_column(row.record, &["sessiontimeout"]).and_then(parse_number)
-            {
+            if let Some(timeout) = row.record.sql_value(&["sessiontimeout"]).and_then(parse_number) {
                 set_replica_fact("session-timeout", FactValue::Number(timeout), row);
             }
         }
-        results_with_replica
-            .sort_by_key(|(_, rows)| rows.iter().all(|row| row.reported_synchronization_state().is_none()));
-        let Some((state, row)) = results_with_replica
-            .iter()
-            .find_map(|(view, rows)| Some((view.worst_synchronization_state(rows)?, &rows[0])))
-        else {
-            continue;
-        };
-        let word = SynchronizationState::NAMED
-            .iter()
-            .find(|(_, known)| *known == state)
-            .map_or("", |(word, _)| word);
-        set_replica_fact("synchronization-state", FactValue::from_text(word), row);
-        let is_behind = state != SynchronizationState::Synchronized && !row.is_primary();
-        let lag = results_with_replica
-            .iter()
-            .find_map(|(view, rows)| view.max_lag_seconds(rows))
-            .filter(|_| is_behind);
-        set_replica_fact("estimated-data-loss", lag.map_or(FactValue::LeftOut, FactValue::Number), row);
+    }
+}
+
+/// The rows of `Get-DbaAgDatabase` with their places, by the lowercase names of group and replica.
+type ListedDatabases<'a> = BTreeMap<(String, String), Vec<(&'a ExportRecord, String)>>;
+
+fn listed_databases(exports: &[ParsedExport]) -> ListedDatabases<'_> {
+    let mut all = ListedDatabases::new();
+    for export in exports {
+        for record in export.records.iter().filter(|record| View::of(record) == Some(View::DbaDatabase)) {
+            if let [Some(group), Some(server)] =
+                ["availabilitygroup", "sqlinstance"].map(|column| record.sql_value(&[column]))
+            {
+                let at = format!("{}:{}", export.name, record.line);
+                all.entry((folded(group), folded(server))).or_default().push((record, at));
+            }
+        }
+    }
+    all
+}
+
+/// Adds the state of each replica, which is the worst that any result gives for one of its databases.
+fn add_states(
+    views: &[InstanceQueryResult<'_>],
+    listed: &ListedDatabases<'_>,
+    inventory: &mut Inventory,
+    notes: &mut Notes,
+) {
+    let group = views[0].availability_group;
+    let replicas: BTreeSet<&String> = views.iter().flat_map(|view| view.rows_by_replica.keys()).collect();
+    for replica in replicas {
+        let mut results: Vec<_> =
+            views.iter().filter_map(|view| Some((view, view.rows_by_replica.get(replica)?))).collect();
+        let first = &results[0].1[0];
+        // A secondary can't judge the primary.
+        results.truncate(if first.is_primary() { 1 } else { usize::MAX });
+        let mut health = ReplicaHealth::default();
+        results.iter().for_each(|(view, rows)| health.add(&view.rows_of(rows)));
+        if let Some(rows) = listed.get(&(folded(group), replica.clone())) {
+            let rows =
+                rows.iter().map(|(record, at)| (*record, at.as_str(), record.sql_value(&["name"]))).collect();
+            let is_primary = first.is_primary();
+            health.add(&ReplicaRows {
+                rows,
+                absent: Vec::new(),
+                is_partial: true,
+                is_primary,
+                is_from_primary: false,
+            });
+        }
+        health.report(group, first.replica, notes);
+        let Some(state) = health.state else { continue };
+        let is_behind = state != SynchronizationState::Synchronized && !first.is_primary();
+        let lag = results.iter().find_map(|(view, rows)| view.max_lag_seconds(rows)).filter(|_| is_behind);
+        for (key, value) in [
+            ("synchronization-state", FactValue::from_text(state.name())),
+            ("estimated-data-loss", lag.map_or(FactValue::LeftOut, FactValue::Number)),
+            ("missing-databases", FactValue::List(health.missing_databases())),
+        ] {
+            inventory.fill(
+                ObjectKind::Replica,
+                &[group, first.replica],
+                key,
+                Fact { value, at: first.file_and_line.clone() },
+            );
+        }
     }
 }
 
@@ -332,7 +380,7 @@ fn report_conflicting_results(views: &[InstanceQueryResult<'_>], notes: &mut Not
     let modes = |row: &ReplicaRow<'_>| {
         row.availability_and_failover_mode().map(|mode| mode.map(lowercase_alphanumerics))
     };
-    for view in &views[1..] {
+    for view in views[1..].iter().filter(|view| !view.is_scripted()) {
         for (replica, rows) in &view.rows_by_replica {
             let (row, other) = (&rows[0], best.rows_by_replica.get(replica).map(|rows| &rows[0]));
             let difference = match other {

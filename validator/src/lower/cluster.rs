@@ -326,6 +326,7 @@ impl Lowering<'_, '_> {
                 name: facts.name.value.clone(),
                 number: facts.number,
                 node_weight: self.is_flag_key_enabled(Key::NodeWeight, &document.node_weight),
+                starts_without_vote: document.dynamic_weight.value().is_some_and(|vote| !vote.0),
                 subnet: intern_subnet(&mut subnets, document.subnet.text().unwrap_or("")),
                 site: self.parse_site_name(Key::NodeSite, &document.site),
                 capacity: survey.capacity_of(index),

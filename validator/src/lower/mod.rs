@@ -301,6 +301,12 @@ impl Lowering<'_, '_> {
             rates: Rates::default(),
             stand_alone_sql: self.lower_stand_alone_sql_target(&msdb),
             unknown: self.lower_unknown_facts(),
+            has_only_availability_groups: self
+                .survey
+                .document
+                .only_availability_groups
+                .value()
+                .is_some_and(|only| only.0),
             availability_groups: Vec::new(),
             replicas: IdVec::new(),
             listeners: Vec::new(),

@@ -158,6 +158,7 @@ impl Lowering<'_, '_> {
             session_timeout,
             synchronization_state: facts.synchronization_state,
             synchronization_state_is_unknown: facts.is_sync_state_unknown,
+            missing_databases: document.missing_databases.iter().map(|name| name.value.clone()).collect(),
             catch_up_time: self.duration_if_set(Key::CatchUpTime, &document.catch_up_time),
             estimated_data_loss: self.duration_if_set(Key::EstimatedDataLoss, &document.estimated_data_loss),
             account: facts.service_account.as_ref().map(|account| account.value.clone()),

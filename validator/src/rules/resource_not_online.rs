@@ -33,19 +33,20 @@ fn check_resources_online(survey: &Survey, findings: &mut Findings<'_>) {
         .filter(|one| one.synchronization_state == SynchronizationState::NotSynchronizing)
     {
         let group = &survey.resources[replica.availability_group].name.value;
-        let message = format!(
-            "replica `{}` of `{group}` is NOT SYNCHRONIZING, so it gets no changes",
-            replica.name.value
+        let (document, name) = (&survey.document.replica[replica.document_index].value, &replica.name.value);
+        if let [first, others @ ..] = &document.missing_databases[..] {
+            let more = if others.is_empty() { String::new() } else { format!(" and {} more", others.len()) };
+            let message =
+                format!("replica `{name}` of `{group}` has not joined the database `{}`{more}", first.value);
+            findings
+                .report(group, first.place, message)
+                .help("seed or restore each database there, and join it to the group");
+            continue;
+        }
+        let message = format!("replica `{name}` of `{group}` is NOT SYNCHRONIZING, so it gets no changes");
+        findings.report(group, document.synchronization_state.place(), message).help(
+            "check that its instance runs and is connected, then resume data movement for each database",
         );
-        findings
-            .report(
-                group,
-                survey.document.replica[replica.document_index].value.synchronization_state.place(),
-                message,
-            )
-            .help(
-                "check that its instance runs and is connected, then resume data movement for each database",
-            );
     }
 }
 

@@ -205,6 +205,11 @@ impl Survey {
         let availability = parse_sql_keyword(reader, &document.availability_mode, AvailabilityMode::NAMED);
         let failover = parse_sql_keyword(reader, &document.failover_mode, FailoverMode::NAMED);
         let stated = parse_sql_keyword(reader, &document.synchronization_state, SynchronizationState::NAMED);
+        let stated = if document.missing_databases.is_empty() {
+            stated
+        } else {
+            Some(SynchronizationState::NotSynchronizing)
+        };
         let modes = ReplicaModes { availability_mode: availability?, failover_mode: failover? };
         let default_state = match modes.is_synchronous() {
             true => SynchronizationState::Synchronized,

@@ -5,7 +5,8 @@ function Invoke-Command {
     [CmdletBinding(DefaultParameterSetName = 'Here')]
     param(
         [Parameter(Position = 0, Mandatory, ParameterSetName = 'There')] [Alias('Cn')] [string[]] $ComputerName,
-        [Parameter(Position = 0, Mandatory, ParameterSetName = 'Here')] [Parameter(Position = 1, Mandatory, ParameterSetName = 'There')] [scriptblock] $ScriptBlock,
+        [Parameter(Position = 0, Mandatory, ParameterSetName = 'Here')] [Parameter(Position = 1, ParameterSetName = 'There')] [scriptblock] $ScriptBlock,
+        [Parameter(ParameterSetName = 'There')] [string] $FilePath,
         [Alias('Args')] [object[]] $ArgumentList = @(),
         [Parameter(ValueFromPipeline, ParameterSetName = 'Here')] $InputObject,
         [Parameter(ParameterSetName = 'Here')] [switch] $NoNewScope,
@@ -14,6 +15,8 @@ function Invoke-Command {
         [Parameter(ParameterSetName = 'There')] [switch] $HideComputerName
     )
     if ($PSCmdlet.ParameterSetName -eq 'Here') { return Microsoft.PowerShell.Core\Invoke-Command @PSBoundParameters }
+    if ($FilePath) { $ScriptBlock = [scriptblock]::Create((Get-Content -Raw -LiteralPath $FilePath -ErrorAction Stop)) }
+    if (-not $ScriptBlock) { throw 'Invoke-Command needs -ScriptBlock or -FilePath.' }
     $block = Get-RemoteBlock $ScriptBlock $PSCmdlet
     $here = $Session::Node
     foreach ($computer in $ComputerName) {

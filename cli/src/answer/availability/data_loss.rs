@@ -97,7 +97,7 @@ pub(in crate::answer) fn no_loss_sentence(estate: &Estate, effects: &RunEffects)
 /// Lists the facts about data loss that the estate does not state.
 pub(in crate::answer) fn describe_missing_facts(estate: &Estate, effects: &RunEffects) -> Vec<Unknown> {
     let effects = &effects.availability_group_effects;
-    let about = |topic, wanted: fn(&Failover) -> bool, [before, after]: [&str; 2]| {
+    let about = |topic, wanted: &dyn Fn(&Failover) -> bool, [before, after]: [&str; 2]| {
         let failovers = effects.failovers.iter().filter(|failover| wanted(failover));
         let names: BTreeSet<String> =
             failovers.map(|failover| quoted_group_name(estate, failover.availability_group)).collect();
@@ -109,9 +109,12 @@ pub(in crate::answer) fn describe_missing_facts(estate: &Estate, effects: &RunEf
         true => (Topic::DataLoss, ["whether the failover of", "loses data, as no replicas are stated"]),
         false => (Topic::FailoverTargets, ["where", "may fail over to, and whether that loses data"]),
     };
-    let is_unmeasured = |one: &Failover| one.data_loss == DataLoss::Possible { estimate: None };
-    let unmeasured = about(Topic::DataAtRisk, is_unmeasured, ["how much data of", "is at risk"]);
-    about(topic, |one| one.replica.is_none(), words).into_iter().chain(unmeasured).collect()
+    // No query measures the lag of a database that is not there.
+    let is_unmeasured = |one: &Failover| {
+        one.data_loss == DataLoss::Possible { estimate: None } && missing_databases(estate, one).is_empty()
+    };
+    let unmeasured = about(Topic::DataAtRisk, &is_unmeasured, ["how much data of", "is at risk"]);
+    about(topic, &|one| one.replica.is_none(), words).into_iter().chain(unmeasured).collect()
 }
 
 /// Describes a data loss in a few words, for a table cell.
@@ -134,8 +137,19 @@ fn database_names(estate: &Estate, failover: &Failover) -> String {
     }
 }
 
+fn missing_databases<'a>(estate: &'a Estate, failover: &Failover) -> &'a [String] {
+    failover.replica.map_or(&[], |one| &estate.replicas[one].missing_databases)
+}
+
 /// Describes why and how far the new primary lags behind, such as "is asynchronous".
 fn describe_lag(estate: &Estate, world: &World, failover: &Failover) -> String {
+    if let missing @ [_, ..] = missing_databases(estate, failover) {
+        let names = join_list(missing.iter().map(|name| display_host(name)), "and");
+        return format!(
+            "has not joined {names}, so all of {} would be missing",
+            singular_or_plural(missing.len(), "it", "them")
+        );
+    }
     let is_asynchronous = failover.replica.is_some_and(|one| !world.replica(one).modes.is_synchronous());
     let state = match (is_asynchronous, failover.at) {
         (true, _) => "is asynchronous",

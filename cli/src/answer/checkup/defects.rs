@@ -9,7 +9,7 @@ use crate::answer::wording::{
     describe_wrong_configuration, format_node, format_resource, format_resources, format_role,
 };
 use crate::json::checkup::{ProblemV1, RemedyV1};
-use crate::text::phrases::{display_duration, display_host, singular_or_plural};
+use crate::text::phrases::{display_duration, display_host, join_list, singular_or_plural};
 
 pub(super) fn describe(estate: &Estate, defect: &Defect) -> ProblemV1 {
     let (text, advice) = match defect {
@@ -53,6 +53,17 @@ pub(super) fn describe(estate: &Estate, defect: &Defect) -> ProblemV1 {
             format!("the witness {} is not online, so it has no vote", format_resource(estate, *witness)),
             "Check that every node reaches the witness, and bring it online".to_owned(),
         ),
+        Defect::ReplicaWithoutData(replica) if !estate.replicas[*replica].missing_databases.is_empty() => {
+            let info = &estate.replicas[*replica];
+            let names = join_list(info.missing_databases.iter().map(|name| display_host(name)), "and");
+            (
+                format!("{} has not joined {names}", name_replica(estate, *replica)),
+                format!(
+                    "Seed or restore {names} on {}, and join the group there",
+                    display_host(&info.server_name)
+                ),
+            )
+        }
         Defect::ReplicaWithoutData(replica) => (
             format!("{} gets no data{}", name_replica(estate, *replica), describe_lag(estate, *replica)),
             format!(

@@ -67,7 +67,8 @@ fn have_equal_settings(estate: &Estate, one: NodeId, other: NodeId) -> bool {
     let (a, b) = (&estate.cluster.nodes[one], &estate.cluster.nodes[other]);
     let both = |set: NodeSet| set.contains(one) == set.contains(other);
     (a.node_weight, &a.subnet, &a.site) == (b.node_weight, &b.subnet, &b.site)
-        && (a.starts_up, a.starts_paused) == (b.starts_up, b.starts_paused)
+        && (a.starts_up, a.starts_paused, a.starts_without_vote)
+            == (b.starts_up, b.starts_paused, b.starts_without_vote)
         && (&a.registry, &a.open_keys, &a.dcom) == (&b.registry, &b.open_keys, &b.dcom)
         && estate.resources.iter().all(|resource| both(resource.possible_owners))
         && estate.cluster.networks.iter().all(|network| both(network.nodes))

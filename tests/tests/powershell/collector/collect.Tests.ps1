@@ -3,10 +3,12 @@
 BeforeDiscovery {
     $tree = [System.Management.Automation.Language.Parser]::ParseFile("$PSScriptRoot/../../../../validator/src/import/collect.ps1", [ref]$null, [ref]$null)
     $blocks = $tree.FindAll({ $args[0] -is [System.Management.Automation.Language.CommandAst] -and $args[0].GetCommandName() -eq 'Read-Part' }, $true) |
-        Where-Object { $_.CommandElements[1].Value -ne 'not_read' } | ForEach-Object { @{ part = $_.CommandElements[1].Value; from = $_.Extent.StartOffset; to = $_.Extent.EndOffset } }
+        Where-Object { $_.CommandElements[1].Value -notin 'not_read', 'other_nodes', 'sql_server' } | ForEach-Object { @{ part = $_.CommandElements[1].Value; from = $_.Extent.StartOffset; to = $_.Extent.EndOffset } }
     $forbidden = 'Remove-Item x', 'Get-ClusterLog', '(Get-ClusterResource x).RestartAction = 1', '$x.Count++', '$x.Delete()', '[IO.File]::Delete("x")', '[wmi]"x"', '"x" > file', '"x" 2>> file',
         '& $x', '. $x', '& ("Remove" + "-Item")', 'iex x', 'net stop x', '$env:PATH = "x"', '$global:x = 1', 'New-Item x -Force', 'Read-Part x $x', 'New-Object -TypeName System.IO.StreamWriter',
-        'Get-ClusterResource | Select-Text *', 'Get-CimInstance -ComputerName x', 'Invoke-WebRequest x', 'function Get-Date { Remove-Item x }', '$x | ForEach-Object Delete', 'Get-Acl @x', '"$(Remove-Item x)"'
+        'Get-ClusterResource | Select-Text *', 'Get-CimInstance -ComputerName x', 'Invoke-WebRequest x', 'function Get-Date { Remove-Item x }', '$x | ForEach-Object Delete', 'Get-Acl @x', '"$(Remove-Item x)"',
+        'Invoke-Command -ComputerName x { 1 }', '$Query = "DROP DATABASE x"', '$PSCommandPath = "x"', '$adapter.Update($results)',
+        'New-Object -TypeName System.Data.SqlClient.SqlDataAdapter -ArgumentList "DROP DATABASE x", $x'
 }
 
 BeforeAll {
@@ -40,6 +42,9 @@ AfterAll { Remove-PSDrive S -ErrorAction Ignore; Remove-Item "$($Alma.Disk)*" -R
 Describe 'The script changes nothing' {
     It 'by construction: it has only commands that read, and New-Item once' { Find-Change $Source | Should -BeNullOrEmpty }
     It 'and this proof would find <_>' -ForEach $forbidden { Find-Change "$Source`n$_" | Should -Not -BeNullOrEmpty }
+    It 'and a query with <_>' -ForEach 'INTO x FROM', 'DROP DATABASE x SELECT 1 FROM', '; USE x; SELECT 1 FROM' {
+        Find-Change $Source.Replace('SELECT * FROM', "SELECT * $_") | Should -Not -BeNullOrEmpty
+    }
     It 'on the made-up cluster' {
         function Get-All { Get-ClusterGroup; Get-ClusterResource; Get-ClusterNode; Get-Cluster; Get-ChildItem HKLM:\ -Recurse; Get-ChildItem $Alma.Disk -Recurse | Select-Object FullName, LastWriteTime }
         $before = Get-All | Out-String -Width 300

@@ -39,6 +39,9 @@ pub struct NodeDocument {
     pub node_id: Field<u16>,
     /// NodeWeight: 1 when the node has a vote. Default 1.
     pub node_weight: Field<Flag>,
+    /// DynamicWeight: 0 if dynamic quorum has taken the vote of this node, to make the total odd. It settles
+    /// only that choice, and only at the start. `import` writes it, and `diff` ignores it. Default: chance.
+    pub dynamic_weight: Field<Flag>,
     /// The subnet of the node's cluster network address. Nodes of different subnets use the CrossSubnet
     /// heartbeat settings.
     pub subnet: Field<String>,

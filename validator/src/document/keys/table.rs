@@ -581,4 +581,8 @@ keys! {
     + Replica: BackupPriority "backup-priority" => changed_with_table(Number(0, 100)).read_from_export(L::Replicas).default_to_number(50),
     + Replica: AllowConnections "allow-connections" => changed_with_table(NamedEnum(&[&["NO"], &["READ_ONLY"], &["ALL"]])).read_from_export(L::Replicas).with_default(default_keyword("NO")),
     + Estate: Platform "platform" => non_windows_key(NamedEnum(&[&["on-premises"], &["azure"], &["aws"]])).with_default(default_keyword("on-premises")),
+    + Node: DynamicWeight "dynamic-weight" => set_by_cluster(Flag).read_from_export(L::Nodes).with_default(DerivedFromOtherKeys("the cluster decides"))
+        .not_settable("it sets only the initial votes; change `node-weight`"),
+    + Replica: MissingDatabases "missing-databases" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).with_default(Empty),
+    + Estate: OnlyAvailabilityGroups "only-availability-groups" => non_windows_key(Flag).default_to_number(0),
 }

@@ -8,13 +8,15 @@ use jiff::Timestamp;
 
 use super::EstateBuilder;
 use super::artefacts::{FileTablesByLocation, StorageLocation};
-use super::roles::{has_known_role, instance_service_names, resource_type_of};
+use super::roles::{has_known_role, instance_service_names, is_built_in, resource_type_of};
 use super::section::EstateSection;
+use crate::import::implied::{ONLY_GROUPS_PROPERTY, has_lost_its_vote};
 use crate::import::inventory::{
     ALL_SERVICES_KNOWN_PROPERTY, COLLECTION_TIME_PROPERTY, DEFAULTS_OMITTED_PROPERTY, FactValue,
     InventoryObject,
 };
 use crate::import::record::ObjectKind;
+use crate::import::views::MEMBER_STATE_PROPERTY;
 use crate::words::names::{folded, strip_prefix_ignore_case};
 use crate::words::releases;
 use crate::words::resource_types::ResourceType;
@@ -54,6 +56,12 @@ impl EstateBuilder<'_> {
         if !inventory.cluster().is_some_and(|cluster| cluster.has_fact(DEFAULTS_OMITTED_PROPERTY)) {
             cluster.mark_unknown_if_missing(&["same-subnet-threshold", "cross-subnet-threshold"]);
         }
+        let nodes = inventory.objects_of_kind(ObjectKind::Node);
+        let is_from_sql_server =
+            nodes.iter().any(|node| node.has_same_source("State", MEMBER_STATE_PROPERTY));
+        if is_from_sql_server {
+            cluster.mark_unknown_if_missing(&["dynamic-quorum"]);
+        }
 
         let mut top = EstateSection::new("", &cluster.source_file_and_line);
         top.set_text("name", fact("name"));
@@ -64,6 +72,13 @@ impl EstateBuilder<'_> {
             .filter_map(|resource| ssis_versions_of_service(resource.text_fact("service-name")?).next());
         top.set_text("sql-server", ssis.max().map(|release| release.ssis_names().name));
         top.mark_unknown_if_missing(&["windows-server"]);
+        if inventory.cluster().is_some_and(|cluster| cluster.has_fact(ONLY_GROUPS_PROPERTY)) {
+            top.set_value("only-availability-groups", FactValue::Number(1));
+        } else if is_from_sql_server
+            && inventory.objects_of_kind(ObjectKind::Group).into_iter().all(is_built_in)
+        {
+            top.mark_unknown_if_missing(&["group"]);
+        }
         let has_all_resources = inventory.listed_object_kinds.contains(&ObjectKind::Resource)
             && resources.iter().all(|resource| has_known_role(resource) || resource.is_shared_volume())
             && !self.has_role_with_missing_resources(&resources);
@@ -105,7 +120,6 @@ impl EstateBuilder<'_> {
         quorum.mark_unknown_if_missing(&["quorum-resource"]);
         self.toml_sections.extend([top, cluster, quorum]);
 
-        let nodes = inventory.objects_of_kind(ObjectKind::Node);
         let has_adapters =
             nodes.iter().all(|node| !inventory.children_of(ObjectKind::Interface, &[node.name()]).is_empty());
         for network in inventory.objects_of_kind(ObjectKind::Network) {
@@ -186,6 +200,9 @@ impl EstateBuilder<'_> {
             match node.text_fact("State") {
                 Some("Up") => section.set_value("state", FactValue::LeftOut),
                 state => section.set_text("state", state.filter(|state| *state != "Joining")),
+            }
+            if has_lost_its_vote(node) {
+                section.set_value("dynamic-weight", FactValue::Number(0));
             }
             section.set_text("subnet", self.node_subnet(node).as_deref());
             section.set_text("site", self.node_site(node));

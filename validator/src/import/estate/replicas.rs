@@ -38,7 +38,7 @@ impl ResolvedReplica<'_> {
     }
 }
 
-fn host_of_server_name(server_name: &str) -> &str {
+pub(in crate::import) fn host_of_server_name(server_name: &str) -> &str {
     short_computer_name(server_name.split('\\').next().unwrap_or(server_name))
 }
 
@@ -207,8 +207,13 @@ impl EstateBuilder<'_> {
             } else {
                 ""
             };
+            let advice = if self.inventory.has_query_result {
+                "the query gave none, so see the findings, or run it on the group's primary"
+            } else {
+                "add the result of `callboard import --query`"
+            };
             self.notes.remarks.push(format!(
-                "the replicas of the availability group `{}` are not known{owners}; add the result of `callboard import --query`",
+                "the replicas of the availability group `{}` are not known{owners}; {advice}",
                 resource.name()
             ));
             return;

@@ -14,7 +14,7 @@ use crate::words::names::{folded, same_name};
 use crate::words::resource_types::ResourceType;
 use crate::words::subnets::Subnet;
 
-const CORE_GROUP: &str = "Cluster Group";
+pub(in crate::import) const CORE_GROUP: &str = "Cluster Group";
 const BUILT_IN_GROUPS: [&str; 2] = [CORE_GROUP, "Available Storage"];
 const AVAILABLE_STORAGE: &str = "Available Storage";
 

@@ -10,7 +10,7 @@ use super::inventory::{ExportCoverage, Inventory, SHARED_VOLUME_MARKER_PROPERTY}
 use super::names::ObjectNameIndex;
 use super::notes::Notes;
 use super::record::{ExportRecord, ObjectKind, ParsedExport, is_guid};
-use super::replicas;
+use super::{replicas, views};
 
 const TRUNCATION_ADVICE: &str =
     "is cut; export with `| Format-Table -AutoSize | Out-String -Width 999`, or as CSV";
@@ -69,7 +69,9 @@ pub(super) fn merge_exports(
         let whole = &merger.listed_object_kinds - &merger.partly_listed_kinds;
         inventory.listed_object_kinds.extend(whole);
     }
+    inventory.has_query_result = exports.iter().any(|export| export.has_failed_query);
     replicas::add_availability_groups(exports, &mut inventory, notes);
+    views::add_views(exports, &mut inventory, notes);
     inventory
 }
 
@@ -154,8 +156,8 @@ impl FileMerger<'_> {
                 .to_owned(),
             );
         };
-        // A replica has several rows, which are read together.
-        if record_kind == ObjectKind::Replica {
+        // The rows of SQL Server are read together, after all that the cluster says itself.
+        if matches!(record_kind, ObjectKind::Replica | ObjectKind::SqlRow) {
             return;
         }
         let Some((kind, names)) = self.identify_object(record_kind, record) else {

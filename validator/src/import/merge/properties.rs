@@ -10,10 +10,12 @@ use crate::import::record::{
     ExportRecord, ObjectKind, PropertyValue, RecordProperty, normalize_property_name,
 };
 use crate::import::states::{NODE_DOWN_REASON_PROPERTY, parse_node_down_reason};
+use crate::import::views::{WITNESS_TYPE_PROPERTY, witness_type};
 use crate::words::resource_types::ResourceType;
 
 /// Properties that identify an object or come from PowerShell remoting, and so are not reported as unread.
-const IGNORED_PROPERTIES: [&str; 17] = [
+const IGNORED_PROPERTIES: [&str; 18] = [
+    "clusterfqdn",
     "sharedvolumeinfo",
     "friendlyvolumename",
     "name",
@@ -197,6 +199,15 @@ impl FileMerger<'_> {
         }
         if let Some(cluster) = record.cluster_name() {
             self.set_fact(ObjectKind::Cluster, &[], "name", FactValue::from_text(cluster), record.line);
+        }
+        if let Some(witness) = record.get_text("quorumtype").and_then(witness_type) {
+            self.set_fact(
+                kind,
+                names,
+                WITNESS_TYPE_PROPERTY,
+                FactValue::from_text(witness.name()),
+                record.line,
+            );
         }
         if let (ObjectKind::Computer, Some(time)) = (record_kind, self.parsed_export.export_time) {
             let fact = Fact {

@@ -34,6 +34,11 @@ pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut P
         let line = lines.line_at_offset(name.place.span().start);
         let is_whole = || gaps.iter().all(|gap| gap.get_text("part") != Some(&name.value));
         match (name.value.as_str(), ObjectKind::from_name(&name.value)) {
+            ("other_nodes", _) => export.other_nodes.extend(json_section_rows(part).iter().map(|node| read_other_node(node, lines, &export.name))),
+            ("sql_server", _) => {
+                export.records.extend(records("sql_server"));
+                export.has_failed_query = !is_whole();
+            }
             ("ssis_registry", _) => {
                 export.records.extend(records("ssis_registry").iter().flat_map(|row| registry_value_records(row, node)));
                 if is_whole() { export.fully_listed_kinds.insert(ObjectKind::RegistryValue); }
@@ -50,6 +55,13 @@ pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut P
             (other, None) => export.push_skipped_item(line, format!("the part `{other}`")),
         }
     }
+}
+
+/// Reads the parts of one other node, which are those of a file that the script writes there.
+fn read_other_node(tree: &Tree, lines: &LineIndex, name: &str) -> ParsedExport {
+    let mut export = ParsedExport { name: name.to_owned(), ..ParsedExport::default() };
+    read_collected_json(tree, lines, &mut export);
+    export
 }
 
 fn json_section_rows(part: &Tree) -> &[Tree] {

@@ -272,6 +272,7 @@ fn cmdlet_output_kind(name: &str, arguments: &str, earlier: &[&str]) -> Option<O
     let Some(noun) = cluster_cmdlet_noun(name) else {
         return match name {
             "get-service" => Some(ObjectKind::Service),
+            _ if name.starts_with("get-dbawsfc") => ObjectKind::from_name(name).or(Some(ObjectKind::Other)),
             _ => (name.starts_with("get-") && !CONTENT_READING_CMDLETS.contains(&name))
                 .then_some(ObjectKind::Other),
         };

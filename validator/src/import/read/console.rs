@@ -2,7 +2,7 @@
 
 use super::command::{ConsoleCommand, PastedCommandForm};
 use super::known::{KnownNames, is_default_resource_name};
-use super::{cluster_exe, cut, delimited, directory, list, paste, query, table};
+use super::{cluster_exe, cut, delimited, directory, list, paste, query, query_errors, table};
 use crate::import::keys;
 use crate::import::record::{
     ExportRecord, ObjectKind, ParsedExport, is_table_heading, normalize_property_name,
@@ -118,17 +118,14 @@ fn read_command_output(
         let first = export.records.len();
         let as_table = read_single_property_output(line, &context, export)
             .or_else(|| directory::read_setspn(rest, export))
+            .or_else(|| query_errors::read_messages(rest, export))
             .or_else(|| query::read_query_result(rest, export))
             .or_else(|| cluster_exe::read_listing(rest, &context, export))
             .or_else(|| table::read_table(rest, &context, export))
             .or_else(|| delimited::read_delimited_table(rest, export));
         let taken = as_table.or_else(|| list::read_list_object(rest, export));
         if taken.is_none() {
-            export.push_skipped_row(
-                line.number,
-                query::contains_availability_mode(line.text),
-                OUTSIDE_LISTING_MESSAGE,
-            );
+            export.push_skipped_row(line.number, query::looks_like_row(line.text), OUTSIDE_LISTING_MESSAGE);
         }
         rest = &rest[taken.unwrap_or(1)..];
         let (earlier, records) = export.records[start..].split_at_mut(first - start);
@@ -154,7 +151,10 @@ fn read_command_output(
             record.is_from_partial_listing |= is_partial;
             record.cluster_argument = cluster.map(str::to_owned);
             if record.infer_kind().is_some_and(|kind| {
-                !matches!(kind, ObjectKind::Account | ObjectKind::Replica | ObjectKind::Parameter)
+                !matches!(
+                    kind,
+                    ObjectKind::Account | ObjectKind::Replica | ObjectKind::SqlRow | ObjectKind::Parameter
+                )
             }) {
                 cut::mark_unclosed_brackets_unreadable(record);
             }

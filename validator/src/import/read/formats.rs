@@ -3,7 +3,7 @@
 use std::io::{self, BufRead};
 
 use super::log::{self, LoggedTimesAndMoves};
-use super::{clixml, console, directory, json, objects, registry};
+use super::{clixml, console, directory, json, objects, registry, script};
 use crate::import::archive::has_zip_signature;
 use crate::import::record::{ExportRecord, LineIndex, ObjectKind, ParsedExport};
 use crate::logs::{LogSet, LogSummary};
@@ -54,10 +54,13 @@ pub(super) enum Reader {
 static FORMATS: &[InputFormat] = &[
     InputFormat { name: "JSON file", extensions: &["json"], commands: &[Import],
         detect: |file| file.syntax == Json, is_export: has_cluster_objects, reader: Reader::Text(read_pasted) },
-    InputFormat { name: "console output", extensions: &["txt", "csv", "tsv"], commands: &[Import],
+    InputFormat { name: "console output", extensions: &["txt", "csv", "tsv", "rpt"], commands: &[Import],
         detect: |file| matches!(file.syntax, PlainText | Xml),
         is_export: |file| file.syntax == PlainText && file.has_cluster_listing(),
         reader: Reader::Text(read_pasted) },
+    InputFormat { name: "T-SQL script", extensions: &["sql"], commands: &[Import],
+        detect: |file| script::is_script(file.text) && !file.has_cluster_listing(), is_export: |_| true,
+        reader: Reader::Text(|_, text, export| script::read_script(text, export)) },
     InputFormat { name: "XML file", extensions: &[], commands: &[],
         detect: |file| file.syntax == Xml && !file.has_cluster_listing(), is_export: |_| false,
         reader: Reader::Text(skip) },
@@ -159,7 +162,8 @@ fn is_estate(file: &FileStart<'_>) -> bool {
 
 fn has_cluster_objects(file: &FileStart<'_>) -> bool {
     let has_key = |key: &&str| file.text.contains(&format!("\"{key}\""));
-    let keys = ["OwnerNode", "OwnerGroup", "NodeWeight", "SameSubnetDelay", "replica_server_name"];
+    let keys =
+        ["OwnerNode", "OwnerGroup", "NodeWeight", "SameSubnetDelay", "replica_server_name", "member_name"];
     // callboard's own results name owners too. Of the files with a schema, only the collector's is an export.
     file.text.contains("\"collected/") || !has_key(&"schema") && keys.iter().any(has_key)
 }
@@ -211,6 +215,7 @@ mod tests {
             (r#"[{"Name": "N1", "NodeWeight": 1}]"#, "JSON file", true),
             (r#"{"schema": "runs/1", "OwnerNode": "N1"}"#, "JSON file", false),
             ("Name OwnerNode State\n---- --------- -----\nSQLG N1        Online\n", "console output", true),
+            ("USE master\ncreate availability group G for replica on", "T-SQL script", true),
             ("<project/>", "XML file", false),
             ("<Objs Version=\"1.1.0.1\">", "CLIXML file", true),
             ("<DtsServiceConfiguration>", "SSIS configuration", false),

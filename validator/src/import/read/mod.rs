@@ -3,6 +3,7 @@
 mod clixml;
 mod cluster_exe;
 mod collected;
+mod columns;
 mod command;
 mod console;
 mod cut;
@@ -19,9 +20,11 @@ mod objects;
 mod paste;
 mod prose;
 mod query;
+mod query_errors;
 mod registry;
 mod rows;
 mod schema;
+mod script;
 mod security;
 mod table;
 mod words;
@@ -39,7 +42,8 @@ use log::LoggedTimesAndMoves;
 
 /// Marker texts and descriptions of files that people mistake for exports. None of them holds cluster
 /// settings.
-const NON_EXPORT_MARKERS: [(&str, &str); 7] = [
+const NON_EXPORT_MARKERS: [(&str, &str); 8] = [
+    ("-- For callboard import.", "the query itself; run it, and import its result"),
     ("Validation Report", "a validation report"),
     ("<html", "a web page or a report"),
     ("MIME-Version:", "a web page or a report"),
@@ -109,8 +113,14 @@ pub(super) fn read_export(
         if origin == FileNameOrigin::Typed {
             export.findings.push((1, format!("nothing was taken from it: it is {}", export.format)));
         }
+    } else if export.has_failed_query && export.records.is_empty() {
+        export.has_known_format = false;
     } else if !is_unicode {
-        let text = "it is not Unicode and was read as Windows-1252; check names with accents, or export with -Encoding UTF8";
+        let text = if export.format == query::FORMAT_NAME {
+            "it is not Unicode, so its code page was guessed; check names with accents, or run sqlcmd with -u"
+        } else {
+            "it is not Unicode and was read as Windows-1252; check names with accents, or export with -Encoding UTF8"
+        };
         export.findings.insert(0, (1, text.to_owned()));
     }
     Ok(export)
@@ -130,7 +140,7 @@ fn decode_console_text(mut bytes: Vec<u8>) -> Result<(String, bool), String> {
     let text = if is_unicode {
         text::decode(bytes).map_err(|why| why.to_string())?.text
     } else {
-        encoding_rs::WINDOWS_1252.decode(&bytes).0.into_owned()
+        decode_oem_result(&bytes).unwrap_or_else(|| encoding_rs::WINDOWS_1252.decode(&bytes).0.into_owned())
     };
     // PowerShell 7 colors its headings, also in a transcript.
     let text: String = text
@@ -145,4 +155,18 @@ fn decode_console_text(mut bytes: Vec<u8>) -> Result<(String, bool), String> {
         .collect();
     let text = text.trim_end_matches(['\u{1a}', '\0']);
     Ok((if text.contains('\n') { text.to_owned() } else { text.replace('\r', "\n") }, is_unicode))
+}
+
+/// Decodes a result that sqlcmd has written in the code page of a western console, 437 or 850. Their letters
+/// lie where Windows-1252 has punctuation, so a file that has no other characters is one of them.
+fn decode_oem_result(bytes: &[u8]) -> Option<String> {
+    const LETTERS_FROM_128: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑ";
+    const SHARP_S: u8 = 0xE1;
+    memchr::memmem::find(bytes, b"_name").filter(|_| bytes.iter().any(|byte| (0x80..0xC0).contains(byte)))?;
+    let decode = |byte: &u8| match *byte {
+        SHARP_S => Some('ß'),
+        byte @ 0x80.. => LETTERS_FROM_128.chars().nth(usize::from(byte - 0x80)),
+        byte => Some(char::from(byte)),
+    };
+    bytes.iter().map(decode).collect()
 }

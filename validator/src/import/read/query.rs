@@ -1,152 +1,243 @@
-//! Reads the result of the T-SQL query for availability replicas from sqlcmd or Management Studio, with or
-//! without its heading.
+//! Reads the results of T-SQL queries as sqlcmd, Management Studio and PowerShell print or save them.
+//!
+//! Names can contain the separator, and `sqlcmd -W` does not put cells under their headings. So a row is split
+//! by the forms of its columns.
 
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+use super::columns::{Column, Form, LAYOUTS};
 use super::console::ConsoleLine;
+use super::grid::{self, ScreenLine};
+use super::prose::is_sentence;
+use super::query_errors;
 use super::table::is_underline;
-use crate::import::record::{
-    ExportRecord, ObjectKind, ParsedExport, PropertyValue, is_guid, lowercase_alphanumerics,
-};
+use crate::import::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue};
+use crate::import::views::View;
 
-/// The result columns of `query.sql`, the T-SQL query for availability replicas. Later releases of SQL Server
-/// add more columns of `sys.availability_groups` at the end.
-const QUERY_COLUMNS: [&str; 25] = [
-    "replica_server_name",
-    "availability_mode_desc",
-    "failover_mode_desc",
-    "session_timeout",
-    "role_desc",
-    "database_name",
-    "is_failover_ready",
-    "synchronization_state_desc",
-    "last_commit",
-    "group_id",
-    "name",
-    "resource_id",
-    "resource_group_id",
-    "failure_condition_level",
-    "health_check_timeout",
-    "automated_backup_preference",
-    "automated_backup_preference_desc",
-    "version",
-    "basic_features",
-    "dtc_support",
-    "db_failover",
-    "is_distributed",
-    "cluster_type",
-    "cluster_type_desc",
-    "required_synchronized_secondaries_to_commit",
-];
-const DATABASE_COLUMN: usize = 5;
-const GROUP_ID_COLUMN: usize = 9;
-/// The four columns of the shorter T-SQL query for availability replicas that callboard 0.1.0 told users to
-/// run.
-const LEGACY_QUERY_COLUMNS: [&str; 4] =
-    ["name", "replica_server_name", "availability_mode_desc", "failover_mode_desc"];
-/// The characters that can separate the cells of a pasted T-SQL result. A blank stands for any number of
-/// blanks.
-const CELL_SEPARATORS: [u8; 5] = [b'\t', b',', b';', b'|', b' '];
-const FORMAT_NAME: &str = "the query for replicas";
+/// The characters that can separate cells. A blank stands for any number of blanks.
+const SEPARATORS: [u8; 5] = [b'\t', b',', b';', b'|', b' '];
+/// The limit on the cells of a line, far above the columns of any view.
+const MAX_CELLS: usize = 128;
+pub(super) const FORMAT_NAME: &str = "the query for replicas";
 
-/// Reads one result of the T-SQL query for availability replicas, and returns the number of lines consumed.
-/// Returns `None` if another reader must handle the layout.
+/// Reads one result, with or without its heading, and returns the number of lines consumed. Returns `None` if
+/// another reader must handle the layout.
 pub(super) fn read_query_result(lines: &[ConsoleLine<'_>], export: &mut ParsedExport) -> Option<usize> {
-    let first = lines.first()?.text;
-    let has_heading = CELL_SEPARATORS.iter().any(|separator| {
-        first.contains(QUERY_COLUMNS[0]) && is_query_heading(&split_cells(first, *separator))
-    });
-    let is_dashes = |line: &ConsoleLine<'_>| is_underline(&line.text.replace([',', ';', '|'], " "));
-    let skipped = if has_heading { 1 + usize::from(lines.get(1).is_some_and(is_dashes)) } else { 0 };
-    let rows: Vec<ExportRecord> = lines[skipped..].iter().map_while(parse_replica_row).collect();
-    // PowerShell leaves the cells of NULL blank, so its tables must be read by position.
-    let is_whole = lines.get(skipped + rows.len()).is_none_or(|next| !contains_availability_mode(next.text));
-    if rows.is_empty() || has_heading && !is_whole {
-        return None;
-    }
-    let length = skipped + rows.len();
-    export.records.extend(rows);
+    let length = match Table::from_heading(lines) {
+        Some(table) => table.read_below_heading(lines, export)?,
+        None => read_bare_rows(lines, export)?,
+    };
     export.format = FORMAT_NAME;
-    let is_closing = |line: &&ConsoleLine<'_>| {
-        let text = line.text.trim();
-        text.is_empty()
-            || text.starts_with('(') && text.ends_with(')')
-            || text.starts_with("Completion time:")
+    Some(length + lines[length..].iter().take_while(|line| is_closing(line.text)).count())
+}
+
+/// Whether a line has a word that only the rows of a result have.
+pub(super) fn looks_like_row(text: &str) -> bool {
+    ["SYNCHRONOUS_COMMIT", "CONFIGURATION_ONLY", "CLUSTER_NODE", "_WITNESS"]
+        .iter()
+        .any(|word| text.contains(word))
+}
+
+/// Reads rows that were saved without their heading, which only the results of callboard's own query can be.
+fn read_bare_rows(lines: &[ConsoleLine<'_>], export: &mut ParsedExport) -> Option<usize> {
+    let first = lines.first()?;
+    let layouts = LAYOUTS.iter().filter(|layout| layout.marks.iter().any(|mark| first.text.contains(mark)));
+    let mut tables = layouts.flat_map(|layout| {
+        SEPARATORS.map(|separator| Table {
+            columns: layout.columns.split(' ').map(Column::named).collect(),
+            required: layout.required,
+            has_heading: false,
+            separator,
+            borders: Vec::new(),
+        })
+    });
+    let table = tables.find(|table| table.parse_row(first).is_some())?;
+    let count = export.records.len();
+    export.records.extend(lines.iter().map_while(|line| table.parse_row(line)));
+    Some(export.records.len() - count)
+}
+
+/// The layout of one result in a file.
+struct Table {
+    columns: Vec<Column>,
+    /// The number of columns that every row has. Without a heading, it is open how many more the release of
+    /// SQL Server adds.
+    required: usize,
+    has_heading: bool,
+    separator: u8,
+    /// The screen positions between the columns, if dashes show them.
+    borders: Vec<usize>,
+}
+
+impl Table {
+    fn from_heading(lines: &[ConsoleLine<'_>]) -> Option<Table> {
+        let text = Some(lines.first()?.text).filter(|text| text.contains('_'))?;
+        let is_name = |name: &String| name.trim().chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
+        let mut tables = SEPARATORS.into_iter().filter_map(|separator| {
+            let names = split_cells(text, separator).filter(|names| names.iter().all(is_name))?;
+            let columns = names.iter().map(|name| Column::named(name.trim())).collect();
+            Some(Table { columns, required: names.len(), has_heading: true, separator, borders: Vec::new() })
+        });
+        tables.find(|table| table.lists_replicas() || table.view().is_some())
+    }
+
+    fn sample(&self) -> ExportRecord {
+        let record = ExportRecord::default();
+        self.columns.iter().fold(record, |record, column| record.with_text_property(&column.name, ""))
+    }
+
+    fn view(&self) -> Option<View> {
+        View::of(&self.sample())
+    }
+
+    fn lists_replicas(&self) -> bool {
+        self.sample().infer_kind() == Some(ObjectKind::Replica)
+    }
+
+    fn read_below_heading(mut self, lines: &[ConsoleLine<'_>], export: &mut ParsedExport) -> Option<usize> {
+        let start = 1 + usize::from(lines.get(1).is_some_and(|line| is_dashes(line.text)));
+        if start == 2 && self.separator == b' ' {
+            let rows = (start..lines.len()).take_while(|at| !ends_result(&lines[*at..]));
+            let rows = rows.map(|at| ScreenLine::new(lines[at].text));
+            self.borders = grid::find_column_borders(&ScreenLine::new(lines[0].text).word_spans(), rows);
+        }
+        let (mut rows, mut damaged, mut length) = (Vec::new(), Vec::new(), start);
+        while let Some(gap) = lines[length..].iter().position(|line| !is_empty_row(line.text)) {
+            let rest = &lines[length + gap..];
+            if ends_result(rest) {
+                break;
+            }
+            match self.parse_row(&rest[0]) {
+                Some(row) if gap == 0 || self.tells_rows_from_text() => rows.push(row),
+                None if gap == 0 && self.is_damaged_row(rest[0].text) => damaged.push(rest[0].number),
+                _ => break,
+            }
+            length += gap + 1;
+        }
+        // The readers of tables know more of what mail and forums do to them.
+        if self.lists_replicas() && rows.is_empty() && !damaged.is_empty() {
+            return None;
+        }
+        if rows.is_empty() && damaged.is_empty() {
+            query_errors::report_empty_result(self.view(), &lines[0], &lines[length..], export);
+        }
+        for line in damaged {
+            export.push_skipped_row(line, true, "a row that does not fit the columns of its result");
+        }
+        export.records.extend(rows);
+        Some(length)
+    }
+
+    /// Whether no remark below the result could pass for one of its rows.
+    fn tells_rows_from_text(&self) -> bool {
+        self.separator != b' ' || self.columns.iter().any(|column| column.form.is_distinctive())
+    }
+
+    fn is_damaged_row(&self, text: &str) -> bool {
+        looks_like_row(text) || text.trim().contains(char::from(self.separator)) && !is_sentence(text)
+    }
+
+    fn parse_row(&self, line: &ConsoleLine<'_>) -> Option<ExportRecord> {
+        let cells = split_cells(line.text, self.separator)?;
+        let by_form = || {
+            let spans = Splitter { table: self, cells: &cells, dead_ends: BTreeSet::new() }.split(0, 0)?;
+            let values = spans.into_iter().rev().map(|span| self.join(&cells[span]));
+            Some(values.map(PropertyValue::Text).collect::<Vec<_>>())
+        };
+        // PowerShell leaves the cells of NULL blank, so its tables must be read by position.
+        let by_position = || {
+            let cells = ScreenLine::new(line.text).split_at_borders(&self.borders)?;
+            let values: Vec<_> = cells.iter().map(|cell| PropertyValue::from_printed_text(cell)).collect();
+            let fits = |((column, cell), value): ((&Column, &String), &PropertyValue)| {
+                *value == PropertyValue::Unreadable || column.form.allows(cell)
+            };
+            (cells.len() == self.columns.len() && self.columns.iter().zip(&cells).zip(&values).all(fits))
+                .then_some(values)
+        };
+        let values = by_position().or_else(by_form)?;
+        let mut record = ExportRecord { line: line.number, ..ExportRecord::default() };
+        for (column, value) in self.columns.iter().zip(values).filter(|(column, _)| !column.name.is_empty()) {
+            record.push_property(&column.name, value, line.number);
+        }
+        Some(record)
+    }
+
+    /// A name can end with a blank before its next part, so cells are trimmed only once they are joined.
+    fn join(&self, cells: &[String]) -> String {
+        cells.join(&char::from(self.separator).to_string()).trim().to_owned()
+    }
+}
+
+/// The search for the cells that make up each column of a row.
+struct Splitter<'a> {
+    table: &'a Table,
+    cells: &'a [String],
+    /// The pairs of column and cell from which the rest of the row is known not to fit.
+    dead_ends: BTreeSet<(usize, usize)>,
+}
+
+impl Splitter<'_> {
+    /// Returns the cells of this column and of all later ones, the last column first.
+    fn split(&mut self, column: usize, cell: usize) -> Option<Vec<Range<usize>>> {
+        let (table, rest) = (self.table, &self.cells[cell..]);
+        let Some(form) = table.columns.get(column).map(|column| column.form) else {
+            let is_open = table.required < table.columns.len();
+            return (is_open || rest.iter().all(|cell| cell.trim().is_empty())).then(Vec::new);
+        };
+        if rest.is_empty() {
+            return (column >= table.required).then(Vec::new);
+        }
+        if !self.dead_ends.insert((column, cell)) {
+            return None;
+        }
+        // Where the heading and the row have as many cells, only a keyword can show that it is no row.
+        let is_exact =
+            table.separator != b' ' && table.has_heading && self.cells.len() == table.columns.len();
+        (1..=form.most_cells().min(rest.len())).find_map(|count| {
+            let text = table.join(&rest[..count]);
+            let fits = form.allows(&text) && (count == 1 || form == Form::Name || table.separator == b' ');
+            if !(fits || is_exact && count == 1 && !form.is_distinctive()) {
+                return None;
+            }
+            let mut spans = self.split(column + 1, cell + count)?;
+            spans.push(cell..cell + count);
+            Some(spans)
+        })
+    }
+}
+
+fn split_cells(text: &str, separator: u8) -> Option<Vec<String>> {
+    let cells: Vec<String> = if separator == b' ' {
+        text.split_whitespace().take(MAX_CELLS + 1).map(str::to_owned).collect()
+    } else {
+        let text = Some(text.trim_matches(' ')).filter(|text| text.contains(char::from(separator)))?;
+        let mut builder = csv::ReaderBuilder::new();
+        let mut reader = builder.delimiter(separator).has_headers(false).from_reader(text.as_bytes());
+        reader.records().next()?.ok()?.iter().take(MAX_CELLS + 1).map(str::to_owned).collect()
     };
-    Some(length + lines[length..].iter().take_while(is_closing).count())
+    (2..=MAX_CELLS).contains(&cells.len()).then_some(cells)
 }
 
-fn is_query_heading(cells: &[String]) -> bool {
-    let begins_with = |columns: &[&str]| {
-        cells.iter().zip(columns).all(|(cell, name)| cell.trim().eq_ignore_ascii_case(name))
-    };
-    cells.len() > GROUP_ID_COLUMN + 1 && begins_with(&QUERY_COLUMNS)
-        || cells.len() == LEGACY_QUERY_COLUMNS.len() && begins_with(&LEGACY_QUERY_COLUMNS)
+fn is_dashes(text: &str) -> bool {
+    is_underline(&text.replace([',', ';', '|', ':'], " ")) && text.contains('-')
 }
 
-/// Whether a line contains an availability mode, as every row of the replica query does.
-pub(super) fn contains_availability_mode(text: &str) -> bool {
-    text.contains("SYNCHRONOUS_COMMIT") || text.contains("CONFIGURATION_ONLY")
+fn is_empty_row(text: &str) -> bool {
+    text.trim_matches([' ', '\t', ',', ';']).is_empty()
 }
 
-fn is_availability_mode(cell: &str) -> bool {
-    ["SYNCHRONOUS_COMMIT", "ASYNCHRONOUS_COMMIT", "CONFIGURATION_ONLY"].contains(&cell)
+/// Whether a line is one that the tools print below a result, such as `(6 rows affected)` in any language.
+fn is_closing(text: &str) -> bool {
+    let text = text.trim();
+    text.is_empty() || text.starts_with('(') && text.ends_with(')') || text.starts_with("Completion time:")
 }
 
-fn split_cells(text: &str, separator: u8) -> Vec<String> {
-    if separator == b' ' {
-        return text.split_whitespace().map(str::to_owned).collect();
-    }
-    let mut reader =
-        csv::ReaderBuilder::new().delimiter(separator).has_headers(false).from_reader(text.trim().as_bytes());
-    let row = reader.records().next().and_then(Result::ok).unwrap_or_default();
-    // A name can end with a blank before its next part, so cells are trimmed only once they are joined.
-    row.iter().map(str::to_owned).collect()
-}
-
-fn parse_replica_row(line: &ConsoleLine<'_>) -> Option<ExportRecord> {
-    if !contains_availability_mode(line.text) {
-        return None;
-    }
-    let (names, values) = CELL_SEPARATORS.into_iter().find_map(|separator| {
-        let (cells, separator_text) = (split_cells(line.text, separator), char::from(separator).to_string());
-        let long =
-            parse_current_format_row(&cells, &separator_text).map(|values| (&QUERY_COLUMNS[..], values));
-        long.or_else(|| Some((&LEGACY_QUERY_COLUMNS[..], parse_legacy_format_row(&cells, &separator_text)?)))
-    })?;
-    let mut record = ExportRecord::new(ObjectKind::Replica, line.number);
-    for (name, value) in names.iter().zip(values) {
-        record.push_property(name, PropertyValue::Text(value.trim().to_owned()), line.number);
-    }
-    Some(record)
-}
-
-/// Splits a result row of `query.sql` into its values. Database and availability group names may contain the
-/// separator, so their ends are found from the neighboring cells.
-fn parse_current_format_row(cells: &[String], separator: &str) -> Option<Vec<String>> {
-    let id = GROUP_ID_COLUMN + cells.get(GROUP_ID_COLUMN..)?.iter().position(|cell| is_guid(cell.trim()))?;
-    let is_flag = |cell: &String| {
-        ["0", "1", "", "null", "true", "false", "wahr", "falsch"]
-            .contains(&lowercase_alphanumerics(cell).as_str())
-    };
-    let state = id - 2 - usize::from(cells[id - 3] == "NOT");
-    let ready = state - 1;
-    if !is_availability_mode(cells[1].trim())
-        || ready <= DATABASE_COLUMN
-        || separator == " " && !is_flag(&cells[ready])
-    {
-        return None;
-    }
-    let ends_name = |cell: &String| is_guid(cell.trim()) || ["NULL", ""].contains(&cell.trim());
-    let rest = id + 2 + cells.get(id + 2..)?.iter().take_while(|cell| !ends_name(cell)).count();
-    let joined = [DATABASE_COLUMN..ready, ready..state, state..id - 1, id - 1..id, id..id + 1, id + 1..rest];
-    let middle = joined.into_iter().map(|span| cells[span].join(separator));
-    Some(
-        cells[..DATABASE_COLUMN].iter().cloned().chain(middle).chain(cells[rest..].iter().cloned()).collect(),
-    )
-}
-
-fn parse_legacy_format_row(cells: &[String], separator: &str) -> Option<Vec<String>> {
-    let [name @ .., replica, availability, failover] = cells else { return None };
-    let is_failover_mode = ["AUTOMATIC", "MANUAL", "EXTERNAL"].contains(&failover.trim());
-    (!name.is_empty() && is_availability_mode(availability.trim()) && is_failover_mode)
-        .then(|| vec![name.join(separator), replica.clone(), availability.clone(), failover.clone()])
+/// Whether something other than a row begins here. No empty line needs to part two results.
+fn ends_result(lines: &[ConsoleLine<'_>]) -> bool {
+    let text = lines[0].text;
+    is_closing(text)
+        || query_errors::begins_message(text)
+        || lines.get(1).is_some_and(|next| is_dashes(next.text)) && !looks_like_row(text)
+        || Table::from_heading(lines).is_some()
 }

@@ -3,7 +3,7 @@
 use super::console::{ConsoleLine, ConsoleParseContext};
 use super::grid::ScreenLine;
 use super::prose::{is_prose, is_sentence};
-use super::query::contains_availability_mode;
+use super::query::looks_like_row;
 use super::schema::{CellSpacing, ColumnType, TableSchema};
 use super::table::has_wide_gap;
 use super::words::{self, split_at_gaps};
@@ -105,8 +105,7 @@ impl RowReader<'_> {
                         || self.parse_context.is_unterminated_last_line(line.number)
                 }));
         for line in unread {
-            let is_row = is_listing && is_damaged_row(line, self.parse_context)
-                || contains_availability_mode(line.text);
+            let is_row = is_listing && is_damaged_row(line, self.parse_context) || looks_like_row(line.text);
             export.push_skipped_row(line.number, is_row, ROW_MISMATCH_MESSAGE);
         }
         self.add_records(&rows, export);

@@ -63,6 +63,7 @@ impl TableSchema {
                 kind,
                 ObjectKind::Account
                     | ObjectKind::Replica
+                    | ObjectKind::SqlRow
                     | ObjectKind::Service
                     | ObjectKind::Volume
                     | ObjectKind::Other

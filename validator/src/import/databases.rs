@@ -1,0 +1,160 @@
+//! Judges a replica by its worst database. Where views or instances disagree, the worse answer counts.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use callboard_sim::model::availability_group::{AvailabilityMode, SynchronizationState};
+
+use super::keys::parse_number;
+use super::notes::Notes;
+use super::record::{ExportRecord, lowercase_alphanumerics};
+use super::replicas::parse_keyword;
+use crate::words::names::folded;
+
+/// The most databases that a finding names.
+const MAX_NAMED: usize = 5;
+
+/// The reason why a database gets no data on a replica.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Trouble {
+    NotJoined,
+    /// The primary has no row or no state for it.
+    Missing,
+    Suspended,
+}
+
+/// The rows of one result about one replica.
+pub(super) struct ReplicaRows<'a> {
+    /// Each row with its place and its database.
+    pub(super) rows: Vec<(&'a ExportRecord, &'a str, Option<&'a str>)>,
+    /// The databases of the group that have no row for this replica.
+    pub(super) absent: Vec<&'a str>,
+    /// Whether rows can be missing from the result, as they are if the file is damaged.
+    pub(super) is_partial: bool,
+    pub(super) is_primary: bool,
+    /// Whether the primary has answered, which knows the state of every database that has joined.
+    pub(super) is_from_primary: bool,
+}
+
+/// All that the files say about the databases of one replica.
+#[derive(Default)]
+pub(super) struct ReplicaHealth<'a> {
+    /// The worst state; `None` if a database may be worse than all that are known.
+    pub(super) state: Option<SynchronizationState>,
+    /// The troubled databases by their lowercase name, with name and place.
+    troubles: BTreeMap<String, (Trouble, &'a str, &'a str)>,
+    /// The place that says that the replica is not connected.
+    disconnected_at: Option<&'a str>,
+}
+
+fn flag(record: &ExportRecord, columns: &[&str]) -> Option<bool> {
+    record.sql_value(columns).and_then(parse_number).map(|value| value != 0)
+}
+
+fn reported_state(record: &ExportRecord) -> Option<SynchronizationState> {
+    let columns = ["synchronizationstatedesc", "rollupsynchronizationstate", "synchronizationstate"];
+    match lowercase_alphanumerics(record.sql_value(&columns)?).as_str() {
+        "reverting" | "initializing" => Some(SynchronizationState::NotSynchronizing),
+        state => parse_keyword(state, SynchronizationState::NAMED).map(|(_, state)| state),
+    }
+}
+
+/// Returns the state that the failover readiness of a synchronous replica shows. Every instance reports it.
+fn state_by_readiness(record: &ExportRecord) -> Option<SynchronizationState> {
+    let mode = record.sql_value(&["availabilitymodedesc", "availabilitymode"]);
+    match (
+        mode.and_then(|mode| parse_keyword(mode, AvailabilityMode::NAMED)),
+        flag(record, &["isfailoverready"])?,
+    ) {
+        (Some((_, AvailabilityMode::AsynchronousCommit)), _) | (None, true) => None,
+        (_, true) => Some(SynchronizationState::Synchronized),
+        (_, false) => Some(SynchronizationState::Synchronizing),
+    }
+}
+
+impl<'a> ReplicaHealth<'a> {
+    pub(super) fn add(&mut self, replica: &ReplicaRows<'a>) {
+        let mut states: Vec<_> = replica
+            .rows
+            .iter()
+            .map(|(record, at, database)| self.add_row(replica, record, at, *database))
+            .collect();
+        if let (false, Some((_, at, _))) = (replica.is_partial || replica.is_primary, replica.rows.first()) {
+            for database in &replica.absent {
+                self.note(Trouble::Missing, database, at);
+                states.push(Some(SynchronizationState::NotSynchronizing));
+            }
+        }
+        let is_whole = replica.absent.is_empty() && states.iter().all(Option::is_some);
+        let worst = states.into_iter().flatten().max();
+        self.state =
+            self.state.max(worst.filter(|state| is_whole || *state != SynchronizationState::Synchronized));
+    }
+
+    fn add_row(
+        &mut self,
+        replica: &ReplicaRows<'a>,
+        record: &ExportRecord,
+        at: &'a str,
+        database: Option<&'a str>,
+    ) -> Option<SynchronizationState> {
+        let reported = reported_state(record);
+        let is_joined = flag(record, &["isdatabasejoined", "isjoined"]);
+        let has_no_state = replica.is_from_primary
+            && database.is_some()
+            && reported.is_none()
+            && record.get("synchronizationstatedesc").is_some()
+            && record.sql_value(&["synchronizationstatedesc"]).is_none();
+        let trouble = match () {
+            () if flag(record, &["issuspended"]) == Some(true) => Some(Trouble::Suspended),
+            () if replica.is_primary => None,
+            () if is_joined == Some(false) => Some(Trouble::NotJoined),
+            () => (has_no_state && is_joined.is_none()).then_some(Trouble::Missing),
+        };
+        let trouble = trouble.zip(database).map(|(trouble, database)| self.note(trouble, database, at));
+        if replica.is_primary {
+            return reported.or_else(|| state_by_readiness(record));
+        }
+        let connection = record.sql_value(&["connectedstatedesc", "connectionstate"]);
+        let is_disconnected = connection.is_some_and(|state| state.eq_ignore_ascii_case("disconnected"));
+        self.disconnected_at = self.disconnected_at.or(is_disconnected.then_some(at));
+        if trouble.is_some() || is_disconnected || has_no_state {
+            return Some(SynchronizationState::NotSynchronizing);
+        }
+        reported.max(state_by_readiness(record))
+    }
+
+    fn note(&mut self, trouble: Trouble, database: &'a str, at: &'a str) {
+        let known = self.troubles.entry(folded(database)).or_insert((trouble, database, at));
+        *known = (*known).min((trouble, database, at));
+    }
+
+    /// Returns the databases of which the replica has no copy that takes part in the group.
+    pub(super) fn missing_databases(&self) -> Vec<String> {
+        let missing = self.troubles.values().filter(|(trouble, ..)| *trouble != Trouble::Suspended);
+        missing.map(|(_, database, _)| (*database).to_owned()).collect()
+    }
+
+    pub(super) fn report(&self, group: &str, replica: &str, notes: &mut Notes) {
+        let replica = format!("replica `{replica}` of `{group}`");
+        if let Some(at) = self.disconnected_at {
+            notes.push_finding(at, format!("{replica} is DISCONNECTED"));
+        }
+        let kinds: BTreeSet<Trouble> = self.troubles.values().map(|(trouble, ..)| *trouble).collect();
+        for kind in kinds {
+            let found: Vec<_> = self.troubles.values().filter(|(trouble, ..)| *trouble == kind).collect();
+            let mut names: Vec<String> =
+                found.iter().take(MAX_NAMED).map(|(_, name, _)| format!("`{name}`")).collect();
+            names.extend((found.len() > MAX_NAMED).then(|| format!("and {} more", found.len() - MAX_NAMED)));
+            let names =
+                format!("{} {}", if found.len() == 1 { "database" } else { "databases" }, names.join(", "));
+            let text = match kind {
+                Trouble::NotJoined => format!("{replica} has not joined {names}"),
+                Trouble::Missing => {
+                    format!("{replica} has no state for {names}, which it has probably not joined")
+                }
+                Trouble::Suspended => format!("on {replica}, data movement is suspended for {names}"),
+            };
+            notes.push_finding(found[0].2, text);
+        }
+    }
+}
