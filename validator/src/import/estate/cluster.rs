@@ -8,6 +8,7 @@ use jiff::Timestamp;
 
 use super::EstateBuilder;
 use super::artefacts::{FileTablesByLocation, StorageLocation};
+use super::replicas::sql_release_of;
 use super::roles::{has_known_role, instance_service_names, is_built_in, resource_type_of};
 use super::section::EstateSection;
 use crate::import::implied::{ONLY_GROUPS_PROPERTY, has_lost_its_vote};
@@ -29,6 +30,11 @@ const FUNCTIONAL_LEVELS: [(i64, WindowsVersion); 5] = [
     (12, WindowsVersion::Ws2025),
 ];
 const NETWORK_ROLE_CLUSTER_AND_CLIENT: i64 = 3;
+
+/// Whether `newer` follows `older` at once. No other two releases can be in one cluster.
+fn is_next_release(older: WindowsVersion, newer: WindowsVersion) -> bool {
+    FUNCTIONAL_LEVELS.windows(2).any(|pair| (pair[0].1, pair[1].1) == (older, newer))
+}
 
 /// Finds the only online file share or cloud witness. These resource types have no other use (`wsfc:W-Q-02`).
 fn find_only_witness<'a>(resources: &[&'a InventoryObject]) -> Option<&'a InventoryObject> {
@@ -65,12 +71,16 @@ impl EstateBuilder<'_> {
 
         let mut top = EstateSection::new("", &cluster.source_file_and_line);
         top.set_text("name", fact("name"));
-        top.set_text("windows-server", self.detect_windows_version().map(WindowsVersion::name));
+        self.windows = self.detect_windows_version();
+        top.set_text("windows-server", self.windows.map(WindowsVersion::name));
         let resources = inventory.objects_of_kind(ObjectKind::Resource);
         let ssis = resources
             .iter()
             .filter_map(|resource| ssis_versions_of_service(resource.text_fact("service-name")?).next());
-        top.set_text("sql-server", ssis.max().map(|release| release.ssis_names().name));
+        let instances =
+            inventory.objects_of_kind(ObjectKind::Instance).into_iter().filter_map(sql_release_of);
+        self.sql_server = ssis.max().or_else(|| instances.min());
+        top.set_text("sql-server", self.sql_server.map(|release| release.ssis_names().name));
         top.mark_unknown_if_missing(&["windows-server"]);
         if inventory.cluster().is_some_and(|cluster| cluster.has_fact(ONLY_GROUPS_PROPERTY)) {
             top.set_value("only-availability-groups", FactValue::Number(1));
@@ -137,8 +147,8 @@ impl EstateBuilder<'_> {
         }
     }
 
-    /// Determines the Windows Server version of the cluster. During a rolling upgrade it behaves like its
-    /// oldest node.
+    /// Determines the Windows Server version of the cluster. During a rolling upgrade it behaves like the
+    /// release of its functional level.
     fn detect_windows_version(&mut self) -> Option<WindowsVersion> {
         let cluster = self.inventory.cluster();
         let mut found = BTreeSet::new();
@@ -163,13 +173,17 @@ impl EstateBuilder<'_> {
         let behind = FUNCTIONAL_LEVELS
             .iter()
             .find(|(known, release)| Some(*known) == level && Some(release) < found.first());
-        if let (Some(older), Some(newer)) =
-            (behind.map(|(_, release)| release).or(found.first()), found.last())
-            && older != newer
+        let behind = behind.map(|(_, release)| *release);
+        if let (Some(older), Some(newer)) = (behind.or(found.first().copied()), found.last())
+            && older != *newer
         {
-            self.notes.remarks.push(format!("an upgrade from Windows Server {older} to {newer} is not finished; the estate has the oldest release of its nodes"));
+            self.notes
+                .remarks
+                .push(format!("an upgrade from Windows Server {older} to {newer} is not finished"));
         }
-        found.first().copied().or_else(|| WindowsVersion::named(cluster?.text_fact("Release")?))
+        let behind =
+            behind.filter(|level| found.last().is_some_and(|newest| is_next_release(*level, *newest)));
+        behind.or(found.first().copied()).or_else(|| WindowsVersion::named(cluster?.text_fact("Release")?))
     }
 
     pub(super) fn add_nodes(&mut self, contents: &mut FileTablesByLocation) {
@@ -204,6 +218,10 @@ impl EstateBuilder<'_> {
             if has_lost_its_vote(node) {
                 section.set_value("dynamic-weight", FactValue::Number(0));
             }
+            let release = node.text_fact("BuildNumber").and_then(releases::parse_windows_release);
+            let newer =
+                release.filter(|own| self.windows.is_some_and(|cluster| is_next_release(cluster, *own)));
+            section.set_text("windows-server", newer.map(WindowsVersion::name));
             section.set_text("subnet", self.node_subnet(node).as_deref());
             section.set_text("site", self.node_site(node));
             section.set_text("registry", self.write_registry_export(node).as_deref());

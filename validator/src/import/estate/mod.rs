@@ -11,6 +11,8 @@ mod shared_volumes;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_sim::model::version::{SqlVersion, WindowsVersion};
+
 use super::inventory::Inventory;
 use super::notes::Notes;
 use crate::check;
@@ -37,6 +39,9 @@ struct EstateBuilder<'a> {
     inventory: &'a Inventory,
     notes: &'a mut Notes,
     availability_groups: Vec<replicas::ResolvedAvailabilityGroup<'a>>,
+    /// The releases at the top of the estate, which nodes and replicas state only if theirs differ.
+    windows: Option<WindowsVersion>,
+    sql_server: Option<SqlVersion>,
     toml_sections: Vec<EstateSection>,
     output_files: BTreeMap<String, Vec<u8>>,
 }
@@ -48,6 +53,8 @@ pub(super) fn generate_estate(inventory: &Inventory, notes: &mut Notes) -> (Memo
         inventory,
         notes,
         availability_groups: replicas,
+        windows: None,
+        sql_server: None,
         toml_sections: Vec::new(),
         output_files: BTreeMap::new(),
     };
@@ -105,6 +112,8 @@ pub(super) fn generate_directory_estate(
         inventory,
         notes,
         availability_groups: Vec::new(),
+        windows: None,
+        sql_server: None,
         toml_sections: Vec::new(),
         output_files: BTreeMap::new(),
     };

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::availability_group::{AvailabilityMode, FailoverMode};
+use callboard_sim::model::version::SqlVersion;
 
 use super::EstateBuilder;
 use super::roles::resource_type_of;
@@ -12,6 +13,7 @@ use crate::import::notes::Notes;
 use crate::import::record::ObjectKind;
 use crate::import::replicas::{PRIMARY_REPLICA_PROPERTY, REPLICA_MODE_PROPERTIES, parse_keyword};
 use crate::words::names::{self, folded, same_name, short_computer_name};
+use crate::words::releases::parse_sql_release;
 use crate::words::resource_types::ResourceType;
 
 /// An availability group whose replicas have all been matched to SQL Server instances in the cluster.
@@ -158,7 +160,26 @@ fn find_clustered_instance<'a>(inventory: &'a Inventory, host: &str) -> Option<&
         })
 }
 
+pub(super) fn sql_release_of(instance: &InventoryObject) -> Option<SqlVersion> {
+    parse_sql_release(instance.text_fact("ProductVersion")?)
+}
+
 impl ResolvedAvailabilityGroup<'_> {
+    /// Returns the release of each replica, where it is not the `usual` one. An instance tells only its own,
+    /// so the others are taken to have that of the primary, with which they work.
+    fn releases(&self, inventory: &Inventory, usual: Option<SqlVersion>) -> Vec<Option<SqlVersion>> {
+        let own = |replica: &ResolvedReplica<'_>| {
+            inventory.get(ObjectKind::Instance, &[replica.imported_replica.name()]).and_then(sql_release_of)
+        };
+        let assumed =
+            self.primary_replica().and_then(own).or_else(|| self.replicas.iter().filter_map(own).min());
+        let differing = |replica| own(replica).or(assumed).filter(|release| Some(*release) != usual);
+        // A failover cluster instance has no key of its own, and must not look older than its partners.
+        let can_state =
+            self.replicas.iter().all(|one| one.clustered_instance.is_none() || differing(one).is_none());
+        self.replicas.iter().map(|replica| differing(replica).filter(|_| can_state)).collect()
+    }
+
     fn primary_replica(&self) -> Option<&ResolvedReplica<'_>> {
         let name = self.group_settings?.text_fact(PRIMARY_REPLICA_PROPERTY)?;
         self.replicas.iter().find(|replica| same_name(replica.imported_replica.name(), name))
@@ -229,13 +250,15 @@ impl EstateBuilder<'_> {
 
     pub(super) fn add_replicas(&mut self) {
         for group in &self.availability_groups {
-            for replica in &group.replicas {
+            let releases = group.releases(self.inventory, self.sql_server);
+            for (replica, release) in group.replicas.iter().zip(releases) {
                 let mut section = EstateSection::from_object("[[replica]]", replica.imported_replica);
                 section.keys.remove("name");
                 section.set_text("availability-group", Some(group.resource.name()));
                 section.set_text("replica-server-name", Some(replica.imported_replica.name()));
                 section.set_text("availability-mode", Some(replica.availability_and_failover_mode[0]));
                 section.set_text("failover-mode", Some(replica.availability_and_failover_mode[1]));
+                section.set_text("sql-server", release.map(|release| release.ssis_names().name));
                 section.mark_unknown_if_missing(&["synchronization-state"]);
                 self.toml_sections.push(section);
             }
