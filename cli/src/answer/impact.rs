@@ -84,7 +84,7 @@ impl AssessedRun<'_> {
         if !self.lost_nodes().is_empty() {
             super::unknown::add_stated_vote(&mut answer, estate, self.initial_state);
         }
-        super::unknown::add_other_roles(&mut answer, estate);
+        answer.say(Weight::Effect, super::unknown::describe_other_roles(estate));
         uncertainty::add_missing_facts(&mut answer, estate, assessment);
         self.add_assumptions(&mut answer);
         answer.dedup();

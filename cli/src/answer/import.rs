@@ -1,6 +1,6 @@
 //! The answer of `import`: what was found, what is wrong or missing, and the next command.
 
-use callboard_validator::import::Imported;
+use callboard_validator::import::{COLLECTED_ALL_FORMAT, Imported};
 
 use super::Answer;
 use crate::json::answer::{AnswerV1, TableV1};
@@ -88,8 +88,12 @@ fn add_next_steps(answer: &mut Answer, imported: &Imported, result: &ImportV1) {
         format!("Compare a recorded failover with the simulation: callboard run {}", quote_argument(scenario))
     }));
     if !result.unknown.is_empty() {
+        let advice = match imported.formats.iter().any(|(_, format)| *format == COLLECTED_ALL_FORMAT) {
+            true => "The findings say what collect.ps1 could not read; add the rest by hand".to_owned(),
+            false => format!("Most is read by running this script on a node, with -All: {COLLECTOR_COMMAND}"),
+        };
         answer.lacks(format!(
-            "{}, where the estate says so. Most is read by running this script on each node: {COLLECTOR_COMMAND}",
+            "{}, where the estate says so. {advice}",
             join_list(result.unknown.iter().map(|key| format!("`{key}`")), "and")
         ));
     }

@@ -75,10 +75,10 @@ pub(crate) fn list_missing_facts(answer: &mut Answer, estate: &Estate, facts: &[
 }
 
 /// Says that the answer covers only availability groups, if the estate was read from SQL Server.
-pub(super) fn add_other_roles(answer: &mut Answer, estate: &Estate) {
-    let sentence =
-        "callboard knows no other roles of this cluster: SQL Server shows only availability groups.";
-    answer.say(Weight::Effect, estate.has_only_availability_groups.then(|| sentence.to_owned()));
+pub(crate) fn describe_other_roles(estate: &Estate) -> Option<String> {
+    let sentence = "callboard knows no other roles of this cluster: SQL Server shows only availability groups, \
+                    and not whether a node is paused.";
+    estate.has_only_availability_groups.then(|| sentence.to_owned())
 }
 
 /// Says which node had lost its vote when the estate was read, if `start` follows that.

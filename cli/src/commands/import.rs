@@ -24,7 +24,7 @@ use crate::{answer, cluster_exports, inputs, render};
 ///
 /// It reads any mix of: the file of collect.ps1; the output of Get-Cluster* as text, CSV, JSON or CLIXML;
 /// cluster.exe listings; registry exports; SSIS configuration files; LDIF, setspn, Get-AD* and SharpHound;
-/// cluster.log; the result of --query. `-o FOLDER` says where the estate goes (default: imported). Importing
+/// cluster.log; the result of --query; CREATE AVAILABILITY GROUP scripts; listings of dbatools. `-o FOLDER` says where the estate goes (default: imported). Importing
 /// into it again adds to it, and keeps your changes.
 #[derive(Debug, clap::Args)]
 #[command(mut_arg("show", set_show_values(render::import::SECTION_NAMES)))]
@@ -39,7 +39,7 @@ pub(crate) struct Args {
     /// Print collect.ps1, a read-only script that exports a cluster into one file
     #[arg(long, conflicts_with = "paths")]
     collector: bool,
-    /// Print a read-only query that lists the replicas of availability groups
+    /// Print a read-only query for SQL Server, whose result alone gives an estate
     #[arg(long, conflicts_with_all = ["paths", "collector", "cluster", "node"])]
     query: bool,
     /// The cluster to import, where the files hold several

@@ -13,6 +13,7 @@ use crate::analysis::checkup::{Checkup, Exam};
 use crate::answer::Answer;
 use crate::answer::actions::describe_action;
 use crate::answer::checkup::{self, name_loss};
+use crate::answer::unknown;
 use crate::json::checkup::{ProblemsV1, RemedyV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{join_list, rough_duration};
@@ -82,7 +83,12 @@ impl DiagnosisV1 {
             mistake_replays: problems.mistakes.iter().map(|one| replay_of(one.fault.as_ref()?)).collect(),
             exposure: (!exposed.is_empty())
                 .then(|| format!("Until that is repaired, it does not survive the loss of {exposed}.")),
-            survival: describe_survival(exam, estate, parts),
+            survival: match unknown::describe_other_roles(estate) {
+                Some(others) => format!("{} {others}", describe_survival(exam, estate, parts).trim_end())
+                    .trim_start()
+                    .to_owned(),
+                None => describe_survival(exam, estate, parts),
+            },
             limits: design_limits::list(checkup, estate, parts),
             fix_command: has_cure.then(|| checkup::fix_command(path)),
             problems,

@@ -14,6 +14,8 @@ use super::keys::parse_number;
 use super::notes::Notes;
 use super::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue, lowercase_alphanumerics};
 use super::views::{ADDED_BY_SCRIPT, SCRIPT_MARKER, View};
+use crate::document::keys::{TableKind, ValueType};
+use crate::words::keywords::canonical_keyword;
 use crate::words::names::folded;
 
 /// The names of the imported properties that hold a replica's availability mode and failover mode, as spelled
@@ -25,13 +27,46 @@ pub(super) const PRIMARY_REPLICA_PROPERTY: &str = "Primary";
 /// The largest number of replicas that any release allows in one group (`ag:AG-02`).
 const MAX_REPLICAS: usize = 9;
 
-/// The estate keys that are copied from the columns of the same name in `sys.availability_groups`.
-const AVAILABILITY_GROUP_KEYS: [&str; 4] = [
-    "db-failover",
-    "required-synchronized-secondaries-to-commit",
-    "health-check-timeout",
-    "failure-condition-level",
+/// A key of the estate that is copied from a column of the query or of dbatools.
+struct Setting {
+    key: &'static str,
+    columns: &'static [&'static str],
+    /// The value that the estate leaves out.
+    default: Option<&'static str>,
+}
+
+#[rustfmt::skip]
+const GROUP_SETTINGS: [Setting; 7] = [
+    Setting { key: "db-failover", columns: &["dbfailover"], default: None },
+    Setting { key: "required-synchronized-secondaries-to-commit", columns: &["requiredsynchronizedsecondariestocommit"], default: None },
+    Setting { key: "health-check-timeout", columns: &["healthchecktimeout"], default: None },
+    Setting { key: "failure-condition-level", columns: &["failureconditionlevel"], default: None },
+    Setting { key: "automated-backup-preference", columns: &["automatedbackuppreferencedesc"], default: Some("SECONDARY") },
+    Setting { key: "basic", columns: &["basicfeatures"], default: Some("0") },
+    Setting { key: "contained", columns: &["iscontained"], default: Some("0") },
 ];
+
+#[rustfmt::skip]
+const REPLICA_SETTINGS: [Setting; 5] = [
+    Setting { key: "session-timeout", columns: &["sessiontimeout"], default: None },
+    Setting { key: "endpoint-url", columns: &["endpointurl"], default: None },
+    Setting { key: "seeding-mode", columns: &["seedingmodedesc", "seedingmode"], default: None },
+    Setting { key: "backup-priority", columns: &["backuppriority"], default: Some("50") },
+    Setting { key: "allow-connections", columns: &["secondaryroleallowconnectionsdesc"], default: Some("NO") },
+];
+
+impl Setting {
+    fn read(&self, table: TableKind, record: &ExportRecord) -> Option<(&'static str, FactValue)> {
+        let text = record.sql_value(self.columns)?;
+        let value = match table.key(self.key)?.row().value_type {
+            ValueType::Text(_) => FactValue::from_text(text),
+            ValueType::NamedEnum(keywords) => FactValue::from_text(canonical_keyword(text, keywords)?),
+            _ => FactValue::Number(parse_number(text)?),
+        };
+        let is_default = self.default == Some(value.to_string().trim_matches('"'));
+        Some((self.key, if is_default { FactValue::LeftOut } else { value }))
+    }
+}
 
 /// One result row of the T-SQL query for availability replicas, which describes one database on one replica.
 struct ReplicaRow<'a> {
@@ -105,7 +140,7 @@ impl<'a> InstanceQueryResult<'a> {
             availability.and_then(|mode| parse_keyword(mode, AvailabilityMode::NAMED)).is_some()
                 && failover.and_then(|mode| parse_keyword(mode, FailoverMode::NAMED)).is_some()
         };
-        if first.sql_value(&["isdistributed"]).and_then(parse_number) == Some(1) {
+        if self.is_distributed() {
             Some("it is a distributed availability group, which callboard does not simulate")
         } else if first
             .sql_value(&["clustertypedesc"])
@@ -123,6 +158,10 @@ impl<'a> InstanceQueryResult<'a> {
         } else {
             None
         }
+    }
+
+    fn is_distributed(&self) -> bool {
+        self.first_row().record.sql_value(&["isdistributed"]).and_then(parse_number) == Some(1)
     }
 
     fn is_scripted(&self) -> bool {
@@ -175,7 +214,7 @@ pub(super) fn add_availability_groups(
     inventory: &mut Inventory,
     notes: &mut Notes,
 ) {
-    let databases = listed_databases(exports);
+    let (databases, mut distributed) = (listed_databases(exports), Vec::new());
     for mut views in results_by_availability_group(exports, notes).into_values() {
         inventory.has_query_result |= !views.iter().all(InstanceQueryResult::is_scripted);
         if views.iter().all(|view| view.first_row().record.get_text(SCRIPT_MARKER) == Some(ADDED_BY_SCRIPT)) {
@@ -185,6 +224,11 @@ pub(super) fn add_availability_groups(
             );
             notes.push_finding(&views[0].first_row().file_and_line, text);
             continue;
+        }
+        for view in views.iter().filter(|view| view.is_distributed()) {
+            let members = view.rows_by_replica.values().map(|rows| &rows[0]);
+            distributed
+                .extend(members.map(|row| (view.availability_group, row.replica, row.file_and_line.clone())));
         }
         views.retain(|view| {
             let finding = |why: &str| {
@@ -203,6 +247,13 @@ pub(super) fn add_availability_groups(
             add_availability_group(&views, inventory);
             add_states(&views, &databases, inventory, notes);
             report_conflicting_results(&views, notes);
+        }
+    }
+    // The replicas of a distributed group are availability groups.
+    for (name, member, at) in distributed {
+        if inventory.get(ObjectKind::AvailabilityGroup, &[member]).is_some() {
+            let fact = Fact { value: FactValue::from_text(name), at };
+            inventory.fill(ObjectKind::AvailabilityGroup, &[member], "distributed-group", fact);
         }
     }
 }
@@ -268,12 +319,10 @@ fn add_availability_group(views: &[InstanceQueryResult<'_>], inventory: &mut Inv
         let ReplicaRow { record, file_and_line: at, .. } = view.first_row();
         let mut set_group_fact =
             |key: &str, value| put(ObjectKind::AvailabilityGroup, &[group], key, value, at);
-        for key in AVAILABILITY_GROUP_KEYS {
-            record
-                .sql_value(&[&lowercase_alphanumerics(key)])
-                .and_then(parse_number)
-                .into_iter()
-                .for_each(|value| set_group_fact(key, FactValue::Number(value)));
+        for (key, value) in
+            GROUP_SETTINGS.iter().filter_map(|setting| setting.read(TableKind::Resource, record))
+        {
+            set_group_fact(key, value);
         }
         if record.get("databasename").is_some() {
             set_group_fact(
@@ -302,8 +351,10 @@ fn add_availability_group(views: &[InstanceQueryResult<'_>], inventory: &mut Inv
                     set_replica_fact(key, FactValue::from_text(mode.unwrap_or_default()), row);
                 },
             );
-            if let Some(timeout) = row.record.sql_value(&["sessiontimeout"]).and_then(parse_number) {
-                set_replica_fact("session-timeout", FactValue::Number(timeout), row);
+            for (key, value) in
+                REPLICA_SETTINGS.iter().filter_map(|setting| setting.read(TableKind::Replica, row.record))
+            {
+                set_replica_fact(key, value, row);
             }
         }
     }

@@ -84,7 +84,7 @@ sed -n '/^\[cluster/,$p' imported/estate.toml
 #> node-id = 1
 #> unknown = ["service", "state"]
 
-## During an upgrade the estate has the oldest release of its nodes
+## During an upgrade the estate has the release of its functional level, and newer nodes have their own
 release() {
     printf 'Name,Id,State,BuildNumber\nN1,1,Up,%s\nN2,2,Up,%s\n' "$1" "$2" > nodes.csv
     printf 'Name : PROD\nClusterFunctionalLevel : %s\n' "$3" > cluster.txt
@@ -170,7 +170,7 @@ grep -E '^(name = "N|node-id)' dropped/estate.toml
 #> name = "N2"
 #> name = "N3"
 
-## The state of a node that is joining is unknown, and a vote that dynamic quorum has taken is only mentioned
+## The state of a node that is joining is unknown, and a vote that dynamic quorum has taken is mentioned
 cat > nodes.csv <<'END'
 Name,Id,State,NodeWeight,DynamicWeight
 N1,1,Up,1,1

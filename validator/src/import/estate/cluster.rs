@@ -31,11 +31,6 @@ const FUNCTIONAL_LEVELS: [(i64, WindowsVersion); 5] = [
 ];
 const NETWORK_ROLE_CLUSTER_AND_CLIENT: i64 = 3;
 
-/// Whether `newer` follows `older` at once. No other two releases can be in one cluster.
-fn is_next_release(older: WindowsVersion, newer: WindowsVersion) -> bool {
-    FUNCTIONAL_LEVELS.windows(2).any(|pair| (pair[0].1, pair[1].1) == (older, newer))
-}
-
 /// Finds the only online file share or cloud witness. These resource types have no other use (`wsfc:W-Q-02`).
 fn find_only_witness<'a>(resources: &[&'a InventoryObject]) -> Option<&'a InventoryObject> {
     let is_witness = |resource: &&InventoryObject| {
@@ -181,8 +176,7 @@ impl EstateBuilder<'_> {
                 .remarks
                 .push(format!("an upgrade from Windows Server {older} to {newer} is not finished"));
         }
-        let behind =
-            behind.filter(|level| found.last().is_some_and(|newest| is_next_release(*level, *newest)));
+        let behind = behind.filter(|level| found.last().is_some_and(|newest| level.admits(*newest)));
         behind.or(found.first().copied()).or_else(|| WindowsVersion::named(cluster?.text_fact("Release")?))
     }
 
@@ -219,8 +213,7 @@ impl EstateBuilder<'_> {
                 section.set_value("dynamic-weight", FactValue::Number(0));
             }
             let release = node.text_fact("BuildNumber").and_then(releases::parse_windows_release);
-            let newer =
-                release.filter(|own| self.windows.is_some_and(|cluster| is_next_release(cluster, *own)));
+            let newer = release.filter(|own| self.windows.and_then(WindowsVersion::rolls_to) == Some(*own));
             section.set_text("windows-server", newer.map(WindowsVersion::name));
             section.set_text("subnet", self.node_subnet(node).as_deref());
             section.set_text("site", self.node_site(node));

@@ -25,6 +25,7 @@ pub(super) fn complete(stated: &Inventory, notes: &mut Notes) -> Inventory {
     if !stated.listed_object_kinds.contains(&ObjectKind::Resource) {
         roles::add_availability_groups(stated, &mut inventory, notes);
     }
+    roles::add_listener_ports(stated, &mut inventory);
     votes::place_witness(&mut inventory, notes);
     votes::settle_dynamic_quorum(&mut inventory, notes);
     let nodes = stated.objects_of_kind(ObjectKind::Node);

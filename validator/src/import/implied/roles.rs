@@ -1,5 +1,6 @@
 //! The roles and resources that SQL Server makes for availability groups and failover cluster instances.
 
+use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
 
 use super::Draft;
@@ -9,7 +10,7 @@ use crate::import::notes::Notes;
 use crate::import::record::ObjectKind;
 use crate::import::replicas::PRIMARY_REPLICA_PROPERTY;
 use crate::import::views::ALL_LISTENERS_KNOWN_PROPERTY;
-use crate::words::names::{DEFAULT_INSTANCE, parse_instance_name, same_name};
+use crate::words::names::{DEFAULT_INSTANCE, folded, parse_instance_name, same_name};
 use crate::words::resource_types::ResourceType;
 use crate::words::subnets::Subnet;
 
@@ -47,6 +48,21 @@ pub(super) fn add_availability_groups(stated: &Inventory, inventory: &mut Invent
         notes.remarks.push(
             "SQL Server shows only its availability groups, so the estate has no other roles".to_owned(),
         );
+    }
+}
+
+/// Gives the network name of each listener its port, which only SQL Server knows.
+pub(super) fn add_listener_ports(stated: &Inventory, inventory: &mut Inventory) {
+    const DEFAULT_PORT: i64 = 1433;
+    let by_dns_name: BTreeMap<String, String> = (inventory.objects_of_kind(ObjectKind::Resource).iter())
+        .filter(|resource| resource.text_fact("type") == Some(ResourceType::NetworkName.name()))
+        .filter_map(|resource| Some((folded(resource.text_fact("dns-name")?), resource.name().to_owned())))
+        .collect();
+    for listener in stated.objects_of_kind(ObjectKind::Listener) {
+        let port = listener.facts.get("Port").filter(|port| port.value != FactValue::Number(DEFAULT_PORT));
+        if let Some((resource, port)) = by_dns_name.get(&folded(listener.name())).zip(port) {
+            inventory.fill(ObjectKind::Resource, &[resource], "port", port.clone());
+        }
     }
 }
 

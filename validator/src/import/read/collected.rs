@@ -36,8 +36,9 @@ pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut P
         match (name.value.as_str(), ObjectKind::from_name(&name.value)) {
             ("other_nodes", _) => export.other_nodes.extend(json_section_rows(part).iter().map(|node| read_other_node(node, lines, &export.name))),
             ("sql_server", _) => {
+                export.format = crate::import::COLLECTED_ALL_FORMAT;
                 export.records.extend(records("sql_server"));
-                export.has_failed_query = !is_whole();
+                export.has_failed_query = !is_whole() || json_section_rows(part).is_empty();
             }
             ("ssis_registry", _) => {
                 export.records.extend(records("ssis_registry").iter().flat_map(|row| registry_value_records(row, node)));

@@ -197,7 +197,7 @@ impl Splitter<'_> {
         (1..=form.most_cells().min(rest.len())).find_map(|count| {
             let text = table.join(&rest[..count]);
             let fits = form.allows(&text) && (count == 1 || form == Form::Name || table.separator == b' ');
-            if !(fits || is_exact && count == 1 && !form.is_distinctive()) {
+            if !(fits || is_exact && count == 1 && (!form.is_distinctive() || text.is_empty())) {
                 return None;
             }
             let mut spans = self.split(column + 1, cell + count)?;

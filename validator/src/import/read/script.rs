@@ -13,7 +13,14 @@ use crate::words::names::{folded, same_name};
 const MAX_ROWS: usize = 20_000;
 
 /// The columns of the query that have the value of an option.
-const COLUMNS: [(OptionName, &str); 9] = [
+const COLUMNS: [(OptionName, &str); 16] = [
+    (OptionName::EndpointUrl, "endpoint_url"),
+    (OptionName::SeedingMode, "seeding_mode_desc"),
+    (OptionName::BackupPriority, "backup_priority"),
+    (OptionName::SecondaryConnections, "secondary_role_allow_connections_desc"),
+    (OptionName::AutomatedBackupPreference, "automated_backup_preference_desc"),
+    (OptionName::Basic, "basic_features"),
+    (OptionName::Contained, "is_contained"),
     (OptionName::AvailabilityMode, "availability_mode_desc"),
     (OptionName::FailoverMode, "failover_mode_desc"),
     (OptionName::SessionTimeout, "session_timeout"),
@@ -186,6 +193,7 @@ fn with_option(row: ExportRecord, option: &Setting) -> ExportRecord {
         OptionValue::Word("OFF") => row.with_text_property(column, "0"),
         OptionValue::Word(word) => row.with_text_property(column, word),
         OptionValue::Number(number) => row.with_text_property(column, &number.to_string()),
-        _ => row,
+        OptionValue::Text(text) => row.with_text_property(column, text),
+        OptionValue::Routes(_) => row,
     }
 }
