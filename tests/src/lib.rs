@@ -99,8 +99,12 @@ impl Files for Overlay {
 }
 
 /// The program as a file, for whoever has to start it as a process. Cargo builds it by itself only for the tests of its own package.
+/// `CALLBOARD_PROGRAM` names one that is built already.
 pub fn program() -> &'static str {
     static PROGRAM: LazyLock<String> = LazyLock::new(|| {
+        if let Ok(built) = std::env::var("CALLBOARD_PROGRAM") {
+            return built;
+        }
         // With the profile and the features of the tests, whose build is used again: they run from `PROFILE/deps`.
         let test = std::env::current_exe().expect("the test is a file");
         let folder = test.iter().nth_back(2).and_then(|name| name.to_str()).expect("it lies in `deps`");

@@ -13,6 +13,7 @@ mod objects;
 mod properties;
 mod releases;
 mod requests;
+mod sql;
 
 use std::path::Path;
 
@@ -23,6 +24,7 @@ use serde_json::{Map, Value as Json, json};
 
 use self::journal::RequestJournal;
 use self::requests::CmdletRequest;
+use self::sql::{Batch, Settings, SqlState};
 use crate::error::Error;
 
 /// Maximum number of event log entries. The oldest are dropped, as in Windows.
@@ -31,11 +33,19 @@ const MAX_EVENT_LOG_ENTRIES: usize = 20_000;
 /// A simulated cluster that answers the requests of the PowerShell module.
 pub(crate) struct CmdletServer {
     cluster: LiveCluster,
+    sql: SqlState,
     journal: Option<RequestJournal>,
     event_log: Vec<LoggedEvent>,
     /// The cluster objects as they were last sent to the PowerShell module.
     sent_objects: Map<String, Json>,
     is_client_up_to_date: bool,
+}
+
+/// Returns a request that only lets the time of another one pass.
+fn as_sync(request: &Json) -> Json {
+    let kept = ["on", "elapsed"].into_iter().chain(Settings::FIELDS);
+    let kept = kept.filter_map(|key| Some((key, request.get(key)?.clone())));
+    kept.chain([("do", json!("sync"))]).collect()
 }
 
 impl CmdletServer {
@@ -44,6 +54,7 @@ impl CmdletServer {
         instances::install_on_possible_owners(&mut cluster);
         let mut server = CmdletServer {
             event_log: cluster.simulate(Simulation::take_events),
+            sql: SqlState::new(&mut cluster),
             cluster,
             journal,
             sent_objects: Map::new(),
@@ -59,12 +70,14 @@ impl CmdletServer {
 
     /// Handles one request. If the cluster refuses it, the response has an `error` field.
     pub(crate) fn handle_request(&mut self, request: &Json) -> Result<Json, Error> {
-        // A `sync` cannot change anything while no event is pending, so it is not written to the journal.
-        let is_idle = self.journal.is_some()
-            && request["do"] == "sync"
-            && self.cluster.simulation().world().queue.is_empty();
-        self.sync_journal((!is_idle).then_some(request))?;
-        let result = if is_idle { Ok(Json::Null) } else { self.execute_request(request) };
+        let query = (request["do"] == "sql").then(|| Batch::read(CmdletRequest(request)));
+        let result = match query.filter(Batch::only_reads) {
+            None => self.record_and_execute(request)?,
+            // The journal keeps of a query only the time that has passed.
+            Some(query) => self
+                .record_and_execute(&as_sync(request))?
+                .and_then(|_| sql::execute(&mut self.cluster, &mut self.sql, CmdletRequest(request), &query)),
+        };
         let mut answer =
             json!({ "clock": self.cluster.simulation().world().now.0, "changed": self.changed_objects() });
         match result {
@@ -72,6 +85,15 @@ impl CmdletServer {
             Err(why) => answer["error"] = json!(crate::text::phrases::to_sentence(&why.0)),
         }
         Ok(answer)
+    }
+
+    fn record_and_execute(&mut self, request: &Json) -> Result<Result<Json, Refusal>, Error> {
+        // A `sync` cannot change anything while no event is pending, so it is not written to the journal.
+        let is_idle = self.journal.is_some()
+            && request["do"] == "sync"
+            && self.cluster.simulation().world().queue.is_empty();
+        self.sync_journal((!is_idle).then_some(request))?;
+        Ok(if is_idle { Ok(Json::Null) } else { self.execute_request(request) })
     }
 
     /// Appends the request to the journal, and replays the earlier requests of other processes.
@@ -92,17 +114,29 @@ impl CmdletServer {
     fn execute_request(&mut self, request: &Json) -> Result<Json, Refusal> {
         let request = language::translate_request(&self.cluster, request);
         let (request, before) = (CmdletRequest(&request), self.cluster.simulation().transitions());
+        let settings = Settings::read(request)?;
+        settings.apply(&mut self.cluster, false);
         self.cluster
             .simulate(|simulation| simulation.wait(request.millis_field("elapsed").unwrap_or(Millis::ZERO)));
+        self.sql.reconcile(&mut self.cluster);
         let only_reads = matches!(request.str_field("do"), "sync" | "sleep" | "events" | "accounts");
-        let done = if only_reads { Ok(()) } else { requests::execute_cmdlet(&mut self.cluster, request) };
+        let done = match request.str_field("do") {
+            _ if only_reads => Ok(Json::Null),
+            "sql" => sql::execute(&mut self.cluster, &mut self.sql, request, &Batch::read(request)),
+            verb => {
+                settings.apply(&mut self.cluster, verb == "start-service");
+                let done = requests::execute_cmdlet(&mut self.cluster, request);
+                self.sql.reconcile(&mut self.cluster);
+                done.map(|()| Json::Null)
+            }
+        };
         self.event_log.extend(self.cluster.simulate(Simulation::take_events));
         self.event_log.drain(..self.event_log.len().saturating_sub(MAX_EVENT_LOG_ENTRIES));
         self.is_client_up_to_date &= only_reads && self.cluster.simulation().transitions() == before;
-        done.map(|()| match request.str_field("do") {
+        done.map(|result| match request.str_field("do") {
             "events" => machines::node_events(&self.event_log, request.str_field("on")),
             "accounts" => directory::accounts_to_json(self.cluster.estate()),
-            _ => Json::Null,
+            _ => result,
         })
     }
 

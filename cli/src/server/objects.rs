@@ -46,7 +46,7 @@ pub(super) fn object_guid(cluster: &LiveCluster, kind: Kind, name: &str) -> Stri
         .map_or_else(|| guid_from_text(&format!("{} {name}", kind.display_name())), str::to_owned)
 }
 
-fn windows_build(windows: WindowsVersion) -> [u32; 4] {
+pub(super) fn windows_build(windows: WindowsVersion) -> [u32; 4] {
     WINDOWS_BUILDS.iter().find(|(release, _)| *release == windows.name()).map_or([0; 4], |(_, build)| *build)
 }
 

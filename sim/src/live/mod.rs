@@ -5,6 +5,7 @@
 
 mod availability;
 mod migration;
+mod surroundings;
 
 use std::sync::Arc;
 
@@ -33,6 +34,7 @@ use crate::world::reason::Reason;
 use crate::world::replicas::ReplicaSessionState;
 
 pub use availability::{Workload, WorkloadAvailability};
+pub use surroundings::{CatchUp, Surroundings};
 
 /// The time after which a cluster that has not settled is taken to never settle.
 pub const SETTLE_TIMEOUT: Millis = Millis::hours(1);
@@ -62,6 +64,7 @@ pub struct Simulation {
     event_log: Option<Vec<LoggedEvent>>,
     transitions: u64,
     quorum_loss_count: u32,
+    surroundings: surroundings::Applied,
 }
 
 fn scenario_without_time_limit(estate: Estate) -> Arc<Scenario> {
@@ -84,6 +87,7 @@ impl Simulation {
             event_log: None,
             transitions: 0,
             quorum_loss_count: 0,
+            surroundings: surroundings::Applied::default(),
         };
         simulation.run_engine_command(&votes::on_scenario_started);
         simulation
@@ -200,6 +204,7 @@ impl Simulation {
         let mut scenario = scenario_without_time_limit(estate);
         self.world = migration::migrate_world(self.estate(), &self.world, Arc::make_mut(&mut scenario));
         self.scenario = scenario;
+        self.carry_surroundings_over();
         self.availability.track_estate(&self.scenario.estate, &self.world);
         self.run_engine_command(&|cx| {
             if votes_change && !cx.world.view.is_empty() {
@@ -223,6 +228,9 @@ impl Simulation {
 
     /// Advances the simulation until the cluster has settled, but by no more than `timeout`.
     pub fn settle(&mut self, timeout: Millis) {
+        if self.catches_up_in_background() {
+            return self.settle_except_replicas(timeout);
+        }
         self.advance_until(timeout, &|world| quiescence::remaining_activity(world) < Quiescence::UnderWay);
     }
 
@@ -256,6 +264,7 @@ impl Simulation {
             let was_running = !self.world.view.is_empty();
             step_into(&self.scenario, &mut self.world, &mut Nominal, &mut step);
             self.record_step(&step, was_running);
+            self.end_failing_services();
         }
     }
 
@@ -266,6 +275,7 @@ impl Simulation {
         act(&mut cx);
         apply_immediate_consequences(&mut cx);
         self.record_step(&step, was_running);
+        self.end_failing_services();
         step
     }
 

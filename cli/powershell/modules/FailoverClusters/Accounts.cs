@@ -3,7 +3,6 @@ using System;
 using System.Collections;
 using System.Collections.Generic;
 using System.Linq;
-using System.Reflection;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
@@ -14,16 +13,6 @@ public static class Accounts
 {
     private static Fields BuiltIn => (Fields)Mirror.Cluster.Values["BuiltInAccounts"];
     private static string OwnDomain => Mirror.Cluster.Values.Text("Domain") ?? "";
-
-    /// Only PowerShell's own table of type names is asked before the assemblies of .NET, and it has no public interface.
-    public static void ReplaceTypes()
-    {
-        var table = typeof(System.Management.Automation.PSObject).Assembly.GetType("System.Management.Automation.TypeAccelerators")
-            ?.GetField("builtinTypeAccelerators", BindingFlags.Static | BindingFlags.NonPublic)?.GetValue(null) as IDictionary ?? new Hashtable();
-        foreach (var (space, type) in new[] { ("Security.Principal", typeof(NTAccount)), ("Security.Principal", typeof(SecurityIdentifier)), ("DirectoryServices", typeof(DirectorySearcher)) })
-            table[$"{space}.{type.Name}"] = table[$"System.{space}.{type.Name}"] = type;
-        (table["adsisearcher"], table["adsi"]) = (typeof(DirectorySearcher), typeof(DirectoryEntry));
-    }
 
     /// A built-in account has only the name of the server's language, and the one that services use. Other SIDs are made up.
     internal static string SidOf(string account)

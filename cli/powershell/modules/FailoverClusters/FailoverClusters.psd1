@@ -17,7 +17,7 @@
         'Stop-ClusterGroup', 'Stop-ClusterNode', 'Stop-ClusterResource', 'Suspend-ClusterNode', 'Suspend-ClusterResource',
         'Test-ClusterResourceFailure', 'Update-ClusterFunctionalLevel',
         'Get-Acl', 'Get-HotFix', 'Get-WinEvent', 'Get-Service', 'New-Service', 'Remove-Service',
-        'Restart-Service', 'Set-Service', 'Start-Service', 'Stop-Service', 'Get-Partition', 'Set-Partition'
+        'Restart-Service', 'Set-Service', 'Start-Service', 'Stop-Service', 'Get-Partition', 'Set-Partition', 'Invoke-Sqlcmd'
     )
     FunctionsToExport = @(
         'Get-Process', 'Get-WindowsFeature', 'Invoke-Command', 'Restart-Computer', 'Select-Xml', 'Start-Sleep', 'Stop-Computer', 'Stop-Process',

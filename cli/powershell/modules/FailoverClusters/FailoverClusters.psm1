@@ -4,6 +4,8 @@
 #   CALLBOARD_SPARE     an estate whose further nodes and disks can be added
 #   CALLBOARD_SESSION   "deserialized" as in PowerShell 7 on a real node, or "not-elevated"
 #   CALLBOARD_PROGRAM   callboard, if it is neither on the PATH nor where it was when it wrote this module
+#   CALLBOARD_CATCH_UP  the seconds in which a replica catches up
+#   CALLBOARD_SQL_FAULTS  faults of instances, such as "N2=stays-stopped,N3=no-login"
 #   COMPUTERNAME        the node on which scripts run
 $assembly = & "$PSScriptRoot/Build.ps1"
 if (-not $env:CALLBOARD_CLUSTER) { throw 'Name the cluster first: $env:CALLBOARD_CLUSTER = "estate.toml"' }
@@ -24,7 +26,7 @@ catch [ComponentModel.Win32Exception] { throw "'$program' does not start. Put ca
 catch { throw $_.Exception.GetBaseException().Message }
 $ExecutionContext.SessionState.Module.OnRemove = { $Session::Close() }
 
-[Microsoft.FailoverClusters.PowerShell.Accounts]::ReplaceTypes()
+[Microsoft.FailoverClusters.PowerShell.TypeNames]::Replace()
 Import-Module "$PSScriptRoot/../CimCmdlets" -Global
 . "$PSScriptRoot/Node.ps1"
 

@@ -142,7 +142,7 @@ impl<'a> AvailabilityGroupView<'a> {
     }
 
     /// Returns whether a secondary replica is up, has a network route to the primary, and can read its log.
-    pub(crate) fn reaches_primary(self, replica: ReplicaId) -> bool {
+    pub fn reaches_primary(self, replica: ReplicaId) -> bool {
         let (from, to) = (self.replica_node(replica), self.replica_node(self.primary()));
         self.is_replica_up(replica)
             && !self.is_older_than_primary(replica)

@@ -10,3 +10,4 @@ mod plan_replicas;
 mod printed_commands;
 mod round_trips;
 pub(crate) mod serve;
+mod serve_sql;

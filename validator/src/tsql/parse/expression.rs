@@ -173,7 +173,8 @@ impl Parser<'_> {
     fn column(&mut self) -> Parsed<Expr> {
         let mut parts = self.dotted_name()?;
         if self.sees("(") {
-            return Err(self.unsupported(&format!("the function {}", parts.join("."))));
+            let name = parts.join(".").to_uppercase();
+            return self.in_parentheses(|parser| parser.call(name.strip_prefix("MASTER.").unwrap_or(&name)));
         }
         Ok(Expr::Column { name: parts.pop().unwrap_or_default(), table: parts.pop().unwrap_or_default() })
     }

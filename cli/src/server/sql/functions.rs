@@ -1,0 +1,123 @@
+//! The functions and variables with which a query asks about the server and the session.
+
+use callboard_sim::model::availability_group::{ReplicaInstance, ReplicaRole};
+use callboard_sim::model::version::SqlVersion;
+use callboard_validator::tsql::{ServerError, Value};
+use callboard_validator::words::names::{DEFAULT_INSTANCE, same_name};
+
+use super::views::Viewer;
+use super::{Answer, refuse};
+use crate::server::objects::windows_build;
+
+const EDITION: &str = "Enterprise Edition (64-bit)";
+
+/// Returns the major version, the minor version and the build with which a release came out.
+fn version(release: SqlVersion) -> [u32; 3] {
+    match release {
+        SqlVersion::Sql2005 => [9, 0, 1399],
+        SqlVersion::Sql2008 => [10, 0, 1600],
+        SqlVersion::Sql2008R2 => [10, 50, 1600],
+        SqlVersion::Sql2012 => [11, 0, 2100],
+        SqlVersion::Sql2014 => [12, 0, 2000],
+        SqlVersion::Sql2016 => [13, 0, 1601],
+        SqlVersion::Sql2017 => [14, 0, 1000],
+        SqlVersion::Sql2019 => [15, 0, 2000],
+        SqlVersion::Sql2022 => [16, 0, 1000],
+        SqlVersion::Sql2025 => [17, 0, 1000],
+    }
+}
+
+/// SQL Server answers most questions with an `int`, not a `bit`.
+fn number(holds: bool) -> Value {
+    Value::Number(holds.into())
+}
+
+impl Viewer<'_> {
+    pub(super) fn function(self, name: &str, arguments: &[Value]) -> Answer<Value> {
+        let databases = || self.databases().into_iter().zip(1_i64..);
+        let id_of = |name: &str| databases().find(|(one, _)| same_name(&one.name, name)).map(|(_, id)| id);
+        Ok(match (name, arguments) {
+            ("@@SERVERNAME", []) => self.server_name().into(),
+            ("@@SERVICENAME", []) => self.instance.instance_name().unwrap_or(DEFAULT_INSTANCE).into(),
+            ("@@VERSION", []) => self.description().into(),
+            ("GETDATE" | "SYSDATETIME" | "CURRENT_TIMESTAMP", []) => Value::Time(self.now()),
+            ("SUSER_SNAME" | "SUSER_NAME" | "ORIGINAL_LOGIN" | "SYSTEM_USER", []) => {
+                format!("{}\\administrator", self.request.str_field("on")).into()
+            }
+            ("HOST_NAME", []) => self.request.str_field("on").into(),
+            ("IS_SRVROLEMEMBER", [_]) | ("HAS_PERMS_BY_NAME", [_, _, _]) => number(self.has_rights),
+            ("DB_NAME", []) => self.database.into(),
+            ("DB_ID", []) => id_of(self.database).into(),
+            ("DB_NAME", [id]) => databases().find(|it| Value::from(it.1) == *id).map(|it| it.0.name).into(),
+            ("DB_ID", [name]) => name.as_text().and_then(id_of).into(),
+            ("SYS.FN_HADR_IS_PRIMARY_REPLICA", [name]) => {
+                let database =
+                    databases().find(|it| name.as_text().is_some_and(|name| same_name(&it.0.name, name)));
+                let local = database.and_then(|it| it.0.replica);
+                local.map(|local| local.view.replica_role(local.id) == Some(ReplicaRole::Primary)).into()
+            }
+            ("SERVERPROPERTY", [Value::Null]) => Value::Null,
+            ("SERVERPROPERTY", [property]) => self.property(&property.to_string())?,
+            _ if name.starts_with('@') && !name.starts_with("@@") => self.parameter(name)?,
+            _ => return Err(ServerError::not_simulated(&format!("{name:.60}"))),
+        })
+    }
+
+    fn parameter(self, name: &str) -> Answer<Value> {
+        let mut all = self.request.0["parameters"].as_object().into_iter().flatten();
+        match all.find(|(key, _)| same_name(key.trim_start_matches('@'), &name[1..])) {
+            Some((_, value)) => Ok((value.as_str().map(Value::from))
+                .or(value.as_i64().map(Value::from))
+                .unwrap_or_else(|| value.as_bool().into())),
+            None => refuse(137, format!("the variable {name:.60} is not declared")),
+        }
+    }
+
+    /// Returns the name under which its replicas list this instance.
+    fn server_name(self) -> String {
+        self.locals().next().map_or(&*self.instance.name, |local| local.server()).to_owned()
+    }
+
+    fn product_version(self) -> String {
+        let [major, minor, build] = version(self.instance.release(self.cluster));
+        format!("{major}.{minor}.{build}.0")
+    }
+
+    fn description(self) -> String {
+        let cluster = &self.cluster.estate().cluster;
+        let windows =
+            self.instance.node(self.cluster).map_or(cluster.windows, |node| cluster.nodes[node].windows);
+        let ([major, minor, build, _], release) =
+            (windows_build(windows), self.instance.release(self.cluster));
+        format!(
+            "Microsoft SQL Server {release} (RTM) - {} (X64)\n\tSimulated by callboard\n\t{EDITION} on Windows \
+             Server {} Standard {major}.{minor} <X64> (Build {build}: )",
+            self.product_version(),
+            windows.name()
+        )
+    }
+
+    fn property(self, name: &str) -> Answer<Value> {
+        let (estate, release) = (self.cluster.estate(), self.instance.release(self.cluster));
+        let node = self.instance.node(self.cluster).map(|node| &*estate.cluster.nodes[node].name);
+        Ok(match name.to_lowercase().as_str() {
+            "servername" => self.server_name().into(),
+            "machinename" => self.instance.host().into(),
+            "instancename" => self.instance.instance_name().into(),
+            "computernamephysicalnetbios" => node.unwrap_or(self.instance.host()).into(),
+            "productversion" => self.product_version().into(),
+            "productmajorversion" => version(release)[0].to_string().into(),
+            "productbuild" => version(release)[2].to_string().into(),
+            "productlevel" => "RTM".into(),
+            "productupdatelevel" => Value::Null,
+            "edition" => EDITION.into(),
+            "engineedition" => Value::Number(3),
+            "isclustered" => {
+                number(matches!(self.instance.stated(estate), Some(ReplicaInstance::Clustered(_))))
+            }
+            "ishadrenabled" => (release >= SqlVersion::Sql2012).then_some(1_i64).into(),
+            "hadrmanagerstatus" => number(self.has_quorum()),
+            _ => return Err(ServerError::not_simulated(&format!("SERVERPROPERTY('{name:.60}')"))),
+        })
+    }
+}

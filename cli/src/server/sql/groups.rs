@@ -1,0 +1,279 @@
+//! `CREATE`, `ALTER` and `DROP AVAILABILITY GROUP`.
+
+use callboard_sim::live::SETTLE_TIMEOUT;
+use callboard_sim::model::availability_group::ModeChange;
+use callboard_sim::model::scenario::Action;
+use callboard_sim::model::version::SqlVersion;
+use callboard_sim::world::reason::Reason;
+use callboard_validator::change::{GroupOperation, GroupSpec, Key, ReplicaOperation};
+use callboard_validator::tsql::{
+    GroupAction, GroupDefinition, OptionName, ReplicaDefinition, ServerError, Setting,
+};
+use callboard_validator::words::names::same_name;
+use serde_json::{Value as Json, json};
+
+use super::instance::Instance;
+use super::state::{CopyState, Member, change_replica, set_key};
+use super::{Answer, Session, numbered, refuse};
+
+/// The options that `ALTER AVAILABILITY GROUP ... SET` takes.
+const SETTABLE: [OptionName; 7] = [
+    OptionName::AutomatedBackupPreference,
+    OptionName::FailureConditionLevel,
+    OptionName::HealthCheckTimeout,
+    OptionName::DbFailover,
+    OptionName::DtcSupport,
+    OptionName::RequiredSynchronizedSecondaries,
+    OptionName::ClusterConnectionOptions,
+];
+
+/// The error for a combination or a number of modes that SQL Server does not allow.
+const INVALID_MODES: i32 = 35215;
+
+fn failover_error(reason: Reason) -> ServerError {
+    let number = match reason {
+        Reason::AlreadyPrimary => 41122,
+        Reason::QuorumWasForced => 41125,
+        Reason::AlreadyMoving => 41165,
+        Reason::ReplicaLacksQuorum => 41005,
+        Reason::NodeIsPaused | Reason::TargetNotEligible => 41018,
+        Reason::NoListenerAddress => 41066,
+        _ => 41142,
+    };
+    ServerError::new(number, format!("the failover is refused: {reason}"))
+}
+
+impl Session<'_> {
+    /// Returns this instance's replica of a group, whether or not it has joined.
+    fn replica_here<'a>(&'a self, group: &'a str) -> Option<Member<'a>> {
+        self.state.members_of(self.cluster, group).find(|member| member.is_on(&self.instance))
+    }
+
+    /// Returns this instance's replica of a group.
+    pub(super) fn local<'a>(&'a self, group: &'a str) -> Answer<Member<'a>> {
+        let missing =
+            || ServerError::new(15151, format!("{} has no availability group {group}", self.instance.name));
+        self.replica_here(group).filter(|member| !member.state.awaits_join).ok_or_else(missing)
+    }
+
+    fn require_primary(&self, group: &str) -> Answer {
+        let local = self.local(group)?;
+        let primary = &local.view.estate.replicas[local.view.primary()].server_name;
+        match local.view.has_active_primary() {
+            true if local.is_primary() => Ok(()),
+            true => refuse(
+                35251,
+                format!("this statement runs only on the primary of {group}, which is {primary}"),
+            ),
+            false => refuse(41190, format!("{group} is not online, so it has no primary")),
+        }
+    }
+
+    fn require_quorum(&self) -> Answer {
+        match self.instance.node(self.cluster) {
+            None => refuse(35220, format!("{} is not a node of the cluster", self.instance.host())),
+            Some(_) if self.instance.has_quorum(self.cluster) => Ok(()),
+            Some(_) => refuse(41005, format!("the node of {} has no quorum", self.instance.name)),
+        }
+    }
+
+    pub(super) fn require_release(&self, since: SqlVersion, what: &str) -> Answer {
+        match self.instance.release(self.cluster) {
+            release if release < since => {
+                refuse(102, format!("SQL Server {release} has no {what}, which came with {since}"))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    pub(super) fn change_group(&mut self, group: &str, operation: &GroupOperation, number: i32) -> Answer {
+        self.cluster.change_group(group, operation).map_err(numbered(number))
+    }
+
+    pub(super) fn create_group(&mut self, definition: &GroupDefinition) -> Answer {
+        let GroupDefinition { name, databases, replicas, .. } = definition;
+        self.require_release(SqlVersion::Sql2012, "availability groups")?;
+        self.require_quorum()?;
+        let options = self.sort_options(&definition.options)?;
+        if self.cluster.availability_group(name).is_some() {
+            return refuse(41042, format!("the availability group {name} already exists"));
+        }
+        let is_here = |replica: &&ReplicaDefinition| {
+            same_name(&Instance::named(self.cluster.estate(), &replica.server).name, &self.instance.name)
+        };
+        let Some(primary) = replicas.iter().find(is_here) else {
+            return refuse(35237, format!("none of the replicas is this instance, {}", self.instance.name));
+        };
+        databases.iter().try_for_each(|database| self.take_for_group(database))?;
+        let spec = GroupSpec {
+            primary: primary.server.clone(),
+            options: options.keys,
+            databases: (!databases.is_empty()).then(|| databases.clone()),
+            replicas: replicas
+                .iter()
+                .map(|replica| self.replica_table(name, replica))
+                .collect::<Answer<_>>()?,
+        };
+        self.change_group(name, &GroupOperation::Create(spec), 41152)?;
+        let state = self.state.group_mut(name);
+        (state.options, state.is_empty) = (options.others, databases.is_empty());
+        replicas.iter().try_for_each(|replica| self.note_new_replica(name, replica))?;
+        definition.listener.iter().try_for_each(|listener| self.add_listener(name, listener))
+    }
+
+    fn replica_table(&self, group: &str, replica: &ReplicaDefinition) -> Answer<Json> {
+        let instance = Instance::named(self.cluster.estate(), &replica.server);
+        if instance.node(self.cluster).is_none() && instance.stated(self.cluster.estate()).is_none() {
+            return refuse(35220, format!("{} is not a node of the cluster", instance.host()));
+        }
+        // What no statement can say about a replica, such as its account, comes from the spare estate.
+        let spare = self.cluster.addable_objects().replica_table(group, &replica.server);
+        let mut table = json!({});
+        for key in [Key::ReplicaAccount, Key::GrantedToSystem, Key::CatchUpTime, Key::ReplicaSqlServer] {
+            table[key] = spare[key].clone();
+        }
+        (table[Key::ReplicaGroup], table[Key::ReplicaServerName]) = (json!(group), json!(replica.server));
+        self.sort_options(&replica.options)?.keys.into_iter().for_each(|(key, value)| table[key] = value);
+        Ok(table)
+    }
+
+    fn note_new_replica(&mut self, group: &str, replica: &ReplicaDefinition) -> Answer {
+        let options = self.sort_options(&replica.options)?.others;
+        let (view, id) = self.cluster.find_replica(group, &replica.server).map_err(numbered(41152))?;
+        let state = self.state.replica_mut(group, &replica.server);
+        (state.options, state.awaits_join) = (options, id != view.primary());
+        view.group
+            .databases
+            .iter()
+            .flatten()
+            .for_each(|database| state.set_copy(database, CopyState::Missing));
+        Ok(())
+    }
+
+    pub(super) fn drop_group(&mut self, group: &str) -> Answer {
+        let local = self.local(group)?;
+        let (group, is_primary) = (local.group().to_owned(), local.is_primary());
+        self.require_quorum()?;
+        self.release_copies(&group, |member, _| Some(!(is_primary && member.is_primary())));
+        let spec = self.cluster.group_spec(&group).expect("the group has this instance's replica");
+        self.change_group(&group, &GroupOperation::Drop(spec), 41172)
+    }
+
+    pub(super) fn alter_group(&mut self, group: &str, action: &GroupAction) -> Answer {
+        use GroupAction::*;
+        if *action == Join {
+            return self.join(group);
+        }
+        let group = &self.local(group)?.group().to_owned();
+        if !matches!(
+            action,
+            Failover | ForceFailover | GrantCreateAnyDatabase | DenyCreateAnyDatabase | Offline
+        ) {
+            self.require_primary(group)?;
+        }
+        match action {
+            Failover | ForceFailover => self.fail_over(group, *action == ForceFailover),
+            GrantCreateAnyDatabase | DenyCreateAnyDatabase => {
+                self.require_release(SqlVersion::Sql2016, "automatic seeding")?;
+                let server = self.local(group)?.server().to_owned();
+                self.state.replica_mut(group, &server).may_create_databases =
+                    *action == GrantCreateAnyDatabase;
+                Ok(())
+            }
+            Offline => {
+                let resource = self.local(group)?.view.group.resource;
+                self.cluster.start_action(&Action::OfflineResource(resource)).map_err(numbered(41005))
+            }
+            Set(settings) => self.set_options(group, settings),
+            AddDatabase(names) => names.iter().try_for_each(|name| self.add_database(group, name)),
+            RemoveDatabase(names) => names.iter().try_for_each(|name| self.remove_database(group, name)),
+            AddReplica(replicas) => replicas.iter().try_for_each(|replica| self.add_replica(group, replica)),
+            ModifyReplica(replica) => self.modify_replica(group, replica),
+            RemoveReplica(servers) => {
+                servers.iter().try_for_each(|server| self.remove_replica(group, server))
+            }
+            _ => self.alter_listener(group, action),
+        }
+    }
+
+    fn set_options(&mut self, group: &str, settings: &[Setting]) -> Answer {
+        if let Some(fixed) = settings.iter().find(|setting| !SETTABLE.contains(&setting.name)) {
+            return refuse(102, format!("only CREATE AVAILABILITY GROUP takes {}", fixed.name.keyword()));
+        }
+        let options = self.sort_options(settings)?;
+        self.state.group_mut(group).options.extend(options.others);
+        options.keys.into_iter().try_for_each(|(key, to)| {
+            self.change_group(group, &GroupOperation::SetOption { key, from: Json::Null, to }, 41190)
+        })
+    }
+
+    fn add_replica(&mut self, group: &str, replica: &ReplicaDefinition) -> Answer {
+        if self.cluster.find_replica(group, &replica.server).is_ok() {
+            return refuse(35282, format!("{group} already has the replica {}", replica.server));
+        }
+        let operation = ReplicaOperation::Add(self.replica_table(group, replica)?);
+        change_replica(self.cluster, group, &replica.server, operation).map_err(numbered(INVALID_MODES))?;
+        self.note_new_replica(group, replica)
+    }
+
+    fn modify_replica(&mut self, group: &str, replica: &ReplicaDefinition) -> Answer {
+        let server = &replica.server;
+        self.cluster.find_replica(group, server).map_err(numbered(15151))?;
+        let options = self.sort_options(&replica.options)?;
+        self.state.replica_mut(group, server).options.extend(options.others);
+        for (key, to) in options.keys {
+            let mode = match key {
+                Key::AvailabilityMode => replica.availability_mode().map(ModeChange::Availability),
+                Key::FailoverMode => replica.failover_mode().map(ModeChange::Failover),
+                _ => None,
+            };
+            let operation =
+                mode.map_or_else(|| set_key(key, to), |to| ReplicaOperation::SetMode { from: to, to });
+            change_replica(self.cluster, group, server, operation).map_err(numbered(INVALID_MODES))?;
+        }
+        Ok(())
+    }
+
+    fn remove_replica(&mut self, group: &str, server: &str) -> Answer {
+        let (_, id) = self.cluster.find_replica(group, server).map_err(numbered(15151))?;
+        self.release_copies(group, |member, _| (member.id == id).then_some(true));
+        change_replica(self.cluster, group, server, ReplicaOperation::Remove(Json::Null))
+            .map_err(numbered(41190))
+    }
+
+    fn join(&mut self, group: &str) -> Answer {
+        self.require_quorum()?;
+        let name = &self.instance.name;
+        let Some(local) = self.replica_here(group) else {
+            return refuse(
+                41158,
+                format!("{group} has no replica {name}: run ADD REPLICA on the primary first"),
+            );
+        };
+        if !local.state.awaits_join {
+            return refuse(41106, format!("{name} has already joined {group}"));
+        }
+        if !local.view.has_listener_address(local.id) {
+            return refuse(19456, format!("the listener of {group} has no address in the subnet of {name}"));
+        }
+        if !local.view.has_active_primary() || !local.view.reaches_primary(local.id) {
+            return refuse(41158, format!("{name} cannot connect to the primary of {group}"));
+        }
+        let server = local.server().to_owned();
+        self.state.replica_mut(group, &server).awaits_join = false;
+        Ok(())
+    }
+
+    /// Starts a failover. A planned one returns before it is done.
+    fn fail_over(&mut self, group: &str, is_forced: bool) -> Answer {
+        let local = self.local(group)?;
+        local.view.check_manual_failover(local.id, is_forced).map_err(failover_error)?;
+        let (availability_group, to) = (local.view.group.resource, Some(local.view.replica_node(local.id)));
+        let action = Action::Failover { availability_group, to, allow_data_loss: is_forced };
+        self.cluster.start_action(&action).map_err(numbered(41018))?;
+        if is_forced {
+            self.cluster.simulate(|simulation| simulation.settle(SETTLE_TIMEOUT));
+        }
+        Ok(())
+    }
+}

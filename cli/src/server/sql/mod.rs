@@ -1,0 +1,206 @@
+//! The simulated instances of SQL Server: connections, the statements about availability groups, and the
+//! views that show them.
+//!
+//! A statement changes the cluster through the operations that a plan rehearses. What no estate key holds is
+//! kept in [`SqlState`].
+
+mod databases;
+mod functions;
+mod groups;
+mod instance;
+mod listeners;
+mod options;
+mod security;
+mod settings;
+mod state;
+mod views;
+
+use callboard_validator::change::{LiveCluster, Refusal};
+use callboard_validator::tsql::{self, Origin, ServerError, Statement, Table, Value};
+use callboard_validator::words::names::same_name;
+use serde_json::{Value as Json, json};
+
+use self::instance::Instance;
+use self::settings::Fault;
+pub(super) use self::settings::Settings;
+pub(super) use self::state::SqlState;
+use self::views::Viewer;
+use super::requests::CmdletRequest;
+use crate::text::phrases::to_sentence;
+
+const MASTER: &str = "master";
+
+type Answer<T = ()> = Result<T, ServerError>;
+
+fn refuse<T>(number: i32, message: impl Into<String>) -> Answer<T> {
+    Err(ServerError::new(number, message))
+}
+
+/// Gives a refusal of the cluster the number with which SQL Server reports it.
+fn numbered(number: i32) -> impl Fn(Refusal) -> ServerError {
+    move |why| ServerError::new(number, why.0)
+}
+
+/// The statements of a request. As in SQL Server, none runs if one cannot be compiled.
+pub(super) struct Batch(Answer<Vec<tsql::Item>>);
+
+impl Batch {
+    pub(super) fn read(request: CmdletRequest<'_>) -> Batch {
+        let origin = if request.str_field("how") == "sqlcmd" { Origin::Sqlcmd } else { Origin::Batch };
+        let refusal = |error: &tsql::Error| {
+            ServerError::new(
+                if error.is_unsupported { ServerError::NOT_SIMULATED } else { 102 },
+                error.to_string(),
+            )
+        };
+        let items = tsql::read_from(request.str_field("text"), origin).map_err(|error| refusal(&error));
+        Batch(items.and_then(|items| {
+            items.iter().try_for_each(|item| match &item.statement {
+                Ok(Statement::Other(name)) => {
+                    Err(ServerError::not_simulated(&format!("{name} (line {})", item.line)))
+                }
+                Ok(_) => Ok(()),
+                Err(error) => Err(refusal(error)),
+            })?;
+            Ok(items)
+        }))
+    }
+
+    pub(super) fn only_reads(&self) -> bool {
+        self.0.iter().flatten().flat_map(|item| &item.statement).all(only_reads)
+    }
+}
+
+fn only_reads(statement: &Statement) -> bool {
+    matches!(statement, Statement::Select(_) | Statement::Use(_) | Statement::SetSessionOption)
+}
+
+/// A connection to an instance, for the time of one request.
+struct Session<'a> {
+    cluster: &'a mut LiveCluster,
+    state: &'a mut SqlState,
+    settings: &'a Settings,
+    request: CmdletRequest<'a>,
+    instance: Instance,
+    database: String,
+}
+
+/// Runs a batch. The result has the tables up to the first error, and that error.
+pub(super) fn execute(
+    cluster: &mut LiveCluster,
+    state: &mut SqlState,
+    request: CmdletRequest<'_>,
+    batch: &Batch,
+) -> Result<Json, Refusal> {
+    let (settings, mut tables) = (&Settings::read(request)?, Vec::new());
+    let address = request.str_field("name");
+    let connected = instance::connect(cluster, state, settings, address, request.str_field("on"));
+    let database = connected.and_then(|instance| {
+        let mut session =
+            Session { cluster, state, settings, request, instance, database: MASTER.to_owned() };
+        session.run(batch, &mut tables).map(|()| session.database)
+    });
+    let mut result = json!({ "tables": tables.iter().map(table_to_json).collect::<Json>() });
+    match database {
+        Ok(database) => result["database"] = json!(database),
+        Err(error) => {
+            result["error"] = json!({ "number": error.number, "message": to_sentence(&error.message) })
+        }
+    }
+    Ok(result)
+}
+
+fn table_to_json(table: &Table) -> Json {
+    let cell = |value: &Value| match value {
+        Value::Null => Json::Null,
+        Value::Bit(bit) => json!(bit),
+        Value::Number(number) => json!(number),
+        Value::Text(text) => json!(text),
+        Value::Id(id) => json!({ "id": id }),
+        Value::Time(millis) => json!({ "time": millis }),
+    };
+    let rows = table.rows.iter().map(|row| row.iter().map(cell).collect::<Json>());
+    json!({ "columns": table.columns, "rows": rows.collect::<Json>() })
+}
+
+impl Session<'_> {
+    fn run(&mut self, batch: &Batch, tables: &mut Vec<Table>) -> Answer {
+        match self.request.str_field("database") {
+            "" => {}
+            name => self.use_database(name, 4060)?,
+        }
+        let mut server = None;
+        for item in batch.0.as_ref().map_err(Clone::clone)? {
+            if let Some(address) = item.server.as_deref().filter(|address| server != Some(*address)) {
+                let from = self.request.str_field("on");
+                self.instance = instance::connect(self.cluster, self.state, self.settings, address, from)?;
+                (self.database, server) = (MASTER.to_owned(), Some(address));
+            }
+            match &item.statement {
+                Ok(Statement::Select(query)) => tables.push(query.run(&self.viewer())?),
+                Ok(Statement::Use(name)) => self.use_database(name, 911)?,
+                Ok(statement) if !only_reads(statement) => self.change(statement)?,
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+
+    fn viewer(&self) -> Viewer<'_> {
+        Viewer {
+            cluster: self.cluster,
+            state: self.state,
+            instance: &self.instance,
+            database: &self.database,
+            has_rights: !self.settings.has(&self.instance.name, Fault::NoRights),
+            request: self.request,
+        }
+    }
+
+    fn change(&mut self, statement: &Statement) -> Answer {
+        if let Statement::Wait(time) = statement {
+            self.cluster.simulate(|simulation| simulation.wait(*time));
+            self.state.reconcile(self.cluster);
+            return Ok(());
+        }
+        if !self.viewer().has_rights {
+            return refuse(15151, format!("the login has no permission for this on {}", self.instance.name));
+        }
+        // A statement is carried out as a whole or not at all.
+        let before = (self.cluster.clone(), self.state.clone());
+        let result = self.dispatch(statement);
+        match result {
+            Ok(()) => self.state.reconcile(self.cluster),
+            Err(_) => (*self.cluster, *self.state) = before,
+        }
+        result
+    }
+
+    fn dispatch(&mut self, statement: &Statement) -> Answer {
+        use Statement::*;
+        match statement {
+            CreateGroup(_) | AlterGroup { .. } | DropGroup(_) if !same_name(&self.database, MASTER) => {
+                refuse(
+                    35208,
+                    "a statement about an availability group runs only in master: begin with USE master",
+                )
+            }
+            CreateGroup(definition) => self.create_group(definition),
+            AlterGroup { group, action } => self.alter_group(group, action),
+            DropGroup(group) => self.drop_group(group),
+            SetHadr { database, action } => self.set_hadr(database, action),
+            SetRecovery { database, is_full } => self.set_recovery(database, *is_full),
+            CreateDatabase(database) => self.create_database(database),
+            DropDatabase { database, if_exists } => self.drop_database(database, *if_exists),
+            Backup { database, is_log } => self.back_up(database, *is_log),
+            Restore { database, is_log, recovers } => self.restore(database, *is_log, *recovers),
+            CreateEndpoint { name, port, is_started } => self.create_endpoint(name, *port, *is_started),
+            AlterEndpoint { name, is_started } => self.alter_endpoint(name, *is_started),
+            CreateLogin(login) => self.create_login(login),
+            Permit { permissions, endpoint, login, is_granted } => {
+                self.permit(permissions, endpoint.as_deref(), login, *is_granted)
+            }
+            _ => Err(ServerError::not_simulated("this statement")),
+        }
+    }
+}

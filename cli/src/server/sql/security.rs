@@ -1,0 +1,117 @@
+//! Endpoints, logins and permissions. Only the permissions of the cluster's account have an effect.
+
+use callboard_sim::model::availability_group::SystemPermission;
+use callboard_validator::change::Key;
+use callboard_validator::tsql::ServerError;
+use callboard_validator::words::accounts::built_in_sid;
+use callboard_validator::words::names::{folded, same_name};
+use serde_json::json;
+
+use super::state::{Endpoint, Login, change_replica, set_key};
+use super::views::Viewer;
+use super::{Answer, Session, numbered, refuse};
+
+const SYSTEM: &str = r"NT AUTHORITY\SYSTEM";
+const DEFAULT_ENDPOINT_PORT: u16 = 5022;
+
+impl Viewer<'_> {
+    /// Returns the endpoint for database mirroring. An instance with a replica has one.
+    pub(super) fn endpoint(self) -> Option<Endpoint> {
+        let implied = self.locals().next().map(|local| {
+            let port =
+                local.stated(Key::EndpointUrl).as_str().and_then(|url| url.rsplit(':').next()?.parse().ok());
+            Endpoint {
+                name: "Hadr_endpoint".to_owned(),
+                port: port.unwrap_or(DEFAULT_ENDPOINT_PORT),
+                is_started: true,
+            }
+        });
+        self.state.instance(self.instance).and_then(|state| state.endpoint.clone()).or(implied)
+    }
+
+    /// Returns the logins, beginning with that of the cluster.
+    pub(super) fn logins(self) -> Vec<Login> {
+        let made = self.state.instance(self.instance).into_iter().flat_map(|state| state.logins.values());
+        let (system, others): (Vec<Login>, Vec<Login>) =
+            made.cloned().partition(|login| login.name == SYSTEM);
+        let missing =
+            self.locals().find_map(|local| local.view.estate.replicas[local.id].missing_permissions.as_ref());
+        let granted =
+            SystemPermission::NAMED.iter().filter(|(_, one)| missing.is_none_or(|all| !all.contains(one)));
+        let stated = Login {
+            name: SYSTEM.to_owned(),
+            permissions: granted.map(|(name, _)| (*name).to_owned()).collect(),
+        };
+        system.into_iter().next().or(Some(stated)).into_iter().chain(others).collect()
+    }
+}
+
+impl Session<'_> {
+    pub(super) fn create_endpoint(&mut self, name: &str, port: Option<u16>, is_started: bool) -> Answer {
+        if let Some(other) = self.viewer().endpoint() {
+            return refuse(7862, format!("{} already has the endpoint {}", self.instance.name, other.name));
+        }
+        let port = port.ok_or_else(|| ServerError::new(102, "an endpoint needs a LISTENER_PORT"))?;
+        self.state.instance_mut(&self.instance).endpoint =
+            Some(Endpoint { name: name.to_owned(), port, is_started });
+        Ok(())
+    }
+
+    fn endpoint(&self, name: &str) -> Answer<Endpoint> {
+        let missing = || ServerError::new(15151, format!("{} has no endpoint {name}", self.instance.name));
+        self.viewer().endpoint().filter(|endpoint| same_name(&endpoint.name, name)).ok_or_else(missing)
+    }
+
+    pub(super) fn alter_endpoint(&mut self, name: &str, is_started: bool) -> Answer {
+        let endpoint = self.endpoint(name)?;
+        if !is_started && self.viewer().locals().next().is_some() {
+            return Err(ServerError::not_simulated("stopping an endpoint that a replica uses"));
+        }
+        self.state.instance_mut(&self.instance).endpoint = Some(Endpoint { is_started, ..endpoint });
+        Ok(())
+    }
+
+    fn login(&self, name: &str) -> Option<Login> {
+        let name = if built_in_sid(name) == built_in_sid(SYSTEM) { SYSTEM } else { name };
+        self.viewer().logins().into_iter().find(|login| same_name(&login.name, name))
+    }
+
+    pub(super) fn create_login(&mut self, name: &str) -> Answer {
+        if self.login(name).is_some() {
+            return refuse(15025, format!("the login {name} already exists"));
+        }
+        let login = Login {
+            name: name.to_owned(),
+            permissions: [SystemPermission::ConnectSql.name().to_owned()].into(),
+        };
+        self.state.instance_mut(&self.instance).logins.insert(folded(name), login);
+        Ok(())
+    }
+
+    /// Grants or revokes permissions. An estate lists no logins, so any that is named is taken to exist.
+    pub(super) fn permit(
+        &mut self,
+        permissions: &[String],
+        endpoint: Option<&str>,
+        name: &str,
+        grants: bool,
+    ) -> Answer {
+        endpoint.map(|name| self.endpoint(name)).transpose()?;
+        let mut login =
+            self.login(name).unwrap_or_else(|| Login { name: name.to_owned(), permissions: [].into() });
+        login.permissions.retain(|known| !permissions.contains(known));
+        login.permissions.extend(permissions.iter().filter(|_| grants).cloned());
+        if login.name == SYSTEM {
+            let needed = SystemPermission::NAMED.iter().map(|(name, _)| *name);
+            let granted: Vec<&str> = needed.filter(|name| login.permissions.contains(*name)).collect();
+            let replicas: Vec<_> =
+                self.viewer().locals().map(|it| (it.group().to_owned(), it.server().to_owned())).collect();
+            for (group, server) in replicas {
+                let operation = set_key(Key::GrantedToSystem, json!(granted));
+                change_replica(self.cluster, &group, &server, operation).map_err(numbered(41005))?;
+            }
+        }
+        self.state.instance_mut(&self.instance).logins.insert(folded(&login.name), login);
+        Ok(())
+    }
+}

@@ -1,0 +1,165 @@
+//! The views of databases and their copies.
+
+use std::collections::BTreeMap;
+
+use callboard_sim::model::availability_group::SynchronizationState;
+use callboard_sim::model::time::Millis;
+use callboard_sim::world::replicas::ReplicaSessionState;
+use callboard_validator::tsql::{Table, Value};
+use callboard_validator::words::names::folded;
+
+use super::{Viewer, code};
+use crate::server::sql::databases::SYSTEM_DATABASES;
+use crate::server::sql::state::{CopyState, Member};
+
+pub(super) const HEALTH: [&str; 3] = ["NOT_HEALTHY", "PARTIALLY_HEALTHY", "HEALTHY"];
+const SYNCHRONIZATION: [&str; 3] = ["NOT SYNCHRONIZING", "SYNCHRONIZING", "SYNCHRONIZED"];
+
+/// A database of an instance.
+pub(in crate::server::sql) struct Listed<'a> {
+    pub(in crate::server::sql) name: String,
+    /// The local replica of the group that it has joined.
+    pub(in crate::server::sql) replica: Option<Member<'a>>,
+    is_restoring: bool,
+    has_full_recovery: bool,
+}
+
+impl<'a> Viewer<'a> {
+    /// Returns the databases of the instance, in the order of their ids.
+    pub(in crate::server::sql) fn databases(self) -> Vec<Listed<'a>> {
+        let listed = |name: &str, replica, is_restoring, has_full_recovery| Listed {
+            name: name.to_owned(),
+            replica,
+            is_restoring,
+            has_full_recovery,
+        };
+        let system = SYSTEM_DATABASES.map(|name| listed(name, None, false, name == "model"));
+        let joined = copies(self.locals()).filter(|(local, name)| local.copy(name).is_joined());
+        let loose = self.state.instance(self.instance).into_iter().flat_map(|state| state.databases.values());
+        (system.into_iter())
+            .chain(joined.map(|(local, name)| listed(name, Some(local), false, true)))
+            .chain(loose.map(|one| listed(&one.name, None, one.is_restoring, one.has_full_recovery)))
+            .collect()
+    }
+}
+
+/// Pairs each replica with each database of its group.
+fn copies<'a>(replicas: impl Iterator<Item = Member<'a>>) -> impl Iterator<Item = (Member<'a>, &'a str)> {
+    replicas.flat_map(|member| member.databases().into_iter().map(move |name| (member, name)))
+}
+
+/// Returns the health of a copy, as a position in [`HEALTH`].
+pub(super) fn health(member: Member<'_>, database: &str) -> usize {
+    match member.synchronization(database) {
+        SynchronizationState::NotSynchronizing => 0,
+        SynchronizationState::Synchronizing if member.view.is_synchronous(member.id) => 1,
+        _ => 2,
+    }
+}
+
+/// Returns how far a copy is behind the primary; `None` if the estate does not say.
+fn lag(member: Member<'_>, database: &str) -> Option<i64> {
+    let is_catching_up = member.view.world.replica(member.id).session == ReplicaSessionState::CatchingUp;
+    let lag = match member.synchronization(database) {
+        SynchronizationState::Synchronized => Some(Millis::ZERO),
+        _ if is_catching_up => None,
+        _ => member.view.estate.replicas[member.id].estimated_data_loss,
+    };
+    lag?.0.try_into().ok()
+}
+
+pub(super) fn of_instance(viewer: Viewer<'_>) -> Table {
+    table!(viewer.databases().into_iter().zip(1_i64..), |(it, id)| {
+        name: &*it.name,
+        database_id: id,
+        state: i64::from(it.is_restoring),
+        state_desc: if it.is_restoring { "RESTORING" } else { "ONLINE" },
+        recovery_model: if it.has_full_recovery { 1_i64 } else { 3 },
+        recovery_model_desc: if it.has_full_recovery { "FULL" } else { "SIMPLE" },
+        user_access_desc: "MULTI_USER",
+        is_read_only: false,
+        is_auto_close_on: false,
+        replica_id: it.replica.map(Member::replica_id),
+        group_database_id: it.replica.map(|local| local.database_id(&it.name)),
+    })
+}
+
+pub(super) fn of_groups(viewer: Viewer<'_>) -> Table {
+    table!(copies(viewer.locals_with_quorum()), |(it, name)| {
+        group_id: it.group_id(),
+        group_database_id: it.database_id(name),
+        database_name: name,
+    })
+}
+
+pub(super) fn states_in_cluster(viewer: Viewer<'_>) -> Table {
+    table!(copies(viewer.replicas_in_cluster()), |(it, name)| {
+        replica_id: it.replica_id(),
+        group_database_id: it.database_id(name),
+        database_name: name,
+        is_failover_ready: it.is_failover_ready(name),
+        is_pending_secondary_suspend: false,
+        is_database_joined: it.copy(name).is_joined() && !it.state.awaits_join,
+    })
+}
+
+pub(super) fn states(viewer: Viewer<'_>) -> Table {
+    let ids: BTreeMap<String, i64> =
+        viewer.databases().iter().map(|one| folded(&one.name)).zip(1..).collect();
+    let rows =
+        viewer.replicas_in_sight().filter(|(it, _)| !it.state.awaits_join).flat_map(|(it, is_local)| {
+            let joined = it.databases().into_iter().filter(move |name| it.copy(name).is_joined());
+            joined.map(move |name| (it, is_local, name, it.copy(name) == CopyState::Suspended, lag(it, name)))
+        });
+    table!(rows, |(it, is_local, name, is_suspended, lag)| {
+        database_id: ids.get(&folded(name)).copied(),
+        group_id: it.group_id(),
+        replica_id: it.replica_id(),
+        group_database_id: it.database_id(name),
+        is_local: is_local,
+        is_primary_replica: it.is_primary() && it.view.has_active_primary(),
+        synchronization_state: code(it.synchronization(name).name(), &SYNCHRONIZATION),
+        synchronization_state_desc: it.synchronization(name).name(),
+        is_commit_participant: it.synchronization(name) == SynchronizationState::Synchronized,
+        synchronization_health: health(it, name),
+        synchronization_health_desc: HEALTH[health(it, name)],
+        database_state: is_local.then_some(0_i64),
+        database_state_desc: is_local.then_some("ONLINE"),
+        is_suspended: is_suspended,
+        suspend_reason: is_suspended.then_some(0_i64),
+        suspend_reason_desc: is_suspended.then_some("SUSPEND_FROM_USER"),
+        // No log is simulated, so a queue is known only when it is empty.
+        log_send_queue_size: lag.filter(|lag| *lag == 0 && !it.is_primary()),
+        log_send_rate: Value::Null,
+        redo_queue_size: lag.filter(|lag| *lag == 0 && !it.is_primary()),
+        redo_rate: Value::Null,
+        last_commit_time: lag.map(|lag| Value::Time(viewer.now() - lag)),
+        secondary_lag_seconds: lag.filter(|_| !it.is_primary()).map(|lag| lag / 1000),
+    })
+}
+
+pub(super) fn seeding(viewer: Viewer<'_>) -> Table {
+    let rows = viewer.replicas_in_sight().flat_map(|(it, is_local)| {
+        let seeded = it.databases().into_iter().filter(move |name| it.state.seeded.contains(&folded(name)));
+        seeded.map(move |name| (it, is_local, name))
+    });
+    let source = |it: Member<'_>| {
+        viewer
+            .state
+            .members_of(viewer.cluster, it.group())
+            .find(|one| one.is_primary())
+            .map(Member::replica_id)
+    };
+    table!(rows, |(it, is_local, name)| {
+        ag_id: it.group_id(),
+        ag_db_id: it.database_id(name),
+        ag_remote_replica_id: if is_local { source(it) } else { Some(it.replica_id()) },
+        is_source: !is_local,
+        current_state: if it.copy(name) == CopyState::Seeding { "SEEDING" } else { "COMPLETED" },
+        performed_seeding: true,
+        failure_state: Value::Null,
+        failure_state_desc: Value::Null,
+        error_code: Value::Null,
+        number_of_attempts: 1_i64,
+    })
+}

@@ -1,0 +1,188 @@
+//! The catalog views and dynamic management views, as one instance shows them.
+//!
+//! Only the primary knows the state of the other replicas. Without quorum an instance knows only itself.
+
+/// Makes a view of some rows: `table!(rows, |row| { column: value, ... })`.
+macro_rules! table {
+    ($rows:expr, |$row:pat_param| { $($column:ident: $value:expr),* $(,)? }) => {
+        callboard_validator::tsql::Table {
+            columns: vec![$(stringify!($column).trim_start_matches("r#").to_owned()),*],
+            rows: $rows.into_iter().map(|$row| vec![$(callboard_validator::tsql::Value::from($value)),*]).collect(),
+        }
+    };
+}
+
+mod cluster;
+mod databases;
+mod groups;
+mod server;
+
+use callboard_sim::model::version::SqlVersion;
+use callboard_validator::change::LiveCluster;
+use callboard_validator::tsql::{Catalog, ServerError, Table, Value};
+use callboard_validator::words::names::folded;
+
+use super::instance::Instance;
+use super::state::{Member, SqlState};
+use super::{Answer, refuse};
+use crate::server::objects::guid_from_text;
+use crate::server::requests::CmdletRequest;
+
+/// An instance, as a login sees it.
+#[derive(Clone, Copy)]
+pub(super) struct Viewer<'a> {
+    pub(super) cluster: &'a LiveCluster,
+    pub(super) state: &'a SqlState,
+    pub(super) instance: &'a Instance,
+    pub(super) database: &'a str,
+    pub(super) has_rights: bool,
+    pub(super) request: CmdletRequest<'a>,
+}
+
+type View = fn(Viewer<'_>) -> Table;
+
+/// The views of the schema `sys`, each with its first release.
+const VIEWS: &[(&str, View, SqlVersion)] = {
+    use SqlVersion::{Sql2005, Sql2012, Sql2016};
+    &[
+        ("availability_groups", groups::groups, Sql2012),
+        ("availability_groups_cluster", groups::groups_in_cluster, Sql2012),
+        ("availability_replicas", groups::replicas, Sql2012),
+        ("availability_read_only_routing_lists", groups::routing_lists, Sql2012),
+        ("dm_hadr_availability_group_states", groups::group_states, Sql2012),
+        ("dm_hadr_availability_replica_states", groups::replica_states, Sql2012),
+        ("dm_hadr_availability_replica_cluster_states", groups::join_states, Sql2012),
+        ("availability_databases_cluster", databases::of_groups, Sql2012),
+        ("dm_hadr_database_replica_states", databases::states, Sql2012),
+        ("dm_hadr_database_replica_cluster_states", databases::states_in_cluster, Sql2012),
+        ("dm_hadr_automatic_seeding", databases::seeding, Sql2016),
+        ("databases", databases::of_instance, Sql2005),
+        ("availability_group_listeners", cluster::listeners, Sql2012),
+        ("availability_group_listener_ip_addresses", cluster::listener_addresses, Sql2012),
+        ("dm_hadr_availability_replica_cluster_nodes", cluster::replica_nodes, Sql2012),
+        ("dm_hadr_instance_node_map", cluster::instance_nodes, Sql2012),
+        ("dm_hadr_cluster", cluster::quorum, Sql2012),
+        ("dm_hadr_cluster_members", cluster::members, Sql2012),
+        ("dm_hadr_cluster_networks", cluster::networks, Sql2012),
+        ("dm_os_cluster_nodes", cluster::owner_nodes, Sql2005),
+        ("database_mirroring_endpoints", server::endpoints, Sql2005),
+        ("tcp_endpoints", server::endpoints, Sql2005),
+        ("endpoints", server::endpoints, Sql2005),
+        ("server_principals", server::principals, Sql2005),
+        ("server_permissions", server::permissions, Sql2005),
+    ]
+};
+
+/// The columns that came later than their views.
+const LATER_COLUMNS: [(SqlVersion, &[&str]); 4] = [
+    (
+        SqlVersion::Sql2016,
+        &[
+            "basic_features",
+            "dtc_support",
+            "db_failover",
+            "is_distributed",
+            "seeding_mode",
+            "seeding_mode_desc",
+            "secondary_lag_seconds",
+        ],
+    ),
+    (SqlVersion::Sql2014, &["is_primary_replica"]),
+    (
+        SqlVersion::Sql2017,
+        &["cluster_type", "cluster_type_desc", "required_synchronized_secondaries_to_commit"],
+    ),
+    (SqlVersion::Sql2022, &["is_contained"]),
+];
+
+impl Catalog for Viewer<'_> {
+    fn view(&self, name: &str) -> Answer<Table> {
+        let Some((_, view, since)) = VIEWS.iter().find(|row| name.strip_prefix("sys.") == Some(row.0)) else {
+            return Err(ServerError::not_simulated(&format!("the table or view {name}")));
+        };
+        let release = self.instance.release(self.cluster);
+        if release < *since {
+            return refuse(208, format!("SQL Server {release} has no {name}, which came with {since}"));
+        }
+        if !self.has_rights && name.starts_with("sys.dm_") {
+            return refuse(300, format!("{name} needs the permission VIEW SERVER STATE"));
+        }
+        let mut table = view(*self);
+        table.rows.retain(|_| self.has_rights || name == "sys.databases");
+        for column in LATER_COLUMNS.iter().filter(|(since, _)| release < *since).flat_map(|(_, names)| *names)
+        {
+            if let Some(at) = table.columns.iter().position(|known| known == column) {
+                table.columns.remove(at);
+                table.rows.iter_mut().for_each(|row| drop(row.remove(at)));
+            }
+        }
+        Ok(table)
+    }
+
+    fn call(&self, name: &str, arguments: &[Value]) -> Answer<Value> {
+        self.function(name, arguments)
+    }
+}
+
+impl<'a> Viewer<'a> {
+    pub(super) fn has_quorum(self) -> bool {
+        self.instance.has_quorum(self.cluster)
+    }
+
+    /// Returns the date of the cluster's clock, in milliseconds since 1970.
+    pub(super) fn now(self) -> i64 {
+        let began = self.request.0["began"].as_i64().unwrap_or_default().clamp(0, 1 << 46);
+        began.saturating_add_unsigned(self.cluster.simulation().world().now.0)
+    }
+
+    /// Returns this instance's replica of each group that it has joined.
+    pub(super) fn locals(self) -> impl Iterator<Item = Member<'a>> {
+        self.state
+            .members(self.cluster)
+            .filter(move |member| !member.state.awaits_join && member.is_on(self.instance))
+    }
+
+    /// Returns those of [`Self::locals`] about which the cluster can be asked.
+    fn locals_with_quorum(self) -> impl Iterator<Item = Member<'a>> {
+        let has_quorum = self.has_quorum();
+        self.locals().filter(move |_| has_quorum)
+    }
+
+    /// Returns all replicas of the groups on this instance, as the cluster has them.
+    fn replicas_in_cluster(self) -> impl Iterator<Item = Member<'a>> {
+        self.locals_with_quorum().flat_map(move |local| self.state.members_of(self.cluster, local.group()))
+    }
+
+    /// Returns the replicas whose state this instance knows, each with whether it is local.
+    fn replicas_in_sight(self) -> impl Iterator<Item = (Member<'a>, bool)> {
+        self.locals().flat_map(move |local| {
+            let sees_all = local.is_primary() && local.view.has_active_primary();
+            let all =
+                self.state.members_of(self.cluster, local.group()).map(move |one| (one, one.id == local.id));
+            all.filter(move |(_, is_local)| sees_all || *is_local)
+        })
+    }
+}
+
+fn id(parts: &[&str]) -> Value {
+    Value::Id(guid_from_text(&folded(&parts.join("\n"))))
+}
+
+/// Returns the number of a word: its position in a list.
+fn code<'a>(word: impl Into<Option<&'a str>>, words: &[&str]) -> Value {
+    word.into().and_then(|word| words.iter().position(|known| known.eq_ignore_ascii_case(word))).into()
+}
+
+impl Member<'_> {
+    fn group_id(self) -> Value {
+        id(&["group", self.group()])
+    }
+
+    fn replica_id(self) -> Value {
+        id(&["replica", self.group(), self.server()])
+    }
+
+    fn database_id(self, database: &str) -> Value {
+        id(&["database", self.group(), database])
+    }
+}
