@@ -66,11 +66,14 @@ pub fn edited(estate: &Value, fix: &Value) -> Value {
     let mut estate = estate.clone();
     for edit in fix["edits"].as_array().expect("a fix has edits") {
         let pointer = format!("/{}", edit["table"].as_str().expect("an edit has a table").replace('.', "/"));
+        if pointer == "/directory/trust" && estate["directory"]["trust"].is_null() {
+            estate["directory"]["trust"] = json!([]);
+        }
         let tables = estate.pointer_mut(&pointer).and_then(Value::as_array_mut).expect("the list exists");
         let by_number = edit["number"].as_u64().and_then(|number| usize::try_from(number - 1).ok());
         let at = by_number.or_else(|| tables.iter().position(|table| table["name"] == edit["name"]));
-        let at = at.unwrap_or_else(|| {
-            tables.push(json!({ "name": edit["name"] }));
+        let at = at.filter(|at| *at < tables.len()).unwrap_or_else(|| {
+            tables.push(if by_number.is_some() { json!({}) } else { json!({ "name": edit["name"] }) });
             tables.len() - 1
         });
         let table = tables[at].as_object_mut().expect("it is a table");

@@ -1,8 +1,10 @@
 //! Renders chains of calls between services as text. Commands are never wrapped, so that they can be pasted.
 
 use std::io::{self, Write};
+use std::mem::replace;
 
 use callboard_sim::call_chain::ChainVerdict;
+use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use clap::builder::styling::Style;
 
 use super::format_rule_ids;
@@ -11,13 +13,18 @@ use crate::answer::chains::wording::format_chain_path;
 use crate::answer::chains::{chain_summary, describe_fix, describe_owner_nodes, hop_table, rank_worst_first};
 use crate::json::answer::AnswerV1;
 use crate::json::chains::ChainV1;
-use crate::text::printable;
+use crate::text::phrases::{display_host, quote_argument};
+use crate::text::{count_with_noun, printable};
 
 const INDENT: &str = "       ";
+const ASSUMED: &str = "Assumed: ";
+/// The number of deciding defaults in the short answer.
+const LIKELIEST_DEFAULTS: usize = 3;
 
 /// Prints the summary of `callboard hop`, with the calls, the error message and the assumptions of the call
 /// chain that has the worst result.
 pub(crate) fn print_answer(
+    file: &str,
     answer: &AnswerV1,
     chains: &[ChainV1],
     sections: &[&str],
@@ -35,11 +42,8 @@ pub(crate) fn print_answer(
         writeln!(layout.out)?;
         super::answer::print_table(&answer.table, answer.table.rows.len(), layout)?;
         writeln!(layout.out)?;
-        print_error_and_assumptions(
-            worst,
-            if worst.causes.is_empty() { &answer.assumed } else { &worst.assumed },
-            layout,
-        )?;
+        print_error_and_assumptions(worst, LIKELIEST_DEFAULTS, layout)?;
+        print_further_defaults(file, worst, answer, layout)?;
     }
     super::answer::print_footer(&AnswerV1 { assumed: Vec::new(), ..answer.clone() }, sections, layout)
 }
@@ -70,7 +74,7 @@ fn print_chain_details(chain: &ChainV1, layout: &mut LayoutWriter<'_>) -> io::Re
         layout.print_paragraph("", Style::new(), sentence)?;
     }
     layout.print_table(&hop_table(chain))?;
-    print_error_and_assumptions(chain, &chain.assumed, layout)
+    print_error_and_assumptions(chain, usize::MAX, layout)
 }
 
 fn print_fixes(chain: &ChainV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
@@ -118,21 +122,52 @@ fn print_fix_steps(
     Ok(())
 }
 
+/// Prints the message of a chain, its likeliest defaults with their commands, and its other assumptions.
 fn print_error_and_assumptions(
     chain: &ChainV1,
-    assumed: &[String],
+    max_defaults: usize,
     layout: &mut LayoutWriter<'_>,
 ) -> io::Result<()> {
-    const MAX_LISTED_ASSUMPTIONS: usize = 8;
     if let Some(message) = &chain.message {
         let is_conditional = chain.arrival == ChainVerdict::AsServiceAccount;
         let label = if is_conditional { "If it has no access: " } else { "You would see: " };
         layout.print_paragraph(label, Style::new().bold(), message)?;
     }
-    if assumed.is_empty() {
+    let (defaults, indent) = (chain.defaults.as_deref().unwrap_or_default(), " ".repeat(ASSUMED.len()));
+    let mut label = ASSUMED;
+    for default in defaults.iter().take(max_defaults) {
+        let place = default.run_on.as_ref().map(|computer| format!(" on {}", display_host(computer)));
+        let text = format!("{}. Check{}:", default.assumed, place.unwrap_or_default());
+        layout.print_paragraph(replace(&mut label, &indent), Style::new().bold(), &text)?;
+        writeln!(layout.out, "{indent}  {}", printable(&default.command))?;
+    }
+    match &chain.assumed[defaults.len()..] {
+        [] => Ok(()),
+        others => layout.print_paragraph(label, Style::new().bold(), &format!("{}.", others.join("; "))),
+    }
+}
+
+/// Counts the assumptions that the short answer leaves out, and says how to replace defaults by facts.
+fn print_further_defaults(
+    file: &str,
+    worst: &ChainV1,
+    answer: &AnswerV1,
+    layout: &mut LayoutWriter<'_>,
+) -> io::Result<()> {
+    let defaults = worst.defaults.as_ref().map_or(0, Vec::len);
+    let shown = worst.assumed.len() - defaults.saturating_sub(LIKELIEST_DEFAULTS);
+    let more = answer.assumed.len().saturating_sub(shown);
+    let mut text =
+        Vec::from_iter((more > 0).then(|| format!("-v lists {}.", count_with_noun(more, "more default"))));
+    if defaults > 0 && !file.starts_with(BUILT_IN_FILE_PREFIX) {
+        text.push(format!(
+            "To read the facts: callboard hop {} --collector -o collect-chain.ps1",
+            quote_argument(file)
+        ));
+    }
+    if text.is_empty() {
         return Ok(());
     }
-    let (shown, rest) = assumed.split_at(assumed.len().min(MAX_LISTED_ASSUMPTIONS));
-    let more = if rest.is_empty() { String::new() } else { format!("; and {} more", rest.len()) };
-    layout.print_paragraph("Assumed: ", Style::new().bold(), &format!("{}{more}.", shown.join("; ")))
+    let label = if worst.assumed.is_empty() { ASSUMED.to_owned() } else { " ".repeat(ASSUMED.len()) };
+    layout.print_paragraph(&label, Style::new().bold(), &text.join(" "))
 }

@@ -17,8 +17,7 @@ pub(crate) const SSIS_SECTIONS: &[&str] = SECTION_NAMES.split_at(2).1;
 /// The `--show` sections that have content for an estate without SSIS.
 pub(crate) const CALL_CHAIN_SECTIONS: &[&str] = SECTION_NAMES.split_at(3).0;
 
-const NOT_SIMULATED_NOTE: &str =
-    "not simulated: forest trusts (delegation:D-09), Kerberos ticket lifetimes (delegation:D-66)";
+const NOT_SIMULATED_NOTE: &str = "not simulated: SID filtering and unreachable domain controllers (chains:T-10), Kerberos ticket lifetimes (delegation:D-66)";
 
 /// Prints all detailed sections of `callboard hop`.
 pub fn render(hops: &HopsV1, out: &mut dyn Write) -> io::Result<()> {

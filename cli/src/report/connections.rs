@@ -61,6 +61,7 @@ impl ConnectionsV1 {
                     stated_owners_only: as_stated,
                     route_filter: None,
                     baseline_policy: None,
+                    skips_defaults: true,
                 },
             )
         };

@@ -7,9 +7,8 @@ use super::route::RouteLeg;
 use crate::delegation::account::{Account, AccountKind};
 use crate::delegation::directory::Directory;
 use crate::delegation::spn;
-use crate::model::call::{
-    Call, CallAccount, CalledService, Caller, ProcessIdentity, computer_account, short_host_name,
-};
+use crate::delegation::trust::Trusts;
+use crate::model::call::{Call, CallAccount, CalledService, Caller, ProcessIdentity, short_host_name};
 use crate::model::estate::Estate;
 use crate::second_hop::{domain, names};
 
@@ -37,7 +36,7 @@ impl AccountIndex {
             accounts.add_service(service, estate);
         }
         for client in &graph.clients {
-            accounts.add_user(client);
+            accounts.add_user(client, &estate.domain.trusts);
         }
         for login in graph.calls.iter().filter_map(stored_login_account) {
             accounts.get_or_insert(login);
@@ -58,19 +57,20 @@ impl AccountIndex {
         client: &Caller,
         legs: &[RouteLeg],
         nodes: &[String],
+        trusts: &Trusts,
     ) -> Directory {
-        let mut names = Vec::from_iter(client.user.directory_account_on(&client.computer));
+        let mut names = Vec::from_iter(trusts.account_of(&client.user, &client.computer));
         let mut hosts: Vec<&str> = Vec::new();
         for RouteLeg { call, service } in legs {
             names.extend(
-                service.identity_per_node.iter().filter_map(|one| one.directory_account_on(&service.host)),
+                service.identity_per_node.iter().filter_map(|one| trusts.account_of(one, &service.host)),
             );
             names.extend(stored_login_account(call).map(str::to_owned));
             hosts.push(&service.host);
             hosts.extend(call.target_host.iter().chain(&call.cname_target).map(String::as_str));
             hosts.extend(nodes.iter().filter(|_| service.role.is_some()).map(String::as_str));
         }
-        names.extend(hosts.iter().map(|host| computer_account(host)));
+        names.extend(hosts.iter().map(|host| trusts.computer_account(host)));
         let named = names.iter().filter_map(|name| self.index_by_name.get(&name.to_lowercase()));
         let owners =
             hosts.iter().filter_map(|host| self.indexes_by_host.get(&short_host_name(host).to_lowercase()));
@@ -78,17 +78,22 @@ impl AccountIndex {
         Directory { accounts: wanted.into_iter().map(|at| self.accounts[*at].clone()).collect() }
     }
 
+    pub(super) fn get(&self, name: &str) -> Option<&Account> {
+        Some(&self.accounts[*self.index_by_name.get(&name.to_lowercase())?])
+    }
+
     fn add_service(&mut self, service: &CalledService, estate: &Estate) {
-        let dns_name = estate.domain.dns_name.as_deref();
-        let computer = self.get_or_insert(&computer_account(&service.host));
+        let trusts = &*estate.domain.trusts;
+        let dns_name = trusts.domain_of_host(&service.host).or(estate.domain.dns_name.as_deref());
+        let computer = self.get_or_insert(&trusts.computer_account(&service.host));
         if service.role.is_none() {
             computer.kind = AccountKind::Computer;
         }
         computer.add_spns(names::host_spns(short_host_name(&service.host), dns_name));
         computer.add_spns(names::host_spns(&service.host, dns_name));
         for identity in &service.identity_per_node {
-            let endpoint = ServiceEndpoint { service, computer: &service.host, identity, dns_name };
-            if let Some(account) = identity.directory_account_on(&service.host) {
+            let endpoint = ServiceEndpoint::new(service, identity, dns_name, trusts);
+            if let Some(account) = trusts.account_of(identity, &service.host) {
                 self.get_or_insert(&account);
             }
             // In a cluster, only one domain account can have the SPNs of the network name.
@@ -100,18 +105,20 @@ impl AccountIndex {
         }
     }
 
-    fn add_user(&mut self, client: &Caller) {
-        if let Some(user) = client.user.directory_account_on(&client.computer) {
-            self.get_or_insert(&user).protected |= client.is_protected_user;
+    fn add_user(&mut self, client: &Caller, trusts: &Trusts) {
+        if let Some(user) = trusts.account_of(&client.user, &client.computer) {
+            let account = self.get_or_insert(&user);
+            account.protected |= client.is_protected_user;
+            account.groups.extend_from_slice(&client.groups);
         }
     }
 
     /// Replaces the default accounts with those that the estate lists. An account that lists its SPNs has
-    /// exactly those, and no other account gets one of them by default.
+    /// exactly those. No other account gets one of them by default, nor an SPN that was searched for.
     fn override_with_stated_accounts(&mut self, estate: &Estate) {
         let stated = || estate.domain.stated.iter();
-        let listed: BTreeSet<String> =
-            stated().flat_map(|one| one.spns.iter().flatten()).map(|spn| spn.to_lowercase()).collect();
+        let listed = stated().flat_map(|one| one.spns.iter().flatten()).chain(&estate.domain.searched_spns);
+        let listed: BTreeSet<String> = listed.map(|spn| spn.to_lowercase()).collect();
         for account in &mut self.accounts {
             account.spns.retain(|spn| !listed.contains(&spn.to_lowercase()));
         }

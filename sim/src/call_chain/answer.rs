@@ -1,6 +1,7 @@
 //! Simulates every chain of calls in an estate for every assignment of its roles to owner nodes, and finds
 //! fixes for the chains that fail.
 
+use super::defaults::{DecidingDefault, find_deciding_defaults};
 use super::follow::simulate_chain;
 use super::outcome::CallChainOutcome;
 use super::repair::{CallChainFix, WorkingRouteAndPlacement, find_fixes};
@@ -16,6 +17,9 @@ pub const MAX_SIMULATIONS_PER_QUERY: usize = 100_000;
 /// The maximum number of failing call chains for which one query searches for fixes. Each distinct result of
 /// a chain counts once.
 pub const MAX_FIX_SEARCHES: usize = 200;
+/// The work budget of one query for trying other values of defaults. A chain costs the square of its length,
+/// because each call has defaults and each trial follows all calls.
+const MAX_DEFAULT_SEARCH_WORK: usize = 1_000;
 /// The maximum number of assignments of roles to nodes in which a fix is checked. Beyond it, one assignment
 /// is checked for each distinct result of the call chain.
 const MAX_PLACEMENTS_PER_FIX: usize = 64;
@@ -33,6 +37,8 @@ pub struct ChainQuery<'a> {
     pub route_filter: Option<&'a dyn Fn(&CallRoute) -> bool>,
     /// Earlier settings of the domain controllers, with which to compare those of the estate.
     pub baseline_policy: Option<DomainPolicy>,
+    /// Whether to leave out the search for the defaults that decide each result.
+    pub skips_defaults: bool,
 }
 
 impl std::fmt::Debug for ChainQuery<'_> {
@@ -63,6 +69,9 @@ pub struct ChainAnswer {
     /// The fixes for the call chain, safest first; `None` if the query had used up its [`MAX_FIX_SEARCHES`]
     /// searches.
     pub fixes: Option<Vec<CallChainFix>>,
+    /// The defaults whose other values would change the result, likeliest first; `None` if they were not
+    /// searched for, or the query had used up its budget for that.
+    pub deciding_defaults: Option<Vec<DecidingDefault>>,
 }
 
 /// Returns the distinct results of each selected call chain, starting with the result for the owner nodes
@@ -113,7 +122,23 @@ pub fn evaluate_chains(estate: &Estate, query: ChainQuery<'_>) -> Option<Vec<Cha
             all.push(ChainAnswer { fixes, ..answer.clone() });
         }
     }
+    if !query.skips_defaults {
+        add_deciding_defaults(&mut all, query.kdc_mode);
+    }
     Some(all)
+}
+
+/// Finds the deciding defaults of as many results as the budget allows, beginning with the worst.
+fn add_deciding_defaults(answers: &mut [ChainAnswer], mode: KdcMode) {
+    let mut worst_first: Vec<&mut ChainAnswer> = answers.iter_mut().collect();
+    worst_first
+        .sort_by_key(|answer| (!answer.outcome.verdict.is_broken(), answer.outcome.verdict.is_success()));
+    let mut budget = MAX_DEFAULT_SEARCH_WORK;
+    for answer in worst_first {
+        let Some(rest) = budget.checked_sub(answer.route.legs.len().pow(2)) else { continue };
+        budget = rest;
+        answer.deciding_defaults = Some(find_deciding_defaults(&answer.route, &answer.role_placement, mode));
+    }
 }
 
 fn distinct_chain_outcomes(
@@ -143,6 +168,7 @@ fn distinct_chain_outcomes(
                 outcome,
                 baseline_outcome: before,
                 fixes: None,
+                deciding_defaults: None,
             });
         }
     }

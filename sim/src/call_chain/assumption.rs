@@ -53,4 +53,7 @@ pub enum ChainAssumption {
         /// The estate's DNS domain.
         dns_name: String,
     },
+    /// `DefaultDomainSupportedEncTypes` keeps RC4 for this account after the update of April 2026, on which
+    /// the sources differ (`chains:C-84`).
+    DefaultKeepsRc4(String),
 }

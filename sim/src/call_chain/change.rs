@@ -1,5 +1,7 @@
 //! The individual changes that make up a fix, and their effect on a call chain.
 
+use std::sync::Arc;
+
 use super::accounts::default_account;
 use super::route::CallRoute;
 use crate::delegation::account::Account;
@@ -7,7 +9,8 @@ use crate::delegation::change::AccountChange;
 use crate::delegation::forwarded_tgt::TgtForwarding;
 use crate::delegation::hop::ImpersonationLevel;
 use crate::delegation::spn;
-use crate::model::call::{Authentication, Call, CallAccount, CalledService, ProcessIdentity};
+use crate::delegation::trust::{TrustDirection, TrustKind, Trusts};
+use crate::model::call::{Authentication, Call, CallAccount, CalledService, ClientSystem, ProcessIdentity};
 use crate::model::service_type::AcceptedProtocols;
 
 /// One change to an account, a service, a call or a client. It has no effect on a route (a client's chain of
@@ -22,6 +25,23 @@ pub enum RouteChange {
     Call(usize, CallChange),
     /// A change to the client with this name.
     Client(String, ClientChange),
+    /// A change to one direction of a trust.
+    Trust(TrustDirection, TrustChange),
+}
+
+/// A change to one direction of a trust.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum TrustChange {
+    /// Takes for granted a two-way trust that the estate does not state.
+    Declare(TrustKind),
+    /// Creates a two-way forest trust, in place of an external trust if there is one.
+    CreateForestTrust,
+    /// Adds the other direction.
+    MakeTwoWay,
+    /// Lets the users' TGTs cross (`chains:T-11`).
+    EnableTgtDelegation,
+    /// Routes this DNS suffix to the trusting forest (`chains:T-18`).
+    RouteSuffix(String),
 }
 
 /// A change in the configuration of a service.
@@ -49,6 +69,10 @@ pub enum CallChange {
     ConnectAsAccount(CallAccount),
     /// Replaces the CNAME of the host name with an A record (`chains:C-11`).
     UseDnsARecord,
+    /// Lets the browser log on to the site by itself (`chains:T-36`).
+    AllowAutomaticLogon,
+    /// Starts the package under a real Windows login, not by a T-SQL job step or EXECUTE AS (`chains:T-34`).
+    AvoidExecuteAs,
 }
 
 /// A change in the client program.
@@ -86,6 +110,10 @@ impl RouteChange {
                 legs.for_each(|leg| change.apply(&mut leg.call));
             }
             RouteChange::Client(name, change) if *name == route.client.name => {
+                // The settings show the system, so it must not change with them.
+                let system =
+                    if route.client.runs_linux() { ClientSystem::Linux } else { ClientSystem::Windows };
+                route.client.system = Some(system);
                 let client = &mut route.client.credentials;
                 match change {
                     ClientChange::RequestForwardableTickets => client.asks_forwardable = true,
@@ -94,6 +122,9 @@ impl RouteChange {
                 }
             }
             RouteChange::Client(..) => {}
+            RouteChange::Trust(direction, change) => {
+                change.apply(direction, Arc::make_mut(&mut route.trusts))
+            }
         }
     }
 
@@ -134,6 +165,21 @@ impl RouteChange {
                 route.legs.iter().any(|leg| leg.call.index_in_file == *position)
             }
             RouteChange::Client(name, _) => *name == route.client.name,
+            RouteChange::Trust(..) => true,
+        }
+    }
+}
+
+impl TrustChange {
+    fn apply(&self, direction: &TrustDirection, trusts: &mut Trusts) {
+        let kind = if let TrustChange::Declare(kind) = self { *kind } else { TrustKind::Forest };
+        let trust = trusts.get_or_insert(direction, kind);
+        match self {
+            TrustChange::Declare(_) => {}
+            TrustChange::CreateForestTrust => (trust.kind, trust.is_one_way) = (TrustKind::Forest, false),
+            TrustChange::MakeTwoWay => trust.is_one_way = false,
+            TrustChange::EnableTgtDelegation => trust.enables_tgt_delegation = true,
+            TrustChange::RouteSuffix(suffix) => trust.name_suffixes.push(suffix.clone()),
         }
     }
 }
@@ -155,6 +201,8 @@ impl CallChange {
         match self {
             CallChange::UseHost(host) => (call.target_host, call.cname_target) = (Some(host.clone()), None),
             CallChange::UseDnsARecord => call.cname_target = None,
+            CallChange::AllowAutomaticLogon => call.automatic_logon = Some(true),
+            CallChange::AvoidExecuteAs => call.execute_as = false,
             CallChange::IncludePortInSpn => call.include_port_in_spn = true,
             CallChange::SetAuthentication(protocol) => call.authentication = Some(*protocol),
             CallChange::ConnectAsAccount(acts_as) => call.calling_account = Some(acts_as.clone()),
@@ -163,7 +211,7 @@ impl CallChange {
 }
 
 /// Returns the account with this name, adding it to the call chain's copy of the directory if it is missing.
-fn account_mut<'a>(route: &'a mut CallRoute, name: &str) -> &'a mut Account {
+pub(super) fn account_mut<'a>(route: &'a mut CallRoute, name: &str) -> &'a mut Account {
     let accounts = &mut route.directory.accounts;
     let at =
         accounts.iter().position(|account| account.name.eq_ignore_ascii_case(name)).unwrap_or_else(|| {

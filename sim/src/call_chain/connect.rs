@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::across::SessionDoubts;
 use super::assumption::ChainAssumption;
 use super::endpoint::ServiceEndpoint;
 use super::fault::{ChainFault, FailureCause, MissingTicketReason, UnknownOutcomeReason};
@@ -15,7 +16,7 @@ use crate::delegation::kdc::Kdc;
 use crate::delegation::mode::KdcMode;
 use crate::delegation::refusal::{KrbError, Refusal};
 use crate::delegation::step::StepKind;
-use crate::model::call::{Authentication, Call, CallAccount, short_host_name};
+use crate::model::call::{Authentication, Call, CallAccount};
 use crate::model::service_type::{AcceptedProtocols, TicketDecryptionAccount};
 use crate::second_hop::placement::RolePlacement;
 
@@ -36,6 +37,8 @@ pub(super) struct Connection<'a> {
     pub(super) exchanges: ExchangeRecorder<'a>,
     pub(super) outcome: HopOutcome,
     pub(super) assumptions: Vec<ChainAssumption>,
+    /// The doubts about the caller's session, and after the logon those about the target's.
+    pub(super) doubts: SessionDoubts,
 }
 
 impl<'a> Connection<'a> {
@@ -44,7 +47,10 @@ impl<'a> Connection<'a> {
         let (to, call) = (route.endpoint(index, placement), &route.legs[index].call);
         let from_computer = from.map_or(route.client.computer.as_str(), |from| from.computer);
         let outcome = HopOutcome {
-            is_local: short_host_name(from_computer).eq_ignore_ascii_case(short_host_name(to.computer)),
+            is_local: route
+                .trusts
+                .computer_account(from_computer)
+                .eq_ignore_ascii_case(&to.computer_account()),
             from_computer: from_computer.to_owned(),
             to_computer: to.computer.to_owned(),
             spn: to.requested_spn(call),
@@ -54,8 +60,12 @@ impl<'a> Connection<'a> {
             rule_ids: Vec::new(),
             auth_steps: Vec::new(),
         };
-        let exchanges =
-            ExchangeRecorder::new(Kdc { directory: &route.directory, mode, policy: route.domain_policy });
+        let exchanges = ExchangeRecorder::new(Kdc {
+            directory: &route.directory,
+            mode,
+            policy: route.domain_policy,
+            trusts: &route.trusts,
+        });
         Connection {
             route,
             hop_index: index,
@@ -65,6 +75,7 @@ impl<'a> Connection<'a> {
             exchanges,
             outcome,
             assumptions: Vec::new(),
+            doubts: SessionDoubts::default(),
         }
     }
 
@@ -78,10 +89,25 @@ impl<'a> Connection<'a> {
         {
             return Err(self.refused(ChainFault::ShareCalledByNodeName));
         }
+        self.doubts = logon.doubts;
         let arrived = self.authenticate(&logon)?;
+        self.start_package(&logon)?;
         let local_name = logon.principal.local_name.filter(|_| self.outcome.is_local);
         self.outcome.authenticated_account = Some(local_name.unwrap_or(logon.principal.name));
-        Ok(arrived)
+        Ok(Logon { doubts: self.doubts, ..arrived })
+    }
+
+    /// Ends a call to the SSIS catalog that cannot start a package, or not as a known account.
+    fn start_package(&self, logon: &Logon) -> Result<(), CallFailure> {
+        if !self.target.type_info().runs_packages {
+            Ok(())
+        } else if logon.principal.account == PrincipalAccount::SqlLogin {
+            Err(self.refused(ChainFault::PackageNeedsWindowsLogin))
+        } else if self.call.execute_as {
+            Err(self.unknown(UnknownOutcomeReason::PackageUnderExecuteAs))
+        } else {
+            Ok(())
+        }
     }
 
     pub(super) fn into_hop_outcome(mut self, assumptions: &mut BTreeSet<ChainAssumption>) -> HopOutcome {
@@ -167,6 +193,11 @@ impl<'a> Connection<'a> {
                 logon.at_next_service(SessionCredential::Unusable(MissingTicketReason::NoWindowsLogon))
             );
         }
+        if self.call.automatic_logon == Some(false)
+            && logon.principal.verdict_at_last_service == ChainVerdict::AsUser
+        {
+            return Err(self.refused(ChainFault::NoAutomaticLogon));
+        }
         if self.outcome.is_local && self.offered_protocol() != Authentication::CredSsp {
             return Ok(self.log_on_locally(logon));
         }
@@ -187,14 +218,18 @@ impl<'a> Connection<'a> {
             return Err(self.refused(ChainFault::AccountDisabled { account: account.clone() }));
         }
         self.require_imported_account(self.target.decrypting_account())?;
+        self.check_trust(account, matches!(logon.credential, SessionCredential::Password(_)))?;
         let credential = match (&logon.credential, self.caller) {
             _ if self.offered_protocol() == Authentication::CredSsp => {
                 self.log_on_with_credssp(account, &logon.credential)?
             }
             (SessionCredential::Password(client), _) => self.log_on_with_password(account, client)?,
-            (credential, Some(from)) => self.delegate_to_target(from, account, credential)?,
+            (credential, Some(from)) => self
+                .delegate_to_target(from, account, credential)
+                .map_err(|failure| self.reconsider_with_tgt(failure))?,
             (_, None) => unreachable!("a client has its password"),
         };
+        self.require_right_to_authenticate(account)?;
         Ok(logon.at_next_service(credential))
     }
 

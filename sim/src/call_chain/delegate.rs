@@ -9,11 +9,12 @@ use super::outcome::{ChainVerdict, HopProtocol};
 use crate::delegation::exchanges::ExchangeRecorder;
 use crate::delegation::hop::{self, Mechanism};
 use crate::delegation::ntlm::ANONYMOUS_LOGON;
+use crate::delegation::referral::TrustDoubt;
 use crate::delegation::refusal::{KrbError, Refusal};
 use crate::delegation::s4u2proxy::S4u2Proxy;
 use crate::delegation::step::StepKind;
-use crate::delegation::ticket::Ticket;
-use crate::model::call::{ProcessIdentity, computer_account};
+use crate::delegation::ticket::{Ticket, TicketTarget};
+use crate::model::call::ProcessIdentity;
 use crate::model::service_type::DelegationLimit;
 
 /// An attempt at constrained delegation.
@@ -48,6 +49,9 @@ impl Connection<'_> {
         let passed_on =
             match credential {
                 SessionCredential::ForwardedTgt(tgt) => self.delegate_with_forwarded_tgt(from, tgt)?,
+                _ if from.type_info().runs_packages => {
+                    return Err(self.fall_back_to_anonymous(self.diagnose_package(from, user, credential)));
+                }
                 _ => {
                     let result = self.delegate_constrained(from, user, credential);
                     match (result, limit == Some(DelegationLimit::ConstrainedUndocumented)) {
@@ -78,11 +82,19 @@ impl Connection<'_> {
         let spn = self.kerberos_spn();
         let spn = spn.map_err(|reason| self.anonymous(ChainFault::NoKerberos(reason)))?;
         let reply = self.exchanges.request_service_ticket(StepKind::ForwardedTgs, &holder, tgt, &spn);
-        let ticket = reply.map_err(|refusal| match self.spn_problem(&spn) {
+        let ticket = reply.map_err(|refusal| match self.spn_problem(&tgt.client, &spn) {
             Some(reason) => self.anonymous(ChainFault::NoKerberos(reason)),
-            None => self.kdc_refusal_failure(refusal, &[]),
+            None => match self.require_right_to_authenticate(&tgt.client) {
+                Err(unknown) if refusal.krb_error() == Some(KrbError::KDC_ERR_POLICY) => unknown,
+                _ => self.kdc_refusal_failure(refusal, &[]),
+            },
         })?;
         self.present_ticket(&holder, &ticket)?;
+        if let Some(doubt) =
+            self.doubts.may_lack_ticket.or_else(|| self.doubt_about_referral(&tgt.client, &spn))
+        {
+            return Err(self.doubtful(doubt));
+        }
         Ok(self.forward_tgt_if_allowed(tgt, ticket, &hop::ClientSettings::new(&tgt.client)))
     }
 
@@ -101,7 +113,12 @@ impl Connection<'_> {
         })?;
         let evidence = attempt.user_ticket.as_ref().ok().copied();
         match request_delegated_ticket(&mut self.exchanges, &attempt.requester, user, evidence, &spn) {
-            Ok(ticket) => self.present_ticket(&attempt.requester, &ticket).map(|()| ticket),
+            Ok(ticket) => {
+                self.present_ticket(&attempt.requester, &ticket)?;
+                let doubt = self.doubt_about_delegated_ticket(&attempt, &ticket);
+                self.doubts.may_lack_ticket = None;
+                doubt.map_or(Ok(ticket), |doubt| Err(self.doubtful(doubt)))
+            }
             Err(refusal) if refusal.krb_error() == Some(KrbError::KDC_ERR_ETYPE_NOSUPP) => {
                 Err(self.kdc_refusal_failure(refusal, &[&attempt.requester]))
             }
@@ -110,10 +127,32 @@ impl Connection<'_> {
             }
             Err(refusal) => {
                 self.assume_for_unlisted_account(&attempt.requester, ChainAssumption::NoDelegationSettings);
-                let causes = self.diagnose_delegation(&attempt, self.spn_problem(&spn), Some(refusal));
+                let causes = self.diagnose_delegation(
+                    &attempt,
+                    self.spn_problem(&attempt.requester, &spn),
+                    Some(refusal),
+                );
                 Err(self.fall_back_to_anonymous(causes))
             }
         }
+    }
+
+    /// Returns the reason why the trusts may not allow a delegated ticket that the simulation has issued.
+    fn doubt_about_delegated_ticket(
+        &self,
+        attempt: &DelegationAttempt<'_>,
+        ticket: &Ticket,
+    ) -> Option<TrustDoubt> {
+        let (DelegationAttempt { requester, user, .. }, kdc) = (attempt, self.exchanges.kdc);
+        let TicketTarget::Account(target) = &ticket.target else { return None };
+        let needs_ticket = || {
+            request_delegated_ticket(&mut ExchangeRecorder::new(kdc), requester, user, None, &ticket.service)
+                .is_err()
+        };
+        let has_ticket = attempt.user_ticket.is_ok() && self.doubts.may_lack_ticket.is_none();
+        kdc.doubt_about_delegation([user, requester, target], has_ticket)
+            .or_else(|| self.doubt_about_referral(requester, &ticket.service))
+            .or_else(|| self.doubts.may_lack_ticket.filter(|_| needs_ticket()))
     }
 
     /// Determines which account requests the delegated ticket, and whether it holds a ticket of the user.
@@ -129,8 +168,7 @@ impl Connection<'_> {
         if matches!(from.identity, ProcessIdentity::UnknownSqlAccount(_)) && !by_system {
             return Err(self.unknown(UnknownOutcomeReason::AccountNotStated(from.service.name.clone())));
         }
-        let requester =
-            if by_system { Some(computer_account(from.computer)) } else { from.network_account() };
+        let requester = if by_system { Some(from.computer_account()) } else { from.network_account() };
         let Some(requester) = requester else {
             return Err(self.anonymous(ChainFault::NoDomainIdentity));
         };

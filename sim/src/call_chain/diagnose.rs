@@ -3,13 +3,15 @@
 
 use super::connect::Connection;
 use super::delegate::DelegationAttempt;
+use super::endpoint::ServiceEndpoint;
 use super::fault::{ChainFault, FailureCause, MissingTicketReason, NoKerberosReason};
 use super::logon::SessionCredential;
 use crate::delegation::account::Account;
 use crate::delegation::forwarded_tgt::TgtWithheldReason;
 use crate::delegation::refusal::Refusal;
-use crate::delegation::s4u2proxy::{DelegationPermission, delegation_permission};
+use crate::delegation::s4u2proxy::DelegationPermission;
 use crate::delegation::s4u2self::{self, AUTHORIZATION_ACCESS_GROUP, S4u2SelfForwardability};
+use crate::delegation::spn;
 
 impl Connection<'_> {
     /// Lists the causes of failed constrained delegation, in the order in which to repair them. The list is
@@ -37,6 +39,34 @@ impl Connection<'_> {
             causes.extend(refusal.map(|refusal| self.cause(ChainFault::OtherKdcRefusal(refusal))));
         }
         causes
+    }
+
+    /// Lists the reasons why a package has no forwarded TGT of its caller (`chains:T-30`, `T-31`).
+    pub(super) fn diagnose_package(
+        &self,
+        catalog: ServiceEndpoint<'_>,
+        user: &str,
+        credential: &SessionCredential,
+    ) -> Vec<FailureCause> {
+        let Some(account) = catalog.decrypting_account() else {
+            return vec![self.cause(ChainFault::NoDomainIdentity)];
+        };
+        let is_trusted = self.find_account(&account).is_some_and(Account::is_trusted_for_delegation);
+        let before = |fault| FailureCause { hop_index: self.hop_index - 1, fault };
+        let protection = self.find_account(user).and_then(|user| self.diagnose_user_protection(user));
+        let earlier = protection.or_else(|| match credential {
+            SessionCredential::Unusable(MissingTicketReason::CallerUsedNtlm(reason)) => {
+                Some(before(ChainFault::NoKerberos(reason.clone())))
+            }
+            SessionCredential::ServiceTicket(_, Some(TgtWithheldReason::NotForwardable)) => {
+                Some(FailureCause { hop_index: 0, fault: ChainFault::TicketNotForwardable })
+            }
+            SessionCredential::ServiceTicket(_, reason) if is_trusted => {
+                Some(self.cause(ChainFault::TgtWithheld { account: account.clone(), reason: *reason }))
+            }
+            _ => None,
+        });
+        earlier.into_iter().chain([self.cause(ChainFault::PackageNeedsTgt { account })]).collect()
     }
 
     fn diagnose_user_protection(&self, user: &Account) -> Option<FailureCause> {
@@ -83,7 +113,10 @@ impl Connection<'_> {
     ) -> Vec<FailureCause> {
         let own =
             attempt.caller.network_account().and_then(|own| self.find_account(&own)).unwrap_or(requester);
-        let is_allowed = self.is_delegation_allowed(requester);
+        let (kdc, target) = (self.exchanges.kdc, self.delegation_target(requester));
+        let leads_back = target
+            .is_some_and(|target| kdc.returns_to_users_forest(attempt.user, &requester.name, &target.name));
+        let is_allowed = !leads_back && self.is_delegation_allowed(requester);
         let mut causes = Vec::new();
         if own.is_trusted_for_delegation() && !is_allowed {
             match attempt.credential {
@@ -106,6 +139,19 @@ impl Connection<'_> {
                 _ => {}
             }
         }
+        let account = requester.name.clone();
+        if leads_back {
+            causes.push(self.cause(ChainFault::ReturnsToUsersForest { account }));
+            return causes;
+        }
+        if let Some(target) = target.filter(|to| !is_allowed && !kdc.trusts.share_domain(&account, &to.name))
+        {
+            let is_listed =
+                requester.allowed_to_delegate_to.iter().any(|one| spn::same(one, &self.delegated_spn()));
+            let target = target.name.clone();
+            causes.push(self.cause(ChainFault::TargetInOtherDomain { account, target, is_listed }));
+            return causes;
+        }
         if own.name != requester.name && !(is_allowed && requester.allowed_to_delegate_to.is_empty()) {
             let (account, computer) = (own.name.clone(), requester.name.clone());
             if !requester.is_trusted_to_auth() {
@@ -114,9 +160,7 @@ impl Connection<'_> {
         }
         if !is_allowed {
             let has_list = !requester.allowed_to_delegate_to.is_empty();
-            causes.push(
-                self.cause(ChainFault::NotAllowedToDelegate { account: requester.name.clone(), has_list }),
-            );
+            causes.push(self.cause(ChainFault::NotAllowedToDelegate { account, has_list }));
         }
         causes
     }
@@ -134,7 +178,9 @@ impl Connection<'_> {
             s4u2self::forwardable(mode, requester, user),
             S4u2SelfForwardability::KerberosOnly | S4u2SelfForwardability::NotTrusted
         );
-        let fault = if is_kerberos_only {
+        let fault = if !self.exchanges.kdc.trust_each_other(&user.name, &account) {
+            ChainFault::TransitionNeedsTwoWayTrust { account, user: user.name.clone() }
+        } else if is_kerberos_only {
             ChainFault::NoProtocolTransition { account, reason }
         } else if matches!(reason, MissingTicketReason::CallerUsedNtlm(_))
             && !requester.is_trusted_to_auth()
@@ -154,13 +200,21 @@ impl Connection<'_> {
 
     /// Whether the requester's `msDS-AllowedToDelegateTo` or the target's account allows this delegation.
     fn is_delegation_allowed(&self, requester: &Account) -> bool {
-        let kdc = self.exchanges.kdc;
-        let spn = self.outcome.spn.clone().unwrap_or_else(|| self.target.canonical_spn());
-        let intended = || self.find_account(&self.target.decrypting_account()?);
-        let Some(target) = kdc.service(&spn).ok().or_else(intended) else { return false };
-        matches!(
-            delegation_permission(kdc.mode, requester, target, &spn, true),
-            DelegationPermission::Listed | DelegationPermission::ResourceBased
-        )
+        self.delegation_target(requester).is_some_and(|target| {
+            matches!(
+                self.exchanges.kdc.permission(requester, target, &self.delegated_spn(), true),
+                DelegationPermission::Listed | DelegationPermission::ResourceBased
+            )
+        })
+    }
+
+    /// Returns the account that has the SPN of the call, or else the one that should have it.
+    fn delegation_target(&self, requester: &Account) -> Option<&Account> {
+        let owner = self.exchanges.kdc.owner_for(&requester.name, &self.delegated_spn()).account();
+        owner.or_else(|| self.find_account(&self.target.decrypting_account()?))
+    }
+
+    fn delegated_spn(&self) -> String {
+        self.outcome.spn.clone().unwrap_or_else(|| self.target.canonical_spn())
     }
 }

@@ -2,7 +2,8 @@
 
 use std::net::IpAddr;
 
-use crate::model::call::{Call, CalledService, ProcessIdentity, computer_account, short_host_name};
+use crate::delegation::trust::Trusts;
+use crate::model::call::{Call, CalledService, ProcessIdentity, short_host_name};
 use crate::model::service_type::{
     AcceptedProtocols, ServiceTypeProperties, SpnHost, SpnSuffix, TicketDecryptionAccount,
 };
@@ -17,8 +18,23 @@ pub struct ServiceEndpoint<'a> {
     pub computer: &'a str,
     /// The account that the service runs as on this computer.
     pub identity: &'a ProcessIdentity,
-    /// The DNS name of the domain.
+    /// The DNS name of the computer's domain.
     pub dns_name: Option<&'a str>,
+    /// The domains of the estate.
+    pub trusts: &'a Trusts,
+}
+
+impl<'a> ServiceEndpoint<'a> {
+    /// Creates the endpoint of a service on its own host. `own_domain` is the DNS name of the estate's domain.
+    pub fn new(
+        service: &'a CalledService,
+        identity: &'a ProcessIdentity,
+        own_domain: Option<&'a str>,
+        trusts: &'a Trusts,
+    ) -> Self {
+        let dns_name = trusts.domain_of_host(&service.host).or(own_domain);
+        ServiceEndpoint { service, computer: &service.host, identity, dns_name, trusts }
+    }
 }
 
 impl ServiceEndpoint<'_> {
@@ -30,6 +46,16 @@ impl ServiceEndpoint<'_> {
     /// Returns the fully qualified name of the service's computer or network name.
     pub fn full_name(&self) -> String {
         full_name(&self.service.host, self.dns_name)
+    }
+
+    /// Returns the account of the computer that runs the service.
+    pub fn computer_account(&self) -> String {
+        self.trusts.computer_account(self.computer)
+    }
+
+    /// Returns the account of the service's computer or, in a cluster, of its network name.
+    pub fn host_account(&self) -> String {
+        self.trusts.computer_account(&self.service.host)
     }
 
     /// Whether the service runs under a domain account rather than a built-in account of its computer.
@@ -62,16 +88,16 @@ impl ServiceEndpoint<'_> {
         if self.type_info().ticket_decryption_account == TicketDecryptionAccount::Computer
             || self.decrypts_in_kernel()
         {
-            return Some(computer_account(&self.service.host));
+            return Some(self.host_account());
         }
-        self.identity.directory_account_on(&self.service.host)
+        self.trusts.account_of(self.identity, &self.service.host)
     }
 
     /// Lists the accounts whose tickets the service can decrypt, [`Self::decrypting_account`] first.
     pub(super) fn decrypting_accounts(&self) -> Vec<String> {
         let mut keys = Vec::from_iter(self.decrypting_account());
-        if self.service.role.is_some() && keys.contains(&computer_account(&self.service.host)) {
-            keys.push(computer_account(self.computer));
+        if self.service.role.is_some() && keys.contains(&self.host_account()) {
+            keys.push(self.computer_account());
         }
         keys
     }
@@ -80,8 +106,8 @@ impl ServiceEndpoint<'_> {
     /// (`chains:C-02`).
     pub fn network_account(&self) -> Option<String> {
         match self.type_info().ticket_decryption_account {
-            TicketDecryptionAccount::Computer => Some(computer_account(self.computer)),
-            _ => self.identity.directory_account_on(self.computer),
+            TicketDecryptionAccount::Computer => Some(self.computer_account()),
+            _ => self.trusts.account_of(self.identity, self.computer),
         }
     }
 

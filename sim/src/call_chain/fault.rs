@@ -2,7 +2,9 @@
 
 use crate::delegation::encryption::CipherMismatch;
 use crate::delegation::forwarded_tgt::TgtWithheldReason;
+use crate::delegation::referral::TrustDoubt;
 use crate::delegation::refusal::Refusal;
+use crate::model::fact::ChainFact;
 
 /// A fault in a call chain, with the hop at which it must be repaired.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -66,10 +68,28 @@ pub enum ChainFault {
     OutcomeUnknown(UnknownOutcomeReason),
     /// The domain controller refuses the ticket for a reason that no other variant covers.
     OtherKdcRefusal(Refusal),
+    /// The domain of the account `server` does not trust that of `user`.
+    DomainNotTrusted { user: String, server: String },
+    /// The trust has selective authentication, and none of `accounts` admits `user`.
+    NotAllowedToAuthenticate { user: String, accounts: Vec<String> },
+    /// `target` is in another domain than `account`, and does not accept delegation from it. `is_listed` says
+    /// whether `account` has the SPN on its list, where it has no effect.
+    TargetInOtherDomain { account: String, target: String, is_listed: bool },
+    /// `account` has no ticket of `user`, whose domain does not trust its own.
+    TransitionNeedsTwoWayTrust { account: String, user: String },
+    /// The target is in the user's forest, and `account` is not.
+    ReturnsToUsersForest { account: String },
+    /// A package passes its caller on only with a forwarded TGT, and `account` gets none.
+    PackageNeedsTgt { account: String },
+    /// A SQL login cannot start a package.
+    PackageNeedsWindowsLogin,
+    /// The browser does not log on to the site by itself.
+    NoAutomaticLogon,
 }
 
 /// The reason why a call cannot use Kerberos.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the comment of each variant names its fields")]
 pub enum NoKerberosReason {
     /// No account has the SPN.
     SpnNotRegistered,
@@ -83,6 +103,10 @@ pub enum NoKerberosReason {
     ServiceAcceptsOnlyNtlm,
     /// The service runs as LocalService or a local user, so it has no Kerberos key in the domain.
     ServiceHasNoKey,
+    /// The account `server` has the SPN, and its domain does not trust that of `user`, who asks for it.
+    OwnerDoesNotTrust { user: String, server: String },
+    /// The forest of `user` does not route the SPN's DNS suffix to that of the account `server`.
+    SuffixNotRouted { user: String, server: String },
 }
 
 /// The party whose settings forbid NTLM for a call.
@@ -114,6 +138,7 @@ pub enum MissingTicketReason {
 
 /// The reason why the result of a call chain cannot be determined.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the comment of each variant names its fields")]
 pub enum UnknownOutcomeReason {
     /// No known documentation says whether constrained delegation works between the calling and the called
     /// type of service.
@@ -130,6 +155,16 @@ pub enum UnknownOutcomeReason {
     AccountNotStated(String),
     /// The import did not read this account from the directory.
     AccountNotImported(String),
+    /// The estate shows this second domain, and states no trust with it.
+    TrustNotStated(String),
+    /// No source settles what happens across a trust.
+    AcrossTrust(TrustDoubt),
+    /// The trust has selective authentication, and `accounts` do not admit `user`, or are not known to.
+    RightToAuthenticate { user: String, accounts: Vec<String> },
+    /// A package is started by a T-SQL job step, or under EXECUTE AS.
+    PackageUnderExecuteAs,
+    /// The list `fact` of `account` was not read in full, and a further entry would change the result.
+    ListNotRead { account: String, fact: ChainFact },
 }
 
 impl ChainFault {
@@ -144,6 +179,10 @@ impl ChainFault {
             ChainFault::NoKerberos(NoKerberosReason::ServiceHasNoKey) | ChainFault::NoDomainIdentity => {
                 &["chains:C-02"]
             }
+            ChainFault::NoKerberos(NoKerberosReason::SuffixNotRouted { .. }) => &["chains:T-18"],
+            ChainFault::NoKerberos(NoKerberosReason::OwnerDoesNotTrust { .. })
+            | ChainFault::DomainNotTrusted { .. }
+            | ChainFault::OutcomeUnknown(UnknownOutcomeReason::TrustNotStated(_)) => &["chains:T-10"],
             ChainFault::NoKerberos(_) => &["chains:C-04"],
             ChainFault::NtlmBarred(NtlmBlocker::ProtectedUser) => &["delegation:D-64"],
             ChainFault::NtlmBarred(_) => &["delegation:D-40"],
@@ -168,6 +207,16 @@ impl ChainFault {
             ChainFault::OutcomeUnknown(UnknownOutcomeReason::UndocumentedDelegation) => &["chains:C-44"],
             ChainFault::OutcomeUnknown(UnknownOutcomeReason::KernelModeWithDomainAccount) => &["chains:C-12"],
             ChainFault::OutcomeUnknown(UnknownOutcomeReason::ConflictingFileShareDocs) => &["chains:C-21"],
+            ChainFault::OutcomeUnknown(UnknownOutcomeReason::AcrossTrust(doubt)) => doubt.rules(),
+            ChainFault::OutcomeUnknown(UnknownOutcomeReason::PackageUnderExecuteAs) => &["chains:T-34"],
+            ChainFault::OutcomeUnknown(UnknownOutcomeReason::RightToAuthenticate { .. })
+            | ChainFault::NotAllowedToAuthenticate { .. } => &["chains:T-17"],
+            ChainFault::TargetInOtherDomain { .. } => &["chains:T-12", "chains:T-13"],
+            ChainFault::TransitionNeedsTwoWayTrust { .. } => &["chains:T-14"],
+            ChainFault::ReturnsToUsersForest { .. } => &["chains:T-15"],
+            ChainFault::PackageNeedsTgt { .. } => &["chains:T-30", "delegation:D-73"],
+            ChainFault::PackageNeedsWindowsLogin => &["chains:T-35"],
+            ChainFault::NoAutomaticLogon => &["chains:T-36"],
             ChainFault::OutcomeUnknown(_) => &["chains:C-02"],
             ChainFault::OtherKdcRefusal(refusal) => refusal.rules,
         }

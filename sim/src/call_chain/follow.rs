@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use super::across::SessionDoubts;
 use super::assumption::ChainAssumption;
 use super::connect::{CallFailure, Connection};
+use super::defaults;
 use super::fault::{ChainFault, FailureCause};
 use super::logon::{Logon, Principal, SessionCredential};
 use super::message;
@@ -15,6 +17,11 @@ use crate::second_hop::placement::RolePlacement;
 
 /// Simulates a call chain, with each of its roles on the owner node that `placement` gives.
 pub fn simulate_chain(route: &CallRoute, placement: &RolePlacement, mode: KdcMode) -> CallChainOutcome {
+    defaults::doubt_unread_lists(route, placement, mode, follow_calls(route, placement, mode))
+}
+
+/// Simulates a call chain as if every list of its accounts had been read in full.
+pub(super) fn follow_calls(route: &CallRoute, placement: &RolePlacement, mode: KdcMode) -> CallChainOutcome {
     let mut state: Result<Logon, (usize, CallFailure)> = Ok(client_logon(route));
     let mut hops = Vec::with_capacity(route.legs.len());
     let mut assumptions = domain_assumptions(route);
@@ -56,6 +63,7 @@ fn client_logon(route: &CallRoute) -> Logon {
         principal: Principal::from_identity(route, &client.user, &client.computer, ChainVerdict::AsUser),
         credential: SessionCredential::Password(client.credentials.clone()),
         may_impersonate: true,
+        doubts: SessionDoubts::default(),
     }
 }
 

@@ -1,6 +1,7 @@
 //! The state that travels along a chain: who is logged on at a service, and which credentials the service
 //! holds.
 
+use super::across::SessionDoubts;
 use super::fault::MissingTicketReason;
 use super::outcome::ChainVerdict;
 use super::route::CallRoute;
@@ -8,7 +9,7 @@ use crate::delegation::forwarded_tgt::TgtWithheldReason;
 use crate::delegation::hop;
 use crate::delegation::ntlm::ANONYMOUS_LOGON;
 use crate::delegation::ticket::Ticket;
-use crate::model::call::{ProcessIdentity, computer_account};
+use crate::model::call::ProcessIdentity;
 
 /// A logon session on a client or at a service.
 #[derive(Debug, Clone)]
@@ -18,6 +19,7 @@ pub(super) struct Logon {
     /// Whether the service may impersonate the user. It may not if the client allows only identification
     /// (`delegation:D-52`).
     pub(super) may_impersonate: bool,
+    pub(super) doubts: SessionDoubts,
 }
 
 /// The account of a logon session.
@@ -70,6 +72,7 @@ impl Logon {
             credential: SessionCredential::Password(hop::ClientSettings::new(account)),
             principal,
             may_impersonate: true,
+            doubts: SessionDoubts::default(),
         }
     }
 
@@ -83,6 +86,7 @@ impl Logon {
             principal: Principal { local_name: None, ..self.principal.clone() },
             credential,
             may_impersonate,
+            doubts: self.doubts,
         }
     }
 }
@@ -105,7 +109,7 @@ impl Principal {
             ProcessIdentity::UnknownSqlAccount(name) => {
                 (PrincipalAccount::Domain(name.clone()), name.clone())
             }
-            ProcessIdentity::ComputerAccount { .. } => in_domain(&computer_account(computer)),
+            ProcessIdentity::ComputerAccount { .. } => in_domain(&route.trusts.computer_account(computer)),
             ProcessIdentity::LocalService => (PrincipalAccount::LocalService, ANONYMOUS_LOGON.to_owned()),
             ProcessIdentity::LocalUser(name) => (PrincipalAccount::LocalUser, name.clone()),
         };

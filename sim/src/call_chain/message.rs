@@ -11,6 +11,10 @@ const SHARE_NOT_FOUND_MESSAGE: &str = "The network name cannot be found.";
 const CREDSSP_WITHOUT_SPN_MESSAGE: &str = "A computer policy does not allow the delegation of the user credentials to the target computer because the computer is not trusted. (0x803381A4)";
 /// The error of MIT Kerberos for an SPN that no account has (`chains:C-56`).
 const UNKNOWN_SPN_MESSAGE: &str = "Server not found in Kerberos database";
+/// The error for a user whom selective authentication does not admit (`chains:T-17`).
+const AUTHENTICATION_FIREWALL_MESSAGE: &str = "The computer you are signing into is protected by an authentication firewall. The specified account is not allowed to authenticate to the computer.";
+/// Error 27123 of the SSIS catalog (`chains:T-35`).
+const PACKAGE_NEEDS_WINDOWS_LOGIN_MESSAGE: &str = "The operation cannot be started by an account that uses SQL Server Authentication. Start the operation with an account that uses Integrated Authentication.";
 
 pub(super) fn error_message(
     route: &CallRoute,
@@ -38,7 +42,15 @@ pub(super) fn error_message(
         {
             UNKNOWN_SPN_MESSAGE
         }
-        (ChainVerdict::Refused, ChainFault::NtlmBarred(_)) => messages.ntlm_refused_message,
+        (ChainVerdict::Refused, ChainFault::NtlmBarred(_) | ChainFault::DomainNotTrusted { .. }) => {
+            messages.ntlm_refused_message
+        }
+        (ChainVerdict::Refused, ChainFault::NotAllowedToAuthenticate { .. })
+            if !target.service.service_type.is_web_site() && !target.type_info().has_sql_logins =>
+        {
+            AUTHENTICATION_FIREWALL_MESSAGE
+        }
+        (ChainVerdict::Refused, ChainFault::PackageNeedsWindowsLogin) => PACKAGE_NEEDS_WINDOWS_LOGIN_MESSAGE,
         (ChainVerdict::Refused, _) => messages.other_refusal_message,
         _ => return None,
     };

@@ -6,10 +6,12 @@
 //! text that this module produces is the error messages of other programs.
 
 mod accounts;
+mod across;
 mod answer;
 mod assumption;
 mod change;
 mod connect;
+mod defaults;
 mod delegate;
 mod diagnose;
 mod endpoint;
@@ -23,12 +25,14 @@ mod protocols;
 mod remedies;
 mod repair;
 mod route;
+mod side_effects;
 
 pub use crate::delegation::change::AccountChange;
 pub use accounts::directory_with_defaults;
 pub use answer::{ChainAnswer, ChainQuery, MAX_FIX_SEARCHES, MAX_SIMULATIONS_PER_QUERY, evaluate_chains};
 pub use assumption::ChainAssumption;
-pub use change::{CallChange, ClientChange, RouteChange, ServiceChange};
+pub use change::{CallChange, ClientChange, RouteChange, ServiceChange, TrustChange};
+pub use defaults::DecidingDefault;
 pub use endpoint::ServiceEndpoint;
 pub(crate) use failover::count_broken_chains;
 pub use failover::{
@@ -42,3 +46,4 @@ pub use outcome::{CallChainOutcome, ChainVerdict, HopOutcome, HopProtocol};
 pub use remedies::FixApproach;
 pub use repair::CallChainFix;
 pub use route::{CallRoute, RouteLeg, all_routes};
+pub use side_effects::ChainRepair;

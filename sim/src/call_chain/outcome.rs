@@ -55,6 +55,8 @@ pub enum HopProtocol {
     CredSsp,
     /// The hop uses no Windows authentication: it uses a form or a SQL login, or is never reached.
     None,
+    /// The hop uses Kerberos or NTLM, and no source says which.
+    Unknown,
 }
 
 impl HopProtocol {
@@ -65,6 +67,7 @@ impl HopProtocol {
             HopProtocol::Ntlm => "ntlm",
             HopProtocol::CredSsp => "credssp",
             HopProtocol::None => "none",
+            HopProtocol::Unknown => "unknown",
         }
     }
 }

@@ -1,5 +1,6 @@
 //! The logon at the target of a call: within one computer, or with Kerberos, NTLM or CredSSP.
 
+use super::across::SessionDoubts;
 use super::assumption::ChainAssumption;
 use super::connect::{CallFailure, Connection};
 use super::fault::{ChainFault, MissingTicketReason, NoKerberosReason, NtlmBlocker, UnknownOutcomeReason};
@@ -8,8 +9,9 @@ use super::outcome::{ChainVerdict, HopProtocol};
 use crate::delegation::directory::SpnOwner;
 use crate::delegation::forwarded_tgt::{TgtForwarding, TgtWithheldReason};
 use crate::delegation::hop;
-use crate::delegation::kdc::Kdc;
 use crate::delegation::policy::NtlmPolicy;
+use crate::delegation::referral::TrustDoubt;
+use crate::delegation::refusal::KrbError;
 use crate::delegation::step::StepKind;
 use crate::delegation::ticket::{Ticket, TicketTarget};
 use crate::model::call::{Authentication, ProcessIdentity, short_host_name};
@@ -57,10 +59,30 @@ impl Connection<'_> {
         account: &str,
         client: &hop::ClientSettings,
     ) -> Result<SessionCredential, CallFailure> {
+        self.doubts = SessionDoubts::default();
         let spn = match self.kerberos_spn() {
             Ok(spn) => spn,
             Err(reason) => return self.log_on_with_ntlm(account, reason),
         };
+        let result = self.log_on_with_kerberos(account, client, &spn);
+        let Some(doubt) = self.doubt_about_referral(account, &spn) else { return result };
+        // The caller arrives for certain only if it does with Kerberos and with NTLM.
+        self.outcome.protocol = HopProtocol::Unknown;
+        self.outcome.rule_ids.extend(doubt.rules());
+        self.doubts.may_lack_ticket = Some(doubt);
+        if result.is_ok() == self.ntlm_blocker_for(account).is_none() {
+            result
+        } else {
+            Err(self.doubtful(doubt))
+        }
+    }
+
+    fn log_on_with_kerberos(
+        &mut self,
+        account: &str,
+        client: &hop::ClientSettings,
+        spn: &str,
+    ) -> Result<SessionCredential, CallFailure> {
         let [sign_in, request] = match self.caller {
             None => [StepKind::ClientAs, StepKind::ClientTgs],
             Some(_) => [StepKind::FrontAs, StepKind::FrontTgs],
@@ -68,11 +90,16 @@ impl Connection<'_> {
         let tgt = self.exchanges.request_tgt(sign_in, account, client.asks_forwardable);
         let tgt = tgt.map_err(|refusal| self.kdc_refusal_failure(refusal, &[account]))?;
         let ticket = match (
-            self.exchanges.request_service_ticket(request, account, &tgt, &spn),
-            self.spn_problem(&spn),
+            self.exchanges.request_service_ticket(request, account, &tgt, spn),
+            self.spn_problem(account, spn),
         ) {
             (Ok(ticket), _) => ticket,
             (Err(_), Some(reason)) => return self.log_on_with_ntlm(account, reason),
+            // Selective authentication refuses the ticket, and the computer may still admit the user with NTLM.
+            (Err(refusal), None) if refusal.krb_error() == Some(KrbError::KDC_ERR_POLICY) => {
+                self.require_right_to_authenticate(account)?;
+                return Err(self.kdc_refusal_failure(refusal, &[account]));
+            }
             (Err(refusal), None) => return Err(self.kdc_refusal_failure(refusal, &[account])),
         };
         self.present_ticket(account, &ticket)?;
@@ -84,8 +111,7 @@ impl Connection<'_> {
         account: &str,
         reason: NoKerberosReason,
     ) -> Result<SessionCredential, CallFailure> {
-        let is_protected = self.find_account(account).is_some_and(|account| account.protected);
-        let bar = self.ntlm_blocker().or(is_protected.then_some(NtlmBlocker::ProtectedUser));
+        let bar = self.ntlm_blocker_for(account);
         let host = self.target.called_host(self.call);
         if !matches!(bar, Some(NtlmBlocker::KerberosOnlyCaller | NtlmBlocker::KerberosOnlyService)) {
             self.outcome.protocol = HopProtocol::Ntlm;
@@ -126,7 +152,7 @@ impl Connection<'_> {
         let server_only = hop::ClientSettings { tgt_forwarding: TgtForwarding::Never, ..client.clone() };
         // Policy lets the password go only to a server that Kerberos has identified, unless it is called by
         // address.
-        let problem = self.outcome.spn.as_ref().and_then(|spn| self.spn_problem(spn));
+        let problem = self.outcome.spn.as_ref().and_then(|spn| self.spn_problem(account, spn));
         if let Some(reason) = problem {
             return Err(self.refused(ChainFault::NoKerberos(reason)));
         }
@@ -145,6 +171,9 @@ impl Connection<'_> {
         let accepted = self.exchanges.present_ticket(kind, holder, ticket, &keys);
         self.assume_spns_registered(owner, &ticket.service);
         self.assume_iis_kernel_mode();
+        if self.find_account(owner).is_some_and(|one| self.exchanges.kdc.relies_on_disputed_default(one)) {
+            self.assumptions.push(ChainAssumption::DefaultKeepsRc4(owner.clone()));
+        }
         accepted.map_err(|_| match to.identity {
             ProcessIdentity::UnknownSqlAccount(_) => {
                 self.unknown(UnknownOutcomeReason::AccountNotStated(to.service.name.clone()))
@@ -163,8 +192,21 @@ impl Connection<'_> {
         ticket: Ticket,
         client: &hop::ClientSettings,
     ) -> SessionCredential {
-        if let Some(reason) = TgtWithheldReason::for_request(client, tgt, &ticket) {
-            return SessionCredential::ServiceTicket(ticket, Some(reason));
+        let owner = self.target.decrypting_account().and_then(|key| self.find_account(&key));
+        let stops_at_trust =
+            owner.is_some_and(|owner| !self.route.trusts.path(&tgt.client, &owner.name).lets_tgts_cross());
+        let withheld = match TgtWithheldReason::for_request(client, tgt, &ticket) {
+            Some(TgtWithheldReason::NotOkAsDelegate) if stops_at_trust => {
+                Some(TgtWithheldReason::StopsAtTrust)
+            }
+            None if stops_at_trust => {
+                self.doubts.may_have_tgt = Some(TrustDoubt::ClientIgnoresTrust);
+                Some(TgtWithheldReason::StopsAtTrust)
+            }
+            reason => reason,
+        };
+        if withheld.is_some() {
+            return SessionCredential::ServiceTicket(ticket, withheld);
         }
         if self.caller.is_none() && client.tgt_forwarding == TgtForwarding::IfTrusted {
             self.assumptions.push(ChainAssumption::ForwardsTgt(self.route.client.name.clone()));
@@ -196,7 +238,7 @@ impl Connection<'_> {
         if self.call.cname_target.is_none() && self.target.type_info().spn_host != SpnHost::AsTyped {
             self.assumptions.extend(self.called_host_alias().map(ChainAssumption::AliasIsNoCname));
         }
-        if self.spn_problem(&spn).is_some() {
+        if self.spn_problem(&key, &spn).is_some() {
             self.assume_for_unlisted_account(&key, ChainAssumption::OnlyDefaultSpns);
             if let (ProcessIdentity::DomainAccount { name, .. }, true) =
                 (self.target.identity, self.target.decrypts_in_kernel())
@@ -208,14 +250,20 @@ impl Connection<'_> {
         Ok(spn)
     }
 
-    /// The reason why the domain controller issues no ticket for an SPN.
-    pub(super) fn spn_problem(&self, spn: &str) -> Option<NoKerberosReason> {
-        let Kdc { directory, mode, .. } = self.exchanges.kdc;
-        match directory.owner(spn, mode) {
-            SpnOwner::Nobody => Some(NoKerberosReason::SpnNotRegistered),
+    /// The reason why the domain controller issues `requester` no ticket for an SPN.
+    pub(super) fn spn_problem(&self, requester: &str, spn: &str) -> Option<NoKerberosReason> {
+        match self.exchanges.kdc.owner_for(requester, spn) {
+            SpnOwner::Nobody => {
+                self.missing_referral(requester, spn).or(Some(NoKerberosReason::SpnNotRegistered))
+            }
             SpnOwner::Several => Some(NoKerberosReason::SpnDuplicate(self.route.spn_owners(spn).1)),
             SpnOwner::One(_) | SpnOwner::ByHost(_) => None,
         }
+    }
+
+    fn ntlm_blocker_for(&self, account: &str) -> Option<NtlmBlocker> {
+        let is_protected = self.find_account(account).is_some_and(|account| account.protected);
+        self.ntlm_blocker().or(is_protected.then_some(NtlmBlocker::ProtectedUser))
     }
 
     pub(super) fn ntlm_blocker(&self) -> Option<NtlmBlocker> {

@@ -7,11 +7,16 @@
 use std::collections::BTreeMap;
 
 use super::change::{CallChange, RouteChange};
-use super::follow::simulate_chain;
+use super::follow::follow_calls;
 use super::outcome::CallChainOutcome;
 use super::remedies::{CandidateRemedy, FixApproach, propose_remedies};
 use super::route::CallRoute;
+use super::side_effects::{self, ChainRepair};
+use crate::delegation::account::Account;
+use crate::delegation::change::AccountChange;
+use crate::delegation::hop::Mechanism;
 use crate::delegation::mode::KdcMode;
+use crate::model::service_type::ServiceType;
 use crate::second_hop::placement::RolePlacement;
 
 /// A set of changes that makes a call chain work, verified by simulation.
@@ -25,9 +30,11 @@ pub struct CallChainFix {
     pub fixed_route: CallRoute,
     /// The simulated result of the call chain after the fix.
     pub outcome_after_fix: CallChainOutcome,
-    /// The other call chains that work now but would fail after the fix, each as the names of its client and
-    /// services.
+    /// The other call chains that work now but would fail after the fix and its repairs, each as the names of
+    /// its client and services.
     pub newly_broken_chains: Vec<Vec<String>>,
+    /// The further changes that keep working what `changes` alone would break.
+    pub repairs: Vec<ChainRepair>,
 }
 
 /// A working call chain, with the assignment of its cluster roles to owner nodes under which it works.
@@ -41,7 +48,7 @@ pub(super) fn find_fixes(
     working: &[WorkingRouteAndPlacement<'_>],
     mode: KdcMode,
 ) -> Vec<CallChainFix> {
-    let wants_user = simulate_chain(route, placements[0], mode).verdict.is_success();
+    let wants_user = follow_calls(route, placements[0], mode).verdict.is_success();
     let mut search = FixSearch {
         role_placements: placements,
         kdc_mode: mode,
@@ -56,26 +63,88 @@ pub(super) fn find_fixes(
     for draft in drafts {
         let DraftFix { remedies, changes, route } = search.remove_redundant_remedies(route, draft);
         if !all.iter().any(|known| known.changes.iter().all(|change| changes.contains(change))) {
-            let approach =
-                remedies.iter().map(|remedy| remedy.approach).max().unwrap_or(FixApproach::CorrectSettings);
-            let (outcome, breaks) =
-                (simulate_chain(&route, placements[0], mode), chains_broken_by(&changes, working, mode));
-            all.push(CallChainFix {
-                approach,
+            let outcome = follow_calls(&route, placements[0], mode);
+            let exposure = delegates_to_domain_controller(&route, placements[0], &outcome, &changes)
+                .then_some(FixApproach::DelegateToDomainController);
+            let approach = remedies.iter().map(|remedy| remedy.approach).chain(exposure).max();
+            let mut fix = CallChainFix {
+                approach: approach.unwrap_or(FixApproach::CorrectSettings),
                 changes,
                 fixed_route: route,
                 outcome_after_fix: outcome,
-                newly_broken_chains: breaks,
-            });
+                newly_broken_chains: Vec::new(),
+                repairs: Vec::new(),
+            };
+            side_effects::add_to_fix(&mut fix, placements, working, mode);
+            all.push(fix);
         }
     }
     let renames = |fix: &CallChainFix| {
         fix.changes.iter().any(|change| changes_client_facing_host(route, placements[0], change))
     };
     all.sort_by_key(|fix| {
-        (fix.approach.weakens_security(), !fix.newly_broken_chains.is_empty(), renames(fix), fix.approach)
+        let touches_others = fix.repairs.iter().any(|repair| repair.is_for_chain);
+        (
+            fix.approach.weakens_security(),
+            !fix.newly_broken_chains.is_empty(),
+            touches_others,
+            renames(fix),
+            fix.approach,
+        )
     });
     all
+}
+
+/// Finds the safest changes with which a broken chain works for the same account as before, and which undo
+/// nothing of `made`.
+pub(super) fn find_repair(
+    route: &CallRoute,
+    placement: &RolePlacement,
+    made: &[RouteChange],
+    mode: KdcMode,
+) -> Option<(Vec<RouteChange>, CallRoute)> {
+    let mut search = FixSearch {
+        role_placements: &[placement],
+        kdc_mode: mode,
+        requires_user_identity: false,
+        drafts_by_skipped_approach: BTreeMap::new(),
+    };
+    let start = DraftFix { changes: made.to_vec(), ..DraftFix::new(route) };
+    let DraftFix { mut changes, route, remedies } = search.complete_draft(start, None)?;
+    let changes = changes.split_off(made.len());
+    let outcome = follow_calls(&route, placement, mode);
+    let is_safe = remedies.iter().all(|remedy| remedy.approach <= FixApproach::ResourceBasedDelegation)
+        && !delegates_to_domain_controller(&route, placement, &outcome, &changes);
+    is_safe.then_some((changes, route))
+}
+
+/// Whether changes allow the constrained delegation by which a chain reaches a domain controller. Whoever
+/// controls the delegating server can then act there as any user who is not protected.
+fn delegates_to_domain_controller(
+    route: &CallRoute,
+    placement: &RolePlacement,
+    outcome: &CallChainOutcome,
+    changes: &[RouteChange],
+) -> bool {
+    outcome.hops.iter().enumerate().skip(1).any(|(index, hop)| {
+        let (from, to) = (route.endpoint(index - 1, placement), route.endpoint(index, placement));
+        let allows = |change: &RouteChange| match change {
+            RouteChange::Account(_, AccountChange::AllowDelegationTo(spn)) => hop.spn.as_ref() == Some(spn),
+            RouteChange::Account(name, AccountChange::AcceptDelegationFrom(_)) => *name == to.host_account(),
+            RouteChange::Account(name, AccountChange::AllowProtocolTransition) => {
+                *name == from.computer_account() || from.network_account().as_ref() == Some(name)
+            }
+            _ => false,
+        };
+        let is_controller = to.service.service_type == ServiceType::Ldap
+            || to
+                .decrypting_account()
+                .and_then(|key| route.directory.account(&key))
+                .is_some_and(Account::is_domain_controller);
+        is_controller
+            && hop.delegation_mechanism.is_some_and(|mechanism| mechanism != Mechanism::ForwardedTgt)
+            && changes.iter().any(allows)
+    })
 }
 
 /// Whether a change makes users connect to another host name. Replacing an IP address does not count, because
@@ -144,7 +213,7 @@ impl FixSearch<'_> {
     /// has finitely many.
     fn complete_draft(&mut self, mut draft: DraftFix, preferred: Option<FixApproach>) -> Option<DraftFix> {
         loop {
-            let outcome = |placement: &&RolePlacement| simulate_chain(&draft.route, placement, self.kdc_mode);
+            let outcome = |placement: &&RolePlacement| follow_calls(&draft.route, placement, self.kdc_mode);
             let mut outcomes = self.role_placements.iter().map(|placement| (*placement, outcome(placement)));
             let Some((placement, outcome)) = outcomes.find(|(_, outcome)| !self.is_chain_fixed(outcome))
             else {
@@ -172,7 +241,7 @@ impl FixSearch<'_> {
     /// chain.
     fn remove_redundant_remedies(&self, original: &CallRoute, mut draft: DraftFix) -> DraftFix {
         loop {
-            let outcome = |placement: &&RolePlacement| simulate_chain(&draft.route, placement, self.kdc_mode);
+            let outcome = |placement: &&RolePlacement| follow_calls(&draft.route, placement, self.kdc_mode);
             let wanted: Vec<CallChainOutcome> = self.role_placements.iter().map(outcome).collect();
             let without = |skipped: usize| {
                 let mut kept = draft.remedies.iter().enumerate().filter(|(at, _)| *at != skipped);
@@ -180,7 +249,7 @@ impl FixSearch<'_> {
             };
             let is_as_good = |shorter: &DraftFix| {
                 self.role_placements.iter().zip(&wanted).all(|(placement, wanted)| {
-                    let outcome = simulate_chain(&shorter.route, placement, self.kdc_mode);
+                    let outcome = follow_calls(&shorter.route, placement, self.kdc_mode);
                     self.is_chain_fixed(&outcome)
                         && outcome.same_verdict_and_protocols(wanted)
                         && (wanted.uses_forwarded_tgt() || !outcome.uses_forwarded_tgt())
@@ -194,25 +263,4 @@ impl FixSearch<'_> {
             }
         }
     }
-}
-
-fn chains_broken_by(
-    changes: &[RouteChange],
-    working: &[WorkingRouteAndPlacement<'_>],
-    mode: KdcMode,
-) -> Vec<Vec<String>> {
-    let breaks = |(route, placement): &&WorkingRouteAndPlacement<'_>| {
-        changes.iter().any(|change| change.affects_route(route)) && {
-            let mut changed = (*route).clone();
-            changes.iter().for_each(|change| change.apply(&mut changed));
-            !simulate_chain(&changed, placement, mode).verdict.is_success()
-        }
-    };
-    let mut paths: Vec<Vec<String>> = working
-        .iter()
-        .filter(breaks)
-        .map(|(route, _)| route.client_and_service_names().map(str::to_owned).collect())
-        .collect();
-    paths.dedup();
-    paths
 }

@@ -6,14 +6,19 @@ use std::sync::Arc;
 
 use super::accounts::AccountIndex;
 use super::endpoint::ServiceEndpoint;
-use crate::delegation::account::Account;
+use crate::delegation::account::{Account, AccountKind};
 use crate::delegation::directory::Directory;
 use crate::delegation::policy::DomainPolicy;
 use crate::delegation::spn;
+use crate::delegation::trust::Trusts;
 use crate::model::call::{Call, CallGraph, CallOrigin, CalledService, Caller, short_host_name};
 use crate::model::estate::Estate;
+use crate::model::fact::{ChainFact, FactOwner, FactSet};
 use crate::model::ids::{GroupId, Id};
 use crate::second_hop::placement::RolePlacement;
+
+/// The maximum number of listed accounts that are tried for a user or a service whose account is left out.
+const MAX_SPARE_ACCOUNTS: usize = 8;
 
 /// A path of calls from a client to a service that calls no further.
 ///
@@ -28,6 +33,8 @@ pub struct CallRoute {
     pub directory: Directory,
     /// The settings of the domain controllers.
     pub domain_policy: DomainPolicy,
+    /// The other domains, and the trusts with them.
+    pub trusts: Arc<Trusts>,
     pub(super) context: Arc<RouteContext>,
 }
 
@@ -53,11 +60,18 @@ pub(super) struct RouteContext {
     accounts_with_stated_spns: BTreeSet<String>,
     /// Whether the import from Active Directory could not read some accounts.
     pub(super) directory_is_partial: bool,
+    pub(super) stated_facts: FactSet,
+    pub(super) unread_facts: FactSet,
+    /// Listed accounts that a user or a service could have.
+    pub(super) spare_accounts: Vec<Account>,
 }
 
 impl RouteContext {
-    fn from_estate(estate: &Estate) -> RouteContext {
+    fn from_estate(estate: &Estate, accounts: &AccountIndex) -> RouteContext {
         let stated = || estate.domain.stated.iter();
+        let spare = stated()
+            .filter_map(|one| accounts.get(&one.name))
+            .filter(|one| matches!(one.kind, AccountKind::User | AccountKind::ManagedServiceAccount));
         RouteContext {
             dns_domain: estate.domain.dns_name.clone(),
             netbios_name: estate.call_graph.netbios_name.clone(),
@@ -68,6 +82,9 @@ impl RouteContext {
                 .map(|one| one.name.to_lowercase())
                 .collect(),
             directory_is_partial: estate.unknown.iter().any(|fact| fact.key == "directory"),
+            stated_facts: estate.call_graph.stated_facts.clone(),
+            unread_facts: estate.call_graph.unread_facts.clone(),
+            spare_accounts: spare.take(MAX_SPARE_ACCOUNTS).cloned().collect(),
         }
     }
 
@@ -106,11 +123,10 @@ impl CallRoute {
     pub fn endpoint(&self, hop: usize, placement: &RolePlacement) -> ServiceEndpoint<'_> {
         let service = &self.legs[hop].service;
         let node = service.role.and_then(|role| placement.owner(role));
+        let own_domain = self.context.dns_domain.as_deref();
         ServiceEndpoint {
-            service,
             computer: node.map_or(&service.host, |node| &self.context.node_names[node.index()]),
-            identity: service.identity(node),
-            dns_name: self.context.dns_domain.as_deref(),
+            ..ServiceEndpoint::new(service, service.identity(node), own_domain, &self.trusts)
         }
     }
 
@@ -127,11 +143,16 @@ impl CallRoute {
         }
     }
 
+    /// Whether the estate states a fact in full, so that no default stands in for it.
+    pub fn states(&self, owner: &FactOwner, fact: ChainFact) -> bool {
+        self.context.stated_facts.contains(owner, fact)
+    }
+
     /// Formats an account as `DOMAIN\name`, if the name of the domain is known.
     pub fn qualified_account_name(&self, account: &str) -> String {
         match &self.context.netbios_name {
-            Some(domain) => format!(r"{domain}\{account}"),
-            None => account.to_owned(),
+            Some(domain) if !account.contains('\\') => format!(r"{domain}\{account}"),
+            _ => account.to_owned(),
         }
     }
 }
@@ -158,20 +179,21 @@ pub(super) fn routes_through_services(
     if paths.is_empty() {
         return Vec::new();
     }
-    let (accounts, context) =
-        (AccountIndex::from_estate(estate), Arc::new(RouteContext::from_estate(estate)));
+    let accounts = AccountIndex::from_estate(estate);
+    let (context, trusts) = (Arc::new(RouteContext::from_estate(estate, &accounts)), &estate.domain.trusts);
     let route = |(client, calls): (usize, Vec<&Call>)| {
         let leg = |call: &Call| RouteLeg {
             call: call.clone(),
             service: graph.services[call.target_service_index].clone(),
         };
         let (client, legs) = (graph.clients[client].clone(), calls.into_iter().map(leg).collect::<Vec<_>>());
-        let directory = accounts.directory_for_chain(&client, &legs, &context.node_names);
+        let directory = accounts.directory_for_chain(&client, &legs, &context.node_names, trusts);
         CallRoute {
             client,
             legs,
             directory,
             domain_policy: estate.domain.controller_policy,
+            trusts: Arc::clone(trusts),
             context: Arc::clone(&context),
         }
     };

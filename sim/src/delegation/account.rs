@@ -3,6 +3,7 @@
 use super::encryption::{Cipher, EncTypes};
 use super::mode::KdcMode;
 use super::spn;
+use super::trust::in_domain_of;
 
 /// The flags in the Active Directory attribute `userAccountControl` (`delegation:D-60`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
@@ -96,7 +97,8 @@ impl AccountKind {
 /// An Active Directory account, with the attributes that affect Kerberos.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Account {
-    /// The account's `sAMAccountName`. Computer names end in `$`.
+    /// The account's `sAMAccountName`. Computer names end in `$`, and names in another domain than the
+    /// estate's begin with its prefix, as in `WEST\DB1$`.
     pub name: String,
     /// The type of the account.
     pub kind: AccountKind,
@@ -122,6 +124,9 @@ pub struct Account {
     /// Whether any service may read the user's `tokenGroupsGlobalAndUniversal`, as S4U2Self requires
     /// (`chains:C-72`).
     pub token_groups_readable: bool,
+    /// The accounts and groups with the right "Allowed to authenticate" on this account, if they are known
+    /// (`chains:T-17`).
+    pub allowed_to_authenticate: Option<Vec<String>>,
 }
 
 impl Account {
@@ -131,18 +136,20 @@ impl Account {
             AccountKind::User => (UserAccountControl::NORMAL_ACCOUNT, "Domain Users"),
             _ => (UserAccountControl::WORKSTATION_TRUST_ACCOUNT, "Domain Computers"),
         };
+        let name = name.into();
         Account {
-            name: name.into(),
+            groups: vec![in_domain_of(&name, group)],
+            name,
             kind,
             flags,
             spns: Vec::new(),
             allowed_to_delegate_to: Vec::new(),
             allowed_to_act: Vec::new(),
             protected: false,
-            groups: vec![group.to_owned()],
             enc_types: kind.is_computer().then_some(EncTypes::AES_AND_RC4),
             has_aes_keys: true,
             token_groups_readable: true,
+            allowed_to_authenticate: None,
         }
     }
 
@@ -164,6 +171,12 @@ impl Account {
     /// for computer accounts on Samba.
     pub fn is_service(&self, mode: KdcMode) -> bool {
         !self.spns.is_empty() || (mode.is_samba() && self.kind.is_computer())
+    }
+
+    /// Whether the account belongs to a domain controller, as its flags or its `ldap/` SPN show.
+    pub fn is_domain_controller(&self) -> bool {
+        let is_ldap = |spn: &String| spn.get(..5).is_some_and(|class| class.eq_ignore_ascii_case("ldap/"));
+        self.flags.has(UserAccountControl::SERVER_TRUST_ACCOUNT) || self.spns.iter().any(is_ldap)
     }
 
     /// Whether the account is disabled.
@@ -190,6 +203,6 @@ impl Account {
     pub fn matches_trustee(&self, trustee: &str) -> bool {
         self.name.eq_ignore_ascii_case(trustee)
             || self.groups.iter().any(|group| group.eq_ignore_ascii_case(trustee))
-            || (self.protected && trustee.eq_ignore_ascii_case("Protected Users"))
+            || (self.protected && trustee.eq_ignore_ascii_case(&in_domain_of(&self.name, "Protected Users")))
     }
 }

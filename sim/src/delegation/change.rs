@@ -34,6 +34,10 @@ pub enum AccountChange {
     SetEncryptionTypes(EncTypes),
     /// Turns unconstrained delegation off.
     DisableUnconstrainedDelegation,
+    /// Removes an SPN from `msDS-AllowedToDelegateTo`.
+    RemoveDelegationTo(String),
+    /// Grants this user the right "Allowed to authenticate" on the account.
+    AllowToAuthenticate(String),
 }
 
 impl AccountChange {
@@ -42,6 +46,7 @@ impl AccountChange {
         match self {
             AccountChange::AddSpn(spn)
             | AccountChange::RemoveSpn(spn)
+            | AccountChange::RemoveDelegationTo(spn)
             | AccountChange::AllowDelegationTo(spn) => Some(spn),
             _ => None,
         }
@@ -53,6 +58,12 @@ impl AccountChange {
             AccountChange::AddSpn(new) => account.add_spns([new.clone()]),
             AccountChange::RemoveSpn(old) => account.spns.retain(|known| !spn::same(known, old)),
             AccountChange::AllowDelegationTo(spn) => account.allowed_to_delegate_to.push(spn.clone()),
+            AccountChange::RemoveDelegationTo(old) => {
+                account.allowed_to_delegate_to.retain(|known| !spn::same(known, old));
+            }
+            AccountChange::AllowToAuthenticate(user) => {
+                account.allowed_to_authenticate.get_or_insert_default().push(user.clone());
+            }
             AccountChange::AcceptDelegationFrom(other) => account.allowed_to_act.push(other.clone()),
             AccountChange::AllowProtocolTransition => {
                 account.flags = flags.with(UserAccountControl::TRUSTED_TO_AUTH_FOR_DELEGATION);

@@ -4,12 +4,15 @@ use super::account::Account;
 use super::mode::KdcMode;
 use super::spn;
 
-/// The accounts of one domain.
+/// The accounts of a domain, and of the domains that it has trusts with.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Directory {
     /// The accounts of the domain, in any order.
     pub accounts: Vec<Account>,
 }
+
+/// A predicate that selects the accounts of a lookup.
+type Scope<'a> = &'a dyn Fn(&Account) -> bool;
 
 /// The result of looking up the account that owns an SPN.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -70,32 +73,37 @@ impl Directory {
 
     /// Looks up the owner of an SPN. A name without a slash is taken as the name of a service account.
     pub fn owner(&self, name: &str, mode: KdcMode) -> SpnOwner<'_> {
+        self.owner_among(name, mode, &|_| true)
+    }
+
+    /// Looks up the owner of an SPN among the accounts for which `is_searched` holds.
+    pub(super) fn owner_among(&self, name: &str, mode: KdcMode, is_searched: Scope<'_>) -> SpnOwner<'_> {
         if !name.contains('/') {
             let computer = || self.account(&format!("{name}$"));
             let found = self.account(name).or_else(computer).filter(|account| account.is_service(mode));
             return found.map_or(SpnOwner::Nobody, SpnOwner::One);
         }
-        match self.find_exact_owner(name, mode) {
-            SpnOwner::Nobody => self.find_host_spn_owner(name, mode),
+        match self.find_exact_owner(name, mode, is_searched) {
+            SpnOwner::Nobody => self.find_host_spn_owner(name, mode, is_searched),
             owner => owner,
         }
     }
 
-    fn find_exact_owner(&self, name: &str, mode: KdcMode) -> SpnOwner<'_> {
+    fn find_exact_owner(&self, name: &str, mode: KdcMode, is_searched: Scope<'_>) -> SpnOwner<'_> {
         let has = |account: &Account| account.spns.iter().any(|registered| spn::same(registered, name));
         let host = if mode == KdcMode::Windows { None } else { short_name_in_host_spn(name) };
         let found = self.accounts.iter().filter(|account| {
             has(account)
                 || host.is_some_and(|host| account.kind.is_computer() && is_named_after_host(account, host))
         });
-        SpnOwner::from_matches(found, SpnOwner::One)
+        SpnOwner::from_matches(found.filter(|account| is_searched(account)), SpnOwner::One)
     }
 
     /// Finds the computer whose `HOST/` SPN covers `name` through `sPNMappings`. Windows' behavior for a
     /// `HOST/` SPN on a user account is unknown; it is assumed to cover nothing.
-    fn find_host_spn_owner(&self, name: &str, mode: KdcMode) -> SpnOwner<'_> {
+    fn find_host_spn_owner(&self, name: &str, mode: KdcMode, is_searched: Scope<'_>) -> SpnOwner<'_> {
         let Some(host) = spn::covering_host_spn(name) else { return SpnOwner::Nobody };
-        match self.find_exact_owner(&host, mode) {
+        match self.find_exact_owner(&host, mode, is_searched) {
             SpnOwner::One(account) if mode == KdcMode::Windows && !account.kind.is_computer() => {
                 SpnOwner::Nobody
             }

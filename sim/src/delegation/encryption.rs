@@ -2,11 +2,11 @@
 //!
 //! The KDC takes the types of the account that owns the SPN, or the domain's default if the account has none.
 //! It drops the types that its policy forbids, and uses the strongest remaining type for which the account
-//! has a key.
+//! has a key. If the policy forbids all of the default, Windows takes what the policy allows.
 
 use super::account::Account;
 use super::kdc::Kdc;
-use super::policy::KdcUpdate;
+use super::policy::{DomainPolicy, KdcUpdate};
 use super::refusal::{KrbError, Refusal};
 
 /// A bit set in the format of `msDS-SupportedEncryptionTypes` ([MS-KILE] 2.2.7).
@@ -105,11 +105,12 @@ impl From<CipherMismatch> for Refusal {
 impl Kdc<'_> {
     /// Chooses the encryption type of service tickets for an account.
     pub fn ticket_cipher(self, service: &Account) -> Result<Cipher, CipherMismatch> {
-        let types = service
-            .enc_types
-            .filter(|types| types.has_ticket_cipher())
-            .unwrap_or_else(|| self.default_enc_types());
-        let mut allowed = self.allowed_ciphers().filter(|cipher| types.has(*cipher)).peekable();
+        let own = service.enc_types.filter(|types| types.has_ticket_cipher());
+        let types = own.unwrap_or_else(|| self.default_enc_types());
+        let takes_policy =
+            own.is_none() && !self.mode.is_samba() && !self.allowed_ciphers().any(|cipher| types.has(cipher));
+        let mut allowed =
+            self.allowed_ciphers().filter(|cipher| takes_policy || types.has(*cipher)).peekable();
         if allowed.peek().is_none() {
             return Err(CipherMismatch::NoAllowedType);
         }
@@ -120,6 +121,16 @@ impl Kdc<'_> {
             .find(|cipher| service.has_key_for_cipher(*cipher))
             .or_else(fallback)
             .ok_or(CipherMismatch::NoAesKeys)
+    }
+
+    /// Whether tickets for an account exist only because `DefaultDomainSupportedEncTypes` keeps RC4 after the
+    /// update of April 2026. Microsoft says that it does, and a published measurement says that it does not
+    /// (`chains:C-84`).
+    pub(crate) fn relies_on_disputed_default(self, service: &Account) -> bool {
+        let without = Kdc { policy: DomainPolicy { default_enc_types: None, ..self.policy }, ..self };
+        self.policy.effective_kdc_update() >= KdcUpdate::AES_BY_DEFAULT
+            && self.ticket_cipher(service).is_ok()
+            && without.ticket_cipher(service).is_err()
     }
 
     /// Checks that a client's account has a key of an allowed encryption type to log on with. Only the
@@ -158,7 +169,6 @@ mod tests {
     use crate::delegation::account::AccountKind;
     use crate::delegation::directory::Directory;
     use crate::delegation::mode::KdcMode;
-    use crate::delegation::policy::DomainPolicy;
 
     fn cipher_under_policy(
         policy: DomainPolicy,
@@ -167,7 +177,7 @@ mod tests {
     ) -> Result<Cipher, CipherMismatch> {
         let enc_types = attribute.map(EncTypes);
         let account = Account { enc_types, has_aes_keys, ..Account::new("svc", AccountKind::User) };
-        Kdc { directory: &Directory::default(), mode: KdcMode::Windows, policy }.ticket_cipher(&account)
+        Kdc { policy, ..Kdc::new(&Directory::default(), KdcMode::Windows) }.ticket_cipher(&account)
     }
 
     fn policy_with_update(update: &str) -> DomainPolicy {
@@ -222,7 +232,8 @@ mod tests {
             Err(CipherMismatch::NoAllowedType)
         );
         assert_eq!(cipher_under_policy(aes_only("2026-04"), false, Some(28)), Err(CipherMismatch::NoAesKeys));
-        assert_eq!(cipher_under_policy(aes_only("2025-12"), true, None), Err(CipherMismatch::NoAllowedType));
+        assert_eq!(cipher_under_policy(aes_only("2025-12"), true, None), Ok(Cipher::Aes256));
+        assert_eq!(cipher_under_policy(aes_only("2025-12"), false, None), Err(CipherMismatch::NoAesKeys));
         assert_eq!(cipher_under_policy(aes_only("2026-04"), true, None), Ok(Cipher::Aes256));
     }
 }

@@ -47,6 +47,8 @@ pub enum TgtWithheldReason {
     CredentialGuard,
     /// The client program never forwards a TGT.
     NeverForwards,
+    /// The ticket lost the flag ok-as-delegate on its way over a trust between forests.
+    StopsAtTrust,
 }
 
 impl TgtWithheldReason {
@@ -73,6 +75,7 @@ impl TgtWithheldReason {
             TgtWithheldReason::LevelBelowDelegate => &["delegation:D-50", "delegation:D-51"],
             TgtWithheldReason::CredentialGuard => &["delegation:D-62"],
             TgtWithheldReason::NeverForwards => &["chains:C-14", "chains:C-54"],
+            TgtWithheldReason::StopsAtTrust => &["chains:T-11"],
         }
     }
 }

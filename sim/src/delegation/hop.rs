@@ -1,7 +1,10 @@
 //! The inputs of a simulated double hop: a client, a middle service and a target service.
 
+use std::sync::Arc;
+
 use super::forwarded_tgt::TgtForwarding;
 use super::policy::DomainPolicy;
+use super::trust::Trusts;
 
 /// The protocol with which the client logs on to the middle service.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
@@ -202,12 +205,22 @@ pub struct Hop {
     pub negotiates: bool,
     /// The settings of the domain in which the hop is made.
     pub domain_policy: DomainPolicy,
+    /// The other domains, and the trusts with them.
+    pub trusts: Arc<Trusts>,
 }
 
 impl Hop {
     /// Creates a double hop with the behavior of Windows and the default domain policy.
     pub fn new(client: ClientSettings, front: MiddleService, back: TargetService) -> Self {
-        Hop { client, front, back, method: None, negotiates: true, domain_policy: DomainPolicy::default() }
+        Hop {
+            client,
+            front,
+            back,
+            method: None,
+            negotiates: true,
+            domain_policy: DomainPolicy::default(),
+            trusts: Arc::default(),
+        }
     }
 
     /// Creates a single hop, in which the client connects directly to the target service `back` with the

@@ -6,8 +6,9 @@ use super::mode::KdcMode;
 use super::policy::DomainPolicy;
 use super::refusal::{KrbError, Refusal};
 use super::ticket::Ticket;
+use super::trust::{ONE_DOMAIN, Trusts};
 
-/// The Kerberos key distribution center (KDC) of a domain.
+/// The Kerberos key distribution center (KDC) of a domain, together with those that it refers to.
 #[derive(Debug, Clone, Copy)]
 pub struct Kdc<'a> {
     /// The accounts of the domain.
@@ -16,6 +17,8 @@ pub struct Kdc<'a> {
     pub mode: KdcMode,
     /// The domain-wide Kerberos and NTLM settings.
     pub policy: DomainPolicy,
+    /// The other domains, and the trusts with them.
+    pub trusts: &'a Trusts,
 }
 
 /// The KDC's reply to a ticket request.
@@ -47,13 +50,22 @@ impl From<Refusal> for Reply {
 impl<'a> Kdc<'a> {
     /// Creates a KDC with the default domain policy.
     pub fn new(directory: &'a Directory, mode: KdcMode) -> Self {
-        Kdc { directory, mode, policy: DomainPolicy::default() }
+        Kdc { directory, mode, policy: DomainPolicy::default(), trusts: &ONE_DOMAIN }
     }
 
     /// Looks up the account that owns the SPN `name`, or returns the KDC's refusal.
     pub fn service(self, name: &str) -> Result<&'a Account, Refusal> {
+        Self::require_one_owner(self.directory.owner(name, self.mode))
+    }
+
+    /// Looks up the account to which a request of `requester` for an SPN is referred.
+    pub(crate) fn service_for(self, requester: &str, spn: &str) -> Result<&'a Account, Refusal> {
+        Self::require_one_owner(self.owner_for(requester, spn))
+    }
+
+    fn require_one_owner(owner: SpnOwner<'a>) -> Result<&'a Account, Refusal> {
         let unknown = |why, rules| Err(Refusal::kerberos(KrbError::KDC_ERR_S_PRINCIPAL_UNKNOWN, why, rules));
-        match self.directory.owner(name, self.mode) {
+        match owner {
             SpnOwner::One(account) | SpnOwner::ByHost(account) => Ok(account),
             SpnOwner::Nobody => {
                 unknown("the SPN is not registered for any account", &["delegation:D-30", "delegation:D-31"])

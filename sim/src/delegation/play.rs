@@ -14,6 +14,7 @@ use super::refusal::{ErrorCode, KrbError, Refusal};
 use super::s4u2proxy::S4u2Proxy;
 use super::step::StepKind;
 use super::ticket::Ticket;
+use super::trust::logon_name;
 
 /// Simulates a double hop against the accounts in `directory`, with the KDC implementation `mode`.
 pub fn simulate_hop(directory: &Directory, mode: KdcMode, hop: &Hop) -> HopTrace {
@@ -58,7 +59,8 @@ struct HopInProgress<'a> {
 
 impl<'a> HopInProgress<'a> {
     fn new(directory: &'a Directory, mode: KdcMode, hop: &'a Hop) -> Self {
-        let exchanges = ExchangeRecorder::new(Kdc { directory, mode, policy: hop.domain_policy });
+        let exchanges =
+            ExchangeRecorder::new(Kdc { directory, mode, policy: hop.domain_policy, trusts: &hop.trusts });
         HopInProgress { hop, exchanges, mechanism: None, withheld: None }
     }
 
@@ -142,7 +144,16 @@ impl<'a> HopInProgress<'a> {
     }
 
     fn log_on_with_ntlm(&mut self, rules: &[&'static str]) -> Result<ClientLogon, Refusal> {
-        self.exchanges.log_on_with_ntlm(&self.hop.client.user, &self.hop.front.spn, rules)?;
+        let (user, front, kdc) = (self.hop.client.user.as_str(), &self.hop.front, self.exchanges.kdc);
+        // The SSIS service runs on a node, and nodes are in the estate's own domain.
+        if let Err(refusal) = kdc.check_trusted(user, logon_name(&front.account)) {
+            return Err(self.exchanges.record_refusal(
+                StepKind::ClientNtlm,
+                [user, &front.spn, user],
+                refusal,
+            ));
+        }
+        self.exchanges.log_on_with_ntlm(user, &front.spn, rules)?;
         Ok(ClientLogon::ByNtlm)
     }
 

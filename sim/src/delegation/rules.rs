@@ -39,7 +39,12 @@ pub struct DelegationRule {
 
 /// Looks up a delegation rule by its id.
 pub fn by_id(id: &str) -> Option<&'static DelegationRule> {
-    RULES.iter().chain(ACTIVE_DIRECTORY_RULES).chain(CALL_CHAIN_RULES).find(|rule| rule.id == id)
+    RULES
+        .iter()
+        .chain(ACTIVE_DIRECTORY_RULES)
+        .chain(CALL_CHAIN_RULES)
+        .chain(TRUST_RULES)
+        .find(|rule| rule.id == id)
 }
 
 const fn new_delegation_rule(
@@ -65,7 +70,7 @@ pub const RULES: [DelegationRule; 56] = [
     new_delegation_rule("delegation:D-06", Observed, Decides, "the KDC refuses to forward a TGT that is not forwardable"),
     new_delegation_rule("delegation:D-07", Observed, Decides, "forwarding a TGT does not need a forwardable service ticket"),
     new_delegation_rule("delegation:D-08", Observed, Decides, "TRUSTED_FOR_DELEGATION must be set on the account that owns the requested SPN"),
-    new_delegation_rule("delegation:D-09", Documented, Carried, "by default, TGTs do not cross forest trusts; callboard simulates one domain"),
+    new_delegation_rule("delegation:D-09", Documented, Holds, "by default, TGTs do not cross forest trusts"),
     new_delegation_rule("delegation:D-13", Documented, Decides, "a service can use S4U2Self only for itself, and needs an SPN"),
     new_delegation_rule("delegation:D-14", Observed, Decides, "the user of S4U2Self must exist and be enabled"),
     new_delegation_rule("delegation:D-15", Documented, Decides, "the service account's delegation settings and the user's account decide whether an S4U2Self ticket is forwardable"),
@@ -121,10 +126,10 @@ pub const RULES: [DelegationRule; 56] = [
 pub const ACTIVE_DIRECTORY_RULES: &[DelegationRule] = &[
     new_delegation_rule("chains:C-72", Documented, Decides, "S4U2Self needs read access to the user's tokenGroupsGlobalAndUniversal"),
     new_delegation_rule("chains:C-80", Documented, Decides, "msDS-SupportedEncryptionTypes of the account that owns the SPN limits the encryption type of its tickets"),
-    new_delegation_rule("chains:C-81", Documented, Decides, "the KDC uses the account's encryption types, else DefaultDomainSupportedEncTypes, else RC4 before April 2026 and AES since; its policy then removes types"),
+    new_delegation_rule("chains:C-81", Documented, Decides, "the KDC uses the account's encryption types, else DefaultDomainSupportedEncTypes, else RC4 before April 2026 and AES since; its policy then removes types, and replaces a default of which nothing is left"),
     new_delegation_rule("chains:C-82", Documented, Decides, "an account has no AES keys if its password was last set before the domain supported AES"),
     new_delegation_rule("chains:C-83", Documented, Decides, "without an allowed encryption type for which the account has a key, the KDC answers KDC_ERR_ETYPE_NOSUPP"),
-    new_delegation_rule("chains:C-84", Documented, Holds, "DefaultDomainSupportedEncTypes with RC4 keeps RC4 tickets after the update of April 2026"),
+    new_delegation_rule("chains:C-84", Documented, Holds, "DefaultDomainSupportedEncTypes with RC4 keeps RC4 tickets after the update of April 2026, as Microsoft says; one measurement found the opposite"),
     new_delegation_rule("chains:C-85", Documented, Holds, "the update of April 2026 changes service tickets, not logons"),
     new_delegation_rule("chains:C-86", Documented, Carried, "after KDC_ERR_ETYPE_NOSUPP, some clients continue with NTLM and the next server sees ANONYMOUS LOGON"),
     new_delegation_rule("chains:C-87", Documented, Carried, "each domain controller decides by its own update level, so a connection can work and fail by turns"),
@@ -139,7 +144,7 @@ pub const CALL_CHAIN_RULES: &[DelegationRule] = &[
     new_delegation_rule("chains:C-03", Documented, Decides, "if a computer account arrives, the program did not try to delegate"),
     new_delegation_rule("chains:C-04", Documented, Decides, "both hops need Kerberos, unless protocol transition makes up for the first"),
     new_delegation_rule("chains:C-05", Documented, Decides, "sensitive accounts and Protected Users cannot be delegated in any way"),
-    new_delegation_rule("chains:C-06", Documented, Carried, "only resource-based delegation crosses domains and forests; callboard simulates one domain"),
+    new_delegation_rule("chains:C-06", Documented, Holds, "only resource-based delegation crosses domains and forests"),
     new_delegation_rule("chains:C-07", Documented, Decides, "an account needs an SPN to delegate"),
     new_delegation_rule("chains:C-08", Documented, Carried, "a change takes effect after a restart of the service and a purge of the tickets"),
     new_delegation_rule("chains:C-10", Documented, Decides, "a browser asks for HTTP/ and the host of the URL, without the port; an IP address gives NTLM"),
@@ -172,6 +177,26 @@ pub const CALL_CHAIN_RULES: &[DelegationRule] = &[
     new_delegation_rule("chains:C-62", Documented, Decides, "Analysis Services needs MSOLAPSvc.3, and a named instance also MSOLAPDisco.3 on the computer account"),
     new_delegation_rule("chains:C-70", Documented, Decides, "a reverse proxy has no ticket of the user, so it needs protocol transition"),
     new_delegation_rule("chains:C-73", Documented, Decides, "a reverse proxy that gets no ticket refuses the user instead of connecting anonymously"),
+];
+
+/// The rules about several domains, the SSIS catalog and browsers. None was observed on a domain controller.
+#[rustfmt::skip]
+pub const TRUST_RULES: &[DelegationRule] = &[
+    new_delegation_rule("chains:T-04", Inferred, Decides, "no source settles constrained delegation across a one-way trust for a user who brings a ticket"),
+    new_delegation_rule("chains:T-07", Inferred, Decides, "no source settles resource-based delegation through three forests"),
+    new_delegation_rule("chains:T-10", Documented, Decides, "the domain of each server must trust that of the user; a forest trust covers two forests, an external trust two domains"),
+    new_delegation_rule("chains:T-11", Documented, Decides, "between forests no TGT is forwarded, unless the user's forest enables TGT delegation on the trust"),
+    new_delegation_rule("chains:T-12", Documented, Decides, "msDS-AllowedToDelegateTo counts only for accounts of the same domain"),
+    new_delegation_rule("chains:T-13", Documented, Decides, "resource-based delegation crosses domains, and forests that trust each other"),
+    new_delegation_rule("chains:T-14", Documented, Decides, "protocol transition for a user of another forest needs a two-way forest trust"),
+    new_delegation_rule("chains:T-15", Documented, Decides, "resource-based delegation does not lead from another forest back into the user's"),
+    new_delegation_rule("chains:T-16", Documented, Decides, "Kerberos over an external trust may work, fail, or do both by turns"),
+    new_delegation_rule("chains:T-17", Documented, Decides, "with selective authentication, a user needs the right Allowed to authenticate on each server"),
+    new_delegation_rule("chains:T-18", Documented, Decides, "a forest trust routes an SPN by the DNS suffix of its host"),
+    new_delegation_rule("chains:T-30", Documented, Decides, "a package of the SSIS catalog that is started from another computer passes its caller on only with a forwarded TGT"),
+    new_delegation_rule("chains:T-34", Inferred, Decides, "no source says as whom a package runs that a T-SQL job step or EXECUTE AS starts"),
+    new_delegation_rule("chains:T-35", Documented, Decides, "a SQL login cannot start a package of the SSIS catalog"),
+    new_delegation_rule("chains:T-36", Documented, Decides, "a browser logs on by itself only to sites in the zone Local intranet, or in its own list"),
 ];
 
 renamed! { Mark => RuleEvidence, Standing => DelegationRuleCoverage }

@@ -76,7 +76,7 @@ impl<'a> Kdc<'a> {
         self,
         request: S4u2Proxy<'_>,
     ) -> Result<(&'a Account, DelegationPermission), Refusal> {
-        let target = self.service(request.spn)?;
+        let target = self.service_for(&request.own.client, request.spn)?;
         // Samba checks the encryption type first. The order of Windows is not documented; there the missing right to
         // delegate is reported first.
         let cipher = self.ticket_cipher(target);
@@ -89,7 +89,13 @@ impl<'a> Kdc<'a> {
         let Some(front) = self.directory.account(&request.own.client) else {
             unreachable!("the holder of a TGT has an account");
         };
-        let policy = delegation_permission(self.mode, front, target, request.spn, request.resource_based);
+        let user = &request.evidence.client;
+        self.check_trusted(user, &target.name)?;
+        if self.returns_to_users_forest(user, &front.name, &target.name) {
+            let why = "constrained delegation does not lead back into the user's forest";
+            return Err(Refusal::kerberos(KrbError::KDC_ERR_POLICY, why, &["chains:T-15"]));
+        }
+        let policy = self.permission(front, target, request.spn, request.resource_based);
         if let Some(refusal) = self.permission_refusal(policy) {
             return Err(refusal);
         }
@@ -98,6 +104,22 @@ impl<'a> Kdc<'a> {
         }
         cipher?;
         Ok((target, policy))
+    }
+
+    /// Decides whether `front` may delegate to an SPN of `target`. Its list counts only within its own domain
+    /// (`chains:T-12`, `T-13`).
+    pub(crate) fn permission(
+        self,
+        front: &Account,
+        target: &Account,
+        spn: &str,
+        resource_based: bool,
+    ) -> DelegationPermission {
+        if self.trusts.share_domain(&front.name, &target.name) {
+            return delegation_permission(self.mode, front, target, spn, resource_based);
+        }
+        let without_list = Account { allowed_to_delegate_to: Vec::new(), ..front.clone() };
+        delegation_permission(self.mode, &without_list, target, spn, resource_based)
     }
 
     fn issue_proxy_ticket(

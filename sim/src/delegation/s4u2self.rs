@@ -106,6 +106,10 @@ impl<'a> Kdc<'a> {
             let why = "the user's account does not exist";
             return Err(Refusal::kerberos(KrbError::KDC_ERR_C_PRINCIPAL_UNKNOWN, why, &["delegation:D-14"]));
         };
+        if !self.trust_each_other(&user.name, &service.name) {
+            let why = "the request starts in the user's domain, so both domains must trust each other";
+            return Err(Refusal::of_unknown_code(why, &["chains:T-14"]));
+        }
         if user.is_disabled() {
             let (why, rules) = ("the user's account is disabled", &["delegation:D-14"]);
             return Err(match self.mode {

@@ -8,10 +8,13 @@ impl Kdc<'_> {
     /// Answers a client's request for a ticket to `spn`. Client libraries set the option `asks_forwardable`
     /// exactly when the TGT is forwardable.
     pub fn tgs_exchange(self, tgt: &Ticket, spn: &str, asks_forwardable: bool) -> Reply {
-        let service = match self.service(spn) {
+        let service = match self.service_for(&tgt.client, spn) {
             Ok(service) => service,
             Err(refusal) => return refusal.into(),
         };
+        if let Err(refusal) = self.check_selective_authentication(&tgt.client, &service.name) {
+            return refusal.into();
+        }
         if let Err(mismatch) = self.ticket_cipher(service) {
             return Refusal::from(mismatch).into();
         }
@@ -26,7 +29,8 @@ impl Kdc<'_> {
             forwarded: tgt.flags.forwarded,
             initial: false,
             pre_authent: true,
-            ok_as_delegate: service.is_trusted_for_delegation(),
+            ok_as_delegate: service.is_trusted_for_delegation()
+                && self.trusts.path(&tgt.client, &service.name).lets_tgts_cross(),
         };
         let mut rules = vec!["delegation:D-04", "delegation:D-07"];
         if asks_forwardable && !flags.forwardable {

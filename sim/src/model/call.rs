@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use super::fact::FactSet;
 use super::ids::{GroupId, Id, NodeId, ResourceId};
 use super::service_type::{AcceptedProtocols, ServiceType};
+use crate::delegation::forwarded_tgt::TgtForwarding;
 use crate::delegation::hop;
 
 /// The maximum number of calls in one chain from a client to a final service.
@@ -23,6 +25,10 @@ pub struct CallGraph {
     pub calls: Vec<Call>,
     /// The NetBIOS name of the domain, if the estate shows it.
     pub netbios_name: Option<String>,
+    /// The facts that the estate states in full. All others have their defaults.
+    pub stated_facts: FactSet,
+    /// The lists of accounts that were read only in part, or not at all.
+    pub unread_facts: FactSet,
 }
 
 /// A user who starts a chain of calls.
@@ -38,6 +44,39 @@ pub struct Caller {
     pub is_protected_user: bool,
     /// The authentication settings that decide which credentials leave the client computer.
     pub credentials: hop::ClientSettings,
+    /// The groups of the user that the client lists.
+    pub groups: Vec<String>,
+    /// The operating system of the client computer, if the estate states it.
+    pub system: Option<ClientSystem>,
+}
+
+/// The operating system of a client computer, which decides the commands that it has.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum ClientSystem {
+    /// Windows.
+    Windows,
+    /// Linux, or another system with MIT Kerberos.
+    Linux,
+}
+
+impl ClientSystem {
+    /// Each system with its keyword in estate files.
+    pub const NAMED: [(&'static str, ClientSystem); 2] =
+        [("windows", ClientSystem::Windows), ("linux", ClientSystem::Linux)];
+}
+
+impl Caller {
+    /// Whether the client runs Linux: as stated, or because it has settings that Windows does not have
+    /// (`chains:C-51`, `C-52`).
+    pub fn runs_linux(&self) -> bool {
+        let client = &self.credentials;
+        let is_like_mit = match client.tgt_forwarding {
+            TgtForwarding::Always => true,
+            TgtForwarding::Never => client.first_hop == hop::FirstHop::Kerberos,
+            TgtForwarding::IfTrusted => false,
+        };
+        self.system.map_or(is_like_mit || !client.asks_forwardable, |system| system == ClientSystem::Linux)
+    }
 }
 
 /// The Windows account that a process runs under.
@@ -45,7 +84,8 @@ pub struct Caller {
 pub enum ProcessIdentity {
     /// An Active Directory domain account.
     DomainAccount {
-        /// `sAMAccountName`: the logon name of the domain account.
+        /// `sAMAccountName`: the logon name of the domain account. In another domain than the estate's, it
+        /// begins with the prefix of that domain, and `domain` is `None`.
         name: String,
         /// The NetBIOS name of the account's domain, if the account was written as `DOMAIN\name`.
         domain: Option<String>,
@@ -163,6 +203,10 @@ pub struct Call {
     pub authentication: Option<Authentication>,
     /// Whether the caller includes the port in an `HTTP` service principal name (`chains:C-10`, `C-41`).
     pub include_port_in_spn: bool,
+    /// Whether a browser logs on to the site by itself, if the estate says so (`chains:T-36`).
+    pub automatic_logon: Option<bool>,
+    /// Whether a package is started by a T-SQL job step or under EXECUTE AS (`chains:T-34`).
+    pub execute_as: bool,
 }
 
 /// The account under which a call is made.

@@ -1,12 +1,13 @@
 //! The Active Directory domain of an estate: its stated accounts, and the full directory derived from them on
 //! demand.
 
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 use crate::delegation::account::{AccountKind, UserAccountControl};
 use crate::delegation::directory::Directory;
 use crate::delegation::encryption::EncTypes;
 use crate::delegation::policy::DomainPolicy;
+use crate::delegation::trust::Trusts;
 
 /// The Active Directory domain of the estate.
 #[derive(Debug, Clone, Default)]
@@ -17,6 +18,10 @@ pub struct Domain {
     pub stated: Vec<StatedAccount>,
     /// The settings of the domain controllers.
     pub controller_policy: DomainPolicy,
+    /// The other domains, and the trusts with them.
+    pub trusts: Arc<Trusts>,
+    /// The SPNs of which `stated` has every holder.
+    pub searched_spns: Vec<String>,
     directory_cache: OnceLock<DirectoryWithDefaults>,
 }
 
@@ -46,6 +51,8 @@ pub struct StatedAccount {
     pub has_aes_keys: Option<bool>,
     /// Whether any service may read the account's group memberships, if the estate says so.
     pub token_groups_readable: Option<bool>,
+    /// The accounts and groups with the right "Allowed to authenticate", if the estate lists them.
+    pub allowed_to_authenticate: Option<Vec<String>>,
 }
 
 /// All accounts of a domain: those that the estate lists, and those that it implies.
@@ -64,6 +71,8 @@ impl Domain {
             dns_name,
             stated,
             controller_policy: DomainPolicy::default(),
+            trusts: Arc::default(),
+            searched_spns: Vec::new(),
             directory_cache: OnceLock::new(),
         }
     }

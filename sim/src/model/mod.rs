@@ -13,6 +13,7 @@ pub mod domain;
 pub mod effect;
 pub mod estate;
 pub mod expectation;
+pub mod fact;
 pub mod fault_class;
 pub mod group;
 pub mod group_set;

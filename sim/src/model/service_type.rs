@@ -15,6 +15,7 @@ pub enum ServiceType {
     ReverseProxy,
     Ldap,
     Other,
+    SsisCatalog,
 }
 
 /// The authentication protocols that a service accepts.
@@ -159,6 +160,9 @@ pub struct ServiceTypeProperties {
     pub can_store_login: bool,
     /// Whether the service accepts SQL Server logins (`chains:C-30`, `C-31`).
     pub has_sql_logins: bool,
+    /// Whether the service runs its caller's package in a process of its own. That needs a Windows login, and
+    /// passes the caller on only with a password or a forwarded TGT (`chains:T-30`, `T-35`).
+    pub runs_packages: bool,
     /// The limits on Kerberos delegation from this service type, by the type of the called service.
     pub delegation_limits: &'static [(ServiceType, DelegationLimit)],
     /// The error messages with which the service refuses a caller.
@@ -176,6 +180,11 @@ impl ServiceType {
     /// Returns the service type's row of [`SERVICE_TYPES`].
     pub fn properties(self) -> &'static ServiceTypeProperties {
         &SERVICE_TYPES[self as usize]
+    }
+
+    /// Whether people call this type of service with a browser.
+    pub fn is_web_site(self) -> bool {
+        self.properties().spn_suffix == WEB_SERVER_DEFAULTS.spn_suffix
     }
 }
 
@@ -202,6 +211,7 @@ const GENERIC_SERVICE_DEFAULTS: ServiceTypeProperties = ServiceTypeProperties {
     can_call_with_own_account: true,
     can_store_login: true,
     has_sql_logins: false,
+    runs_packages: false,
     delegation_limits: &[],
     refusal_messages: RefusalMessages {
         anonymous_logon_message: ACCESS_DENIED_MESSAGE,
@@ -225,6 +235,30 @@ const WEB_SERVER_DEFAULTS: ServiceTypeProperties = ServiceTypeProperties {
         other_refusal_message: UNAUTHORIZED_MESSAGE,
         no_permission_message: "The remote server returned an error: (401) Unauthorized.",
     },
+    ..GENERIC_SERVICE_DEFAULTS
+};
+
+const SQL_SERVER: ServiceTypeProperties = ServiceTypeProperties {
+    service_type: ServiceType::SqlServer,
+    name: "sql-server",
+    spn_class: Some("MSSQLSvc"),
+    spn_host: SpnHost::FullyQualified,
+    spn_suffix: SpnSuffix::PortOrInstance(Some(1433)),
+    self_registered_spn_class: Some("MSSQLSvc"),
+    can_call_with_own_account: false,
+    has_sql_logins: true,
+    refusal_messages: RefusalMessages {
+        anonymous_logon_message: r"Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'.",
+        wrong_ticket_key_message: "The target principal name is incorrect. Cannot generate SSPI context.",
+        ntlm_refused_message: "Login failed. The login is from an untrusted domain and cannot be used with Integrated authentication.",
+        other_refusal_message: "Cannot generate SSPI context.",
+        no_permission_message: "Login failed for user '{account}'.",
+    },
+    delegation_failure_messages: &[(
+        Some(ServiceType::FileShare),
+        r#"Cannot bulk load because the file "\\{host}\..." could not be opened. Operating system error code 5(Access is denied.)."#,
+    )],
+    rule_ids: &["chains:C-32", "delegation:D-35"],
     ..GENERIC_SERVICE_DEFAULTS
 };
 
@@ -280,29 +314,7 @@ pub static SERVICE_TYPES: &[ServiceTypeProperties] = &[
         rule_ids: &["chains:C-40"],
         ..GENERIC_SERVICE_DEFAULTS
     },
-    ServiceTypeProperties {
-        service_type: ServiceType::SqlServer,
-        name: "sql-server",
-        spn_class: Some("MSSQLSvc"),
-        spn_host: SpnHost::FullyQualified,
-        spn_suffix: SpnSuffix::PortOrInstance(Some(1433)),
-        self_registered_spn_class: Some("MSSQLSvc"),
-        can_call_with_own_account: false,
-        has_sql_logins: true,
-        refusal_messages: RefusalMessages {
-            anonymous_logon_message: r"Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'.",
-            wrong_ticket_key_message: "The target principal name is incorrect. Cannot generate SSPI context.",
-            ntlm_refused_message: "Login failed. The login is from an untrusted domain and cannot be used with Integrated authentication.",
-            other_refusal_message: "Cannot generate SSPI context.",
-            no_permission_message: "Login failed for user '{account}'.",
-        },
-        delegation_failure_messages: &[(
-            Some(ServiceType::FileShare),
-            r#"Cannot bulk load because the file "\\{host}\..." could not be opened. Operating system error code 5(Access is denied.)."#,
-        )],
-        rule_ids: &["chains:C-32", "delegation:D-35"],
-        ..GENERIC_SERVICE_DEFAULTS
-    },
+    SQL_SERVER,
     ServiceTypeProperties {
         service_type: ServiceType::FileShare,
         name: "file-share",
@@ -371,6 +383,13 @@ pub static SERVICE_TYPES: &[ServiceTypeProperties] = &[
         ..GENERIC_SERVICE_DEFAULTS
     },
     GENERIC_SERVICE_DEFAULTS,
+    ServiceTypeProperties {
+        service_type: ServiceType::SsisCatalog,
+        name: "ssis-catalog",
+        runs_packages: true,
+        delegation_failure_messages: &[],
+        ..SQL_SERVER
+    },
 ];
 
 #[cfg(test)]

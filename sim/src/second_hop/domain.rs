@@ -51,6 +51,10 @@ fn build_directory(estate: &Estate) -> DirectoryWithDefaults {
     }
     assumed.extend(estate.resources.iter().filter_map(unregistered_spn_assumption));
     assumed.extend(no_delegation_assumption(&accounts));
+    assumed.extend((!estate.domain.trusts.is_one_domain()).then(|| {
+        "Kerberos works across a trust wherever no source rules it out; only chains of calls are `unknown` there"
+            .to_owned()
+    }));
     DirectoryWithDefaults { directory: Directory { accounts }, assumed }
 }
 
@@ -67,6 +71,7 @@ fn merge_with_defaults(stated: &StatedAccount, default: Option<&DefaultAccount>)
     account.enc_types = stated.encryption_types.or(account.enc_types);
     account.has_aes_keys = stated.has_aes_keys.unwrap_or(true);
     account.token_groups_readable = stated.token_groups_readable.unwrap_or(true);
+    account.allowed_to_authenticate.clone_from(&stated.allowed_to_authenticate);
     account
 }
 
@@ -139,7 +144,7 @@ fn default_accounts(estate: &Estate) -> DefaultAccounts {
         add_resource_account(resource, domain, &mut expected);
     }
     for service in estate.services.iter() {
-        if let NetworkIdentity::Account(account) = NetworkIdentity::of(&service.account) {
+        if let NetworkIdentity::Account(account) = estate.domain.trusts.identity_of(&service.account) {
             let node = &estate.cluster.nodes[service.node].name;
             let spn = match &service.kind {
                 ServiceKind::SqlServer { instance } => {

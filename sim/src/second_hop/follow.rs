@@ -1,5 +1,7 @@
 //! Simulates one client's access to one SSIS package store.
 
+use std::sync::Arc;
+
 use super::domain;
 use super::names;
 use super::target::StoreTarget;
@@ -105,9 +107,9 @@ fn credential_path_to(
     let back = store_target_service(estate, world, target, node)?;
     let client = &estate.clients[answer.client];
     let directory = domain::directory(estate);
-    let policy = estate.domain.controller_policy;
+    let (policy, trusts) = (estate.domain.controller_policy, Arc::clone(&estate.domain.trusts));
     if client.node == Some(node) {
-        let hop = Hop { domain_policy: policy, ..Hop::single(client.credentials.clone(), back) };
+        let hop = Hop { domain_policy: policy, trusts, ..Hop::single(client.credentials.clone(), back) };
         let (kind, played) = match hop.back.same_machine {
             Some(_) => (CredentialPathKind::OneMachine, simulate_local_connection(directory, mode, &hop)),
             None => (CredentialPathKind::FromTheHost, simulate_single_hop(directory, mode, &hop)),
@@ -116,7 +118,7 @@ fn credential_path_to(
     }
     let typed = client.connects_to.as_ref().map_or("", |name| name.name.as_str());
     let front = ssis_middle_service(estate, world, answer.client, node, typed)?;
-    let hop = Hop { domain_policy: policy, ..Hop::new(client.credentials.clone(), front, back) };
+    let hop = Hop { domain_policy: policy, trusts, ..Hop::new(client.credentials.clone(), front, back) };
     let played = simulate_hop(directory, mode, &hop);
     let kind = if hop.back.same_machine.is_some() {
         CredentialPathKind::OneMachine
@@ -145,7 +147,7 @@ fn ssis_middle_service(
     let names: Vec<String> = network_name_accounts_on(estate, world, node).collect();
     let names: Vec<&str> = names.iter().map(String::as_str).collect();
     let spn = spn::dcom_spn(typed);
-    let front = match NetworkIdentity::of(&estate.services[service].account) {
+    let front = match estate.domain.trusts.identity_of(&estate.services[service].account) {
         NetworkIdentity::Machine => MiddleService::on_node(&machine, &names, spn),
         NetworkIdentity::Account(account) => MiddleService::new(account, spn),
     };
@@ -199,7 +201,10 @@ fn store_target_service(
             let sql_node = node_name(service.node);
             let spn = names::requested_sql_spn(sql_node, instance, None, domain);
             let local = SameMachine { local_protocol: true, own_name: true, loopback_check: true };
-            let back = TargetService::sql_server(NetworkIdentity::of(&service.account).on(sql_node), spn);
+            let back = TargetService::sql_server(
+                estate.domain.trusts.identity_of(&service.account).on(sql_node),
+                spn,
+            );
             Some(TargetService { same_machine: (service.node == node).then_some(local), ..back })
         }
         StoreTarget::Share(_) => {

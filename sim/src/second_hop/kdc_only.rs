@@ -12,7 +12,6 @@ use crate::delegation::mode::KdcMode;
 use crate::delegation::play::{simulate_hop, simulate_single_hop};
 use crate::delegation::spn;
 use crate::model::ids::*;
-use crate::model::service::NetworkIdentity;
 
 /// The maximum number of changes that one remedy combines.
 const MAX_CHANGES_PER_REMEDY: usize = 3;
@@ -139,7 +138,7 @@ fn ssis_network_accounts(denied: DeniedRequest<'_>) -> Vec<String> {
     let Some((service, running)) = here else { return Vec::new() };
     let account_of = |service: ServiceId| {
         let info = &estate.services[service];
-        NetworkIdentity::of(&info.account).on(&estate.cluster.nodes[info.node].name)
+        estate.domain.trusts.identity_of(&info.account).on(&estate.cluster.nodes[info.node].name)
     };
     let mut accounts = vec![account_of(service)];
     if let Some(resource) = running.by {

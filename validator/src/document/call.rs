@@ -13,8 +13,8 @@ use crate::syntax::field::Field;
 pub struct CalledServiceDocument {
     /// A name for the service, by which calls refer to it.
     pub name: Field<String>,
-    /// The kind of service: "iis", "aspnet-core", "winrm", "sql-server", "file-share", "report-server",
-    /// "analysis-services", "reverse-proxy", "ldap" or "other".
+    /// The kind of service: "iis", "aspnet-core", "winrm", "sql-server", "ssis-catalog", "file-share",
+    /// "report-server", "analysis-services", "reverse-proxy", "ldap" or "other".
     pub kind: Field<String>,
     /// The computer that runs the service. Give either this or `resource`.
     pub computer: Field<String>,
@@ -67,4 +67,9 @@ pub struct CallDocument {
     pub authentication: Field<String>,
     /// Whether the caller includes the port in the service principal name (SPN) of a web service. Default 0.
     pub include_port_in_spn: Field<Flag>,
+    /// Whether a client's browser logs on to the web site by itself, because the site is in the zone Local
+    /// intranet or in the browser's own list. Default 1.
+    pub automatic_logon: Field<Flag>,
+    /// Whether a package of the SSIS catalog is started by a T-SQL job step, or under EXECUTE AS. Default 0.
+    pub execute_as: Field<Flag>,
 }

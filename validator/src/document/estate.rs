@@ -13,7 +13,7 @@ use schemars::JsonSchema;
 use serde::Deserialize;
 
 pub use self::cluster::{ClusterDocument, NetworkDocument, QuorumDocument};
-pub use self::directory::{AccountDocument, ClientDocument, DirectoryDocument};
+pub use self::directory::{AccountDocument, ClientDocument, DirectoryDocument, TrustDocument};
 pub use self::nodes::{CpuAndMemoryDocument, NodeDocument, NodesDocument, ServiceDocument};
 pub use self::rates::{FailureDocument, PackageRunDocument, RatesDocument, TimingsDocument};
 pub use self::resources::{CheckpointDocument, ResourceDocument, ResourceTypeDocument};

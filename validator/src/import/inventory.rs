@@ -24,6 +24,11 @@ pub(super) enum FactValue {
 }
 
 impl FactValue {
+    /// Whether this is a list of which the export shows only a part.
+    pub(super) fn is_cut_list(&self) -> bool {
+        matches!(self, FactValue::List(entries) if entries.iter().any(|entry| entry == MORE_ENTRIES))
+    }
+
     pub(super) fn from_text(text: &str) -> FactValue {
         FactValue::Text(text.to_owned())
     }
@@ -322,6 +327,15 @@ pub(super) const REGISTRY_FULLY_KNOWN_PROPERTY: &str = "AllEntries";
 /// The name of the imported account property that lists the SPNs which `setspn -X` also found on another
 /// account.
 pub(super) const DUPLICATE_SPNS_PROPERTY: &str = "DuplicateSpns";
+/// The entry that stands in a list of an account for those that the export does not show.
+pub(super) const MORE_ENTRIES: &str = "...";
+/// The lists of an account that are kept if they are incomplete, and marked as such.
+pub(super) const DECIDING_LISTS: [&str; 4] = [
+    "service-principal-name",
+    "ms-ds-allowed-to-delegate-to",
+    "ms-ds-allowed-to-act-on-behalf-of-other-identity",
+    "member-of",
+];
 /// The name of the imported property that marks a resource as a Cluster Shared Volume.
 pub(super) const SHARED_VOLUME_MARKER_PROPERTY: &str = "IsClusterSharedVolume";
 /// The name of the imported property that marks an object whose unlisted properties have their default

@@ -86,7 +86,9 @@ fn merge_tables(
                         .map(str::to_owned)
                         .collect()
                 });
-            if old_item == new_item || last.is_empty() && !edited.is_empty() {
+            // The lists of an account come from the export even there.
+            let is_by_hand = last.is_empty() && !edited.is_empty() && !table_label.starts_with("account ");
+            if old_item == new_item || is_by_hand {
                 continue;
             }
             unknown_keys.retain(|key| new_item.contains(key) || !old_item.contains(key));

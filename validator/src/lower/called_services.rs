@@ -1,6 +1,9 @@
 //! Converts each `[[service]]` of an estate to the simulator's model: its type, where it runs, and under
 //! which account.
 
+use std::collections::{BTreeMap, BTreeSet};
+
+use callboard_sim::delegation::trust::Trusts;
 use callboard_sim::model::call::{CalledService, ProcessIdentity, short_host_name};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{Id, NodeId, ResourceId, ServiceId};
@@ -15,9 +18,11 @@ use crate::document::call::CalledServiceDocument;
 use crate::finding::Severity;
 use crate::reader::names::report_unknown_name;
 use crate::source::{Located, Place};
-use crate::survey::{ResourceType, same_name};
+use crate::survey::{ResourceType, folded, same_name};
 use crate::words::accounts::Account;
 use crate::words::names::DEFAULT_INSTANCE;
+
+const DEFAULT_SQL_PORT: u16 = 1433;
 
 impl Lowering<'_, '_> {
     /// Converts one `[[service]]` table of an estate to the simulator's model, or reports an error and
@@ -77,7 +82,7 @@ impl Lowering<'_, '_> {
             document.account.text().or_else(|| self.stand_alone_sql_account(&lowered, estate))
         {
             (lowered.identity_per_node, lowered.identity_is_assumed) =
-                (vec![parse_process_identity(account, &lowered.host)], false);
+                (vec![parse_process_identity(account, &lowered.host, &self.survey.trusts)], false);
         }
         Some(lowered)
     }
@@ -161,7 +166,7 @@ impl Lowering<'_, '_> {
         let identities =
             accounts.iter().zip(estate.cluster.nodes.iter()).map(|(account, node)| {
                 match account.or(shared) {
-                    Some(account) => parse_process_identity(account, &node.name),
+                    Some(account) => parse_process_identity(account, &node.name, &survey.trusts),
                     None if is_sql_server => {
                         ProcessIdentity::UnknownSqlAccount(format!("account of {}", resource.name))
                     }
@@ -223,7 +228,7 @@ impl Lowering<'_, '_> {
     /// Returns the service account that `[[node.service]]` states for a `[[service]]` that is a stand-alone
     /// SQL Server on a cluster node.
     fn stand_alone_sql_account(&self, service: &CalledService, estate: &Estate) -> Option<&str> {
-        let is_stand_alone = service.service_type == ServiceType::SqlServer && service.role.is_none();
+        let is_stand_alone = service.service_type.properties().has_sql_logins && service.role.is_none();
         let node = self.ids.nodes[self.survey.node(&service.host).filter(|_| is_stand_alone)?];
         let wanted = service.instance_name.as_deref().unwrap_or(DEFAULT_INSTANCE);
         let installed = estate.stand_alone_instances_on(node).find(|candidate| {
@@ -241,12 +246,38 @@ impl Lowering<'_, '_> {
     }
 }
 
+/// Gives an SSIS catalog and a SQL Server on one computer and port the account that either states, because they are
+/// one instance.
+pub(super) fn share_accounts_of_instances(services: &mut [CalledService]) {
+    let instance = |service: &CalledService| {
+        let name = service.instance_name.as_deref().filter(|_| service.port.is_none()).map(folded);
+        let endpoint = (folded(&service.host), service.port.unwrap_or(DEFAULT_SQL_PORT), name);
+        (service.service_type.properties().has_sql_logins && service.role.is_none()).then_some(endpoint)
+    };
+    let with_catalog: BTreeSet<_> = services
+        .iter()
+        .filter(|one| one.service_type.properties().runs_packages)
+        .filter_map(instance)
+        .collect();
+    let stated = services.iter().filter(|service| !service.identity_is_assumed);
+    let accounts: BTreeMap<_, _> = stated
+        .filter_map(|one| {
+            Some((instance(one).filter(|key| with_catalog.contains(key))?, one.identity_per_node.clone()))
+        })
+        .collect();
+    for service in services.iter_mut().filter(|service| service.identity_is_assumed) {
+        if let Some(account) = instance(service).and_then(|key| accounts.get(&key)) {
+            (service.identity_per_node, service.identity_is_assumed) = (account.clone(), false);
+        }
+    }
+}
+
 fn non_default_instance_name(name: &str) -> Option<String> {
     (!same_name(name, DEFAULT_INSTANCE)).then(|| name.trim().to_owned())
 }
 
 /// Classifies the account of a process on `computer` as a domain, computer or local identity (`chains:C-02`).
-pub(super) fn parse_process_identity(written: &str, computer: &str) -> ProcessIdentity {
+pub(super) fn parse_process_identity(written: &str, computer: &str, trusts: &Trusts) -> ProcessIdentity {
     let Account { domain, name } = Account::of(written);
     let local_name = written.contains('\\').then(|| written.trim().to_owned());
     if same_name(name, "ApplicationPoolIdentity") || same_name(domain, "IIS APPPOOL") {
@@ -261,10 +292,10 @@ pub(super) fn parse_process_identity(written: &str, computer: &str) -> ProcessId
             ProcessIdentity::LocalUser(written.trim().to_owned())
         };
     }
-    match NetworkIdentity::of(written) {
+    match trusts.identity_of(written) {
         NetworkIdentity::Machine => ProcessIdentity::ComputerAccount { local_name },
         NetworkIdentity::Account(name) => {
-            let is_netbios_name = local_name.is_some() && !domain.contains('.');
+            let is_netbios_name = local_name.is_some() && !domain.contains('.') && !name.contains('\\');
             ProcessIdentity::DomainAccount { name, domain: is_netbios_name.then(|| domain.to_owned()) }
         }
     }

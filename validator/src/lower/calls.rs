@@ -5,17 +5,19 @@ use std::collections::HashMap;
 use std::net::IpAddr;
 
 use callboard_sim::model::call::{
-    Authentication, Call, CallAccount, CallGraph, CallOrigin, Caller, ProcessIdentity,
+    Authentication, Call, CallAccount, CallGraph, CallOrigin, Caller, ClientSystem, ProcessIdentity,
 };
 use callboard_sim::model::estate::Estate;
 
 use super::Lowering;
 use super::call_limits;
-use super::called_services::parse_process_identity;
+use super::called_services::{parse_process_identity, share_accounts_of_instances};
 use crate::document::call::CallDocument;
 use crate::document::estate::ClientDocument;
+use crate::finding::Severity;
 use crate::reader::names::report_unknown_name;
 use crate::source::{Located, Place};
+use crate::survey::directory::account_name;
 use crate::survey::{folded, same_name};
 use crate::syntax::field::Field;
 use crate::words::accounts::Account;
@@ -59,14 +61,43 @@ impl Lowering<'_, '_> {
         };
         graph.clients.sort_by_cached_key(|client| folded(&client.name));
         graph.services.sort_by_cached_key(|service| folded(&service.name));
+        share_accounts_of_instances(&mut graph.services);
         let origins = self.index_clients_and_services(&graph);
         let calls = survey.document.call.iter().enumerate();
         graph.calls =
             calls.filter_map(|(position, call)| self.lower_call(position, call, &origins)).collect();
         graph.calls.sort_by_key(|call| (call.origin, call.target_service_index, call.index_in_file));
         graph.netbios_name = infer_netbios_name(&graph, estate.domain.dns_name.as_deref());
+        self.lower_call_facts(&mut graph);
+        self.warn_of_idle_keys(&mut graph);
         call_limits::check_call_limits(&graph, &survey.document.call, self.reader);
         graph
+    }
+
+    /// Reports and drops the keys of a call that have no effect on its caller and its target.
+    fn warn_of_idle_keys(&mut self, graph: &mut CallGraph) {
+        for call in &mut graph.calls {
+            let document = &self.survey.document.call[call.index_in_file].value;
+            let kind = graph.services[call.target_service_index].service_type;
+            let is_browsed = matches!(call.origin, CallOrigin::Client(_)) && kind.is_web_site();
+            call.automatic_logon.take_if(|_| !is_browsed);
+            for (place, help) in [
+                (
+                    document.automatic_logon.place().filter(|_| !is_browsed),
+                    "remove it; it is for a client's call to a web site",
+                ),
+                (
+                    document.execute_as.place().filter(|_| !kind.properties().runs_packages),
+                    "remove it; it is for a call to an `ssis-catalog`",
+                ),
+            ] {
+                if let Some(place) = place {
+                    let finding =
+                        self.reader.report("SYN003", "call", place, "this key has no effect on this call");
+                    finding.severity(Severity::Warning).help(help);
+                }
+            }
+        }
     }
 
     fn lower_calling_client(&mut self, document: &ClientDocument) -> Caller {
@@ -78,9 +109,15 @@ impl Lowering<'_, '_> {
         Caller {
             name: name.to_owned(),
             computer: computer.to_owned(),
-            user: parse_process_identity(user, computer),
+            user: parse_process_identity(user, computer, &self.survey.trusts),
             is_protected_user: document.groups.iter().any(is_protected),
             credentials: self.lower_credentials(user, document),
+            groups: document
+                .groups
+                .iter()
+                .map(|group| account_name(&self.survey.trusts, &group.value))
+                .collect(),
+            system: self.parse_optional_keyword(&document.system, &ClientSystem::NAMED),
         }
     }
 
@@ -130,6 +167,8 @@ impl Lowering<'_, '_> {
             ),
             authentication: self.parse_optional_keyword(&document.authentication, &Authentication::NAMED),
             include_port_in_spn: self.flag_or_default(&document.include_port_in_spn, false),
+            automatic_logon: document.automatic_logon.value().map(|flag| flag.0),
+            execute_as: self.flag_or_default(&document.execute_as, false),
             origin: from?,
             target_service_index: to?,
         })
@@ -171,7 +210,11 @@ impl Lowering<'_, '_> {
         let (code, message, help) = match (word, login) {
             (None, None) => return None,
             (None | Some(CallIdentityKeyword::StoredLogin), Some(login)) if login.contains(['\\', '@']) => {
-                return Some(CallAccount::WindowsLogin(parse_process_identity(login, "")));
+                return Some(CallAccount::WindowsLogin(parse_process_identity(
+                    login,
+                    "",
+                    &self.survey.trusts,
+                )));
             }
             (None | Some(CallIdentityKeyword::StoredLogin), Some(login)) => {
                 return Some(CallAccount::SqlLogin(login.to_owned()));

@@ -2,20 +2,23 @@
 //! and how clients authenticate.
 
 use std::collections::HashSet;
+use std::sync::Arc;
 
 use callboard_sim::delegation::account::{AccountKind, UserAccountControl};
 use callboard_sim::delegation::encryption::EncTypes;
 use callboard_sim::delegation::forwarded_tgt::TgtForwarding;
 use callboard_sim::delegation::hop::{self, FirstHop, ImpersonationLevel};
 use callboard_sim::delegation::policy::{DomainPolicy, KdcUpdate, NtlmPolicy};
+use callboard_sim::delegation::s4u2self::AUTHORIZATION_ACCESS_GROUP;
 use callboard_sim::delegation::spn::SpnParts;
+use callboard_sim::delegation::trust::logon_name;
 use callboard_sim::model::domain::{Domain, StatedAccount};
 use callboard_sim::model::service::NetworkIdentity;
 
 use super::Lowering;
 use crate::document::estate::{AccountDocument, ClientDocument, DirectoryDocument};
 use crate::source::Located;
-use crate::survey::directory::{AccountNameResolver, strip_domain};
+use crate::survey::directory::{AccountNameResolver, account_name, strip_domain};
 use crate::survey::{folded, same_name};
 use crate::syntax::field::Field;
 use crate::syntax::nearest::nearest;
@@ -64,7 +67,7 @@ impl Lowering<'_, '_> {
                 &TgtForwarding::NAMED,
                 TgtForwarding::IfTrusted,
             ),
-            ..hop::ClientSettings::new(strip_domain(user))
+            ..hop::ClientSettings::new(account_name(&self.survey.trusts, user))
         }
     }
 
@@ -72,7 +75,7 @@ impl Lowering<'_, '_> {
     /// is the account that has the instance's service principal name.
     pub(super) fn sql_service_identity(&self, index: usize, host: &str, instance: &str) -> NetworkIdentity {
         if let Some(account) = self.survey.clustered_sql_account(index, instance) {
-            return NetworkIdentity::of(account);
+            return self.survey.trusts.identity_of(account);
         }
         let is_own =
             |parts: SpnParts<'_>| same_name(parts.class, "MSSQLSvc") && same_name(parts.short_host(), host);
@@ -101,7 +104,7 @@ impl Lowering<'_, '_> {
         let protected =
             self.survey.clients.iter().filter(|client| client.principals.iter().any(is_protected));
         let mut users = HashSet::new();
-        for name in protected.map(|client| strip_domain(&client.user)) {
+        for name in protected.map(|client| account_name(&self.survey.trusts, &client.user)) {
             users.insert(folded(&name));
             if names.insert(folded(&name)) {
                 stated.push(StatedAccount { name, ..StatedAccount::default() });
@@ -112,6 +115,8 @@ impl Lowering<'_, '_> {
         }
         let mut domain = Domain::new(dns_name.filter(|name| !name.is_empty()), stated);
         domain.controller_policy = self.lower_domain_policy(document);
+        domain.trusts = Arc::clone(&self.survey.trusts);
+        domain.searched_spns = trimmed_strings(&document.searched_spns);
         domain
     }
 
@@ -158,10 +163,14 @@ impl Lowering<'_, '_> {
         let document = &document.value;
         let kind = self.keyword_or_default(&document.kind, &ACCOUNT_KINDS, None);
         let may_act = trimmed_strings_of_field(&document.ms_ds_allowed_to_act_on_behalf_of_other_identity);
-        let is_protected = |group: &String| same_name(group, PROTECTED_USERS_GROUP);
+        let is_protected = |group: &String| same_name(logon_name(group), PROTECTED_USERS_GROUP);
         let (protected, groups): (Vec<_>, Vec<_>) = trimmed_strings_of_field(&document.member_of)
             .iter()
-            .map(|group| strip_domain(group))
+            .map(|group| match same_name(&strip_domain(group), AUTHORIZATION_ACCESS_GROUP) {
+                // A built-in group is the same in every domain.
+                true => AUTHORIZATION_ACCESS_GROUP.to_owned(),
+                false => account_name(&self.survey.trusts, group),
+            })
             .partition(is_protected);
         Some(StatedAccount {
             name: wanted,
@@ -175,6 +184,10 @@ impl Lowering<'_, '_> {
             encryption_types: encryption_types(&document.ms_ds_supported_encryption_types),
             has_aes_keys: document.has_aes_keys.value().map(|flag| flag.0),
             token_groups_readable: document.token_groups_readable.value().map(|flag| flag.0),
+            allowed_to_authenticate: document
+                .allowed_to_authenticate
+                .value()
+                .map(|names| names.iter().map(|name| known.resolve_name(&name.value)).collect()),
         })
     }
 

@@ -2,6 +2,7 @@
 //! defaults and checks ranges. Nodes are sorted by NodeID and other objects by name, so that their order in
 //! the file has no effect.
 
+mod call_facts;
 mod call_limits;
 mod called_services;
 mod calls;

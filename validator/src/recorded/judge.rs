@@ -112,7 +112,7 @@ enum CaseComparison {
 
 fn compare_case(case: &Case, mode: KdcMode, recorded: &ExpectedResult) -> CaseComparison {
     let trace = simulate_hop(&case.directory, mode, &case.hop);
-    let kdc = Kdc { directory: &case.directory, mode, policy: case.hop.domain_policy };
+    let kdc = Kdc { policy: case.hop.domain_policy, ..Kdc::new(&case.directory, mode) };
     let (expected, differences) = match recorded {
         ExpectedResult::Unknown => return CaseComparison::NoExpectedResult,
         ExpectedResult::Observed(observed) => {

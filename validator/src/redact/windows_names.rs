@@ -30,6 +30,7 @@ const STANDARD_SERVICE_NAMES: &[&str] = &[
 const STANDARD_ACCOUNT_NAMES: &[&str] = &[
     "NT SERVICE",
     "Protected Users",
+    "Other Organization",
     "Domain Admins",
     "Domain Computers",
     "ANONYMOUS LOGON",

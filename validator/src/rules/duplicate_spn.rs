@@ -21,9 +21,17 @@ pub(super) static RULE: Rule = rule! {
 
 fn check_duplicate_spns(survey: &Survey, findings: &mut Findings<'_>) {
     let stated = survey.declared_spns();
-    let mut first_by_spn: BTreeMap<String, &DeclaredSpn<'_>> = BTreeMap::new();
+    let mut first_by_spn: BTreeMap<String, Vec<&DeclaredSpn<'_>>> = BTreeMap::new();
     for entry in &stated {
-        let first = *first_by_spn.entry(folded(entry.spn.value)).or_insert(entry);
+        // Each forest has its own SPNs.
+        let firsts = first_by_spn.entry(folded(entry.spn.value)).or_default();
+        let is_near = |first: &&&DeclaredSpn<'_>| {
+            survey.trusts.share_forest(&first.owner_account, &entry.owner_account)
+        };
+        let Some(first) = firsts.iter().find(is_near) else {
+            firsts.push(entry);
+            continue;
+        };
         if same_name(&first.owner_account, &entry.owner_account) {
             continue;
         }

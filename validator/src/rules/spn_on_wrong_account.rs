@@ -130,12 +130,10 @@ fn service_endpoints<'a>(
     service: &'a CalledService,
 ) -> impl Iterator<Item = ServiceEndpoint<'a>> {
     let dns_name = estate.domain.dns_name.as_deref();
-    service.identity_per_node.iter().map(move |identity| ServiceEndpoint {
-        service,
-        computer: &service.host,
-        identity,
-        dns_name,
-    })
+    service
+        .identity_per_node
+        .iter()
+        .map(move |identity| ServiceEndpoint::new(service, identity, dns_name, &estate.domain.trusts))
 }
 
 /// Returns the accounts whose Kerberos tickets the service can decrypt on some node. Empty if that is not

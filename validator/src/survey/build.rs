@@ -29,6 +29,7 @@ impl Survey {
     pub fn build(mut document: EstateDocument, source: SourceId, reader: &mut Reader<'_>) -> Survey {
         let place = Place::new(source, 0..0);
         let mut survey = Survey {
+            trusts: Arc::new(trusts::resolve(&document, reader)),
             windows: None,
             sql: None,
             profile: None,

@@ -1,7 +1,9 @@
 //! The accounts that an estate states in `[directory]`, and the accounts that its services run as.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
+use callboard_sim::delegation::trust::Trusts;
 use callboard_sim::model::service::NetworkIdentity;
 
 use super::{ResourceType, Survey, folded, same_name};
@@ -25,12 +27,13 @@ pub(crate) struct AccountNameResolver {
     /// The lowercase names of the accounts for which the estate shows whether they end in `$`, as those of
     /// computers and managed service accounts do.
     unambiguous_account_names: BTreeSet<String>,
+    trusts: Arc<Trusts>,
 }
 
 impl AccountNameResolver {
     /// Returns the `sAMAccountName` that an entry in a list of accounts and groups refers to.
     pub(crate) fn resolve_name(&self, written: &str) -> String {
-        let name = strip_domain(written);
+        let name = account_name(&self.trusts, written);
         let with_dollar = format!("{name}$");
         let is_known = |name: &str| self.unambiguous_account_names.contains(&folded(name));
         if is_known(&with_dollar) && !is_known(&name) { with_dollar } else { name }
@@ -39,7 +42,7 @@ impl AccountNameResolver {
     /// Returns the `sAMAccountName` of an account in `[directory]`, or `None` if the account has no name.
     pub(crate) fn resolve_account(&self, account: &AccountDocument) -> Option<String> {
         let written = account.name.text().filter(|name| !name.trim().is_empty())?;
-        Some(unambiguous_account_name(account).unwrap_or_else(|| self.resolve_name(written)))
+        Some(unambiguous_account_name(&self.trusts, account).unwrap_or_else(|| self.resolve_name(written)))
     }
 }
 
@@ -53,7 +56,7 @@ impl Survey {
         let servers =
             document.service.iter().filter_map(|service| service.value.computer.text()).map(str::to_owned);
         let computers = nodes.chain(network_names).chain(workstations).chain(servers);
-        let computers = computers.map(|name| format!("{}$", name.split('.').next().unwrap_or(&name)));
+        let computers = computers.map(|name| self.trusts.computer_account(&name));
         let services =
             document.node.iter().flat_map(|node| &node.value.service).map(|service| &service.value.account);
         let services = services
@@ -61,10 +64,17 @@ impl Survey {
             .chain(document.replica.iter().map(|replica| &replica.value.account))
             .chain(document.service.iter().map(|service| &service.value.account));
         let users = self.clients.iter().map(|client| client.user.as_str());
-        let logons = services.filter_map(|account| account.text()).chain(users).map(strip_domain);
-        let stated =
-            document.directory.account.iter().filter_map(|account| unambiguous_account_name(&account.value));
+        let logons = services
+            .filter_map(|account| account.text())
+            .chain(users)
+            .map(|name| account_name(&self.trusts, name));
+        let stated = document
+            .directory
+            .account
+            .iter()
+            .filter_map(|account| unambiguous_account_name(&self.trusts, &account.value));
         AccountNameResolver {
+            trusts: Arc::clone(&self.trusts),
             unambiguous_account_names: computers
                 .chain(logons)
                 .chain(stated)
@@ -114,15 +124,21 @@ fn sql_service_name(instance: &str) -> String {
 
 /// Returns the `sAMAccountName` of an account name that may include a domain.
 pub(crate) fn strip_domain(written: &str) -> String {
-    match NetworkIdentity::of(written) {
+    account_name(&Trusts::default(), written)
+}
+
+/// Returns the simulator's name of an account or group: its `sAMAccountName`, after a prefix if it is in another
+/// domain.
+pub(crate) fn account_name(trusts: &Trusts, written: &str) -> String {
+    match trusts.identity_of(written) {
         NetworkIdentity::Account(account) => account,
         NetworkIdentity::Machine => written.trim().to_owned(),
     }
 }
 
 /// Returns the `sAMAccountName` of an account, if its name, kind or flags show whether the name ends in `$`.
-fn unambiguous_account_name(account: &AccountDocument) -> Option<String> {
-    let name = strip_domain(account.name.text()?);
+fn unambiguous_account_name(trusts: &Trusts, account: &AccountDocument) -> Option<String> {
+    let name = account_name(trusts, account.name.text()?);
     let flags = account.user_account_control.value();
     let has = |flag: &str| flags.is_some_and(|flags| flags.iter().any(|set| same_name(&set.value, flag)));
     let kind = account.kind.text();

@@ -30,6 +30,7 @@ mod sites;
 pub(crate) mod sql_hosts;
 pub mod ssis;
 pub mod stores;
+mod trusts;
 pub(crate) mod unknown;
 pub(crate) mod witness;
 
@@ -37,6 +38,7 @@ use std::collections::{BTreeSet, HashMap};
 use std::ops::Deref;
 use std::sync::{Arc, OnceLock};
 
+use callboard_sim::delegation::trust::Trusts;
 use callboard_sim::model::platform::Platform;
 use callboard_sim::model::version::{SqlVersion, SsisReleaseNames, WindowsVersion};
 
@@ -97,6 +99,8 @@ pub fn ssis_profile_for_release(version: SqlVersion) -> SsisNameProfile {
 pub struct Survey {
     /// The deserialized estate file.
     pub document: EstateDocument,
+    /// The domains that the file names or shows, and the valid trusts between them.
+    pub(crate) trusts: Arc<Trusts>,
     /// The Windows Server release, if the file states a valid one.
     pub windows: Option<WindowsVersion>,
     /// The SQL Server release, if the file states a valid one.

@@ -1,7 +1,5 @@
 //! The host names under which clients reach the SQL Servers of a cluster, and the accounts that answer there.
 
-use callboard_sim::model::service::NetworkIdentity;
-
 use super::{ResourceType, Survey, same_name};
 use crate::words::names::strip_prefix_ignore_case;
 
@@ -37,7 +35,7 @@ pub(crate) fn all_sql_hosts(survey: &Survey) -> impl Iterator<Item = (String, Sq
 
 fn clustered_instances(survey: &Survey) -> impl Iterator<Item = (String, SqlHost)> {
     survey.sql_servers().iter().filter_map(|(resource, host, instance)| {
-        let identity = NetworkIdentity::of(survey.clustered_sql_account(*resource, instance)?);
+        let identity = survey.trusts.identity_of(survey.clustered_sql_account(*resource, instance)?);
         // A built-in account uses the key of the network name or of the owner node.
         let nodes = survey.resources[*resource].owners.iter().map(|node| &survey.nodes[*node].name.value);
         let accounts = [host].into_iter().chain(nodes).map(|computer| identity.on(computer)).collect();
@@ -64,7 +62,7 @@ fn listener_hosts(survey: &Survey) -> impl Iterator<Item = (String, SqlHost)> {
         let host = dns_name.unwrap_or(&survey.resources[name].name.value).to_owned();
         let accounts = survey.replicas_of(group).map(|replica| {
             let node = &survey.nodes[survey.initial_replica_node(replica)?].name.value;
-            Some(NetworkIdentity::of(&replica.service_account.as_ref()?.value).on(node))
+            Some(survey.trusts.identity_of(&replica.service_account.as_ref()?.value).on(node))
         });
         let description = format!("SQL Server behind the listener `{host}`");
         Some((
@@ -90,7 +88,7 @@ fn stand_alone_instances(survey: &Survey) -> impl Iterator<Item = (String, SqlHo
             let server = SqlHost {
                 description: format!("`{name}` on `{host}`"),
                 instance: Some(instance.to_owned()),
-                service_accounts: vec![NetworkIdentity::of(service.value.account.text()?).on(host)],
+                service_accounts: vec![survey.trusts.identity_of(service.value.account.text()?).on(host)],
             };
             (!is_clustered).then(|| (host.to_owned(), server))
         })

@@ -7,12 +7,57 @@ use callboard_sim::call_chain::{
 use callboard_sim::delegation::account::Account;
 use callboard_sim::delegation::encryption::CipherMismatch;
 use callboard_sim::delegation::forwarded_tgt::TgtWithheldReason;
+use callboard_sim::delegation::referral::TrustDoubt;
+use callboard_sim::model::fact::{ChainFact, FactOwner};
 
-use super::wording::{CallChainDescriber, display_caller, is_computer_account, truncate_identifier};
+use super::defaults::{key_of, read_account};
+use super::wording::{
+    CallChainDescriber, display_caller, domain_of, is_computer_account, truncate_identifier,
+};
 use crate::text::phrases::{join_list, quoted_name};
 
 impl CallChainDescriber<'_> {
-    pub(super) fn describe_cause(self, FailureCause { hop_index: hop, fault }: &FailureCause) -> String {
+    pub(super) fn describe_cause(self, cause: &FailureCause) -> String {
+        let mut text = self.describe_fault(cause);
+        if self.basis_of_cause(cause).is_some_and(|(owner, fact)| !self.call_route.states(&owner, fact)) {
+            text.insert_str(text.find(". ").unwrap_or(text.len() - 1), ", as far as the file says");
+        }
+        text
+    }
+
+    /// Returns the fact that a cause rests on, if the cause also arises from the default of that fact.
+    fn basis_of_cause(
+        self,
+        FailureCause { hop_index: hop, fault }: &FailureCause,
+    ) -> Option<(FactOwner, ChainFact)> {
+        let (route, to) = (self.call_route, self.call_route.endpoint(*hop, self.role_placement));
+        let of = |account: &str, fact| Some((FactOwner::Account(account.to_owned()), fact));
+        let spn = FactOwner::Spn(self.outcome.hops[*hop].spn.clone().unwrap_or_default());
+        match fault {
+            ChainFault::NotAllowedToDelegate { account, .. } => of(account, ChainFact::AllowedToDelegateTo),
+            ChainFault::TargetInOtherDomain { target, .. } => of(target, ChainFact::AllowedToAct),
+            ChainFault::NoProtocolTransition { account, .. } => of(account, ChainFact::AccountControl),
+            ChainFault::AccountWithoutSpn { account } => of(account, ChainFact::Spns),
+            ChainFault::NoKerberos(NoKerberosReason::SpnNotRegistered) => Some((spn, ChainFact::SpnHolders)),
+            ChainFault::WrongDecryptionKey { owner, key } if !route.states(&spn, ChainFact::SpnHolders) => {
+                let is_listed = route.states(&FactOwner::Account(owner.clone()), ChainFact::Spns)
+                    && self.outcome.hops[*hop]
+                        .spn
+                        .as_ref()
+                        .is_some_and(|spn| route.spn_owners(spn).0 == *spn);
+                of(key, ChainFact::Spns).filter(|_| !is_listed)
+            }
+            ChainFault::NoKerberos(NoKerberosReason::ServiceAcceptsOnlyNtlm) => {
+                Some((FactOwner::Service(to.service.name.clone()), ChainFact::AcceptedProtocols))
+            }
+            ChainFault::ServiceDoesNotImpersonate => {
+                Some((FactOwner::Call(route.legs[*hop].call.index_in_file), ChainFact::CallAs))
+            }
+            _ => None,
+        }
+    }
+
+    fn describe_fault(self, FailureCause { hop_index: hop, fault }: &FailureCause) -> String {
         let (from, to) = (display_caller(self.call_route, *hop), self.display_callee(*hop));
         let about = |account: &str, predicate: &str| {
             format!("{} {predicate}.", self.account_as_sentence_subject(account))
@@ -90,6 +135,53 @@ impl CallChainDescriber<'_> {
             ChainFault::ShareCalledByNodeName => {
                 format!("{to} exists only under the network name of its role, not under that of a node.")
             }
+            ChainFault::DomainNotTrusted { user, server } => format!(
+                "The domain {} does not trust {}, the domain of {}, for Kerberos or for NTLM.",
+                self.domain_of(server),
+                self.domain_of(user),
+                self.display_account(user)
+            ),
+            ChainFault::NotAllowedToAuthenticate { user, accounts } => format!(
+                "The trust has selective authentication, and {} lacks the right \"Allowed to authenticate\" on {}.",
+                self.display_account(user),
+                self.display_accounts(accounts)
+            ),
+            ChainFault::TargetInOtherDomain { account, target, is_listed } => format!(
+                "{} is in the domain {} and does not accept delegation from {}. {} works only within {}.",
+                self.account_as_sentence_subject(target),
+                self.domain_of(target),
+                self.display_account(account),
+                if *is_listed {
+                    "The SPN is on the list of that account, but a list"
+                } else {
+                    "A list on that account"
+                },
+                self.domain_of(account)
+            ),
+            ChainFault::TransitionNeedsTwoWayTrust { account, user } => about(
+                account,
+                &format!(
+                    "has no ticket of the user and cannot get one, because {} does not trust {}",
+                    self.domain_of(user),
+                    self.domain_of(account)
+                ),
+            ),
+            ChainFault::ReturnsToUsersForest { account } => about(
+                account,
+                &format!(
+                    "is in another forest than the user and {to}. No constrained delegation leads back into the user's forest (KDC_ERR_POLICY)"
+                ),
+            ),
+            ChainFault::PackageNeedsTgt { account } => format!(
+                "A package of {from} that is started from another computer needs the caller's TGT, and {} gets none. Constrained delegation does not help.",
+                self.display_account(account)
+            ),
+            ChainFault::PackageNeedsWindowsLogin => {
+                format!("A SQL login cannot start a package of {to} (error 27123).")
+            }
+            ChainFault::NoAutomaticLogon => format!(
+                "The browser does not log on to {to} by itself, because the site is not in the zone Local intranet or in the browser's list. It asks for a password, or shows error 401."
+            ),
             ChainFault::OutcomeUnknown(uncertainty) => self.describe_unknown_result(*hop, uncertainty),
             ChainFault::OtherKdcRefusal(refusal) => {
                 format!("The domain controller refuses the ticket: {}.", refusal.why)
@@ -140,6 +232,16 @@ impl CallChainDescriber<'_> {
             NoKerberosReason::CalledByIpAddress => format!("{to} is called by its IP address"),
             NoKerberosReason::CallerOffersOnlyNtlm => "the caller offers only NTLM".to_owned(),
             NoKerberosReason::ServiceAcceptsOnlyNtlm => format!("{to} accepts only NTLM"),
+            NoKerberosReason::OwnerDoesNotTrust { user, server } => format!(
+                "{} has the SPN {spn}, and its domain does not trust {}",
+                self.display_account(server),
+                self.domain_of(user)
+            ),
+            NoKerberosReason::SuffixNotRouted { user, server } => format!(
+                "{} does not route the DNS suffix of {spn} to {}",
+                self.domain_of(user),
+                self.domain_of(server)
+            ),
             NoKerberosReason::ServiceHasNoKey => {
                 format!("{to} runs as LocalService or a local user, and has no key")
             }
@@ -168,6 +270,9 @@ impl CallChainDescriber<'_> {
             Some(TgtWithheldReason::NotOkAsDelegate) => {
                 "the SPN that its caller asks for belongs to another account"
             }
+            Some(TgtWithheldReason::StopsAtTrust) => {
+                "no TGT crosses into its forest unless the trust enables that"
+            }
             None => "the service before it uses constrained delegation, which passes no TGT on",
         };
         format!(
@@ -195,11 +300,38 @@ impl CallChainDescriber<'_> {
             UnknownOutcomeReason::AccountNotStated(service) => {
                 format!("The estate does not state the account of {}. Add its `account`.", quoted_name(service))
             }
+            UnknownOutcomeReason::TrustNotStated(domain) => format!(
+                "The call crosses the border of the domain {}, and the estate states no trust with it. Add a [[directory.trust]]; `Get-ADTrust -Filter *` shows them.",
+                truncate_identifier(domain)
+            ),
+            UnknownOutcomeReason::AcrossTrust(doubt) => describe_trust_doubt(*doubt).to_owned(),
+            UnknownOutcomeReason::RightToAuthenticate { user, accounts } => format!(
+                "The trust has selective authentication, and the estate does not show that {} has the right \"Allowed to authenticate\" on {} (`allowed-to-authenticate`).",
+                self.display_account(user),
+                self.display_accounts(accounts)
+            ),
+            UnknownOutcomeReason::PackageUnderExecuteAs => {
+                "No source says as whom a package runs that a T-SQL job step or EXECUTE AS starts.".to_owned()
+            }
+            UnknownOutcomeReason::ListNotRead { account, fact } => format!(
+                "The list `{}` of {} was not read in full, and the entry that this call needs may be in the rest. To read it: {}",
+                key_of(*fact),
+                self.display_account(account),
+                read_account(self.call_route, account, *fact)
+            ),
             UnknownOutcomeReason::AccountNotImported(account) => format!(
                 "The import did not read the account {}. Add it as [[directory.account]].",
                 self.display_account(account)
             ),
         }
+    }
+
+    fn domain_of(self, account: &str) -> String {
+        domain_of(self.call_route, account)
+    }
+
+    fn display_accounts(self, accounts: &[String]) -> String {
+        join_list(accounts.iter().map(|account| self.display_account(account)), "and")
     }
 
     fn display_spn(self, hop: usize) -> String {
@@ -211,6 +343,29 @@ impl CallChainDescriber<'_> {
     fn account_as_sentence_subject(self, name: &str) -> String {
         let kind = if is_computer_account(self.call_route, name) { "computer account" } else { "account" };
         format!("The {kind} {}", self.display_account(name))
+    }
+}
+
+fn describe_trust_doubt(doubt: TrustDoubt) -> &'static str {
+    match doubt {
+        TrustDoubt::ExternalTrust => {
+            "This needs Kerberos over an external trust, which may work, fail, or do both by turns. Microsoft asks for a forest trust."
+        }
+        TrustDoubt::ShortHostName => {
+            "A forest trust routes an SPN by its DNS suffix, and no source says what happens to a short host name."
+        }
+        TrustDoubt::OneWayTrust => {
+            "No source says whether constrained delegation works across a one-way trust."
+        }
+        TrustDoubt::ThreeForests => {
+            "No source says whether resource-based delegation works through three forests."
+        }
+        TrustDoubt::SelectiveTrust => {
+            "The delegating account itself must cross a trust with selective authentication, and no source says which rights it needs."
+        }
+        TrustDoubt::ClientIgnoresTrust => {
+            "The client forwards its TGT to any server, and no source says whether that TGT works behind a trust that does not enable it."
+        }
     }
 }
 

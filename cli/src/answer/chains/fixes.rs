@@ -2,20 +2,28 @@
 //! restarts that they need.
 
 use callboard_sim::call_chain::{
-    AccountChange, CallChainFix, CallRoute, ChainAnswer, FixApproach, RouteChange, ServiceEndpoint,
+    AccountChange, CallChainFix, CallChange, CallRoute, ChainAnswer, FixApproach, RouteChange,
+    ServiceEndpoint,
 };
-use callboard_sim::model::call::{computer_account, short_host_name};
+use callboard_sim::model::call::{Authentication, Caller, ProcessIdentity, short_host_name};
+use callboard_sim::model::service_type::ServiceType;
 use callboard_sim::second_hop::placement::RolePlacement;
 
 use super::wording::{format_chain_path, is_computer_account};
 use crate::json::chains::{ChainFixV1, FixStepV1, edits};
 use crate::text::phrases::{display_host, join_list, quoted_name};
 
+/// The start of each caution about a fix that is marked as weakening security.
+pub(super) const WEAKENS_SECURITY: &str = "This weakens security";
+
 pub(super) fn fix_to_json(answer: &ChainAnswer, fix: &CallChainFix) -> ChainFixV1 {
     let target = CallChainWithFix { call_route: &fix.fixed_route, role_placement: &answer.role_placement };
-    let steps: Vec<FixStepV1> =
-        fix.changes.chunk_by(belong_to_same_step).map(|changes| target.describe_step(changes)).collect();
+    let steps = describe_steps(target, fix);
     let commands: Vec<&str> = steps.iter().flat_map(|step| &step.commands).map(String::as_str).collect();
+    let mut who: Vec<String> = Vec::new();
+    for step in &steps {
+        who.extend((!who.contains(&step.who)).then(|| step.who.clone()));
+    }
     ChainFixV1 {
         change: steps.iter().map(|step| step.change.as_str()).collect::<Vec<_>>().join(" "),
         powershell: (!commands.is_empty()).then(|| commands.join("\n")),
@@ -29,9 +37,63 @@ pub(super) fn fix_to_json(answer: &ChainAnswer, fix: &CallChainFix) -> ChainFixV
             .collect(),
         afterwards: target.describe_restarts_and_purges(&fix.changes),
         breaks: fix.newly_broken_chains.clone(),
-        edits: edits::estate_edits(&fix.fixed_route, &fix.changes),
+        edits: edits::estate_edits(fix),
+        who,
         steps,
     }
+}
+
+/// Describes the steps of a fix and of its repairs, in an order in which they work.
+fn describe_steps(target: CallChainWithFix<'_>, fix: &CallChainFix) -> Vec<FixStepV1> {
+    let own = fix.changes.chunk_by(belong_to_same_step);
+    let mut steps: Vec<_> = own.map(|changes| (phase(&changes[0]), target.describe_step(changes))).collect();
+    for repair in &fix.repairs {
+        let other = CallChainWithFix { call_route: &repair.route, role_placement: &repair.role_placement };
+        let kept = match repair.is_for_chain {
+            true => format_chain_path(repair.route.client_and_service_names()),
+            false => "PowerShell remoting".to_owned(),
+        };
+        for changes in repair.changes.chunk_by(belong_to_same_step) {
+            let mut step = other.describe_step(changes);
+            step.change += &format!(" That keeps {kept} working.");
+            steps.push((phase(&changes[0]), step));
+        }
+    }
+    steps.sort_by_key(|(phase, _)| *phase);
+    steps.into_iter().map(|(_, step)| step).collect()
+}
+
+/// The moment of a step within a fix.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Phase {
+    Prepare,
+    /// Unconstrained delegation ends only when the lists that replace it are there.
+    Withdraw,
+    /// Commands for a named computer come after those that run anywhere, so that its name covers only them.
+    OnComputers,
+    Connect,
+}
+
+fn phase(change: &RouteChange) -> Phase {
+    match change {
+        RouteChange::Account(_, AccountChange::DisableUnconstrainedDelegation) => Phase::Withdraw,
+        RouteChange::Call(
+            _,
+            CallChange::SetAuthentication(Authentication::CredSsp) | CallChange::AllowAutomaticLogon,
+        ) => Phase::OnComputers,
+        RouteChange::Call(_, CallChange::IncludePortInSpn) => Phase::Connect,
+        _ => Phase::Prepare,
+    }
+}
+
+/// Says how a client gets new tickets, with the commands of its system.
+pub(super) fn renew_tickets(client: &Caller) -> String {
+    let commands = match (client.runs_linux(), client.credentials.asks_forwardable) {
+        (false, _) => "klist purge",
+        (true, true) => "kdestroy and kinit -f",
+        (true, false) => "kdestroy and kinit",
+    };
+    format!("run {commands} on {}", display_host(&client.computer))
 }
 
 /// Returns true if two changes make the same kind of SPN change to one account, so that all spellings of an
@@ -51,29 +113,37 @@ fn belong_to_same_step(first: &RouteChange, second: &RouteChange) -> bool {
 }
 
 fn describe_risks(fix: &CallChainFix) -> Vec<String> {
-    let risk = match fix.approach {
-        FixApproach::ProtocolTransition => {
-            Some("With any protocol, that account can act as any user there, without a logon.")
-        }
+    let weakness = match fix.approach {
         FixApproach::ForwardTgt | FixApproach::UnconstrainedDelegation => {
-            Some("This weakens security: the server gets each user's TGT, and can use it anywhere.")
+            Some("the server gets each user's TGT, and can use it anywhere")
         }
-        FixApproach::CredSsp => Some("This weakens security: the server gets the user's password."),
-        FixApproach::AllowRc4 => {
-            Some("This weakens security: the password can be cracked from an RC4 ticket.")
+        FixApproach::CredSsp => Some("the server gets the user's password"),
+        FixApproach::AllowRc4 => Some("the password can be cracked from an RC4 ticket"),
+        FixApproach::RemoveAccountProtection => Some("the account loses a protection"),
+        FixApproach::ExtendTrust => Some("more accounts can log on across the trust"),
+        FixApproach::TgtAcrossTrust => {
+            Some("the other forest gets the TGT of every user who calls one of its trusted servers")
         }
-        FixApproach::RemoveAccountProtection => {
-            Some("This weakens security: the account loses a protection.")
-        }
-        _ if fix.outcome_after_fix.uses_forwarded_tgt() => Some(
-            "The chain then relies on the unconstrained delegation that is already set. A list is safer.",
+        FixApproach::DelegateToDomainController => Some(
+            "whoever controls the delegating server can act at the domain controller as any administrator who is not protected",
         ),
         _ => None,
+    };
+    let is_transition = |change: &RouteChange| {
+        matches!(change, RouteChange::Account(_, AccountChange::AllowProtocolTransition))
+    };
+    let risk = if fix.changes.iter().any(is_transition) {
+        Some("With any protocol, that account can act as any user there, without a logon.")
+    } else {
+        (weakness.is_none() && fix.outcome_after_fix.uses_forwarded_tgt()).then_some(
+            "The chain then relies on the unconstrained delegation that is already set. A list is safer.",
+        )
     };
     let broken = fix.newly_broken_chains.iter().map(format_chain_path);
     let breaks =
         (!fix.newly_broken_chains.is_empty()).then(|| format!("This breaks {}.", join_list(broken, "and")));
-    risk.map(str::to_owned).into_iter().chain(breaks).collect()
+    let weakness = weakness.map(|reason| format!("{WEAKENS_SECURITY}: {reason}."));
+    weakness.into_iter().chain(risk.map(str::to_owned)).chain(breaks).collect()
 }
 
 /// A chain of service calls after a proposed configuration fix was applied. It is used to describe the steps
@@ -107,7 +177,8 @@ impl<'a> CallChainWithFix<'a> {
     /// Describes the restarts and ticket purges that a fix needs, because tickets and refusals are cached
     /// (`chains:C-08`).
     fn describe_restarts_and_purges(self, changes: &[RouteChange]) -> Option<String> {
-        let in_directory = changes.iter().any(|change| matches!(change, RouteChange::Account(..)));
+        let in_directory =
+            changes.iter().any(|change| matches!(change, RouteChange::Account(..) | RouteChange::Trust(..)));
         let is_changed = |account: &str| {
             changes.iter().any(|change| match change {
                 RouteChange::Account(_, AccountChange::AcceptDelegationFrom(name))
@@ -118,9 +189,15 @@ impl<'a> CallChainWithFix<'a> {
         let (mut purged, mut restarted) = (Vec::new(), Vec::new());
         for (hop, leg) in self.call_route.legs.iter().enumerate() {
             let (endpoint, is_last) = (self.hop_endpoint(hop), hop + 1 == self.call_route.legs.len());
-            let computer = computer_account(endpoint.computer);
+            let computer = endpoint.computer_account();
             if !is_last && is_changed(&computer) && is_computer_account(self.call_route, &computer) {
-                purged.push(display_host(short_host_name(endpoint.computer)));
+                let host = display_host(short_host_name(endpoint.computer));
+                let sessions = if may_run_as_network_service(endpoint) {
+                    "0x3e7 and klist purge -li 0x3e4"
+                } else {
+                    "0x3e7"
+                };
+                purged.push(format!("run klist purge -li {sessions} on {host}"));
             }
             let needs_restart = changes.iter().any(|change| match change {
                 RouteChange::Service(name, _) => *name == leg.service.name,
@@ -135,20 +212,25 @@ impl<'a> CallChainWithFix<'a> {
             }
         }
         purged.dedup();
-        let mut actions = Vec::new();
-        actions.extend(
-            (!purged.is_empty())
-                .then(|| format!("run klist purge -li 0x3e7 on {}", join_list(purged, "and"))),
-        );
+        let mut actions = purged;
         actions.extend(restarted.iter().map(|part| format!("restart {part}")));
-        actions.extend(
-            in_directory
-                .then(|| format!("run klist purge on {}", display_host(&self.call_route.client.computer))),
-        );
+        actions.extend(in_directory.then(|| renew_tickets(&self.call_route.client)));
         (!actions.is_empty()).then(|| format!("Then {}.", join_list(actions, "and")))
     }
 
     pub(super) fn hop_endpoint(self, hop: usize) -> ServiceEndpoint<'a> {
         self.call_route.endpoint(hop, self.role_placement)
     }
+}
+
+/// Whether a service may keep its tickets in the logon session of NETWORK SERVICE, and not in that of the system.
+fn may_run_as_network_service(endpoint: ServiceEndpoint<'_>) -> bool {
+    let is_stated = match endpoint.identity {
+        ProcessIdentity::ComputerAccount { local_name: Some(name) } => {
+            name.to_lowercase().contains("network")
+        }
+        ProcessIdentity::ComputerAccount { local_name: None } => !endpoint.service.identity_is_assumed,
+        _ => false,
+    };
+    is_stated || endpoint.service.service_type == ServiceType::WinRm
 }

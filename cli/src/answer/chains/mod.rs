@@ -1,9 +1,13 @@
 //! The answer of `hop` about chains of service calls: the worst chain in full, and the others in a table.
 
 mod causes;
+mod cmdlets;
+mod defaults;
 mod fixes;
+mod program_steps;
 pub(crate) mod result;
 mod steps;
+mod suspects;
 pub(crate) mod wording;
 
 use std::collections::BTreeSet;
@@ -11,6 +15,7 @@ use std::collections::BTreeSet;
 use callboard_sim::call_chain::{ChainVerdict, HopProtocol, MAX_FIX_SEARCHES};
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 
+use self::fixes::WEAKENS_SECURITY;
 use self::wording::{format_chain_path, truncate_identifier};
 use super::{Answer, Weight};
 use crate::json::answer::TableV1;
@@ -60,6 +65,8 @@ pub(crate) fn chains_answer(
             quote_argument(&format!("{BUILT_IN_FILE_PREFIX}{short}"))
         );
     }
+    let disputed: BTreeSet<&String> = chains.iter().filter_map(|chain| chain.disputed.as_ref()).collect();
+    answer.unknown.extend(disputed.into_iter().cloned().map(Into::into));
     let Some(worst) = ranked.first() else { return answer };
     if !worst.causes.is_empty() || ranked.len() == 1 {
         answer.say(Weight::Headline, [chain_summary(worst)]);
@@ -67,9 +74,11 @@ pub(crate) fn chains_answer(
     }
     answer.notes(ntlm_note(&ranked).filter(|_| change.is_none()));
     answer.advise_all(fix_advice(worst, lists_fixes));
+    answer.advise_all(suspect_advice(worst).filter(|_| change.is_none()));
     answer.table = if ranked.len() == 1 { hop_table(worst) } else { chain_table(&ranked) };
-    let assumed: BTreeSet<&String> = ranked.iter().flat_map(|chain| &chain.assumed).collect();
-    answer.assumed = assumed.into_iter().cloned().collect();
+    let mut seen = BTreeSet::new();
+    answer.assumed =
+        ranked.iter().flat_map(|chain| &chain.assumed).filter(|one| seen.insert(*one)).cloned().collect();
     answer
 }
 
@@ -162,6 +171,14 @@ fn ntlm_note(ranked: &[&ChainV1]) -> Option<String> {
     ))
 }
 
+/// Says where to look if a chain works as stated, because people ask when it does not.
+fn suspect_advice(chain: &ChainV1) -> Option<String> {
+    let has_defaults = chain.defaults.as_ref().is_some_and(|defaults| !defaults.is_empty());
+    let first = if has_defaults { "check what is assumed, in that order. Then suspect" } else { "suspect" };
+    (!chain.suspects.is_empty())
+        .then(|| format!("If it fails all the same, {first}: {}.", chain.suspects.join("; ")))
+}
+
 fn fix_advice(chain: &ChainV1, lists_fixes: bool) -> Vec<String> {
     if lists_fixes && !chain.fixes.is_empty() {
         return vec![format!("Apply Fix 1 for {}, below.", format_chain_path(&chain.path))];
@@ -173,9 +190,10 @@ fn fix_advice(chain: &ChainV1, lists_fixes: bool) -> Vec<String> {
     }
     let Some((first, others)) = chain.fixes.split_first() else { return Vec::new() };
     let mut lines = describe_fix(chain, first);
-    lines.extend(
-        others.iter().take(MAX_ALTERNATIVE_FIXES).map(|fix| describe_alternative_fix(chain, first, fix)),
-    );
+    // A switch in the client is often the quickest cure, so it is offered wherever it ranks.
+    let is_switch = |fix: &ChainFixV1| fix.edits.iter().all(|edit| edit.table == "client");
+    let offered = others.iter().enumerate().filter(|(at, fix)| *at < MAX_ALTERNATIVE_FIXES || is_switch(fix));
+    lines.extend(offered.map(|(_, fix)| describe_alternative_fix(chain, first, fix)));
     lines
 }
 
@@ -192,8 +210,10 @@ fn describe_alternative_fix(chain: &ChainV1, first: &ChainFixV1, fix: &ChainFixV
     );
     let steps = fix.steps[if replaces_last { shared } else { 0 }..].iter().map(|step| step.change.clone());
     let arrival = (fix.arrives_as != first.arrives_as).then(|| describe_identity_after_fix(chain, fix));
-    let breaks = fix.cautions.last().filter(|_| !fix.breaks.is_empty()).cloned();
-    for sentence in steps.chain(arrival).chain(breaks) {
+    // The label already says that a fix weakens security.
+    let cautions =
+        fix.cautions.iter().filter(|one| !one.starts_with(WEAKENS_SECURITY) && !first.cautions.contains(one));
+    for sentence in steps.chain(arrival).chain(cautions.cloned()) {
         line.extend([" ", &sentence]);
     }
     line
@@ -210,7 +230,8 @@ pub(crate) fn describe_fix(chain: &ChainV1, fix: &ChainFixV1) -> Vec<String> {
         .chain([describe_identity_after_fix(chain, fix)])
         .collect::<Vec<_>>()
         .join(" ");
-    steps.cloned().chain([closing]).chain(fix.cautions.iter().cloned()).collect()
+    let who = format!("Who may do this: {}.", fix.who.join("; "));
+    steps.cloned().chain([closing, who]).chain(fix.cautions.iter().cloned()).collect()
 }
 
 fn describe_identity_after_fix(chain: &ChainV1, fix: &ChainFixV1) -> String {
@@ -239,6 +260,7 @@ pub(crate) fn hop_table(chain: &ChainV1) -> TableV1 {
             HopProtocol::Kerberos => "Kerberos",
             HopProtocol::Ntlm => "NTLM",
             HopProtocol::CredSsp => "CredSSP",
+            HopProtocol::Unknown => "unknown",
             HopProtocol::None => "-",
         };
         vec![

@@ -1,7 +1,8 @@
 //! Fills the JSON types of a chain of calls with its result and the sentences about it.
 
 use callboard_sim::call_chain::{
-    CallChainOutcome, CallRoute, ChainAnswer, ChainAssumption, ChainRegression, HopOutcome,
+    CallChainOutcome, CallRoute, ChainAnswer, ChainAssumption, ChainRegression, HopOutcome, RouteChange,
+    ServiceChange,
 };
 use callboard_sim::delegation::hop::Mechanism;
 use callboard_sim::model::estate::Estate;
@@ -34,23 +35,62 @@ pub(crate) fn from_answer(estate: &Estate, answer: &ChainAnswer) -> ChainV1 {
         changes: !before.same_verdict_and_protocols(outcome),
         arrival: before.verdict,
     });
-    // The recommended fix can rely on an SPN that the failing chain never got far enough to need.
-    let best_fix = answer.fixes.iter().flatten().next();
-    let spns_for_fix =
-        best_fix.iter().flat_map(|fix| &fix.outcome_after_fix.assumptions).filter(|assumption| {
-            matches!(assumption, ChainAssumption::AccountHasServiceSpns { .. })
-                && !outcome.assumptions.contains(assumption)
-        });
     let wording = CallChainDescriber { call_route: route, role_placement: placement, outcome };
-    let assumptions = outcome.assumptions.iter().chain(spns_for_fix);
+    let defaults: Option<Vec<_>> = answer
+        .deciding_defaults
+        .as_ref()
+        .map(|all| all.iter().map(|one| wording.describe_default(one)).collect());
+    let mut assumed: Vec<String> = defaults.iter().flatten().map(|default| default.assumed.clone()).collect();
+    for text in other_assumptions(answer).map(|assumption| wording.describe_assumption(assumption)) {
+        if !assumed.iter().any(|known| known.starts_with(&text)) {
+            assumed.push(text);
+        }
+    }
     ChainV1 {
-        assumed: assumptions.map(|assumption| wording.describe_assumption(assumption)).collect(),
+        assumed,
+        defaults,
+        suspects: wording.list_suspects(),
         after_failover: !answer.is_placement_from_estate,
         fixes: answer.fixes.iter().flatten().map(|fix| fix_to_json(answer, fix)).collect(),
         fixes_omitted: answer.fixes.is_none(),
         before,
         ..from_outcome(estate, route, placement, outcome)
     }
+}
+
+/// Iterates over the assumptions that are no deciding defaults: those that no key states, and those of the
+/// recommended fix. If the defaults were not searched for, those that the simulation met stand in for them.
+fn other_assumptions(answer: &ChainAnswer) -> impl Iterator<Item = &ChainAssumption> {
+    use ChainAssumption::*;
+    let best_fix = answer.fixes.iter().flatten().next();
+    let changes_iis = best_fix.is_some_and(|fix| {
+        fix.changes
+            .iter()
+            .any(|one| matches!(one, RouteChange::Service(_, ServiceChange::UseAppPoolCredentials)))
+    });
+    let is_other = move |assumption: &&ChainAssumption| match assumption {
+        _ if answer.deciding_defaults.is_none() => true,
+        IisKernelModeAuth(_) => changes_iis,
+        ServiceImpersonates(_)
+        | DoesNotImpersonate(_)
+        | RunsAsComputer(_)
+        | AcceptsOnlyNtlm(_)
+        | AccountHasServiceSpns { .. }
+        | OnlyDefaultSpns(_)
+        | NoDelegationSettings(_)
+        | ForwardsTgt(_)
+        | NewestKdcUpdate
+        | AliasIsNoCname(_) => false,
+        _ => true,
+    };
+    // The recommended fix can rely on an SPN that the failing chain never got far enough to need.
+    let of_fix = best_fix.into_iter().flat_map(|fix| &fix.outcome_after_fix.assumptions);
+    answer
+        .outcome
+        .assumptions
+        .iter()
+        .filter(is_other)
+        .chain(of_fix.filter(|one| matches!(one, AccountHasServiceSpns { .. })))
 }
 
 /// Converts the simulated outcome of a chain of calls to JSON, without fixes.
@@ -92,6 +132,18 @@ fn from_outcome(
         fixes: Vec::new(),
         fixes_omitted: false,
         assumed: outcome.assumptions.iter().map(|one| wording.describe_assumption(one)).collect(),
+        defaults: None,
+        suspects: Vec::new(),
+        disputed: outcome
+            .assumptions
+            .iter()
+            .find(|one| matches!(one, ChainAssumption::DefaultKeepsRc4(_)))
+            .map(|one| {
+                format!(
+                    "whether {}; Microsoft says so, and one published measurement found the opposite",
+                    wording.describe_assumption(one)
+                )
+            }),
         before: None,
         arrival: outcome.verdict,
         opens_no_session: wording.rejects_anonymous_session(),

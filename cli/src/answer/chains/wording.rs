@@ -36,6 +36,11 @@ pub(super) fn is_computer_account(route: &CallRoute, account: &str) -> bool {
     matches!(kind, Some(AccountKind::Computer | AccountKind::VirtualComputerObject))
 }
 
+/// Formats the DNS name of an account's domain, or "the domain" if the estate has only one.
+pub(super) fn domain_of(route: &CallRoute, account: &str) -> String {
+    route.trusts.domain_of_account(account).map_or_else(|| "the domain".to_owned(), truncate_identifier)
+}
+
 /// Formats the name of the client or service that makes a call, for use in a sentence.
 pub(super) fn display_caller(route: &CallRoute, hop: usize) -> String {
     if hop == 0 { display_host(&route.client.name) } else { quoted_name(route.caller_name(hop)) }
@@ -150,7 +155,8 @@ impl CallChainDescriber<'_> {
                 format!("the domain controllers have the update of {}", KdcUpdate::NEWEST)
             }
             ChainAssumption::AccountsInOneDomain => {
-                "all accounts are in one domain, because trusts are not simulated".to_owned()
+                "accounts with different prefixes are in one domain (if not, add a [[directory.trust]])"
+                    .to_owned()
             }
             ChainAssumption::ShortHostNamesInSpns => {
                 "SPNs have short host names, because `directory.domain` is not set".to_owned()
@@ -158,6 +164,11 @@ impl CallChainDescriber<'_> {
             ChainAssumption::AliasIsNoCname(alias) => {
                 format!("{} is an A record in DNS (for a CNAME, set `cname-of`)", display_host(alias))
             }
+            ChainAssumption::DefaultKeepsRc4(account) => format!(
+                "DefaultDomainSupportedEncTypes keeps RC4 for {} after the update of {}",
+                self.display_account(account),
+                KdcUpdate::AES_BY_DEFAULT
+            ),
             ChainAssumption::SameDomain { netbios_name, dns_name } => format!(
                 "the domain {} is {} (if not, correct `directory.domain`)",
                 display_host(netbios_name),

@@ -183,6 +183,7 @@ fn simulate_chains(
         stated_owners_only: args.as_stated,
         route_filter: Some(&filter),
         baseline_policy: baseline,
+        skips_defaults: false,
     };
     let answers = call_chain::evaluate_chains(estate, query).ok_or_else(|| {
         too_many_results_error(
@@ -240,6 +241,7 @@ fn write_hop_results(
             let offered =
                 if stores.is_some() { &[] } else { args.view.sections_to_suggest(CALL_CHAIN_SECTIONS) };
             render::chains::print_answer(
+                name,
                 &chains.finish(),
                 &hops.chains,
                 offered,

@@ -2,10 +2,11 @@
 //! the domain.
 
 use callboard_sim::call_chain::{
-    AccountChange, CallChange, CallRoute, ClientChange, RouteChange, ServiceChange,
+    AccountChange, CallChainFix, CallChange, CallRoute, ClientChange, RouteChange, ServiceChange, TrustChange,
 };
 use callboard_sim::delegation::account::{Account, UserAccountControl};
 use callboard_sim::delegation::hop::ImpersonationLevel;
+use callboard_sim::delegation::trust::Trust;
 use callboard_sim::model::call::{CallAccount, ProcessIdentity};
 use callboard_validator::document::keys::Key;
 use schemars::JsonSchema;
@@ -16,13 +17,13 @@ use serde_json::{Value, json};
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, JsonSchema)]
 #[schemars(rename = "EditV1")]
 pub struct EstateEditV1 {
-    /// The estate table to edit: `directory.account`, `service`, `call` or `client`.
+    /// The estate table to edit: `directory.account`, `directory.trust`, `service`, `call` or `client`.
     pub table: &'static str,
-    /// The `name` key that identifies the estate table to edit; null for a `[[call]]` table. If it names an
+    /// The `name` key that identifies the estate table to edit; null for a call or a trust. If it names an
     /// account that the estate does not list, that account must be added.
     pub name: Option<String>,
-    /// The position, from 1, of the edited `[[call]]` table among those in the estate file. Null if another
-    /// kind of table is edited.
+    /// The position, from 1, of the edited `[[call]]` or `[[directory.trust]]` among those in the estate file;
+    /// a trust beyond the last must be added. Null if another kind of table is edited.
     pub number: Option<usize>,
     /// The estate key whose value changes.
     pub key: &'static str,
@@ -30,9 +31,16 @@ pub struct EstateEditV1 {
     pub value: Value,
 }
 
-/// Converts the changes of a fix to edits of the estate. `route` must already have the changes applied.
-pub(crate) fn estate_edits(route: &CallRoute, changes: &[RouteChange]) -> Vec<EstateEditV1> {
-    let mut edits: Vec<EstateEditV1> = Vec::new();
+/// Converts the changes of a fix and of its repairs to edits of the estate.
+pub(crate) fn estate_edits(fix: &CallChainFix) -> Vec<EstateEditV1> {
+    let mut edits = Vec::new();
+    add_edits(&mut edits, &fix.fixed_route, &fix.changes);
+    fix.repairs.iter().for_each(|repair| add_edits(&mut edits, &repair.route, &repair.changes));
+    edits
+}
+
+/// Adds edits for changes, which `route` must already have. They replace earlier edits of the same keys.
+fn add_edits(edits: &mut Vec<EstateEditV1>, route: &CallRoute, changes: &[RouteChange]) {
     for change in changes {
         let (table, name, number, values) = match change {
             RouteChange::Account(name, change) => {
@@ -47,6 +55,15 @@ pub(crate) fn estate_edits(route: &CallRoute, changes: &[RouteChange]) -> Vec<Es
             }
             RouteChange::Client(name, change) => {
                 ("client", Some(name), None, vec![client_change_to_edit(change)])
+            }
+            RouteChange::Trust(direction, change) => {
+                let index = route.trusts.index_of(direction).expect("a change adds the trust that it names");
+                (
+                    "directory.trust",
+                    None,
+                    Some(index + 1),
+                    trust_change_to_edits(&route.trusts.all()[index], change),
+                )
             }
         };
         for (key, value) in values {
@@ -63,16 +80,35 @@ pub(crate) fn estate_edits(route: &CallRoute, changes: &[RouteChange]) -> Vec<Es
             edits.push(EstateEditV1 { table: "client", name, number: None, key, value: Value::Null });
         }
     }
+}
+
+/// Returns the keys that identify a trust, because it may be new, and the key that changes.
+fn trust_change_to_edits(trust: &Trust, change: &TrustChange) -> Vec<(Key, Value)> {
+    let mut edits = vec![
+        (Key::Trusted, json!(trust.direction.trusted)),
+        (Key::Trusting, json!(trust.direction.trusting)),
+        (Key::TrustKind, json!(trust.kind.name())),
+    ];
+    edits.push(match change {
+        TrustChange::Declare(_) | TrustChange::CreateForestTrust | TrustChange::MakeTwoWay => {
+            (Key::OneWay, json!(false))
+        }
+        TrustChange::EnableTgtDelegation => (Key::EnableTgtDelegation, json!(true)),
+        TrustChange::RouteSuffix(_) => (Key::NameSuffixes, json!(trust.name_suffixes)),
+    });
     edits
 }
 
 fn account_change_to_edit(account: &Account, change: &AccountChange) -> (Key, Value) {
-    let default = Account::new("", account.kind);
+    let default = Account::new(account.name.as_str(), account.kind);
     match change {
         AccountChange::AddSpn(_) | AccountChange::RemoveSpn(_) => {
             (Key::ServicePrincipalName, json!(account.spns))
         }
-        AccountChange::AllowDelegationTo(_) => {
+        AccountChange::AllowToAuthenticate(_) => {
+            (Key::AllowedToAuthenticate, json!(account.allowed_to_authenticate))
+        }
+        AccountChange::AllowDelegationTo(_) | AccountChange::RemoveDelegationTo(_) => {
             (Key::AllowedToDelegateTo, json!(account.allowed_to_delegate_to))
         }
         AccountChange::AcceptDelegationFrom(_) => (Key::AllowedToAct, json!(account.allowed_to_act)),
@@ -110,6 +146,8 @@ fn call_change_to_edits(route: &CallRoute, change: &CallChange) -> Vec<(Key, Val
     match change {
         CallChange::UseHost(host) => vec![(Key::CallHost, json!(host)), (Key::CnameOf, Value::Null)],
         CallChange::UseDnsARecord => vec![(Key::CnameOf, Value::Null)],
+        CallChange::AllowAutomaticLogon => vec![(Key::AutomaticLogon, json!(true))],
+        CallChange::AvoidExecuteAs => vec![(Key::ExecuteAs, json!(false))],
         CallChange::IncludePortInSpn => vec![(Key::IncludePortInSpn, json!(true))],
         CallChange::SetAuthentication(protocol) => vec![(Key::OfferedAuthentication, json!(protocol.name()))],
         CallChange::ConnectAsAccount(CallAccount::OriginalCaller) => acts_as("caller", Value::Null),

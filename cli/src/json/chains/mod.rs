@@ -49,6 +49,14 @@ pub struct ChainV1 {
     /// The settings that the estate omits and for which callboard assumed defaults, if they decide the result
     /// of this chain of service calls or its recommended fix.
     pub assumed: Vec<String>,
+    /// The keys that the estate leaves out and of which another value would change the result, the likeliest first.
+    /// Null if they were not searched for: after a fault, or because the estate has too many chains.
+    pub defaults: Option<Vec<ChainDefaultV1>>,
+    /// For a chain that works, what no key states and can still make it fail, the likeliest first.
+    pub suspects: Vec<String>,
+    /// The assumption of the result on which the sources differ, if there is one.
+    #[serde(skip)]
+    pub(crate) disputed: Option<String>,
     /// The chain's result without the domain change of `--kdc-update` or `--ntlm`; missing without those
     /// options.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -59,6 +67,30 @@ pub struct ChainV1 {
     /// Whether the call arrives without credentials at a service that rejects anonymous callers outright.
     #[serde(skip)]
     pub(crate) opens_no_session: bool,
+}
+
+/// A key that the estate leaves out, and whose default decides the result of a chain of calls.
+#[derive(Debug, Clone, Serialize, JsonSchema)]
+pub struct ChainDefaultV1 {
+    /// The estate table that would hold the key, as in the `edits` of a fix, or `directory`.
+    pub table: &'static str,
+    /// The `name` of that table, if it has one; for `searched-spns`, the SPN.
+    pub name: Option<String>,
+    /// The position, from 1, of a `[[call]]` or a `[[directory.trust]]`; null for a direction of a trust that has no
+    /// table.
+    pub number: Option<usize>,
+    /// The key.
+    pub key: &'static str,
+    /// The default, as it is listed in `assumed`.
+    pub assumed: String,
+    /// The verdict with the likeliest other value.
+    pub otherwise: &'static str,
+    /// Whether another value changes the verdict. If not, it removes a cause or changes a protocol.
+    pub changes_verdict: bool,
+    /// A command that shows the real value, and changes nothing.
+    pub command: String,
+    /// The computer on which to run it; null for any that has the Active Directory module.
+    pub run_on: Option<String>,
 }
 
 /// One call, from a client or service to the next service, in a chain of calls.
@@ -75,7 +107,7 @@ pub struct ChainHopV1 {
     /// The SPN that the caller asks for; null if the call needs none.
     pub spn: Option<String>,
     /// The authentication protocol: `kerberos`, `ntlm` or `credssp`. It is `none` for a web form or a SQL
-    /// login, and for calls after the failing one.
+    /// login, and for calls after the failing one; `unknown` where no source or fact says which it is.
     pub protocol: &'static str,
     /// The typed form of `protocol`.
     #[serde(skip)]
@@ -133,12 +165,14 @@ pub struct ChainFixV1 {
     pub verdict: &'static str,
     /// The account or login that the last service sees after the fix.
     pub arrives_as: Option<String>,
-    /// Whether the fix uses unconstrained delegation, CredSSP or RC4, or removes a protection from an
-    /// account.
+    /// Whether the fix uses unconstrained delegation, CredSSP or RC4, removes a protection from an account,
+    /// widens a trust, or lets a server delegate to a domain controller.
     pub weakens_security: bool,
     /// The risks and side effects of the fix, in sentences.
     pub cautions: Vec<String>,
-    /// The individual changes of the fix, in order.
+    /// The people who may make the changes.
+    pub who: Vec<String>,
+    /// The individual changes of the fix, in order, with those that keep other chains working.
     pub steps: Vec<FixStepV1>,
     /// The restarts and ticket purges that make the changes take effect.
     pub afterwards: Option<String>,
@@ -157,4 +191,6 @@ pub struct FixStepV1 {
     /// The PowerShell commands for the change, one per line; empty if it is made in a program's settings or a
     /// file.
     pub commands: Vec<String>,
+    /// The people who may make the change.
+    pub who: String,
 }

@@ -8,12 +8,16 @@ use crate::delegation::change::AccountChange;
 use crate::delegation::forwarded_tgt::{TgtForwarding, TgtWithheldReason};
 use crate::delegation::hop::ImpersonationLevel;
 use crate::delegation::spn;
-use crate::model::call::{Authentication, CallAccount, ProcessIdentity, computer_account};
+use crate::delegation::trust::in_domain_of;
+use crate::model::call::{Authentication, CallAccount, ProcessIdentity};
+use crate::model::service_type::ServiceType;
 
 /// The name of the SQL login that a fix proposes to create.
 const PROPOSED_SQL_LOGIN: &str = "app_login";
 /// The name of the Windows account that a fix proposes to create.
-const PROPOSED_WINDOWS_LOGIN: &str = "svc-app-login";
+pub(super) const PROPOSED_WINDOWS_LOGIN: &str = "svc-app-login";
+/// The name of the Windows account that a fix proposes as the proxy of an Agent job.
+const PROPOSED_PROXY: &str = "svc-ssis-proxy";
 
 impl FailingHop<'_> {
     /// Proposes classic and resource-based constrained delegation from `account` to the target.
@@ -22,8 +26,7 @@ impl FailingHop<'_> {
         let mut listed =
             vec![account_change(account, AccountChange::AllowDelegationTo(self.requested_spn()))];
         if let Some(browser) = to.browser_spn(&self.route.legs[self.hop_index].call) {
-            let register =
-                account_change(&computer_account(&to.service.host), AccountChange::AddSpn(browser.clone()));
+            let register = account_change(&to.host_account(), AccountChange::AddSpn(browser.clone()));
             listed.extend((!self.is_spn_registered(&browser)).then_some(register));
             listed.push(account_change(account, AccountChange::AllowDelegationTo(browser)));
         }
@@ -48,10 +51,6 @@ impl FailingHop<'_> {
     }
 
     pub(super) fn remedies_for_withheld_tgt(self, reason: Option<TgtWithheldReason>) -> Vec<CandidateRemedy> {
-        let next =
-            self.chain_outcome.failure_causes.get(1).map(|cause| {
-                FailingHop { hop_index: cause.hop_index, ..self }.remedies_for_fault(&cause.fault)
-            });
         let consent = match reason {
             Some(TgtWithheldReason::NeverForwards) => {
                 Some(ClientChange::SetTgtForwarding(TgtForwarding::IfTrusted))
@@ -61,7 +60,8 @@ impl FailingHop<'_> {
             }
             _ => None,
         };
-        let mut all = next.unwrap_or_default();
+        let mut all = self.remedies_for_next_cause();
+        all.extend((reason == Some(TgtWithheldReason::StopsAtTrust)).then(|| self.let_tgts_cross()));
         all.push(candidate_remedy(FixApproach::ForwardTgt, consent.map(|change| self.client_change(change))));
         all
     }
@@ -117,6 +117,25 @@ impl FailingHop<'_> {
         ]
     }
 
+    /// Returns the change that makes the call with a new Windows account of the target's domain.
+    pub(super) fn connect_as_new_account(self, name: &str) -> RouteChange {
+        let name = in_domain_of(&self.target().computer_account(), name);
+        let login = CallAccount::WindowsLogin(ProcessIdentity::DomainAccount { name, domain: None });
+        self.call_change(CallChange::ConnectAsAccount(login))
+    }
+
+    /// Returns the changes with which a Linux client forwards its TGT to any server (`chains:C-51`, `C-52`).
+    fn switch_on_delegation(self) -> Vec<RouteChange> {
+        let client = &self.route.client;
+        if !client.runs_linux() || client.credentials.tgt_forwarding == TgtForwarding::Always {
+            return Vec::new();
+        }
+        let forwardable =
+            (!client.credentials.asks_forwardable).then_some(ClientChange::RequestForwardableTickets);
+        let changes = forwardable.into_iter().chain([ClientChange::SetTgtForwarding(TgtForwarding::Always)]);
+        changes.map(|change| self.client_change(change)).collect()
+    }
+
     /// Proposes fallback fixes for a service's failing call: protocol transition, the service's own account,
     /// a stored login, CredSSP, or unconstrained delegation. `came_by_ntlm` says whether the failure's first
     /// cause is that an earlier call used NTLM.
@@ -133,22 +152,23 @@ impl FailingHop<'_> {
         }
         let act_as = |at: FailingHop<'_>, acts_as| at.call_change(CallChange::ConnectAsAccount(acts_as));
         let sql_login = || CallAccount::SqlLogin(PROPOSED_SQL_LOGIN.to_owned());
-        let stored = match (from.type_info().has_sql_logins, to.type_info().has_sql_logins) {
-            (_, true) => act_as(self, sql_login()),
+        let (runs_packages, is_share) =
+            (from.type_info().runs_packages, to.type_info().computer_account_requests_tickets);
+        let stored = if to.type_info().has_sql_logins && !to.type_info().runs_packages {
+            Some(act_as(self, sql_login()))
+        } else if from.type_info().has_sql_logins && is_share {
             // SQL Server stores no credentials for files, but opens them itself for a SQL login
             // (`chains:C-30`).
-            (true, false) if to.type_info().computer_account_requests_tickets => act_as(before, sql_login()),
-            _ => act_as(
-                self,
-                CallAccount::WindowsLogin(ProcessIdentity::DomainAccount {
-                    name: PROPOSED_WINDOWS_LOGIN.to_owned(),
-                    domain: None,
-                }),
-            ),
+            (!runs_packages).then(|| act_as(before, sql_login()))
+        } else {
+            Some(self.connect_as_new_account(PROPOSED_WINDOWS_LOGIN))
         };
+        // Whatever can read a directory can bind to it with an account of its own.
+        let can_store_login =
+            from.type_info().can_store_login || to.service.service_type == ServiceType::Ldap;
         let credssp = before.call_change(CallChange::SetAuthentication(Authentication::CredSsp));
         let requester = match to.type_info().computer_account_requests_tickets {
-            true => Some(computer_account(from.computer)),
+            true => Some(from.computer_account()),
             false => from.network_account(),
         };
         let any_protocol =
@@ -157,17 +177,22 @@ impl FailingHop<'_> {
             .known_decrypting_account()
             .map(|key| account_change(&key, AccountChange::TrustForDelegation));
         vec![
-            candidate_remedy(FixApproach::ProtocolTransition, any_protocol.filter(|_| came_by_ntlm)),
+            candidate_remedy(
+                FixApproach::ProtocolTransition,
+                any_protocol.filter(|_| came_by_ntlm && !runs_packages),
+            ),
+            candidate_remedy(
+                FixApproach::AgentJob,
+                runs_packages.then(|| self.connect_as_new_account(PROPOSED_PROXY)),
+            ),
+            candidate_remedy(FixApproach::ForwardTgt, self.switch_on_delegation()),
             candidate_remedy(
                 FixApproach::ConnectAsServiceAccount,
                 from.type_info()
                     .can_call_with_own_account
                     .then(|| act_as(self, CallAccount::OwnServiceAccount)),
             ),
-            candidate_remedy(
-                FixApproach::ConnectWithStoredLogin,
-                from.type_info().can_store_login.then_some(stored),
-            ),
+            candidate_remedy(FixApproach::ConnectWithStoredLogin, stored.filter(|_| can_store_login)),
             candidate_remedy(FixApproach::CredSsp, from.type_info().credssp_spn_class.map(|_| credssp)),
             candidate_remedy(FixApproach::UnconstrainedDelegation, trust.filter(|_| !came_by_ntlm)),
         ]

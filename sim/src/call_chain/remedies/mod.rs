@@ -3,6 +3,9 @@
 
 mod delegation;
 mod spns;
+mod trusts;
+
+use std::cmp::Ordering;
 
 use super::change::{CallChange, ClientChange, RouteChange, ServiceChange};
 use super::endpoint::ServiceEndpoint;
@@ -12,11 +15,11 @@ use super::route::CallRoute;
 use crate::delegation::change::AccountChange;
 use crate::delegation::encryption::{CipherMismatch, EncTypes};
 use crate::delegation::hop::ImpersonationLevel;
-use crate::model::call::{Authentication, CallAccount, ProcessIdentity, computer_account};
+use crate::model::call::{Authentication, CallAccount, ProcessIdentity};
 use crate::second_hop::placement::RolePlacement;
 
-/// The strategy of a fix for a call chain. The variants are ordered from safest to least safe.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+/// The strategy of a fix for a call chain. A safer one compares as less.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FixApproach {
     /// Fixes a call chain by correcting names and settings, or by allowing constrained delegation without
     /// protocol transition.
@@ -46,9 +49,50 @@ pub enum FixApproach {
     CredSsp,
     /// Allows unconstrained delegation.
     UnconstrainedDelegation,
+    /// Lets an Agent job start the package, so the target sees the job's proxy and not the user.
+    AgentJob,
+    /// Lets more accounts across a trust: by a new trust, a second direction or a wider kind.
+    ExtendTrust,
+    /// Lets a server act as any user at a domain controller.
+    DelegateToDomainController,
+    /// Lets the users' TGTs cross into another forest.
+    TgtAcrossTrust,
+}
+
+impl Ord for FixApproach {
+    fn cmp(&self, other: &Self) -> Ordering {
+        let rank = |approach| Self::SAFEST_FIRST.iter().position(|known| known == approach);
+        rank(self).cmp(&rank(other))
+    }
+}
+
+impl PartialOrd for FixApproach {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
 }
 
 impl FixApproach {
+    const SAFEST_FIRST: [FixApproach; 17] = [
+        FixApproach::CorrectSettings,
+        FixApproach::MoveSpn,
+        FixApproach::ResourceBasedDelegation,
+        FixApproach::ChangeServiceAccount,
+        FixApproach::DedicatedHostName,
+        FixApproach::ProtocolTransition,
+        FixApproach::ConnectAsServiceAccount,
+        FixApproach::AgentJob,
+        FixApproach::ConnectWithStoredLogin,
+        FixApproach::ForwardTgt,
+        FixApproach::ExtendTrust,
+        FixApproach::AllowRc4,
+        FixApproach::RemoveAccountProtection,
+        FixApproach::CredSsp,
+        FixApproach::DelegateToDomainController,
+        FixApproach::UnconstrainedDelegation,
+        FixApproach::TgtAcrossTrust,
+    ];
+
     /// Whether a fix of this kind exposes credentials or removes a protection.
     pub fn weakens_security(self) -> bool {
         self >= FixApproach::ForwardTgt
@@ -159,14 +203,57 @@ impl<'a> FailingHop<'a> {
                 vec![candidate_remedy(FixApproach::CorrectSettings, self.caller().map(change))]
             }
             ChainFault::OutcomeUnknown(UnknownOutcomeReason::ConflictingFileShareDocs) => self
-                .remedies_for_file_share(&computer_account(
-                    &self.chain_outcome.hops[self.hop_index].from_computer,
-                )),
+                .caller()
+                .map_or_else(Vec::new, |from| self.remedies_for_file_share(&from.computer_account())),
+            ChainFault::DomainNotTrusted { user, server } => self.remedies_for_missing_trust(user, server),
+            ChainFault::TransitionNeedsTwoWayTrust { account, user } => {
+                vec![self.extend_trust(account, user)]
+            }
+            ChainFault::TargetInOtherDomain { account, target, is_listed } => {
+                vec![self.accept_across_domains(account, target, *is_listed)]
+            }
+            ChainFault::NotAllowedToAuthenticate { user, accounts }
+            | ChainFault::OutcomeUnknown(UnknownOutcomeReason::RightToAuthenticate { user, accounts }) => {
+                let grant =
+                    |name: &String| account_change(name, AccountChange::AllowToAuthenticate(user.clone()));
+                vec![candidate_remedy(FixApproach::CorrectSettings, accounts.iter().map(grant))]
+            }
+            ChainFault::OutcomeUnknown(UnknownOutcomeReason::TrustNotStated(domain)) => {
+                vec![self.declare_trust(domain)]
+            }
+            ChainFault::OutcomeUnknown(UnknownOutcomeReason::AcrossTrust(doubt)) => {
+                self.remedies_for_doubt(*doubt)
+            }
+            ChainFault::OutcomeUnknown(UnknownOutcomeReason::PackageUnderExecuteAs) => {
+                one(FixApproach::CorrectSettings, self.call_change(CallChange::AvoidExecuteAs))
+            }
+            ChainFault::PackageNeedsWindowsLogin => {
+                let calls = self.route.legs[..=self.hop_index].iter().map(|leg| &leg.call);
+                let with_login =
+                    calls.filter(|call| matches!(call.calling_account, Some(CallAccount::SqlLogin(_))));
+                let change = CallChange::ConnectAsAccount(CallAccount::OriginalCaller);
+                let changes = with_login.map(|call| RouteChange::Call(call.index_in_file, change.clone()));
+                vec![candidate_remedy(FixApproach::CorrectSettings, changes)]
+            }
+            ChainFault::NoAutomaticLogon => {
+                one(FixApproach::CorrectSettings, self.call_change(CallChange::AllowAutomaticLogon))
+            }
             ChainFault::NtlmBarred(_)
             | ChainFault::DelegationUnsupported
+            | ChainFault::ReturnsToUsersForest { .. }
+            | ChainFault::PackageNeedsTgt { .. }
             | ChainFault::OutcomeUnknown(_)
             | ChainFault::OtherKdcRefusal(_) => Vec::new(),
         }
+    }
+
+    /// Proposes the remedies for the second cause, which can make the first one irrelevant.
+    fn remedies_for_next_cause(self) -> Vec<CandidateRemedy> {
+        let is_repairable = |cause: &&FailureCause| !matches!(cause.fault, ChainFault::TgtWithheld { .. });
+        let next = self.chain_outcome.failure_causes.iter().skip(1).find(is_repairable);
+        next.map_or_else(Vec::new, |cause| {
+            FailingHop { hop_index: cause.hop_index, ..self }.remedies_for_fault(&cause.fault)
+        })
     }
 
     fn known_decrypting_account(self) -> Option<String> {

@@ -10,6 +10,7 @@ use crate::call_chain::endpoint::ServiceEndpoint;
 use crate::call_chain::fault::NoKerberosReason;
 use crate::delegation::change::AccountChange;
 use crate::delegation::spn;
+use crate::delegation::trust::logon_name;
 use crate::model::call::{Authentication, Call, CallAccount, ProcessIdentity, short_host_name};
 use crate::model::service_type::{SpnHost, SpnSuffix, TicketDecryptionAccount};
 use crate::second_hop::names::full_name;
@@ -37,6 +38,12 @@ impl FailingHop<'_> {
                 vec![service_change(to, ServiceChange::AcceptNegotiate)]
             }
             NoKerberosReason::ServiceHasNoKey => vec![run_as_computer(to)],
+            NoKerberosReason::OwnerDoesNotTrust { user, server } => {
+                return vec![self.extend_trust(user, server)];
+            }
+            NoKerberosReason::SuffixNotRouted { user, server } => {
+                Vec::from_iter(self.route_suffix(user, server))
+            }
         };
         let is_about_spn = matches!(reason, NoKerberosReason::SpnNotRegistered);
         let a_record = self
@@ -82,14 +89,16 @@ impl FailingHop<'_> {
     }
 
     pub(super) fn remedies_for_wrong_key(self, owner: &str, key: &str) -> Vec<CandidateRemedy> {
-        let (to, spn) = (self.target(), self.requested_spn());
+        let to = self.target();
         let is_owner = |identity: &&ProcessIdentity| matches!(identity, ProcessIdentity::DomainAccount { name, .. } if name.eq_ignore_ascii_case(owner));
         match to.service.identity_per_node.iter().find(is_owner) {
             Some(_) if to.decrypts_in_kernel() => {
-                return vec![candidate_remedy(
-                    FixApproach::CorrectSettings,
-                    [service_change(to, ServiceChange::UseAppPoolCredentials)],
-                )];
+                // Without IIS, HTTP.sys has no such setting, and only the computer's key.
+                let setting = service_change(to, ServiceChange::UseAppPoolCredentials);
+                return vec![
+                    candidate_remedy(FixApproach::CorrectSettings, [setting]),
+                    candidate_remedy(FixApproach::MoveSpn, self.move_requested_spn(owner, key)),
+                ];
             }
             Some(identity) if to.service.identity_per_node.len() > 1 => {
                 return vec![candidate_remedy(
@@ -101,19 +110,7 @@ impl FailingHop<'_> {
         }
         let account = self.intended_spn_owner();
         let key = account.as_deref().unwrap_or(key);
-        let removals = short_and_full_spns(&spn, to)
-            .into_iter()
-            .filter(|spn| self.is_spn_registered_for(spn, owner))
-            .map(|spn| account_change(owner, AccountChange::RemoveSpn(spn)));
-        let mut moved: Vec<RouteChange> = removals.collect();
-        let is_covered_by_host =
-            spn::covering_host_spn(&spn).is_some_and(|host| self.is_spn_registered_for(&host, key));
-        if !is_covered_by_host {
-            let is_free =
-                |spn: &String| self.is_spn_registered_for(spn, owner) || !self.is_spn_registered(spn);
-            let spns = short_and_full_spns(&spn, to).into_iter().filter(is_free);
-            moved.extend(spns.map(|spn| account_change(key, AccountChange::AddSpn(spn))));
-        }
+        let moved = self.move_requested_spn(owner, key);
         let mut all = vec![candidate_remedy(FixApproach::MoveSpn, moved)];
         let is_http = matches!(to.type_info().spn_suffix, SpnSuffix::PortOnRequest(_));
         all.extend(match self.propose_dns_a_record() {
@@ -126,6 +123,27 @@ impl FailingHop<'_> {
             None => is_http.then(|| self.propose_host_alias()),
         });
         all
+    }
+
+    /// Returns the changes that move the SPN of the call from the account `owner` to the account `key`.
+    fn move_requested_spn(self, owner: &str, key: &str) -> Vec<RouteChange> {
+        let (to, spn) = (self.target(), self.requested_spn());
+        let removals = short_and_full_spns(&spn, to)
+            .into_iter()
+            .filter(|spn| self.is_spn_registered_for(spn, owner))
+            .map(|spn| account_change(owner, AccountChange::RemoveSpn(spn)));
+        let mut moved: Vec<RouteChange> = removals.collect();
+        let is_covered_by_host =
+            spn::covering_host_spn(&spn).is_some_and(|host| self.is_spn_registered_for(&host, key));
+        if !is_covered_by_host {
+            let is_free = |spn: &String| {
+                !self.is_spn_registered_for(spn, key)
+                    && (self.is_spn_registered_for(spn, owner) || !self.is_spn_registered(spn))
+            };
+            let spns = short_and_full_spns(&spn, to).into_iter().filter(is_free);
+            moved.extend(spns.map(|spn| account_change(key, AccountChange::AddSpn(spn))));
+        }
+        moved
     }
 
     /// Returns the changes that run every replica under the account with the listener's SPN, and move the
@@ -192,7 +210,7 @@ impl FailingHop<'_> {
         let spns = if is_free(&own) {
             short_and_full_spns(&own, from).into_iter().filter(is_free).collect()
         } else {
-            vec![format!("{}/{}", from.service.service_class, account.trim_end_matches('$'))]
+            vec![format!("{}/{}", from.service.service_class, logon_name(account).trim_end_matches('$'))]
         };
         spns.into_iter().map(|spn| account_change(account, AccountChange::AddSpn(spn))).collect()
     }

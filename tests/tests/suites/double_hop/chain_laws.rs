@@ -17,6 +17,7 @@ use callboard_validator::{check, redact};
 use serde_json::{Value, json};
 
 const RANDOM_CHAINS: u64 = 150;
+const RANDOM_CHAINS_ACROSS_DOMAINS: u64 = 60;
 
 struct Dice(std::vec::IntoIter<u8>);
 
@@ -92,8 +93,43 @@ fn random_estate(seed: u64) -> Value {
     estate(&case)
 }
 
+/// A random chain whose user and servers are spread over three domains, with random trusts.
+fn random_estate_across_domains(seed: u64) -> Value {
+    const DOMAINS: [&str; 3] = ["contoso", "west", "north"];
+    let dice = &mut Dice(drawn::bytes(seed + RANDOM_CHAINS, 100).into_iter());
+    let mut written = random_estate(seed).to_string();
+    for number in 1..=4 {
+        let domain = dice.pick(&DOMAINS);
+        let prefix = domain.to_uppercase();
+        written = written
+            .replace(&format!("C{number}.contoso."), &format!("C{number}.{domain}."))
+            .replace(&format!("\"C{number}\""), &format!("\"C{number}.{domain}.example\""))
+            .replace(&format!(r"CONTOSO\\svc{number}"), &format!(r"{prefix}\\svc{number}"));
+        for name in [format!("C{number}$"), format!("svc{number}")].iter().filter(|_| domain != "contoso") {
+            written = written.replace(&format!("\"{name}\""), &format!(r#""{prefix}\\{name}""#));
+        }
+    }
+    let mut estate: Value = serde_json::from_str(&written).unwrap();
+    estate["client"][0]["user"] = json!(dice.pick(&[r"CONTOSO\anna", r"WEST\anna"]));
+    let trust = |domain: &&str| {
+        let kind = dice.pick(&["within-forest", "forest", "forest", "external"]);
+        let mut trust = json!({ "trusted": format!("{domain}.example"), "kind": kind });
+        for key in ["one-way", "enable-tgt-delegation", "selective-authentication"] {
+            dice.sometimes(5, &mut trust, key, &[json!(true)]);
+        }
+        trust
+    };
+    estate["directory"]["trust"] = DOMAINS[1..].iter().map(trust).collect();
+    estate
+}
+
+pub(super) fn random_estates() -> impl Iterator<Item = Value> {
+    let across = (0..RANDOM_CHAINS_ACROSS_DOMAINS).map(random_estate_across_domains);
+    (0..RANDOM_CHAINS).map(random_estate).chain(across)
+}
+
 fn estates() -> impl Iterator<Item = Value> {
-    rule_cases().into_iter().map(|case| estate(&case)).chain((0..RANDOM_CHAINS).map(random_estate))
+    rule_cases().into_iter().map(|case| estate(&case)).chain(random_estates())
 }
 
 fn is_broken(chain: &Value) -> bool {
@@ -147,7 +183,7 @@ fn every_broken_chain_has_fixes_that_work_in_the_file_and_the_safe_ones_come_fir
 }
 
 /// Whether a change is there for a reason that the chain does not show: it ends unconstrained delegation, serves
-/// the browser service, or moves an SPN along with its service.
+/// the browser service, removes a dead entry, or moves an SPN along with its service.
 fn is_beyond_the_chain(change: &RouteChange, fix: &CallChainFix) -> bool {
     let RouteChange::Account(_, change) = change else { return false };
     let moves_service =
@@ -155,7 +191,7 @@ fn is_beyond_the_chain(change: &RouteChange, fix: &CallChainFix) -> bool {
     let is_for_browser = |spn: &str| {
         SERVICE_TYPES.iter().filter_map(|row| row.sql_browser_spn_class).any(|class| spn.starts_with(class))
     };
-    *change == AccountChange::DisableUnconstrainedDelegation
+    matches!(change, AccountChange::DisableUnconstrainedDelegation | AccountChange::RemoveDelegationTo(_))
         || change.spn().is_some_and(is_for_browser)
         || moves_service && matches!(change, AccountChange::AddSpn(_) | AccountChange::RemoveSpn(_))
 }
@@ -197,7 +233,9 @@ fn no_fix_has_a_step_that_can_be_dropped() {
         let files = Overlay([(ESTATE.to_owned(), text(&written).into_bytes())].into());
         let report = check::estate(&files, ESTATE);
         let estate = report.model_for_call_analysis().unwrap();
-        for answer in evaluate_chains(estate, ChainQuery::default()).unwrap() {
+        for answer in
+            evaluate_chains(estate, ChainQuery { skips_defaults: true, ..ChainQuery::default() }).unwrap()
+        {
             let placements = RolePlacement::all_for_roles(estate, &answer.route.roles(), 64).unwrap();
             for fix in answer.fixes.iter().flatten() {
                 tried += 1;

@@ -1,4 +1,4 @@
-//! The examples of `docs/double-hop.md` give the verdicts that they state, and together they use every key.
+//! The examples of `docs/double-hop.md` and `docs/trusts.md` give the verdicts that they state, and together they use every key.
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
@@ -9,7 +9,9 @@ use callboard_validator::document::keys::{TableKind, ValueType};
 use serde_json::Value;
 
 fn page() -> String {
-    std::fs::read_to_string(workspace().join("docs/double-hop.md")).unwrap()
+    ["docs/double-hop.md", "docs/trusts.md"]
+        .map(|page| std::fs::read_to_string(workspace().join(page)).unwrap())
+        .concat()
 }
 
 fn examples(page: &str) -> impl Iterator<Item = &str> {
@@ -35,6 +37,7 @@ fn each_key_has_a_row_and_an_example_and_each_kind_a_row() {
         TableKind::Call,
         TableKind::Directory,
         TableKind::Account,
+        TableKind::Trust,
     ];
     for key in tables
         .into_iter()

@@ -2,7 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use callboard_sim::delegation::rules::{CALL_CHAIN_RULES, DelegationRuleCoverage, by_id};
+use callboard_sim::delegation::rules::{CALL_CHAIN_RULES, DelegationRuleCoverage, TRUST_RULES, by_id};
 use callboard_tests::chains::{chains, estate, rule_cases};
 use serde_json::Value;
 
@@ -46,7 +46,11 @@ fn each_simulated_rule_has_a_case() {
     // The cases of C-21, C-14 and C-70 show these.
     const SHOWN_ELSEWHERE: [&str; 3] = ["C-20", "C-54", "C-73"];
     let cases = rule_cases();
-    for rule in CALL_CHAIN_RULES.iter().filter(|rule| rule.standing != DelegationRuleCoverage::Carried) {
+    for rule in CALL_CHAIN_RULES
+        .iter()
+        .chain(TRUST_RULES)
+        .filter(|rule| rule.standing != DelegationRuleCoverage::Carried)
+    {
         let id = rule.id.trim_start_matches("chains:");
         let has_case = cases.iter().any(|case| case["rule"].as_str().unwrap().starts_with(id));
         assert!(has_case || SHOWN_ELSEWHERE.contains(&id), "{id}");

@@ -39,6 +39,9 @@ pub struct ClientDocument {
     /// "if-trusted" (as Windows), "never" (Edge without a policy, some libraries) or "always" (MIT Kerberos
     /// with delegation on). Default "if-trusted".
     pub forwards_ticket: Field<String>,
+    /// The operating system of the computer, for the commands of a fix: "windows" or "linux". Default:
+    /// "windows", unless the other keys have values that only MIT Kerberos has.
+    pub system: Field<String>,
 }
 
 /// The Active Directory settings for delegation. Anything left out is assumed to be as after setup, and the
@@ -60,6 +63,31 @@ pub struct DirectoryDocument {
     pub ntlm: Field<String>,
     /// The Active Directory accounts of users, computers and services.
     pub account: Vec<Located<AccountDocument>>,
+    /// The trusts with other domains. Without any, all accounts are in one domain.
+    pub trust: Vec<Located<TrustDocument>>,
+    /// The service principal names (SPNs) of which every holder is among the accounts, as `setspn -Q` shows them.
+    pub searched_spns: Vec<Located<String>>,
+}
+
+/// A trust between two domains. The last three keys hold for the stated direction only.
+#[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
+#[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
+pub struct TrustDocument {
+    /// The DNS name of the users' domain. Required.
+    pub trusted: Field<String>,
+    /// The DNS name of the servers' domain. Default: `directory.domain`.
+    pub trusting: Field<String>,
+    /// The kind of trust: "within-forest", "forest" or "external". Required.
+    pub kind: Field<String>,
+    /// Whether there is no trust in the other direction. Default 0.
+    pub one_way: Field<Flag>,
+    /// EnableTGTDelegation: whether the users' ticket-granting tickets may be forwarded to the trusting forest.
+    /// Default 0.
+    pub enable_tgt_delegation: Field<Flag>,
+    /// Whether users need the right to authenticate on each server of the trusting side. Default 0.
+    pub selective_authentication: Field<Flag>,
+    /// Further DNS suffixes that the trusted forest routes to the trusting one. Default: none.
+    pub name_suffixes: Field<Vec<Located<String>>>,
 }
 
 /// An Active Directory account. The keys are named after its attributes.
@@ -67,7 +95,7 @@ pub struct DirectoryDocument {
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct AccountDocument {
     /// sAMAccountName: the logon name of the account. The names of computers, network names and managed
-    /// service accounts end in `$`.
+    /// service accounts end in `$`. An account of another domain is written as `WEST\name`.
     pub name: Field<String>,
     /// The kind of account: "user", "computer", "virtual-computer-object" (of a network name) or
     /// "managed-service-account". Default: derived from the name.
@@ -95,4 +123,9 @@ pub struct AccountDocument {
     /// Whether any service may read this user's tokenGroupsGlobalAndUniversal. If not, protocol transition
     /// needs membership in the Windows Authorization Access Group. Default: true.
     pub token_groups_readable: Field<Flag>,
+    /// The accounts and groups that are allowed to authenticate to this account over a trust with selective
+    /// authentication. Default: not known.
+    pub allowed_to_authenticate: Field<Vec<Located<String>>>,
+    /// The lists of this account that were not read, or only in part.
+    pub unknown: Vec<Located<String>>,
 }

@@ -18,16 +18,18 @@ use crate::words::keywords::{FAILBACK_TYPES, NETWORK_ROLES, QUORUM_TYPES, RESTAR
 use crate::words::resource_types::ResourceType::{self, *};
 
 /// Generates the enums `TableKind` and `Key`, and each key's metadata, from a list of the estate's TOML
-/// tables and their keys. The numbers of the variants are released, so new keys follow at the end.
+/// tables and their keys. The numbers of the variants are released, so new tables (`@`) and keys (`+`) follow
+/// at the end.
 macro_rules! keys {
     (
         $($table:ident [$($header:literal)|+] $(in $listing:path)? { $($key:ident $($name:literal)|+ => $row:expr,)* })*
+        $(@ $new_table:ident [$new_header:literal],)*
         $(+ $of:ident: $new:ident $new_name:literal => $new_row:expr,)*
     ) => {
         /// A kind of TOML table in an estate file, such as `[cluster]` or `[[node]]`.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
         #[allow(missing_docs, reason = "the variants are named after their headers")]
-        pub enum TableKind { $($table),* }
+        pub enum TableKind { $($table,)* $($new_table,)* }
 
         /// A key of an estate file. Keys of the same name in different tables are different variants.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -51,13 +53,14 @@ macro_rules! keys {
 
         impl TableKind {
             /// Every kind of TOML table in an estate file.
-            pub const ALL: &[TableKind] = &[$(TableKind::$table),*];
+            pub const ALL: &[TableKind] = &[$(TableKind::$table,)* $(TableKind::$new_table,)*];
 
             /// Finds a kind of estate table by the last part of its TOML header, such as `service` for
             /// `[[node.service]]`. An empty header means the top level of the file.
             pub(crate) fn from_header(header: &str) -> Option<TableKind> {
                 match header {
                     $($($header)|+ => Some(TableKind::$table),)*
+                    $($new_header => Some(TableKind::$new_table),)*
                     _ => None,
                 }
             }
@@ -564,6 +567,8 @@ keys! {
         IncludePortInSpn "include-port-in-spn" => changed_with_table(Flag).default_to_number(0),
     }
 
+    @ Trust ["trust"],
+
     + Node: ReadAt "read-at" => non_windows_key(PLAIN_TEXT_VALUE_TYPE),
     + Node: NodeWindowsServer "windows-server" => set_manually(Text(M::WindowsRelease)).read_from_export(L::Nodes)
         .with_default(DerivedFromOtherKeys("that of the estate")).not_settable(CANNOT_UPGRADE_HELP),
@@ -585,4 +590,17 @@ keys! {
         .not_settable("it sets only the initial votes; change `node-weight`"),
     + Replica: MissingDatabases "missing-databases" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).with_default(Empty),
     + Estate: OnlyAvailabilityGroups "only-availability-groups" => non_windows_key(Flag).default_to_number(0),
+    + Directory: Trusts "trust" => changed_with_table(Table(T::Trust)),
+    + Directory: SearchedSpns "searched-spns" => changed_with_table(UnorderedList(M::HostEndpoint)).with_default(Empty),
+    + Trust: Trusted "trusted" => changed_with_table(Text(M::Domain)),
+    + Trust: Trusting "trusting" => changed_with_table(Text(M::Domain)).with_default(DerivedFromOtherKeys("`directory.domain`")),
+    + Trust: TrustKind "kind" => changed_with_table(PLAIN_TEXT_VALUE_TYPE),
+    + Trust: OneWay "one-way" => changed_with_table(Flag).default_to_number(0),
+    + Trust: EnableTgtDelegation "enable-tgt-delegation" => changed_with_table(Flag).default_to_number(0),
+    + Trust: SelectiveAuthentication "selective-authentication" => changed_with_table(Flag).default_to_number(0),
+    + Trust: NameSuffixes "name-suffixes" => changed_with_table(UnorderedList(M::Domain)).with_default(Empty),
+    + Account: AllowedToAuthenticate "allowed-to-authenticate" => changed_with_table(UnorderedList(Account)),
+    + Client: ClientSystem "system" => changed_with_table(PLAIN_TEXT_VALUE_TYPE).with_default(DerivedFromOtherKeys("`windows`, unless its other keys are those of MIT Kerberos")),
+    + Call: AutomaticLogon "automatic-logon" => changed_with_table(Flag).default_to_number(1),
+    + Call: ExecuteAs "execute-as" => changed_with_table(Flag).default_to_number(0),
 }

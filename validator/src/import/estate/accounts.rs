@@ -9,7 +9,9 @@ use callboard_sim::second_hop::names::host_spns;
 
 use super::EstateBuilder;
 use super::section::EstateSection;
-use crate::import::inventory::{DUPLICATE_SPNS_PROPERTY, FactValue, InventoryObject};
+use crate::import::inventory::{
+    DECIDING_LISTS, DUPLICATE_SPNS_PROPERTY, FactValue, InventoryObject, MORE_ENTRIES,
+};
 use crate::import::read::directory::dns_domain;
 use crate::import::record::ObjectKind;
 use crate::words::accounts::{Account, normalize_account};
@@ -35,7 +37,10 @@ impl EstateBuilder<'_> {
     pub(super) fn add_accounts(&mut self) {
         let accounts = self.inventory.objects_of_kind(ObjectKind::Account);
         let is_complete = |account: &&InventoryObject| {
-            DELEGATION_KEYS.iter().chain(&[SPNS_KEY]).all(|key| account.has_fact(key))
+            DELEGATION_KEYS
+                .iter()
+                .chain(&[SPNS_KEY])
+                .all(|key| account.facts.get(*key).is_some_and(|fact| !fact.value.is_cut_list()))
         };
         if accounts.is_empty() || self.lacks_a_service_account() || !accounts.iter().all(is_complete) {
             self.toml_sections[0].mark_unknown_if_missing(&["directory"]);
@@ -48,6 +53,8 @@ impl EstateBuilder<'_> {
         let words = estate.split(|c: char| !c.is_alphanumeric() && !"-_.".contains(c));
         let names = words.flat_map(|word| [word, word.split('.').next().unwrap_or(word)]);
         self.add_directory_table(&names.flat_map(|name| [folded(name), folded(name) + "$"]).collect());
+        // For a chain of calls, a list that was read and is empty is a fact, and a missing one a default.
+        self.toml_sections.iter_mut().for_each(|section| section.stated_if_empty = &DECIDING_LISTS);
         let accounts = self.inventory.objects_of_kind(ObjectKind::Account);
         if !accounts.iter().any(|account| {
             account.has_fact("UserAccountControl") || DELEGATION_KEYS.iter().any(|key| account.has_fact(key))
@@ -77,6 +84,7 @@ impl EstateBuilder<'_> {
             }
             let mut section = EstateSection::from_object("[[directory.account]]", account);
             section.set_value("user-account-control", FactValue::List(account_control_flags(account)));
+            self.mark_cut_lists(&mut section, account);
             if account.has_fact(DUPLICATE_SPNS_PROPERTY) && !account.has_fact(SPNS_KEY) {
                 section.set_value(SPNS_KEY, FactValue::List(duplicate_and_host_spns(account)));
                 let name = account.name();
@@ -95,6 +103,24 @@ impl EstateBuilder<'_> {
                 ));
             }
             self.toml_sections.push(section);
+        }
+    }
+
+    /// Lists under `unknown` the lists of an account that the exports show only in part.
+    fn mark_cut_lists(&mut self, section: &mut EstateSection, account: &InventoryObject) {
+        for key in DECIDING_LISTS {
+            let Some(fact) = section.keys.get_mut(key).filter(|fact| fact.value.is_cut_list()) else {
+                continue;
+            };
+            let mut entries = account.list_fact(key).unwrap_or_default().to_vec();
+            entries.retain(|entry| entry != MORE_ENTRIES);
+            fact.value = if entries.is_empty() { FactValue::LeftOut } else { FactValue::List(entries) };
+            section.unknown_keys.insert(key.to_owned());
+            let text = format!(
+                "the export shows `{key}` of `{}` only in part, so it is listed under `unknown`. To get all of it, end the command with `| ConvertTo-Json`",
+                account.name()
+            );
+            self.notes.push_unreliable_data_finding(&fact.at, text);
         }
     }
 

@@ -29,6 +29,8 @@ pub(super) struct EstateSection {
     pub(super) source_file_and_line: String,
     pub(super) keys: BTreeMap<String, Fact>,
     pub(super) unknown_keys: BTreeSet<String>,
+    /// The further keys that are written even if their list is empty.
+    pub(super) stated_if_empty: &'static [&'static str],
 }
 
 impl EstateSection {
@@ -73,7 +75,9 @@ impl EstateSection {
     pub(super) fn to_toml_lines(&self) -> Vec<(&str, String)> {
         let is_omitted = |key: &str, value: &FactValue| match value {
             FactValue::List(items) => {
-                items.is_empty() && !["file", "dcom-access", "service-principal-name", "nodes"].contains(&key)
+                items.is_empty()
+                    && !self.stated_if_empty.contains(&key)
+                    && !["file", "dcom-access", "service-principal-name", "nodes"].contains(&key)
             }
             value => *value == FactValue::LeftOut,
         };

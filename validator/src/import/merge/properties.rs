@@ -277,8 +277,8 @@ impl FileMerger<'_> {
             None => {
                 facts.insert(key.to_owned(), Fact { value, at });
             }
-            Some(first) if first.value.eq_ignore_case(&value) => {}
-            Some(_) if is_superseded => {
+            Some(first) if first.value.eq_ignore_case(&value) || value.is_cut_list() => {}
+            Some(first) if is_superseded || first.value.is_cut_list() => {
                 facts.insert(key.to_owned(), Fact { value, at });
             }
             Some(first) => {

@@ -80,7 +80,8 @@ pub(super) fn read_list_object(lines: &[ConsoleLine<'_>], export: &mut ParsedExp
     }
     let mut record = ExportRecord { line: lines[0].number, ..ExportRecord::default() };
     found.into_iter().for_each(|(name, value, line)| {
-        record.push_property(name, PropertyValue::from_printed_text(&value), line);
+        let cut = super::directory::cut_list(name, &value);
+        record.push_property(name, cut.unwrap_or_else(|| PropertyValue::from_printed_text(&value)), line);
     });
     export.records.push(record);
     Some(taken)

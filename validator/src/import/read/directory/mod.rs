@@ -10,7 +10,11 @@ pub(super) use ldif::{is_ldif, read_ldif};
 pub(super) use setspn::read_setspn;
 pub(super) use sharphound::read_sharphound;
 
-use crate::import::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue};
+use crate::import::inventory::{DECIDING_LISTS, MORE_ENTRIES};
+use crate::import::keys;
+use crate::import::record::{
+    ExportRecord, ObjectKind, ParsedExport, PropertyValue, RecordProperty, normalize_property_name,
+};
 use crate::words::names::{same_name, strip_prefix_ignore_case};
 
 const ENCRYPTION_TYPES_COLUMN: &str = "msdssupportedencryptiontypes";
@@ -121,9 +125,35 @@ pub(super) fn normalize_accounts(export: &mut ParsedExport) {
     {
         infer_class_from_container(record);
         discard_dotnet_type_names(record);
+        mark_lost_lists(record);
         normalize_encryption_types(record);
     }
     setspn::group_duplicates_by_account(&mut export.records);
+}
+
+/// Whether a column holds a list of an account whose missing entries could decide a double hop.
+fn is_deciding_list(column: &str) -> bool {
+    matches!(keys::lookup_property(ObjectKind::Account, column), Some((key, _)) if DECIDING_LISTS.contains(&key))
+}
+
+/// Reads a list of an account that `Format-List` has cut off after `$FormatEnumerationLimit` entries. Those that it
+/// shows are whole.
+pub(super) fn cut_list(name: &str, text: &str) -> Option<PropertyValue> {
+    let inner = text.trim().strip_prefix('{')?.strip_suffix('}')?;
+    let shown = ["...", "\u{2026}"].iter().find_map(|dots| inner.strip_suffix(dots))?;
+    let mut entries = PropertyValue::Text(shown.to_owned()).to_list()?;
+    entries.push(MORE_ENTRIES.to_owned());
+    is_deciding_list(&normalize_property_name(name)).then_some(PropertyValue::List(entries))
+}
+
+/// Turns a list that the export has lost into one of which no entry is known.
+fn mark_lost_lists(record: &mut ExportRecord) {
+    let is_lost = |property: &&mut RecordProperty| {
+        property.value == PropertyValue::Unreadable && is_deciding_list(&property.normalized_name)
+    };
+    for property in record.properties.iter_mut().filter(is_lost) {
+        property.value = PropertyValue::List(vec![MORE_ENTRIES.to_owned()]);
+    }
 }
 
 fn infer_class_from_container(record: &mut ExportRecord) {

@@ -1,0 +1,48 @@
+//! The parts of Active Directory commands that name an account and its domain.
+
+use callboard_sim::call_chain::CallRoute;
+use callboard_sim::delegation::account::AccountKind;
+use callboard_sim::delegation::trust::logon_name;
+
+use crate::text::powershell::string_literal_for_console as literal;
+
+/// Returns the start of a cmdlet call for an account, such as `Set-ADComputer -Identity 'WEB1'`.
+pub(super) fn account_cmdlet(route: &CallRoute, verb: &str, account: &str) -> String {
+    let name = logon_name(account);
+    let (noun, identity) = match route.directory.account(account).map(|account| account.kind) {
+        Some(AccountKind::Computer | AccountKind::VirtualComputerObject) => {
+            ("Computer", name.trim_end_matches('$'))
+        }
+        Some(AccountKind::ManagedServiceAccount) => ("ServiceAccount", name),
+        None if name.ends_with('$') => ("Computer", name.trim_end_matches('$')),
+        Some(AccountKind::User) | None => ("User", name),
+    };
+    format!("{verb}-AD{noun} -Identity {}{}", literal(identity), server_option(route, account))
+}
+
+/// Returns `-Server` with the domain of an account, after a blank; nothing if the estate has only one domain.
+pub(super) fn server_option(route: &CallRoute, account: &str) -> String {
+    route
+        .trusts
+        .domain_of_account(account)
+        .map(|domain| format!(" -Server {}", literal(domain)))
+        .unwrap_or_default()
+}
+
+/// Returns an account as `setspn` and `dsacls` take it. Another domain is given by its DNS name, because its NetBIOS
+/// name is only a guess.
+pub(super) fn account_argument(route: &CallRoute, account: &str) -> String {
+    match route.trusts.domain_of_account(account).filter(|_| logon_name(account) != account) {
+        Some(domain) => format!(r"{domain}\{}", logon_name(account)),
+        None => route.qualified_account_name(account),
+    }
+}
+
+/// Returns the start of a `dsacls` command for the object of an account.
+pub(super) fn dsacls(route: &CallRoute, account: &str) -> String {
+    let name = format!("({}).DistinguishedName", account_cmdlet(route, "Get", account));
+    match route.trusts.domain_of_account(account) {
+        Some(domain) => format!("dsacls ({} + {name})", literal(&format!(r"\\{domain}\"))),
+        None => format!("dsacls {name}"),
+    }
+}

@@ -1,0 +1,146 @@
+//! Finds the defaults that decide the result of a chain: each fact that the estate leaves out is given its other
+//! values in turn, and the chain is simulated again.
+
+mod accounts;
+mod programs;
+mod unread;
+
+use std::cmp::Reverse;
+use std::mem::discriminant;
+
+pub(super) use unread::doubt_unread_lists;
+
+use super::fault::FailureCause;
+use super::follow::follow_calls;
+use super::outcome::{CallChainOutcome, ChainVerdict};
+use super::route::CallRoute;
+use crate::delegation::mode::KdcMode;
+use crate::model::fact::{ChainFact, FactOwner};
+use crate::second_hop::placement::RolePlacement;
+
+/// A fact that the estate leaves out, and of which another value would change the result of a chain.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct DecidingDefault {
+    /// The object that the fact is about.
+    pub owner: FactOwner,
+    /// The fact.
+    pub fact: ChainFact,
+    /// The verdict with the likeliest such value.
+    pub otherwise: ChainVerdict,
+    /// Whether some value changes the verdict. If not, it removes a cause, or changes a protocol of a chain that
+    /// works.
+    pub changes_verdict: bool,
+    /// Whether the fact is a list that was read in part.
+    pub is_partly_read: bool,
+}
+
+/// How often a value is found in practice, as callboard estimates it from public reports.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Odds {
+    Remote,
+    Rare,
+    Occasional,
+    Common,
+    Usual,
+}
+
+/// The importance of another value: whether it bears on what people see, then its odds.
+type Rank = (bool, Odds);
+
+struct Trials<'a> {
+    route: &'a CallRoute,
+    placement: &'a RolePlacement,
+    mode: KdcMode,
+    outcome: CallChainOutcome,
+    found: Vec<(Rank, DecidingDefault)>,
+}
+
+/// Lists the deciding defaults of a chain, likeliest first. If it fails, those that would explain the failure away
+/// come before those that would only add another.
+pub(super) fn find_deciding_defaults(
+    route: &CallRoute,
+    placement: &RolePlacement,
+    mode: KdcMode,
+) -> Vec<DecidingDefault> {
+    let outcome = follow_calls(route, placement, mode);
+    let last_hop = outcome.stopped_at_hop.unwrap_or(route.legs.len() - 1);
+    let mut trials = Trials { route, placement, mode, outcome, found: Vec::new() };
+    for hop in 0..=last_hop {
+        trials.try_call(hop);
+        trials.try_accounts_of_service(hop);
+        trials.try_service(hop);
+    }
+    trials.try_client();
+    trials.try_users();
+    trials.try_trusts();
+    trials.try_domain_policy();
+    trials.found.sort_by_key(|(rank, _)| Reverse(*rank));
+    trials.found.into_iter().map(|(_, default)| default).collect()
+}
+
+impl Trials<'_> {
+    /// Simulates the chain with another value of a fact, unless the estate states it.
+    fn try_value(
+        &mut self,
+        owner: &FactOwner,
+        fact: ChainFact,
+        odds: Odds,
+        set: impl FnOnce(&mut CallRoute),
+    ) {
+        let known = self.found.iter().position(|(_, known)| known.fact == fact && known.owner == *owner);
+        let is_settled = |at: usize| self.found[at].0 >= (true, odds) && self.found[at].1.changes_verdict;
+        if known.is_some_and(is_settled) || self.route.states(owner, fact) {
+            return;
+        }
+        let mut route = self.route.clone();
+        set(&mut route);
+        let other = follow_calls(&route, self.placement, self.mode);
+        let (changes_verdict, bears) = (other.verdict != self.outcome.verdict, self.bears_on_result(&other));
+        if !changes_verdict && !bears {
+            return;
+        }
+        let is_partly_read = self.route.context.unread_facts.contains(owner, fact);
+        let default = DecidingDefault {
+            owner: owner.clone(),
+            fact,
+            otherwise: other.verdict,
+            changes_verdict,
+            is_partly_read,
+        };
+        let Some(at) = known else { return self.found.push(((bears, odds), default)) };
+        let (rank, known) = &mut self.found[at];
+        if changes_verdict && !known.changes_verdict || changes_verdict && (bears, odds) > *rank {
+            *known = default;
+        }
+        *rank = (bears, odds).max(*rank);
+    }
+
+    /// Whether another outcome lacks a cause of the failure without failing earlier or, if the chain works,
+    /// differs from it at all.
+    fn bears_on_result(&self, other: &CallChainOutcome) -> bool {
+        let Some(stop) = self.outcome.stopped_at_hop else {
+            return !other.same_verdict_and_protocols(&self.outcome);
+        };
+        let remains = |cause: &FailureCause| {
+            let is_like = |one: &FailureCause| discriminant(&one.fault) == discriminant(&cause.fault);
+            other.failure_causes.iter().any(is_like)
+        };
+        let is_new = |one: &FailureCause| {
+            !self
+                .outcome
+                .failure_causes
+                .iter()
+                .any(|cause| discriminant(&one.fault) == discriminant(&cause.fault))
+        };
+        match other.stopped_at_hop {
+            Some(hop) if hop < stop => false,
+            // At the same call, a new cause can hide the old ones without removing them.
+            Some(hop) if hop == stop && other.verdict.is_broken() => {
+                !self.outcome.failure_causes.iter().all(remains)
+                    && (other.verdict < self.outcome.verdict || !other.failure_causes.iter().any(is_new))
+            }
+            Some(hop) if hop == stop => other.failure_causes != self.outcome.failure_causes,
+            _ => true,
+        }
+    }
+}
