@@ -17,7 +17,7 @@ mod sql;
 
 use std::path::Path;
 
-use callboard_sim::live::{LoggedEvent, Simulation};
+use callboard_sim::live::{LoggedEvent, Simulation, Workload};
 use callboard_sim::model::time::Millis;
 use callboard_validator::change::{LiveCluster, Refusal};
 use serde_json::{Map, Value as Json, json};
@@ -119,7 +119,8 @@ impl CmdletServer {
         self.cluster
             .simulate(|simulation| simulation.wait(request.millis_field("elapsed").unwrap_or(Millis::ZERO)));
         self.sql.reconcile(&mut self.cluster);
-        let only_reads = matches!(request.str_field("do"), "sync" | "sleep" | "events" | "accounts");
+        let only_reads =
+            matches!(request.str_field("do"), "sync" | "sleep" | "events" | "accounts" | "downtime");
         let done = match request.str_field("do") {
             _ if only_reads => Ok(Json::Null),
             "sql" => sql::execute(&mut self.cluster, &mut self.sql, request, &Batch::read(request)),
@@ -136,8 +137,20 @@ impl CmdletServer {
         done.map(|result| match request.str_field("do") {
             "events" => machines::node_events(&self.event_log, request.str_field("on")),
             "accounts" => directory::accounts_to_json(self.cluster.estate()),
+            "downtime" => self.downtime_to_json(),
             _ => result,
         })
+    }
+
+    /// Returns the milliseconds for which each resource that clients use has not worked since the start.
+    fn downtime_to_json(&self) -> Json {
+        let simulation = self.cluster.simulation();
+        let times = simulation.availability().downtimes(simulation.world().now);
+        let of_resources = times.filter_map(|(workload, time)| match workload {
+            Workload::Resource(name) if time > Millis::ZERO => Some((name.clone(), json!(time.0))),
+            _ => None,
+        });
+        of_resources.collect()
     }
 
     /// Returns the objects that changed since the last response. A removed object maps to null.
