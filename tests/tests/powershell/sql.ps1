@@ -11,26 +11,26 @@ $builder['Data Source'] = 'N2'; $builder['Initial Catalog'] = 'master'; $builder
 $connection = New-Object System.Data.SqlClient.SqlConnection $builder.ConnectionString
 Assert-Same $connection.GetType().Namespace 'Microsoft.FailoverClusters.PowerShell'
 $connection.Open()
-$command = $connection.CreateCommand()
-$command.CommandText = 'SELECT name, db_failover, group_id, health_check_timeout, NULL AS nothing FROM sys.availability_groups WHERE name = @g; SELECT 7'
-$null = $command.Parameters.AddWithValue('@g', 'orders ag')
-Assert-Same $command.ExecuteScalar() 'Orders AG'
+$sql = $connection.CreateCommand()
+$sql.CommandText = 'SELECT name, db_failover, group_id, health_check_timeout, NULL AS nothing FROM sys.availability_groups WHERE name = @g; SELECT 7'
+$null = $sql.Parameters.AddWithValue('@g', 'orders ag')
+Assert-Same $sql.ExecuteScalar() 'Orders AG'
 
-$reader = $command.ExecuteReader()
+$reader = $sql.ExecuteReader()
 Assert-Same ($reader.Read(), $reader.GetName(1), $reader['name']) 'True db_failover Orders AG'
 Assert-Same (0..4 | ForEach-Object { $reader.GetValue($_).GetType().Name }) 'String Boolean Guid Int32 DBNull'
 Assert-Same ($reader.Read(), $reader.NextResult(), $reader.Read(), $reader[0]) 'False True True 7'
 
 $table = New-Object System.Data.DataTable
-$table.Load($command.ExecuteReader())
+$table.Load($sql.ExecuteReader())
 $set = New-Object System.Data.DataSet
-$null = (New-Object System.Data.SqlClient.SqlDataAdapter $command).Fill($set)
+$null = (New-Object System.Data.SqlClient.SqlDataAdapter $sql).Fill($set)
 Assert-Same ($table.Rows[0].name, $set.Tables.Count, $set.Tables[1].Rows[0][0]) 'Orders AG 2 7'
 
-$command.CommandText = 'ALTER AVAILABILITY GROUP [Orders AG] SET (DB_FAILOVER = ON)'
-Assert-Same (Get-Number { $command.ExecuteNonQuery() }) 35251
-$command.CommandText = "SELECT 1;`nGO"
-Assert-Refused { $command.ExecuteNonQuery() } 'does not simulate GO'
+$sql.CommandText = 'ALTER AVAILABILITY GROUP [Orders AG] SET (DB_FAILOVER = ON)'
+Assert-Same (Get-Number { $sql.ExecuteNonQuery() }) 35251
+$sql.CommandText = "SELECT 1;`nGO"
+Assert-Refused { $sql.ExecuteNonQuery() } 'does not simulate GO'
 Assert-Same (Get-Number { (New-Object Data.SqlClient.SqlConnection 'Server=N9').Open() }) 53
 
 Assert-Same (Invoke-Sqlcmd 'SELECT @@SERVERNAME, DB_NAME() AS db' -ServerInstance ORDLSN -Database Orders).ItemArray 'N1 Orders'

@@ -256,6 +256,9 @@ impl Session<'_> {
         if !local.view.has_listener_address(local.id) {
             return refuse(19456, format!("the listener of {group} has no address in the subnet of {name}"));
         }
+        if !self.viewer().endpoint().is_started {
+            return refuse(41158, format!("the endpoint of {name} is not started"));
+        }
         if !local.view.has_active_primary() || !local.view.reaches_primary(local.id) {
             return refuse(41158, format!("{name} cannot connect to the primary of {group}"));
         }
@@ -269,10 +272,14 @@ impl Session<'_> {
         let local = self.local(group)?;
         local.view.check_manual_failover(local.id, is_forced).map_err(failover_error)?;
         let (availability_group, to) = (local.view.group.resource, Some(local.view.replica_node(local.id)));
+        let (target, moves) = (local.id, !local.is_primary());
         let action = Action::Failover { availability_group, to, allow_data_loss: is_forced };
         self.cluster.start_action(&action).map_err(numbered(41018))?;
         if is_forced {
             self.cluster.simulate(|simulation| simulation.settle(SETTLE_TIMEOUT));
+            if moves && self.local(group)?.view.primary() == target {
+                self.state.group_mut(group).note_forced_failover();
+            }
         }
         Ok(())
     }

@@ -15,18 +15,19 @@ const SYSTEM: &str = r"NT AUTHORITY\SYSTEM";
 const DEFAULT_ENDPOINT_PORT: u16 = 5022;
 
 impl Viewer<'_> {
-    /// Returns the endpoint for database mirroring. An instance with a replica has one.
-    pub(super) fn endpoint(self) -> Option<Endpoint> {
-        let implied = self.locals().next().map(|local| {
-            let port =
-                local.stated(Key::EndpointUrl).as_str().and_then(|url| url.rsplit(':').next()?.parse().ok());
-            Endpoint {
-                name: "Hadr_endpoint".to_owned(),
-                port: port.unwrap_or(DEFAULT_ENDPOINT_PORT),
-                is_started: true,
-            }
-        });
-        self.state.instance(self.instance).and_then(|state| state.endpoint.clone()).or(implied)
+    /// Returns the endpoint for database mirroring. An estate lists none, so each instance is taken to have one.
+    pub(super) fn endpoint(self) -> Endpoint {
+        let url = self.locals().find_map(|local| local.stated(Key::EndpointUrl).as_str());
+        let port = url.and_then(|url| url.rsplit(':').next()?.parse().ok()).unwrap_or(DEFAULT_ENDPOINT_PORT);
+        self.made_endpoint().unwrap_or_else(|| Endpoint {
+            name: "Hadr_endpoint".to_owned(),
+            port,
+            is_started: true,
+        })
+    }
+
+    fn made_endpoint(self) -> Option<Endpoint> {
+        self.state.instance(self.instance)?.endpoint.clone()
     }
 
     /// Returns the logins, beginning with that of the cluster.
@@ -48,7 +49,8 @@ impl Viewer<'_> {
 
 impl Session<'_> {
     pub(super) fn create_endpoint(&mut self, name: &str, port: Option<u16>, is_started: bool) -> Answer {
-        if let Some(other) = self.viewer().endpoint() {
+        if self.viewer().made_endpoint().is_some() || self.viewer().locals().next().is_some() {
+            let other = self.viewer().endpoint();
             return refuse(7862, format!("{} already has the endpoint {}", self.instance.name, other.name));
         }
         let port = port.ok_or_else(|| ServerError::new(102, "an endpoint needs a LISTENER_PORT"))?;
@@ -59,7 +61,7 @@ impl Session<'_> {
 
     fn endpoint(&self, name: &str) -> Answer<Endpoint> {
         let missing = || ServerError::new(15151, format!("{} has no endpoint {name}", self.instance.name));
-        self.viewer().endpoint().filter(|endpoint| same_name(&endpoint.name, name)).ok_or_else(missing)
+        Some(self.viewer().endpoint()).filter(|endpoint| same_name(&endpoint.name, name)).ok_or_else(missing)
     }
 
     pub(super) fn alter_endpoint(&mut self, name: &str, is_started: bool) -> Answer {

@@ -207,6 +207,14 @@ pub(super) fn set_key(key: Key, to: Json) -> ReplicaOperation {
     ReplicaOperation::SetEstateKey { key, from: Json::Null, to }
 }
 
+impl GroupState {
+    /// Notes that a forced failover has suspended every copy on the secondaries (`ag:AG-51`).
+    pub(super) fn note_forced_failover(&mut self) {
+        self.suspended.clear();
+        self.replicas.values_mut().for_each(|replica| replica.was_suspended = false);
+    }
+}
+
 impl ReplicaState {
     pub(super) fn set_copy(&mut self, database: &str, copy: CopyState) {
         match copy {
@@ -218,7 +226,13 @@ impl ReplicaState {
 
 impl SqlState {
     pub(in crate::server) fn new(cluster: &mut LiveCluster) -> SqlState {
-        let mut state = SqlState::default();
+        let (mut state, estate) = (SqlState::default(), cluster.estate());
+        for replica in estate.replicas.iter().filter(|replica| !replica.missing_databases.is_empty()) {
+            let known =
+                state.replica_mut(&estate.resources[replica.availability_group].name, &replica.server_name);
+            replica.missing_databases.iter().for_each(|name| known.set_copy(name, CopyState::Missing));
+            known.was_suspended = true;
+        }
         state.reconcile(cluster);
         state
     }
@@ -286,6 +300,7 @@ impl SqlState {
             self.instance_mut(&Instance::named(cluster.estate(), server));
             self.replica_mut(group, server);
             self.advance_copies(cluster, group, server);
+            self.state_missing_databases(cluster, group, server);
             self.tell_engine(cluster, group, server);
             // Seeding that takes no time has ended by now.
             self.advance_copies(cluster, group, server);
@@ -333,6 +348,21 @@ impl SqlState {
         let state = self.replica_mut(group, server);
         state.copies = copies;
         state.seeded.extend(begun);
+    }
+
+    /// Keeps the key `missing-databases` true, for an export.
+    fn state_missing_databases(&self, cluster: &mut LiveCluster, group: &str, server: &str) {
+        let Some(member) = self.member(cluster, group, server) else { return };
+        let is_missing = |name: &&str| matches!(member.copy(name), CopyState::Missing | CopyState::Left);
+        let missing: Vec<&str> = member.databases().into_iter().filter(is_missing).collect();
+        let stated = &member.view.estate.replicas[member.id].missing_databases;
+        if missing.iter().map(|name| folded(name)).collect::<BTreeSet<_>>()
+            != stated.iter().map(|name| folded(name)).collect()
+        {
+            let operation = set_key(Key::MissingDatabases, json!((!missing.is_empty()).then_some(missing)));
+            // While the cluster is down nothing can be written. It is tried again after the next request.
+            let _ = change_replica(cluster, group, server, operation);
+        }
     }
 
     fn tell_engine(&mut self, cluster: &mut LiveCluster, group: &str, server: &str) {

@@ -224,6 +224,17 @@ fn a_database_reaches_a_secondary_by_seeding_or_by_a_restore() {
 }
 
 #[test]
+fn a_missing_database_is_read_from_an_estate_and_written_to_an_export() {
+    let first = dialog(THREE, "", "N2> ALTER DATABASE Billing SET HADR OFF");
+    talk(
+        &Change::between(&exported(&first).to_string(), ""),
+        &Value::Null,
+        "N1> UNHEALTHY? => N2,Billing,CONNECTED,false,null
+        N2> ALTER AG FAILOVER => error 41142",
+    );
+}
+
+#[test]
 fn a_group_is_dropped_and_made_anew_and_a_replica_counts_once_it_has_joined() {
     dialog(
         THREE,

@@ -9,7 +9,7 @@ const FIRST_LOGIN_ID: i64 = 259;
 const FIRST_ENDPOINT_ID: i64 = 65_536;
 
 pub(super) fn endpoints(viewer: Viewer<'_>) -> Table {
-    table!(viewer.endpoint(), |it| {
+    table!([viewer.endpoint()], |it| {
         name: it.name,
         endpoint_id: FIRST_ENDPOINT_ID,
         protocol_desc: "TCP",
