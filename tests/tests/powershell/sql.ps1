@@ -30,7 +30,7 @@ Assert-Same ($table.Rows[0].name, $set.Tables.Count, $set.Tables[1].Rows[0][0]) 
 $sql.CommandText = 'ALTER AVAILABILITY GROUP [Orders AG] SET (DB_FAILOVER = ON)'
 Assert-Same (Get-Number { $sql.ExecuteNonQuery() }) 35251
 $sql.CommandText = "SELECT 1;`nGO"
-Assert-Refused { $sql.ExecuteNonQuery() } 'does not simulate GO'
+Assert-Refused { $sql.ExecuteNonQuery() } 'does not support GO'
 Assert-Same (Get-Number { (New-Object Data.SqlClient.SqlConnection 'Server=N9').Open() }) 53
 
 Assert-Same (Invoke-Sqlcmd 'SELECT @@SERVERNAME, DB_NAME() AS db' -ServerInstance ORDLSN -Database Orders).ItemArray 'N1 Orders'
@@ -38,7 +38,7 @@ Assert-Same (Invoke-Command N3 { (Invoke-Sqlcmd 'SELECT @@SERVERNAME').Column1 }
 Assert-Same (Invoke-Sqlcmd 'SELECT 1; SELECT 2' -OutputAs DataTables).Count 2
 Assert-Same (Invoke-Sqlcmd 'SELECT $(n) + 1 AS n' -Variable 'n = 2').n 3
 Assert-Refused { Invoke-Sqlcmd 'SELECT $(n)' } 'variable n is not defined'
-Assert-Refused { Invoke-Sqlcmd 'DBCC CHECKDB' } 'does not simulate DBCC CHECKDB'
+Assert-Refused { Invoke-Sqlcmd 'DBCC CHECKDB' } 'does not support DBCC CHECKDB'
 Assert-Same (Find-Command 'sql.state').Count 1
 
 # A runbook that does not wait for its replica fails, and one that waits succeeds.

@@ -9,7 +9,7 @@ use super::functions::{aggregate, arithmetic, matches_pattern};
 use super::query::{Catalog, Expr, Operator, Query, Rows, Select, ServerError, Source, Usage};
 use super::value::{SortValue, Value};
 
-/// The most work of one query. The health of 9 replicas with 1,000 databases takes a fifth of it.
+/// The most work of one query. A query for the health of 1,000 databases stays below it.
 const MAX_STEPS: usize = 5_000_000;
 
 type Evaluated<T> = Result<T, ServerError>;

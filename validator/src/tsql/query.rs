@@ -36,7 +36,7 @@ impl ServerError {
 
     /// Creates the error for something that callboard does not simulate.
     pub fn not_simulated(what: &str) -> ServerError {
-        ServerError::new(Self::NOT_SIMULATED, format!("callboard does not simulate {what}"))
+        ServerError::new(Self::NOT_SIMULATED, format!("the simulation does not support {what}"))
     }
 }
 

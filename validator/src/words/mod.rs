@@ -7,5 +7,5 @@ pub mod names;
 pub mod registry;
 pub mod releases;
 pub mod resource_types;
-pub(crate) mod subnets;
+pub mod subnets;
 pub mod times;

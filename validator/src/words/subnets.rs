@@ -5,9 +5,11 @@ use std::net::Ipv4Addr;
 
 /// An IPv4 subnet.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct Subnet {
-    pub(crate) network_address: Ipv4Addr,
-    pub(crate) prefix_length: u32,
+pub struct Subnet {
+    /// The first address.
+    pub network_address: Ipv4Addr,
+    /// The number of bits that its addresses share.
+    pub prefix_length: u32,
 }
 
 impl Subnet {
@@ -18,7 +20,7 @@ impl Subnet {
     }
 
     /// Parses a subnet from an address and its mask, or from a form such as `192.0.2.0/24`.
-    pub(crate) fn parse(address: &str, mask: Option<&str>) -> Option<Subnet> {
+    pub fn parse(address: &str, mask: Option<&str>) -> Option<Subnet> {
         let (address, length) =
             address.split_once('/').map_or((address, None), |(address, length)| (address, Some(length)));
         Some(Subnet::containing(address.trim().parse().ok()?, parse_prefix_length(mask.or(length)?)?))
@@ -30,11 +32,13 @@ impl Subnet {
         )
     }
 
-    pub(crate) fn mask(self) -> Ipv4Addr {
+    /// Returns the subnet mask.
+    pub fn mask(self) -> Ipv4Addr {
         !(self.broadcast_address() & !self.network_address)
     }
 
-    pub(crate) fn contains(self, address: Ipv4Addr) -> bool {
+    /// Whether an address lies in the subnet.
+    pub fn contains(self, address: Ipv4Addr) -> bool {
         (self.network_address..=self.broadcast_address()).contains(&address)
     }
 

@@ -36,6 +36,10 @@ impl Viewer<'_> {
     pub(super) fn function(self, name: &str, arguments: &[Value]) -> Answer<Value> {
         let databases = || self.databases().into_iter().zip(1_i64..);
         let id_of = |name: &str| databases().find(|(one, _)| same_name(&one.name, name)).map(|(_, id)| id);
+        let replica_of = |name: &Value| {
+            let name = name.as_text()?;
+            databases().find(|(one, _)| same_name(&one.name, name))?.0.replica
+        };
         Ok(match (name, arguments) {
             ("@@SERVERNAME", []) => self.server_name().into(),
             ("@@SERVICENAME", []) => self.instance.instance_name().unwrap_or(DEFAULT_INSTANCE).into(),
@@ -50,11 +54,11 @@ impl Viewer<'_> {
             ("DB_ID", []) => id_of(self.database).into(),
             ("DB_NAME", [id]) => databases().find(|it| Value::from(it.1) == *id).map(|it| it.0.name).into(),
             ("DB_ID", [name]) => name.as_text().and_then(id_of).into(),
-            ("SYS.FN_HADR_IS_PRIMARY_REPLICA", [name]) => {
-                let database =
-                    databases().find(|it| name.as_text().is_some_and(|name| same_name(&it.0.name, name)));
-                let local = database.and_then(|it| it.0.replica);
-                local.map(|local| local.view.replica_role(local.id) == Some(ReplicaRole::Primary)).into()
+            ("SYS.FN_HADR_IS_PRIMARY_REPLICA", [name]) => replica_of(name)
+                .map(|local| local.view.replica_role(local.id) == Some(ReplicaRole::Primary))
+                .into(),
+            ("SYS.FN_HADR_BACKUP_IS_PREFERRED_REPLICA", [name]) => {
+                replica_of(name).is_none_or(|local| local.is_preferred_for_backups(self)).into()
             }
             ("SERVERPROPERTY", [Value::Null]) => Value::Null,
             ("SERVERPROPERTY", [property]) => self.property(&property.to_string())?,

@@ -1,7 +1,7 @@
 //! `CREATE`, `ALTER` and `DROP AVAILABILITY GROUP`.
 
 use callboard_sim::live::SETTLE_TIMEOUT;
-use callboard_sim::model::availability_group::ModeChange;
+use callboard_sim::model::availability_group::{FailoverMode, ModeChange};
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::version::SqlVersion;
 use callboard_sim::world::reason::Reason;
@@ -154,6 +154,9 @@ impl Session<'_> {
         let local = self.local(group)?;
         let (group, is_primary) = (local.group().to_owned(), local.is_primary());
         self.require_quorum()?;
+        if !local.view.has_active_primary() {
+            return Err(ServerError::not_simulated("dropping a group that is not online"));
+        }
         self.release_copies(&group, |member, _| Some(!(is_primary && member.is_primary())));
         let spec = self.cluster.group_spec(&group).expect("the group has this instance's replica");
         self.change_group(&group, &GroupOperation::Drop(spec), 41172)
@@ -219,7 +222,10 @@ impl Session<'_> {
     fn modify_replica(&mut self, group: &str, replica: &ReplicaDefinition) -> Answer {
         let server = &replica.server;
         self.cluster.find_replica(group, server).map_err(numbered(15151))?;
-        let options = self.sort_options(&replica.options)?;
+        let mut options = self.sort_options(&replica.options)?;
+        // The options change one by one, and automatic failover needs synchronous commit throughout.
+        let is_automatic = replica.failover_mode() == Some(FailoverMode::Automatic);
+        options.keys.sort_by_key(|(key, _)| (*key == Key::FailoverMode) == is_automatic);
         self.state.replica_mut(group, server).options.extend(options.others);
         for (key, to) in options.keys {
             let mode = match key {

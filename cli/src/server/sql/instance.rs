@@ -194,7 +194,10 @@ fn find(cluster: &LiveCluster, state: &SqlState, address: &str, from: &str) -> A
         [] if !cluster.description().has(Kind::Node, host) => {
             refuse(53, format!("the simulated cluster has no server {host}"))
         }
-        _ => refuse(named.not_found(), format!("the estate has no instance {}", named.name)),
+        _ => refuse(
+            named.not_found(),
+            format!("the estate has no replica or service for the instance {}", named.name),
+        ),
     }
 }
 

@@ -2,11 +2,12 @@
 
 use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::version::SqlVersion;
-use callboard_validator::change::{AddressSpec, GroupOperation, Key, ListenerSpec};
+use callboard_validator::change::{AddressSpec, GroupOperation, Key, Kind, ListenerSpec};
 use callboard_validator::tsql::{GroupAction, ListenerAddress, ListenerDefinition, ServerError};
 use callboard_validator::words::names::same_name;
 
 use super::instance::DEFAULT_PORT;
+use super::subnets::may_host;
 use super::{Answer, Session, refuse};
 
 /// The error for a name or an address that the cluster does not take.
@@ -35,6 +36,12 @@ impl Session<'_> {
             return Err(ServerError::not_simulated("listeners with IPv6"));
         }
         self.require_unused(Key::Address, &address.address, NOT_CREATED)?;
+        // The nodes of a spare estate may bring further subnets.
+        let knows_all = self.cluster.addable_objects().names(Kind::Node).is_empty();
+        let mut nodes = self.cluster.estate().cluster.nodes.ids();
+        if knows_all && !nodes.any(|node| may_host(self.cluster, node, &address.address)) {
+            return refuse(19457, format!("no network of the cluster has the address {}", address.address));
+        }
         Ok(AddressSpec { address: address.address.clone(), mask: address.mask.clone(), network: None })
     }
 
@@ -55,6 +62,12 @@ impl Session<'_> {
                 .map(|address| self.new_address(address))
                 .collect::<Answer<_>>()?,
         };
+        let primary = self.instance.node(self.cluster);
+        if primary
+            .is_some_and(|node| !spec.addresses.iter().any(|one| may_host(self.cluster, node, &one.address)))
+        {
+            return refuse(19456, format!("{} has no address in the subnet of the primary", spec.name));
+        }
         self.change_group(group, &GroupOperation::AddListener(spec), NOT_CREATED)?;
         self.cluster.simulate(|simulation| simulation.settle(SETTLE_TIMEOUT));
         Ok(())

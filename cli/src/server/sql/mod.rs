@@ -13,6 +13,7 @@ mod options;
 mod security;
 mod settings;
 mod state;
+mod subnets;
 mod views;
 
 use callboard_validator::change::{LiveCluster, Refusal};

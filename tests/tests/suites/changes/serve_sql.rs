@@ -135,6 +135,7 @@ fn a_statement_in_the_wrong_place_gets_the_number_of_sql_server() {
         N1> ALTER AG SET (REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT = 1) => error 102
         N1> SELECT required_synchronized_secondaries_to_commit FROM sys.availability_groups => error 207
         N1> ALTER AG MODIFY LISTENER 'ORDLSN' (REMOVE IP ('198.51.100.50')) => error 102
+        N1> ALTER AG MODIFY LISTENER 'ORDLSN' (ADD IP ('203.0.113.5', '255.255.255.0')) => error 19457
         N1> ALTER AG SET (DB_FAILOVER = ON); EXEC sp_who => error 50000
         N1> SELECT db_failover FROM sys.availability_groups; SELECT MIN(backup_priority) FROM sys.availability_replicas => false|50
         N1\OTHER> SELECT 1 => error -1
@@ -143,6 +144,21 @@ fn a_statement_in_the_wrong_place_gets_the_number_of_sql_server() {
         N2> SELECT 1 => error 2
         power-off N3
         N3> SELECT 1 => error 53",
+    );
+}
+
+#[test]
+fn options_show_in_the_views_and_choose_the_replica_for_backups() {
+    dialog(
+        THREE,
+        "",
+        "N2> SELECT sys.fn_hadr_is_primary_replica('Orders'), sys.fn_hadr_backup_is_preferred_replica('Orders') => false,true
+        N1> ALTER AG MODIFY REPLICA ON 'N3' WITH (BACKUP_PRIORITY = 60, SECONDARY_ROLE (ALLOW_CONNECTIONS = ALL))
+        N3> USE Orders; SELECT sys.fn_hadr_backup_is_preferred_replica(DB_NAME()) => true
+        N1> ALTER AG SET (AUTOMATED_BACKUP_PREFERENCE = PRIMARY); SELECT sys.fn_hadr_backup_is_preferred_replica('Orders') => true
+        N1> ALTER AG MODIFY REPLICA ON 'N2' WITH (AVAILABILITY_MODE = ASYNCHRONOUS_COMMIT, FAILOVER_MODE = MANUAL)
+        N1> ALTER AG MODIFY REPLICA ON 'N3' WITH (FAILOVER_MODE = AUTOMATIC, AVAILABILITY_MODE = SYNCHRONOUS_COMMIT)
+        N2> SELECT failover_mode_desc, backup_priority, create_date FROM sys.availability_replicas => AUTOMATIC,50,null|MANUAL,50,null|AUTOMATIC,60,null",
     );
 }
 
@@ -244,6 +260,8 @@ fn a_group_is_dropped_and_made_anew_and_a_replica_counts_once_it_has_joined() {
         N2> CREATE AVAILABILITY GROUP [Orders AG] FOR DATABASE Orders REPLICA ON 'N2' WITH (MODES) => error 927
         N1> CREATE AVAILABILITY GROUP [Orders AG] FOR DATABASE Orders REPLICA ON 'N2' WITH (MODES) => error 35237
         N1> CREATE AVAILABILITY GROUP [Orders AG] FOR DATABASE Orders REPLICA ON 'N1' WITH (MODES)
+        N1> ALTER AG ADD LISTENER 'L' (WITH IP (('198.51.100.9', '255.255.255.0'))) => error 19456
+        N2> SELECT state_desc FROM sys.database_mirroring_endpoints => STARTED
         N2> ALTER AG JOIN => error 41158
         N1> ALTER AG ADD REPLICA ON 'N9' WITH (MODES) => error 35220
         N1> ALTER AG ADD REPLICA ON 'n2' WITH (MODES); WAITFOR DELAY '01:00'; UNHEALTHY? => n2,Orders,DISCONNECTED,false,null

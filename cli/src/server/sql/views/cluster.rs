@@ -1,19 +1,17 @@
 //! The views of the Windows cluster: quorum, nodes, networks and listeners.
 
-use std::net::Ipv4Addr;
-
 use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::cluster::WitnessKind;
-use callboard_sim::model::ids::{NetworkId, NodeId};
 use callboard_sim::model::network::NetworkRole;
 use callboard_sim::model::states::NodeState;
 use callboard_sim::world::ResourceState;
-use callboard_validator::change::{AddressSpec, Key, Kind, ListenerResources, LiveCluster};
+use callboard_validator::change::{Kind, ListenerResources};
 use callboard_validator::tsql::Table;
 
 use super::{Viewer, code};
 use crate::server::objects::object_guid;
 use crate::server::sql::state::Member;
+use crate::server::sql::subnets::{adapter_subnet, address_subnet};
 
 const QUORUM_TYPES: [&str; 6] = [
     "NODE_MAJORITY",
@@ -25,48 +23,6 @@ const QUORUM_TYPES: [&str; 6] = [
 ];
 const MEMBER_TYPES: [&str; 4] = ["CLUSTER_NODE", "DISK_WITNESS", "FILE_SHARE_WITNESS", "CLOUD_WITNESS"];
 const ADDRESS_STATES: [&str; 4] = ["OFFLINE", "ONLINE", "ONLINE_PENDING", "FAILED"];
-
-/// An IPv4 subnet.
-#[derive(Clone, Copy)]
-struct Subnet {
-    address: Ipv4Addr,
-    mask: Ipv4Addr,
-}
-
-impl Subnet {
-    /// Reads an address with a mask, or `address/length`.
-    fn parse(address: &str, mask: Option<&str>) -> Option<Subnet> {
-        let (address, mask) = match address.split_once('/') {
-            Some((address, length)) => {
-                (address, (!u32::MAX.checked_shr(length.parse().ok()?).unwrap_or(0)).into())
-            }
-            None => (address, mask?.parse().ok()?),
-        };
-        Some(Subnet { address: address.trim().parse::<Ipv4Addr>().ok()? & mask, mask })
-    }
-
-    fn prefix_length(self) -> i64 {
-        u32::from(self.mask).leading_ones().into()
-    }
-}
-
-fn network_subnet(cluster: &LiveCluster, network: &str) -> Option<Subnet> {
-    let text = |key| cluster.description().text_value(network, key);
-    Subnet::parse(text(Key::NetworkAddress)?, text(Key::NetworkMask))
-}
-
-/// Returns the subnet of a node's adapter, if the estate states that of its network or that of the node.
-fn adapter_subnet(cluster: &LiveCluster, node: NodeId, network: NetworkId) -> Option<Subnet> {
-    let model = &cluster.estate().cluster;
-    let of_node =
-        || Subnet::parse(cluster.description().text_value(&model.nodes[node].name, Key::Subnet)?, None);
-    network_subnet(cluster, &model.networks[network].name).or_else(of_node)
-}
-
-fn address_subnet(cluster: &LiveCluster, address: &AddressSpec) -> Option<Subnet> {
-    let of_network = address.network.as_ref().and_then(|network| network_subnet(cluster, network));
-    of_network.or_else(|| Subnet::parse(&address.address, address.mask.as_deref()))
-}
 
 fn all_listeners(viewer: Viewer<'_>) -> impl Iterator<Item = (Member<'_>, String, ListenerResources)> {
     viewer.locals_with_quorum().flat_map(|local| {
@@ -115,9 +71,9 @@ pub(super) fn listener_addresses(viewer: Viewer<'_>) -> Table {
         ip_address: (!it.address.is_empty()).then_some(it.address),
         ip_subnet_mask: it.mask,
         is_dhcp: false,
-        network_subnet_ip: subnet.map(|subnet| subnet.address.to_string()),
-        network_subnet_prefix_length: subnet.map(Subnet::prefix_length),
-        network_subnet_ipv4_mask: subnet.map(|subnet| subnet.mask.to_string()),
+        network_subnet_ip: subnet.map(|subnet| subnet.network_address.to_string()),
+        network_subnet_prefix_length: subnet.map(|subnet| i64::from(subnet.prefix_length)),
+        network_subnet_ipv4_mask: subnet.map(|subnet| subnet.mask().to_string()),
         state: code(state, &ADDRESS_STATES),
         state_desc: state,
     })
@@ -200,9 +156,9 @@ pub(super) fn networks(viewer: Viewer<'_>) -> Table {
     });
     table!(rows, |(node, network, subnet)| {
         member_name: &*cluster.nodes[node].name,
-        network_subnet_ip: subnet.address.to_string(),
-        network_subnet_ipv4_mask: subnet.mask.to_string(),
-        network_subnet_prefix_length: subnet.prefix_length(),
+        network_subnet_ip: subnet.network_address.to_string(),
+        network_subnet_ipv4_mask: subnet.mask().to_string(),
+        network_subnet_prefix_length: i64::from(subnet.prefix_length),
         is_public: network.role == NetworkRole::ClusterAndClient,
         is_ipv4: true,
     })

@@ -130,9 +130,7 @@ pub(super) fn states(viewer: Viewer<'_>) -> Table {
         suspend_reason_desc: is_suspended.then_some("SUSPEND_FROM_USER"),
         // No log is simulated, so a queue is known only when it is empty.
         log_send_queue_size: lag.filter(|lag| *lag == 0 && !it.is_primary()),
-        log_send_rate: Value::Null,
         redo_queue_size: lag.filter(|lag| *lag == 0 && !it.is_primary()),
-        redo_rate: Value::Null,
         last_commit_time: lag.map(|lag| Value::Time(viewer.now() - lag)),
         secondary_lag_seconds: lag.filter(|_| !it.is_primary()).map(|lag| lag / 1000),
     })
@@ -157,9 +155,6 @@ pub(super) fn seeding(viewer: Viewer<'_>) -> Table {
         is_source: !is_local,
         current_state: if it.copy(name) == CopyState::Seeding { "SEEDING" } else { "COMPLETED" },
         performed_seeding: true,
-        failure_state: Value::Null,
-        failure_state_desc: Value::Null,
-        error_code: Value::Null,
         number_of_attempts: 1_i64,
     })
 }

@@ -1,10 +1,12 @@
 //! The views of availability groups and their replicas.
 
+use std::cmp::Reverse;
+
 use callboard_sim::model::availability_group::{ReplicaInstance, ReplicaRole};
 use callboard_sim::world::ResourceState;
 use callboard_validator::change::{Key, Kind, SqlOption};
-use callboard_validator::tsql::{OptionName, OptionValue, Table, Value};
-use callboard_validator::words::names::same_name;
+use callboard_validator::tsql::{OptionName, OptionValue, Table};
+use callboard_validator::words::names::{folded, same_name};
 
 use super::databases::{HEALTH, health};
 use super::{Viewer, code, id};
@@ -34,6 +36,22 @@ impl Member<'_> {
         let stated =
             if is_of_group { self.cluster.description().value(self.group(), key) } else { self.stated(key) };
         SqlOption::of(key).and_then(|option| option.value(stated)).unwrap_or_default().to_uppercase()
+    }
+
+    /// Whether the preference and the priorities of its group choose it for backups.
+    pub(in crate::server::sql) fn is_preferred_for_backups(self, viewer: Viewer<'_>) -> bool {
+        let preference = self.option(Key::BackupPreference);
+        let may_back_up = |one: &Member<'_>| match preference.as_str() {
+            "PRIMARY" => one.is_primary(),
+            "SECONDARY_ONLY" if one.is_primary() => false,
+            _ => one.number(Key::BackupPriority) > Some(0),
+        };
+        let all = viewer.state.members_of(viewer.cluster, self.group());
+        let best = all.filter(|one| one.is_connected() && may_back_up(one)).min_by_key(|one| {
+            let is_last_resort = preference == "SECONDARY" && one.is_primary();
+            (is_last_resort, Reverse(one.number(Key::BackupPriority)), folded(one.server()))
+        });
+        best.is_some_and(|best| best.id == self.id)
     }
 
     fn number(self, key: Key) -> Option<i64> {
@@ -209,9 +227,6 @@ pub(super) fn replica_states(viewer: Viewer<'_>) -> Table {
         recovery_health_desc: recovery,
         synchronization_health: it.health(),
         synchronization_health_desc: HEALTH[it.health()],
-        last_connect_error_number: Value::Null,
-        last_connect_error_description: Value::Null,
-        last_connect_error_timestamp: Value::Null,
     })
 }
 

@@ -95,6 +95,27 @@ const LATER_COLUMNS: [(SqlVersion, &[&str]); 4] = [
     (SqlVersion::Sql2022, &["is_contained"]),
 ];
 
+/// The columns that the simulation has no value for, by view. They are NULL, so that common queries run.
+const EMPTY_COLUMNS: [(&str, &str); 6] = [
+    ("sys.availability_replicas", "replica_metadata_id owner_sid create_date modify_date"),
+    (
+        "sys.dm_hadr_availability_replica_states",
+        "last_connect_error_number last_connect_error_description last_connect_error_timestamp",
+    ),
+    (
+        "sys.dm_hadr_database_replica_states",
+        "recovery_lsn truncation_lsn last_sent_lsn last_sent_time last_received_lsn last_received_time \
+         last_hardened_lsn last_hardened_time last_redone_lsn last_redone_time log_send_rate redo_rate \
+         filestream_send_rate end_of_log_lsn last_commit_lsn low_water_mark_for_ghosts",
+    ),
+    ("sys.dm_hadr_database_replica_cluster_states", "recovery_lsn truncation_lsn"),
+    (
+        "sys.dm_hadr_automatic_seeding",
+        "start_time completion_time operation_id failure_state failure_state_desc error_code",
+    ),
+    ("sys.databases", "source_database_id owner_sid create_date log_reuse_wait log_reuse_wait_desc"),
+];
+
 impl Catalog for Viewer<'_> {
     fn view(&self, name: &str) -> Answer<Table> {
         let Some((_, view, since)) = VIEWS.iter().find(|row| name.strip_prefix("sys.") == Some(row.0)) else {
@@ -108,6 +129,10 @@ impl Catalog for Viewer<'_> {
             return refuse(300, format!("{name} needs the permission VIEW SERVER STATE"));
         }
         let mut table = view(*self);
+        for (_, columns) in EMPTY_COLUMNS.iter().filter(|(of, _)| *of == name) {
+            table.columns.extend(columns.split(' ').map(str::to_owned));
+            table.rows.iter_mut().for_each(|row| row.resize(table.columns.len(), Value::Null));
+        }
         table.rows.retain(|_| self.has_rights || name == "sys.databases");
         for column in LATER_COLUMNS.iter().filter(|(since, _)| release < *since).flat_map(|(_, names)| *names)
         {
