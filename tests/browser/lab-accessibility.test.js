@@ -17,5 +17,8 @@ for (const [colorScheme, viewport] of [["light", DESKTOP], ["dark", PHONE]]) {
       await assertAccessible(page);
       await page.getByRole("button", { name: "Sales, at hop 2" }).click();
       await assertAccessible(page);
+      await page.getByRole("link", { name: "Find the cause" }).click();
+      await page.locator(".checks").waitFor();
+      await assertAccessible(page);
     }));
 }

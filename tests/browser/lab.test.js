@@ -82,7 +82,42 @@ test("step by step, the ticket moves and then waits for the trainer", () =>
     await page.getByRole("button", { name: "Next step" }).click();
     assert.equal(await shown(page, ".exchanges li").count(), 2);
     await page.getByRole("button", { name: "Skip to the result" }).click();
-    assert.equal(await shown(page, ".exchanges li").count(), 5);
+    assert.equal(await shown(page, ".exchanges li").count(), 6);
+  }));
+
+test("in a low window, the page follows the ticket and keeps its buttons in view", () =>
+  withPage(browser, LAB, { viewport: { width: 1280, height: 620 } }, async (page) => {
+    await page.getByRole("link", { name: "Web site" }).first().click();
+    await page.getByRole("checkbox").check();
+    await predict(page, "Shop, at hop 1");
+    const isInView = (one) => one.getBoundingClientRect().top >= 0 && one.getBoundingClientRect().bottom <= innerHeight;
+    for (let step = 0; step < 6; step++) {
+      for (const part of [".exchanges li:last-child", ".next"]) assert.ok(await shown(page, part).evaluate(isInView), part);
+      await page.keyboard.press("Enter");
+    }
+    for (const part of [".grade", ".suggestion"]) assert.ok(await shown(page, part).evaluate(isInView), part);
+  }));
+
+test("Try next leads through every task with its answer, and ends at the five questions", () =>
+  withPage(browser, LAB, {}, async (page) => {
+    const { experiments } = JSON.parse(await page.locator("#data").textContent());
+    await page.getByRole("link", { name: "Web site" }).first().click();
+    for (const { question, answer } of experiments.flatMap(({ tasks }) => tasks)) {
+      await shown(page, ".question").getByText(question.replaceAll("`", "")).waitFor();
+      await predict(page, "Nobody: it works");
+      assert.ok((await shown(page, ".answer").textContent()).endsWith(answer.replaceAll("`", "")), question);
+      await shown(page, ".suggestion").click();
+    }
+    await page.locator("#method h2").first().waitFor();
+    assert.equal(await page.locator(".checks li:visible").count(), 5);
+  }));
+
+test("a term in a result shows its definition", () =>
+  withPage(browser, LAB, {}, async (page) => {
+    await page.getByRole("link", { name: "Web site" }).first().click();
+    await predict(page, "Nobody: it works");
+    await shown(page, ".term").getByText("S4U2Proxy").click();
+    assert.match(await page.locator("#definition:popover-open").textContent(), /^S4U2Proxy\. The request/);
   }));
 
 test("without scripts the page says what to use instead", () =>

@@ -1,6 +1,8 @@
 //! Describes the authentication messages of each call to a service, for readers who are new to Kerberos.
 
 use callboard_sim::call_chain::{CallChainOutcome, CallRoute, HopProtocol};
+use callboard_sim::delegation::forwarded_tgt::TgtWithheldReason;
+use callboard_sim::delegation::hop::ClientSettings;
 use callboard_sim::delegation::step::{HopStep, StepKind};
 use callboard_sim::delegation::ticket::TicketTarget;
 use serde::Serialize;
@@ -16,6 +18,7 @@ pub(crate) struct AuthExchange {
     /// participant.
     pub(crate) hop: usize,
     /// The index of the participant that receives the request: the domain controller or the called service.
+    /// For a credential that is not sent, it is the sender's own index.
     to: usize,
     /// The kind of credential that is issued or shown.
     credential: Credential,
@@ -73,6 +76,8 @@ pub(crate) fn narrate_chain(route: &CallRoute, outcome: &CallChainOutcome) -> Ve
                 "{caller} logs on as `{login}` with a stored password. {callee} never hears of {user}."
             );
             exchanges.push(narrator.logon_exchange(Credential::Password, login, text));
+        } else if index == 0 && route.legs.len() > 1 {
+            exchanges.extend(narrator.describe_withheld_tgt(&hop.auth_steps, &route.client.credentials));
         }
     }
     exchanges
@@ -103,6 +108,38 @@ impl AuthHopDescriber<'_> {
             _ => self.describe_ticket_request(step),
         };
         Some(AuthExchange { is_refused: !step.is_allowed(), ..exchange })
+    }
+
+    /// Says why the client's TGT does not go along with its logon at the first service; `None` if it does, or
+    /// if there is no such logon.
+    pub(crate) fn describe_withheld_tgt(
+        &self,
+        steps: &[HopStep],
+        client: &ClientSettings,
+    ) -> Option<AuthExchange> {
+        let AuthHopDescriber { callee, client_name: user, .. } = self;
+        let passed = |kind| steps.iter().find(|step| step.kind == kind && step.is_allowed());
+        let why = if passed(StepKind::ClientNtlm).is_some() {
+            format!("So does her password. {callee} has nothing of hers to show to another server.")
+        } else {
+            passed(StepKind::FrontAccept)?;
+            let (tgt, ticket) =
+                (passed(StepKind::ClientAs)?.ticket()?, passed(StepKind::ClientTgs)?.ticket()?);
+            let despite = |reason| format!("{callee} is trusted for unconstrained delegation, but {reason}.");
+            match TgtWithheldReason::for_request(client, tgt, ticket)? {
+                TgtWithheldReason::NotOkAsDelegate => {
+                    format!("{callee} has only her ticket for {callee}, which no other service accepts.")
+                }
+                TgtWithheldReason::NotForwardable => despite("the TGT is not forwardable"),
+                TgtWithheldReason::StopsAtTrust => despite("it is in another forest"),
+                TgtWithheldReason::CredentialGuard => despite("Credential Guard lets no copy leave"),
+                TgtWithheldReason::LevelBelowDelegate | TgtWithheldReason::NeverForwards => {
+                    despite("her program sends no copy")
+                }
+            }
+        };
+        let text = format!("{user}'s TGT stays on her computer. {why}");
+        Some(AuthExchange { to: self.hop_number, ..self.logon_exchange(Credential::Tgt, "stays here", text) })
     }
 
     /// Describes a connection that stays on one computer.
@@ -187,6 +224,10 @@ impl AuthHopDescriber<'_> {
             ),
             _ => (Credential::Ticket, for_callee, format!("{caller} requests a ticket for `{spn}`.")),
         };
+        let label = match step.ticket() {
+            Some(ticket) if !ticket.flags.forwardable => format!("{label}, not forwardable"),
+            _ => label,
+        };
         AuthExchange {
             to: DOMAIN_CONTROLLER_INDEX,
             ..self.logon_exchange(credential, &label, request + &describe_kdc_reply(step))
@@ -195,16 +236,19 @@ impl AuthHopDescriber<'_> {
 }
 
 /// Describes the domain controller's reply to a ticket request, as a sentence to append. It is empty if a
-/// ticket-granting ticket is issued.
+/// forwardable ticket-granting ticket is issued.
 fn describe_kdc_reply(step: &HopStep) -> String {
     match (step.refusal(), step.ticket()) {
         (Some(refusal), _) => format!(" Refused: {}.", refusal.why),
         (_, Some(ticket)) => match &ticket.target {
             TicketTarget::Account(_) if step.kind == StepKind::S4u2Self && !ticket.flags.forwardable => {
-                " It gets one, but not a forwardable one.".to_owned()
+                " It gets one, but not a forwardable one. That needs protocol transition, and a user who is not sensitive.".to_owned()
             }
             TicketTarget::Account(account) => {
                 format!(" It is issued, and encrypted for the account `{account}`.")
+            }
+            TicketTarget::Krbtgt if !ticket.flags.forwardable => {
+                " It is not forwardable, and so none of her tickets will be.".to_owned()
             }
             TicketTarget::Krbtgt => String::new(),
         },

@@ -4,11 +4,13 @@
  * @typedef {{ id: string, label: string, note: string?, warning: string? }} Option
  * @typedef {{ id: string, title: string, options: Option[] }} Setting
  * @typedef {{ outcome: number, exchanges: number[], estate: number[] }} State
- * @typedef {{ id: string, parties: string[], settings: Setting[], states: Record<string, State> }} Experiment
+ * @typedef {{ question: string, key: string, answer: string }} Task
+ * @typedef {{ id: string, title: string, parties: string[], settings: Setting[], tasks: Task[],
+ *   states: Record<string, State> }} Experiment
  * @typedef {{ hop: number, to: number, credential: string, label: string, is_refused: boolean, text: string }} Exchange
- * @typedef {{ change: string, powershell: string?, cautions: string[] }} Fix
+ * @typedef {{ change: string, powershell: string?, afterwards: string?, cautions: string[] }} Fix
  * @typedef {{ failing_hop: number?, is_disputed: boolean, summary: string, causes: string[], message: string?,
- *   computers: string[], fix: Fix? }} Outcome
+ *   checks: string[], assumed: string[], caveat: string?, computers: string[], fix: Fix? }} Outcome
  */
 
 const DOMAIN_CONTROLLER = 0;
@@ -49,9 +51,35 @@ function element(tag, className, ...children) {
   return created;
 }
 
+/** The entries under Terms, by their names in lower case. */
+const terms = new Map(findAll(document, ".terms div").map((entry) => [(find(entry, "dt").textContent ?? "").toLowerCase(), entry]));
+const termPattern = new RegExp(`\\b((?:${[...terms.keys()].sort((a, b) => b.length - a.length).join("|")})s?)\\b`, "i");
+/** The terms that are marked in what is shown now. Each is marked once, and the plainest ones never. */
+const markedTerms = new Set();
+const PLAIN_TERMS = ["hop", "ticket"];
+
+/**
+ * Makes a term show its definition. The keyboard skips it, and finds the same text under Terms.
+ * @param {string} word
+ */
+function markTerm(word) {
+  const name = word.toLowerCase().replace(/s$/, "");
+  const entry = terms.get(name);
+  if (!entry || markedTerms.has(name) || PLAIN_TERMS.includes(name)) return word;
+  markedTerms.add(name);
+  const term = element("span", "term", word);
+  term.title = find(entry, "dd").textContent ?? "";
+  term.addEventListener("click", () => {
+    const definition = find(document, "#definition");
+    definition.replaceChildren(element("b", "", `${find(entry, "dt").textContent}. `), term.title);
+    definition.showPopover();
+  });
+  return term;
+}
+
 /** @param {string} text Text in which backticks enclose names. */
 function prose(text) {
-  return text.split("`").map((part, index) => (index % 2 ? element("code", "", part) : part));
+  return text.split("`").flatMap((part, index) => (index % 2 ? [element("code", "", part)] : part.split(termPattern).map(markTerm)));
 }
 
 /** @param {string} text */
@@ -60,8 +88,8 @@ function paragraph(text) {
 }
 
 /** @param {string} text */
-function warning(text) {
-  const flag = element("p", "flag", element("b", "", "Weakens security. "), text);
+function warning(text, title = "Weakens security.") {
+  const flag = element("p", "flag", element("b", "", `${title} `), ...prose(text));
   flag.dataset.state = "wrong";
   return flag;
 }
@@ -79,16 +107,18 @@ class Row {
     this.exchange = exchange;
     // The domain controller sends a ticket back to whoever asked. Everything else stays where it was sent.
     this.isIssued = exchange.to === DOMAIN_CONTROLLER && !exchange.is_refused;
+    this.isWithheld = exchange.to === exchange.hop;
     const [start, end] = this.isIssued ? [exchange.to, exchange.hop] : [exchange.hop, exchange.to];
     this.title = element("b", "");
     this.credential = element("span", "credential", this.title, exchange.label);
     this.credential.dataset.kind = exchange.credential;
-    const track = element("div", "track", element("span", end < start ? "line leftward" : "line"), this.credential);
+    const track = element("div", "track", element("span", this.isWithheld ? "barrier" : end < start ? "line leftward" : "line"), this.credential);
     track.style.setProperty("--start", String(start));
     track.style.setProperty("--end", String(end));
     track.ariaHidden = "true";
     const hop = startsHop ? [element("b", "", `Hop ${exchange.hop}. `)] : [];
     this.item = element("li", startsHop ? "first-of-hop" : "", track, element("p", "", ...hop, ...prose(exchange.text)));
+    this.item.classList.toggle("withheld", this.isWithheld);
     this.settle();
   }
 
@@ -103,6 +133,7 @@ class Row {
   /** Sends the request to the domain controller, if there is one, and then the credential. */
   async animate() {
     const { credential, hop, to } = this.exchange;
+    if (this.isWithheld) return this.travel(hop + 0.3, hop, "traveling", credential);
     const isRequest = to === DOMAIN_CONTROLLER;
     this.item.classList.remove("refused");
     await this.travel(hop, to, isRequest ? "requesting" : "traveling", isRequest ? "Request" : credential);
@@ -142,6 +173,8 @@ class Bench {
     this.tried = /** @type {Option[]?} */ (null);
     /** The learner's last prediction, as the number of the failing hop. */
     this.prediction = /** @type {number?} */ (null);
+    /** The keys of the settings whose result the learner has seen. */
+    this.seen = new Set();
     /** Counts the playbacks, so that an interrupted one notices that it is stale. */
     this.playback = 0;
     /** Ends the current animation or pause. */
@@ -153,6 +186,7 @@ class Bench {
     }
     this.part(".next").addEventListener("click", () => this.resume());
     this.part(".skip").addEventListener("click", () => this.finish());
+    this.part(".to-settings").addEventListener("click", () => this.form.scrollIntoView());
     this.part(".replay").addEventListener("click", () => this.play());
   }
 
@@ -183,6 +217,11 @@ class Bench {
     return data.outcomes[this.state.outcome];
   }
 
+  /** The task that the chosen settings answer, if any. */
+  get task() {
+    return this.experiment.tasks.find((task) => task.key === this.key);
+  }
+
   /** @param {string} key The settings from the address. Without valid ones, the defaults are used. */
   open(key) {
     const ids = Object.hasOwn(this.experiment.states, key) ? key.split(".") : [];
@@ -205,6 +244,8 @@ class Bench {
    */
   enter(phase, hint, isOpen) {
     this.playback++;
+    markedTerms.clear();
+    this.section.dataset.shows = phase;
     for (const part of findAll(this.section, "[data-phase]")) part.hidden = part.dataset.phase !== phase;
     this.form.querySelectorAll("fieldset").forEach((group, at) => (group.disabled = !isOpen(at)));
     this.part(".lock").textContent = hint;
@@ -231,6 +272,7 @@ class Bench {
     const isNew = (/** @type {number} */ at) => options[at] !== (tried?.[at] ?? settings[at].options[0]);
     const hint = tried ? "Now predict, or put the setting back." : "Predict first. Then you can change these settings.";
     this.enter("predict", hint, (at) => tried !== null && isNew(at));
+    this.part(".question").replaceChildren(...prose(this.task?.question ?? ""));
     const notes = options.flatMap(({ label, note, warning: risk }, at) => {
       if (!isNew(at)) return [];
       const line = element("p", "", element("b", "", `${settings[at].title}: ${label}. `), ...prose(note ?? ""));
@@ -262,6 +304,7 @@ class Bench {
     this.part(".next").focus({ preventScroll: true });
     for (const row of this.rows()) {
       this.list.append(row.item);
+      row.item.scrollIntoView({ block: "nearest" });
       this.resume = () => row.hurry();
       if (!reducedMotion.matches) await row.animate();
       if (playback !== this.playback) return;
@@ -279,24 +322,58 @@ class Bench {
     this.showResult();
     this.part("table").hidden = false;
     for (const row of findAll(this.section, "tr[hidden]")) row.hidden = false;
-    this.part(".summary").focus();
+    this.part(".summary").focus({ preventScroll: true });
+    this.part(".prompt").scrollIntoView({ block: "nearest" });
   }
 
   showResult() {
-    const { causes, failing_hop, is_disputed, message, summary } = this.outcome;
+    const { assumed, failing_hop, is_disputed, message, summary } = this.outcome;
     this.enter("result", "Change one thing, and predict again.", () => true);
-    this.list.append(...this.rows().map((row) => row.item));
-    const grade = this.prediction === failing_hop ? "Correct" : is_disputed ? "A trap" : "Not quite";
-    this.part(".grade").textContent = `${grade}: ${this.describeResult()}.`;
+    const isRight = this.prediction === failing_hop;
+    const grade = isRight ? "Correct" : is_disputed ? "A trap" : "Not quite";
+    this.part(".grade").replaceChildren(element("b", isRight ? "right" : "", `${grade}:`), ` ${this.describeResult()}.`);
     const kind = is_disputed ? "wrong" : failing_hop ? "no" : "yes";
     for (const mark of findAll(this.section, ".summary .mark")) mark.hidden = !mark.classList.contains(kind);
     this.part(".summary .text").textContent = summary;
-    const warnings = this.options.flatMap((option) => (option.warning ? [warning(option.warning)] : []));
-    this.part(".causes").replaceChildren(...causes.map(paragraph), ...warnings);
+    this.showCauses();
+    this.list.append(...this.rows().map((row) => row.item));
+    this.part(".assumed").replaceChildren(...(assumed.length ? prose(`Assumed: ${assumed.join("; ")}.`) : []));
+    this.suggestNext();
     this.part(".message").hidden = !message;
     this.part(".message blockquote").textContent = message;
     this.showFix();
     this.part(".estate pre").textContent = this.state.estate.map((line) => data.lines[line]).join("\n");
+  }
+
+  /** Explains the result: with the answer if it is that of a task, and always with the simulation's causes. */
+  showCauses() {
+    const { causes, caveat, checks } = this.outcome;
+    const answer = this.task ? [element("p", "answer", element("b", "", ...prose(this.task.question)), " ", ...prose(this.task.answer))] : [];
+    const questions = checks.map((id) => find(document, `[data-check="${id}"] span`).textContent).join(" ");
+    this.part(".causes").replaceChildren(
+      ...(causes.length ? [paragraph(causes.join(" "))] : []),
+      ...answer,
+      ...(caveat ? [warning(caveat, "Assumed.")] : []),
+      ...this.options.flatMap((option) => (option.warning ? [warning(option.warning)] : [])),
+      ...(questions ? [element("p", "hint", `To find such a cause yourself, ask: ${questions}`)] : []),
+    );
+  }
+
+  /** Links to the next task that the learner has not tried, or else to the next chain. */
+  suggestNext() {
+    const { id, tasks } = this.experiment;
+    this.seen.add(this.key);
+    findAll(this.section, ".done").forEach((mark, at) => (mark.hidden = !this.seen.has(tasks[at].key)));
+    const start = tasks.findIndex((task) => task === this.task) + 1;
+    const task = [...tasks.slice(start), ...tasks].find(({ key }) => !this.seen.has(key));
+    const chain = data.experiments[data.experiments.indexOf(this.experiment) + 1];
+    const [address, text] = task
+      ? [`${id}/${task.key}`, task.question.replaceAll("`", "")]
+      : chain
+        ? [chain.id, `the next chain, ${chain.title}`]
+        : ["method", "five questions that find the cause"];
+    this.part(".suggestion").setAttribute("href", `#${address}`);
+    this.part(".suggestion").replaceChildren(element("b", "", "Try next: "), text);
   }
 
   showFix() {
@@ -306,7 +383,8 @@ class Bench {
     details.hidden = !fix;
     if (!fix) return;
     const commands = fix.powershell ? [element("pre", "", fix.powershell)] : [];
-    find(details, "div").replaceChildren(paragraph(fix.change), ...commands, ...fix.cautions.map(paragraph));
+    const notes = fix.afterwards ? [fix.afterwards, ...fix.cautions] : fix.cautions;
+    find(details, "div").replaceChildren(paragraph(fix.change), ...commands, ...notes.map(paragraph));
   }
 
   /** @param {number?} failingHop */
@@ -340,20 +418,21 @@ class Bench {
 
 const benches = data.experiments.map((experiment) => new Bench(experiment));
 
-/** Shows what the address names: `#web`, `#web/WS1.missing.none.none`, or else the start. */
+/** Shows what the address names: `#web`, `#web/WS1.missing.none.none`, `#method`, or else the start. */
 function route() {
   const [id, key = ""] = location.hash.slice(1).split("/");
   const shown = benches.find((bench) => bench.experiment.id === id);
-  find(document, "#start").hidden = Boolean(shown);
+  const page = shown || id === "method" ? `#${id}` : "#start";
+  for (const other of ["#start", "#method"]) find(document, other).hidden = other !== page;
   for (const bench of benches) {
     bench.section.hidden = bench !== shown;
     bench.playback++;
   }
   for (const link of findAll(document, ".chains a")) {
-    link.ariaCurrent = link.getAttribute("href") === (shown ? `#${id}` : "#start") ? "page" : null;
+    link.ariaCurrent = link.getAttribute("href") === page ? "page" : null;
   }
   shown?.open(key);
-  return shown ? shown.part('[data-phase="predict"] h2') : find(document, "#start h2");
+  return shown ? shown.part('[data-phase="predict"] h2') : find(document, `${page} h2`);
 }
 
 route();

@@ -23,8 +23,9 @@ pub(super) struct LabExperiment {
     pub(super) id: String,
     pub(super) title: String,
     story: String,
-    /// The tasks that the experiment sets for the learner.
-    questions: Vec<String>,
+    /// The tasks for the learner, in the order in which the page suggests them.
+    #[serde(rename(deserialize = "task"))]
+    pub(super) tasks: Vec<Task>,
     /// The combinations of settings whose error messages the lab's start page lists as entry points. Each
     /// holds only the settings that differ from the default.
     #[serde(default, skip_serializing)]
@@ -35,6 +36,23 @@ pub(super) struct LabExperiment {
     estate: String,
     #[serde(rename(deserialize = "setting"))]
     settings: Vec<ExperimentSetting>,
+}
+
+/// A question, the settings that answer it, and what they show.
+#[derive(Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Task {
+    pub(super) question: String,
+    /// The settings that differ from the default.
+    #[serde(default, skip_serializing)]
+    settings: BTreeMap<String, String>,
+    /// The [`SettingCombination::key`] of the settings.
+    #[serde(skip_deserializing)]
+    pub(super) key: String,
+    /// The result for which the answer was written. If the simulation has another, the lab is refused.
+    #[serde(skip_serializing)]
+    pub(super) failing_hop: Option<usize>,
+    answer: String,
 }
 
 #[derive(Deserialize, Serialize)]
@@ -73,7 +91,17 @@ impl SettingCombination<'_> {
 
 impl LabExperiment {
     pub(super) fn parse(source: &str) -> Result<LabExperiment, String> {
-        toml::from_str(source).map_err(|error| error.to_string())
+        let mut experiment: LabExperiment = toml::from_str(source).map_err(|error| error.to_string())?;
+        for at in 0..experiment.tasks.len() {
+            experiment.tasks[at].key = experiment.with_changes(&experiment.tasks[at].settings).key();
+        }
+        Ok(experiment)
+    }
+
+    fn with_changes<'a>(&'a self, changes: &'a BTreeMap<String, String>) -> SettingCombination<'a> {
+        let chosen =
+            self.settings.iter().map(|setting| changes.get(&setting.id).unwrap_or(&setting.options[0].id));
+        SettingCombination(chosen.map(String::as_str).collect())
     }
 
     /// Renders the estate file for every combination of the experiment's settings.
@@ -95,11 +123,7 @@ impl LabExperiment {
     }
 
     pub(super) fn is_offered_on_start_page(&self, combination: &SettingCombination<'_>) -> bool {
-        self.presets.iter().any(|preset| {
-            let chosen =
-                self.settings.iter().map(|setting| preset.get(&setting.id).unwrap_or(&setting.options[0].id));
-            chosen.eq(combination.0.iter().copied())
-        })
+        self.presets.iter().any(|preset| self.with_changes(preset).0 == combination.0)
     }
 
     fn all_combinations(&self) -> Vec<SettingCombination<'_>> {

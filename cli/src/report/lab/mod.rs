@@ -5,6 +5,7 @@
 //! simulated here, and the page only looks results up.
 
 mod experiment;
+mod guide;
 mod outcome;
 
 use std::collections::BTreeMap;
@@ -12,6 +13,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use self::experiment::LabExperiment;
+use self::guide::Guide;
 use self::outcome::LabOutcome;
 use super::html::PageTemplate;
 use crate::analysis::lessons::narration::AuthExchange;
@@ -27,8 +29,8 @@ const LAB_PAGE_TEMPLATE: PageTemplate = PageTemplate {
 
 /// The variables of the lab's HTML template.
 #[derive(Serialize)]
-struct LabPageData<'a> {
-    terms: &'a [(String, String)],
+struct LabPageData {
+    guide: Guide,
     messages: Vec<StartPageErrorMessage>,
     data: LabScriptData,
 }
@@ -100,14 +102,18 @@ impl<T: PartialEq> DeduplicatedList<T> {
 /// Simulates every combination of settings and renders the lab's HTML page, with the lesson's terms as a
 /// glossary.
 pub(crate) fn render_page(terms: &[(String, String)]) -> Result<String, String> {
-    let mut lab = LabPageData { terms, messages: Vec::new(), data: LabScriptData::default() };
+    let mut lab = LabPageData {
+        guide: Guide::with_terms(terms)?,
+        messages: Vec::new(),
+        data: LabScriptData::default(),
+    };
     for source in experiment::EXPERIMENT_FILES {
         lab.add_experiment(LabExperiment::parse(source)?)?;
     }
     Ok(LAB_PAGE_TEMPLATE.render(&lab))
 }
 
-impl LabPageData<'_> {
+impl LabPageData {
     fn add_experiment(&mut self, experiment: LabExperiment) -> Result<(), String> {
         let LabScriptData { outcomes, exchanges, lines, .. } = &mut self.data;
         let (mut states, mut parties, mut command) = (BTreeMap::new(), Vec::new(), "");
@@ -118,7 +124,15 @@ impl LabPageData<'_> {
             if let Some(text) =
                 run.outcome.message.clone().filter(|_| experiment.is_offered_on_start_page(&combination))
             {
-                self.messages.push(StartPageErrorMessage { text, source: experiment.title.clone(), link });
+                self.messages.push(StartPageErrorMessage {
+                    text,
+                    source: experiment.title.clone(),
+                    link: link.clone(),
+                });
+            }
+            let task = experiment.tasks.iter().find(|task| task.key == combination.key());
+            if let Some(task) = task.filter(|task| task.failing_hop != run.outcome.failing_hop) {
+                return Err(format!("the answer to \"{}\" is not the result of `{link}`", task.question));
             }
             let state = SettingCombinationResult {
                 outcome: outcomes.intern(run.outcome),
@@ -131,6 +145,9 @@ impl LabPageData<'_> {
             };
             states.insert(combination.key(), state);
             (parties, command) = (run.client_and_service_names, run.equivalent_command);
+        }
+        if let Some(task) = experiment.tasks.iter().find(|task| !states.contains_key(&task.key)) {
+            return Err(format!("`{}` has no settings `{}`", experiment.id, task.key));
         }
         self.data.experiments.push(SimulatedExperiment { experiment, parties, command, states });
         Ok(())

@@ -1,7 +1,7 @@
 //! Simulates one configuration for the double-hop lab (an interactive HTML lesson), with the functions that
 //! `callboard hop` uses.
 
-use callboard_sim::call_chain::{self, ChainQuery};
+use callboard_sim::call_chain::{self, ChainAssumption, ChainQuery};
 use callboard_sim::clients::RequestVerdict;
 use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::delegation::step::{HopStep, StepKind};
@@ -13,6 +13,7 @@ use callboard_validator::check;
 use callboard_validator::files::Files;
 use serde::Serialize;
 
+use super::guide::Check;
 use crate::analysis::lessons::narration::{AuthExchange, AuthHopDescriber, narrate_chain};
 use crate::json::hops::HopsV1;
 use crate::library::BuiltInFileReader;
@@ -39,12 +40,18 @@ pub(super) struct LabOutcome {
     /// The verdict on the connection, with the same values as in the JSON format `hops/1`.
     verdict: &'static str,
     /// The number of the hop whose service refuses the connection, counted from 1.
-    failing_hop: Option<usize>,
+    pub(super) failing_hop: Option<usize>,
     /// Whether the Kerberos simulation and Microsoft's rule for SSIS disagree. The page counts that as a
     /// refusal.
     is_disputed: bool,
     summary: String,
     causes: Vec<String>,
+    /// The questions of the guide that find the causes.
+    checks: Vec<Check>,
+    /// The defaults that the result rests on.
+    assumed: Vec<String>,
+    /// An assumption that is false as Windows is installed, so that the learner would see another result.
+    caveat: Option<String>,
     pub(super) message: Option<String>,
     /// The computers of the client and of the two services in the double hop.
     computers: Vec<String>,
@@ -56,6 +63,8 @@ pub(super) struct LabOutcome {
 struct LabFix {
     change: String,
     powershell: Option<String>,
+    /// The ticket purges and restarts without which the change shows no effect.
+    afterwards: Option<String>,
     cautions: Vec<String>,
 }
 
@@ -76,11 +85,14 @@ pub(super) fn simulate_estate(text: &str) -> Option<LabSimulation> {
 fn simulate_call_chain(estate: &Estate) -> Option<LabSimulation> {
     let answer = call_chain::evaluate_chains(
         estate,
-        ChainQuery { stated_owners_only: true, ..ChainQuery::default() },
+        ChainQuery { stated_owners_only: true, skips_defaults: true, ..ChainQuery::default() },
     )?
     .pop()?;
     let chain = crate::answer::chains::result::from_answer(estate, &answer);
     let computers = chain.hops.iter().map(|hop| hop.to_computer.clone());
+    let mut checks: Vec<Check> =
+        answer.outcome.failure_causes.iter().map(|cause| Check::that_finds(&cause.fault)).collect();
+    checks.dedup();
     let fix = chain.fixes.into_iter().next();
     let outcome = LabOutcome {
         verdict: chain.verdict,
@@ -88,9 +100,17 @@ fn simulate_call_chain(estate: &Estate) -> Option<LabSimulation> {
         is_disputed: false,
         summary: chain.summary,
         causes: chain.causes,
+        checks,
+        assumed: chain.assumed,
+        caveat: answer.outcome.assumptions.iter().find_map(describe_caveat),
         message: chain.message,
         computers: std::iter::once(answer.route.client.computer.clone()).chain(computers).collect(),
-        fix: fix.map(|fix| LabFix { change: fix.change, powershell: fix.powershell, cautions: fix.cautions }),
+        fix: fix.map(|fix| LabFix {
+            change: fix.change,
+            powershell: fix.powershell,
+            afterwards: fix.afterwards,
+            cautions: fix.cautions,
+        }),
     };
     let exchanges = narrate_chain(&answer.route, &answer.outcome);
     Some(LabSimulation {
@@ -99,6 +119,13 @@ fn simulate_call_chain(estate: &Estate) -> Option<LabSimulation> {
         client_and_service_names: chain.path,
         equivalent_command: "callboard hop lab.toml --as-stated",
     })
+}
+
+fn describe_caveat(assumption: &ChainAssumption) -> Option<String> {
+    let ChainAssumption::LoopbackAllowed(alias) = assumption else { return None };
+    Some(format!(
+        "This result needs `{alias}` in the registry value BackConnectionHostNames. As Windows is installed, its loopback check refuses hop 1 with HTTP 401.1."
+    ))
 }
 
 fn simulate_ssis_double_hop(estate: &Estate) -> Option<LabSimulation> {
@@ -136,6 +163,9 @@ fn simulate_ssis_double_hop(estate: &Estate) -> Option<LabSimulation> {
         } else {
             format!("By Microsoft's rule, {}.", hop.detail)
         }],
+        checks: (!is_allowed || !arrives).then_some(Check::Hops).into_iter().collect(),
+        assumed: vec!["Management Studio and the SSIS service make delegation possible, which Microsoft does not document".to_owned()],
+        caveat: None,
         message: hop.seen.first().map(|seen| seen.text.clone()),
         computers: vec![
             hop.computer.clone(),
@@ -145,6 +175,7 @@ fn simulate_ssis_double_hop(estate: &Estate) -> Option<LabSimulation> {
         fix: fix.map(|fix| LabFix {
             change: to_sentence(&fix.change),
             powershell: None,
+            afterwards: None,
             cautions: Vec::new(),
         }),
     };
@@ -177,10 +208,11 @@ fn describe_ssis_authentication(estate: &Estate, row: &Row, path: &CredentialPat
     let is_first = |step: &HopStep| {
         !is_local && (step.kind <= StepKind::ClientNtlm || step.kind == StepKind::ClientForward)
     };
-    let steps = path
-        .played
-        .steps
-        .iter()
-        .filter_map(|step| if is_first(step) { &first } else { &second }.describe_step(step));
-    is_local.then(|| first.describe_local_logon()).into_iter().chain(steps).collect()
+    let (to_ssis, onward): (Vec<HopStep>, Vec<HopStep>) =
+        path.played.steps.iter().cloned().partition(is_first);
+    let mut exchanges = Vec::from_iter(is_local.then(|| first.describe_local_logon()));
+    exchanges.extend(to_ssis.iter().filter_map(|step| first.describe_step(step)));
+    exchanges.extend(first.describe_withheld_tgt(&to_ssis, &path.hop.client));
+    exchanges.extend(onward.iter().filter_map(|step| second.describe_step(step)));
+    exchanges
 }

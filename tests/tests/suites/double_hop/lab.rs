@@ -85,6 +85,7 @@ fn of_chain(chain: &Value) -> (Value, Vec<&Value>) {
         "/computers": [hops[0]["from_computer"], hops[0]["to_computer"], hops[1]["to_computer"]],
         "/fix/change": chain["fixes"][0]["change"],
         "/fix/powershell": chain["fixes"][0]["powershell"],
+        "/fix/afterwards": chain["fixes"][0]["afterwards"],
     });
     (expected, items(hops).flat_map(|hop| items(&hop["steps"])).collect())
 }
@@ -112,6 +113,30 @@ fn each_chain_starts_with_an_anonymous_logon() {
         titles.push(experiment["title"].as_str().unwrap());
     }
     assert_eq!(titles, ["Web site", "PowerShell remoting", "Linked server", "SSIS"]);
+}
+
+#[test]
+fn the_tgt_is_seen_to_stay_behind_with_the_reason() {
+    let web = &DATA["experiments"][0]["states"];
+    for (key, reason) in [
+        ("WS1.computer.none.none", Some("only her ticket")),
+        ("WS1.computer.unconstrained.credential-guard", Some("Credential Guard")),
+        ("WS1.computer.unconstrained.sensitive", Some("not forwardable")),
+        ("WS1.missing.unconstrained.none", Some("password")),
+        ("WS1.computer.unconstrained.none", None),
+        ("WEB1.computer.none.none", None),
+    ] {
+        let mut exchanges = items(&web[key]["exchanges"]).map(|one| look_up("exchanges", one));
+        let stays = exchanges.find(|one| one["to"] == one["hop"]).map(|one| one["text"].as_str().unwrap());
+        assert_eq!(stays.is_some(), reason.is_some(), "{key}");
+        assert!(stays.zip(reason).is_none_or(|(text, reason)| text.contains(reason)), "{key}: {stays:?}");
+    }
+}
+
+#[test]
+fn a_result_that_needs_the_loopback_check_changed_says_so() {
+    let outcome = look_up("outcomes", &DATA["experiments"][0]["states"]["WEB1.missing.none.none"]["outcome"]);
+    assert!(outcome["caveat"].as_str().unwrap().contains("BackConnectionHostNames"));
 }
 
 #[test]
