@@ -16,7 +16,7 @@ const SECTIONS: [(&str, &[&str]); 11] = [
     ("cluster", &["events-membership"]),
     ("cluster", &["events-quorum"]),
     ("cluster", &["events-networks"]),
-    ("advice", &["advice"]),
+    ("advice", &["advice", "checks"]),
 ];
 
 const KEYS: [&str; 15] = [

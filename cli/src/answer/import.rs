@@ -1,6 +1,6 @@
 //! The answer of `import`: what was found, what is wrong or missing, and the next command.
 
-use callboard_validator::import::{COLLECTED_ALL_FORMAT, Imported};
+use callboard_validator::import::{COLLECTED_ALL_FORMAT, ChainSummary, Imported};
 
 use super::Answer;
 use crate::json::answer::{AnswerV1, TableV1};
@@ -26,6 +26,9 @@ pub(crate) fn import_answer(imported: &Imported, result: &ImportV1) -> AnswerV1 
         .as_ref()
         .map_or("a cluster".to_owned(), |name| format!("cluster {}", display_host(name)));
     let mut answer = Answer::new(match &result.estate {
+        Some(estate) if imported.has_only_accounts && imported.chain.is_some() => {
+            format!("Imported {} into {estate}.", describe_chain_facts(imported))
+        }
         Some(estate) if imported.has_only_accounts => {
             format!("Imported {} into {estate}.", found.unwrap_or_default())
         }
@@ -64,10 +67,43 @@ pub(crate) fn import_answer(imported: &Imported, result: &ImportV1) -> AnswerV1 
     answer.finish()
 }
 
+fn describe_chain_facts(imported: &Imported) -> String {
+    let (accounts, settings) =
+        imported.chain.as_ref().map_or((0, 0), |chain| (chain.accounts, chain.settings));
+    let counts = [(accounts + imported.counts[3], "account"), (settings, "setting")];
+    let found = join_list(
+        counts.iter().filter(|(count, _)| *count > 0).map(|(count, what)| count_with_noun(*count, what)),
+        "and",
+    );
+    if found.is_empty() { "no new fact".to_owned() } else { found }
+}
+
+fn add_chain_steps(answer: &mut Answer, chain: &ChainSummary, estate: &str) {
+    let estate = quote_argument(estate);
+    if !chain.has_calls {
+        return answer.advise(format!(
+            "Add a [[client]] and its [[call]], or import your chain file with these files. Then: callboard hop {estate}"
+        ));
+    }
+    answer.advise(format!("Follow the calls: callboard hop {estate}"));
+    if !chain.unread_computers.is_empty() {
+        answer.lacks(format!(
+            "the settings of {}. Run this script there, and import its file into the same folder: callboard hop {estate} --collector -o collect-chain.ps1",
+            join_list(chain.unread_computers.iter().map(|name| display_host(name).to_string()), "and")
+        ));
+    }
+}
+
 fn add_next_steps(answer: &mut Answer, imported: &Imported, result: &ImportV1) {
     let Some(estate) = &result.estate else {
         return answer.advise(format!("Add the output of Get-ClusterNode and Get-ClusterResource, or the file that this script writes on a node: {COLLECTOR_COMMAND}"));
     };
+    if let Some(chain) = &imported.chain {
+        add_chain_steps(answer, chain, estate);
+        if imported.has_only_accounts {
+            return;
+        }
+    }
     if imported.has_only_accounts {
         answer.advise(format!("Check the SPNs: callboard validate {}", quote_argument(estate)));
         return answer

@@ -26,6 +26,9 @@ pub struct ExplainV1 {
     /// The documented or observed statement that the query names by its id, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     source: Option<SourceStatementV1>,
+    /// The tickets that the input has and lacks, if it is the output of `klist`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    tickets: Option<String>,
     /// The incidents in the input, if it has log records.
     #[serde(flatten)]
     logs: Option<LogAnalysisV1>,
@@ -160,6 +163,7 @@ impl ExplainV1 {
             matches,
             guesses: Vec::new(),
             source: None,
+            tickets: None,
             logs: None,
         }
     }
@@ -169,6 +173,11 @@ impl ExplainV1 {
         let guesses =
             entries.iter().map(|entry| SimilarMessageV1 { id: entry.id, title: entry.title }).collect();
         ExplainV1 { guesses, ..self }
+    }
+
+    /// Adds the sentences about a listing of `klist`.
+    pub(crate) fn with_tickets(self, tickets: Option<String>) -> ExplainV1 {
+        ExplainV1 { tickets, ..self }
     }
 
     /// Adds the failures (incidents) that were found in logs to the output of `explain`.

@@ -3,6 +3,7 @@
 
 use super::defaults::{DecidingDefault, find_deciding_defaults};
 use super::follow::simulate_chain;
+use super::observed;
 use super::outcome::CallChainOutcome;
 use super::repair::{CallChainFix, WorkingRouteAndPlacement, find_fixes};
 use super::route::{CallRoute, all_routes};
@@ -106,6 +107,14 @@ pub fn evaluate_chains(estate: &Estate, query: ChainQuery<'_>) -> Option<Vec<Cha
         chains.iter().zip(&results).filter(|((.., is_selected), _)| *is_selected)
     {
         for answer in results {
+            // What was observed belongs to the present owners and domain controllers.
+            if answer.is_placement_from_estate
+                && query.baseline_policy.is_none()
+                && let Some(outcome) = observed::contradict(&answer.route, &answer.outcome)
+            {
+                all.push(ChainAnswer { outcome, fixes: Some(Vec::new()), ..answer.clone() });
+                continue;
+            }
             let needs_fix = !answer.outcome.failure_causes.is_empty();
             repaired += usize::from(needs_fix);
             let fixes = match needs_fix {

@@ -4,6 +4,7 @@ use crate::delegation::encryption::CipherMismatch;
 use crate::delegation::forwarded_tgt::TgtWithheldReason;
 use crate::delegation::referral::TrustDoubt;
 use crate::delegation::refusal::Refusal;
+use crate::model::call::Authentication;
 use crate::model::fact::ChainFact;
 
 /// A fault in a call chain, with the hop at which it must be repaired.
@@ -165,6 +166,8 @@ pub enum UnknownOutcomeReason {
     PackageUnderExecuteAs,
     /// The list `fact` of `account` was not read in full, and a further entry would change the result.
     ListNotRead { account: String, fact: ChainFact },
+    /// The call was seen to use this protocol, which the facts of the estate do not explain.
+    OtherProtocolObserved(Authentication),
 }
 
 impl ChainFault {

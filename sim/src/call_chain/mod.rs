@@ -20,6 +20,7 @@ mod fault;
 mod follow;
 mod logon;
 mod message;
+mod observed;
 mod outcome;
 mod protocols;
 mod remedies;

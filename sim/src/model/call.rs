@@ -207,6 +207,8 @@ pub struct Call {
     pub automatic_logon: Option<bool>,
     /// Whether a package is started by a T-SQL job step or under EXECUTE AS (`chains:T-34`).
     pub execute_as: bool,
+    /// The protocol that the call was seen to use: Kerberos or NTLM.
+    pub observed_authentication: Option<Authentication>,
 }
 
 /// The account under which a call is made.

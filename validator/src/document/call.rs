@@ -72,4 +72,7 @@ pub struct CallDocument {
     pub automatic_logon: Field<Flag>,
     /// Whether a package of the SSIS catalog is started by a T-SQL job step, or under EXECUTE AS. Default 0.
     pub execute_as: Field<Flag>,
+    /// The protocol that `klist` or SQL Server's `auth_scheme` showed for the call: "kerberos" or "ntlm". If
+    /// the other keys do not explain it, the result is unknown. Default: not observed.
+    pub observed_authentication: Field<String>,
 }

@@ -4,6 +4,7 @@
 //! follows from that, `estate` writes the files, and `folder` merges those with the user's earlier edits.
 
 mod archive;
+mod chain;
 mod clusters;
 mod databases;
 mod estate;
@@ -31,6 +32,7 @@ use std::collections::BTreeSet;
 
 use callboard_sim::model::version::WindowsVersion;
 
+pub use chain::{ChainSummary, CheckOutput, CheckResult, describe_check};
 pub use estate::ESTATE_FILE_NAME;
 pub use folder::{OutputFolderReader, STATE_FILE_NAME};
 pub use notes::{Note, Notes};
@@ -100,6 +102,8 @@ pub struct Imported {
     pub is_recognized: bool,
     /// Whether the exports have directory accounts but no cluster, so that only `[directory]` was written.
     pub has_only_accounts: bool,
+    /// What the files say about a chain of calls, if any is about one.
+    pub chain: Option<ChainSummary>,
 }
 
 /// The reason why nothing was imported.
@@ -169,7 +173,20 @@ pub fn import(
     read_output_file: OutputFolderReader<'_>,
 ) -> Result<Imported, ImportError> {
     let (mut notes, mut history) = (Notes::default(), read::log::LoggedTimesAndMoves::default());
-    let mut exports = read_exports(files, names, &mut history, &mut notes)?;
+    let exports = read_exports(files, names, &mut history, &mut notes)?;
+    chain::import(exports, notes, read_output_file, |exports, notes, read_output_file| {
+        import_cluster(exports, &history, notes, options, read_output_file)
+    })
+}
+
+/// Imports the exports of a cluster and of directory accounts.
+fn import_cluster(
+    mut exports: Vec<ParsedExport>,
+    history: &read::log::LoggedTimesAndMoves,
+    mut notes: Notes,
+    options: &Options,
+    read_output_file: OutputFolderReader<'_>,
+) -> Result<Imported, ImportError> {
     clusters::select_cluster(&mut exports, options.cluster.as_deref()).map_err(ImportError::Refused)?;
     exports.sort_by_key(|export| Reverse(export.export_time));
     let is_recognized = exports.iter().any(|export| export.has_known_format);
@@ -193,7 +210,7 @@ pub fn import(
     last.add_previous_facts(&mut inventory, &mut notes);
     let cluster = inventory.cluster_name().map(str::to_owned);
     check_counts(&inventory)?;
-    failovers::add_measured_times(&history, &mut inventory, &mut notes);
+    failovers::add_measured_times(history, &mut inventory, &mut notes);
     let (stated, inventory) = (&inventory, implied::complete(&inventory, &mut notes));
     check_counts(&inventory)?;
     let counts =
@@ -218,7 +235,7 @@ pub fn import(
     } else {
         estate::generate_estate(&inventory, &mut notes)
     };
-    let scenarios = failovers::add_scenarios(&history, &mut files, &mut notes);
+    let scenarios = failovers::add_scenarios(history, &mut files, &mut notes);
     if describes_cluster(&inventory, &exports)
         || has_only_accounts
         || read_output_file(ESTATE_FILE_NAME).map_err(ImportError::Refused)?.is_some()
@@ -242,6 +259,7 @@ pub fn import(
         notes,
         is_recognized,
         has_only_accounts,
+        chain: None,
     })
 }
 

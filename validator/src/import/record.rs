@@ -308,6 +308,8 @@ pub(super) struct ParsedExport {
     pub(super) format: &'static str,
     pub(super) has_known_format: bool,
     pub(super) records: Vec<ExportRecord>,
+    /// The content of a file about a chain of calls, which has no records.
+    pub(super) chain: Option<super::chain::ChainPart>,
     /// The kinds of object for which the file lists every one in the cluster.
     pub(super) fully_listed_kinds: BTreeSet<ObjectKind>,
     /// Whether a property that is missing from the file has its default value.

@@ -135,7 +135,13 @@ fn merge_table_arrays(
     let name = |table: &Table| {
         let name =
             IDENTIFYING_KEYS.iter().filter_map(|key| table.get(key)?.as_str()).collect::<Vec<_>>().join(" ");
-        if kind == "account" { exported_account_name(&name, &exported) } else { name }
+        let text = |key| table.get(key).and_then(Item::as_str).unwrap_or_default();
+        match kind {
+            "account" => exported_account_name(&name, &exported),
+            "call" => format!("{} to {name}", text("from")),
+            "trust" => format!("{} {}", text("trusted"), text("trusting")),
+            _ => name,
+        }
     };
     let [last, mut unseen] = [last, new]
         .map(|list| list.iter().map(|table| (folded(&name(table)), table)).collect::<BTreeMap<_, _>>());

@@ -3,8 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_sim::call_chain::ServiceEndpoint;
 use callboard_sim::delegation::trust::Trusts;
 use callboard_sim::model::call::{CalledService, ProcessIdentity, short_host_name};
+use callboard_sim::model::domain::StatedAccount;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{Id, NodeId, ResourceId, ServiceId};
 use callboard_sim::model::resource::ResourceKind;
@@ -83,8 +85,34 @@ impl Lowering<'_, '_> {
         {
             (lowered.identity_per_node, lowered.identity_is_assumed) =
                 (vec![parse_process_identity(account, &lowered.host, &self.survey.trusts)], false);
+        } else if let Some(name) = self.holder_of_searched_spn(&lowered, estate) {
+            lowered.identity_per_node = vec![ProcessIdentity::DomainAccount { name, domain: None }];
         }
         Some(lowered)
+    }
+
+    /// Returns the service account on which a search of the directory found the SPN of a service. It is a
+    /// likelier default than the computer, for which a fix would move an SPN that is in its right place.
+    fn holder_of_searched_spn(&self, service: &CalledService, estate: &Estate) -> Option<String> {
+        let decrypts = service.service_type.properties().ticket_decryption_account;
+        if estate.domain.searched_spns.is_empty()
+            || service.role.is_some()
+            || decrypts != TicketDecryptionAccount::ServiceAccount
+        {
+            return None;
+        }
+        let (identity, dns_name) = (&ProcessIdentity::COMPUTER_ACCOUNT, estate.domain.dns_name.as_deref());
+        let own = ServiceEndpoint::new(service, identity, dns_name, &estate.domain.trusts).canonical_spn();
+        estate.domain.searched_spns.iter().find(|searched| same_name(searched, &own))?;
+        let has = |account: &StatedAccount, wanted: &dyn Fn(&String) -> bool| {
+            account.spns.iter().flatten().any(wanted)
+        };
+        let holders: Vec<_> =
+            estate.domain.stated.iter().filter(|one| has(one, &|spn| same_name(spn, &own))).collect();
+        let is_computer = |one: &&StatedAccount| {
+            one.name.ends_with('$') && has(one, &|spn| folded(spn).starts_with("host/"))
+        };
+        holders.iter().map(|one| &one.name).min().filter(|_| !holders.iter().any(is_computer)).cloned()
     }
 
     fn parse_service_type(

@@ -40,6 +40,9 @@ const CALL_IDENTITY_KEYWORDS: [(&str, CallIdentityKeyword); 3] = [
 /// error has been reported already.
 type CallersByName = HashMap<String, Option<CallOrigin>>;
 
+const OBSERVABLE_PROTOCOLS: [(&str, Authentication); 2] =
+    [("kerberos", Authentication::Kerberos), ("ntlm", Authentication::Ntlm)];
+
 impl Lowering<'_, '_> {
     /// Converts the estate's clients, services and the calls between them to the simulator's model. The rest
     /// of `estate` must be complete.
@@ -169,6 +172,8 @@ impl Lowering<'_, '_> {
             include_port_in_spn: self.flag_or_default(&document.include_port_in_spn, false),
             automatic_logon: document.automatic_logon.value().map(|flag| flag.0),
             execute_as: self.flag_or_default(&document.execute_as, false),
+            observed_authentication: self
+                .parse_optional_keyword(&document.observed_authentication, &OBSERVABLE_PROTOCOLS),
             origin: from?,
             target_service_index: to?,
         })

@@ -8,6 +8,7 @@ use callboard_sim::delegation::account::Account;
 use callboard_sim::delegation::encryption::CipherMismatch;
 use callboard_sim::delegation::forwarded_tgt::TgtWithheldReason;
 use callboard_sim::delegation::referral::TrustDoubt;
+use callboard_sim::model::call::Authentication;
 use callboard_sim::model::fact::{ChainFact, FactOwner};
 
 use super::defaults::{key_of, read_account};
@@ -319,6 +320,15 @@ impl CallChainDescriber<'_> {
                 self.display_account(account),
                 read_account(self.call_route, account, *fact)
             ),
+            UnknownOutcomeReason::OtherProtocolObserved(protocol) => {
+                let spn = truncate_identifier(self.outcome.hops[hop].spn.as_deref().unwrap_or_default());
+                match protocol {
+                    Authentication::Ntlm => format!(
+                        "The call was seen to use NTLM, but by the estate it uses Kerberos. So {spn} is missing or on two accounts, or the caller uses another name. After a repair, remove `observed-authentication`."
+                    ),
+                    _ => format!("The call was seen to use Kerberos, so an account has {spn}, but the estate does not say which."),
+                }
+            }
             UnknownOutcomeReason::AccountNotImported(account) => format!(
                 "The import did not read the account {}. Add it as [[directory.account]].",
                 self.display_account(account)

@@ -3,7 +3,7 @@
 use callboard_sim::call_chain::{CallRoute, DecidingDefault, ServiceEndpoint};
 use callboard_sim::delegation::policy::KdcUpdate;
 use callboard_sim::delegation::trust::TrustDirection;
-use callboard_sim::model::call::short_host_name;
+use callboard_sim::model::call::{CalledService, ProcessIdentity, short_host_name};
 use callboard_sim::model::fact::{ChainFact as Fact, FactOwner};
 use callboard_sim::model::service_type::{AcceptedProtocols, ServiceType, SpnSuffix};
 use callboard_validator::document::keys::Key;
@@ -299,7 +299,7 @@ fn describe_service(to: ServiceEndpoint<'_>, fact: Fact) -> Reading {
     let (service, kind) = (quoted_name(&to.service.name), to.service.service_type);
     let is_iis = matches!(kind, ServiceType::Iis | ServiceType::AspNetCore);
     let sentence = match (fact, to.type_info().spn_suffix) {
-        (Fact::ServiceAccount, _) => format!("{service} runs as the computer"),
+        (Fact::ServiceAccount, _) => describe_assumed_account(to.service),
         (Fact::KernelMode, _) if kind == ServiceType::AspNetCore => {
             format!("{service} uses kernel mode, as IIS and HTTP.sys do and Kestrel does not")
         }
@@ -392,4 +392,15 @@ fn describe_policy(fact: Fact) -> Reading {
         ),
     };
     (sentence, command.to_owned(), Some("a domain controller".to_owned()))
+}
+
+/// Says which account a service runs as if the estate gives none.
+pub(super) fn describe_assumed_account(service: &CalledService) -> String {
+    let name = quoted_name(&service.name);
+    match service.identity(None) {
+        ProcessIdentity::DomainAccount { name: account, .. } => {
+            format!("{name} runs as {}, which has its SPN", truncate_identifier(account))
+        }
+        _ => format!("{name} runs as the computer"),
+    }
 }

@@ -112,7 +112,11 @@ impl CallChainDescriber<'_> {
                 format!("{} does not impersonate its callers", quoted_name(service))
             }
             ChainAssumption::RunsAsComputer(service) => {
-                format!("{} runs as the computer", quoted_name(service))
+                let mut services = self.call_route.legs.iter().map(|leg| &leg.service);
+                services
+                    .find(|one| one.name == *service)
+                    .map(super::defaults::describe_assumed_account)
+                    .unwrap_or_default()
             }
             ChainAssumption::AcceptsOnlyNtlm(service) => {
                 format!(

@@ -2,6 +2,7 @@
 
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use callboard_validator::finding::Severity;
+use callboard_validator::import::describe_check;
 use callboard_validator::logs::Cause;
 use callboard_validator::rule::Rule;
 use callboard_validator::rules::{RULES, by_code, by_name};
@@ -64,6 +65,10 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         None => ExplainInput::from_text(words)?,
     };
     if !input.is_log() && print_rule_source_or_file(&input.query_text, args, io)? {
+        return Ok(Exit::Ok);
+    }
+    if let Some(output) = describe_check(&input.query_text).filter(|_| !input.is_log()) {
+        super::checks::print_check(&input.query_text, &output, args.format, io)?;
         return Ok(Exit::Ok);
     }
     print_messages_and_incidents(input, args, io)

@@ -1,5 +1,6 @@
 //! The `explain` command and its subcommands.
 
+mod checks;
 pub mod code_or_message;
 mod input;
 pub mod moment;

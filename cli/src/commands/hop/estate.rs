@@ -37,6 +37,9 @@ pub struct Args {
     /// The estate; `-` for standard input
     #[arg(required = true)]
     estate: Option<PathBuf>,
+    /// Print a read-only PowerShell script that collects the facts about the chains, for `import`
+    #[arg(long, conflicts_with_all = ["clients", "targets", "as_stated", "fail_on", "format"])]
+    collector: bool,
     /// Only from this client or node; may be repeated
     #[arg(long = "client", value_name = "NAME")]
     clients: Vec<String>,
@@ -107,6 +110,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let Some(path) = &args.estate else { return Ok(Exit::CouldNot) };
     let name = inputs::resolve_estate(path, io)?;
     let (mut estate, report) = read_estate_cluster_optional(&name, io)?;
+    if args.collector {
+        return super::collector::print_script(&name, &estate, &report, io);
+    }
     let baseline = args.change.apply_to_estate(&mut estate);
     let has_ssis = estate.services.ids().any(|one| estate.is_ssis(one));
     // Without SSIS, an estate with calls has nobody who could open a package store.

@@ -4,6 +4,7 @@ mod chain_fixes;
 mod chain_laws;
 mod chain_page;
 mod chain_rules;
+mod collector;
 mod default_laws;
 mod delegation;
 mod delegation_laws;

@@ -603,4 +603,5 @@ keys! {
     + Client: ClientSystem "system" => changed_with_table(PLAIN_TEXT_VALUE_TYPE).with_default(DerivedFromOtherKeys("`windows`, unless its other keys are those of MIT Kerberos")),
     + Call: AutomaticLogon "automatic-logon" => changed_with_table(Flag).default_to_number(1),
     + Call: ExecuteAs "execute-as" => changed_with_table(Flag).default_to_number(0),
+    + Call: ObservedAuthentication "observed-authentication" => changed_with_table(PLAIN_TEXT_VALUE_TYPE),
 }

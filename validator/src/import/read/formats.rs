@@ -5,6 +5,7 @@ use std::io::{self, BufRead};
 use super::log::{self, LoggedTimesAndMoves};
 use super::{clixml, console, directory, json, objects, registry, script};
 use crate::import::archive::has_zip_signature;
+use crate::import::chain::read as chain;
 use crate::import::record::{ExportRecord, LineIndex, ObjectKind, ParsedExport};
 use crate::logs::{LogSet, LogSummary};
 use crate::reader::recognition::looks_like_ssis_configuration;
@@ -90,6 +91,21 @@ static FORMATS: &[InputFormat] = &[
         }) },
     InputFormat { name: "estate", extensions: &["toml"], commands: &[Validate],
         detect: is_estate, is_export: |_| false, reader: Reader::None },
+    InputFormat { name: "chain file", extensions: &[], commands: &[Validate, Import],
+        detect: |file| file.syntax == PlainText && chain::has_calls(file.text), is_export: |_| false,
+        reader: Reader::Text(chain::read_description) },
+    InputFormat { name: "result of the auth_scheme query", extensions: &["txt", "csv"], commands: &[Import, Explain],
+        detect: |file| chain::is_auth_scheme(file.text) && file.is_lone_check(), is_export: |_| false,
+        reader: Reader::Text(chain::read_checks) },
+    InputFormat { name: "listing of klist", extensions: &["txt"], commands: &[Import, Explain],
+        detect: |file| chain::is_klist(file.text) && file.is_lone_check(), is_export: |_| false,
+        reader: Reader::Text(chain::read_checks) },
+    InputFormat { name: "report of SQLCHECK", extensions: &["txt"], commands: &[Import],
+        detect: |file| chain::is_sqlcheck(file.text), is_export: |_| false,
+        reader: Reader::Text(chain::read_sqlcheck) },
+    InputFormat { name: "file of collect-chain.ps1", extensions: &["json"], commands: &[Import],
+        detect: |file| chain::is_collected(file.text), is_export: |_| false,
+        reader: Reader::Text(chain::read_collected) },
     // `archive` unpacks it, and each file in it comes here again.
     InputFormat { name: "ZIP archive", extensions: &["zip"], commands: &[Import],
         detect: |file| has_zip_signature(file.text.as_bytes()), is_export: |_| false,
@@ -124,6 +140,14 @@ impl FileStart<'_> {
     /// Detects the format among the `wanted` ones. The others are not tried, because some parse the text.
     pub(super) fn format(&self, wanted: impl Fn(&InputFormat) -> bool) -> Option<&'static InputFormat> {
         FORMATS.iter().rfind(|format| wanted(format) && (format.detect)(self))
+    }
+
+    /// Whether a text with the output of a check has no objects or accounts, which count for more.
+    fn is_lone_check(&self) -> bool {
+        self.syntax == PlainText
+            && !is_estate(self)
+            && !chain::has_calls(self.text)
+            && !self.has_cluster_listing()
     }
 
     pub(super) fn has_cluster_listing(&self) -> bool {
@@ -223,6 +247,11 @@ mod tests {
             ("2026-03-14 02:00:00.12 spid7s      Recovery is complete.", "error log or event log", false),
             ("[=== Cluster ===]", "cluster.log", true),
             ("[[node]]\nname = 'N1'", "estate", false),
+            ("[[call]]\nfrom = 'Anna'", "chain file", false),
+            ("auth_scheme\nNTLM", "result of the auth_scheme query", false),
+            ("Current LogonId is 0:0x3e7\nCached Tickets: (0)", "listing of klist", false),
+            ("SQL Server Connectivity Check v1.0", "report of SQLCHECK", false),
+            (r#"{"schema": "chain-facts/1"}"#, "file of collect-chain.ps1", false),
             ("PK\u{3}\u{4}", "ZIP archive", false),
             ("ElfFile\0", "binary event log", false),
         ] {

@@ -104,6 +104,9 @@ pub(super) fn read_export(
     {
         read(Sources::default().add("", ""), &text, &mut export)?;
     }
+    if export.chain.is_some() {
+        return Ok(export);
+    }
     directory::normalize_accounts(&mut export);
     if export.findings.is_empty() && !export.records.iter().any(|record| record.infer_kind().is_some()) {
         export.has_known_format = false;

@@ -1,0 +1,49 @@
+//! Compares a simulated chain with the protocols that were observed on its calls.
+
+use super::fault::{ChainFault, FailureCause, NoKerberosReason, UnknownOutcomeReason};
+use super::outcome::{CallChainOutcome, ChainVerdict, HopProtocol};
+use super::route::CallRoute;
+use crate::model::call::Authentication;
+use crate::model::fact::{ChainFact, FactOwner};
+
+/// Returns the outcome as `unknown` if an observation shows that the estate lacks a fact; `None` if none does.
+pub(super) fn contradict(route: &CallRoute, outcome: &CallChainOutcome) -> Option<CallChainOutcome> {
+    let (hop, protocol) = route.legs.iter().enumerate().find_map(|(hop, leg)| {
+        let observed = leg.call.observed_authentication?;
+        is_contradicted(route, outcome, hop, observed).then_some((hop, observed))
+    })?;
+    let mut hops = outcome.hops.clone();
+    for later in &mut hops[hop..] {
+        (later.protocol, later.authenticated_account) = (HopProtocol::Unknown, None);
+        later.auth_steps.clear();
+    }
+    let fault = ChainFault::OutcomeUnknown(UnknownOutcomeReason::OtherProtocolObserved(protocol));
+    Some(CallChainOutcome {
+        verdict: ChainVerdict::Unknown,
+        hops,
+        stopped_at_hop: Some(hop),
+        failure_causes: vec![FailureCause { hop_index: hop, fault }],
+        error_message: None,
+        assumptions: outcome.assumptions.clone(),
+    })
+}
+
+fn is_contradicted(
+    route: &CallRoute,
+    outcome: &CallChainOutcome,
+    hop: usize,
+    observed: Authentication,
+) -> bool {
+    let simulated = &outcome.hops[hop];
+    if observed == Authentication::Ntlm {
+        // A chain that fails for a stated reason keeps that answer, and its fix.
+        return outcome.verdict.is_success() && simulated.protocol == HopProtocol::Kerberos;
+    }
+    // A ticket can be older than the directory, so it counts only where nobody has searched for the SPN.
+    let was_searched = |spn: &String| {
+        route.context.stated_facts.contains(&FactOwner::Spn(spn.clone()), ChainFact::SpnHolders)
+    };
+    let lacks_spn =
+        FailureCause { hop_index: hop, fault: ChainFault::NoKerberos(NoKerberosReason::SpnNotRegistered) };
+    outcome.failure_causes.contains(&lacks_spn) && !simulated.spn.as_ref().is_some_and(was_searched)
+}

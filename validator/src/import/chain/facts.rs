@@ -1,0 +1,193 @@
+//! What one file says about a chain of calls. The field names are those of `chain-facts/1`, which
+//! `collect-chain.ps1` writes. `None` is a fact that was not read.
+
+use serde::Deserialize;
+
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(default)]
+pub(in crate::import) struct Facts {
+    pub(super) computer: Computer,
+    pub(super) not_read: Vec<Gap>,
+    pub(super) domains: Vec<Domain>,
+    pub(super) trusts: Vec<Trust>,
+    pub(super) accounts: Vec<Account>,
+    pub(super) spn_searches: Vec<SpnSearch>,
+    pub(super) services: Option<Vec<WindowsService>>,
+    pub(super) sql_ports: Vec<SqlPorts>,
+    pub(super) report_servers: Vec<ReportServer>,
+    pub(super) web_applications: Option<Vec<WebApplication>>,
+    pub(super) sql_aliases: Vec<SqlAlias>,
+    pub(super) dns: Vec<DnsName>,
+    pub(super) zones: Vec<Zone>,
+    pub(super) browser_policies: Option<Vec<BrowserPolicy>>,
+    pub(super) credential_guard: Vec<CredentialGuard>,
+    /// The lines that `klist` printed.
+    pub(super) tickets: Vec<String>,
+    /// SPNs that an account has which the file does not name.
+    #[serde(skip)]
+    pub(super) spns_of_others: Vec<String>,
+    /// The rows of `sys.dm_exec_connections`.
+    #[serde(skip)]
+    pub(super) connections: Vec<Connection>,
+}
+
+impl Facts {
+    /// Whether nothing was refused to the collector in a part of its file.
+    pub(super) fn is_complete(&self, part: &str) -> bool {
+        self.not_read.iter().all(|gap| gap.part != part)
+    }
+}
+
+/// The computer on which the file was written. Each field is empty if the file lacks it.
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(default, rename_all = "PascalCase")]
+pub(super) struct Computer {
+    pub(super) name: String,
+    pub(super) user: String,
+    pub(super) domain: String,
+    /// The time in UTC, in a form that sorts.
+    pub(super) time: String,
+}
+
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub(super) struct Gap {
+    pub(super) part: String,
+    pub(super) subject: String,
+    pub(super) reason: String,
+}
+
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub(super) struct Domain {
+    pub(super) name: String,
+    pub(super) netbios_name: String,
+    pub(super) forest: String,
+}
+
+/// A `trustedDomain` object in `domain` (MS-ADTS 6.1.6.7).
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub(super) struct Trust {
+    pub(super) domain: String,
+    pub(super) partner: String,
+    /// The short name of the partner.
+    #[serde(default)]
+    pub(super) netbios_name: String,
+    pub(super) direction: u32,
+    pub(super) r#type: u32,
+    pub(super) attributes: u32,
+    /// The bytes of `msDS-TrustForestTrustInfo`, as numbers with spaces between them.
+    pub(super) routing: String,
+}
+
+/// An account. Its name, and those in its lists, have the form `domain\name`.
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub(super) struct Account {
+    pub(super) name: String,
+    pub(super) class: String,
+    pub(super) control: Option<u32>,
+    pub(super) spns: Option<Vec<String>>,
+    pub(super) delegates_to: Option<Vec<String>>,
+    pub(super) accepts_delegation_from: Option<Vec<String>>,
+    pub(super) allowed_to_authenticate: Option<Vec<String>>,
+    pub(super) groups: Option<Vec<String>>,
+    pub(super) encryption_types: Option<u32>,
+    pub(super) password_is_older_than_aes: bool,
+}
+
+/// A search of a forest that found every account with an SPN that begins with a class and a short host name.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub(super) struct SpnSearch {
+    pub(super) forest: String,
+    pub(super) starts: Vec<String>,
+}
+
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub(super) struct WindowsService {
+    pub(super) name: String,
+    pub(super) account: String,
+}
+
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub(super) struct SqlPorts {
+    pub(super) instance: String,
+    pub(super) tcp_enabled: bool,
+    /// The ports, with commas between them.
+    pub(super) ports: String,
+}
+
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub(super) struct ReportServer {
+    pub(super) service: String,
+    /// The elements below `AuthenticationTypes` in `rsreportserver.config`.
+    pub(super) types: Vec<String>,
+}
+
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub(super) struct WebApplication {
+    /// The site, and the path in it.
+    pub(super) path: String,
+    /// Each binding as `address:port:host`.
+    pub(super) bindings: Vec<String>,
+    pub(super) account: String,
+    pub(super) windows_authentication: bool,
+    pub(super) use_kernel_mode: bool,
+    pub(super) use_app_pool_credentials: bool,
+    pub(super) providers: Vec<String>,
+    pub(super) impersonate: bool,
+}
+
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub(super) struct SqlAlias {
+    pub(super) name: String,
+    /// The value in the registry, such as `DBMSSOCN,host,port`.
+    pub(super) target: String,
+}
+
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub(super) struct DnsName {
+    pub(super) name: String,
+    /// Empty for an A record.
+    pub(super) cname_of: String,
+}
+
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub(super) struct Zone {
+    pub(super) host: String,
+    pub(super) zone: String,
+}
+
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub(super) struct BrowserPolicy {
+    pub(super) browser: String,
+    pub(super) name: String,
+    pub(super) value: String,
+}
+
+#[derive(Debug, Clone, Deserialize)]
+#[serde(rename_all = "PascalCase")]
+pub(super) struct CredentialGuard {
+    pub(super) is_running: bool,
+}
+
+/// One connection to SQL Server.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct Connection {
+    /// `auth_scheme`, in upper case.
+    pub(super) scheme: String,
+    /// Whether the row shows that the client is on the server itself, where NTLM is normal.
+    pub(super) is_local: bool,
+    /// The instance, if the query selected `@@SERVERNAME AS server_name`.
+    pub(super) server: Option<String>,
+}

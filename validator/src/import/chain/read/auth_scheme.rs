@@ -1,0 +1,71 @@
+//! Reads the result of a query of `sys.dm_exec_connections` that has the column `auth_scheme`.
+
+use super::table::{MAX_COLUMNS, Table, is_dashes};
+use crate::import::chain::facts::Connection;
+
+const COLUMN: &str = "auth_scheme";
+const SCHEMES: [&str; 3] = ["KERBEROS", "NTLM", "SQL"];
+const SEPARATORS: [char; 4] = ['\t', ',', ';', '|'];
+
+/// Reads a grid of Management Studio or a CSV file, the text of `sqlcmd`, or a table or list of PowerShell.
+pub(super) fn parse(text: &str) -> Vec<Connection> {
+    let has_column = |line: &str| {
+        line.as_bytes().windows(COLUMN.len()).any(|word| word.eq_ignore_ascii_case(COLUMN.as_bytes()))
+    };
+    // The query itself and remarks can stand above the result.
+    let lines: Vec<&str> = text.lines().collect();
+    let candidates = (0..lines.len()).filter(|at| has_column(lines[*at])).take(8);
+    let mut tables = candidates
+        .flat_map(|at| [parse_list(&lines, at), parse_separated(&lines[at..]), Table::parse(&lines[at..])]);
+    tables.find_map(|table| Some(connections(&table?)).filter(|rows| !rows.is_empty())).unwrap_or_default()
+}
+
+fn connections(table: &Table) -> Vec<Connection> {
+    let connection = |row: &Vec<String>| {
+        let cell = |heading| table.cell(row, heading).to_uppercase();
+        let (scheme, address) = (cell(COLUMN), cell("client_net_address"));
+        let is_local = cell("net_transport").starts_with("SHARED")
+            || ["<LOCAL MACHINE>", "127.0.0.1", "::1"].contains(&address.as_str())
+            || !["", "NULL"].contains(&address.as_str()) && address == cell("local_net_address");
+        let server = Some(cell("server_name")).filter(|name| !name.is_empty());
+        SCHEMES.contains(&scheme.as_str()).then_some(Connection { scheme, is_local, server })
+    };
+    table.rows.iter().filter_map(connection).collect()
+}
+
+fn parse_separated(lines: &[&str]) -> Option<Table> {
+    let separator = SEPARATORS.into_iter().find(|separator| lines[0].contains(*separator));
+    let cut = |line: &str| -> Vec<String> {
+        // The only values with a space that matter here must stay one cell.
+        let line = line.to_lowercase().replace("shared memory", "shared").replace("named pipe", "pipe");
+        let clean = |cell: &str| cell.trim().trim_matches('"').replace('\0', " ");
+        match separator {
+            Some(separator) => line.split(separator).take(MAX_COLUMNS).map(clean).collect(),
+            None => line
+                .replace("<local machine>", "<local\0machine>")
+                .split_whitespace()
+                .take(MAX_COLUMNS)
+                .map(clean)
+                .collect(),
+        }
+    };
+    let headings = cut(lines[0]);
+    let body = lines[1..].iter().filter(|line| !line.trim().is_empty() && !is_dashes(line));
+    let rows = body.map(|line| cut(line)).filter(|row| row.len() == headings.len()).collect();
+    Some(Table { headings, rows })
+}
+
+/// Reads the objects of `Format-List`, if the line `at` is one of their properties.
+fn parse_list(lines: &[&str], at: usize) -> Option<Table> {
+    let property = |line: &&str| {
+        line.split_once(':').map(|(name, value)| (name.trim().to_lowercase(), value.trim().to_owned()))
+    };
+    property(&lines[at]).filter(|(name, _)| name == COLUMN)?;
+    let objects = lines.split(|line| line.trim().is_empty());
+    let objects = objects.map(|object| object.iter().filter_map(property).unzip::<_, _, Vec<_>, Vec<_>>());
+    let objects: Vec<_> = objects.filter(|(names, _)| names.iter().any(|name| name == COLUMN)).collect();
+    Some(Table {
+        headings: objects.first()?.0.clone(),
+        rows: objects.into_iter().map(|(_, row)| row).collect(),
+    })
+}

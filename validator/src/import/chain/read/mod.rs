@@ -1,0 +1,118 @@
+//! Detects and reads the formats that are about a chain of calls. Each has a row in the table of formats.
+
+mod auth_scheme;
+pub(super) mod checks;
+pub(super) mod klist;
+mod sqlcheck;
+mod table;
+
+use super::ChainPart;
+use super::facts::Facts;
+use crate::import::record::ParsedExport;
+use crate::source::SourceId;
+
+const SCHEMA: &str = "chain-facts/1";
+
+/// The most objects in one file. A chain has a few dozen, and the merge compares each with the whole estate.
+const MAX_OBJECTS: usize = 2_000;
+
+pub(in crate::import) fn has_calls(start: &str) -> bool {
+    let is_list = |line: &str| {
+        line.strip_prefix("call")
+            .and_then(|rest| rest.trim_start().strip_prefix('='))
+            .is_some_and(|rest| rest.trim_start().starts_with('['))
+    };
+    start.lines().any(|line| line.trim_start().starts_with("[[call]]") || is_list(line))
+}
+
+pub(in crate::import) fn is_collected(start: &str) -> bool {
+    // The script itself has the name too, behind a backtick.
+    start.contains("\"chain-facts/") && !start.contains("`\"chain-facts/")
+}
+
+pub(in crate::import) fn is_sqlcheck(start: &str) -> bool {
+    start.contains("SQL Server Connectivity Check v")
+}
+
+pub(in crate::import) fn is_klist(start: &str) -> bool {
+    klist::parse(start.split(['\r', '\n'])).is_some()
+}
+
+pub(in crate::import) fn is_auth_scheme(start: &str) -> bool {
+    let lines = if start.contains('\n') { start } else { &start.replace('\r', "\n") };
+    !auth_scheme::parse(lines).is_empty()
+}
+
+pub(in crate::import) fn read_description(
+    _: SourceId,
+    text: &str,
+    export: &mut ParsedExport,
+) -> Result<(), String> {
+    export.format = "chain file";
+    export.chain = Some(ChainPart::Description(text.to_owned()));
+    Ok(())
+}
+
+pub(in crate::import) fn read_collected(
+    _: SourceId,
+    text: &str,
+    export: &mut ParsedExport,
+) -> Result<(), String> {
+    if !text.contains(&format!("\"{SCHEMA}\"")) {
+        return Err(format!("it is not `{SCHEMA}`, so a later version of callboard must read it"));
+    }
+    // A mail or a chat puts text around it.
+    let object = text.find('{').zip(text.rfind('}')).and_then(|(start, end)| text.get(start..=end));
+    let facts: Facts = serde_json::from_str(object.unwrap_or(text)).map_err(|error| {
+        let what = if error.is_eof() { "is cut off" } else { "is damaged" };
+        format!("the file of collect-chain.ps1 {what} at line {}; copy it again", error.line())
+    })?;
+    for gap in &facts.not_read {
+        let what = if gap.subject.is_empty() { &gap.part } else { &gap.subject };
+        export
+            .findings
+            .push((1, format!("`{what}` could not be read: {}", gap.reason.trim_end_matches('.'))));
+    }
+    keep(facts, "collect-chain.ps1", export)
+}
+
+pub(in crate::import) fn read_sqlcheck(
+    _: SourceId,
+    text: &str,
+    export: &mut ParsedExport,
+) -> Result<(), String> {
+    if text.matches("SQL Server Connectivity Check v").count() > 1 {
+        return Err("it has several reports of SQLCHECK; save each as a file of its own".to_owned());
+    }
+    if !text.contains("End of Report") {
+        export.findings.push((1, "the report is cut off, so its last table was not read".to_owned()));
+    }
+    keep(sqlcheck::parse(text)?, "SQLCHECK", export)
+}
+
+/// Reads the output of `klist`, of the `auth_scheme` query, or of both.
+pub(in crate::import) fn read_checks(
+    _: SourceId,
+    text: &str,
+    export: &mut ParsedExport,
+) -> Result<(), String> {
+    let tickets = if is_klist(text) { text.lines().map(str::to_owned).collect() } else { Vec::new() };
+    let format = if tickets.is_empty() { "auth_scheme query" } else { "klist" };
+    keep(Facts { tickets, connections: auth_scheme::parse(text), ..Facts::default() }, format, export)
+}
+
+fn keep(facts: Facts, format: &'static str, export: &mut ParsedExport) -> Result<(), String> {
+    let counts = [
+        facts.accounts.len(),
+        facts.domains.len(),
+        facts.trusts.len(),
+        facts.services.as_ref().map_or(0, Vec::len),
+        facts.sql_ports.len(),
+    ];
+    if counts.iter().any(|count| *count > MAX_OBJECTS) {
+        return Err(format!("it has more than {MAX_OBJECTS} accounts, domains, trusts or services"));
+    }
+    export.format = format;
+    export.chain = Some(ChainPart::Facts(Box::new(facts)));
+    Ok(())
+}
