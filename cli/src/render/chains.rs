@@ -157,17 +157,21 @@ fn print_further_defaults(
     let defaults = worst.defaults.as_ref().map_or(0, Vec::len);
     let shown = worst.assumed.len() - defaults.saturating_sub(LIKELIEST_DEFAULTS);
     let more = answer.assumed.len().saturating_sub(shown);
-    let mut text =
-        Vec::from_iter((more > 0).then(|| format!("-v lists {}.", count_with_noun(more, "more default"))));
-    if defaults > 0 && !file.starts_with(BUILT_IN_FILE_PREFIX) {
-        text.push(format!(
-            "To read the facts: callboard hop {} --collector -o collect-chain.ps1",
-            quote_argument(file)
-        ));
+    let offers_collector = defaults > 0 && !file.starts_with(BUILT_IN_FILE_PREFIX);
+    let count = (more > 0).then(|| format!("-v lists {}.", count_with_noun(more, "more default")));
+    let offer = offers_collector.then(|| "This writes a script that reads the facts:".to_owned());
+    let (text, indent) =
+        (count.into_iter().chain(offer).collect::<Vec<_>>().join(" "), " ".repeat(ASSUMED.len()));
+    if !text.is_empty() {
+        layout.print_paragraph(
+            if worst.assumed.is_empty() { ASSUMED } else { &indent },
+            Style::new().bold(),
+            &text,
+        )?;
     }
-    if text.is_empty() {
-        return Ok(());
+    if offers_collector {
+        let command = format!("callboard hop {} --collector -o collect-chain.ps1", quote_argument(file));
+        writeln!(layout.out, "{indent}  {}", printable(&command))?;
     }
-    let label = if worst.assumed.is_empty() { ASSUMED.to_owned() } else { " ".repeat(ASSUMED.len()) };
-    layout.print_paragraph(&label, Style::new().bold(), &text.join(" "))
+    Ok(())
 }

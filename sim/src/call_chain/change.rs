@@ -11,7 +11,9 @@ use crate::delegation::hop::ImpersonationLevel;
 use crate::delegation::spn;
 use crate::delegation::trust::{TrustDirection, TrustKind, Trusts};
 use crate::model::call::{Authentication, Call, CallAccount, CalledService, ClientSystem, ProcessIdentity};
+use crate::model::fact::{ChainFact, FactOwner};
 use crate::model::service_type::AcceptedProtocols;
+use crate::second_hop::placement::RolePlacement;
 
 /// One change to an account, a service, a call or a client. It has no effect on a route (a client's chain of
 /// service calls) that lacks the changed object, so it can be tried on every route of an estate.
@@ -96,8 +98,15 @@ impl RouteChange {
                 if let ServiceChange::RunAs(ProcessIdentity::DomainAccount { name, .. }) = change {
                     account_mut(route, name);
                 }
+                let keyless = (0..route.legs.len()).find(|hop| {
+                    let service = route.endpoint(*hop, &RolePlacement(Vec::new()));
+                    service.service.name == *name && service.decrypting_account().is_none()
+                });
                 let legs = route.legs.iter_mut().filter(|leg| leg.service.name == *name);
                 legs.for_each(|leg| change.apply(&mut leg.service));
+                if let Some(hop) = keyless {
+                    register_default_spns(route, hop);
+                }
             }
             RouteChange::Call(position, change) => {
                 if let CallChange::ConnectAsAccount(CallAccount::WindowsLogin(
@@ -208,6 +217,19 @@ impl CallChange {
             CallChange::ConnectAsAccount(acts_as) => call.calling_account = Some(acts_as.clone()),
         }
     }
+}
+
+/// Registers the SPNs of a service that has just got an account of the domain, as it does itself when it starts.
+fn register_default_spns(route: &mut CallRoute, hop: usize) {
+    let service = route.endpoint(hop, &RolePlacement(Vec::new()));
+    let account = service.decrypting_account().filter(|key| !route.context.has_stated_spns(key));
+    let Some(account) = account.filter(|_| service.service.role.is_none()) else { return };
+    let mut spns = service.default_spns();
+    spns.retain(|spn| {
+        route.spn_owners(spn).1.is_empty()
+            && !route.states(&FactOwner::Spn(spn.clone()), ChainFact::SpnHolders)
+    });
+    account_mut(route, &account).add_spns(spns);
 }
 
 /// Returns the account with this name, adding it to the call chain's copy of the directory if it is missing.

@@ -16,6 +16,7 @@ use crate::delegation::account::Account;
 use crate::delegation::change::AccountChange;
 use crate::delegation::hop::Mechanism;
 use crate::delegation::mode::KdcMode;
+use crate::model::call::short_host_name;
 use crate::model::service_type::ServiceType;
 use crate::second_hop::placement::RolePlacement;
 
@@ -148,10 +149,11 @@ fn delegates_to_domain_controller(
 }
 
 /// Whether a change makes users connect to another host name. Replacing an IP address does not count, because
-/// an address never gets a ticket.
+/// an address never gets a ticket, and neither does completing a short name.
 fn changes_client_facing_host(route: &CallRoute, placement: &RolePlacement, change: &RouteChange) -> bool {
     let call = &route.legs[0].call;
-    matches!(change, RouteChange::Call(position, CallChange::UseHost(_)) if *position == call.index_in_file)
+    let is_new = |host: &str| call.target_host.as_deref() != Some(short_host_name(host));
+    matches!(change, RouteChange::Call(position, CallChange::UseHost(host)) if *position == call.index_in_file && is_new(host))
         && route.endpoint(0, placement).requested_spn(call).is_some()
 }
 

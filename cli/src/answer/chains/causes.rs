@@ -19,11 +19,9 @@ use crate::text::phrases::{join_list, quoted_name};
 
 impl CallChainDescriber<'_> {
     pub(super) fn describe_cause(self, cause: &FailureCause) -> String {
-        let mut text = self.describe_fault(cause);
-        if self.basis_of_cause(cause).is_some_and(|(owner, fact)| !self.call_route.states(&owner, fact)) {
-            text.insert_str(text.find(". ").unwrap_or(text.len() - 1), ", as far as the file says");
-        }
-        text
+        let is_default =
+            self.basis_of_cause(cause).is_some_and(|(owner, fact)| !self.call_route.states(&owner, fact));
+        self.describe_fault(cause, if is_default { ", as far as the file says" } else { "" })
     }
 
     /// Returns the fact that a cause rests on, if the cause also arises from the default of that fact.
@@ -58,13 +56,14 @@ impl CallChainDescriber<'_> {
         }
     }
 
-    fn describe_fault(self, FailureCause { hop_index: hop, fault }: &FailureCause) -> String {
+    /// Describes a cause. `hedge` follows the statement that [`Self::basis_of_cause`] is about.
+    fn describe_fault(self, FailureCause { hop_index: hop, fault }: &FailureCause, hedge: &str) -> String {
         let (from, to) = (display_caller(self.call_route, *hop), self.display_callee(*hop));
         let about = |account: &str, predicate: &str| {
             format!("{} {predicate}.", self.account_as_sentence_subject(account))
         };
         match fault {
-            ChainFault::NoKerberos(reason) => self.describe_kerberos_fallback(*hop, reason),
+            ChainFault::NoKerberos(reason) => self.describe_kerberos_fallback(*hop, reason, hedge),
             ChainFault::NtlmBarred(NtlmBlocker::KerberosOnlyCaller) => {
                 format!("{from} does not fall back to NTLM.")
             }
@@ -74,7 +73,7 @@ impl CallChainDescriber<'_> {
                 "Protected Users cannot use NTLM.".to_owned()
             }
             ChainFault::WrongDecryptionKey { owner, key } => {
-                self.describe_ticket_key_mismatch(*hop, owner, key)
+                self.describe_ticket_key_mismatch(*hop, owner, key, hedge)
             }
             ChainFault::NoCommonEncryptionType { account, mismatch } => {
                 self.describe_encryption_mismatch(account, *mismatch)
@@ -82,18 +81,21 @@ impl CallChainDescriber<'_> {
             ChainFault::NotAllowedToDelegate { account, has_list: false } => {
                 let stated = self.call_route.directory.account(account);
                 if stated.is_some_and(Account::is_trusted_for_delegation) {
-                    about(account, "has no constrained delegation, which would work without the TGT")
+                    about(
+                        account,
+                        &format!("has no constrained delegation{hedge}. That would work without the TGT"),
+                    )
                 } else {
-                    about(account, "is not allowed to delegate")
+                    about(account, &format!("is not allowed to delegate{hedge}"))
                 }
             }
             ChainFault::NotAllowedToDelegate { account, has_list: true } => about(
                 account,
-                &format!("is allowed to delegate, but {} is not on its list", self.display_spn(*hop)),
+                &format!("is allowed to delegate, but {} is not on its list{hedge}", self.display_spn(*hop)),
             ),
             ChainFault::TgtWithheld { account, reason } => self.describe_withheld_tgt(account, *reason),
             ChainFault::NoProtocolTransition { account, reason } => {
-                about(account, &describe_kerberos_only_failure(reason))
+                about(account, &describe_kerberos_only_failure(reason, hedge))
             }
             ChainFault::SmbUsesComputerAccount { account, computer } => format!(
                 "{from} runs as {}, but Windows requests the ticket for a share as the computer, {}.",
@@ -120,7 +122,9 @@ impl CallChainDescriber<'_> {
                     &format!("may not read the groups of {user}, so it gets no ticket for that user"),
                 )
             }
-            ChainFault::AccountWithoutSpn { account } => about(account, "has no SPN, so it cannot delegate"),
+            ChainFault::AccountWithoutSpn { account } => {
+                about(account, &format!("has no SPN{hedge}, so it cannot delegate"))
+            }
             ChainFault::NoDomainIdentity => {
                 format!("{from} runs as LocalService or a local user, which the domain does not know.")
             }
@@ -131,7 +135,7 @@ impl CallChainDescriber<'_> {
                 format!("CredSSP needs the password, which {from} does not have.")
             }
             ChainFault::ServiceDoesNotImpersonate => {
-                format!("{from} does not impersonate its callers, so it never tries to delegate.")
+                format!("{from} does not impersonate its callers{hedge}, so it never tries to delegate.")
             }
             ChainFault::ShareCalledByNodeName => {
                 format!("{to} exists only under the network name of its role, not under that of a node.")
@@ -148,16 +152,12 @@ impl CallChainDescriber<'_> {
                 self.display_accounts(accounts)
             ),
             ChainFault::TargetInOtherDomain { account, target, is_listed } => format!(
-                "{} is in the domain {} and does not accept delegation from {}. {} works only within {}.",
+                "{} is in the domain {}, and does not accept delegation from {front}{hedge}. {} list of {front} works only within {}.",
                 self.account_as_sentence_subject(target),
                 self.domain_of(target),
-                self.display_account(account),
-                if *is_listed {
-                    "The SPN is on the list of that account, but a list"
-                } else {
-                    "A list on that account"
-                },
-                self.domain_of(account)
+                if *is_listed { "The SPN is listed, but the" } else { "The" },
+                self.domain_of(account),
+                front = self.display_account(account)
             ),
             ChainFault::TransitionNeedsTwoWayTrust { account, user } => about(
                 account,
@@ -190,11 +190,11 @@ impl CallChainDescriber<'_> {
         }
     }
 
-    fn describe_kerberos_fallback(self, hop: usize, reason: &NoKerberosReason) -> String {
+    fn describe_kerberos_fallback(self, hop: usize, reason: &NoKerberosReason, hedge: &str) -> String {
         let (from, to, reason) = (
             display_caller(self.call_route, hop),
             self.display_callee(hop),
-            self.no_kerberos_reason(hop, reason),
+            self.no_kerberos_reason(hop, reason) + hedge,
         );
         if self.outcome.hops[hop].protocol == HopProtocol::CredSsp {
             format!("CredSSP cannot identify {to} with Kerberos, because {reason}.")
@@ -205,7 +205,7 @@ impl CallChainDescriber<'_> {
         }
     }
 
-    fn describe_ticket_key_mismatch(self, hop: usize, owner: &str, key: &str) -> String {
+    fn describe_ticket_key_mismatch(self, hop: usize, owner: &str, key: &str, hedge: &str) -> String {
         let (spn, to, owner, key) = (
             self.display_spn(hop),
             self.display_callee(hop),
@@ -215,7 +215,7 @@ impl CallChainDescriber<'_> {
         let is_kernel = self.call_route.endpoint(hop, self.role_placement).decrypts_in_kernel();
         let mode = if is_kernel { " in kernel mode" } else { "" };
         format!(
-            "The ticket for {spn} is encrypted for {owner}, but {to} decrypts it with the key of {key}{mode} \
+            "The ticket for {spn} is encrypted for {owner}{hedge}, but {to} decrypts it with the key of {key}{mode} \
              (KRB_AP_ERR_MODIFIED)."
         )
     }
@@ -379,12 +379,12 @@ fn describe_trust_doubt(doubt: TrustDoubt) -> &'static str {
     }
 }
 
-fn describe_kerberos_only_failure(reason: &MissingTicketReason) -> String {
+fn describe_kerberos_only_failure(reason: &MissingTicketReason, hedge: &str) -> String {
     let reason = match reason {
         MissingTicketReason::CallerUsedNtlm(_) => "the user logged on with NTLM",
         MissingTicketReason::LocalCall => "a call within one computer carries none",
         MissingTicketReason::NoWindowsLogon => "the user logged on without Windows authentication",
         MissingTicketReason::IssuedForOtherAccount => "that was issued for the account of the service",
     };
-    format!("may delegate with \"Kerberos only\", and has no ticket of the user: {reason}")
+    format!("may delegate with \"Kerberos only\"{hedge}, and has no ticket of the user: {reason}")
 }

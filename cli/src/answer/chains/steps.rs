@@ -2,6 +2,7 @@
 //! who may make it.
 
 use callboard_sim::call_chain::{AccountChange, RouteChange, TrustChange};
+use callboard_sim::delegation::account::Account;
 use callboard_sim::delegation::encryption::Cipher;
 use callboard_sim::delegation::s4u2self::AUTHORIZATION_ACCESS_GROUP;
 use callboard_sim::delegation::trust::{TrustDirection, TrustKind, logon_name};
@@ -151,7 +152,8 @@ impl CallChainWithFix<'_> {
             | DisableUnconstrainedDelegation
             | JoinAuthorizationAccessGroup
             | LeaveProtectedUsers => admin,
-            AddSpn(_) | RemoveSpn(_) => format!("{admin}, or whoever may write the SPNs of {account}"),
+            _ if self.call_route.directory.account(name).is_some_and(Account::is_domain_controller) => admin,
+            AddSpn(_) | RemoveSpn(_) => format!("{admin}, or whoever may write the SPNs of the account"),
             AllowToAuthenticate(_) => format!("whoever may change the permissions of {account}"),
             ResetPassword => format!("whoever may reset the password of {account}"),
             AcceptDelegationFrom(_) | ClearSensitiveFlag | Enable | SetEncryptionTypes(_) => {
@@ -188,7 +190,7 @@ fn describe_trust_change(direction: &TrustDirection, change: &TrustChange) -> Fi
         TrustChange::CreateForestTrust => (
             step(
                 format!(
-                    "Create a two-way forest trust between {users} and {servers}, in place of any external trust (Active Directory Domains and Trusts)."
+                    "Create a two-way forest trust between the forests of {users} and {servers}, in place of any external trust (Active Directory Domains and Trusts)."
                 ),
                 [],
             ),

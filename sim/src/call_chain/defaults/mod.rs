@@ -44,8 +44,18 @@ enum Odds {
     Usual,
 }
 
-/// The importance of another value: whether it bears on what people see, then its odds.
-type Rank = (bool, Odds);
+/// How closely another value bears on the result that people ask about.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Bearing {
+    /// The chain fails already, and would also fail in another way.
+    AddsFailure,
+    /// A cause of the failure would be gone, or a chain that works would differ.
+    Differs,
+    /// The user would arrive after all.
+    Cures,
+}
+
+type Rank = (Bearing, Odds);
 
 struct Trials<'a> {
     route: &'a CallRoute,
@@ -88,7 +98,8 @@ impl Trials<'_> {
         set: impl FnOnce(&mut CallRoute),
     ) {
         let known = self.found.iter().position(|(_, known)| known.fact == fact && known.owner == *owner);
-        let is_settled = |at: usize| self.found[at].0 >= (true, odds) && self.found[at].1.changes_verdict;
+        let best = if self.outcome.stopped_at_hop.is_some() { Bearing::Cures } else { Bearing::Differs };
+        let is_settled = |at: usize| self.found[at].0 >= (best, odds) && self.found[at].1.changes_verdict;
         if known.is_some_and(is_settled) || self.route.states(owner, fact) {
             return;
         }
@@ -99,6 +110,11 @@ impl Trials<'_> {
         if !changes_verdict && !bears {
             return;
         }
+        let bears = match bears {
+            false => Bearing::AddsFailure,
+            true if other.verdict == ChainVerdict::AsUser && odds >= Odds::Occasional => best,
+            true => Bearing::Differs,
+        };
         let is_partly_read = self.route.context.unread_facts.contains(owner, fact);
         let default = DecidingDefault {
             owner: owner.clone(),
@@ -109,7 +125,7 @@ impl Trials<'_> {
         };
         let Some(at) = known else { return self.found.push(((bears, odds), default)) };
         let (rank, known) = &mut self.found[at];
-        if changes_verdict && !known.changes_verdict || changes_verdict && (bears, odds) > *rank {
+        if changes_verdict && (!known.changes_verdict || (bears, odds) > *rank) {
             *known = default;
         }
         *rank = (bears, odds).max(*rank);

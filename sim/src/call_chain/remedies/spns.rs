@@ -19,6 +19,9 @@ impl FailingHop<'_> {
     pub(super) fn remedies_for_no_kerberos(self, reason: &NoKerberosReason) -> Vec<CandidateRemedy> {
         let to = self.target();
         let changes = match reason {
+            NoKerberosReason::SpnNotRegistered if to.decrypting_account().is_none() => {
+                vec![run_as_computer(to)]
+            }
             NoKerberosReason::SpnNotRegistered => self.register_target_spn(&self.requested_spn()),
             NoKerberosReason::SpnDuplicate(owners) => {
                 let (spn, key) = (

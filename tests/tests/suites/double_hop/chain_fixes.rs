@@ -100,7 +100,7 @@ fn a_list_replaces_unconstrained_delegation() {
     }));
     assert_eq!(
         chain["causes"][1],
-        "The computer account C1$ has no constrained delegation, which would work without the TGT."
+        "The computer account C1$ has no constrained delegation, as far as the file says. That would work without the TGT."
     );
     assert_eq!(
         edits(&chain["fixes"][0]),
