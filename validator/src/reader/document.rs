@@ -24,7 +24,7 @@ impl Reader<'_> {
 
     /// Removes from each `unknown` list (the keys that an import could not read from the real cluster) the
     /// keys that the user has since given a value. Arrays of tables and `directory` stay listed, because they
-    /// may still be incomplete.
+    /// may still be incomplete, and so do the lists of accounts.
     fn prune_unknown_key_lists(&mut self, tree: &mut Tree) {
         if tree.get("file").or_else(|| tree.get("folder")).is_some() {
             self.tables_with_file_lists.insert(tree.place);
@@ -47,7 +47,12 @@ impl Reader<'_> {
             }
         };
         match &mut tree.node {
-            Node::Table(entries) => entries.iter_mut().for_each(|(_, value)| descend(value)),
+            Node::Table(entries) => {
+                entries
+                    .iter_mut()
+                    .filter(|(key, _)| key.value != "account")
+                    .for_each(|(_, value)| descend(value));
+            }
             Node::Array(items) => items.iter_mut().for_each(descend),
             _ => {}
         }

@@ -15,9 +15,9 @@ use crate::words::names::folded;
 
 /// The keys that identify an entry of an array of tables if it has no `name`.
 #[rustfmt::skip]
-const ENTRY_IDENTIFYING_KEYS: [&str; 18] = [
+const ENTRY_IDENTIFYING_KEYS: [&str; 20] = [
     "path", "from", "to", "rule", "resource", "key", "group", "client", "can", "after", "do", "target", "targets", "between", "node", "package",
-    "availability-group", "replica-server-name",
+    "availability-group", "replica-server-name", "trusted", "trusting",
 ];
 
 /// A TOML table of an estate, with its normalized settings and its subtables.

@@ -148,3 +148,36 @@ callboard hop k2.toml | grep -i 'anna\|manage'
 #> Anna reaches "Shop" as Anna.
 #> 1    Anna on Anna  Shop on WEB1  HTTP/WEB1  Kerberos  Anna
 #> Client C1 can manage the packages in every store listed below.
+## Mistakes in trusts are findings
+cat > my.toml <<'END'
+[directory]
+domain = "east.example"
+trust = [
+    { trusted = "west.example" },
+    { trusted = "west.example", kind = "child" },
+    { trusted = "EAST.example", kind = "forest" },
+    { trusted = "north.example", kind = "forest" },
+    { trusted = "north.example", kind = "forest" },
+    { trusted = "east.example", trusting = "north.example", kind = "external" },
+]
+END
+callboard validate my.toml | grep ^error
+sed -i /^domain/d my.toml
+callboard validate my.toml | grep trust
+#>
+## A fix registers its SPN before it connects, and a service without IIS can give its SPN to the computer
+callboard hop shipped:remoting-spn-conflict | grep -e setspn.-S -e Enter-PSSession
+cat > my.toml <<'END'
+directory.domain = "corp.example"
+directory.account = [{ name = "svc-app", service-principal-name = ["HTTP/deploy.corp.example"] }]
+client = [{ name = "Ben", computer = "WS1" }]
+service = [{ name = "Deploy", kind = "aspnet-core", computer = "APP1", account = 'CORP\svc-app' }]
+call = [{ from = "Ben", to = "Deploy", host = "deploy.corp.example" }]
+END
+callboard hop my.toml --show fixes | grep 'setspn -[SD]'
+#>
+## A result that rests on DefaultDomainSupportedEncTypes after April 2026 says that the sources differ
+callboard explain shipped:linked-server --output my.toml > /dev/null
+sed -i 's/^domain = .*/&\ndefault-domain-supported-enc-types = 39\naccount = [{ name = "svc-sql", has-aes-keys = false }]/' my.toml
+callboard hop my.toml --kdc-update 2026-04 | head -n 3
+#>

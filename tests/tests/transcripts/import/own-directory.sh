@@ -180,3 +180,17 @@ callboard hop shop/estate.toml | head -1
 #> No errors. 1 warning, 0 notes in shop/estate.toml.
 #> warning DEL005   shop/estate.toml:14: the SPN `MSSQLSvc/db1.corp.example:1433` is registered on `svc-old`, but service `Orders` uses the key of `svc-sql`, so it cannot decrypt the tickets of its clients
 #> Anna does not reach "Orders": "Shop" cannot log on to "Orders".
+## A list that PowerShell has cut off keeps its entries, and proves nothing about the rest
+mkdir shop
+callboard explain shipped:linked-server --output shop/estate.toml > /dev/null
+cat > ad.txt <<'END'
+SamAccountName           : svc-sql
+msDS-AllowedToDelegateTo : {cifs/A.contoso.example, cifs/B.contoso.example, cifs/C.contoso.example, cifs/D.contoso.example...}
+END
+callboard import ad.txt -o shop | grep Finding
+grep -e ^ms-ds -e ^unknown shop/estate.toml
+callboard hop shop/estate.toml | head -n 2
+sed -i 's/\.\.\.}/}/' ad.txt
+callboard import ad.txt -o shop > /dev/null
+callboard hop shop/estate.toml | head -n 2
+#>
