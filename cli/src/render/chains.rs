@@ -20,6 +20,8 @@ const INDENT: &str = "       ";
 const ASSUMED: &str = "Assumed: ";
 /// The number of deciding defaults in the short answer.
 const LIKELIEST_DEFAULTS: usize = 3;
+/// The number of other assumptions in the short answer.
+const MAX_OTHER_ASSUMPTIONS: usize = 8;
 
 /// Prints the summary of `callboard hop`, with the calls, the error message and the assumptions of the call
 /// chain that has the worst result.
@@ -42,7 +44,7 @@ pub(crate) fn print_answer(
         writeln!(layout.out)?;
         super::answer::print_table(&answer.table, answer.table.rows.len(), layout)?;
         writeln!(layout.out)?;
-        print_error_and_assumptions(worst, LIKELIEST_DEFAULTS, layout)?;
+        print_error_and_assumptions(worst, [LIKELIEST_DEFAULTS, MAX_OTHER_ASSUMPTIONS], layout)?;
         print_further_defaults(file, worst, answer, layout)?;
     }
     super::answer::print_footer(&AnswerV1 { assumed: Vec::new(), ..answer.clone() }, sections, layout)
@@ -74,7 +76,7 @@ fn print_chain_details(chain: &ChainV1, layout: &mut LayoutWriter<'_>) -> io::Re
         layout.print_paragraph("", Style::new(), sentence)?;
     }
     layout.print_table(&hop_table(chain))?;
-    print_error_and_assumptions(chain, usize::MAX, layout)
+    print_error_and_assumptions(chain, [usize::MAX; 2], layout)
 }
 
 fn print_fixes(chain: &ChainV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
@@ -125,7 +127,7 @@ fn print_fix_steps(
 /// Prints the message of a chain, its likeliest defaults with their commands, and its other assumptions.
 fn print_error_and_assumptions(
     chain: &ChainV1,
-    max_defaults: usize,
+    [max_defaults, max_others]: [usize; 2],
     layout: &mut LayoutWriter<'_>,
 ) -> io::Result<()> {
     if let Some(message) = &chain.message {
@@ -141,7 +143,8 @@ fn print_error_and_assumptions(
         layout.print_paragraph(replace(&mut label, &indent), Style::new().bold(), &text)?;
         writeln!(layout.out, "{indent}  {}", printable(&default.command))?;
     }
-    match &chain.assumed[defaults.len()..] {
+    let others = &chain.assumed[defaults.len()..];
+    match &others[..others.len().min(max_others)] {
         [] => Ok(()),
         others => layout.print_paragraph(label, Style::new().bold(), &format!("{}.", others.join("; "))),
     }
@@ -155,7 +158,8 @@ fn print_further_defaults(
     layout: &mut LayoutWriter<'_>,
 ) -> io::Result<()> {
     let defaults = worst.defaults.as_ref().map_or(0, Vec::len);
-    let shown = worst.assumed.len() - defaults.saturating_sub(LIKELIEST_DEFAULTS);
+    let shown =
+        defaults.min(LIKELIEST_DEFAULTS) + (worst.assumed.len() - defaults).min(MAX_OTHER_ASSUMPTIONS);
     let more = answer.assumed.len().saturating_sub(shown);
     let offers_collector = defaults > 0 && !file.starts_with(BUILT_IN_FILE_PREFIX);
     let count = (more > 0).then(|| format!("-v lists {}.", count_with_noun(more, "more default")));

@@ -4,7 +4,7 @@
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use std::collections::BTreeSet;
-use std::sync::LazyLock;
+use std::sync::{Arc, LazyLock};
 
 use callboard_sim::call_chain::{
     CallChainOutcome, CallRoute, ChainFault, ChainVerdict, all_routes, simulate_chain,
@@ -19,6 +19,7 @@ use callboard_sim::delegation::played::IdentityAtTarget;
 use callboard_sim::delegation::policy::NtlmPolicy;
 use callboard_sim::delegation::step::{HopStep, StepKind};
 use callboard_sim::delegation::ticket::Ticket;
+use callboard_sim::delegation::trust::{Trust, TrustDirection, TrustKind, Trusts, logon_name};
 use callboard_sim::model::call::{CallAccount, ProcessIdentity};
 use callboard_sim::model::ids::{GroupId, Id, NodeId};
 use callboard_sim::second_hop::placement::RolePlacement;
@@ -58,6 +59,7 @@ fn as_chain(directory: &Directory, mode: KdcMode, hop: &Hop) -> Option<CallChain
     let account = |name: &str| ProcessIdentity::DomainAccount { name: name.to_owned(), domain: None };
     let mut route = TWO_CALLS.clone();
     (route.directory, route.domain_policy) = (directory.clone(), hop.domain_policy);
+    route.trusts = Arc::clone(&hop.trusts);
     (route.client.user, route.client.credentials) = (account(&client.user), client.clone());
     for (leg, (name, spn)) in
         route.legs.iter_mut().zip([(&front.acts_as, &front.spn), (&back.account, &back.spn)])
@@ -161,6 +163,41 @@ fn a_hop_and_its_chain_end_alike() {
         }
     }
     assert_eq!((mechanisms.len(), verdicts.len()), (3, 4), "every way through, and every end, was drawn");
+}
+
+#[test]
+fn they_also_end_alike_across_a_trust_wherever_a_source_settles_it() {
+    let can_be_stated =
+        |one: &Setting| one.resource_based && one.ticket_forwardable.is_none() && one.user != User::Missing;
+    let settings: Vec<Setting> = Setting::all().filter(can_be_stated).collect();
+    let mut verdicts = BTreeSet::new();
+    for seed in 0..RANDOM_HOPS / 4 {
+        let (mut directory, _, mut hop) = drawn_hop(&settings, seed);
+        let moved = if seed % 2 == 0 { &mut hop.client.user } else { &mut hop.back.account };
+        let account = directory.accounts.iter_mut().find(|account| account.name == *moved).unwrap();
+        account.name = format!(r"WEST\{moved}");
+        moved.clone_from(&account.name);
+        let direction =
+            TrustDirection { trusted: "west.example".to_owned(), trusting: "corp.example".to_owned() };
+        let trust = Trust {
+            is_one_way: seed % 5 == 0,
+            enables_tgt_delegation: seed % 7 < 3,
+            ..Trust::new(
+                direction,
+                [TrustKind::WithinForest, TrustKind::Forest, TrustKind::External][seed as usize % 3],
+            )
+        };
+        hop.trusts = Arc::new(Trusts::new("corp.example", vec![trust]));
+        let chain = as_chain(&directory, KdcMode::Windows, &hop).unwrap();
+        verdicts.insert(chain.verdict);
+        let expected = match simulate_hop(&directory, KdcMode::Windows, &hop).arrival {
+            _ if chain.verdict == ChainVerdict::Unknown => continue,
+            IdentityAtTarget::As(name) => IdentityAtTarget::As(logon_name(&name).to_owned()),
+            other => other,
+        };
+        assert_eq!(arrival(&chain), expected, "seed {seed}: {chain:?}");
+    }
+    assert_eq!(verdicts.len(), 5);
 }
 
 #[test]
