@@ -92,7 +92,7 @@ function Invoke-Statement($Action) {
     if ($holds -ne $false) { return [bool]$holds }
     if (-not $Action.Statement -or -not (Test-Instance $Action.Server)) { return $false }
     Say "          On $($Action.Server): $($Action.Statement)"
-    for ($waited = 0; ; $waited += Wait-Moment $waited "$($Action.Server), which is not ready") {
+    for ($waited = 0; ; $waited += Wait-Moment $waited "$($Action.Server) is not ready") {
         $failure = $null
         try { Invoke-Sql $Action.Server $Action.Statement -IsStatement } catch { $failure = $_.Exception.GetBaseException() }
         # Another action is running, or a replica or its node is not ready yet.
@@ -112,8 +112,8 @@ function Invoke-Statement($Action) {
 
 function Wait-Moment([int]$Waited, [string]$Subject) {
     # Sleeps the longer the longer it has waited, and returns the seconds.
-    $seconds = [Math]::Min(60, [Math]::Max(2, [int]($Waited / 2)))
-    if ($Waited -eq 0 -or $Waited % 300 + $seconds -ge 300) { Say "          Waiting for: $Subject. You may stop with Ctrl-C, and run the same command later." }
+    $seconds = [Math]::Min(60, [Math]::Max(2, $Waited))
+    if ($Waited -eq 0 -or $Waited % 300 + $seconds -ge 300) { Say "          $(Get-Date -Format 'HH:mm:ss')  Waiting: $Subject. Ctrl-C is safe." }
     Start-Sleep -Seconds $seconds
     $script:SqlSilent = @()
     $seconds
@@ -146,29 +146,39 @@ function Read-Replica([string]$Group, [string]$Replica, [string]$Node, [string]$
     if ("$($rows[0].role_desc)" -eq 'PRIMARY') { return 'PRIMARY' }
     if ("$($rows[0].connected_state_desc)" -ne 'CONNECTED') { return 'DISCONNECTED' }
     if ($Planned -contains 'PRIMARY') { return 'a secondary' }
+    $suspended = @($rows | Where-Object { "$($_.is_suspended)" -eq 'True' })
+    if ($suspended) { return "suspended in $($suspended[0].database_name)" }
     $behind = @(foreach ($row in $rows | Where-Object { "$($_.database_name)" }) {
             $state = "$($row.synchronization_state_desc)" -replace '^$', 'NOT SYNCHRONIZING'
             if ($state -eq 'SYNCHRONIZED' -and "$($row.is_failover_ready)" -ne 'True') { $state = 'SYNCHRONIZING' }
-            if ("$($row.is_suspended)" -eq 'True') { return "suspended in $($row.database_name)" }
             if ("$($row.is_database_joined)" -ne 'True') { "not joined in $($row.database_name)" }
             elseif ($state -ne 'SYNCHRONIZED' -and $Planned -notcontains $state) { "$state in $($row.database_name)" }
         })
     if ($behind) { $behind[0] } else { $Planned }
 }
 
+function Read-Fact($Fact) { try { Read-Setting $Fact } catch { if ($Result.exit) { throw } } }
+
 function Assert-SqlFact($Facts, [string]$When) {
     # Waits for conditions in SQL Server, and asks for those that it cannot read.
-    for ($waited = 0; ; $waited += Wait-Moment $waited "$($wrong[0].setting), which is $($wrong[0].found)") {
-        $unread = @()
-        $wrong = @(foreach ($fact in $Facts) {
-                try { $now = Read-Setting $fact } catch { if ($Result.exit) { throw }; $unread += $fact; continue }
-                if (-not (Test-Same $now $fact.Is)) { [ordered]@{ setting = $fact.What; expected = $fact.Is; found = $now } }
-            })
+    $waited = 0
+    do {
+        $unread = @(); $wrong = @(); $awaited = $null
+        foreach ($fact in $Facts) {
+            $now = Read-Fact $fact
+            if (-not $now) { $unread += $fact }
+            elseif (-not (Test-Same $now $fact.Is)) { $wrong += [ordered]@{ setting = $fact.What; expected = $fact.Is; found = $now }; $awaited = $fact; $was = $now }
+        }
         # A replica that is catching up gets time. An instance that does not start needs a person.
         $isStuck = $wrong | Where-Object { $_.found -cnotmatch '^(not joined|[A-Z ]+) in ' }
         $minutes = if ($isStuck) { [Math]::Min(5, $WaitMinutes) } else { $WaitMinutes }
-        if (-not $wrong -or $Preview -or $waited -ge 60 * $minutes) { break }
-    }
+        $goesOn = $wrong -and -not $Preview -and $waited -lt 60 * $minutes
+        # One is watched until it changes, and then all are read again.
+        while ($goesOn -and $waited -lt 60 * $minutes) {
+            $waited += Wait-Moment $waited "$($awaited.What) is $was"
+            if ((Read-Fact $awaited) -ne $was) { break }
+        }
+    } while ($goesOn)
     $Result.differences = $wrong
     if ($wrong -and ($Preview -or $When -eq 'start')) { Stop-Run 3 'SQL Server is not as it was rehearsed.' }
     if ($wrong) { Stop-Run 1 "SQL Server is not as it was rehearsed $When, and $minutes min of waiting did not change that." }

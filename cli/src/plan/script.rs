@@ -78,6 +78,7 @@ fn script_help_header(plan: &PlanV1) -> Vec<String> {
             r"  .\apply.ps1 -WhatIf    shows every change and makes none. Start with this.",
             r"  .\apply.ps1            makes all changes. -Step: one step. -Confirm: asks each time.",
             r"  .\apply.ps1 -Undo      takes everything back, from any point.",
+            r"If Windows blocks this file because it was downloaded: Unblock-File .\apply.ps1",
             "If a step fails, the script stops and says where the cluster stands. Run it again to go on.",
         ]
         .map(str::to_owned)

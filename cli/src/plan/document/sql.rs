@@ -4,11 +4,11 @@ use std::collections::BTreeSet;
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::availability_group::ReplicaInstance;
-use callboard_validator::change::{LiveCluster, Value};
+use callboard_validator::change::LiveCluster;
 use callboard_validator::words::names::{folded, same_name};
 
 use crate::json::plan::{
-    PlanSqlV1, PowerShellCall, ScriptConditionV1, SimulatedPlanStepV1, SqlGroupV1, SqlInstanceV1,
+    PlanSqlV1, PowerShellCall, ScriptConditionV1, SimulatedPlanStepV1, SqlFactV1, SqlGroupV1, SqlInstanceV1,
 };
 use crate::plan::planner::Plan;
 use crate::plan::planner::health::{HealthyReplica, HealthyState, InstanceHost, healthy_replicas};
@@ -107,17 +107,25 @@ pub(super) fn health_condition(replica: &HealthyReplica) -> ScriptConditionV1 {
     }
 }
 
-/// Returns a condition that only a person can check, because the estate does not name the instances.
+pub(super) fn unlisted_health_condition(group: &str, node: &str) -> ScriptConditionV1 {
+    let ask = format!(
+        "Check that SQL Server runs on {node}, if it has a replica of {group}. Wait until every database is \
+         SYNCHRONIZED there, or SYNCHRONIZING if the replica is asynchronous."
+    );
+    unreadable_condition(format!("State of the replicas of {group}"), "healthy", ask)
+}
+
 pub(super) fn no_replica_condition(group: &str, node: &str) -> ScriptConditionV1 {
-    ScriptConditionV1 {
-        what: format!("Replica of {group} on {node}"),
-        is: Value::None.to_string(),
-        read: PowerShellCall::new("Read-Sql"),
-        only_at_start: false,
-        ask: Some(format!(
-            "If {group} has a replica on {node}, remove it. Run on the primary, in master, with the name of its \
-             instance: {};",
-            tsql::remove_replica_statement(group, node)
-        )),
-    }
+    let ask = format!(
+        "If {group} has a replica on {node}, remove it. Run on the primary, in master, with the name of its \
+         instance: {};",
+        tsql::remove_replica_statement(group, node)
+    );
+    unreadable_condition(format!("Replica of {group} on {node}"), SqlFactV1::NONE, ask)
+}
+
+/// Returns a condition that only a person can check, because the estate names no instance to ask.
+fn unreadable_condition(what: String, is: &str, ask: String) -> ScriptConditionV1 {
+    let read = PowerShellCall::new("Read-Sql");
+    ScriptConditionV1 { what, is: is.to_owned(), read, only_at_start: false, ask: Some(ask) }
 }

@@ -107,9 +107,11 @@ impl Instance {
         let estate = cluster.estate();
         let mut spare = cluster.addable_objects().value("", Key::Replicas).as_array().into_iter().flatten();
         let is_this = |name: &str| same_name(&Instance::named(estate, name).name, &self.name);
+        let awaits_first_group =
+            estate.sql_server.is_some() && !estate.resources.iter().any(|one| one.is_availability_group());
         // An estate need not list the instance on a node that is going to get a replica.
         let may_get_replica = |node: NodeId| {
-            !estate.replicas.is_empty()
+            (!estate.replicas.is_empty() || awaits_first_group)
                 && stated_instances(estate).all(|(_, instance)| match instance {
                     ReplicaInstance::StandAlone(id) => estate.services[id].node != node,
                     ReplicaInstance::Clustered(id) => !estate.resources[id].possible_owners.contains(node),

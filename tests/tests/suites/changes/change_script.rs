@@ -282,7 +282,7 @@ fn further_changes_go_from_the_collector_to_the_gate_and_back() {
 #[test]
 #[ignore = "slow: in .ci/run"]
 fn slow_the_script_has_nothing_that_powershell_4_lacks() {
-    let change = clustering_ssis().handed_over("");
+    let change = Change::of("replica-pair", "", "").handed_over("--change patch");
     // The lists have no aliases. Server 2012 has only this name of the parameter, and later releases keep it.
     holds(
         &change,

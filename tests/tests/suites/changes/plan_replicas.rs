@@ -157,13 +157,14 @@ fn a_failover_past_the_partner_says_why() {
 }
 
 #[test]
-fn a_node_is_not_evicted_before_somebody_has_looked_for_its_replica() {
+fn a_person_looks_at_unlisted_replicas_before_an_eviction_and_after_an_update() {
     let unlisted = |patch: &str| {
         sales(&[], &format!("resource = [{{ name = 'Sales AG', possible-owners = ['N1', 'N2'] }}]\n{patch}"))
     };
     let plan = plan(&unlisted("node = [{ name = 'N3' }]"), &unlisted(""));
     let eviction = plan["steps"].as_array().unwrap().last().unwrap();
     assert!(eviction["requires"].to_string().contains("[Sales AG] REMOVE REPLICA ON N'N3'"), "{eviction:#}");
+    assert!(patch(&unlisted(""))["steps"][4]["results"].to_string().contains("SQL Server runs on N1"));
 }
 
 #[test]

@@ -164,7 +164,7 @@ fn everyday_words_do_what_the_verbs_do() {
             "patch N2 to=N1 failback=immediate at=5s",
             "drain N2 to=N1 --at 5s --then node-reboot N2 --then resume N2 failback=immediate",
         ),
-        ("patch", "patch N1 N2 --then patch N3"),
+        ("patch", "patch N3 N2 --then patch N1"),
         ("shutdown N1 then start N1", "node-stop N1 how=shutdown --then node-start N1"),
         ("stop Archive then start Archive", "offline Archive --then online Archive"),
         ("lose N1 N3", "node-power-off N1 N3"),

@@ -24,7 +24,12 @@ pub(crate) enum StepCondition {
         letters: Value,
     },
     ReplicaHealthy(HealthyReplica),
-    /// An availability group whose replicas the estate does not list has none on the node.
+    /// An availability group whose replicas the estate does not list is healthy after work on the node.
+    UnlistedReplicasHealthy {
+        group: String,
+        node: String,
+    },
+    /// Such a group has no replica on the node.
     NoReplicaOnNode {
         group: String,
         node: String,
@@ -213,15 +218,21 @@ fn add_replica_conditions(step: &PlanStep, conditions: &mut StepConditions) {
         conditions.preconditions.extend(primary_condition(before, group));
         conditions.undo_preconditions.extend(primary_condition(after, group));
     }
-    for change in changes() {
+    changes().for_each(|change| add_unlisted_replica_conditions(change, conditions));
+}
+
+/// Adds what a person must check, because the estate does not say where a group has its replicas.
+fn add_unlisted_replica_conditions(change: &SettingChange, conditions: &mut StepConditions) {
+    let estate = change.cluster_before.estate();
+    let unlisted = (estate.resources.pairs())
+        .filter(|(id, one)| one.is_availability_group() && estate.availability_group(*id).is_none());
+    for group in unlisted.map(|(_, one)| one.name.clone()) {
         if let (Setting::Node(node), Value::None) = (&change.setting, &change.to) {
-            let estate = before.estate();
-            let unlisted = (estate.resources.pairs())
-                .filter(|(id, one)| one.is_availability_group() && estate.availability_group(*id).is_none());
-            conditions.preconditions.extend(unlisted.map(|(_, one)| StepCondition::NoReplicaOnNode {
-                group: one.name.clone(),
-                node: node.clone(),
-            }));
+            conditions.preconditions.push(StepCondition::NoReplicaOnNode { group, node: node.clone() });
+        } else if let Some(node) = change.setting.serviced_node() {
+            conditions
+                .postconditions
+                .push(StepCondition::UnlistedReplicasHealthy { group, node: node.to_owned() });
         }
     }
 }
