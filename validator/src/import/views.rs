@@ -372,7 +372,10 @@ fn add_listener(row: Row<'_>, inventory: &mut Inventory) {
     if let Some(primary) = row.text("primaryreplica") {
         set_primary(row, group, primary, inventory);
     }
-    let is_whole = !is_scripted && row.record.get("ipaddress").is_some() && row.is_from_whole_file();
+    // A state without an address belongs to one that SQL Server does not know.
+    let has_address = row.text("ipaddress").is_some() || row.text("statedesc").is_none();
+    let is_whole =
+        !is_scripted && has_address && row.record.get("ipaddress").is_some() && row.is_from_whole_file();
     row.fill(
         inventory,
         ObjectKind::AvailabilityGroup,

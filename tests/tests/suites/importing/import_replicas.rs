@@ -220,6 +220,6 @@ fn importing_again_replaces_the_replicas_and_keeps_what_people_added() {
 fn the_query_is_printed_and_only_reads() {
     let said = callboard(&["import", "--query"]);
     assert_eq!((said.code, said.out.as_str()), (0, REPLICA_QUERY));
-    let statement = REPLICA_QUERY.lines().filter(|line| !line.starts_with("--")).collect::<String>();
-    assert!(statement.starts_with("SELECT ") && !statement.contains(';') && !statement.contains("INTO"));
+    let text = REPLICA_QUERY.lines().filter(|line| !line.trim().starts_with("--")).collect::<String>();
+    assert!(text.split_terminator(';').all(|one| one.starts_with("SELECT ") && !one.contains("INTO")));
 }

@@ -1,5 +1,6 @@
 //! `import` and `redact`.
 
+mod collect_all;
 mod import;
 mod import_laws;
 mod import_replicas;
