@@ -48,7 +48,7 @@ pub(super) fn add_problems_and_missing_facts(
                 .map(|gap| unknown::describe_unknown_configuration(estate, service, gap)),
         );
     }
-    answer.say(Weight::Effect, unknown::describe_other_roles(estate));
+    answer.say(Weight::Effect, unknown::describe_reading(estate));
     unknown::list_missing_facts(answer, estate, unread);
     validation::add_unsimulated_problem(answer, &report.findings);
     add_errors_of_estate(answer, path, estate, report);

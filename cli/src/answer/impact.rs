@@ -82,7 +82,7 @@ impl AssessedRun<'_> {
         answer.notes(self.aborted_packages());
         answer.notes(self.older_problems());
         if !self.lost_nodes().is_empty() {
-            super::unknown::add_stated_vote(&mut answer, estate, self.initial_state);
+            answer.say(Weight::Effect, super::unknown::describe_stated_vote(estate, self.initial_state));
         }
         answer.say(Weight::Effect, super::unknown::describe_other_roles(estate));
         uncertainty::add_missing_facts(&mut answer, estate, assessment);

@@ -125,7 +125,7 @@ fn add_next_steps(answer: &mut Answer, imported: &Imported, result: &ImportV1) {
     }));
     if !result.unknown.is_empty() {
         let advice = match imported.formats.iter().any(|(_, format)| *format == COLLECTED_ALL_FORMAT) {
-            true => "The findings say what collect.ps1 could not read; add the rest by hand".to_owned(),
+            true => "An answer that needs one of them says how to add it".to_owned(),
             false => format!("Most is read by running this script on a node, with -All: {COLLECTOR_COMMAND}"),
         };
         answer.lacks(format!(

@@ -4,8 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::decisions::quorum;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{NodeId, NodeSet, ResourceId};
+use callboard_sim::model::ids::{NodeSet, ResourceId};
 use callboard_sim::model::object::Object;
+use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::record_text::object_name;
 use callboard_sim::ssis::MissingInformation;
@@ -17,7 +18,7 @@ use callboard_validator::keys::{ExportSource, source_of_unknown_fact};
 use super::availability::QUERY_REPLICA_STATES_ADVICE;
 use super::parts::Topic;
 use super::wording::{format_node, format_nodes, format_resource};
-use super::{Answer, Unknown, Weight};
+use super::{Answer, Unknown};
 use crate::text::phrases::{join_list, quoted_name};
 
 pub(super) const UNKNOWN_WITNESS_SITE: &str = "where the witness share stands. If it is in the lost site, the cluster \
@@ -75,30 +76,36 @@ pub(crate) fn list_missing_facts(answer: &mut Answer, estate: &Estate, facts: &[
 }
 
 /// Says that the answer covers only availability groups, if the estate was read from SQL Server.
-pub(crate) fn describe_other_roles(estate: &Estate) -> Option<String> {
+pub(super) fn describe_other_roles(estate: &Estate) -> Option<String> {
     let sentence = "callboard knows no other roles of this cluster: SQL Server shows only availability groups, \
                     and not whether a node is paused.";
     estate.has_only_availability_groups.then(|| sentence.to_owned())
 }
 
 /// Says which node had lost its vote when the estate was read, if `start` follows that.
-pub(super) fn add_stated_vote(answer: &mut Answer, estate: &Estate, start: &World) {
-    if !estate.cluster.nodes.iter().any(|node| node.starts_without_vote) {
-        return;
-    }
+pub(super) fn describe_stated_vote(estate: &Estate, start: &World) -> Option<String> {
+    let mut stated = estate
+        .cluster
+        .nodes
+        .pairs()
+        .filter(|(_, node)| node.starts_without_vote && node.node_weight)
+        .peekable();
+    stated.peek()?;
     let votes = quorum::assign_votes(estate, start, start.working_members()).votes;
-    let had_no_vote = |node: &NodeId| {
-        let stated = &estate.cluster.nodes[*node];
-        stated.starts_without_vote && stated.starts_up && stated.node_weight && !votes.nodes.contains(*node)
-    };
-    let sentences = estate.cluster.nodes.ids().filter(had_no_vote).map(|node| {
-        format!(
-            "{} had no vote when the cluster was read (DynamicWeight 0). Windows can give it to another node, \
-             for example after a restart.",
-            format_node(estate, node)
-        )
-    });
-    answer.say(Weight::Effect, sentences);
+    let (node, _) = stated.find(|(id, node)| node.starts_up && !votes.nodes.contains(*id))?;
+    Some(format!(
+        "{} had no vote when the cluster was read (DynamicWeight 0). Windows can change that, for example after \
+         a restart.",
+        format_node(estate, node)
+    ))
+}
+
+/// Says what an answer about all faults takes from the way in which the estate was read.
+pub(crate) fn describe_reading(estate: &Estate) -> impl Iterator<Item = String> {
+    let has_stated_vote = estate.cluster.nodes.iter().any(|node| node.starts_without_vote);
+    let start = has_stated_vote.then(|| World::new(&Scenario::without_script(estate.clone())));
+    let vote = start.and_then(|start| describe_stated_vote(estate, &start));
+    vote.into_iter().chain(describe_other_roles(estate))
 }
 
 /// Says what to run for an export, and where. `nodes` are those that the missing facts are about, if any.

@@ -167,7 +167,10 @@ fn read_diff_input(name: &str, io: &mut Io<'_>) -> Result<DiffInput, Error> {
         }
         question => question?,
     };
-    Ok(DiffInput::Estate(Box::new(question.chain.scenario.estate), question.report.findings))
+    let mut estate = question.chain.scenario.estate;
+    // The vote that dynamic quorum takes moves by itself, which is no change of the cluster.
+    estate.cluster.nodes.iter_mut().for_each(|node| node.starts_without_vote = false);
+    Ok(DiffInput::Estate(Box::new(estate), question.report.findings))
 }
 
 /// Simulates a scenario, and reads its end state from the JSON that `run` would write.

@@ -83,12 +83,10 @@ impl DiagnosisV1 {
             mistake_replays: problems.mistakes.iter().map(|one| replay_of(one.fault.as_ref()?)).collect(),
             exposure: (!exposed.is_empty())
                 .then(|| format!("Until that is repaired, it does not survive the loss of {exposed}.")),
-            survival: match unknown::describe_other_roles(estate) {
-                Some(others) => format!("{} {others}", describe_survival(exam, estate, parts).trim_end())
-                    .trim_start()
-                    .to_owned(),
-                None => describe_survival(exam, estate, parts),
-            },
+            survival: unknown::describe_reading(estate)
+                .fold(describe_survival(exam, estate, parts), |text, sentence| {
+                    format!("{} {sentence}", text.trim_end()).trim_start().to_owned()
+                }),
             limits: design_limits::list(checkup, estate, parts),
             fix_command: has_cure.then(|| checkup::fix_command(path)),
             problems,

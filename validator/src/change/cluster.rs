@@ -225,6 +225,9 @@ impl LiveCluster {
                 _ => "Down",
             };
             put(Kind::Node, &node.name, &[(Key::NodeState, json!(state), json!("Up"))]);
+            if node.starts_without_vote && world.votes.nodes.contains(id) {
+                put(Kind::Node, &node.name, &[(Key::DynamicWeight, json!(1), json!(1))]);
+            }
         }
         let is_online = |id: ResourceId| world.resources[id].state == ResourceState::Online;
         for (id, role) in estate.groups.pairs() {

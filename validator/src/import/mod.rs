@@ -58,7 +58,7 @@ pub const REPLICA_QUERY: &str = include_str!("query.sql");
 /// proportional to nodes times other objects.
 const OBJECT_COUNT_LIMITS: [(ObjectKind, &str, usize); 6] = [
     (ObjectKind::AvailabilityGroup, "availability groups", 1_000),
-    (ObjectKind::ListenerAddress, "addresses of listeners", 4_000),
+    (ObjectKind::ListenerAddress, "addresses of listeners", 2_000),
     (ObjectKind::Network, "networks", 4_000),
     (ObjectKind::Node, "nodes", 256),
     (ObjectKind::File, "configuration files and folders", 1_000),

@@ -4,7 +4,7 @@ use super::Draft;
 use crate::import::estate::CORE_GROUP;
 use crate::import::inventory::{Fact, FactValue, Inventory, InventoryObject};
 use crate::import::notes::Notes;
-use crate::import::record::ObjectKind;
+use crate::import::record::{ObjectKind, is_guid};
 use crate::import::views::{MEMBER_STATE_PROPERTY, WITNESS_TYPE_PROPERTY, witness_type};
 use crate::words::names::same_name;
 use crate::words::resource_types::ResourceType;
@@ -18,8 +18,10 @@ pub(in crate::import) fn has_lost_its_vote(node: &InventoryObject) -> bool {
 
 /// Puts a witness that no list of resources has into the core group, where every witness is.
 pub(super) fn place_witness(inventory: &mut Inventory, notes: &mut Notes) {
+    name_witness_after_its_type(inventory);
     let Some(cluster) = inventory.cluster().cloned() else { return };
-    let Some(name) = cluster.text_fact("QuorumResource") else { return };
+    // A registry export that is cut off has only the id.
+    let Some(name) = cluster.text_fact("QuorumResource").filter(|name| !is_guid(name)) else { return };
     let witness = inventory.get(ObjectKind::Resource, &[name]);
     if witness.is_some_and(|witness| witness.has_fact("group"))
         || inventory.fully_listed_kinds.contains(&ObjectKind::Resource)
@@ -48,6 +50,14 @@ pub(super) fn place_witness(inventory: &mut Inventory, notes: &mut Notes) {
         .text("type", kind)
         .text("State", state)
         .defaults(&["depends-on", "possible-owners"]);
+}
+
+/// Gives a name to a witness of which only the quorum type tells, as with `Get-DbaWsfcCluster`.
+fn name_witness_after_its_type(inventory: &mut Inventory) {
+    let kind = inventory.cluster().and_then(|cluster| cluster.facts.get(WITNESS_TYPE_PROPERTY)).cloned();
+    if let Some(kind) = kind.filter(|_| !inventory.listed_object_kinds.contains(&ObjectKind::Resource)) {
+        inventory.fill(ObjectKind::Cluster, &[], "QuorumResource", kind);
+    }
 }
 
 /// Compares the current votes with those that the simulation would assign.

@@ -72,7 +72,7 @@ struct Table {
 
 impl Table {
     fn from_heading(lines: &[ConsoleLine<'_>]) -> Option<Table> {
-        let text = Some(lines.first()?.text).filter(|text| text.contains('_'))?;
+        let text = Some(lines.first()?.text).filter(|text| text.contains('_') && !looks_like_row(text))?;
         let is_name = |name: &String| name.trim().chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
         let mut tables = SEPARATORS.into_iter().filter_map(|separator| {
             let names = split_cells(text, separator).filter(|names| names.iter().all(is_name))?;
