@@ -46,6 +46,10 @@ pub(super) fn execute_cmdlet(cluster: &mut LiveCluster, request: CmdletRequest<'
         match request.str_field("do") {
             "set" => properties::set_property(cluster, request)?,
             "upgrade" => releases::upgrade(cluster, request)?,
+            "readdress" => {
+                let [node, address, mask] = ["on", "address", "mask"].map(|field| request.str_field(field));
+                cluster.readdress(node, name, address, mask)?;
+            }
             "add-role" | "add-resource" => add_role_or_resource(cluster, request, name)?,
             _ => machines::execute_machine_request(cluster, request)?,
         }

@@ -9,11 +9,20 @@ $People = @{
     '^Put Windows Server (\d+) back on (\w+)' = { param($To, $Node) Invoke-Command $Node { setup.exe /auto upgrade "/RELEASE=$using:To" } }
     '^On (\w+), run the Setup of SQL Server (\d+)' = { param($Node, $To) Install-SqlServer $Node $To }
     '^Put SQL Server (\d+) back on (\w+)' = { param($To, $Node) Install-SqlServer $Node $To }
+    '^At the console of (\w+), give its adapter in (.*)' = { param($Node, $Task) Move-Adapter $Node $Task }
     '^(Wait until \S+ is CONNECTED|Check that \S+ is the primary)' = { Start-Sleep 3600 }
     '^The cluster shows that the plan has come further' = { }
 }
 
 function Install-SqlServer($Node, $To) { Invoke-Command $Node { setup.exe /ACTION=Upgrade /INSTANCENAME=MSSQLSERVER "/RELEASE=$using:To" } }
+
+# For subnets of 256 addresses.
+function Move-Adapter($Node, $Task) {
+    $from, $to = [regex]::Matches($Task, '[\d.]+(?=/24)').Value
+    $adapter, $address = (Get-ClusterNetwork | Where-Object Address -EQ $from).Name, ($to -replace '0$', '11')
+    Invoke-Command $Node { netsh.exe interface ipv4 set address $using:adapter static $using:address 255.255.255.0 }
+    if ($Task -match 'that appears (.*)\.') { (Get-ClusterNetwork | Where-Object Address -EQ $to).Name = $Matches[1] }
+}
 
 # A cluster, and a folder in which the script has not run yet.
 function Open-Trip([string] $State) {

@@ -13,11 +13,13 @@ use serde_json::{Value as Json, json};
 use super::cluster::{LiveCluster, Refusal};
 use super::description::{ClusterDescription, Kind};
 use super::listeners::listener_resource_name;
+use super::object::{ClusterObject, json_table};
 use super::setting::Value;
 use super::structure::remove_resource;
 use crate::document::keys::Key;
 use crate::words::names::same_name;
 use crate::words::resource_types::ResourceType;
+use crate::words::subnets::Subnet;
 
 /// An adapter of a node that moves between two subnets.
 #[derive(Debug, Clone)]
@@ -59,7 +61,15 @@ impl ClusterDescription {
             if let Some(object) = wanted.object(Kind::Resource, &address) {
                 next.insert_object(Kind::Resource, object.clone());
             }
-            next.set_value(&address, Key::Network, json!(other.network_of_address(&address)));
+            let network = other.network_of_address(&address);
+            // Only a new address brings the mask of its network along.
+            if self.value(&address, Key::Address) == wanted.value(&address, Key::Address)
+                && !wanted.has_explicit_value(&address, Key::SubnetMask)
+            {
+                let mask = network.as_ref().map(|network| wanted.value(network, Key::NetworkMask));
+                next.set_value(&address, Key::SubnetMask, json!(mask));
+            }
+            next.set_value(&address, Key::Network, json!(network));
         }
         for name in self
             .resources_of(role, ResourceType::NetworkName)
@@ -98,6 +108,14 @@ impl ClusterDescription {
         next
     }
 
+    /// Returns a copy without some resources, and without the dependencies on them.
+    pub fn without_resources(mut self, names: &[String]) -> ClusterDescription {
+        for name in names {
+            remove_resource(&mut self, name);
+        }
+        self
+    }
+
     fn resources_of(&self, role: &str, kind: ResourceType) -> Vec<String> {
         let mut names = self.names(Kind::Resource);
         names.retain(|name| {
@@ -121,6 +139,47 @@ impl LiveCluster {
     pub fn is_client_network(&self, name: &str) -> bool {
         let mut networks = self.estate().cluster.networks.iter();
         networks.any(|one| same_name(&one.name, name) && one.role == NetworkRole::ClusterAndClient)
+    }
+
+    /// Gives the adapter that a node has in a cluster network another address. If no network has its subnet
+    /// yet, one appears, which the cluster numbers.
+    pub fn readdress(&mut self, node: &str, network: &str, address: &str, mask: &str) -> Result<(), Refusal> {
+        let subnet = Subnet::parse(address, Some(mask))
+            .ok_or_else(|| format!("{address} with the mask {mask} is no address"))?;
+        let has_adapter = self.nodes_of_network(network).iter().any(|one| same_name(one, node));
+        let old = self.subnet_of(network).filter(|_| has_adapter);
+        let (old, new) = (
+            old.ok_or_else(|| format!("{node} has no adapter {network} with a known subnet"))?,
+            subnet.to_string(),
+        );
+        let known = self
+            .description
+            .names(Kind::Network)
+            .into_iter()
+            .find(|one| self.subnet_of(one).as_ref() == Some(&new));
+        let mut numbered = (1..=self.description.names(Kind::Network).len() + 1)
+            .map(|number| format!("Cluster Network {number}"));
+        let name = known
+            .or_else(|| numbered.find(|name| !self.description.has(Kind::Network, name)))
+            .unwrap_or_default();
+        if old == new {
+            return Ok(());
+        }
+        let table = json_table([
+            (Key::NetworkName, json!(name)),
+            (Key::NetworkAddress, json!(subnet.network_address.to_string())),
+            (Key::NetworkMask, json!(subnet.mask().to_string())),
+            (Key::NetworkRole, self.description.value(network, Key::NetworkRole).clone()),
+        ]);
+        Arc::make_mut(&mut self.spare).insert_object(Kind::Network, ClusterObject::new(table));
+        let stated = self.description.value(node, Key::Subnet).clone();
+        let of_node =
+            if stated.is_null() || !self.is_client_network(network) { stated.clone() } else { json!(new) };
+        let subnets = [
+            AdapterSubnet { prefix: old, network: network.to_owned(), of_node: stated },
+            AdapterSubnet { prefix: new.clone(), network: name, of_node },
+        ];
+        self.move_adapter(&Adapter { node: node.to_owned(), subnets }, &Value::Text(new))
     }
 
     pub(super) fn read_adapter(&self, adapter: &Adapter) -> Option<Value> {

@@ -152,7 +152,13 @@ impl LiveCluster {
                 description.file_or_folder_value(setting)?
             }
             Setting::ObjectName { kind, old, new } => {
-                Value::Text([old, new].into_iter().find(|name| description.has(*kind, name))?.clone())
+                match [old, new].map(|name| description.has(*kind, name)) {
+                    // Another object has taken the old name.
+                    [true, true] if !same_name(old, new) => Value::Set(vec![old.clone(), new.clone()]),
+                    [has_old, has_new] => {
+                        Value::Text(has_old.then_some(old).or(has_new.then_some(new))?.clone())
+                    }
+                }
             }
             Setting::InstanceSetupOnNode { .. }
             | Setting::DiskFilesMoved { .. }

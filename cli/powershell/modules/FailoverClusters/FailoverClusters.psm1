@@ -33,7 +33,7 @@ Import-Module "$PSScriptRoot/../CimCmdlets" -Global
 # Linux lacks these aliases of Windows PowerShell; without them `Get-ClusterGroup | sort Name` calls the program sort.
 $aliases = @{ sort = 'Sort-Object'; compare = 'Compare-Object'; diff = 'Compare-Object'; tee = 'Tee-Object'; sleep = 'Start-Sleep'; cat = 'Get-Content'; ls = 'Get-ChildItem'; cp = 'Copy-Item'; mv = 'Move-Item'; rm = 'Remove-Item'; rmdir = 'Remove-Item'
     ps = 'Get-Process'; kill = 'Stop-Process'; start = 'Start-Process'; write = 'Write-Output'; clear = 'Clear-Host'; gsv = 'Get-Service'; sasv = 'Start-Service'; spsv = 'Stop-Service'
-    icacls = 'icacls.exe'; whoami = 'whoami.exe'; wusa = 'wusa.exe' }
+    icacls = 'icacls.exe'; netsh = 'netsh.exe'; whoami = 'whoami.exe'; wusa = 'wusa.exe' }
 foreach ($alias in $aliases.GetEnumerator()) { if (-not (Get-Alias $alias.Key -ErrorAction Ignore)) { Set-Alias $alias.Key $alias.Value } }
 
 Export-ModuleMember -Cmdlet * -Alias * -Function *

@@ -71,6 +71,9 @@ public class Machine : ClusterObject
     public static void Upgrade(string how, string release, string instance) =>
         Session.Ask("upgrade", new { how, release, name = instance, text = DateTime.UtcNow.ToString("o"), wait = how == "windows" ? SimulatedCmdlet.ToTheEnd : 0 });
 
+    public static void Readdress(string adapter, string address, string mask) =>
+        Session.Ask("readdress", new { name = adapter, address, mask, wait = SimulatedCmdlet.ToTheEnd });
+
     internal static string ProgramOf(string commandLine) => (commandLine.StartsWith('"') ? commandLine.Split('"')[1] : commandLine.Split(' ')[0]).Split('\\', '/').Last();
 
     /// The resource monitor, and the process of each generic application.

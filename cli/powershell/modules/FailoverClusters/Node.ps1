@@ -151,6 +151,13 @@ function setup.exe {
     catch { $_.Exception.GetBaseException().Message; $global:LASTEXITCODE = 1 }
 }
 
+function netsh.exe {
+    # netsh.exe interface ipv4 set address Public static 198.51.100.11 255.255.255.0. An adapter has the name of its cluster network.
+    if ("$args" -notmatch '^int\w* ip(?:v4)? set address (?:name=)?"?(.+?)"? static (\S+) (\S+)') { throw 'The simulated netsh knows only: interface ipv4 set address NAME static ADDRESS MASK.' }
+    try { $Machine::Readdress($Matches[1], $Matches[2], $Matches[3]); $global:LASTEXITCODE = 0 }
+    catch { $_.Exception.GetBaseException().Message; $global:LASTEXITCODE = 1 }
+}
+
 function wusa.exe {
     # wusa.exe windows-kb5031989.msu, or wusa.exe /uninstall /kb:5031989. It asks for a restart, and does none.
     $global:LASTEXITCODE = if ("$args" -match 'kb:?(\d+)') { $Machine::Update("KB$($Matches[1])", $args -notcontains '/uninstall'); 3010 } else { 87 }

@@ -11,3 +11,4 @@ mod printed_commands;
 mod round_trips;
 pub(crate) mod serve;
 mod serve_sql;
+mod upgrades;

@@ -2,7 +2,7 @@
 //! trip is one row of `trips`.
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
-use callboard_tests::changes::{Change, estate};
+use callboard_tests::changes::{Change, FCI, estate};
 use serde_json::Value;
 
 use crate::changes::change_script::assert_arrived;
@@ -15,6 +15,8 @@ const ON_N2: &str = "group = [{ name = 'Sales', owner-node = 'N2' }]";
 const ON_N3: &str = "group = [{ name = 'Sales', owner-node = 'N3' }]";
 const ONE_REQUIRED: &str =
     "resource = [{ name = 'Sales AG', required-synchronized-secondaries-to-commit = 1 }]";
+const NETWORK: &str =
+    "network = [{ name = 'Public', address = '192.0.2.0', address-mask = '255.255.255.0' }]";
 const NO_LISTENER: &str = "resource = [{ name = 'Sales IP', remove = true }, { name = 'SALESLSN', remove = true }, \
                            { name = 'Sales AG', depends-on = false }]";
 
@@ -35,6 +37,7 @@ fn sales(modes: &[&str], patches: &[&str]) -> String {
 fn trips() -> Vec<(&'static str, String, String, &'static str)> {
     let (pair, three) = ([AUTOMATIC; 2], [AUTOMATIC, AUTOMATIC, ASYNCHRONOUS]);
     let (plain, with) = (sales(&three, &[]), |patch| sales(&three, &[patch]));
+    let (instance, moved) = (estate(FCI, &[]), |estate: &str| estate.replace("192.0.2.", "203.0.113."));
     vec![
         ("patch night", plain.clone(), with(ON_N2), PATCH),
         (
@@ -56,6 +59,9 @@ fn trips() -> Vec<(&'static str, String, String, &'static str)> {
         ("new listener", with(NO_LISTENER), plain.clone(), ""),
         ("upgrade of Windows", plain.clone(), with("windows-server = '2022'"), ""),
         ("upgrade of SQL Server", plain.clone(), with("sql-server = '2022'"), ""),
+        ("upgrade of a clustered instance", instance.clone(), estate(FCI, &["sql-server = '2022'"]), ""),
+        ("subnet of a group", with(NETWORK), moved(&with(NETWORK)), ""),
+        ("subnet of a clustered instance", instance.clone(), moved(&instance), ""),
     ]
 }
 

@@ -267,7 +267,10 @@ impl Differences {
                 // The role's node determines which of a network name's addresses is online.
                 Setting::State(_)
                     if is_alternative_ip_dependency(desired, name)
-                        && is_alternative_ip_dependency(current, name) =>
+                        && (is_alternative_ip_dependency(current, name)
+                            || current
+                                .availability_group_in_role(current.description().role_of(name))
+                                .is_some()) =>
                 {
                     false
                 }

@@ -146,7 +146,11 @@ pub(in crate::plan::planner) fn tasks_in_phases(
     releases::upgrade_nodes(&mut first, differences);
     let rest = match first.tasks.is_empty() {
         true => build_tasks(differences),
-        false => build_tasks(&Differences::between(&first.cluster, &destination(differences)?, &[])?),
+        false => {
+            let left = Differences::between(&first.cluster, &destination(differences)?, &[])?;
+            first.append(&left.renames);
+            build_tasks(&left)
+        }
     };
     let first =
         order_sequentially("nodes", first.tasks).into_iter().map(|task| task.provides(PhaseDone, "nodes"));

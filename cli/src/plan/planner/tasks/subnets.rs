@@ -15,21 +15,34 @@ use crate::plan::planner::step::{Lifecycle, SettingChange};
 
 pub(super) fn move_nodes(sequence: &mut Sequence, differences: &Differences) {
     for change in &differences.subnet_moves {
-        let mut nodes = sequence.nodes_in_order();
+        let (mut nodes, mut outdated) = (sequence.nodes_in_order(), Vec::new());
         nodes.retain(|node| sequence.cluster.nodes_of_network(&change.old_network).contains(node));
         for node in &nodes {
             let start = sequence.cluster.clone();
-            if start.is_client_network(&change.old_network) {
-                let roles = start.description().names(Kind::Role).into_iter();
-                for role in roles
-                    .filter(|role| start.owner(role) == Some(node) && !same_name(role, AVAILABLE_STORAGE))
-                {
-                    move_role_away(sequence, &differences.desired, change, &role, node);
-                }
+            let must_leave = |role: &String| {
+                start.owner(role) == Some(node)
+                    && start.is_client_network(&change.old_network)
+                    && !same_name(role, AVAILABLE_STORAGE)
+            };
+            for role in start.description().names(Kind::Role).into_iter().filter(must_leave) {
+                move_role_away(sequence, &differences.desired, change, &role, node);
             }
+            outdated = replaced_addresses(&sequence.cluster, change);
             sequence.push(adapter_task(differences, change, node));
         }
+        if !outdated.is_empty() {
+            sequence.append(&sequence.steps_to(sequence.cluster.snapshot().without_resources(&outdated)));
+        }
     }
+}
+
+/// Lists the addresses in the old network whose role has one in the new network too.
+fn replaced_addresses(cluster: &LiveCluster, change: &SubnetMove) -> Vec<String> {
+    let role = |address: &str| cluster.description().role_of(address);
+    let (mut old, new) =
+        (cluster.addresses_in(&change.old_network), cluster.addresses_in(&change.new_network));
+    old.retain(|address| new.iter().any(|other| role(other) == role(address)));
+    old
 }
 
 fn move_role_away(
