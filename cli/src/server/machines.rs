@@ -3,6 +3,7 @@
 
 use callboard_sim::live::LoggedEvent;
 use callboard_sim::model::ids::{NodeId, ResourceId};
+use callboard_sim::model::platform::Platform;
 use callboard_sim::model::scenario::Action;
 use callboard_sim::model::service::CLUSTER_SERVICE;
 use callboard_sim::world::{ClusterService, ResourceState};
@@ -49,6 +50,7 @@ pub(super) fn node_os_to_json(cluster: &LiveCluster, id: NodeId) -> Json {
     json!({
         "Name": name,
         "IsOn": cluster.require_powered_on(name).is_ok(),
+        "Platform": Platform::NAMED.iter().find(|(_, one)| *one == estate.cluster.platform).map(|(name, _)| name),
         "Restarted": extras.last_restart_time,
         "RestartPending": extras.is_restart_pending,
         "Updates": extras.installed_updates,

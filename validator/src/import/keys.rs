@@ -46,7 +46,7 @@ const PROPERTIES_WITHOUT_ESTATE_KEY: &[(ObjectKind, ValueSyntax, &str)] = &[
         EnumMember(&[("Normal", 0), ("Isolated", 1), ("Quarantined", 2)]),
         "StatusInformation",
     ),
-    (ObjectKind::Node, Text, "BuildNumber"),
+    (ObjectKind::Node, Text, "BuildNumber Platform"),
     (ObjectKind::Node, UnorderedList, "RestartPending Networks FaultDomain"),
     (ObjectKind::Network, EnumMember(states::NETWORK_STATES), "State"),
     (ObjectKind::Interface, EnumMember(states::INTERFACE_STATES), "State"),

@@ -48,6 +48,12 @@ internal static class Wmi
             case "win32_computersystem":
                 return new[] { Make(space, "Win32_ComputerSystem", null, "Name", Session.Node, "DNSHostName", Session.Node,
                     "Domain", Mirror.Cluster.Domain, "PartOfDomain", true) };
+            case "win32_systemenclosure":
+                return new[] { Make(space, "Win32_SystemEnclosure", null,
+                    "SMBIOSAssetTag", Machine.Local.Platform == "azure" ? "7783-7084-3265-9085-8269-3286-77" : "") };
+            case "win32_bios":
+                return new[] { Make(space, "Win32_BIOS", null, "SMBIOSBIOSVersion", "1.0",
+                    "Manufacturer", Machine.Local.Platform == "aws" ? "Amazon EC2" : "Microsoft Corporation") };
             case "win32_operatingsystem":
                 return new[] { Make(space, "Win32_OperatingSystem", null, "Caption", "Microsoft Windows Server",
                     "CSName", Session.Node, "BuildNumber", $"{Local.BuildNumber}", "Version", $"{Local.MajorVersion}.{Local.MinorVersion}.{Local.BuildNumber}",

@@ -55,6 +55,8 @@ public class Machine : ClusterObject
     /// A node that no script has restarted has been up for long.
     internal DateTime LastBoot => DateTime.Parse(Values.Text("Restarted") ?? "2000-01-01T00:00:00Z");
 
+    internal string Platform => Values.Text("Platform");
+
     public static void Restart(string computer, bool wait) =>
         Session.Ask("restart", new { name = Reached(computer), text = DateTime.UtcNow.ToString("o"), wait = wait ? SimulatedCmdlet.ToTheEnd : 0 });
 

@@ -101,7 +101,8 @@ function Start-Alma([string]$Node = 'ALMA2') {
 
 # ---- commands that PowerShell on Linux lacks, or has in another form than Windows PowerShell ----
 function Get-CimInstance([string]$Namespace, [string]$ClassName) {
-    if ($ClassName -eq 'Win32_Service') { $Alma.Services } else { CimCmdlets\Get-CimInstance @PSBoundParameters }
+    if ($ClassName -eq 'Win32_Service') { $Alma.Services }
+    elseif ($ClassName -notin 'Win32_SystemEnclosure', 'Win32_BIOS') { CimCmdlets\Get-CimInstance @PSBoundParameters }
 }
 function Get-CimAssociatedInstance($InputObject, [string]$ResultClassName) {
     if ($Alma.Volumes[$InputObject.Name]) { [pscustomobject]@{ Path = $Alma.Volumes[$InputObject.Name]; MountPoints = @(); FileSystem = 'NTFS'; TotalSize = 102272 } }

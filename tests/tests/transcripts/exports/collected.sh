@@ -163,3 +163,17 @@ import N1.json
 dcom "$(application "$(descriptor "$(allow 31 $EVERYONE)")" "$(descriptor "$(allow 7 $ADMINISTRATORS)")")"
 #>   N1.json: collect.ps1
 #> [[node]]  name = "N1"  dcom-access = ['BUILTIN\Administrators']
+
+## The cloud that the firmware names, and the probe port of an address, reach the estate
+for platform in azure aws '' moon; do
+    cat > N1.json <<END
+{"schema": "collected/1",
+ "computer": [{"Name": "N1", "Platform": "$platform"}],
+ "nodes": [{"Name": "N1", "Id": "1", "State": "Up", "NodeWeight": "1"}],
+ "resources": [{"Name": "IP", "ResourceType": "IP Address", "OwnerGroup": "SQL", "State": "Online"}],
+ "parameters": [{"ClusterObject": "IP", "Name": "ProbePort", "Value": "59999"}],
+ "not_read": []}
+END
+    echo "$platform:" $(callboard import N1.json --out "in-$platform" > /dev/null; grep -h -o -E '^(platform = "[a-z]+"|probe-port = [0-9]+)' "in-$platform"/*.toml)
+done
+#>

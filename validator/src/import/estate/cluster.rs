@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
 
+use callboard_sim::model::platform::Platform;
 use callboard_sim::model::version::{WindowsVersion, ssis_versions_of_service};
 use jiff::Timestamp;
 
@@ -77,6 +78,11 @@ impl EstateBuilder<'_> {
         self.sql_server = ssis.max().or_else(|| instances.min());
         top.set_text("sql-server", self.sql_server.map(|release| release.ssis_names().name));
         top.mark_unknown_if_missing(&["windows-server"]);
+        let is_platform = |word: &&str| Platform::NAMED.iter().any(|(name, _)| name == word);
+        top.set_text(
+            "platform",
+            nodes.iter().find_map(|node| node.text_fact("Platform").filter(is_platform)),
+        );
         if inventory.cluster().is_some_and(|cluster| cluster.has_fact(ONLY_GROUPS_PROPERTY)) {
             top.set_value("only-availability-groups", FactValue::Number(1));
         } else if is_from_sql_server

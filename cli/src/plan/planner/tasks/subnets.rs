@@ -29,9 +29,25 @@ pub(super) fn move_nodes(sequence: &mut Sequence, differences: &Differences) {
             }
             outdated = replaced_addresses(&sequence.cluster, change);
             sequence.push(adapter_task(differences, change, node));
+            extend_listeners(sequence, &differences.desired, change, node);
         }
         if !outdated.is_empty() {
             sequence.append(&sequence.steps_to(sequence.cluster.snapshot().without_resources(&outdated)));
+        }
+    }
+}
+
+/// Gives their new addresses to the listeners that can follow to a moved node, before any role relies on it.
+fn extend_listeners(sequence: &mut Sequence, desired: &LiveCluster, change: &SubnetMove, node: &str) {
+    let start = sequence.cluster.clone();
+    for address in start.addresses_in(&change.old_network) {
+        let role = start.description().role_of(&address);
+        let Some(group) = start.availability_group_in_role(role) else { continue };
+        let has_replica = start.node(node).is_ok_and(|id| group.replica_on_node(id).is_some());
+        if has_replica && !start.nodes_of_network(&change.old_network).is_empty() {
+            let now = sequence.cluster.snapshot();
+            let goal = now.with_listener_addresses_added(availability_group_name(group), desired);
+            sequence.append(&sequence.steps_to(goal));
         }
     }
 }
