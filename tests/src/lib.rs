@@ -13,6 +13,7 @@ pub mod estates;
 pub mod findings;
 pub mod fresh;
 pub mod fuzzing;
+pub mod groups;
 pub mod hostile;
 pub mod manual;
 pub mod pages;

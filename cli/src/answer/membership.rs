@@ -1,6 +1,7 @@
 //! Sentences about a split cluster, and about health checks that callboard does not simulate.
 
 use callboard_sim::model::assumptions::{Assumption, assumed};
+use callboard_sim::model::ids::ResourceId;
 use callboard_sim::model::version::SqlVersion;
 use std::collections::BTreeSet;
 
@@ -27,11 +28,23 @@ pub(super) fn add_split_brain_note(assessed: &AssessedRun<'_>, answer: &mut Answ
     ));
 }
 
+/// Returns true if a resource of another role runs in the same resource host process as the witness, so that a
+/// hang of the witness would restart it.
+fn shares_host_with_a_role(assessed: &AssessedRun<'_>, witness: ResourceId) -> bool {
+    let (estate, world) = (assessed.estate(), &assessed.run.last);
+    !estate.resources[witness].separate_monitor
+        && estate.resources.pairs().any(|(id, one)| {
+            !one.separate_monitor
+                && !estate.groups[one.group].core
+                && world.owner_of(estate, id) == world.owner_of(estate, witness)
+        })
+}
+
 pub(super) fn add_unsimulated_health_checks(assessed: &AssessedRun<'_>, answer: &mut Answer) {
     let estate = assessed.estate();
     if assessed.run.assumptions.contains(&Assumption::LostWitnessShare)
         && estate.assumptions.has(assumed::LostWitnessShare::Fails)
-        && estate.cluster.witness.is_some_and(|witness| !estate.resources[witness.resource].separate_monitor)
+        && estate.cluster.witness.is_some_and(|witness| shares_host_with_a_role(assessed, witness.resource))
     {
         answer.lacks_detail(
             "whether the lost share hangs its health check, which restarts other roles on that node; \

@@ -21,6 +21,7 @@ pub(crate) mod incident;
 mod membership;
 mod parts;
 pub(crate) mod plan;
+pub(crate) mod protection;
 mod recovery;
 pub(crate) mod redact;
 mod risks;

@@ -8,14 +8,12 @@ use callboard_validator::change::Setting;
 use super::{Answer, checkup, risks, unknown};
 use crate::json::answer::{AnswerV1, InterruptedRoleV1, TableV1, Verdict};
 use crate::json::availability::DataLossV1;
-use crate::json::plan::{PlanV1, SimulatedPlanStepV1};
+use crate::json::plan::{PlanV1, SimulatedPlanStepV1, WarningWeight};
 use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
 use crate::plan::planner::Plan;
 use crate::plan::planner::step::{ASSUMED_COMMAND_DURATION, SERVICE_START_STOP_TIME};
 use crate::text::count_with_noun;
-use crate::text::phrases::{
-    display_duration, join_list, quote_argument, quoted_name, singular_or_plural, truncate_chars,
-};
+use crate::text::phrases::{display_duration, join_list, quote_argument, quoted_name, truncate_chars};
 
 /// Maximum number of lines for a list of reasons or warnings. The rest are only counted.
 const MAX_REASON_LINES: usize = 3;
@@ -88,6 +86,7 @@ pub(crate) fn plan_answer(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV
         answer.verdict = Some(Verdict::Unknown);
     }
     if document.gate.open && !document.steps.is_empty() {
+        answer.note(format!("Time: {}.", document.describe_total_time()));
         answer.note(format!("Hash to approve: {}", document.hash));
     }
     let promises = if plan.safety_gate.kept_promise_count > 0 {
@@ -95,9 +94,8 @@ pub(crate) fn plan_answer(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV
     } else {
         String::new()
     };
-    let but = format_step_numbers(document, |step| !step.simulated)
-        .map(|steps| format!(" but {steps}"))
-        .unwrap_or_default();
+    let but =
+        document.steps_where(|step| !step.simulated).map(|steps| format!(" but {steps}")).unwrap_or_default();
     answer.basis = format!(
         "Simulated: each step{but}, its failures and its undo; your cluster was not touched.{promises}"
     );
@@ -109,35 +107,23 @@ pub(crate) fn apply_command_advice(file: &str) -> String {
     format!("Write the script and the check list: callboard apply {} --backend script", quote_argument(file))
 }
 
-/// Returns a sentence for each failure that would take a role offline while a change plan moves roles, but
-/// that the cluster survives before the plan.
-pub(crate) fn risk_sentences(plan: &Plan) -> Vec<String> {
-    let of_moves = plan.assessed_moves.iter().flat_map(|assessed_move| {
-        risks::describe_risks(
-            assessed_move.cluster.estate(),
-            &assessed_move.assessment.effects.lasting_consequences.risks,
-            "Afterwards",
-        )
-    });
-    let mut seen = BTreeSet::new();
-    of_moves.filter(|sentence| seen.insert(sentence.clone())).collect()
-}
-
 /// Adds a change plan's caveats to its summary: irreversible steps, temporarily violated promises, warnings,
 /// and remaining validation errors.
 fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
-    let irreversible = format_step_numbers(document, |step| step.no_way_back.is_some());
+    answer.notes(document.point_of_no_return_notice());
+    let irreversible = document
+        .steps_where(|step| step.no_way_back.is_some() && document.is_before_point_of_no_return(step));
     answer.notes(irreversible.map(|steps| format!("There is no way back from {steps}.")));
     let objections = document.gate.objections.concat();
-    let breaking = format_step_numbers(document, |step| {
+    let breaking = document.steps_where(|step| {
         plan.steps[step.id - 1].checks.broken_promises.iter().any(|promise| !objections.contains(promise))
     });
     answer.notes(breaking.map(|steps| format!("After {steps} a promise is not kept for a while.")));
-    let mut warnings: Vec<_> = document.warnings.iter().collect();
-    warnings.sort_by_key(|one| one.weight);
-    let warnings = (warnings.into_iter())
+    // What does harm without any failure is not cut off, unless there is too much of it to read.
+    let harms = document.warnings.iter().filter(|one| one.weight == WarningWeight::Harm).count();
+    let warnings = (document.warnings_by_weight().into_iter())
         .map(|one| format!("Warning{} {}", if one.rule.is_some() { "" } else { ":" }, one.to_line()));
-    answer.notes(truncate_lines(warnings.collect()));
+    answer.notes(truncate_to(warnings.collect(), (harms + 1).clamp(MAX_REASON_LINES, 2 * MAX_REASON_LINES)));
     if !document.older_errors.is_empty() {
         let codes: BTreeSet<String> =
             document.older_errors.iter().flat_map(|error| error.rule).map(str::to_owned).collect();
@@ -145,20 +131,16 @@ fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
     }
 }
 
-fn truncate_lines(mut lines: Vec<String>) -> Vec<String> {
-    if lines.len() > MAX_REASON_LINES {
-        let more = lines.split_off(MAX_REASON_LINES - 1).len();
+fn truncate_lines(lines: Vec<String>) -> Vec<String> {
+    truncate_to(lines, MAX_REASON_LINES)
+}
+
+fn truncate_to(mut lines: Vec<String>, max: usize) -> Vec<String> {
+    if lines.len() > max {
+        let more = lines.split_off(max - 1).len();
         lines.push(format!("... and {more} more (--show gate)."));
     }
     lines
-}
-
-fn format_step_numbers(document: &PlanV1, filter: impl Fn(&SimulatedPlanStepV1) -> bool) -> Option<String> {
-    let numbers: Vec<String> =
-        document.steps.iter().filter(|step| filter(step)).map(|step| step.id.to_string()).collect();
-    (!numbers.is_empty()).then(|| {
-        format!("{} {}", singular_or_plural(numbers.len(), "step", "steps"), join_list(numbers, "and"))
-    })
 }
 
 fn describe_interruptions(plan: &Plan, document: &PlanV1) -> String {

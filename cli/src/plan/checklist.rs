@@ -1,11 +1,13 @@
 //! Generates `checklist.md`: the steps of a plan for people, each with its menu path and its command.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use crate::json::plan::{
     ManualInstructionsV1, PlanChangeV1, PlanV1, PlanWarningV1, ScriptConditionV1, SimulatedPlanStepV1,
+    SqlActionV1, SqlFactV1,
 };
-use crate::text::phrases::singular_or_plural;
+use crate::plan::commands::sql::instruction;
+use crate::text::phrases::to_sentence;
 use crate::text::printable;
 
 /// The instructions of Microsoft's SSIS procedure, by step number. They are for Cluster Administrator, the
@@ -30,7 +32,11 @@ fn escape_markdown(text: &str) -> String {
     let (text, mut plain) = (printable(text), String::new());
     for (at, character) in text.char_indices() {
         let escapes_next = character == '\\' && !text[at + 1..].starts_with(char::is_alphanumeric);
-        if escapes_next || "`*_[]<#|&~".contains(character) {
+        // Within a word, as in SYNCHRONOUS_COMMIT, an underscore is no emphasis.
+        let is_within_word = character == '_'
+            && text[..at].ends_with(char::is_alphanumeric)
+            && text[at + 1..].starts_with(char::is_alphanumeric);
+        if escapes_next || "`*_[]<#|&~".contains(character) && !is_within_word {
             plain.push('\\');
         }
         plain.push(character);
@@ -67,8 +73,11 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
         return blocks.join("\n\n") + "\n";
     }
     section("Outage", bullet_list("", plan.interruption_lines()));
+    section("Time", bullet_list("", vec![to_sentence(&plan.describe_total_time())]));
     section("Risks", bullet_list("", risk_lines(plan)));
-    section("The way back", bullet_list("", undo_notes(plan)) + " The commands are at the end of this list.");
+    let way_back =
+        plan.way_back_lines().into_iter().chain(["The commands are at the end of this list.".to_owned()]);
+    section("The way back", bullet_list("", way_back.collect()));
     section(
         "Approval",
         format!(
@@ -103,6 +112,14 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
                 .collect(),
         ),
     );
+    let health = plan.sql.iter().flat_map(|sql| &sql.groups).map(|group| {
+        let text = format!(
+            "On the primary of {}, this query has a row for each replica and database. NULL is not healthy.",
+            group.name
+        );
+        format!("{}\n\n{}", escape_markdown(&text), sql_block(&group.query))
+    });
+    section("The state of a replica", Vec::from_iter(health).join("\n\n"));
     section("Steps", plan.steps.iter().flat_map(step_section).collect::<Vec<_>>().join("\n\n"));
     section(
         "Is it right?",
@@ -119,8 +136,12 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
 fn risk_lines(plan: &PlanV1) -> Vec<String> {
     let accepted = plan.safety_override_notice().into_iter().chain(plan.gate.objections.iter().cloned());
     let older = plan.older_errors.iter().map(|error| format!("Older error {}", error.to_line()));
-    let warnings =
-        plan.warnings.iter().map(PlanWarningV1::to_line).chain(older).map(|line| line.replace('`', "\""));
+    let warnings = plan
+        .warnings_by_weight()
+        .into_iter()
+        .map(PlanWarningV1::to_line)
+        .chain(older)
+        .map(|line| line.replace('`', "\""));
     let step_checks =
         plan.steps.iter().flat_map(|step| step.checks.iter().map(move |check| (step.id, check)));
     let mut seen = BTreeSet::new();
@@ -132,29 +153,6 @@ fn risk_lines(plan: &PlanV1) -> Vec<String> {
     }
     lines.extend(plan.unsimulated_steps_notice());
     lines.push("Each step below says what follows if its command or its node fails.".to_owned());
-    lines
-}
-
-/// Returns sentences that say which steps cannot be undone and why, and how to undo the others.
-pub(crate) fn undo_notes(plan: &PlanV1) -> Vec<String> {
-    let mut by_cause: BTreeMap<&String, Vec<String>> = BTreeMap::new();
-    for step in &plan.steps {
-        if let Some(why) = &step.no_way_back {
-            by_cause.entry(why).or_default().push(step.id.to_string());
-        }
-    }
-    let mut lines: Vec<String> = by_cause
-        .iter()
-        .map(|(why, ids)| {
-            format!(
-                "There is no way back from {} {}: {why}.",
-                singular_or_plural(ids.len(), "step", "steps"),
-                ids.join(", ")
-            )
-        })
-        .collect();
-    let which = if lines.is_empty() { "Every step" } else { "Every other step" };
-    lines.push(format!(r"{which} can be undone: .\apply.ps1 -Undo."));
     lines
 }
 
@@ -182,7 +180,7 @@ fn step_section(step: &SimulatedPlanStepV1) -> Vec<String> {
         on_the_page.map(|(_, words)| format!("Microsoft's page ({}): {words}", step.documented.join(", "))),
     );
     blocks.extend(manual_instructions(
-        &step.changes.iter().flat_map(|change| &change.by_hand).collect::<Vec<_>>(),
+        step.changes.iter().filter_map(|change| Some((change.by_hand.as_ref()?, &change.sql[..]))),
     ));
     let links: Vec<String> =
         step.sources.iter().map(|page| format!("[{}]({})", page.title, page.url)).collect();
@@ -207,20 +205,41 @@ fn undo_section(step: &SimulatedPlanStepV1) -> Vec<String> {
             (!step.undo_requires.is_empty())
                 .then(|| bullet_list("[ ] ", condition_lines("Check first. ", &step.undo_requires))),
         ),
-        manual_instructions(&changes.flat_map(|change| &change.undo_by_hand).collect::<Vec<_>>()),
+        manual_instructions(
+            changes.filter_map(|change| Some((change.undo_by_hand.as_ref()?, &change.undo_sql[..]))),
+        ),
     ]
     .concat()
 }
 
-fn manual_instructions(instructions: &[&ManualInstructionsV1]) -> Vec<String> {
-    let mut paragraphs: Vec<String> = instructions
-        .iter()
-        .flat_map(|instruction| instruction.task.iter().chain(&instruction.menu))
-        .map(|text| escape_markdown(text))
-        .collect();
-    paragraphs.dedup();
-    let commands: Vec<&str> =
-        instructions.iter().filter_map(|instruction| instruction.command.as_deref()).collect();
+fn sql_block(statement: &str) -> String {
+    format!("```sql\n{statement};\n```")
+}
+
+/// Returns the paragraphs for the changes of a step, each given with its work in SQL Server.
+fn manual_instructions<'a>(
+    changes: impl Iterator<Item = (&'a ManualInstructionsV1, &'a [SqlActionV1])>,
+) -> Vec<String> {
+    let (mut paragraphs, mut commands) = (Vec::new(), Vec::new());
+    for (by_hand, actions) in changes {
+        // The task has the statements in a sentence, from which they could not be pasted.
+        let task = by_hand.task.iter().map(|task| task.replace(&instruction(&by_hand.statements), ""));
+        let prose = task.chain(by_hand.menu.clone()).filter(|text| !text.trim().is_empty());
+        paragraphs.extend(prose.map(|text| escape_markdown(text.trim())));
+        paragraphs.dedup();
+        for on_server in by_hand.statements.chunk_by(|one, next| one.server == next.server) {
+            paragraphs.push(format!("On {}, in master:", escape_markdown(&on_server[0].server)));
+            paragraphs.extend(on_server.iter().flat_map(|one| &one.statement).map(|one| sql_block(one)));
+        }
+        for fact in actions.iter().filter(|one| one.statement.is_some()).flat_map(|one| &one.effect) {
+            let result = if fact.is == SqlFactV1::NONE { "no row" } else { &fact.is };
+            let server = fact.servers.first().map_or("the primary", String::as_str);
+            paragraphs
+                .push(escape_markdown(&format!("It is done when this query on {server} gives {result}:")));
+            paragraphs.push(sql_block(&fact.query));
+        }
+        commands.extend(by_hand.command.as_deref());
+    }
     paragraphs.extend((!commands.is_empty()).then(|| format!("```powershell\n{}\n```", commands.join("\n"))));
     paragraphs
 }

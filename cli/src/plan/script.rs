@@ -190,7 +190,7 @@ fn step_to_powershell(step: &SimulatedPlanStepV1) -> Vec<String> {
     lines.extend(
         texts
             .into_iter()
-            .chain(step.no_way_back.as_deref().map(|why| ("NoWayBack", why)))
+            .chain(step.undo_obstacle().map(|why| ("NoWayBack", why)))
             .map(|(key, text)| format!("        {key} = {}", string_literal_for_script(text))),
     );
     for (key, facts) in

@@ -1,5 +1,6 @@
 //! The report of a change plan, for the board that approves the change.
 
+use callboard_validator::change::{Key, Setting, Value, describe_icacls_rights};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -9,10 +10,12 @@ use super::source::SourceV1;
 use super::statements::VerdictStatementV1;
 use crate::answer;
 use crate::json::answer::{AnswerV1, TableV1};
-use crate::json::plan::{PlanChangeV1, PlanV1, PlanWarningV1, SimulatedPlanStepV1};
-use crate::plan::checklist;
+use crate::json::plan::{
+    PlanChangeV1, PlanV1, PlanWarningV1, SimulatedPlanStepV1, SqlActionV1, WarningWeight,
+};
 use crate::plan::planner::Plan;
-use crate::text::phrases::{join_list, singular_or_plural};
+use crate::plan::planner::step::SettingChange;
+use crate::text::phrases::to_sentence;
 
 /// The report of a change plan whose steps have been simulated.
 #[derive(Serialize, JsonSchema)]
@@ -29,6 +32,16 @@ pub(crate) struct PlanReportV1 {
     hash: Option<String>,
     /// The reasons why the safety checks block the plan; empty if they do not.
     closed_because: Vec<String>,
+    /// The warnings about what stops working or is lost without any further failure. They are in none of the
+    /// other lists.
+    #[schemars(default)]
+    harms: Vec<String>,
+    /// How long the whole plan takes, as a sentence.
+    #[schemars(default)]
+    time: String,
+    /// What a failure costs each availability group that the plan concerns, today and afterwards.
+    #[schemars(default)]
+    protection: Vec<String>,
     /// The service interruptions that the plan causes, each as a sentence.
     outage: Vec<String>,
     /// The plan's harmful effects that the user accepted, and the failures that would do more harm during the
@@ -65,6 +78,12 @@ struct PlanStepV1 {
     /// the plan.
     checks: Vec<String>,
     changes: Vec<SettingChangeV1>,
+    /// The T-SQL of the step, with the instance on which each statement runs.
+    #[schemars(default)]
+    statements: Vec<SqlActionV1>,
+    /// Whether nothing can be taken back once the step is made.
+    #[schemars(default)]
+    point_of_no_return: bool,
 }
 
 /// The change of one setting. Values that may hold a password are left out.
@@ -98,18 +117,33 @@ impl PlanReportV1 {
         PlanReportV1 {
             path: path.to_owned(),
             title: document.title.clone(),
-            cluster: document.lineage.cluster.clone(),
+            cluster: match &document.lineage.cluster {
+                name if name.is_empty() => plan
+                    .initial_cluster
+                    .description()
+                    .text_value("", Key::EstateName)
+                    .unwrap_or_default()
+                    .to_owned(),
+                name => name.clone(),
+            },
             source: SourceV1::of(plan.initial_cluster.estate()),
             answer: answer::plan::plan_answer(plan, document, &answer::plan::apply_command_advice(path)),
             hash: (is_open && !document.steps.is_empty()).then(|| document.hash.clone()),
             closed_because: document.gate.reason_texts().filter(|_| !is_open).cloned().collect(),
             outage: document.interruption_lines(),
-            risks: describe_risks(plan, document),
-            warnings: document.warnings.iter().map(PlanWarningV1::to_line).chain(older_errors).collect(),
-            way_back: checklist::undo_notes(document),
+            harms: warnings(document, |one| one.weight == WarningWeight::Harm).collect(),
+            time: to_sentence(&document.describe_total_time()),
+            protection: answer::protection::protection_lines(plan),
+            risks: describe_risks(document),
+            warnings: warnings(document, |one| one.lasts && one.weight != WarningWeight::Harm)
+                .chain(older_errors)
+                .collect(),
+            way_back: document.way_back_lines(),
             preparations: document.preparations.clone(),
             not_included: document.not_included.clone(),
-            steps: document.steps.iter().map(PlanStepV1::from_simulated_step).collect(),
+            steps: (document.steps.iter().zip(&plan.steps))
+                .map(|(step, simulated)| PlanStepV1::new(step, &simulated.step.changes))
+                .collect(),
             before: ClusterStateV1 {
                 drawing: ClusterDrawingV1::from_cluster_state(
                     plan.initial_cluster.estate(),
@@ -133,38 +167,58 @@ impl PlanReportV1 {
     }
 }
 
-fn describe_risks(plan: &Plan, document: &PlanV1) -> Vec<String> {
+fn warnings(document: &PlanV1, filter: fn(&PlanWarningV1) -> bool) -> impl Iterator<Item = String> {
+    document.warnings_by_weight().into_iter().filter(move |one| filter(one)).map(PlanWarningV1::to_line)
+}
+
+fn describe_risks(document: &PlanV1) -> Vec<String> {
     let accepted = document
         .safety_override_notice()
         .into_iter()
         .chain(document.gate.objections.iter().filter(|_| document.gate.open).cloned());
-    let mut risks: Vec<String> = accepted.chain(answer::plan::risk_sentences(plan)).collect();
-    let before_last = document.steps.split_last().map_or(&[][..], |(_, earlier)| earlier);
-    let unfinished: Vec<String> =
-        before_last.iter().filter(|step| !step.checks.is_empty()).map(|step| step.id.to_string()).collect();
-    if !unfinished.is_empty() {
-        risks.push(format!(
-            "After {} {} the setup is worse than before the change. Do not stop there: go on, or undo.",
-            singular_or_plural(unfinished.len(), "step", "steps"),
-            join_list(unfinished, "and")
-        ));
-    }
+    let passing = warnings(document, |one| !one.lasts && one.weight != WarningWeight::Harm);
+    let mut risks: Vec<String> = accepted.chain(passing).collect();
+    let unfinished = document.steps_where(|step| step.id < document.steps.len() && !step.checks.is_empty());
+    risks.extend(unfinished.map(|steps| {
+        format!("After {steps} the setup is worse than before the change. Do not stop there: go on, or undo.")
+    }));
     risks.extend(document.unsimulated_steps_notice());
     risks.push("A command or a node can fail during a step. Each step below says what follows.".to_owned());
     risks
 }
 
-impl PlanStepV1 {
-    fn from_simulated_step(step: &SimulatedPlanStepV1) -> PlanStepV1 {
-        let change = |change: &PlanChangeV1| {
-            let value =
-                |value: &String| if change.sensitive { "not shown".to_owned() } else { value.clone() };
-            SettingChangeV1 {
-                what: change.what.clone(),
-                from: change.from.as_ref().map(value),
-                to: change.to.as_ref().map(value),
-            }
+impl SettingChangeV1 {
+    /// Returns the rows for a change in a reader's words. Work that is only done or not done has none.
+    fn rows(change: &PlanChangeV1, simulated: &SettingChange) -> Vec<SettingChangeV1> {
+        let present = |value: &String| (*value != Value::None.to_string()).then(|| value.clone());
+        let in_sql = change.sql_values();
+        if !in_sql.is_empty() || change.to == Some(Value::DONE.to_string()) {
+            let row = |[what, from, to]: [&String; 3]| SettingChangeV1 {
+                what: what.clone(),
+                from: present(from),
+                to: present(to),
+            };
+            return in_sql.into_iter().map(row).collect();
+        }
+        let word = |value: &Option<String>, content: &str| {
+            let value = present(value.as_ref()?)?;
+            Some(match simulated.setting {
+                _ if change.sensitive => "not shown".to_owned(),
+                Setting::File(..) => content.to_owned(),
+                Setting::Rights { .. } => describe_icacls_rights(&value),
+                _ => value,
+            })
         };
+        let (from, to) = (word(&change.from, "the old content"), word(&change.to, "the new content"));
+        // SQL Server's own name for a resource is only a stage on the way.
+        let is_passing =
+            matches!(simulated.setting, Setting::ObjectName { .. }) && (from.is_none() || to.is_none());
+        Vec::from_iter((!is_passing).then(|| SettingChangeV1 { what: change.what.clone(), from, to }))
+    }
+}
+
+impl PlanStepV1 {
+    fn new(step: &SimulatedPlanStepV1, simulated: &[SettingChange]) -> PlanStepV1 {
         PlanStepV1 {
             id: step.id,
             title: step.title.clone(),
@@ -175,7 +229,19 @@ impl PlanStepV1 {
             no_way_back: step.no_way_back.clone(),
             failures: step.failures.clone(),
             checks: step.checks.clone(),
-            changes: step.changes.iter().map(change).collect(),
+            changes: step
+                .changes
+                .iter()
+                .zip(simulated)
+                .flat_map(|(change, simulated)| SettingChangeV1::rows(change, simulated))
+                .collect(),
+            statements: step
+                .changes
+                .iter()
+                .flat_map(|change| &change.by_hand)
+                .flat_map(|one| one.statements.clone())
+                .collect(),
+            point_of_no_return: step.point_of_no_return,
         }
     }
 }

@@ -79,18 +79,6 @@ pub(crate) fn replica_column_query(group: &str, replica: &str, column: &str) -> 
     )
 }
 
-/// Returns a query for the synchronization state of each database of a replica, to be run on the primary.
-pub(crate) fn synchronization_states_query(group: &str, replica: &str) -> String {
-    format!(
-        "SELECT DB_NAME(d.database_id), d.synchronization_state_desc FROM \
-         sys.dm_hadr_database_replica_states d JOIN sys.availability_replicas r ON r.replica_id = \
-         d.replica_id JOIN sys.availability_groups g ON g.group_id = r.group_id WHERE g.name = {} AND \
-         r.replica_server_name = {}",
-        quote_literal(group),
-        quote_literal(replica)
-    )
-}
-
 /// Returns a query with a row for each replica and database of a group, to be run on the primary. It starts
 /// from the databases of the group, so that one which a replica has not joined is listed too.
 pub(crate) fn replica_health_query(group: &str) -> String {

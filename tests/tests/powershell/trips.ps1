@@ -11,6 +11,12 @@ $People = @{
     '^Put SQL Server (\d+) back on (\w+)' = { param($To, $Node) Install-SqlServer $Node $To }
     '^At the console of (\w+), give its adapter in (.*)' = { param($Node, $Task) Move-Adapter $Node $Task }
     '^(Wait until \S+ is CONNECTED|Check that \S+ is the primary)' = { Start-Sleep 3600 }
+    '^Pause the log backup jobs.*?(Connect to .*)' = {
+        param($Work)
+        foreach ($one in [regex]::Matches($Work, 'Connect to (\S+), and run in master: ((BACKUP|RESTORE) [^;]+; [^;]+;)')) {
+            Invoke-Sqlcmd -ServerInstance $one.Groups[1].Value -Query $one.Groups[2].Value
+        }
+    }
     '^The cluster shows that the plan has come further' = { }
 }
 

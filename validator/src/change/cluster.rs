@@ -1,6 +1,6 @@
 //! Keeps an editable cluster description and its running simulation in sync.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::Arc;
 
@@ -60,6 +60,9 @@ pub struct LiveCluster {
     /// which the checkpoint's resource came online.
     pub(super) stalled_checkpoints: Vec<(String, SimTime)>,
     pub(super) manual_work: ManualTaskStatuses,
+    /// The databases that secondaries keep in the state RESTORING since they left a group, as folded names of
+    /// instance and database.
+    pub(super) old_copies: BTreeSet<(String, String)>,
     index_by_name: Arc<BTreeMap<(Kind, String), usize>>,
 }
 
@@ -110,6 +113,7 @@ impl LiveCluster {
             spare: Arc::new(spare.with_releases_stated_for(&description)),
             description: Arc::new(description),
             stalled_checkpoints: Vec::new(),
+            old_copies: BTreeSet::new(),
         };
         cluster.copy_registries_from_simulation();
         Ok(cluster)

@@ -13,7 +13,7 @@ use super::object::{ClusterObject, json_table, text_or_empty};
 use super::options::SqlOption;
 use crate::document::keys::Key;
 use crate::tsql::OptionName;
-use crate::words::names::same_name;
+use crate::words::names::{folded, same_name};
 use crate::words::resource_types::ResourceType;
 
 /// A task in SQL Server on an availability group. Only its completion is tracked, as for a
@@ -165,6 +165,22 @@ impl LiveCluster {
         })
     }
 
+    /// Returns whether an instance has been left with a copy of a database in the state RESTORING.
+    pub fn has_old_copy(&self, server: &str, database: &str) -> bool {
+        self.old_copies.contains(&(folded(server), folded(database)))
+    }
+
+    /// Notes the copies that the secondaries keep of the group's databases, or of one of them.
+    pub(super) fn leave_copies(&mut self, group: &str, is_left: impl Fn(&str, &str) -> bool) {
+        let Some(view) = self.availability_group(group) else { return };
+        let mut left = Vec::new();
+        for server in view.secondaries().map(|id| &view.estate.replicas[id].server_name) {
+            let databases = view.group.databases.iter().flatten().filter(|name| is_left(server, name));
+            left.extend(databases.map(|name| (folded(server), folded(name))));
+        }
+        self.old_copies.extend(left);
+    }
+
     pub(super) fn require_primary(&self, group: &str) -> Result<(), Refusal> {
         match self.availability_group(group) {
             None => Err(Refusal(format!("there is no availability group {group} with replicas"))),
@@ -233,6 +249,7 @@ impl LiveCluster {
         for listener in self.listeners(group) {
             self.remove_listener(group, &listener.spec.name)?;
         }
+        self.leave_copies(group, |_, _| true);
         let role = self.description.role_of(group).to_owned();
         let mut next = self.snapshot();
         next.replicas_mut().retain(|table| !same_name(text_or_empty(&table[Key::ReplicaGroup]), group));
@@ -280,6 +297,7 @@ impl LiveCluster {
         if !all.iter().any(|one| same_name(one, name)) {
             return Err(Refusal(format!("{group} has no database {name}")));
         }
+        self.leave_copies(group, |_, one| same_name(one, name));
         all.retain(|one| !same_name(one, name));
         self.set_key(group, Key::Databases, json!(all))
     }

@@ -43,6 +43,6 @@ pub use registry::{Registry, RegistryData};
 pub use releases::Software;
 pub use replicas::{ReplicaOperation, ReplicaTask};
 pub use setting::{Dependencies, Setting, TextFile, Value, Volume, Witness, dependencies_of_expression};
-pub use storage::{format_icacls_rights, parent_of};
+pub use storage::{describe_icacls_rights, format_icacls_rights, parent_of};
 
 renamed! { Description => ClusterDescription, rights_in_letters => format_icacls_rights }

@@ -166,6 +166,7 @@ impl LiveCluster {
                         work.replica
                     )));
                 }
+                self.leave_copies(&work.availability_group, |server, _| same_name(server, &work.replica));
                 let mut next = self.snapshot();
                 next.replicas_mut()
                     .retain(|table| !is_table_of_replica(table, &work.availability_group, &work.replica));

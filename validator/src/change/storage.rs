@@ -25,6 +25,17 @@ const ICACLS_RIGHTS: [(&str, &[&str]); 6] = [
     ("W", &["Write"]),
 ];
 
+/// Converts the `icacls` notation of rights to their names in File Explorer.
+pub fn describe_icacls_rights(letters: &str) -> String {
+    let names = |one: &str| {
+        ICACLS_RIGHTS
+            .iter()
+            .find(|(known, _)| *known == one)
+            .map_or(one.to_owned(), |(_, names)| names.join(", "))
+    };
+    letters.split(',').map(names).collect::<Vec<_>>().join(", ")
+}
+
 /// Converts a list of rights to the shortest `icacls` notation, such as `RX,W`.
 pub fn format_icacls_rights(rights: &[String]) -> String {
     let words: Vec<&str> = rights

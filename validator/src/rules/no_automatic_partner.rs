@@ -20,6 +20,7 @@ pub(super) static RULE: Rule = rule! {
     implies: [NoFailoverTarget],
 };
 
+const LACKS_PERMISSIONS: &str = "does not let the cluster log on";
 const SET_REPLICA_MODES_HELP: &str = "in SQL Server, give the primary and one secondary SYNCHRONOUS_COMMIT and AUTOMATIC; if manual failover is intended, acknowledge CLU042";
 
 fn check_automatic_failover(survey: &Survey, findings: &mut Findings<'_>) {
@@ -40,7 +41,11 @@ fn check_automatic_failover(survey: &Survey, findings: &mut Findings<'_>) {
         } else if partners.is_empty() {
             ("no secondary has the failover mode AUTOMATIC".to_owned(), SET_REPLICA_MODES_HELP)
         } else if reasons.len() == partners.len() {
-            (reasons.join(", and "), "repair that replica, and wait until it is SYNCHRONIZED")
+            let help = match reasons.iter().all(|reason| reason.ends_with(LACKS_PERMISSIONS)) {
+                true => r"grant NT AUTHORITY\SYSTEM its permissions there (CLU043)",
+                false => "repair that replica, and wait until it is SYNCHRONIZED",
+            };
+            (reasons.join(", and "), help)
         } else {
             if partners.iter().all(|partner| {
                 partner.is_sync_state_unknown || explain_unready_partner(survey, partner).is_some()
@@ -66,7 +71,7 @@ fn explain_unready_partner(survey: &Survey, partner: &ReplicaFacts) -> Option<St
         SynchronizationState::Synchronizing => "is SYNCHRONIZING",
         SynchronizationState::NotSynchronizing => "is NOT SYNCHRONIZING",
         _ if partner.missing_permissions.as_ref().is_some_and(|missing| !missing.is_empty()) => {
-            "does not let the cluster log on"
+            LACKS_PERMISSIONS
         }
         SynchronizationState::Synchronized => return None,
     };

@@ -2,11 +2,14 @@
 
 use callboard_sim::model::availability_group::ReplicaLimits;
 
+use crate::document::values::Flag;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
-use crate::survey::Survey;
 use crate::survey::replicas::{InstanceRef, ReplicaFacts};
 use crate::survey::unknown::EstateTableRef;
+use crate::survey::{ResourceType, Survey};
+use crate::syntax::field::Field;
+use crate::tsql::OptionName;
 
 pub(super) static RULE: Rule = rule! {
     code: "CLU047",
@@ -22,9 +25,13 @@ pub(super) static RULE: Rule = rule! {
 };
 
 fn check_replicas(survey: &Survey, findings: &mut Findings<'_>) {
+    for group in survey.resources_of_type(ResourceType::AvailabilityGroup) {
+        check_options(survey, group, findings);
+    }
     for replicas in survey.replicas.chunk_by(|one, other| one.availability_group == other.availability_group)
     {
         check_replica_limits(survey, replicas, findings);
+        check_basic_group(survey, replicas, findings);
         for replica in replicas {
             check_replica_node_overlap(survey, replica, replicas, findings);
         }
@@ -33,6 +40,72 @@ fn check_replicas(survey: &Survey, findings: &mut Findings<'_>) {
 
 fn availability_group_name<'a>(survey: &'a Survey, replica: &ReplicaFacts) -> &'a String {
     &survey.resources[replica.availability_group].name.value
+}
+
+fn is_set(flag: &Field<Flag>) -> bool {
+    flag.value() == Some(&Flag(true))
+}
+
+/// Reports the options that came after the oldest release in a group (`ag:AG-09`, `AG-17`).
+fn check_options(survey: &Survey, group: usize, findings: &mut Findings<'_>) {
+    let oldest = survey.replicas_of(group).filter_map(|replica| survey.replica_release(replica)).min();
+    let Some(release) = oldest.or(survey.sql) else { return };
+    let (name, stated) = (&survey.resources[group].name.value, &survey.document.resource[group].value);
+    let required = &stated.required_synchronized_secondaries_to_commit;
+    let flags = [
+        (OptionName::DbFailover, &stated.db_failover),
+        (OptionName::Basic, &stated.basic),
+        (OptionName::Contained, &stated.contained),
+    ];
+    let seeding =
+        survey.replicas_of(group).map(|one| &survey.document.replica[one.document_index].value.seeding_mode);
+    let used =
+        (flags.into_iter().filter(|(_, flag)| is_set(flag)).map(|(option, flag)| (option, flag.place())))
+            .chain(
+                (required.value() > Some(&0))
+                    .then(|| (OptionName::RequiredSynchronizedSecondaries, required.place())),
+            )
+            .chain(
+                seeding
+                    .filter(|mode| mode.text() == Some("AUTOMATIC"))
+                    .take(1)
+                    .map(|mode| (OptionName::SeedingMode, mode.place())),
+            );
+    for (option, place) in used.filter(|(option, _)| release < option.since()) {
+        let message = format!("`{name}` uses {}, which SQL Server {release} does not have", option.keyword());
+        findings
+            .report(name, place, message)
+            .help(format!("it came with SQL Server {}; remove it, or correct `sql-server`", option.since()));
+    }
+}
+
+/// Reports what a basic group of Standard Edition cannot have (`ag:AG-120`).
+fn check_basic_group(survey: &Survey, replicas: &[ReplicaFacts], findings: &mut Findings<'_>) {
+    let (name, stated) = (
+        availability_group_name(survey, &replicas[0]),
+        &survey.document.resource[replicas[0].availability_group].value,
+    );
+    let is_readable = |one: &ReplicaFacts| {
+        survey.document.replica[one.document_index]
+            .value
+            .allow_connections
+            .text()
+            .is_some_and(|word| word != "NO")
+    };
+    let limits = [
+        (replicas.len() > 2, "more than two replicas"),
+        (stated.databases.value().is_some_and(|all| all.len() > 1), "more than one database"),
+        (replicas.iter().any(is_readable), "a readable secondary"),
+    ];
+    for (_, what) in limits.into_iter().filter(|(is_broken, _)| *is_broken && is_set(&stated.basic)) {
+        findings
+            .report(
+                name,
+                stated.basic.place(),
+                format!("`{name}` is a basic group, so it cannot have {what}"),
+            )
+            .help("use one basic group for each database, or a group of Enterprise Edition");
+    }
 }
 
 fn check_replica_limits(survey: &Survey, replicas: &[ReplicaFacts], findings: &mut Findings<'_>) {

@@ -206,8 +206,7 @@ fn wait_before(estate: &Estate, world: &World, action: &Action) -> Option<Advice
         return None;
     };
     let instance = |replica: ReplicaId| &estate.replicas[replica].server_name;
-    let target = instance(replica_on(estate, world, group, to)?);
-    let query = tsql::synchronization_states_query(&estate.resources[group].name, target);
+    let query = tsql::replica_health_query(&estate.resources[group].name);
     let text = format!("Wait until each database is SYNCHRONIZED on {}", format_node(estate, to));
     Some(simulated(&text, Some((instance(world.availability_group(group).primary).clone(), query))))
 }

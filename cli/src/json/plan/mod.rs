@@ -162,6 +162,9 @@ pub(crate) struct PlanWarningV1 {
     pub(crate) rule: Option<&'static str>,
     #[serde(skip)]
     pub(crate) weight: WarningWeight,
+    /// Whether the warning is still true when the plan has ended.
+    #[serde(skip)]
+    pub(crate) lasts: bool,
     #[serde(flatten)]
     pub(crate) reason: SafetyCheckProblemV1,
 }

@@ -43,6 +43,10 @@ pub(crate) struct SimulatedPlanStepV1 {
     /// Whether the step is the point of no return: once it is made, the script takes nothing back.
     #[schemars(default)]
     pub(crate) point_of_no_return: bool,
+    /// Whether the script leaves the step as it is although it has an undo, because that would only lead to an
+    /// update that cannot be removed.
+    #[schemars(default)]
+    pub(crate) stays_done: bool,
     /// A description of the cluster's state after the step.
     pub(crate) now: String,
     /// The usual cause if the step fails.
@@ -130,5 +134,12 @@ pub(crate) struct ManualInstructionsV1 {
 impl SimulatedPlanStepV1 {
     pub(crate) fn is_manual(&self) -> bool {
         self.who == "person"
+    }
+
+    /// Returns why the script does not take the step back, as a clause.
+    pub(crate) fn undo_obstacle(&self) -> Option<&str> {
+        let useless =
+            "its undo would only lead to an update that cannot be removed (checklist.md has its commands)";
+        self.no_way_back.as_deref().or(self.stays_done.then_some(useless))
     }
 }

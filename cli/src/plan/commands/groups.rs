@@ -85,8 +85,8 @@ impl GroupWork<'_> {
     }
 
     fn add_database(mut self, name: &str) -> SqlWork {
-        let (seeded, restored): (Vec<_>, Vec<_>) =
-            self.secondaries().into_iter().partition(|one| self.is_seeded(one));
+        let (restored, seeded): (Vec<_>, Vec<_>) =
+            self.secondaries().into_iter().partition(|one| self.joins_by_hand(one, name));
         self.restore(name, &restored);
         let unstated = seeded.iter().filter(|one| stated_seeding_mode(self.after, self.group, one).is_none());
         for replica in unstated {

@@ -55,7 +55,7 @@ pub(super) struct GroupWork<'a> {
     pub(super) work: SqlWork,
     pub(super) before: &'a LiveCluster,
     pub(super) after: &'a LiveCluster,
-    /// In an undo, the secondaries still have the copies that the removal left in the state RESTORING.
+    /// Whether the work takes a removal back, so that the instances are as that left them.
     pub(super) is_undo: bool,
 }
 
@@ -77,6 +77,11 @@ impl<'a> GroupWork<'a> {
 
     pub(super) fn is_seeded(&self, replica: &str) -> bool {
         !self.is_undo && is_seeded_automatically(self.after, self.group, replica)
+    }
+
+    /// Returns true if a secondary must join a restored copy of a database. Seeding fails on an old one.
+    pub(super) fn joins_by_hand(&self, replica: &str, database: &str) -> bool {
+        !self.is_seeded(replica) || self.before.has_old_copy(replica, database)
     }
 
     /// Returns the table of a new replica with the options that its statement needs, and that its release has.
@@ -111,18 +116,18 @@ impl<'a> GroupWork<'a> {
         self.work.run(replica, alter_group(self.group, "JOIN"), Some(self.reads.has_joined(replica)));
         let all_joined = self.reads.databases_have_joined(replica, None);
         match self.reads.databases() {
-            databases if self.is_seeded(replica) => {
-                self.allow_seeding(
-                    replica,
-                    databases.is_none_or(|all| !all.is_empty()).then_some(all_joined),
-                );
-            }
             Some(databases) => {
-                for database in &databases {
+                let (restored, seeded): (Vec<_>, Vec<_>) =
+                    databases.iter().partition(|one| self.joins_by_hand(replica, one));
+                for database in restored {
                     self.restore(database, &[replica.to_owned()]);
                     self.join_database(replica, database);
                 }
+                if self.is_seeded(replica) {
+                    self.allow_seeding(replica, (!seeded.is_empty()).then_some(all_joined));
+                }
             }
+            None if self.is_seeded(replica) => self.allow_seeding(replica, Some(all_joined)),
             None => {
                 let sentence = format!(
                     "Afterwards give {replica} a copy of each database of {}, restored WITH NORECOVERY, and \
@@ -136,13 +141,15 @@ impl<'a> GroupWork<'a> {
 
     /// Asks for a restored copy of a database on secondaries.
     pub(super) fn restore(&mut self, database: &str, replicas: &[String]) {
+        let (old, replicas): (Vec<_>, Vec<_>) =
+            replicas.iter().partition(|one| self.before.has_old_copy(one, database));
+        if !old.is_empty() {
+            let sentence = "The old copies are joined again. First restore on them, WITH NORECOVERY, the log \
+                            backups that were taken since they left their group.";
+            self.work.note(sentence.to_owned());
+        }
         if replicas.is_empty() {
             return;
-        }
-        if self.is_undo {
-            let sentence = "The old copies are joined again. First restore on them, WITH NORECOVERY, the log \
-                            backups that were taken since they left the group.";
-            return self.work.note(sentence.to_owned());
         }
         let [backups, restores] = statements::backup_and_restore(database);
         for backup in backups.map(|one| SqlActionV1::run(&self.primary, one)) {

@@ -164,10 +164,46 @@ pub(super) fn follow_ups(plan: &Plan) -> Vec<String> {
         if step.changes.iter().any(is_listener) {
             all.extend(late.map(|one| format!("{} counts from the next failover on.", one.setting)));
         }
-        all.extend(step.changes.iter().filter_map(follow_up));
+        all.extend(
+            step.changes.iter().flat_map(|change| follow_up(change).into_iter().chain(gap_in_undo(change))),
+        );
     }
     all.dedup();
     all
+}
+
+/// Returns what the undo of a change has to assume, or leaves out.
+fn gap_in_undo(change: &SettingChange) -> Option<String> {
+    let before = &change.cluster_before;
+    let assumed_endpoints = |group: &str, mut replicas: Vec<String>| {
+        replicas.retain(|one| before.description().replica_table(group, one)[Key::EndpointUrl].is_null());
+        (!replicas.is_empty()).then(|| {
+            let urls = join_with_and(replicas.iter().map(|one| endpoint_url(before, group, one)));
+            format!(
+                "The undo assumes the endpoint {urls}. If that is wrong, state `endpoint-url` and plan again."
+            )
+        })
+    };
+    match &change.setting {
+        Setting::ReplicaTaskDone(task) if matches!(task.operation, ReplicaOperation::Remove(_)) => {
+            assumed_endpoints(&task.availability_group, vec![task.replica.clone()])
+        }
+        Setting::GroupTaskDone(task) if matches!(task.operation, GroupOperation::Drop(_)) => {
+            assumed_endpoints(&task.availability_group, replica_servers(before, &task.availability_group))
+        }
+        Setting::Dependencies(group) if before.availability_group(group).is_some() => {
+            let left = change.cluster_after.listeners(group);
+            let gone = before
+                .listeners(group)
+                .into_iter()
+                .find(|old| left.iter().all(|one| one.resource != old.resource))?;
+            Some(format!(
+                "After an undo, give the listener {} its port {} again, with MODIFY LISTENER.",
+                gone.spec.name, gone.spec.port
+            ))
+        }
+        _ => None,
+    }
 }
 
 fn follow_up(change: &SettingChange) -> Option<String> {
@@ -190,10 +226,11 @@ fn follow_up(change: &SettingChange) -> Option<String> {
             match &task.operation {
                 GroupOperation::RemoveDatabase(name) => copies(name, secondaries(group)),
                 GroupOperation::Drop(_) => copies(&format!("the databases of {group}"), secondaries(group)),
-                GroupOperation::AddDatabase(_) => {
+                GroupOperation::AddDatabase(name) => {
                     let mut switched = secondaries(group);
                     switched.retain(|one| {
                         is_seeded_automatically(after, group, one)
+                            && !before.has_old_copy(one, name)
                             && stated_seeding_mode(after, group, one).is_none()
                     });
                     (!switched.is_empty()).then(|| {

@@ -9,6 +9,7 @@ mod releases;
 mod sources;
 mod sql;
 mod steps;
+mod summary;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
@@ -161,6 +162,15 @@ impl PlanOutageV1 {
             (first, last) if first == last => format!("step {first}"),
             (first, last) => format!("steps {first} to {last}"),
         }
+    }
+}
+
+impl PlanV1 {
+    /// Returns the warnings, the heaviest first.
+    pub(crate) fn warnings_by_weight(&self) -> Vec<&PlanWarningV1> {
+        let mut all: Vec<_> = self.warnings.iter().collect();
+        all.sort_by_key(|one| one.weight);
+        all
     }
 }
 

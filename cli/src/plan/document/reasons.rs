@@ -35,11 +35,30 @@ pub(super) fn safety_gate_to_json(gate: &SafetyGate, overridden: Option<String>)
 }
 
 pub(super) fn warnings_to_json(gate: &SafetyGate) -> Vec<PlanWarningV1> {
-    let doubts = gate.uncertainties.iter().map(|one| (WarningWeight::Doubt, describe_uncertainty(one)));
-    let cautions = doubts
-        .chain(gate.warnings.iter().map(|one| (warning_weight(one), describe_plan_warning(one))))
-        .map(|(weight, reason)| PlanWarningV1 { rule: None, weight, reason });
-    cautions.chain(gate.non_blocking_findings.iter().map(finding_to_warning)).collect()
+    let warning = |weight, lasts, reason| PlanWarningV1 { rule: None, weight, lasts, reason };
+    let doubts =
+        gate.uncertainties.iter().map(|one| warning(WarningWeight::Doubt, false, describe_uncertainty(one)));
+    let cautions =
+        gate.warnings.iter().map(|one| warning(warning_weight(one), lasts(one), describe_plan_warning(one)));
+    doubts.chain(cautions).chain(gate.non_blocking_findings.iter().map(finding_to_warning)).collect()
+}
+
+fn lasts(warning: &PlanWarning) -> bool {
+    use PlanWarning::*;
+    match warning {
+        Group { warning, .. } => {
+            !matches!(warning, GroupWarning::Seeding { .. } | GroupWarning::ListenerMadeAnew(_))
+        }
+        Release(_) => warning_weight(warning) == WarningWeight::LastingRisk,
+        NodeOverload { is_permanent, .. } => *is_permanent,
+        PromiseNotKept(_)
+        | ClientRequestRefused(_)
+        | NewSinglePointOfFailure { .. }
+        | NewWeakSite { .. }
+        | CoordinatorLost(_)
+        | PendingFailback(_) => true,
+        _ => false,
+    }
 }
 
 fn warning_weight(warning: &PlanWarning) -> WarningWeight {
@@ -86,6 +105,7 @@ pub(super) fn finding_to_warning(finding: &Finding) -> PlanWarningV1 {
     PlanWarningV1 {
         rule: Some(finding.code),
         weight: finding_weight(finding),
+        lasts: true,
         reason: plan_wide_safety_problem("finding", &[&finding.object], to_sentence(&finding.message)),
     }
 }
@@ -268,6 +288,14 @@ fn describe_overridable_blocker(objection: &OverridableBlocker) -> SafetyCheckPr
             "cannot-take-over",
             &[group, replica],
             format!("Afterwards {replica} cannot take over {group}, even by a forced failover: {why}."),
+        ),
+        OverridableBlocker::TooFewSecondaries { group, required, synchronized } => plan_wide_safety_problem(
+            "cannot-be-online",
+            &[group],
+            format!(
+                "Afterwards {group} commits nothing (error 988): it requires {required} of its secondaries to be \
+                 synchronized, and has {synchronized}. Lower `required-synchronized-secondaries-to-commit`."
+            ),
         ),
         OverridableBlocker::QuorumLost { step } => safety_problem_at_step(
             *step,

@@ -19,8 +19,19 @@ use crate::plan::planner::{Plan, SimulatedStep};
 use crate::text::phrases::{display_duration, singular_or_plural};
 
 impl PlanChangeV1 {
+    /// Returns the settings of SQL Server that the change alters, each with its old and its new value.
+    pub(crate) fn sql_values(&self) -> Vec<[&String; 3]> {
+        let old = || self.undo_sql.iter().flat_map(|one| &one.effect);
+        let new = self.sql.iter().flat_map(|one| &one.effect);
+        new.filter_map(|new| Some([&new.what, &old().find(|old| old.what == new.what)?.is, &new.is]))
+            .collect()
+    }
+
     pub(crate) fn to_line(&self) -> String {
+        let in_sql = self.sql_values().into_iter().map(|[what, from, to]| format!("{what}: {from} -> {to}"));
+        let in_sql = Vec::from_iter(in_sql).join("; ");
         match (&self.from, &self.to) {
+            _ if !in_sql.is_empty() => in_sql,
             _ if self.sensitive => format!("{}: not shown", self.what),
             (Some(from), Some(to)) => format!("{}: {from} -> {to}", self.what),
             (Some(from), None) => format!("{}: {from}, which the undo sets again", self.what),
@@ -123,6 +134,7 @@ fn step_to_json(
             false => vec!["The step, its failures and its undo are not simulated.".to_owned()],
         },
         no_way_back,
+        stays_done: failures.is_undo_useless,
         point_of_no_return: step.point_of_no_return.is_some(),
         open_ended: step.is_open_ended(),
         requires: facts(&conditions.preconditions),

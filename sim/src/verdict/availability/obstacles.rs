@@ -85,6 +85,8 @@ pub(super) enum FailoverInitiator {
     Cluster,
     /// A planned failover in SQL Server, for which failover modes and owners do not matter.
     SqlServer,
+    /// A forced failover in SQL Server, for which it does not matter either how far the replica is behind.
+    Forced,
 }
 
 /// Returns the first reason why a replica cannot take over its availability group; `None` if it can.
@@ -94,7 +96,7 @@ pub(super) fn find_obstacle(
     initiator: FailoverInitiator,
 ) -> Option<IneligibleReplica> {
     let (node, state) = (view.replica_node(replica), view.world.replica(replica));
-    let is_behind = !view.has_all_commits(replica);
+    let is_behind = initiator != FailoverInitiator::Forced && !view.has_all_commits(replica);
     let needs_partner = initiator == FailoverInitiator::Cluster && replica != view.primary();
     let checks = [
         (view.world.nodes[node].machine != Machine::On, FailoverObstacle::NodeDown),

@@ -48,8 +48,10 @@ pub(in crate::verdict) fn explain_failed_command(
     let role = role_of_failed_command(estate, failure)?;
     let group = estate.availability_group_in_role(role)?;
     let command_target = |action: &Action| match *action {
-        Action::Failover { availability_group, to, .. } if availability_group == group.resource => {
-            Some((FailoverInitiator::SqlServer, to))
+        Action::Failover { availability_group, to, allow_data_loss }
+            if availability_group == group.resource =>
+        {
+            Some((if allow_data_loss { FailoverInitiator::Forced } else { FailoverInitiator::SqlServer }, to))
         }
         Action::ModifyReplica { availability_group, node, .. }
         | Action::ResumeReplica { availability_group, node }
@@ -94,7 +96,7 @@ pub(in crate::verdict) fn explain_failed_command(
             .collect(),
         None => obstacles::obstacles_of_all_secondaries(at_command, initiator).unwrap_or_default(),
     };
-    let reason = recorded.filter(|_| is_refused && initiator == FailoverInitiator::SqlServer);
+    let reason = recorded.filter(|_| is_refused && initiator != FailoverInitiator::Cluster);
     let lacks_replica = target.is_some_and(|node| at_command.replica_on_node(node).is_none());
     let is_last = run.steps().last().is_some_and(|last| last.at == step.at);
     let now =

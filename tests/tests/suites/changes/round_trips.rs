@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use callboard_tests::changes::{Change, FCI, estate};
+use callboard_tests::groups;
 use serde_json::Value;
 
 use crate::changes::change_script::assert_arrived;
@@ -65,15 +66,24 @@ fn trips() -> Vec<(&'static str, String, String, &'static str)> {
     ]
 }
 
-/// Runs a script in the folder of each chosen trip, all in one PowerShell, and checks the states that it leaves.
-/// The variable `TRIP` narrows the choice to the names that contain it.
 fn travel(is_chosen: impl Fn(&str) -> bool, script: &str) -> Vec<Change> {
+    let chosen = trips().into_iter().filter(|(name, ..)| is_chosen(name));
+    travel_along(
+        chosen.map(|(name, current, desired, options)| (name, Change::between(&current, &desired), options)),
+        script,
+    )
+}
+
+/// Runs a script in the folder of each trip, all in one PowerShell, and checks the states that it leaves. The
+/// variable `TRIP` narrows the choice to the names that contain it.
+fn travel_along(
+    trips: impl Iterator<Item = (&'static str, Change, &'static str)>,
+    script: &str,
+) -> Vec<Change> {
     let wanted = std::env::var("TRIP").unwrap_or_default();
-    let chosen = trips().into_iter().filter(|(name, ..)| is_chosen(name) && name.contains(&wanted));
-    let (names, changes): (Vec<_>, Vec<_>) = chosen
-        .map(|(name, current, desired, options)| {
-            (name, Change::between(&current, &desired).handed_over(options))
-        })
+    let (names, changes): (Vec<_>, Vec<_>) = trips
+        .filter(|(name, ..)| name.contains(&wanted))
+        .map(|(name, change, options)| (name, change.handed_over(options)))
         .unzip();
     let each = names.iter().zip(&changes).map(|(name, change)| {
         format!("Write-Host '{name}'; Open-Folder '{}'; {script}\n", change.0.path().display())
@@ -120,6 +130,14 @@ fn every_trip_arrives_and_goes_back_and_causes_only_the_outages_of_its_plan() {
         assert_outages_are_named(&change, "on-script.state");
         assert_outages_are_named(&change, "on-person.state");
     }
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn every_ordinary_change_of_a_group_arrives_and_goes_back() {
+    // `serve` has no Configuration Manager.
+    let all = groups::ordinary().into_iter().filter(|(name, ..)| !name.contains("account"));
+    travel_along(all.map(|(name, change, _)| (name, change, "")), "Test-Trip script -RunSql");
 }
 
 #[test]

@@ -4,8 +4,8 @@
 use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::version::SqlVersion;
 use callboard_validator::change::{
-    AddressSpec, GROUP_KINDS, GroupOperation, Key, Kind, ListenerResources, LiveCluster, Setting, SqlOption,
-    Value,
+    AddressSpec, GROUP_KINDS, GroupOperation, Key, Kind, ListenerResources, LiveCluster, Property, Setting,
+    SqlOption, Value,
 };
 use callboard_validator::words::names::same_name;
 
@@ -202,7 +202,20 @@ impl GroupDifferences {
         }
         if !is_new && current.availability_group(group).is_none() {
             // Without the replicas, no statement has a server.
-            if is_dropped || !matches!(listener, ListenerChange::Ports) {
+            let in_sql_server = |one: &GroupOperation| !matches!(one, GroupOperation::SetOption { key, .. } if Property::from_key(*key).is_some());
+            let mut others = GroupDifferences::default();
+            let operations = [
+                others.compare_options(current, desired, group),
+                others.compare_databases(current, desired, group),
+            ];
+            let ports = |cluster: &LiveCluster| {
+                Vec::from_iter(cluster.listeners(group).iter().map(|one| one.spec.port))
+            };
+            if is_dropped
+                || !matches!(listener, ListenerChange::Ports)
+                || ports(current) != ports(desired)
+                || operations.iter().flatten().any(in_sql_server)
+            {
                 self.unread.push(Setting::from_key("", Key::Replicas));
             }
             return;

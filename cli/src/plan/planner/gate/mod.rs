@@ -215,6 +215,21 @@ impl SafetyGate {
                 .collect()
         };
         for name in stalled(&differences.desired).difference(&stalled(&differences.current)) {
+            if let Some(group) = differences.desired.availability_group(name) {
+                let (required, synchronized) = (
+                    group.group.required_synchronized_secondaries.into(),
+                    group.secondaries().filter(|one| group.has_all_commits(*one)).count(),
+                );
+                if synchronized < required {
+                    let group = name.clone();
+                    self.overridable_blockers.push(OverridableBlocker::TooFewSecondaries {
+                        group,
+                        required,
+                        synchronized,
+                    });
+                    continue;
+                }
+            }
             let role = differences.desired.description().role_of(name);
             self.overridable_blockers.push(OverridableBlocker::ResourceCannotComeOnline {
                 role: role.to_owned(),

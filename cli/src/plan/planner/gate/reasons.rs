@@ -74,6 +74,12 @@ pub(crate) enum OverridableBlocker {
         windows: WindowsVersion,
         sql: SqlVersion,
     },
+    /// After the plan, a group requires more synchronized secondaries than it has (`ag:AG-09`).
+    TooFewSecondaries {
+        group: String,
+        required: usize,
+        synchronized: usize,
+    },
     /// After the plan, not even a forced failover brings a group to this replica.
     ReplicaCannotTakeOver {
         group: String,

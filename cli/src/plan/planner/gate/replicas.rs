@@ -108,6 +108,14 @@ impl SafetyGate {
             _ => return,
         };
         let Some(view) = change.cluster_after.availability_group(group) else { return };
+        let (primary, had) =
+            (primary_name(view), change.cluster_before.description().text_values(group, Key::Databases));
+        let mut added = view.group.databases.iter().flatten().filter(|name| !had.contains(name));
+        if let Some(name) = added.find(|name| change.cluster_before.has_old_copy(&primary, name)) {
+            let why =
+                Refusal(format!("{name} is RESTORING on {primary}, which was a secondary of its old group"));
+            self.hard_blockers.push(HardPlanBlocker::StepRefused { title: step.title.clone(), why });
+        }
         let down = view
             .secondaries()
             .filter(|id| !view.is_replica_up(*id))

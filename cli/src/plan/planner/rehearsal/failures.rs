@@ -61,6 +61,8 @@ pub(crate) struct StepFailures {
     pub(crate) results: Vec<FailureResult>,
     /// The outage times that undoing the step causes, or the reason why it cannot be undone.
     pub(crate) undo_outage_times: Result<BTreeMap<String, Millis>, Refusal>,
+    /// Whether the undo works, but would only lead to an update that cannot be removed.
+    pub(crate) is_undo_useless: bool,
 }
 
 struct FailureSimulator<'a> {
@@ -89,6 +91,7 @@ pub(super) fn simulate_step_failures(
         .map(|(at, step)| StepFailures {
             results: simulator.simulate_failures(at),
             undo_outage_times: simulator.simulate_undo(step, &mut step.cluster_after().clone()),
+            is_undo_useless: false,
         })
         .collect();
     // Also undo the whole plan in reverse, because one undo can leave a state that breaks the next.
@@ -102,18 +105,21 @@ pub(super) fn simulate_step_failures(
     per_step
 }
 
-/// Marks the steps of a plan that patches the nodes as irreversible, if `--update` names no Windows update to
-/// remove. A restart cannot be undone, so draining the node again is pointless.
+/// Marks the updates of a plan that patches the nodes as irreversible, if `--update` names none to remove. It is
+/// then useless to undo what follows them: that would drain a node again, and stop there.
 pub(super) fn mark_irreversible(steps: &[PlanStep], failures: &mut [StepFailures]) {
     let last_resume = steps.iter().rposition(|step| matches!(step.last_change().setting, Setting::Node(_)));
     let is_final = |at: usize| match steps[at].last_change() {
         SettingChange { setting: Setting::Node(_) | Setting::Update(_), to, .. } => *to != Value::PAUSED,
         _ => last_resume.is_some_and(|last| at > last),
     };
-    for (_, failures) in failures.iter_mut().enumerate().filter(|(at, _)| is_final(*at)) {
-        failures.undo_outage_times = Err(Refusal(
-            "the plan does not know which updates were installed (--update names one)".to_owned(),
-        ));
+    for (at, failures) in failures.iter_mut().enumerate().filter(|(at, _)| is_final(*at)) {
+        if matches!(steps[at].last_change().setting, Setting::Update(_)) {
+            let why = "the plan does not know which updates were installed (--update names one)";
+            failures.undo_outage_times = Err(Refusal(why.to_owned()));
+        } else {
+            failures.is_undo_useless = true;
+        }
     }
 }
 

@@ -69,6 +69,12 @@ pub(super) fn object_addition_tasks(differences: &Differences, disks: &DiskChang
             {
                 continue;
             }
+            Setting::Other { .. }
+                if share_of_witness(differences)
+                    .is_some_and(|(shares, _)| shares.identity() == setting.identity()) =>
+            {
+                continue;
+            }
             Setting::Other { name, .. } => {
                 let task = Task::new(setting.to_string().replacen("The", "Change the", 1))
                     .with_write(setting.clone(), to.clone());
@@ -120,6 +126,26 @@ fn network_changes_of_node(differences: &Differences, node: &str) -> Vec<(Settin
     differences.changes.iter().filter(|(setting, _)| is_carried(setting)).cloned().collect()
 }
 
+/// Returns the new list of shares if it differs only by the old and the new witness. Such an entry says where
+/// the share is, and is nothing that a person changes.
+fn share_of_witness(differences: &Differences) -> Option<(Setting, Value)> {
+    let (shares, both) = (Setting::from_key("", Key::Shares), [&differences.current, &differences.desired]);
+    let to = differences.desired_value(&Setting::Witness).and(differences.desired_value(&shares))?.clone();
+    let is_witness = |share: &serde_json::Value| {
+        share[Key::ShareFiles].is_null()
+            && share[Key::ShareFolders].is_null()
+            && both.iter().any(|one| match (one.read(&Setting::Witness), share[Key::UncPath].as_str()) {
+                (Value::Witness(Witness::Share(Some(witness)), _), Some(path)) => same_name(&witness, path),
+                _ => false,
+            })
+    };
+    let [old, new] = both.map(|one| {
+        let all = one.description().value("", Key::Shares).as_array().into_iter().flatten();
+        Value::Other(all.filter(|share| !is_witness(share)).cloned().collect())
+    });
+    old.is_equivalent_to(&new).then_some((shares, to))
+}
+
 /// Builds the task that sets the witness. Setting a share or cloud witness also creates its resource, and
 /// replacing it removes that.
 fn witness_task(differences: &Differences, to: &Value) -> Task {
@@ -134,7 +160,9 @@ fn witness_task(differences: &Differences, to: &Value) -> Task {
             .with_writes(differences.settings_lost_on_removal(Kind::Resource, &old), Lifecycle::Removed)
             .provides(ResourceRemoved, &old);
     }
-    task = task.with_write(Setting::Witness, to.clone());
+    task = task
+        .with_write(Setting::Witness, to.clone())
+        .with_implied_settings(Vec::from_iter(share_of_witness(differences)));
     match to {
         Value::Witness(Witness::Disk | Witness::DiskOnly, disk) => task.requires(ResourceStarted, disk),
         Value::Witness(_, new) if !differences.exists_in_both(Kind::Resource, new) => task.with_writes(

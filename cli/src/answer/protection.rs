@@ -1,0 +1,54 @@
+//! Says what a failure costs each availability group of a plan, today and afterwards.
+
+use callboard_sim::decisions::availability::AvailabilityGroupView;
+use callboard_validator::change::{LiveCluster, Setting};
+
+use crate::plan::planner::Plan;
+use crate::plan::planner::protection::Protection;
+use crate::text::phrases::join_list;
+
+/// Returns the sentences for the groups that a plan concerns.
+pub(crate) fn protection_lines(plan: &Plan) -> Vec<String> {
+    let changes = || plan.steps.iter().flat_map(|step| &step.step.changes);
+    let end = &plan.final_cluster;
+    let mut lines = Vec::new();
+    for group in AvailabilityGroupView::all(end.estate(), end.simulation().world()) {
+        let name = &group.estate.resources[group.group.resource].name;
+        let role = end.description().role_of(name);
+        if !changes().any(|one| matches!(one.setting, Setting::Node(_)) || one.role() == Some(role)) {
+            continue;
+        }
+        let of = |cluster: &LiveCluster| cluster.availability_group(name).map(describe);
+        match (of(&plan.initial_cluster), describe(group)) {
+            (Some(old), new) if old == new => lines.push(format!("{name}, today and afterwards: {new}")),
+            (old, new) => {
+                lines.extend(old.map(|old| format!("{name} today: {old}")));
+                lines.push(format!("{name} afterwards: {new}"));
+            }
+        }
+    }
+    lines
+}
+
+fn describe(group: AvailabilityGroupView<'_>) -> String {
+    let (protection, any) = (Protection::of(group), |names: &[String]| join_list(names.to_vec(), "or"));
+    let primary = &group.estate.replicas[group.primary()].server_name;
+    let local = match &protection {
+        Protection { automatic, .. } if !automatic.is_empty() => {
+            format!("{} takes over by itself, and no data is lost", any(automatic))
+        }
+        Protection { lossless, .. } if !lossless.is_empty() => {
+            format!("a person can fail over to {}, and no data is lost", any(lossless))
+        }
+        _ if group.secondaries().count() > protection.unfit.len() => {
+            "only a forced failover helps, and it can lose data".to_owned()
+        }
+        _ => "no replica can take over".to_owned(),
+    };
+    let remote = match &protection.remote[..] {
+        [] => "No other site has a current replica".to_owned(),
+        _ if protection.is_lossless_remotely() => "Another site has all the data".to_owned(),
+        all => format!("At the other site, {} can take over, but may lack the latest data", any(all)),
+    };
+    format!("if {primary} fails, {local}. {remote}.")
+}

@@ -1,0 +1,109 @@
+//! Sentences about a whole plan that its answer, its page and its check list share: the time and the way back.
+
+use std::collections::BTreeMap;
+
+use callboard_sim::model::time::Millis;
+
+use super::join_with_and;
+use crate::json::plan::{PlanV1, SimulatedPlanStepV1};
+use crate::text::phrases::{display_duration, singular_or_plural};
+
+/// Names steps by their ascending numbers: `step 3`, `steps 1 to 8`, `steps 1, 2 and 5 to 7`.
+fn describe_steps(ids: &[usize]) -> String {
+    let runs = ids.chunk_by(|one, next| one + 1 == *next).flat_map(|run| match run {
+        [first, _, .., last] => vec![format!("{first} to {last}")],
+        _ => run.iter().map(usize::to_string).collect(),
+    });
+    format!("{} {}", singular_or_plural(ids.len(), "step", "steps"), join_with_and(runs))
+}
+
+impl PlanV1 {
+    /// Names the steps that `filter` accepts; `None` if there are none.
+    pub(crate) fn steps_where(&self, filter: impl Fn(&SimulatedPlanStepV1) -> bool) -> Option<String> {
+        let ids: Vec<usize> = self.steps.iter().filter(|step| filter(step)).map(|step| step.id).collect();
+        (!ids.is_empty()).then(|| describe_steps(&ids))
+    }
+
+    /// Says how long the plan takes, as a clause. Updates, copies and a person's work are named, not guessed.
+    pub(crate) fn describe_total_time(&self) -> String {
+        let is_timed = |step: &SimulatedPlanStepV1| step.simulated && !step.open_ended;
+        let seconds: u64 = self.steps.iter().filter(|step| is_timed(step)).map(|step| step.seconds).sum();
+        let verb =
+            singular_or_plural(self.steps.iter().filter(|step| !is_timed(step)).count(), "takes", "take");
+        let parts = [
+            self.steps
+                .iter()
+                .any(is_timed)
+                .then(|| format!("about {}", display_duration(Millis::seconds(seconds)))),
+            self.steps_where(|step| !is_timed(step)).map(|steps| format!("however long {steps} {verb}")),
+            self.steps_where(|step| is_timed(step) && step.is_manual())
+                .map(|steps| format!("a person's time in {steps}")),
+        ];
+        Vec::from_iter(parts.into_iter().flatten()).join(", plus ")
+    }
+
+    /// Says from which step on nothing can be taken back, if there is such a step.
+    pub(crate) fn point_of_no_return_notice(&self) -> Option<String> {
+        let step = self.steps.iter().find(|step| step.point_of_no_return)?;
+        Some(format!("Step {} is the point of no return: {}.", step.id, step.no_way_back.as_ref()?))
+    }
+
+    /// Returns true if a step comes before any point of no return.
+    pub(crate) fn is_before_point_of_no_return(&self, step: &SimulatedPlanStepV1) -> bool {
+        self.steps[..step.id].iter().all(|one| !one.point_of_no_return)
+    }
+
+    /// Says which steps cannot be undone and why, and how the others are.
+    pub(crate) fn way_back_lines(&self) -> Vec<String> {
+        let mut by_cause: BTreeMap<&String, Vec<usize>> = BTreeMap::new();
+        for step in self.steps.iter().filter(|step| self.is_before_point_of_no_return(step)) {
+            step.no_way_back.iter().for_each(|why| by_cause.entry(why).or_default().push(step.id));
+        }
+        let mut lines = Vec::from_iter(self.point_of_no_return_notice());
+        lines.extend(
+            by_cause
+                .iter()
+                .map(|(why, ids)| format!("There is no way back from {}: {why}.", describe_steps(ids))),
+        );
+        let is_undone = |step: &SimulatedPlanStepV1| {
+            step.undo_obstacle().is_none() && self.is_before_point_of_no_return(step)
+        };
+        lines.extend(self.steps.iter().any(is_undone).then(|| {
+            match (by_cause.is_empty(), lines.is_empty()) {
+                (true, true) => r"Every step can be undone: .\apply.ps1 -Undo.",
+                (true, false) => r"Until then, every step can be undone: .\apply.ps1 -Undo.",
+                _ => r"Every other step can be undone. .\apply.ps1 -Undo goes back only as far as the last of those.",
+            }
+            .to_owned()
+        }));
+        let asks = |step: &SimulatedPlanStepV1, only_sql: bool| {
+            let tasks = step
+                .changes
+                .iter()
+                .filter(|one| one.undo_by_hand.as_ref().is_some_and(|one| one.task.is_some()));
+            let is_sql = tasks.map(|one| {
+                !one.undo_sql.is_empty() && one.undo_sql.iter().all(|one| one.statement.is_some())
+            });
+            is_undone(step) && is_sql.min() == Some(only_sql)
+        };
+        lines.extend(self.steps_where(|step| asks(step, true)).map(|steps| {
+            format!("The undo of {steps} is T-SQL, which a person runs, or the script with -RunSql.")
+        }));
+        lines.extend(
+            self.steps_where(|step| asks(step, false))
+                .map(|steps| format!("The undo of {steps} needs a person.")),
+        );
+        lines
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::describe_steps;
+
+    #[test]
+    fn three_or_more_steps_in_a_row_are_a_range() {
+        let all = [&[3][..], &[1, 2], &[1, 2, 3], &[1, 2, 5, 6, 7, 9]].map(describe_steps);
+        assert_eq!(all, ["step 3", "steps 1 and 2", "steps 1 to 3", "steps 1, 2, 5 to 7 and 9"]);
+    }
+}

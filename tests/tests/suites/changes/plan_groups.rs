@@ -1,0 +1,226 @@
+//! Plans for databases, listeners, options and whole availability groups, and what they tell a change board.
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use callboard_tests::changes::Change;
+use callboard_tests::groups::*;
+use serde_json::Value;
+
+fn items(list: &Value) -> impl Iterator<Item = &Value> {
+    list.as_array().into_iter().flatten()
+}
+
+/// The statements of a plan or of its undo (`sql`, `undo_sql`), each as `SERVER: TEXT`.
+fn statements(plan: &Value, way: &str) -> Vec<String> {
+    let actions =
+        items(&plan["steps"]).flat_map(|step| items(&step["changes"])).flat_map(|one| items(&one[way]));
+    actions
+        .filter_map(|one| Some(format!("{}: {}", one["server"].as_str()?, one["statement"].as_str()?)))
+        .collect()
+}
+
+fn assert_statements(name: &str, found: &[String], expected: &[&str]) {
+    let fits = |(found, expected): (&String, &&str)| {
+        let (server, text) = expected.split_once(": ").unwrap();
+        found.starts_with(&format!("{server}: ")) && found.contains(text)
+    };
+    assert!(found.len() == expected.len() && found.iter().zip(expected).all(fits), "{name}: {found:#?}");
+}
+
+fn kinds(list: &Value) -> Vec<&str> {
+    items(list).map(|one| one["kind"].as_str().unwrap()).collect()
+}
+
+#[test]
+fn ordinary_changes_are_rehearsed_statements_with_a_way_back() {
+    let all = ordinary();
+    assert!(all.len() >= 20);
+    for (name, change, expected) in all {
+        let (said, plan) = change.plan("");
+        assert_eq!(said.code, 0, "{name}: {}", said.out);
+        assert_statements(name, &statements(&plan, "sql"), expected);
+        for step in items(&plan["steps"]) {
+            assert!(step["simulated"] == true && step["no_way_back"].is_null(), "{name}: {}", step["title"]);
+            for change in items(&step["changes"]).filter(|one| one["sql"].is_array()) {
+                let has_effect = |way: &str| items(&change[way]).any(|one| one["effect"].is_object());
+                let is_read =
+                    change["read"]["command"] == "Read-Owner" || has_effect("sql") && has_effect("undo_sql");
+                assert!(is_read, "{name}: nothing shows the effect of {}", change["what"]);
+            }
+            let commands: String =
+                items(&step["changes"]).map(|one| one["do"]["command"].to_string()).collect();
+            assert!(
+                !commands.contains("-ClusterResource") && !commands.contains("-ClusterGroup"),
+                "{name}: {commands}"
+            );
+        }
+    }
+}
+
+#[test]
+fn the_undo_of_a_removal_joins_the_old_copies() {
+    let plan = between(&[], &[&resource("Orders AG", "databases = ['Orders']")]).plan("").1;
+    let expected = [
+        "N1: ADD DATABASE [Billing]",
+        "N2: [Billing] SET HADR AVAILABILITY",
+        "N3: [Billing] SET HADR AVAILABILITY",
+    ];
+    assert_statements("undo", &statements(&plan, "undo_sql"), &expected);
+}
+
+#[test]
+fn a_release_gets_only_the_statements_that_it_has() {
+    let old = "sql-server = '2014'";
+    let plan = between(&[old], &[old, STOCK]).plan("").1;
+    assert!(!statements(&plan, "sql").concat().contains("SEEDING_MODE"));
+    assert!(plan["steps"][0]["changes"][0]["by_hand"]["task"].as_str().unwrap().contains("WITH NORECOVERY"));
+
+    let local = replicas(&[("N1", AUTOMATIC), ("N2", AUTOMATIC)]);
+    let plan = between(&[], &[&local, ONE_ADDRESS]).plan("").1;
+    assert_statements(
+        "2019",
+        &statements(&plan, "sql"),
+        &["N1: REMOVE REPLICA", "N1: REMOVE LISTENER", "N1: ADD LISTENER"],
+    );
+    assert_eq!(plan["interruptions"][0]["of"], "ORDLSN");
+    assert_eq!(plan["interruptions"][0]["waits_for_person"], true);
+}
+
+#[test]
+fn a_database_moves_to_a_new_group_only_on_its_primary() {
+    let to_new_group = |node: &str| {
+        let group = format!(
+            "group = [{{ name = 'HR', owner-node = '{node}' }}]
+            resource = [{{ name = 'Orders AG', databases = ['Orders'] }},
+                {{ name = 'HR', type = 'SQL Server Availability Group', group = 'HR', databases = ['Billing'] }}]"
+        );
+        let more = ["N1", "N2"].map(|name| {
+            format!(", {{ availability-group = 'HR', replica-server-name = '{name}', {AUTOMATIC} }}")
+        });
+        let all = format!("{}{}]", with_keys([""; 3]).trim_end_matches(']'), more.concat());
+        between(&[], &[&group, &all]).plan("")
+    };
+    let expected = [
+        "N1: REMOVE DATABASE",
+        "N1: CREATE AVAILABILITY GROUP [HR]",
+        "N2: JOIN",
+        "N2: SET HADR AVAILABILITY GROUP = [HR]",
+        "N2: GRANT",
+    ];
+    assert_statements("HR", &statements(&to_new_group("N1").1, "sql"), &expected);
+    let (said, _) = to_new_group("N2");
+    assert!(said.code == 1 && said.out.contains("Billing is RESTORING on N2"), "{}", said.out);
+}
+
+#[test]
+fn what_cannot_work_is_not_ready() {
+    let group = |keys| resource("Orders AG", keys);
+    let [of_2014, of_2016] = ["sql-server = '2014'", "sql-server = '2016'"];
+    let (locked_out, down) =
+        (with_keys(["", "granted-to-system = []", ""]), "node = [{ name = 'N3', state = 'Down' }]");
+    let basic =
+        [replicas(&[("N1", AUTOMATIC), ("N2", AUTOMATIC)]), group("basic = true, databases = ['Orders']")];
+    let refusals: [(Change, &str); 12] = [
+        (
+            between(&[of_2016], &[of_2016, &group("required-synchronized-secondaries-to-commit = 1")]),
+            "came with 2017",
+        ),
+        (between(&[of_2014], &[of_2014, &group("db-failover = 1")]), "came with 2016"),
+        (between(&[], &[&group("required-synchronized-secondaries-to-commit = 2")]), "commits nothing"),
+        (between(&[], &[ONE_ADDRESS]), "N3 cannot take over"),
+        (between(&[], &[&locked_out]), "N2 cannot take over"),
+        (between(&[&locked_out], &[&locked_out, &primary("N2")]), "SYSTEM lacks permissions"),
+        (between(&[down], &[down, STOCK]), "N3 does not run"),
+        (between(&[], &[&group("databases = ['Billing', 'Orders', 'msdb']")]), "system database"),
+        (between(&[&group("databases = false")], &[STOCK]), "not read"),
+        (between(&["replica = false"], &["replica = false", NO_LISTENER]), "not read"),
+        (between(&[], &[&group("contained = true")]), "No statement changes"),
+        (between(&[&basic[0], &basic[1]], &[&basic[0], &basic[1], STOCK]), "basic group"),
+    ];
+    for (change, reason) in refusals {
+        let (said, plan) = change.plan("");
+        assert!(
+            said.code == 1 && plan["gate"]["reasons"].to_string().contains(reason),
+            "{reason}: {}",
+            said.out
+        );
+    }
+}
+
+#[test]
+fn the_first_warning_says_what_is_lost() {
+    let all_synchronous = replicas(&[("N1", AUTOMATIC), ("N2", AUTOMATIC), ("N3", MANUAL)]);
+    let cases = [
+        (
+            between(&[], &[&replicas(&[("N1", MANUAL), ("N2", ASYNCHRONOUS), ("N3", ASYNCHRONOUS)])]),
+            "can lose committed data",
+        ),
+        (between(&[], &[&primary("N3")]), "can lose committed data"),
+        (between(&[&all_synchronous], &[]), "at the other site"),
+        (between(&[], &[&replicas(&[("N1", AUTOMATIC), ("N2", AUTOMATIC)])]), "only backups remain"),
+        (between(&[], &[&resource("ORDLSN", "dns-name = 'ORDERS'")]), "the name ORDLSN cannot connect"),
+    ];
+    for (change, words) in cases {
+        let (said, _) = change.plan("");
+        assert!(said.out.lines().nth(1).unwrap().contains(words), "{}", said.out);
+    }
+    assert_eq!(kinds(&between(&[], &[&all_synchronous]).plan("").1["warnings"]), [""; 0]);
+}
+
+#[test]
+fn a_primary_that_is_lost_during_seeding_has_no_partner() {
+    let plan = between(&[], &[STOCK]).plan("").1;
+    assert!(plan["steps"][0]["failures"][1].as_str().unwrap().contains("a forced failover can lose data"));
+    assert_eq!(kinds(&plan["warnings"]), ["seeding"]);
+}
+
+#[test]
+fn a_member_of_a_distributed_group_is_not_fully_rehearsed() {
+    let member = resource("Orders AG", "distributed-group = 'Wide'");
+    let plan = between(&[&member], &[&member, &primary("N2")]).plan("").1;
+    assert_eq!(
+        (kinds(&plan["warnings"]), &plan["answer"]["verdict"]),
+        (vec!["distributed-group"], &"unknown".into())
+    );
+}
+
+#[test]
+fn the_site_of_a_new_witness_is_no_step() {
+    let moved = r"share = [{ path = '\\FS2\w', site = 'Office' }]
+        resource = [{ name = 'Witness', share-path = '\\FS2\w' }]";
+    let plan = between(&[], &[moved]).plan("").1;
+    assert_eq!((items(&plan["steps"]).count(), &plan["steps"][0]["who"]), (1, &"script".into()));
+    assert_eq!(plan["gate"]["open"], true);
+}
+
+#[test]
+fn each_statement_of_the_check_list_is_a_block_of_its_own() {
+    let change = between(&[], &[STOCK, &primary("N2")]).handed_over("");
+    let (list, plan) =
+        (change.read("checklist.md"), serde_json::from_str(&change.read("plan.json")).unwrap());
+    for statement in [statements(&plan, "sql"), statements(&plan, "undo_sql")].concat() {
+        assert!(
+            list.contains(&format!("```sql\n{};\n```", statement.split_once(": ").unwrap().1)),
+            "{statement}"
+        );
+    }
+    let prose: String = list.split("```").step_by(2).collect();
+    assert!(!prose.contains("ALTER AVAILABILITY GROUP"), "{prose}");
+}
+
+#[test]
+fn the_page_of_a_patch_plan_serves_a_change_board() {
+    let change = between(&[], &[]);
+    change.plan("--change patch");
+    let report: Value = serde_json::from_str(&change.run("report @plan.json --format json").out).unwrap();
+    let page = &report["plan"];
+    let irreversible = items(&page["steps"]).filter(|step| step["no_way_back"].is_string());
+    assert_eq!(Vec::from_iter(irreversible.map(|step| &step["title"].as_str().unwrap()[..6])), ["Update"; 3]);
+    assert_eq!(
+        (&page["cluster"], &page["warnings"]),
+        (&"Two data centers".into(), &Value::Array(Vec::new()))
+    );
+    assert!(page["time"].as_str().unwrap().contains("however long steps"));
+    assert!(page["protection"].to_string().contains("N3 can take over, but may lack the latest data"));
+    assert!(page["risks"].to_string().contains("does not fail over by itself"));
+    assert!(!change.run("report @plan.json -o -").out.contains("<details>"), "closed risks are not printed");
+}

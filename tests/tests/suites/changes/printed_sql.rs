@@ -1,0 +1,178 @@
+//! Microsoft's parser accepts every T-SQL text that callboard prints or runs, also with hostile names. It checks
+//! grammar only. `.ci/tsql-parser` fetches it.
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use std::collections::BTreeSet;
+use std::fs;
+use std::io::{Write, stderr};
+
+use callboard::messages::entries;
+use callboard_tests::changes::Change;
+use callboard_tests::groups::{self, between, resource, with_keys};
+use callboard_tests::{callboard, powershell, workspace};
+use callboard_validator::rules::RULES;
+use serde_json::{Value, json};
+
+/// Syntax that is newer than the parser, which is of 2019.
+const TOO_NEW: [&str; 2] = ["(REMOVE IP (", "CONTAINED) FOR"];
+
+const FIRST_WORDS: [&str; 9] =
+    ["SELECT ", "ALTER ", "CREATE ", "DROP ", "GRANT ", "REVOKE ", "BACKUP ", "RESTORE ", "EXEC "];
+
+/// Names of the estate, each with one that ends a careless quote or starts a comment.
+const HOSTILE_NAMES: [(&str, &str); 3] =
+    [("Orders AG", "O]; DROP 'x /* é"), ("Billing", "B]]' -- [b"), ("Stock", "it's]; GO")];
+
+fn is_sql(text: &str) -> bool {
+    FIRST_WORDS.iter().any(|word| text.starts_with(word))
+}
+
+/// The text itself if it is T-SQL, or else the statement with which a sentence ends.
+fn sql_in(text: &str) -> Option<&str> {
+    let after_colon = text.match_indices(": ").map(|(at, _)| &text[at + 2..]);
+    [text].into_iter().chain(after_colon).find(|rest| is_sql(rest) && !rest.contains("..."))
+}
+
+/// The T-SQL in the strings of an output. A person's task has several statements, which the plan also lists.
+fn in_json(value: &Value) -> Vec<String> {
+    match value {
+        Value::String(text) => Vec::from_iter(sql_in(text).map(str::to_owned)),
+        Value::Array(items) => items.iter().flat_map(in_json).collect(),
+        Value::Object(fields) => {
+            let is_skipped = |key: &str| ["Task", "task", "what", "origin"].contains(&key);
+            fields.iter().filter(|(key, _)| !is_skipped(key)).flat_map(|(_, one)| in_json(one)).collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// The `sql` blocks of Markdown, and the queries of `sqlcmd`.
+fn in_page(page: &str) -> Vec<String> {
+    let between = |start, end| {
+        page.split(start).skip(1).filter_map(move |rest| Some(rest.split_once(end)?.0.to_owned()))
+    };
+    between("```sql\n", "\n```").chain(between(" -Q \"", "\"")).collect()
+}
+
+/// The string literals of a PowerShell script that are T-SQL.
+fn in_script(script: &str) -> Vec<String> {
+    let literals = |quote: char| {
+        let starts = script
+            .match_indices(quote)
+            .map(|(at, _)| &script[at + 1..])
+            .filter(|rest| rest.starts_with("SELECT "));
+        starts.map(move |rest| {
+            let unescaped = rest.replace(&format!("{quote}{quote}"), "\0");
+            unescaped.split(quote).next().unwrap().replace('\0', &quote.to_string())
+        })
+    };
+    literals('\'').chain(literals('"')).collect()
+}
+
+fn with_hostile_names(change: &Change) -> Change {
+    let rename = |file| {
+        let quoted = |text: String, (old, new): &(&str, &str)| {
+            text.replace(&format!("\"{old}\""), &format!("\"{new}\""))
+        };
+        HOSTILE_NAMES.iter().fold(change.read(file), quoted)
+    };
+    Change::between(&rename("current.toml"), &rename("desired.toml"))
+}
+
+fn of_plan(change: Change, options: &str) -> Vec<String> {
+    let change = change.handed_over(options);
+    let plan = serde_json::from_str(&change.read("plan.json")).unwrap();
+    [in_json(&plan), in_page(&change.read("checklist.md"))].concat()
+}
+
+fn of_plans() -> Vec<String> {
+    let kinds =
+        ["sql-server = '2022'", &resource("Orders AG", "contained = true, health-check-timeout = 45000")];
+    let endpoints = ["'TCP://n3:5022'", "\"TCP://o'neil:5023\""]
+        .map(|url| with_keys(["", "", &format!("endpoint-url = {url}")]));
+    let basic = [
+        groups::replicas(&[("N1", groups::AUTOMATIC), ("N2", groups::AUTOMATIC)]),
+        resource("Orders AG", "basic = 1, databases = []"),
+    ];
+    let rare = [
+        between(&[kinds[0], groups::NO_LISTENER, groups::NO_GROUP], &kinds),
+        between(&[groups::NO_LISTENER, groups::NO_GROUP], &[&basic[0], &basic[1]]),
+        between(&[&endpoints[0]], &[&endpoints[1]]),
+        between(&[], &["sql-server = '2022'"]),
+    ];
+    let changes = groups::ordinary().into_iter().map(|(_, change, _)| change).chain(rare);
+    let patch = of_plan(with_hostile_names(&between(&[], &[])), "--change patch");
+    changes.flat_map(|change| of_plan(with_hostile_names(&change), "")).chain(patch).collect()
+}
+
+/// The recoveries and the advice after failures and refusals.
+fn of_advice() -> Vec<String> {
+    let required = resource("Orders AG", "required-synchronized-secondaries-to-commit = 1");
+    let locked_out = with_keys(["", "granted-to-system = []", ""]);
+    let calls = [
+        ("", "site-loss Main"),
+        ("", "failover Orders to N3 allow-data-loss=true"),
+        ("", "move Orders to N3"),
+        ("", "patch"),
+        (&required, "node-power-off N2"),
+        (&locked_out, "failover Orders to N2"),
+    ];
+    let texts = |(patch, words): (&str, &str)| {
+        let said = with_hostile_names(&between(&[patch], &[]))
+            .run(&format!("what-if @current.toml {words} --format json"));
+        in_json(&serde_json::from_str(&said.out).unwrap_or_else(|_| panic!("{words}: {}", said.err)))
+    };
+    calls.into_iter().flat_map(texts).collect()
+}
+
+/// The texts that do not depend on an estate: of `explain`, the rules, the manual, the query and the scripts.
+fn fixed_texts() -> Vec<String> {
+    let files = |folder: &str, ending: &'static str| {
+        let paths = fs::read_dir(workspace().join(folder)).unwrap().map(|entry| entry.unwrap().path());
+        paths
+            .filter(move |path| path.extension().is_some_and(|one| one == ending))
+            .map(|path| fs::read_to_string(path).unwrap())
+    };
+    let checks = entries().map(|entry| entry.check).filter(|one| is_sql(one)).map(str::to_owned);
+    let blocks = entries().flat_map(|entry| entry.powershell).flat_map(|block| in_page(block));
+    (checks.chain(blocks))
+        .chain(RULES.iter().flat_map(|rule| in_page(rule.page)))
+        .chain(files("docs", "md").flat_map(|page| in_page(&page)))
+        .chain(files("cli/powershell/apply", "ps1").flat_map(|script| in_script(&script)))
+        .chain([callboard(&["import", "--query"]).out])
+        .collect()
+}
+
+#[test]
+#[ignore = "slow: starts PowerShell"]
+fn slow_the_parser_of_microsoft_accepts_every_text() {
+    let parser = workspace().join("target/tools/Microsoft.SqlServer.SqlParser.dll");
+    let Some(mut shell) = powershell::or_skip("printed_sql") else { return };
+    if !parser.exists() {
+        return drop(writeln!(stderr(), "skipped: printed_sql: run .ci/tsql-parser first"));
+    }
+    let sources = [(of_plans(), 90), (of_advice(), 7), (fixed_texts(), 25)];
+    let mut texts = BTreeSet::new();
+    for (found, at_least) in sources {
+        let found = BTreeSet::from_iter(found);
+        assert!(found.len() >= at_least, "only {} texts: {found:#?}", found.len());
+        texts.extend(found);
+    }
+    for syntax in TOO_NEW {
+        assert!(texts.iter().any(|text| text.contains(syntax)), "nothing has {syntax}");
+        texts.retain(|text| !text.contains(syntax));
+    }
+    let unquoted = format!("ALTER AVAILABILITY GROUP [{}] FAILOVER", HOSTILE_NAMES[0].1);
+    let texts: Vec<String> = texts.into_iter().chain([unquoted.clone()]).collect();
+
+    let folder = tempfile::tempdir().unwrap();
+    let input = folder.path().join("texts.json");
+    fs::write(&input, json!(texts).to_string()).unwrap();
+    let output =
+        shell.arg("-File").arg(powershell::file("check-tsql.ps1")).args([parser, input]).output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    let errors: Vec<String> = serde_json::from_slice(&output.stdout).unwrap();
+    let refused: Vec<_> = texts.iter().zip(&errors).filter(|(_, error)| !error.is_empty()).collect();
+    assert!(errors.len() == texts.len() && refused.len() == 1 && *refused[0].0 == unquoted, "{refused:#?}");
+    println!("{} texts parse", texts.len() - 1);
+}
