@@ -114,6 +114,34 @@ impl LiveCluster {
         })
     }
 
+    /// Says why an address does not fit the subnet that its network, or else the nodes of that network, state.
+    pub fn address_mismatch(&self, spec: &AddressSpec) -> Option<String> {
+        let (cluster, network) = (&self.estate().cluster, spec.network.as_ref()?);
+        let text = |name: &str, key| self.description.text_value(name, key);
+        let own = text(network, Key::NetworkAddress).and_then(|first| {
+            Subnet::parse(first, text(network, Key::NetworkMask)).or_else(|| Subnet::parse(first, None))
+        });
+        // A node with several networks does not say to which of them its subnet belongs.
+        let members = cluster.nodes.pairs().filter(|(id, _)| {
+            cluster.networks.iter().all(|one| one.nodes.contains(*id) == same_name(&one.name, network))
+        });
+        let subnets: Vec<Subnet> = match own {
+            Some(own) => vec![own],
+            None => {
+                members.filter_map(|(_, node)| Subnet::parse(text(&node.name, Key::Subnet)?, None)).collect()
+            }
+        };
+        let address: Ipv4Addr = spec.address.parse().ok()?;
+        let mask: Option<Ipv4Addr> = spec.mask.as_deref().and_then(|mask| mask.parse().ok());
+        match subnets.iter().find(|subnet| subnet.contains(address)) {
+            None => Some(format!("{address} is not in {}, the subnet of {network}", subnets.first()?)),
+            // The address of a load balancer has the mask of a single host.
+            Some(subnet) => mask
+                .filter(|mask| ![subnet.mask(), Ipv4Addr::BROADCAST].contains(mask))
+                .map(|mask| format!("{address} has the mask {mask}, but its subnet is {subnet}")),
+        }
+    }
+
     fn find_listener(&self, group: &str, name: &str) -> Result<ListenerResources, Refusal> {
         let found = self.listeners(group).into_iter().find(|one| same_name(&one.spec.name, name));
         found.ok_or_else(|| Refusal(format!("{group} has no listener {name}")))

@@ -1,5 +1,6 @@
 //! Words what a plan means for availability groups: its warnings, and the work before and after its steps.
 
+use callboard_sim::model::availability_group::SSISDB;
 use callboard_validator::change::{GroupOperation, Key, ReplicaOperation, Setting};
 
 use super::{join_with_and, setting_changes};
@@ -224,6 +225,10 @@ fn follow_up(change: &SettingChange) -> Option<String> {
         Setting::GroupTaskDone(task) => {
             let group = &task.availability_group;
             match &task.operation {
+                GroupOperation::AddDatabase(name) if name.eq_ignore_ascii_case(SSISDB) => Some(
+                    "Run Enable Always On Support for SSISDB, or no package runs after a failover."
+                        .to_owned(),
+                ),
                 GroupOperation::RemoveDatabase(name) => copies(name, secondaries(group)),
                 GroupOperation::Drop(_) => copies(&format!("the databases of {group}"), secondaries(group)),
                 GroupOperation::AddDatabase(name) => {

@@ -25,8 +25,6 @@ pub(crate) struct Protection {
     pub(crate) remote: Vec<String>,
     /// The secondaries to which no data moves. They are in none of the lists above.
     pub(crate) suspended: Vec<String>,
-    /// The secondaries that cannot take over.
-    pub(crate) unfit: Vec<(String, Unfitness)>,
 }
 
 /// Returns the reason why a replica cannot run its group, if there is one.
@@ -64,7 +62,6 @@ impl Protection {
             automatic: lossless().filter(|id| group.is_automatic_failover_partner(*id)).map(name).collect(),
             remote: fit().filter(|id| place(*id) != place(group.primary())).map(name).collect(),
             suspended: group.secondaries().filter(|id| is_suspended(*id)).map(name).collect(),
-            unfit: group.secondaries().filter_map(|id| Some((name(id), unfitness(group, id)?))).collect(),
         }
     }
 

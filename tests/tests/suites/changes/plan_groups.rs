@@ -119,7 +119,24 @@ fn what_cannot_work_is_not_ready() {
         (with_keys(["", "granted-to-system = []", ""]), "node = [{ name = 'N3', state = 'Down' }]");
     let basic =
         [replicas(&[("N1", AUTOMATIC), ("N2", AUTOMATIC)]), group("basic = true, databases = ['Orders']")];
-    let refusals: [(Change, &str); 12] = [
+    let plain = between(&[], &[]).read("current.toml");
+    let refusals: [(Change, &str); 16] = [
+        (
+            between(
+                &[],
+                &[&resource("Orders IP Main", "address = '10.0.0.5', subnet-mask = '255.255.255.0'")],
+            ),
+            "is not in 192.0.2.0/24",
+        ),
+        (
+            between(
+                &[],
+                &[&resource("Orders IP Main", "address = '192.0.2.9', subnet-mask = '255.255.0.0'")],
+            ),
+            "has the mask",
+        ),
+        (between(&[], &[&with_keys(["granted-to-system = []", "", ""])]), "N1 cannot take over"),
+        (Change::between(&plain, &plain.replace("Orders AG", "Sales AG")), "No statement renames"),
         (
             between(&[of_2016], &[of_2016, &group("required-synchronized-secondaries-to-commit = 1")]),
             "came with 2017",

@@ -10,6 +10,7 @@ use callboard_validator::change::{
 use callboard_validator::words::names::same_name;
 
 use super::Differences;
+use super::replicas::is_data_movement_suspended;
 use crate::plan::planner::step::owning_object;
 
 /// The change of one availability group.
@@ -167,6 +168,16 @@ impl Differences {
         for name in group_names(current).chain(new_ones) {
             found.compare(current, desired, name);
         }
+        for step in &self.renames {
+            if let Setting::ObjectName { kind: Kind::Resource, old, new } = &step.last_change().setting
+                && current.availability_group(new).is_some()
+            {
+                found.obstacles.push(format!(
+                    "No statement renames the availability group {old}. Drop it in one plan, and create {new} in \
+                     the next."
+                ));
+            }
+        }
         let is_covered = |setting: &Setting| {
             found.changes.iter().any(|group| group.covers(setting, [current, desired]))
                 || is_account_of_replica(current, desired, setting)
@@ -221,6 +232,7 @@ impl GroupDifferences {
             return;
         }
         self.check_masks(&listener);
+        self.check_new_parts(current, desired, group, &listener);
         let mut operations = Vec::new();
         if !is_new && !is_dropped {
             self.compare_kinds(current, desired, group);
@@ -248,6 +260,33 @@ impl GroupDifferences {
         self.obstacles.extend(without_mask(new).iter().map(|name| {
             format!("SQL Server needs the mask of {name}: add `subnet-mask` to the desired estate.")
         }));
+    }
+
+    /// Checks the addresses and replicas that the statements add.
+    fn check_new_parts(
+        &mut self,
+        current: &LiveCluster,
+        desired: &LiveCluster,
+        group: &str,
+        listener: &ListenerChange,
+    ) {
+        let made = listener.resources();
+        for one in desired.listeners(group) {
+            let new =
+                one.address_resources.iter().zip(&one.spec.addresses).filter(|(name, _)| made.contains(name));
+            let mismatches = new.filter_map(|(_, address)| desired.address_mismatch(address));
+            self.obstacles
+                .extend(mismatches.map(|why| format!("SQL Server refuses the listener's address: {why}.")));
+        }
+        let Some(view) = desired.availability_group(group) else { return };
+        for replica in view.group.replicas.iter().map(|id| &view.estate.replicas[*id]) {
+            let name = &replica.server_name;
+            if is_data_movement_suspended(replica) && current.find_replica(group, name).is_err() {
+                self.obstacles.push(format!(
+                    "The new replica {name} cannot begin suspended. Suspend it in a second plan."
+                ));
+            }
+        }
     }
 
     fn compare_kinds(&mut self, current: &LiveCluster, desired: &LiveCluster, group: &str) {

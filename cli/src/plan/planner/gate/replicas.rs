@@ -10,7 +10,7 @@ use super::SafetyGate;
 use super::reasons::{GroupWarning, HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning};
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::differences::replicas::{availability_group_name, availability_groups};
-use crate::plan::planner::protection::Protection;
+use crate::plan::planner::protection::{Protection, Unfitness, unfitness};
 use crate::plan::planner::step::{PlanStep, SettingChange};
 
 fn has_automatic_failover_partner(group: AvailabilityGroupView<'_>) -> bool {
@@ -178,8 +178,14 @@ impl SafetyGate {
     ) {
         let (group, old, new) =
             (availability_group_name(after), before.map(Protection::of), Protection::of(after));
-        for (replica, why) in &new.unfit {
-            if old.as_ref().is_none_or(|old| old.unfit.iter().all(|(known, _)| !same_name(known, replica))) {
+        let unfit = |view: AvailabilityGroupView<'_>| -> Vec<(String, Unfitness)> {
+            let all = view.group.replicas.iter();
+            all.filter_map(|id| Some((view.estate.replicas[*id].server_name.clone(), unfitness(view, *id)?)))
+                .collect()
+        };
+        let unfit_today = before.map(unfit).unwrap_or_default();
+        for (replica, why) in &unfit(after) {
+            if unfit_today.iter().all(|(known, _)| !same_name(known, replica)) {
                 let (group, replica, why) = (group.to_owned(), replica.clone(), why.clone());
                 self.overridable_blockers.push(OverridableBlocker::ReplicaCannotTakeOver {
                     group,
