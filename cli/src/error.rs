@@ -135,6 +135,13 @@ pub enum Error {
         /// The reason why the file can't be read.
         why: &'static str,
     },
+    /// The file given to `explain` has no known message, and is meant for another command.
+    NotExplained {
+        /// The name of the file.
+        name: String,
+        /// The kind of file, and the command that takes it.
+        what: String,
+    },
 }
 
 impl Error {
@@ -175,6 +182,7 @@ impl Error {
             Error::NothingFound { .. }
             | Error::NothingKnown { .. }
             | Error::NoSuchLog { .. }
+            | Error::NotExplained { .. }
             | Error::NothingInCommon { .. }
             | Error::NothingSelected => Exit::NothingMatched,
             _ => Exit::CouldNot,
@@ -202,6 +210,9 @@ impl fmt::Display for Error {
                 Ok(())
             }
             Error::NoSuchLog { name, why } => write!(f, "cannot read `{}`: {why}", printable(name)),
+            Error::NotExplained { name, what } => {
+                write!(f, "nothing to explain in `{}`: {what}", printable(name))
+            }
             Error::NothingFound { name, what } => write!(f, "no {what} in `{}`", printable(name)),
             Error::NothingKnown { asked } => write!(
                 f,

@@ -4,17 +4,20 @@ use std::path::{Path, PathBuf};
 
 use callboard_validator::check;
 use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin, Files, OpenFile};
-use callboard_validator::import::FileCommand;
+use callboard_validator::import::{self, FileCommand};
+use callboard_validator::source::input::FileFormat;
 use callboard_validator::source::text::decode;
 
 use crate::cluster_exports;
 use crate::disk::write::{self, InterruptedWrite};
 use crate::disk::{
-    STANDARD_INPUT, files_below, path_from_portable_name, portable_file_name, read_to_end, wildcards,
+    STANDARD_INPUT, files_below, files_below_where, path_from_portable_name, portable_file_name, read_to_end,
+    wildcards,
 };
 use crate::error::Error;
 use crate::io::Io;
 use crate::library::{self, BuiltInFileOrFolder};
+use crate::text::phrases::quote_argument;
 use crate::text::{count_with_noun, printable};
 
 /// A resolved command-line path. The file names can be passed to [`Io::files`].
@@ -41,14 +44,14 @@ impl ResolvedPath {
         if path.is_dir() {
             std::fs::read_dir(path)
                 .map_err(|error| Error::Unreadable { name: name.clone(), why: error.to_string() })?;
-            return Ok(ResolvedPath::Folder(
-                files_below(path, &FileCommand::Validate.extensions())
-                    .iter()
-                    .map(|path| portable_file_name(path))
-                    .collect(),
-            ));
+            let files = files_below(path, &FileCommand::Validate.extensions());
+            if files.is_empty() {
+                point_to_logs(path, io)?;
+            }
+            return Ok(ResolvedPath::Folder(files.iter().map(|path| portable_file_name(path)).collect()));
         }
         if name == STANDARD_INPUT || path.exists() {
+            refuse_foreign_file(&name, path, io)?;
             return Ok(ResolvedPath::File(name));
         }
         match ResolvedPath::find_in_library(path) {
@@ -97,6 +100,53 @@ impl ResolvedPath {
             }
         }
     }
+}
+
+/// Fails with what a file is, if it is a log, a script or the like. Parsing it would only list errors.
+fn refuse_foreign_file(name: &str, path: &Path, io: &mut Io<'_>) -> Result<(), Error> {
+    if name == STANDARD_INPUT {
+        io.cache_standard_input();
+    } else if !path.is_file() || has_extension(name, &["toml"]) {
+        // A pipe can be read only once, and an estate may quote a log in a comment.
+        return Ok(());
+    }
+    let start = import::read_file_start(io.files.as_ref(), name, FileNameOrigin::Typed).unwrap_or_default();
+    // Results, plans and scenarios have no format in the table of `import`.
+    let may_be_own = FileFormat::of("", &start) == FileFormat::Json || check::is_toml_text(&start);
+    match (!may_be_own).then(|| import::describe_foreign_file(&start, FileCommand::Validate)).flatten() {
+        Some(why) => Err(Error::Unreadable { name: name.to_owned(), why }),
+        None => Ok(()),
+    }
+}
+
+/// Lists the files below a folder that may be logs, such as those of SQL Server's LOG folder.
+pub(crate) fn list_possible_logs(folder: &Path) -> Vec<String> {
+    let extensions = FileCommand::Explain.extensions();
+    let may_be_log = |path: &Path| {
+        let name = path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
+        // The files beside a memory dump repeat the end of the error log, without saying whose it is.
+        (name.contains("errorlog") || has_extension(&name, &extensions)) && !name.starts_with("sqldump")
+    };
+    files_below_where(folder, &may_be_log).iter().map(|path| portable_file_name(path)).collect()
+}
+
+/// Names the command for a folder of logs, which another command is about to refuse.
+pub(crate) fn point_to_logs(folder: &Path, io: &mut Io<'_>) -> Result<(), Error> {
+    let is_log = |name: &String| {
+        import::read_file_start(io.files.as_ref(), name, FileNameOrigin::Named)
+            .is_ok_and(|start| import::is_log(&start))
+    };
+    if folder.is_dir() && list_possible_logs(folder).iter().any(is_log) {
+        let name = portable_file_name(folder);
+        let command = format!("callboard explain {}", quote_argument(&name));
+        writeln!(
+            io.err,
+            "callboard: `{}` has logs; to read them, run: {}",
+            printable(&name),
+            printable(&command)
+        )?;
+    }
+    Ok(())
 }
 
 /// A file reader for files found by scanning a folder. It opens each as [`FileNameOrigin::Named`], so that devices,

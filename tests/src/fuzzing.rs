@@ -13,7 +13,7 @@ use callboard_validator::files::FileNameOrigin;
 use callboard_validator::files::Files;
 use callboard_validator::finding::Report;
 use callboard_validator::import::{ESTATE_FILE_NAME, Options, import};
-use callboard_validator::logs::{Cause, LogSet};
+use callboard_validator::logs::{Cause, LogSet, Outcome};
 use callboard_validator::source::Place;
 
 use crate::{Overlay, workspace};
@@ -192,6 +192,11 @@ fn hold_log(bytes: &[u8]) {
             "{incident:?}"
         );
         assert!(incident.cause != Cause::Unknown || !incident.is_cause_certain, "{incident:?}");
+        for change in &incident.changes {
+            assert!((1..=summary.line_count).contains(&change.observation.line), "{change:?}");
+            assert!(change.from.is_some() || change.to.is_some(), "{change:?}");
+            assert!(change.outcome != Outcome::Restarted || change.from == change.to, "{change:?}");
+        }
     }
     let (mut out, mut err) = (Vec::new(), Vec::new());
     let files = Box::new(Overlay(BTreeMap::from([("-".to_owned(), bytes.to_vec())])));

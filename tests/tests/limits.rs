@@ -277,3 +277,38 @@ fn a_file_that_is_named_often_is_held_once() {
     let size = (estate.len() + export.len() + configuration.len()) as u64;
     assert!(info.bytes_max <= 40 * size + AND, "{} for {size}", info.bytes_max);
 }
+
+/// Each piece is repeated until every limit on kept records is reached, in several files.
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_logs_of_any_length_take_bounded_memory() {
+    let state = |from: &str, to: &str| {
+        format!("replica in availability group 'G#' has changed from '{from}' to '{to}'")
+    };
+    let pieces = [
+        state("PRIMARY_PENDING", "PRIMARY_NORMAL"),
+        state("PRIMARY_NORMAL", "RESOLVING_NORMAL"),
+        "The lease between availability group 'L#' and the Windows Server Failover Cluster has expired"
+            .to_owned(),
+        "previously established connection to availability replica 'N#'".to_owned(),
+    ];
+    let info = measure(|| {
+        let mut logs = callboard_validator::logs::LogSet::default();
+        for file in 0..13 {
+            let lines = (file * 1_000..(file + 1) * 1_000).flat_map(|number: usize| {
+                let time = format!(
+                    "{}-01-{:02} {:02}:00:00.00",
+                    2000 + number / 600,
+                    1 + number / 24 % 25,
+                    number % 24
+                );
+                pieces.iter().map(move |piece| {
+                    format!("{time} spid9s      {}.\n", piece.replace('#', &number.to_string()))
+                })
+            });
+            logs.read(&mut lines.collect::<String>().as_bytes()).expect("memory can be read");
+        }
+        assert!(logs.diagnose().omitted_incident_count > 0);
+    });
+    assert!(info.bytes_max < 32 << 20, "{} MB", info.bytes_max >> 20);
+}

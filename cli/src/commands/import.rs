@@ -83,7 +83,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     for name in [ESTATE_FILE_NAME, STATE_FILE_NAME] {
         inputs::confined_output_path(&folder, name, io)?;
     }
-    let names = list_input_files(&args.paths, &folder)?;
+    let names = list_input_files(&args.paths, &folder, io)?;
     // A file is replaced only if it is still as it was read.
     let read = RefCell::new(BTreeMap::new());
     let existing_content = |name: &str| {
@@ -132,7 +132,11 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 }
 
 /// Lists the input files, without those that an earlier import wrote into the output folder.
-fn list_input_files(paths: &[PathBuf], folder: &Path) -> Result<Vec<(String, FileNameOrigin)>, Error> {
+fn list_input_files(
+    paths: &[PathBuf],
+    folder: &Path,
+    io: &mut Io<'_>,
+) -> Result<Vec<(String, FileNameOrigin)>, Error> {
     let written = folder.join("files").canonicalize().ok();
     let is_written = |name: &str| {
         written
@@ -146,6 +150,7 @@ fn list_input_files(paths: &[PathBuf], folder: &Path) -> Result<Vec<(String, Fil
         .collect();
     all.retain(|(name, origin)| *origin == FileNameOrigin::Typed || !is_written(name));
     if all.is_empty() {
+        inputs::point_to_logs(&paths[0], io)?;
         Err(Error::NothingFound { name: portable_file_name(&paths[0]), what: "export" })
     } else {
         Ok(all)

@@ -149,6 +149,11 @@ pub fn files_below(folder: &Path, extensions: &[&str]) -> Vec<PathBuf> {
         let extension = path.extension().unwrap_or_default();
         extensions.iter().any(|wanted| extension.eq_ignore_ascii_case(wanted))
     };
+    files_below_where(folder, &wanted)
+}
+
+/// Lists files like [`files_below`], chosen by any test of their path.
+pub(crate) fn files_below_where(folder: &Path, wanted: &dyn Fn(&Path) -> bool) -> Vec<PathBuf> {
     let mut found = Vec::new();
     let mut folders = vec![folder.to_owned()];
     while let Some(folder) = folders.pop() {

@@ -10,6 +10,8 @@ pub(crate) struct LogAnalysisV1 {
     /// The incidents, oldest first. An empty list means "nothing in these lines", not that the cluster is
     /// healthy.
     pub(crate) incidents: Vec<IncidentV1>,
+    /// Every change of a primary or an owner that the logs show, oldest first.
+    pub(crate) history: Vec<ChangeV1>,
     /// Records that report trouble but belong to no incident, one of each kind.
     pub(crate) warnings: Vec<LogRecordV1>,
     /// Caveats of the log analysis, such as logs whose clocks could not be compared.
@@ -36,12 +38,14 @@ pub(crate) struct IncidentV1 {
     pub(crate) node: Option<String>,
     /// The role that the incident affected.
     pub(crate) role: Option<String>,
-    /// The incident in one sentence.
+    /// The changes of a primary or an owner that belong to the incident.
+    pub(crate) changes: Vec<ChangeV1>,
+    /// The incident in a sentence or two.
     pub(crate) summary: String,
     /// The incident's log records, oldest first, without repetitions.
     pub(crate) timeline: Vec<LogRecordV1>,
     /// The questions that these logs leave open.
-    pub(crate) cannot_tell: Vec<&'static str>,
+    pub(crate) cannot_tell: Vec<String>,
     /// Advice on the next step of the investigation.
     pub(crate) to_do: String,
     /// A command that simulates the same fault on a built-in example estate.
@@ -52,6 +56,37 @@ pub(crate) struct IncidentV1 {
     /// Whether the incident's cause is known and is not an administrator's action.
     #[serde(skip)]
     pub(crate) is_fault: bool,
+    /// Whether only error logs show the incident. They would also show if it had touched a primary.
+    #[serde(skip)]
+    pub(crate) is_in_error_logs_only: bool,
+}
+
+/// A change of the primary of an availability group, or of the owner of another role.
+#[derive(Debug, Clone, Serialize, JsonSchema)]
+#[schemars(rename = "RoleChangeV1")]
+pub(crate) struct ChangeV1 {
+    /// The record in which the role arrives, or else the one in which it leaves.
+    #[serde(flatten)]
+    pub(crate) place: LogPositionV1,
+    /// The role, availability group or failover cluster instance.
+    pub(crate) role: String,
+    /// The server or node that had the role; null if the logs do not name it.
+    pub(crate) from: Option<String>,
+    /// The server or node that got the role; null if the logs do not name it.
+    pub(crate) to: Option<String>,
+    /// `moved`, `restarted` in the same place, or `not-back` in these logs.
+    pub(crate) outcome: &'static str,
+    /// The milliseconds for which nobody had the role; null if the logs do not tell.
+    pub(crate) away_ms: Option<u64>,
+    /// How `away_ms` relates to the true time: `exact`, `at-least` or `at-most`.
+    pub(crate) away_is: Option<&'static str>,
+    /// The keyword for the first cause of the incident that the change belongs to.
+    pub(crate) cause: &'static str,
+    /// Whether that cause is certain.
+    pub(crate) certain: bool,
+    /// The old holder, the new one, the time away and the reason, for a table.
+    #[serde(skip)]
+    pub(crate) cells: [String; 4],
 }
 
 /// One log record, with its location and meaning.
@@ -69,7 +104,7 @@ pub(crate) struct LogRecordV1 {
 }
 
 /// The file, line and time of a log record.
-#[derive(Debug, Serialize, JsonSchema)]
+#[derive(Debug, Clone, Serialize, JsonSchema)]
 #[schemars(rename = "PlaceV1")]
 pub(crate) struct LogPositionV1 {
     /// The time as the log has it, without a zone; null if the log gives no full date.

@@ -8,19 +8,23 @@ use clap::builder::styling::Style;
 
 use super::layout::LayoutWriter;
 use crate::json::answer::TableV1;
-use crate::json::incident::{IncidentV1, LogAnalysisV1, LogPositionV1, LogRecordV1};
+use crate::json::incident::{ChangeV1, IncidentV1, LogAnalysisV1, LogPositionV1, LogRecordV1};
 use crate::text::count_with_noun;
 
 /// Maximum incidents that are printed in full without `-v`. More are shown as a list.
 const MAX_DETAILED_INCIDENTS: usize = 3;
 /// Maximum rows of a timeline or a list of incidents without `-v`.
 const MAX_TIMELINE_OR_LIST_ROWS: usize = 10;
+/// Maximum rows of the history without `-v`.
+const MAX_HISTORY_ROWS: usize = 50;
 
 /// Prints the incidents found in logs, with the options that control the level of detail.
 #[derive(Clone, Copy)]
 pub(crate) struct IncidentPrinter {
     pub(crate) is_verbose: bool,
     pub(crate) has_several_log_files: bool,
+    /// The length of the folder that all file names begin with. Rows leave it out.
+    pub(crate) common_folder_len: usize,
 }
 
 impl IncidentPrinter {
@@ -30,22 +34,20 @@ impl IncidentPrinter {
         logs: &LogAnalysisV1,
         layout: &mut LayoutWriter<'_>,
     ) -> io::Result<()> {
-        let mut shown: Vec<&IncidentV1> = logs.incidents.iter().collect();
-        // The first line must name a cause if any log shows one.
-        shown.sort_by_key(|incident| incident.cause == Cause::Unknown.name());
-        let is_list = shown.len() > MAX_DETAILED_INCIDENTS && !self.is_verbose;
-        if is_list {
-            let latest = shown.iter().rfind(|incident| incident.is_fault).copied().or(logs.incidents.last());
-            shown = latest.into_iter().collect();
-        }
+        let is_list = logs.incidents.len() > MAX_DETAILED_INCIDENTS && !self.is_verbose;
+        let shown = incidents_in_full(logs, is_list);
         for (position, incident) in shown.iter().enumerate() {
             if position > 0 {
                 writeln!(layout.out)?;
             }
             self.print_incident(incident, layout)?;
+            // One change needs no table, if its incident is shown.
+            if position == 0 && logs.history.len() > usize::from(!is_list) {
+                self.print_history(&logs.history, layout)?;
+            }
         }
         if is_list {
-            self.print_incident_list(&logs.incidents, layout)?;
+            self.print_incident_list(logs, layout)?;
         }
         if shown.is_empty() {
             let nothing = "Nothing in these lines shows a failover or a failed role. That says nothing about other times or nodes.";
@@ -69,7 +71,10 @@ impl IncidentPrinter {
             &format!("{}: {}", incident.cause, incident.summary),
         )?;
         layout.print_paragraph("", Style::new(), &incident.date)?;
-        self.print_timeline(&incident.timeline, |place| place.time_of_day.clone(), layout)?;
+        let is_one_day = incident.timeline.iter().all(|record| date(&record.place) == date(&incident.first));
+        let time =
+            if is_one_day { |place: &LogPositionV1| place.time_of_day.clone() } else { format_date_and_time };
+        self.print_timeline(&incident.timeline, time, layout)?;
         let subject = if self.has_several_log_files { "These logs" } else { "This log" };
         for question in &incident.cannot_tell {
             layout.print_paragraph("", Style::new(), &format!("{subject} can't tell {question}."))?;
@@ -106,15 +111,36 @@ impl IncidentPrinter {
         }
     }
 
-    fn print_incident_list(self, incidents: &[IncidentV1], layout: &mut LayoutWriter<'_>) -> io::Result<()> {
-        let latest = &incidents[incidents.len().saturating_sub(MAX_TIMELINE_OR_LIST_ROWS)..];
-        let which = if latest.len() < incidents.len() { "the latest" } else { "oldest first" };
+    fn print_history(self, history: &[ChangeV1], layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+        let limit = if self.is_verbose { history.len() } else { MAX_HISTORY_ROWS };
+        let latest = &history[history.len().saturating_sub(limit)..];
+        let which = if latest.len() < history.len() { "the latest (-v shows all)" } else { "oldest first" };
         writeln!(
             layout.out,
-            "\n{}, {which} (-v shows each in full):",
-            count_with_noun(incidents.len(), "incident")
+            "\n{} of a primary or an owner, {which}:",
+            count_with_noun(history.len(), "change")
         )?;
-        let row = |incident: &IncidentV1| {
+        let row = |change: &ChangeV1| {
+            let start = [format_date_and_time(&change.place), change.role.clone()];
+            start.into_iter().chain(change.cells.clone()).collect()
+        };
+        let columns = ["WHEN", "ROLE", "FROM", "TO", "AWAY", "WHY"];
+        layout.print_table(&TableV1::of(&columns, latest.iter().map(row).collect(), limit))
+    }
+
+    /// Lists the incidents that the history does not have.
+    fn print_incident_list(self, logs: &LogAnalysisV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+        let incidents: Vec<&IncidentV1> =
+            logs.incidents.iter().filter(|one| one.changes.is_empty()).collect();
+        if incidents.is_empty() {
+            return writeln!(layout.out, "-v shows each in full.");
+        }
+        let latest = &incidents[incidents.len().saturating_sub(MAX_TIMELINE_OR_LIST_ROWS)..];
+        let which = if latest.len() < incidents.len() { "the latest" } else { "oldest first" };
+        let other = if logs.history.is_empty() { "" } else { " without such a change" };
+        let count = count_with_noun(incidents.len(), "incident");
+        writeln!(layout.out, "\n{count}{other}, {which} (-v shows each in full):")?;
+        let row = |incident: &&IncidentV1| {
             vec![
                 format_date_and_time(&incident.first),
                 self.format_log_position(&incident.first),
@@ -127,13 +153,39 @@ impl IncidentPrinter {
 
     fn format_log_position(self, place: &LogPositionV1) -> String {
         match &place.file {
-            Some(file) if self.has_several_log_files => format!("{file} line {}", place.line),
+            Some(file) if self.has_several_log_files => {
+                format!("{} line {}", &file[self.common_folder_len..], place.line)
+            }
             _ => format!("line {}", place.line),
         }
     }
 }
 
+/// Chooses the incidents to print in full. The first is the answer: the latest that touched a primary.
+fn incidents_in_full(logs: &LogAnalysisV1, only_first: bool) -> Vec<&IncidentV1> {
+    let mut shown: Vec<&IncidentV1> = logs.incidents.iter().collect();
+    let touches_primary =
+        |one: &&IncidentV1| !one.changes.is_empty() || one.is_fault && !one.is_in_error_logs_only;
+    let first = if !logs.history.is_empty() {
+        shown.iter().rposition(touches_primary)
+    } else if only_first {
+        shown.iter().rposition(|one| one.is_fault).or(shown.len().checked_sub(1))
+    } else {
+        // The first line must name a cause if any log shows one.
+        shown.sort_by_key(|incident| incident.cause == Cause::Unknown.name());
+        None
+    };
+    if let Some(first) = first {
+        shown[..=first].rotate_right(1);
+    }
+    shown.truncate(if only_first { 1 } else { shown.len() });
+    shown
+}
+
+fn date(place: &LogPositionV1) -> Option<&str> {
+    Some(place.time.as_deref()?.split_once('T')?.0)
+}
+
 fn format_date_and_time(place: &LogPositionV1) -> String {
-    let date = place.time.as_deref().and_then(|time| time.split_once('T'));
-    date.map_or_else(|| place.time_of_day.clone(), |(date, _)| format!("{date} {}", place.time_of_day))
+    date(place).map_or_else(|| place.time_of_day.clone(), |date| format!("{date} {}", place.time_of_day))
 }

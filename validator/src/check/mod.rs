@@ -199,6 +199,11 @@ pub fn is_scenario_text(text: &str) -> bool {
     !complaints.is_empty() || is_scenario(&tree)
 }
 
+/// Whether a text is valid TOML.
+pub fn is_toml_text(text: &str) -> bool {
+    tree::parse(Sources::default().add("", text), text).1.is_empty()
+}
+
 /// Whether a file found in a folder is an input for callboard, and not a `Cargo.toml` or `pom.xml`. Damaged
 /// files count as inputs, so that their errors are reported.
 pub fn is_input_file(name: &str, bytes: Vec<u8>) -> bool {

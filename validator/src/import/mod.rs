@@ -36,7 +36,7 @@ pub use chain::{ChainSummary, CheckOutput, CheckResult, describe_check};
 pub use estate::ESTATE_FILE_NAME;
 pub use folder::{OutputFolderReader, STATE_FILE_NAME};
 pub use notes::{Note, Notes};
-pub use read::formats::{FileCommand, describe_binary_file, is_log};
+pub use read::formats::{FileCommand, describe_binary_file, describe_foreign_file, is_log};
 pub use report::notes_to_report;
 
 use crate::source::files::{FileNameOrigin, Files, MemoryFiles};
@@ -113,6 +113,11 @@ pub enum ImportError {
     Unreadable(String, String),
     /// The exports contradict each other or the output folder, or exceed a size limit. Holds the message.
     Refused(String),
+}
+
+/// Reads the first lines of a file, by which its format is detected.
+pub fn read_file_start(files: &dyn Files, name: &str, origin: FileNameOrigin) -> Result<String, String> {
+    read::read_file_start(files, name, origin)
 }
 
 /// Whether a file is the export of a cluster, judging by its first lines, or a ZIP archive that contains one.

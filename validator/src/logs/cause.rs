@@ -2,7 +2,7 @@
 
 macro_rules! causes {
     ($($(#[$doc:meta])* $cause:ident $name:literal,)*) => {
-        /// A reason why a role failed over, or did not. A cause can only result from earlier variants.
+        /// A reason why a role failed over, or did not.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
         pub enum Cause { $($(#[$doc])* $cause),* }
 
@@ -21,7 +21,7 @@ macro_rules! causes {
 causes! {
     /// A person or a tool moved a role, or drained a node.
     AdminMove "admin-move",
-    /// The Cluster service of a node was stopped in an orderly way.
+    /// Windows or the Cluster service of a node was stopped in an orderly way.
     NodeStopped "node-stopped",
     /// A network interface failed.
     NetworkLost "network-lost",
@@ -55,6 +55,10 @@ causes! {
     FailoverThresholdReached "threshold-used-up",
     /// The logs show a failure or a failover, but not why.
     Unknown "unknown",
+    /// SQL Server or its whole node ended without an orderly stop.
+    Crashed "crashed",
+    /// The cluster keeps a node out because it left too often.
+    Quarantined "quarantined",
 }
 
 impl Cause {
@@ -75,8 +79,9 @@ impl Cause {
     pub(super) fn is_consequence_of(self, earlier: Cause) -> bool {
         use Cause::*;
         let direct: &[Cause] = match self {
-            AdminMove | NodeStopped | NetworkLost | StorageLost | AddressConflict | Unknown => &[],
-            HeartbeatsLost => &[NetworkLost, NodeStopped],
+            AdminMove | NodeStopped | NetworkLost | StorageLost | AddressConflict | Unknown | Crashed => &[],
+            HeartbeatsLost => &[NetworkLost, NodeStopped, Crashed],
+            Quarantined => &[QuorumLost],
             WitnessLost => &[HeartbeatsLost, StorageLost],
             QuorumLost | RhsDeadlock => &[WitnessLost],
             HealthCheckTimeout | SqlUnhealthy => &[StorageLost],
@@ -86,7 +91,7 @@ impl Cause {
             | SystemPermissionsMissing
             | ReplicaNotSynchronized
             | FailoverThresholdReached => {
-                return earlier < self;
+                return earlier < self || earlier == Crashed;
             }
         };
         direct.iter().any(|cause| *cause == earlier || cause.is_consequence_of(earlier))
@@ -99,12 +104,10 @@ mod tests {
 
     /// Otherwise two causes could each be the other's consequence, and an incident would have no root.
     #[test]
-    fn a_cause_results_only_from_earlier_ones() {
-        for later in Cause::ALL {
-            assert!(
-                Cause::ALL.iter().all(|other| other < later || !later.is_consequence_of(*other)),
-                "{later:?}"
-            );
+    fn no_two_causes_result_from_each_other() {
+        for one in Cause::ALL {
+            let is_mutual = |other: &Cause| one.is_consequence_of(*other) && other.is_consequence_of(*one);
+            assert!(!Cause::ALL.iter().any(is_mutual), "{one:?}");
         }
         assert!(Cause::QuorumLost.is_consequence_of(Cause::NetworkLost));
         assert!(!Cause::StorageLost.is_consequence_of(Cause::NetworkLost));

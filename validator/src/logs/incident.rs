@@ -6,15 +6,16 @@ use std::ops::Range;
 use super::LogDiagnosis;
 use super::cause::Cause;
 use super::clock::Timeline;
+use super::history::{self, Change, Doubt, Step};
 use super::observation::Observation;
 use super::signs::CauseEvidence::*;
 
 /// The longest time between two log records of causes or failures that still belong to the same incident.
-const MAX_RECORD_GAP_MS: i64 = 120_000;
+pub(super) const MAX_RECORD_GAP_MS: i64 = 120_000;
 /// The time within which log records count as simultaneous, because their order is unreliable.
 const SIMULTANEITY_WINDOW_MS: i64 = 1_000;
 /// The longest time by which the log record of a cause may follow the failure that it explains.
-const MAX_CAUSE_DELAY_MS: i64 = 5_000;
+pub(super) const MAX_CAUSE_DELAY_MS: i64 = 5_000;
 
 /// A failure or failover found in logs: the records that belong to it, and its root cause.
 #[derive(Debug, Clone)]
@@ -35,6 +36,25 @@ pub struct Incident {
     pub resource: Option<String>,
     /// The log records of the incident, oldest first, without repetitions.
     pub timeline: Vec<Observation>,
+    /// The changes of a primary or an owner that belong to the incident, oldest first.
+    pub changes: Vec<Change>,
+    /// Whether the incident befell a server that the logs know only as a secondary at that time.
+    pub is_on_secondary: bool,
+    /// The reasons why the history of the incident is incomplete.
+    pub doubts: Vec<Doubt>,
+}
+
+impl Incident {
+    /// Returns the time of the cause, or of the first change if a stalled server logged the cause later.
+    pub(super) fn sort_time_ms(&self) -> i64 {
+        let changes = self.changes.iter().map(|change| change.observation.millis());
+        changes.fold(self.first_cause_observation.millis(), i64::min)
+    }
+
+    /// Makes one incident of some records, if they show a cause, a failure or a move.
+    pub(super) fn of(records: &[&Observation]) -> Option<Incident> {
+        IncidentCandidate::new(records).to_incident()
+    }
 }
 
 /// Finds the incidents (failures and failovers) and warnings in a time-ordered list of log records, and adds
@@ -42,10 +62,12 @@ pub struct Incident {
 pub(super) fn add_incidents(timeline: &Timeline, diagnosis: &mut LogDiagnosis) {
     let all = timeline.observations.as_slice();
     let mut is_used = vec![false; all.len()];
-    for range in find_incident_ranges(timeline) {
-        if let Some(incident) = IncidentCandidate::new(&all[range.clone()]).to_incident() {
-            is_used[range].fill(true);
-            diagnosis.incidents.push(incident);
+    let ranges = find_incident_ranges(timeline).into_iter().flat_map(|range| split_between_moves(all, range));
+    for indexes in ranges.flat_map(|range| split_by_server(all, range)) {
+        let records: Vec<&Observation> = indexes.iter().map(|index| &all[*index]).collect();
+        if let Some(incident) = Incident::of(&records) {
+            indexes.into_iter().for_each(|index| is_used[index] = true);
+            diagnosis.add(incident);
         }
     }
     // Context and error codes mean nothing outside an incident.
@@ -54,8 +76,37 @@ pub(super) fn add_incidents(timeline: &Timeline, diagnosis: &mut LogDiagnosis) {
     diagnosis.warnings.extend(unused.map(|(record, _)| record.clone()));
 }
 
-fn millis(record: &Observation) -> i64 {
-    record.sort_time_ms.unwrap_or_default()
+/// Splits a range where a role moves a second time: that is another incident, however soon it comes. The cut
+/// is at the longest pause between the two moves.
+fn split_between_moves(all: &[Observation], range: Range<usize>) -> Vec<Range<usize>> {
+    let (mut parts, mut start, mut previous) = (Vec::new(), range.start, range.start);
+    let mut moved = BTreeSet::new();
+    for index in range.clone().filter(|index| all[*index].step == Some(Step::Moves)) {
+        let role = &all[index].mentioned_names.role;
+        if moved.contains(role) {
+            let pause = |next: &usize| all[*next].millis() - all[*next - 1].millis();
+            let cut = (previous + 1..=index).max_by_key(pause).unwrap_or(index);
+            parts.push(std::mem::replace(&mut start, cut)..cut);
+            moved.clear();
+        }
+        moved.insert(role);
+        previous = index;
+    }
+    parts.push(start..range.end);
+    parts
+}
+
+/// Splits a range of error logs in which several servers show a cause of their own. With no primary involved,
+/// nothing says that they have to do with each other.
+fn split_by_server(all: &[Observation], range: Range<usize>) -> Vec<Vec<usize>> {
+    let mut by_server: BTreeMap<Option<usize>, Vec<usize>> = BTreeMap::new();
+    range.clone().for_each(|index| by_server.entry(all[index].server).or_default().push(index));
+    let shows_cause = |index: &usize| matches!(all[*index].evidence, ProvenCause(_) | LikelyCause(_));
+    let with_cause = by_server.values().filter(|indexes| indexes.iter().any(shows_cause)).count();
+    match with_cause > 1 && !by_server.contains_key(&None) {
+        true => by_server.into_values().collect(),
+        false => vec![range.collect()],
+    }
 }
 
 /// Finds the index range of each possible incident in a timeline: log records of causes or failures that are
@@ -67,18 +118,18 @@ fn find_incident_ranges(timeline: &Timeline) -> Vec<Range<usize>> {
         // Healthy clusters log possible causes all day. But whoever picks a few lines has a reason to.
         let is_suspect = timeline.is_short_excerpt && matches!(record.evidence, PossibleCause(_));
         match spans.last_mut() {
-            _ if !record.evidence.begins_incident() && !is_suspect => {}
-            Some((_, end)) if millis(record) - *end <= MAX_RECORD_GAP_MS => {
-                *end = millis(record);
+            _ if !record.evidence.begins_incident() && !is_suspect && record.step != Some(Step::Moves) => {}
+            Some((_, end)) if record.millis() - *end <= MAX_RECORD_GAP_MS => {
+                *end = record.millis();
             }
-            _ => spans.push((millis(record), millis(record))),
+            _ => spans.push((record.millis(), record.millis())),
         }
     }
     // Weaker records join an incident from both sides, but never prolong it: noise would chain all incidents
     // together.
     let widened = |(start, end): (i64, i64)| {
-        all.partition_point(|record| millis(record) < start - MAX_RECORD_GAP_MS)
-            ..all.partition_point(|record| millis(record) <= end + MAX_RECORD_GAP_MS)
+        all.partition_point(|record| record.millis() < start - MAX_RECORD_GAP_MS)
+            ..all.partition_point(|record| record.millis() <= end + MAX_RECORD_GAP_MS)
     };
     spans.into_iter().map(widened).collect()
 }
@@ -88,7 +139,7 @@ type Sign<'a> = (Cause, &'a Observation);
 
 /// The log records of one possible incident.
 struct IncidentCandidate<'a> {
-    observations: &'a [Observation],
+    observations: &'a [&'a Observation],
     /// The causes that some log record of the incident shows beyond doubt.
     proven_causes: BTreeSet<Cause>,
     /// The resources that failed, in lower case, each with the time of its last failure.
@@ -96,14 +147,14 @@ struct IncidentCandidate<'a> {
 }
 
 impl<'a> IncidentCandidate<'a> {
-    fn new(all: &'a [Observation]) -> IncidentCandidate<'a> {
+    fn new(all: &'a [&'a Observation]) -> IncidentCandidate<'a> {
         let proven = all.iter().filter_map(|record| match record.evidence {
             ProvenCause(cause) => Some(cause),
             _ => None,
         });
         let failures = all.iter().filter(|record| record.evidence == UnexplainedFailure);
         let failed = failures.filter_map(|record| {
-            Some((record.mentioned_names.resource.as_ref()?.to_lowercase(), millis(record)))
+            Some((record.mentioned_names.resource.as_ref()?.to_lowercase(), record.millis()))
         });
         IncidentCandidate {
             observations: all,
@@ -124,7 +175,7 @@ impl<'a> IncidentCandidate<'a> {
     fn precedes_resource_failure(&self, record: &Observation) -> bool {
         let resource = record.mentioned_names.resource.as_ref();
         let failed_at = resource.and_then(|resource| self.failed_resources.get(&resource.to_lowercase()));
-        failed_at.is_some_and(|failed_at| millis(record) <= failed_at + SIMULTANEITY_WINDOW_MS)
+        failed_at.is_some_and(|failed_at| record.millis() <= failed_at + SIMULTANEITY_WINDOW_MS)
     }
 
     /// Returns the cause that a log record indicates, given the other records of the incident.
@@ -154,15 +205,18 @@ impl<'a> IncidentCandidate<'a> {
                 };
                 fits.then_some(cause)
             }
-            EarlyWarning(_) | UnexplainedFailure | ErrorCode(_) | TimelineContext | HarmlessMessage => None,
+            EarlyWarning(_) | UnexplainedFailure | ErrorCode(_) | TimelineContext | Bookkeeping
+            | HarmlessMessage => None,
         }
     }
 
     /// Chooses the root cause, with the record that shows it, and says whether it is certain.
     fn root_cause(&self, signs: &[Sign<'a>]) -> Option<(Sign<'a>, bool)> {
-        let failure = self.observations.iter().find(|record| record.evidence == UnexplainedFailure);
-        let is_late =
-            |sign| failure.is_some_and(|failure| millis(sign) - millis(failure) > MAX_CAUSE_DELAY_MS);
+        let records = || self.observations.iter().copied();
+        let failure = records().find(|record| record.evidence == UnexplainedFailure);
+        let is_late = |sign: &Observation| {
+            failure.is_some_and(|failure| sign.millis() - failure.millis() > MAX_CAUSE_DELAY_MS)
+        };
         match earliest_cause(signs) {
             // An administrator who moves a role after it has failed did not cause the failure.
             Some((cause, sign)) if !(cause.is_planned() && is_late(sign)) => {
@@ -173,66 +227,75 @@ impl<'a> IncidentCandidate<'a> {
                 let explains_all = signs.iter().all(|(other, _)| is_expected_later_cause(cause, *other));
                 Some(((cause, sign), is_first && is_shown && explains_all))
             }
-            _ => Some(((Cause::Unknown, failure?), false)),
+            _ => {
+                let moved = || records().find(|record| record.step == Some(Step::Moves));
+                Some(((Cause::Unknown, failure.or_else(moved)?), false))
+            }
         }
     }
 
     fn to_incident(&self) -> Option<Incident> {
-        let all = self.observations;
+        let all = || self.observations.iter().copied();
         let signs: Vec<Sign<'_>> =
-            all.iter().filter_map(|record| Some((self.indicated_cause(record)?, record))).collect();
+            all().filter_map(|record| Some((self.indicated_cause(record)?, record))).collect();
         let ((cause, sign), is_cause_certain) = self.root_cause(&signs)?;
         // An early warning may have come before the record that decides.
-        let first = all.iter().find(|record| record.evidence.cause() == Some(cause)).unwrap_or(sign);
+        let first = all().find(|record| record.evidence.cause() == Some(cause)).unwrap_or(sign);
         // Lost heartbeats and moves are logged by other nodes than the one they are about.
         let logged_by =
             sign.logging_node.clone().filter(|_| !matches!(cause, Cause::HeartbeatsLost | Cause::AdminMove));
         let own = || signs.iter().filter(|(other, _)| *other == cause).map(|(_, record)| *record);
         let mut seen = BTreeSet::from([cause]);
+        let named = own().chain([first]).find_map(|record| record.mentioned_names.node.clone());
+        let node = named.filter(|_| cause != Cause::Unknown).or(logged_by);
+        let lost_node = node.as_ref().filter(|_| matches!(cause, Cause::HeartbeatsLost | Cause::NodeStopped));
         Some(Incident {
             cause,
             is_cause_certain,
             consequences: signs.iter().map(|(other, _)| *other).filter(|other| seen.insert(*other)).collect(),
             first_cause_observation: first.clone(),
-            node: own().find_map(|record| record.mentioned_names.node.clone()).or(logged_by),
+            changes: history::owner_changes(self.observations, lost_node),
+            node,
             // The record of a cause seldom names the role that it hits.
-            role: own().chain(all).find_map(|record| record.mentioned_names.role.clone()),
+            role: own().chain(all()).find_map(|record| record.mentioned_names.role.clone()),
             resource: own().chain([sign]).find_map(|record| record.mentioned_names.resource.clone()),
-            timeline: self.relevant_observations(cause),
+            timeline: without_repetitions(self.relevant_observations(cause)),
+            is_on_secondary: sign.server.is_some()
+                && all().any(|one| one.server == sign.server && one.is_on_secondary),
+            doubts: Vec::new(),
         })
     }
 
-    /// Returns the incident's log records without repetitions, and without errors of resources that have no
-    /// part in it.
-    fn relevant_observations(&self, cause: Cause) -> Vec<Observation> {
-        let mut seen = BTreeSet::new();
-        let is_relevant = |record: &&Observation| match record.evidence {
+    /// Returns the incident's log records, without errors of resources that have no part in it.
+    fn relevant_observations(&self, cause: Cause) -> impl Iterator<Item = &'a Observation> {
+        self.observations.iter().copied().filter(move |record| match record.evidence {
             PossibleCause(other) | EarlyWarning(other @ Cause::NetworkNameFailed) => {
                 other == cause || self.indicated_cause(record).is_some()
             }
             ErrorCode(_) => self.precedes_resource_failure(record),
             _ => true,
-        };
-        let is_new = |record: &&'a Observation| {
-            let names = &record.mentioned_names;
-            seen.insert((
-                record.summary_template,
-                record.error_code(),
-                &names.node,
-                &names.role,
-                &names.resource,
-                &names.target_node_or_address,
-            ))
-        };
-        self.observations.iter().filter(is_relevant).filter(is_new).cloned().collect()
+        })
     }
+}
+
+/// Copies the first of each kind of record. The same text from another server is no repetition.
+pub(super) fn without_repetitions<'a>(records: impl Iterator<Item = &'a Observation>) -> Vec<Observation> {
+    let mut seen = BTreeSet::new();
+    let is_new = |record: &&'a Observation| {
+        let names_writer = ["{local}", "{on}"].iter().any(|name| record.summary_template.contains(name));
+        let writer = names_writer.then_some((record.server, &record.logging_node));
+        let names = &record.mentioned_names;
+        let names = (&names.node, &names.role, &names.resource, &names.target_node_or_address);
+        seen.insert((record.summary_template, record.error_code(), names, writer))
+    };
+    records.filter(is_new).cloned().collect()
 }
 
 /// Returns the earliest cause of an incident with its log record. Among causes logged within one second,
 /// picks the first that is not a usual consequence of another.
 fn earliest_cause<'a>(signs: &[Sign<'a>]) -> Option<Sign<'a>> {
-    let start = millis(signs.first()?.1);
-    let tied = signs.iter().take_while(|(_, record)| millis(record) - start <= SIMULTANEITY_WINDOW_MS);
+    let start = signs.first()?.1.millis();
+    let tied = signs.iter().take_while(|(_, record)| record.millis() - start <= SIMULTANEITY_WINDOW_MS);
     let causes: BTreeSet<Cause> = tied.clone().map(|(cause, _)| *cause).collect();
     tied.copied().find(|(cause, _)| !causes.iter().any(|other| cause.is_consequence_of(*other)))
 }
@@ -241,7 +304,8 @@ fn earliest_cause<'a>(signs: &[Sign<'a>]) -> Option<Sign<'a>> {
 fn is_expected_later_cause(first: Cause, later: Cause) -> bool {
     // Any resource can fail when the membership changes, and recovery from any failure can stop SQL Server or
     // hang.
-    let changes_membership = matches!(first, Cause::NodeStopped | Cause::NetworkLost | Cause::HeartbeatsLost);
+    let changes_membership =
+        matches!(first, Cause::NodeStopped | Cause::NetworkLost | Cause::HeartbeatsLost | Cause::Quarantined);
     let is_recovery = later.is_planned() || matches!(later, Cause::SqlStopped | Cause::RhsDeadlock);
     later == first || later.is_consequence_of(first) || changes_membership || is_recovery
 }
@@ -270,6 +334,11 @@ mod tests {
                 logging_node: None,
                 evidence,
                 sort_time_ms: Some(second * 1_000),
+                step: None,
+                is_from_sql_server: false,
+                head: 0,
+                server: None,
+                is_on_secondary: false,
             };
         let observations = records.iter().enumerate().map(record).collect();
         let mut diagnosis = LogDiagnosis::default();

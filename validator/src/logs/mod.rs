@@ -1,22 +1,27 @@
 //! Finds the incidents in cluster.log, SQL Server's error log and event log exports. Begin with [`LogSet`].
 //!
-//! `read` splits text into records, `signs` matches them against known messages, `clock` puts them in order,
-//! and `incident` groups them and chooses the first cause. Memory is bounded for logs of any length.
+//! `read` splits text into records, `signs` matches them against known messages, `servers` finds who wrote
+//! them, and `clock` puts them in order. `history` makes an incident of each change of a primary, and
+//! `incident` groups the other records by time. Memory is bounded for logs of any length and number.
 
 mod cause;
 mod clock;
+mod history;
 mod incident;
 pub(crate) mod lines;
 mod observation;
 mod pattern;
 mod read;
+mod room;
+mod servers;
 mod signs;
 mod timestamp;
 
 use std::io::{self, BufRead};
 
 pub use cause::Cause;
-pub use clock::LogTimeZone;
+pub use clock::{ClockShift, LogTimeZone};
+pub use history::{Change, Doubt, Downtime, Host, Outcome, RoleKind};
 pub use incident::Incident;
 pub use observation::Observation;
 pub use pattern::MentionedNames;
@@ -24,11 +29,17 @@ pub use read::LogKind;
 pub use timestamp::{DateFormat, Timestamp};
 
 use observation::LogFile;
+use room::Room;
+use servers::Series;
+
+/// The limit on the incidents of a diagnosis. The latest are kept.
+const MAX_INCIDENTS: usize = 1_000;
 
 /// A set of log files that are analyzed together to find incidents.
 #[derive(Debug, Default)]
 pub struct LogSet {
     files: Vec<LogFile>,
+    room: Room,
 }
 
 /// Statistics about one log file that was read.
@@ -61,28 +72,73 @@ pub struct LogDiagnosis {
     pub warnings: Vec<Observation>,
     /// Whether some logs were analyzed separately because the offset between their clocks is unknown.
     pub has_unknown_clock_offsets: bool,
+    /// The servers whose clocks are in another time zone than that of the first.
+    pub clock_shifts: Vec<ClockShift>,
+    /// The indexes of the error logs whose predecessor is missing, although an older one was read.
+    pub files_after_gaps: Vec<usize>,
+    /// The number of older incidents that were left out because there are too many.
+    pub omitted_incident_count: usize,
+}
+
+impl LogDiagnosis {
+    /// Returns every change of a primary or an owner with its incident, oldest first.
+    pub fn history(&self) -> Vec<(&Change, &Incident)> {
+        let incidents = self.incidents.iter();
+        let mut changes =
+            Vec::from_iter(incidents.flat_map(|one| one.changes.iter().map(move |change| (change, one))));
+        changes.sort_by_key(|(change, _)| change.observation.millis());
+        changes
+    }
+
+    fn add(&mut self, incident: Incident) {
+        self.incidents.push(incident);
+        if self.incidents.len() == MAX_INCIDENTS + MAX_INCIDENTS / 4 {
+            self.keep_latest();
+        }
+    }
+
+    fn keep_latest(&mut self) {
+        self.incidents.sort_by_key(Incident::sort_time_ms);
+        let excess = self.incidents.len().saturating_sub(MAX_INCIDENTS);
+        self.incidents.drain(..excess);
+        self.omitted_incident_count += excess;
+    }
 }
 
 impl LogSet {
     /// Reads one log file and adds it to the set. [`Observation::file_index`] numbers the files from 0.
     pub fn read(&mut self, text: &mut dyn BufRead) -> io::Result<LogSummary> {
-        let file = LogFile::read(text, self.files.len())?;
+        self.read_named("", text)
+    }
+
+    /// Reads a log like [`LogSet::read`]. Its path, with `/` between folders, shows which error logs are of
+    /// one server: a log that was cycled does not name its own.
+    pub fn read_named(&mut self, path: &str, text: &mut dyn BufRead) -> io::Result<LogSummary> {
+        let mut file = LogFile::read(text, self.files.len(), &mut self.room)?;
+        file.series = Series::of(path, self.files.len());
         let summary = file.summary;
         self.files.push(file);
         Ok(summary)
     }
 
     /// Finds the incidents in all logs that were read.
-    pub fn diagnose(self) -> LogDiagnosis {
-        let timelines = clock::build_timelines(self.files);
-        let mut diagnosis =
-            LogDiagnosis { has_unknown_clock_offsets: timelines.len() > 1, ..LogDiagnosis::default() };
-        for timeline in &timelines {
-            incident::add_incidents(timeline, &mut diagnosis);
+    pub fn diagnose(mut self) -> LogDiagnosis {
+        let files_after_gaps = servers::mark_gaps(&mut self.files);
+        let servers = servers::identify(&mut self.files);
+        let (timelines, clock_shifts) = clock::build_timelines(self.files, &servers);
+        let has_unknown_clock_offsets = timelines.len() > 1;
+        let mut diagnosis = LogDiagnosis {
+            has_unknown_clock_offsets,
+            clock_shifts,
+            files_after_gaps,
+            ..LogDiagnosis::default()
+        };
+        for mut timeline in timelines {
+            history::take_incidents(&mut timeline.observations, &servers, &mut diagnosis);
+            incident::add_incidents(&timeline, &mut diagnosis);
         }
-        if diagnosis.has_unknown_clock_offsets {
-            diagnosis.incidents.sort_by_key(|incident| incident.first_cause_observation.sort_time_ms);
-        }
+        diagnosis.keep_latest();
+        history::suspect_quarantine(&mut diagnosis.incidents);
         diagnosis
     }
 }

@@ -5,7 +5,7 @@ use callboard_validator::logs::Cause;
 /// The description of one cause of an incident in a log, and the advice for it.
 pub(super) struct IncidentAdvice {
     /// The description of the cause, as a clause in the past tense. `{node}`, `{role}` and `{resource}` stand
-    /// for names, and `{local}` for the node that wrote the log.
+    /// for names, `{local}` for the node that wrote the log, and `{on}` for " on " and that node if it is known.
     pub(super) description: &'static str,
     /// The fact that the log does not reveal, worded to complete the sentence "This log can't tell ...".
     pub(super) open_question: &'static str,
@@ -29,6 +29,15 @@ const UNKNOWN_CAUSE_ADVICE: IncidentAdvice = IncidentAdvice {
     recommended_action: "Run `Get-ClusterLog -UseLocalTime -Destination .` on a node, and give the logs of all nodes to `callboard explain`.",
     simulation_arguments: None,
 };
+
+/// The description of [`Cause::NodeStopped`] where a log says that Windows itself shut down.
+pub(super) const WINDOWS_SHUTDOWN: &str = "Windows was shut down or restarted{on}";
+
+/// The description of [`Cause::AdminMove`] where the next sentence names the roles.
+pub(super) const ORDERED_MOVE: &str = "a person or a tool ordered a move";
+
+/// The next step where the error log of the old primary has the cause, and was not read.
+pub(super) const BRING_ERROR_LOGS: &str = "Copy the files ERRORLOG* of each replica into a folder of its own, and give these folders to `callboard explain`.";
 
 #[rustfmt::skip]
 const ADVICE_BY_CAUSE: &[(Cause, IncidentAdvice)] = &[
@@ -66,13 +75,13 @@ const ADVICE_BY_CAUSE: &[(Cause, IncidentAdvice)] = &[
         description: "the witness failed",
         open_question: "whether the witness was down, unreachable or held by another node",
         recommended_action: "Check that the witness was up at that time, that each node reaches it, and that the cluster's computer account may write to it.",
-        simulation_arguments: Some("what-if shipped:replica-pair witness-loss --then node-power-off N1"),
+        simulation_arguments: Some("what-if shipped:replica-pair witness-loss"),
     }),
     (Cause::QuorumLost, IncidentAdvice {
-        description: "{local} stopped because it had no quorum",
+        description: "{local} lost quorum",
         open_question: "which votes were lost, and why",
         recommended_action: "Read cluster.log of each node for the minute before, for lost nodes (event 1135) and a failed witness.",
-        simulation_arguments: Some("what-if shipped:replica-pair witness-loss --then node-power-off N2"),
+        simulation_arguments: Some("what-if shipped:replica-pair node-power-off N2 --then witness-loss"),
     }),
     (Cause::RhsDeadlock, IncidentAdvice {
         description: "{resource} did not answer the cluster in time",
@@ -81,9 +90,9 @@ const ADVICE_BY_CAUSE: &[(Cause, IncidentAdvice)] = &[
         simulation_arguments: Some("what-if shipped:k2d dll-hang \"SQL Server\""),
     }),
     (Cause::SqlStopped, IncidentAdvice {
-        description: "the SQL Server service stopped",
+        description: "the SQL Server service stopped{on}",
         open_question: "who or what stopped it",
-        recommended_action: "Read the end of the previous error log (ERRORLOG.1), and events 1074, 7031 and 7034 in the System log.",
+        recommended_action: "Read the last lines of the error log that ends then, and events 7031, 7034 and 7036 in the System log of that node.",
         simulation_arguments: Some("what-if shipped:replica-pair service-kill \"Sales AG\""),
     }),
     (Cause::HealthCheckTimeout, IncidentAdvice {
@@ -93,13 +102,13 @@ const ADVICE_BY_CAUSE: &[(Cause, IncidentAdvice)] = &[
         simulation_arguments: Some("what-if shipped:replica-pair service-hang \"Sales AG\""),
     }),
     (Cause::SqlUnhealthy, IncidentAdvice {
-        description: "SQL Server reported an internal error to the cluster",
+        description: "SQL Server reported an internal error to the cluster{on}",
         open_question: "what went wrong inside SQL Server",
         recommended_action: "Open the SQLDIAG .xel file and any memory dump in SQL Server's LOG folder. FailureConditionLevel decides which errors count.",
         simulation_arguments: Some("what-if shipped:k2d set \"SQL Server\" property=system-state value=error"),
     }),
     (Cause::LeaseExpired, IncidentAdvice {
-        description: "the lease between SQL Server and the cluster expired",
+        description: "the lease between SQL Server and the cluster expired{on}",
         open_question: "why SQL Server, the Cluster service or the whole node stood still",
         recommended_action: "Check that node for full CPU, paging, a memory dump or a snapshot. cluster.log lists its counters after \"Lease timeout detected\".",
         simulation_arguments: Some("what-if shipped:replica-pair node-hang N1 lasts=15s"),
@@ -133,5 +142,17 @@ const ADVICE_BY_CAUSE: &[(Cause, IncidentAdvice)] = &[
         open_question: "why the role kept failing; that is in earlier lines",
         recommended_action: "Fix the cause of the failures, then bring the role online. To allow more failovers, raise \"Maximum failures in the specified period\" of the role.",
         simulation_arguments: Some("what-if shipped:k2d fail \"SQL Server\" --then fail \"SQL Server\" --then fail \"SQL Server\" --then fail \"SQL Server\""),
+    }),
+    (Cause::Crashed, IncidentAdvice {
+        description: "SQL Server ended{on} without an orderly stop",
+        open_question: "whether only the process crashed, or the whole node failed or lost power",
+        recommended_action: "Read the System log of that node: events 41, 1001 and 6008 mean that Windows went down, 7031 and 7034 that only SQL Server did. Look for a memory dump in the LOG folder.",
+        simulation_arguments: Some("what-if shipped:replica-pair service-kill \"Sales AG\""),
+    }),
+    (Cause::Quarantined, IncidentAdvice {
+        description: "the cluster quarantined {node}",
+        open_question: "why that node kept leaving the cluster; that is in the hour before",
+        recommended_action: "A quarantined node stays out for 2 hours by default. Fix why it left the cluster, then run `Start-ClusterNode -ClearQuarantine` on it.",
+        simulation_arguments: Some("what-if shipped:replica-pair network-cut N1 lasts=40s --then network-cut N1 lasts=40s --then network-cut N1 lasts=40s"),
     }),
 ];

@@ -1,16 +1,21 @@
 //! Describes the incidents that were found in cluster, event and SQL Server logs.
 
 mod advice;
+mod history;
+mod rehearsal;
 mod resource_error;
 
 use std::collections::BTreeSet;
 
+use callboard_sim::model::time::Millis;
 use callboard_validator::logs::{
-    Cause, DateFormat, Incident, LogDiagnosis, LogKind, LogSummary, LogTimeZone, MentionedNames, Observation,
+    Cause, DateFormat, Doubt, Incident, LogDiagnosis, LogKind, LogSummary, LogTimeZone, MentionedNames,
+    Observation,
 };
 
 use crate::json::incident::{IncidentV1, LogAnalysisV1, LogPositionV1, LogRecordV1};
-use crate::text::phrases::{display_host, quoted_name, to_sentence};
+use crate::text::count_with_noun;
+use crate::text::phrases::{display_duration, display_host, quoted_name, to_sentence};
 use advice::IncidentAdvice;
 use resource_error::ResourceError;
 
@@ -21,8 +26,12 @@ type LogFiles = [(String, LogSummary)];
 pub(crate) fn describe_diagnosis(diagnosis: &LogDiagnosis, files: &LogFiles) -> LogAnalysisV1 {
     let mut seen = BTreeSet::new();
     let warnings = diagnosis.warnings.iter().filter(|warning| seen.insert(warning.summary_template));
+    let history = diagnosis.history().into_iter();
     LogAnalysisV1 {
         incidents: diagnosis.incidents.iter().map(|one| describe_incident(one, files)).collect(),
+        history: history
+            .map(|(change, incident)| history::describe_change(change, incident, files))
+            .collect(),
         warnings: warnings.map(|warning| describe_observation(warning, files)).collect(),
         notes: diagnosis_notes(diagnosis, files),
         lines: files.iter().map(|(_, summary)| summary.line_count).sum(),
@@ -30,7 +39,6 @@ pub(crate) fn describe_diagnosis(diagnosis: &LogDiagnosis, files: &LogFiles) -> 
 }
 
 fn describe_incident(incident: &Incident, files: &LogFiles) -> IncidentV1 {
-    let advice = IncidentAdvice::for_cause(incident.cause);
     let error = ResourceError::find_in_incident(incident);
     IncidentV1 {
         cause: incident.cause.name(),
@@ -44,91 +52,150 @@ fn describe_incident(incident: &Incident, files: &LogFiles) -> IncidentV1 {
         },
         node: incident.node.clone(),
         role: incident.role.clone(),
-        summary: match (&error, incident.cause) {
-            (None, _) => incident_summary(incident),
-            (Some(error), Cause::Unknown) => error.summary_sentence(),
-            (Some(error), _) => format!("{} {}", incident_summary(incident), error.summary_sentence()),
-        },
+        changes: incident.changes.iter().map(|one| history::describe_change(one, incident, files)).collect(),
+        summary: summary(incident, error.as_ref(), files),
         timeline: incident.timeline.iter().map(|entry| describe_observation(entry, files)).collect(),
-        cannot_tell: open_questions(incident, error.is_some()),
-        to_do: error
-            .as_ref()
-            .map_or_else(|| advice.recommended_action.to_owned(), ResourceError::repair_advice),
-        rehearse: advice.simulation_arguments.map(|arguments| format!("callboard {arguments}")),
+        cannot_tell: open_questions(incident, error.is_some(), files),
+        to_do: error.as_ref().map_or_else(|| next_step(incident), ResourceError::repair_advice),
+        rehearse: rehearsal::command(incident),
+        is_in_error_logs_only: is_in_error_logs_only(incident),
         date: timeline_heading(&incident.first_cause_observation),
         is_fault: !incident.cause.is_planned() && incident.cause != Cause::Unknown,
     }
 }
 
-/// Returns a sentence that names an incident's cause and its most important consequence.
-fn incident_summary(incident: &Incident) -> String {
-    let Incident { cause, consequences, node, role, resource, .. } = incident;
+fn is_in_error_logs_only(incident: &Incident) -> bool {
+    incident.timeline.iter().all(|entry| entry.log_kind == LogKind::SqlErrorLog)
+}
+
+/// Returns the cause of an incident, and what it did to the roles.
+fn summary(incident: &Incident, error: Option<&ResourceError<'_>>, files: &LogFiles) -> String {
+    let on_secondary = || incident.is_on_secondary.then(|| "It was a secondary then.".to_owned());
+    let change = history::change_sentence(&incident.changes, files);
+    let error = error.map(ResourceError::summary_sentence);
+    let sentences = match (incident.cause, change) {
+        (Cause::Unknown, change) if error.is_some() => [error, change, None],
+        (Cause::Unknown, Some(change)) => {
+            [Some(change), Some("These lines do not say why.".to_owned()), None]
+        }
+        (Cause::Unknown, None) => [Some(cause_sentence(incident)), None, None],
+        (_, change) => [Some(cause_sentence(incident)), error, change.or_else(on_secondary)],
+    };
+    Vec::from_iter(sentences.into_iter().flatten()).join(" ")
+}
+
+/// Describes a cause of an incident as a clause.
+fn describe_cause(incident: &Incident, cause: Cause) -> String {
+    let shutdown = incident.timeline.iter().find(|one| one.shows_windows_shutdown());
+    let shutdown = shutdown.filter(|_| cause == Cause::NodeStopped);
+    let template = match cause {
+        Cause::NodeStopped if shutdown.is_some() => advice::WINDOWS_SHUTDOWN,
+        Cause::AdminMove if !incident.changes.is_empty() => advice::ORDERED_MOVE,
+        _ => IncidentAdvice::for_cause(cause).description,
+    };
+    let is_first = cause == incident.cause;
+    let node = match shutdown.or_else(|| incident.timeline.iter().find(|one| one.cause() == Some(cause))) {
+        _ if is_first && shutdown.is_none() => incident.node.as_ref(),
+        // Lost heartbeats are logged by another node than the one they are about.
+        Some(sign) => sign
+            .mentioned_names
+            .node
+            .as_ref()
+            .or(sign.logging_node.as_ref().filter(|_| cause != Cause::HeartbeatsLost)),
+        None => None,
+    };
     let names = MentionedNames {
-        node: node.clone(),
-        role: role.clone(),
-        resource: resource.clone(),
+        node: node.cloned(),
+        role: incident.role.clone(),
+        resource: incident.resource.clone().filter(|_| is_first),
         target_node_or_address: None,
     };
-    let happened = fill_placeholders(IncidentAdvice::for_cause(*cause).description, &names);
-    let is_decisive = |later: &&Cause| later.prevents_failover() || **later == Cause::QuorumLost;
-    let then = consequences.iter().rfind(is_decisive).or(consequences.first()).map(|later| {
-        format!(
-            ", and then {}",
-            fill_placeholders(
-                IncidentAdvice::for_cause(*later).description,
-                &MentionedNames { role: role.clone(), ..MentionedNames::default() }
-            )
-        )
-    });
-    let qualifier = if incident.is_cause_certain || *cause == Cause::Unknown {
-        ""
-    } else {
-        "Probable cause, not certain: "
-    };
-    let text = format!("{qualifier}{happened}{}", then.unwrap_or_default());
+    fill_placeholders(template, &names, node)
+}
+
+/// Returns a sentence that names an incident's cause and its most important consequence.
+fn cause_sentence(incident: &Incident) -> String {
+    let Incident { cause, consequences, node, .. } = incident;
+    let is_decisive =
+        |later: &&Cause| later.prevents_failover() || matches!(later, Cause::QuorumLost | Cause::Quarantined);
+    let then = consequences.iter().rfind(is_decisive).or(consequences.first());
+    let then =
+        then.map(|later| format!(", and then {}", describe_cause(incident, *later))).unwrap_or_default();
+    let is_plain = incident.is_cause_certain || *cause == Cause::Unknown;
+    let qualifier = if is_plain { "" } else { "Probable cause, not certain: " };
+    let text = format!("{qualifier}{}{then}", describe_cause(incident, *cause));
     // A name keeps its letter case at the start of the sentence.
     if node.as_ref().is_some_and(|node| text.starts_with(node)) { text + "." } else { to_sentence(&text) }
 }
 
-fn open_questions(incident: &Incident, has_error_code: bool) -> Vec<&'static str> {
-    let is_error_log_only = incident.timeline.iter().all(|entry| entry.log_kind == LogKind::SqlErrorLog);
-    let by_error_log = match incident.cause {
+fn next_step(incident: &Incident) -> String {
+    let action = |cause| IncidentAdvice::for_cause(cause).recommended_action;
+    match incident.doubts.contains(&Doubt::OldLogMissing) {
+        true => advice::BRING_ERROR_LOGS.to_owned(),
+        false if incident.consequences.contains(&Cause::Quarantined) => {
+            format!("{} {}", action(incident.cause), action(Cause::Quarantined))
+        }
+        false => action(incident.cause).to_owned(),
+    }
+}
+
+fn open_questions(incident: &Incident, has_error_code: bool, files: &LogFiles) -> Vec<String> {
+    let cause = incident.cause;
+    let is_told =
+        incident.doubts.iter().any(|doubt| matches!(doubt, Doubt::OldLogMissing | Doubt::OldLogSilent));
+    let by_error_log = match cause {
         Cause::Unknown => Some("whether this was a planned move or a failed health check; cluster.log can"),
+        Cause::AdminMove if !incident.is_cause_certain => Some(
+            "whether a failed health check took the role offline instead, which reads alike; cluster.log can",
+        ),
         Cause::QuorumLost => Some("whether the Cluster service lost quorum or was stopped; cluster.log can"),
-        Cause::SqlStopped => Some("whether a person stopped it, or the cluster did so to move the role"),
+        Cause::NodeStopped if !incident.is_cause_certain => {
+            Some("whether the Cluster service was stopped or lost quorum; cluster.log can")
+        }
         _ => None,
     };
-    if let Some(question) = by_error_log.filter(|_| is_error_log_only) {
-        return vec![question];
+    let mut questions = match by_error_log.filter(|_| is_in_error_logs_only(incident)) {
+        _ if is_told && cause == Cause::Unknown => Vec::new(),
+        Some(question) => vec![question],
+        None => general_questions(incident, has_error_code),
+    };
+    // The logs of the cluster show whether the node went down with SQL Server.
+    let is_settled = |later: &Cause| matches!(later, Cause::HeartbeatsLost | Cause::SqlStopped);
+    if cause == Cause::Crashed && incident.consequences.iter().any(is_settled) {
+        questions = vec!["why it ended"];
     }
+    questions.into_iter().map(str::to_owned).chain(history::open_questions(incident, files)).collect()
+}
+
+fn general_questions(incident: &Incident, has_error_code: bool) -> Vec<&'static str> {
     let cause = incident.cause;
     let mut questions = vec![if has_error_code {
         ResourceError::open_question(cause)
     } else {
         IncidentAdvice::for_cause(cause).open_question
     }];
-    if !incident.is_cause_certain && incident.cause != Cause::Unknown {
+    if !incident.is_cause_certain && cause != Cause::Unknown {
         questions.push("whether this came first or only came with the failure; read the minutes before it");
     }
     questions
 }
 
 /// Replaces the placeholders of a description with names, or with general words where the log has none.
-fn fill_placeholders(template: &str, names: &MentionedNames) -> String {
+/// `local` is the node that wrote the record.
+fn fill_placeholders(template: &str, names: &MentionedNames, local: Option<&String>) -> String {
+    let host = |name: Option<&String>, general: &str| {
+        name.map_or_else(|| general.to_owned(), |name| display_host(name))
+    };
+    let named = |value: &Option<String>, kind: &str| {
+        value.as_ref().map_or_else(|| format!("a {kind}"), |value| format!("{kind} {}", quoted_name(value)))
+    };
     let part = |part: &str| {
         let (text, placeholder) = part.split_once('{').unwrap_or((part, ""));
-        let named = |value: &Option<String>, kind: &str| {
-            value
-                .as_ref()
-                .map_or_else(|| format!("a {kind}"), |value| format!("{kind} {}", quoted_name(value)))
-        };
         let value = match placeholder {
-            "node" => names.node.as_deref().map_or_else(|| "a node".to_owned(), display_host),
-            "local" => names.node.as_deref().map_or_else(|| "this node".to_owned(), display_host),
-            "peer" => names
-                .target_node_or_address
-                .as_deref()
-                .map_or_else(|| "another node".to_owned(), display_host),
+            "node" => host(names.node.as_ref(), "a node"),
+            "local" => host(local, "this node"),
+            "on" => local.map(|node| format!(" on {}", display_host(node))).unwrap_or_default(),
+            "peer" => host(names.target_node_or_address.as_ref(), "another node"),
             "role" => named(&names.role, "role"),
             "resource" => named(&names.resource, "resource"),
             _ => String::new(),
@@ -140,7 +207,13 @@ fn fill_placeholders(template: &str, names: &MentionedNames) -> String {
 
 fn describe_observation(observation: &Observation, files: &LogFiles) -> LogRecordV1 {
     let text = ResourceError::from_observation(observation).map_or_else(
-        || fill_placeholders(observation.summary_template, &observation.mentioned_names),
+        || {
+            fill_placeholders(
+                observation.summary_template,
+                &observation.mentioned_names,
+                observation.logging_node.as_ref(),
+            )
+        },
         |error| error.timeline_text(),
     );
     LogRecordV1 {
@@ -190,15 +263,35 @@ fn diagnosis_notes(diagnosis: &LogDiagnosis, files: &LogFiles) -> Vec<String> {
                 .to_owned(),
         );
     }
-    for (file, summary) in files {
-        if let Some(line) = summary.truncated_at_line {
-            notes.push(format!(
-                "{} has too many failures; those from line {line} on are left out.",
-                quoted_name(file)
-            ));
-        } else if !summary.is_log() && files.len() > 1 {
-            notes.push(format!("{} has no log records.", quoted_name(file)));
-        }
+    let name = |index: usize| quoted_name(&files[index].0);
+    notes.extend(diagnosis.clock_shifts.iter().map(|shift| {
+        format!(
+            "The times in {} are {} {} those in {}. Each is shown as its log has it, in the true order.",
+            name(shift.file_index),
+            display_duration(Millis(shift.minutes.unsigned_abs() * 60_000)),
+            if shift.minutes > 0 { "ahead of" } else { "behind" },
+            name(shift.reference_file_index)
+        )
+    }));
+    notes.extend(diagnosis.files_after_gaps.iter().map(|index| {
+        format!("The error log before {} is missing, so the history has a gap there.", name(*index))
+    }));
+    if diagnosis.omitted_incident_count > 0 {
+        let count = count_with_noun(diagnosis.omitted_incident_count, "older incident");
+        notes.push(format!("Left out: {count}. Name fewer logs to see them."));
     }
+    let mut truncated = files.iter().filter_map(|(file, summary)| Some((file, summary.truncated_at_line?)));
+    if let Some((file, line)) = truncated.next() {
+        let others = match truncated.count() {
+            0 => String::new(),
+            count => format!(", and others in {}", count_with_noun(count, "more file")),
+        };
+        notes.push(format!(
+            "The logs have too many failures. Those in {} from line {line} on are left out{others}. Name fewer logs.",
+            quoted_name(file)
+        ));
+    }
+    let empty = files.iter().filter(|(_, summary)| !summary.is_log() && files.len() > 1);
+    notes.extend(empty.map(|(file, _)| format!("{} has no log records.", quoted_name(file))));
     notes
 }

@@ -66,7 +66,7 @@ impl<'a> ResourceError<'a> {
         let meaning = self.known_explanation.map(|entry| format!(": {}", entry.title)).unwrap_or_default();
         format!(
             "{} error {}{meaning}",
-            fill_placeholders(start, &self.log_observation.mentioned_names),
+            fill_placeholders(start, &self.log_observation.mentioned_names, None),
             self.format_code()
         )
     }

@@ -3,7 +3,7 @@
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use callboard_validator::finding::Severity;
 use callboard_validator::import::describe_check;
-use callboard_validator::logs::Cause;
+use callboard_validator::logs::{Cause, LogSummary};
 use callboard_validator::rule::Rule;
 use callboard_validator::rules::{RULES, by_code, by_name};
 use callboard_validator::syntax::nearest::nearest;
@@ -29,7 +29,7 @@ use crate::render::layout::LayoutWriter;
 #[group(skip)]
 pub struct Args {
     /// A rule's code or name (SSIS006), a source as findings name it (seed:059, tension:T4, ssis:D-05,
-    /// wsfc:W-FO-02), or a message, an event (event 1069), an error number or name; one or more log files;
+    /// wsfc:W-FO-02), or a message, an event (event 1069), an error number or name; log files or folders;
     /// `-` for standard input; `shipped:NAME` prints a file that ships with callboard, to start your own from
     #[arg(value_name = "CODE-OR-MESSAGE", required_unless_present = "list", allow_negative_numbers = true)]
     words: Vec<String>,
@@ -61,8 +61,14 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let words = args.words.join(" ");
     let is_reserved = words.starts_with(BUILT_IN_FILE_PREFIX) || looks_like_rule_code(&words);
     let input = match input::existing_files(&args.words).filter(|_| !is_reserved) {
-        Some(names) => ExplainInput::from_files(&names, io)?,
-        None => ExplainInput::from_text(words)?,
+        Some(names) => Some(ExplainInput::from_files(&names, io)?),
+        None => None,
+    };
+    let input = match input {
+        Some(input) if !input.file_summaries.is_empty() => input,
+        Some(_) if words.contains(['/', '\\', '.']) => return Err(input::no_logs_error(&words)),
+        // A word may happen to be the name of a folder that has no logs.
+        _ => ExplainInput::from_text(words)?,
     };
     if !input.is_log() && print_rule_source_or_file(&input.query_text, args, io)? {
         return Ok(Exit::Ok);
@@ -119,7 +125,8 @@ fn print_built_in_example(name: &str, io: &mut Io<'_>) -> Result<(), Error> {
 
 fn print_messages_and_incidents(input: ExplainInput, args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let is_log = input.is_log();
-    let ExplainInput { query_text: text, logs, file_summaries: files } = input;
+    let foreign_file = (!is_log).then(|| input.foreign_file_error()).flatten();
+    let ExplainInput { query_text: text, logs, file_summaries: files, skipped } = input;
     let missing_file = input::missing_file_error(&args.words);
     let is_too_long = is_log && text.len() > MAX_SEARCHED_LOG_BYTES;
     let found = if is_too_long || missing_file.is_some() {
@@ -127,7 +134,8 @@ fn print_messages_and_incidents(input: ExplainInput, args: &Args, io: &mut Io<'_
     } else {
         search_messages(&text)
     };
-    let logs = answer::incident::describe_diagnosis(&logs.diagnose(), &files);
+    let mut logs = answer::incident::describe_diagnosis(&logs.diagnose(), &files);
+    logs.notes.extend(input::describe_skipped(&skipped));
     let has_incidents = !logs.incidents.is_empty();
     let shows_logs = is_log || found.matches.is_empty() && has_incidents;
     match args.format {
@@ -140,8 +148,12 @@ fn print_messages_and_incidents(input: ExplainInput, args: &Args, io: &mut Io<'_
         }
         Format::Text if shows_logs => {
             let layout = &mut LayoutWriter::for_standard_output(io);
-            IncidentPrinter { is_verbose: args.verbose, has_several_log_files: files.len() > 1 }
-                .print_log_analysis(&logs, layout)?;
+            IncidentPrinter {
+                is_verbose: args.verbose,
+                has_several_log_files: files.len() > 1,
+                common_folder_len: common_folder_len(&files),
+            }
+            .print_log_analysis(&logs, layout)?;
             if logs.incidents.iter().all(|incident| incident.cause == Cause::Unknown.name()) {
                 render::message::print_messages_in_log(&text, &found.matches, layout)?;
             }
@@ -156,7 +168,14 @@ fn print_messages_and_incidents(input: ExplainInput, args: &Args, io: &mut Io<'_
     if shows_logs || !found.matches.is_empty() {
         return Ok(Exit::Ok);
     }
-    Err(missing_file.unwrap_or(Error::NothingKnown { asked: text }))
+    Err(missing_file.or(foreign_file).unwrap_or(Error::NothingKnown { asked: text }))
+}
+
+/// Returns the length of the longest folder that contains all files, with its slash.
+fn common_folder_len(files: &[(String, LogSummary)]) -> usize {
+    let first = files.first().map_or("", |(name, _)| name);
+    let mut folders = first.rmatch_indices('/').map(|(at, _)| &first[..=at]);
+    folders.find(|folder| files.iter().all(|(name, _)| name.starts_with(folder))).map_or(0, str::len)
 }
 
 /// Finds the rule that a query names: by name, by code in any spelling, or in a finding that callboard

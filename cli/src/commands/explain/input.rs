@@ -1,5 +1,6 @@
 //! Reads the input of `explain`: the words of the command line, standard input, or files.
 
+use std::collections::BTreeMap;
 use std::io::{BufReader, Cursor, Read};
 use std::path::{Path, PathBuf};
 
@@ -12,6 +13,8 @@ use crate::disk::{STANDARD_INPUT, path_from_portable_name, portable_file_name};
 use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
+use crate::text::count_with_noun;
+use crate::text::phrases::quoted_name;
 
 /// The maximum size of a pasted message. A longer file is read to its end only if a log record starts within
 /// this many bytes.
@@ -28,6 +31,8 @@ pub(super) struct ExplainInput {
     pub(super) logs: LogSet,
     /// The name and size of each file. Text on the command line has an empty name.
     pub(super) file_summaries: Vec<(String, LogSummary)>,
+    /// The files in folders that could not be read, each with the reason.
+    pub(super) skipped: Vec<(String, String)>,
 }
 
 impl ExplainInput {
@@ -35,38 +40,78 @@ impl ExplainInput {
     pub(super) fn from_text(text: String) -> Result<ExplainInput, Error> {
         let mut logs = LogSet::default();
         let summary = logs.read(&mut text.as_bytes())?;
-        Ok(ExplainInput { query_text: text, logs, file_summaries: vec![(String::new(), summary)] })
+        Ok(ExplainInput {
+            query_text: text,
+            logs,
+            file_summaries: vec![(String::new(), summary)],
+            skipped: Vec::new(),
+        })
     }
 
-    /// Creates the input from files, each of which is read once, as a stream.
+    /// Creates the input from files and folders. Each file is read once, as a stream.
     pub(super) fn from_files(names: &[String], io: &Io<'_>) -> Result<ExplainInput, Error> {
         let mut input = ExplainInput::default();
         for name in names {
-            input
-                .append_file(name, io)
-                .map_err(|why| Error::Unreadable { name: name.clone(), why: why.to_string() })?;
+            if is_folder(name) {
+                input.append_folder(name, io);
+            } else {
+                input
+                    .append_file(name, FileNameOrigin::Typed, io)
+                    .map_err(|why| Error::Unreadable { name: name.clone(), why: why.to_string() })?;
+            }
         }
-        Ok(input)
+        match input.skipped.first() {
+            Some((name, why)) if input.file_summaries.is_empty() => {
+                Err(Error::Unreadable { name: name.clone(), why: why.clone() })
+            }
+            _ => Ok(input),
+        }
     }
 
-    fn append_file(&mut self, name: &str, io: &Io<'_>) -> Result<(), Box<dyn std::error::Error>> {
-        let mut rest = input::stream_utf8(io.files.as_ref(), name, FileNameOrigin::Typed)?;
+    fn append_folder(&mut self, folder: &str, io: &Io<'_>) {
+        for name in inputs::list_possible_logs(&path_from_portable_name(folder)) {
+            if let Err(why) = self.append_file(&name, FileNameOrigin::Named, io) {
+                self.skipped.push((name, why.to_string()));
+            }
+        }
+    }
+
+    fn append_file(
+        &mut self,
+        name: &str,
+        origin: FileNameOrigin,
+        io: &Io<'_>,
+    ) -> Result<(), Box<dyn std::error::Error>> {
+        let mut rest = input::stream_utf8(io.files.as_ref(), name, origin)?;
         let mut start = Vec::new();
         rest.by_ref().take(MAX_MESSAGE_BYTES as u64).read_to_end(&mut start)?;
         let text = String::from_utf8_lossy(&start);
-        if let Some(why) = import::describe_binary_file(&text).filter(|_| name != STANDARD_INPUT) {
+        if let Some(why) = import::describe_binary_file(&text) {
             return Err(why.into());
+        }
+        let is_long = start.len() == MAX_MESSAGE_BYTES;
+        let is_log = (is_long || origin == FileNameOrigin::Named) && import::is_log(&text);
+        if origin == FileNameOrigin::Named && !is_log {
+            return Ok(());
         }
         if self.query_text.len() < MAX_MESSAGE_BYTES {
             self.query_text.extend((!self.query_text.is_empty()).then_some('\n'));
             self.query_text.push_str(&text);
         }
-        let summary = match start.len() == MAX_MESSAGE_BYTES && import::is_log(&text) {
-            true => self.logs.read(&mut BufReader::new(Cursor::new(start).chain(rest)))?,
-            false => self.logs.read(&mut start.as_slice())?,
+        let summary = match is_long && is_log {
+            true => self.logs.read_named(name, &mut BufReader::new(Cursor::new(start).chain(rest)))?,
+            false => self.logs.read_named(name, &mut start.as_slice())?,
         };
         self.file_summaries.push((name.to_owned(), summary));
         Ok(())
+    }
+
+    /// Returns an error that says what the only file is, if another command takes it.
+    pub(super) fn foreign_file_error(&self) -> Option<Error> {
+        let [(name, _)] = self.file_summaries.as_slice() else { return None };
+        let what = import::describe_foreign_file(&self.query_text, FileCommand::Explain)
+            .filter(|_| !name.is_empty())?;
+        Some(Error::NotExplained { name: name.clone(), what })
     }
 
     /// Returns true if the input is a log rather than one message. A file with a single record is a log;
@@ -81,7 +126,21 @@ impl ExplainInput {
     }
 }
 
-/// Returns the files that the arguments name; `None` unless all of them exist.
+/// Returns a note for each reason why files in folders were not read.
+pub(super) fn describe_skipped(skipped: &[(String, String)]) -> impl Iterator<Item = String> {
+    let mut by_reason: BTreeMap<&String, Vec<&String>> = BTreeMap::new();
+    skipped.iter().for_each(|(name, why)| by_reason.entry(why).or_default().push(name));
+    by_reason.into_iter().map(|(why, names)| match names.len() - 1 {
+        0 => format!("{} was not read: {why}.", quoted_name(names[0])),
+        more => format!(
+            "{} and {} like it were not read: {why}.",
+            quoted_name(names[0]),
+            count_with_noun(more, "file")
+        ),
+    })
+}
+
+/// Returns the files and folders that the arguments name; `None` unless all of them exist.
 pub(super) fn existing_files(words: &[String]) -> Option<Vec<String>> {
     let mut names: Vec<String> = Vec::new();
     for word in words {
@@ -91,7 +150,7 @@ pub(super) fn existing_files(words: &[String]) -> Option<Vec<String>> {
         for name in
             inputs::expand_path_arguments(&[PathBuf::from(word)]).iter().map(|path| portable_file_name(path))
         {
-            if !is_existing_file(&name) {
+            if !is_existing_file(&name) && !is_folder(&name) {
                 return None;
             }
             if !names.contains(&name) {
@@ -106,16 +165,24 @@ fn is_existing_file(name: &str) -> bool {
     name == STANDARD_INPUT || path_from_portable_name(name).metadata().is_ok_and(|file| !file.is_dir())
 }
 
-/// Returns an error if all arguments look like file names, and one of them is missing or a folder.
+fn is_folder(name: &str) -> bool {
+    name != STANDARD_INPUT && path_from_portable_name(name).is_dir()
+}
+
+/// Returns an error if all arguments look like file names, and one of them is missing.
 pub(super) fn missing_file_error(words: &[String]) -> Option<Error> {
     let is_log_name = |word: &String| {
         let stem = Path::new(word).file_stem().unwrap_or_default();
         let is_one_word = !word.trim().contains(char::is_whitespace) || word.chars().nth(1) == Some(':');
         is_one_word && (inputs::has_extension(word, &FileCommand::Explain.extensions()) || stem == "ERRORLOG")
     };
-    let is_folder = |word: &String| word.contains(['/', '\\']) && path_from_portable_name(word).is_dir();
-    let name = words.iter().find(|word| !is_existing_file(word))?;
-    let why = if is_folder(name) { "it is a folder; name the logs in it" } else { "there is no such file" };
-    let are_files = words.iter().all(|word| is_existing_file(word) || is_log_name(word) || is_folder(word));
-    are_files.then(|| Error::NoSuchLog { name: name.clone(), why })
+    let exists = |word: &String| is_existing_file(word) || is_folder(word);
+    let name = words.iter().find(|word| !exists(word))?;
+    let are_files = words.iter().all(|word| exists(word) || is_log_name(word));
+    are_files.then(|| Error::NoSuchLog { name: name.clone(), why: "there is no such file" })
+}
+
+pub(super) fn no_logs_error(folder: &str) -> Error {
+    let why = "it is a folder without logs; put ERRORLOG, cluster.log or an export of the event log into it";
+    Error::NoSuchLog { name: folder.to_owned(), why }
 }

@@ -21,7 +21,8 @@ pub use code_or_message::rule;
 ///
 /// A message may be a part of it or a whole pasted dialog; numbers may be events, Win32 errors, HRESULT or
 /// NTSTATUS values, decimal or hexadecimal. A log may be cluster.log, SQL Server's error log, or an export of
-/// the event log as CSV, XML or text. `explain placement` and `explain state` explain an estate instead.
+/// the event log as CSV, XML or text. A folder with the logs of all servers gives every change of the primary.
+/// `explain placement` and `explain state` explain an estate instead.
 #[derive(Debug, clap::Args)]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 pub struct Args {

@@ -27,6 +27,12 @@ const MIN_DECIMAL_STATUS_CODE: u32 = 1 << 24;
 /// The upper half of an HRESULT that wraps a Win32 error.
 pub(super) const WIN32_HRESULT_PREFIX: u32 = 0x8007_0000;
 
+/// The status values that only say that a logon failed. A sub status beside them says why.
+const GENERAL_LOGON_FAILURES: [u32; 2] = [0xC000_006D, 0xC000_006E];
+
+/// The words that show that a query is about Kerberos: its name, its service, and the events about tickets.
+const KERBEROS_WORDS: [&str; 5] = ["kerberos", "krbtgt", "4768", "4769", "4771"];
+
 /// The tags of the components that write resource errors to `cluster.log`.
 const CLUSTER_LOG_COMPONENTS: [&str; 5] = ["RES", "RHS", "RCM", "sqsrvres", "hadrag"];
 
@@ -39,6 +45,10 @@ enum CodeKindLabel {
     SqlServerError,
     /// A Win32 error, as in `system error 5`.
     Win32Error,
+    /// An error of the Kerberos protocol, as in `Failure Code: 0x25` of an event about tickets.
+    KerberosError,
+    /// The exact reason of a failed logon, as in `Sub Status: 0xC0000072`.
+    SubStatus,
     /// An error of an unspecified product, as in `error 1060`, `[2]` or `status 5925`.
     UnspecifiedError,
     Unlabeled,
@@ -90,6 +100,7 @@ pub(super) struct ErrorCodeQuery {
 impl ErrorCodeQuery {
     pub(super) fn new(words: &[MessageWord<'_>]) -> ErrorCodeQuery {
         let (mut numbers, mut list_label, mut other_words) = (Vec::new(), None, 0);
+        let is_about_kerberos = words.iter().any(|word| word.is_one_of(&KERBEROS_WORDS));
         for (position, word) in words.iter().enumerate() {
             let Some((value, is_status)) = parse_number(word) else {
                 other_words += 1;
@@ -97,7 +108,7 @@ impl ErrorCodeQuery {
                 continue;
             };
             // A label holds for a list such as `events 1135, 1177 and 1069`, but not for a date behind it.
-            list_label = find_code_kind_label(words, position)
+            list_label = find_code_kind_label(words, position, is_about_kerberos)
                 .or(list_label.filter(|_| word.preceding_separator.len() <= 3 && value < 2_000));
             let label = list_label.unwrap_or(CodeKindLabel::Unlabeled);
             if numbers.len() < MAX_NUMBERS_PER_QUERY
@@ -114,6 +125,11 @@ impl ErrorCodeQuery {
                     is_near_kerberos_term: is_near_kerberos_term(words, position),
                 });
             }
+        }
+        let is_reason =
+            |number: &NumberInQuery| number.code_kind_label == CodeKindLabel::SubStatus && number.value != 0;
+        if numbers.iter().any(is_reason) {
+            numbers.retain(|number| is_reason(number) || !GENERAL_LOGON_FAILURES.contains(&number.value));
         }
         let mentions_cluster = words.iter().any(|word| word.text.to_ascii_lowercase().contains("clus"));
         let is_cluster_trace = words
@@ -176,6 +192,9 @@ impl ErrorCodeQuery {
                 Some(CodeMatchConfidence::FullStatusCode)
             }
             _ if code.number() != Some(value) => None,
+            _ if label == CodeKindLabel::KerberosError => {
+                matches!(code, Code::Kerberos(_)).then_some(CodeMatchConfidence::NumberWithMatchingLabel)
+            }
             Code::Event(source, _) if !is_status => self.match_event_id(number, source),
             Code::Sql(_)
                 if label == CodeKindLabel::SqlServerError
@@ -279,7 +298,11 @@ fn parse_number(word: &MessageWord<'_>) -> Option<(u32, bool)> {
     ))
 }
 
-fn find_code_kind_label(words: &[MessageWord<'_>], position: usize) -> Option<CodeKindLabel> {
+fn find_code_kind_label(
+    words: &[MessageWord<'_>],
+    position: usize,
+    is_about_kerberos: bool,
+) -> Option<CodeKindLabel> {
     let word = &words[position];
     let is_filler = |word: &&MessageWord<'_>| word.is_one_of(&["id", "ids", "number", "no", "is", "was"]);
     let mut before = words[..position].iter().rev().take(4).filter(|word| !is_filler(word));
@@ -292,6 +315,9 @@ fn find_code_kind_label(words: &[MessageWord<'_>], position: usize) -> Option<Co
         "msg" => Some(CodeKindLabel::SqlServerError),
         "error" if has_severity || is_after(&["sql"]) => Some(CodeKindLabel::SqlServerError),
         "error" | "code" if is_after(&["system", "os", "windows"]) => Some(CodeKindLabel::Win32Error),
+        "code" if is_about_kerberos && is_after(&["failure", "result"]) => Some(CodeKindLabel::KerberosError),
+        "status" if is_after(&["sub"]) => Some(CodeKindLabel::SubStatus),
+        "substatus" => Some(CodeKindLabel::SubStatus),
         "win32" | "winerror" => Some(CodeKindLabel::Win32Error),
         "error" | "errors" | "code" | "errorcode" | "status" | "hresult" => {
             Some(CodeKindLabel::UnspecifiedError)

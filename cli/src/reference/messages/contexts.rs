@@ -49,10 +49,22 @@ pub(super) fn narrow_messages_by_context(
             && !matched_words.contains(position)
             && boilerplate.iter().all(|other| other.hash != word.hash)
     };
-    let allowed = if general.more_specific_messages().count() > 1 { MAX_WORDS_AROUND_MESSAGE } else { 0 };
-    let has_no_context = query.iter().enumerate().filter(is_context).nth(allowed).is_none();
+    let has_several = general.more_specific_messages().count() > 1;
+    let allowed = if has_several { MAX_WORDS_AROUND_MESSAGE } else { 0 };
+    let has_no_context = query.iter().enumerate().filter(is_context).nth(allowed).is_none()
+        && (has_several
+            || general.more_specific_messages().any(|entry| may_appear_as(entry, general, query)));
     if has_no_context {
         found.splice(1..1, general.more_specific_messages());
     }
     has_no_context
+}
+
+/// Whether a special case can look like the query: it shares a code with its general message, or one of its
+/// texts contains the query.
+fn may_appear_as(special: &Entry, general: &Entry, query: &[MessageWord<'_>]) -> bool {
+    let contains_query = |text: &&str| {
+        split_words(text).windows(query.len().max(1)).any(|window| has_same_words(window, query))
+    };
+    special.codes.iter().any(|code| general.codes.contains(code)) || special.texts.iter().any(contains_query)
 }

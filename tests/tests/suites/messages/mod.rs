@@ -2,6 +2,7 @@
 
 mod explain;
 mod explain_answers;
+mod history;
 mod logs;
 
 /// Splits a printed command into its arguments. Double quotes keep blanks together.

@@ -46,6 +46,10 @@ pub(super) enum Reader {
     Binary {
         advice: &'static str,
     },
+    /// No command reads the format. The advice says what to bring instead.
+    Refused {
+        advice: &'static str,
+    },
     /// `import` has no reader for the format.
     None,
 }
@@ -59,12 +63,27 @@ static FORMATS: &[InputFormat] = &[
         detect: |file| matches!(file.syntax, PlainText | Xml),
         is_export: |file| file.syntax == PlainText && file.has_cluster_listing(),
         reader: Reader::Text(read_pasted) },
+    InputFormat { name: "T-SQL script that creates no availability group", extensions: &[], commands: &[],
+        detect: |file| file.syntax == PlainText && file.begins_with_one_of(TSQL_STATEMENTS), is_export: |_| false,
+        reader: Reader::Refused { advice: "run the query of `callboard import --query`, and import its result" } },
+    InputFormat { name: "copy of the query itself", extensions: &[], commands: &[],
+        detect: |file| file.text.starts_with("-- For callboard import."), is_export: |_| false,
+        reader: Reader::Refused { advice: "run it, and import its result" } },
+    InputFormat { name: "PowerShell script", extensions: &[], commands: &[],
+        detect: |file| file.begins_with_one_of(POWERSHELL_STATEMENTS), is_export: |_| false,
+        reader: Reader::Refused { advice: "callboard reads what a script prints: save that, and give it to `callboard import`" } },
     InputFormat { name: "T-SQL script", extensions: &["sql"], commands: &[Import],
         detect: |file| script::is_script(file.text) && !file.has_cluster_listing(), is_export: |_| false,
         reader: Reader::Text(|_, text, export| script::read_script(text, export)) },
     InputFormat { name: "XML file", extensions: &[], commands: &[],
         detect: |file| file.syntax == Xml && !file.has_cluster_listing(), is_export: |_| false,
         reader: Reader::Text(skip) },
+    InputFormat { name: "web page", extensions: &[], commands: &[],
+        detect: |file| file.is_web_page(), is_export: |_| false,
+        reader: Reader::Refused { advice: "bring the file that it was made from, or the output of `callboard import --collector`" } },
+    InputFormat { name: "validation report", extensions: &[], commands: &[],
+        detect: |file| file.is_web_page() && file.text.contains("Validation Report"), is_export: |_| false,
+        reader: Reader::Refused { advice: "it has no roles and no votes, so run the script of `callboard import --collector` on a node" } },
     InputFormat { name: "CLIXML file", extensions: &["xml", "clixml"], commands: &[Import],
         detect: |file| file.syntax == Xml && file.text.contains("<Objs"), is_export: |_| true,
         reader: Reader::Text(read_clixml) },
@@ -113,9 +132,71 @@ static FORMATS: &[InputFormat] = &[
     InputFormat { name: "binary event log", extensions: &["evtx"], commands: &[Explain],
         detect: |file| file.text.starts_with("ElfFile"), is_export: |_| false,
         reader: Reader::Binary { advice: "in Event Viewer, save it as XML or CSV" } },
+    // Its first bytes are 5A 37 AB EF. The last two are no UTF-8.
+    InputFormat { name: "Extended Events file", extensions: &["xel"], commands: &[Explain],
+        detect: |file| file.text.starts_with("Z7\u{fffd}\u{fffd}"), is_export: |_| false,
+        reader: Reader::Binary { advice: "open it in Management Studio, or give the files ERRORLOG* beside it to `callboard explain`" } },
+    InputFormat { name: "memory dump", extensions: &[], commands: &[],
+        detect: |file| ["MDMP\u{fffd}", "PAGEDU"].iter().any(|start| file.text.starts_with(start)), is_export: |_| false,
+        reader: Reader::Binary { advice: "give the error log or the event log of that time to `callboard explain`" } },
+    InputFormat { name: "registry hive", extensions: &[], commands: &[],
+        detect: |file| file.text.starts_with("regf") && file.text.contains('\0'), is_export: |_| false,
+        reader: Reader::Binary { advice: "save the key with `reg export`, and give that file to `callboard import`" } },
 ];
 
+/// The formats that any text of their syntax has. They say what a file is only if it is an export.
+const GENERAL_FORMATS: [&str; 3] = ["JSON file", "console output", "XML file"];
+
+/// The beginnings of lines, in lower case, that show the language of a script.
+const TSQL_STATEMENTS: &[&str] = &[
+    "select ",
+    "use ",
+    "alter ",
+    "create ",
+    "exec ",
+    "declare @",
+    "backup ",
+    "restore ",
+    ":connect ",
+    "set nocount ",
+];
+const POWERSHELL_STATEMENTS: &[&str] = &[
+    "param(",
+    "param (",
+    "#requires ",
+    "<#",
+    "[cmdletbinding",
+    "import-module ",
+    "function ",
+    "foreach ",
+    "$",
+];
+
+impl InputFormat {
+    /// Says what a file of this format is, and what to do with it.
+    fn describe(&self) -> String {
+        let is_spelled_with_vowel = ["SSIS", "XML", "LDIF"].iter().any(|start| self.name.starts_with(start));
+        let has_vowel = self.name.starts_with(['a', 'e', 'i', 'o', 'u', 'E']) || is_spelled_with_vowel;
+        let advice = match self.reader {
+            Reader::Binary { advice } | Reader::Refused { advice } => advice.to_owned(),
+            _ => {
+                let commands = self.commands.iter().map(|command| format!("`callboard {}`", command.name()));
+                format!("give it to {}", Vec::from_iter(commands).join(" or "))
+            }
+        };
+        format!("it is {} {}; {advice}", if has_vowel { "an" } else { "a" }, self.name)
+    }
+}
+
 impl FileCommand {
+    fn name(self) -> &'static str {
+        match self {
+            Validate => "validate",
+            Import => "import",
+            Explain => "explain",
+        }
+    }
+
     /// Lists the extensions of the formats that the command takes.
     pub fn extensions(self) -> Vec<&'static str> {
         let taken = FORMATS.iter().filter(|format| format.commands.contains(&self));
@@ -150,6 +231,21 @@ impl FileStart<'_> {
             && !self.has_cluster_listing()
     }
 
+    /// Whether the first line that is no comment begins in one of these ways, in any letter case.
+    fn begins_with_one_of(&self, starts: &[&str]) -> bool {
+        let is_comment =
+            |line: &str| line.starts_with("--") || line.starts_with("/*") || line.starts_with("# ");
+        let first = self.text.lines().map(str::trim).find(|line| !line.is_empty() && !is_comment(line));
+        first.map(str::to_lowercase).is_some_and(|line| starts.iter().any(|start| line.starts_with(start)))
+            && !self.has_cluster_listing()
+    }
+
+    fn is_web_page(&self) -> bool {
+        let start = self.text.trim_start().chars().take(256).collect::<String>().to_lowercase();
+        start.starts_with("mime-version:")
+            || start.starts_with('<') && (start.contains("<html") || start.contains("<!doctype html"))
+    }
+
     pub(super) fn has_cluster_listing(&self) -> bool {
         let mut export = ParsedExport::default();
         console::read_console_text(self.text, &mut export);
@@ -171,12 +267,19 @@ pub fn is_log(start: &str) -> bool {
 
 /// Says what a binary file is, and how to get logs out of it. Returns `None` for any other file.
 pub fn describe_binary_file(start: &str) -> Option<String> {
-    match FileStart::new(start).format(|format| matches!(format.reader, Reader::Binary { .. }))? {
-        InputFormat { name, reader: Reader::Binary { advice }, .. } => {
-            Some(format!("it is a {name}; {advice}"))
-        }
-        _ => None,
-    }
+    FileStart::new(start)
+        .format(|format| matches!(format.reader, Reader::Binary { .. }))
+        .map(InputFormat::describe)
+}
+
+/// Says what a file is and which command takes it, judging by its first lines. Returns `None` if `command`
+/// takes it, or if its format is unknown.
+pub fn describe_foreign_file(start: &str, command: FileCommand) -> Option<String> {
+    let file = FileStart::new(start);
+    let format =
+        file.format(|format| !GENERAL_FORMATS.contains(&format.name) || (format.is_export)(&file))?;
+    let is_taken = format.commands.contains(&command) && !matches!(format.reader, Reader::Binary { .. });
+    (!is_taken).then(|| format.describe())
 }
 
 fn is_estate(file: &FileStart<'_>) -> bool {
@@ -254,6 +357,14 @@ mod tests {
             (r#"{"schema": "chain-facts/1"}"#, "file of collect-chain.ps1", false),
             ("PK\u{3}\u{4}", "ZIP archive", false),
             ("ElfFile\0", "binary event log", false),
+            ("Z7\u{fffd}\u{fffd}\n\0", "Extended Events file", false),
+            (
+                "-- Sizes\nSELECT name FROM sys.databases",
+                "T-SQL script that creates no availability group",
+                false,
+            ),
+            ("# Patching\nparam($Node)", "PowerShell script", false),
+            ("<!DOCTYPE html><title>Failover Cluster Validation Report", "validation report", false),
         ] {
             assert_eq!(FileStart::new(text).format(|_| true).map(|format| format.name), Some(name));
             assert_eq!(looks_like_export(text), is_export, "{text}");

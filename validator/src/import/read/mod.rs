@@ -37,13 +37,12 @@ use crate::source::files::{FileNameOrigin, Files};
 use crate::source::input::{self, FileFormat};
 use crate::source::{Sources, text};
 
-use formats::{FileStart, InputFormat, Reader};
+use formats::{FileCommand, FileStart, InputFormat, Reader};
 use log::LoggedTimesAndMoves;
 
 /// Marker texts and descriptions of files that people mistake for exports. None of them holds cluster
 /// settings.
-const NON_EXPORT_MARKERS: [(&str, &str); 8] = [
-    ("-- For callboard import.", "the query itself; run it, and import its result"),
+const NON_EXPORT_MARKERS: [(&str, &str); 7] = [
     ("Validation Report", "a validation report"),
     ("<html", "a web page or a report"),
     ("MIME-Version:", "a web page or a report"),
@@ -78,6 +77,9 @@ pub(super) fn read_export(
     let mut export =
         ParsedExport { name: name.to_owned(), has_known_format: true, ..ParsedExport::default() };
     let start = read_file_start(files, name, origin)?;
+    if let Some(what) = formats::describe_binary_file(&start) {
+        return Err(what);
+    }
     let whole_file = || input::read_whole_file(files, name, origin).map_err(|why| why.to_string());
     let mut file = FileStart::new(&start);
     match file.format(|format| matches!(format.reader, Reader::Log(_) | Reader::Bytes(_))) {
@@ -114,7 +116,9 @@ pub(super) fn read_export(
         export.format =
             other.unwrap_or(if text.trim().is_empty() { "an empty file" } else { "no known export" });
         if origin == FileNameOrigin::Typed {
-            export.findings.push((1, format!("nothing was taken from it: it is {}", export.format)));
+            let what = formats::describe_foreign_file(&start, FileCommand::Import);
+            let what = what.unwrap_or_else(|| format!("it is {}", export.format));
+            export.findings.push((1, format!("nothing was taken from it: {what}")));
         }
     } else if export.has_failed_query && export.records.is_empty() {
         export.has_known_format = false;

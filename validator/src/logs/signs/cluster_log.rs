@@ -3,23 +3,24 @@
 use super::CauseEvidence::*;
 use super::{LogSignature, log_signature};
 use crate::logs::cause::Cause::*;
+use crate::logs::history::Step;
 
 #[rustfmt::skip]
 pub(super) const CLUSTER_LOG_SIGNATURES: &[LogSignature] = &[
     log_signature(ProvenCause(AdminMove), "{role} moves from {node} to {peer}, as ordered",
         &["move of group {role} from {node} to {peer} of type MoveType::Manual", "move of group {role} from {node} to {peer} of type MoveType::Drain"])
-        .with_required_pattern("of type MoveType"),
+        .with_required_pattern("of type MoveType").with_step(Step::Moves),
     log_signature(ProvenCause(AdminMove), "a node is drained", &["MoveType::Drain"]),
     log_signature(ProvenCause(AdminMove), "a move of {role} is ordered", &["MoveGroup: (Group:{role} Dest: {} MoveType::Manual"]),
     log_signature(ProvenCause(AdminMove), "a move is ordered", &["MoveType::Manual"]),
-    log_signature(UnexplainedFailure, "{role} moves from {node} to {peer}", &["move of group {role} from {node} to {peer} of type MoveType"]).with_required_pattern("of type MoveType"),
+    log_signature(UnexplainedFailure, "{role} moves from {node} to {peer}", &["move of group {role} from {node} to {peer} of type MoveType"]).with_required_pattern("of type MoveType").with_step(Step::Moves),
     log_signature(HarmlessMessage, "", &["RcmApi::MoveGroup {} MoveType"]),
     // Windows Server 2008 R2 logs no type of move.
     log_signature(ProvenCause(AdminMove), "a move is ordered", &["RcmApi::MoveGroup"]),
 
     log_signature(ProvenCause(NodeStopped), "{node} stops its Cluster service in an orderly way",
         &["Graceful shutdown reported by node {node}", "Graceful shutdown reported"]),
-    log_signature(ProvenCause(NodeStopped), "the Cluster service is told to stop", &["[CS] Service Stopping", "[CS] PreShutdown notification"]),
+    log_signature(ProvenCause(NodeStopped), "the Cluster service is told to stop{on}", &["[CS] Service Stopping", "[CS] PreShutdown notification", "[NETWORK] Local node is shutting down"]),
 
     log_signature(ProvenCause(NetworkLost), "the network interface of {resource} fails", &["NetInterface {} has failed"]),
     log_signature(ProvenCause(NetworkLost), "a network interface reaches no other subnet and is marked as failed", &["no up cross-subnet routes"]),
@@ -31,8 +32,12 @@ pub(super) const CLUSTER_LOG_SIGNATURES: &[LogSignature] = &[
     log_signature(ProvenCause(HeartbeatsLost), "all routes to a node are down", &["All routes for route {} are down"]),
     log_signature(ProvenCause(HeartbeatsLost), "the route to {peer} is down", &["Marking Route from {} to {peer} as down"]),
     log_signature(EarlyWarning(HeartbeatsLost), "heartbeats from {peer} are missing", &["consecutive heartbeats from {peer}"]),
+    log_signature(EarlyWarning(HeartbeatsLost), "heartbeats from {node} are missing", &["[NETWORK] Missed {} of the heart beats with node {node}"]),
+    // After a clean shutdown this line comes alone. `history` corrects its meaning if heartbeats were missed.
+    log_signature(LikelyCause(NodeStopped), "the connection to {node} is lost", &["[NETWORK] Lost connection to node {node}"]).with_step(Step::Disconnects),
+    log_signature(ProvenCause(Quarantined), "a node is quarantined", &["node is quarantined", "quarantined until"]),
 
-    log_signature(ProvenCause(QuorumLost), "quorum is lost; the Cluster service stops", &["Lost quorum", "status = 5925"]),
+    log_signature(ProvenCause(QuorumLost), "quorum is lost; the Cluster service stops{on}", &["Lost quorum", "status = 5925"]),
 
     log_signature(ProvenCause(RhsDeadlock), "a call to {resource} times out",
         &["DeadlockMonitor {} for resource {resource}", "DeadlockMonitor", "Resource {resource} handling deadlock"]),
@@ -40,7 +45,7 @@ pub(super) const CLUSTER_LOG_SIGNATURES: &[LogSignature] = &[
     log_signature(ProvenCause(WitnessLost), "the witness can't be brought online", &["Failed to bring quorum resource"]),
     log_signature(ProvenCause(WitnessLost), "the witness reports an error", &["[RES] File Share Witness", "[RES] Cloud Witness"]).requiring_error_level(),
 
-    log_signature(ProvenCause(StorageLost), "this node can't reserve {resource}", &["Failed to preempt reservation", "Unable to arbitrate for the disk"]),
+    log_signature(ProvenCause(StorageLost), "{local} can't reserve {resource}", &["Failed to preempt reservation", "Unable to arbitrate for the disk"]),
     log_signature(ProvenCause(StorageLost), "{resource} fails its health check or loses its reservation",
         &["sanity check failed", "health check failed", "reservation lost", "lost reservation", "PR reserve failed"]).with_required_pattern("[RES] Physical Disk"),
     // Healthy disks write these for their reserved partition, and when they are opened on a node that does

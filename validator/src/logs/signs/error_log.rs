@@ -3,24 +3,30 @@
 use super::CauseEvidence::*;
 use super::{LogSignature, log_signature};
 use crate::logs::cause::Cause::*;
+use crate::logs::history::{Reason, Step};
 
 #[rustfmt::skip]
 pub(super) const ERROR_LOG_SIGNATURES: &[LogSignature] = &[
-    log_signature(ProvenCause(AdminMove), "a user fails {role} over to this replica",
-        &["replica in availability group {role} has changed {} because of a user initiated failover", "because of a user initiated failover"]),
+    log_signature(ProvenCause(AdminMove), "a user fails {role} over to {local}",
+        &["replica in availability group {role} has changed {} because of a user initiated failover", "because of a user initiated failover"])
+        .with_step(Step::Waits),
 
-    log_signature(LikelyCause(QuorumLost), "SQL Server reports that its node has lost quorum", &["(WSFC) node has lost quorum", "WSFC node has lost quorum"]),
-    log_signature(EarlyWarning(QuorumLost), "SQL Server reports that its node has left the cluster", &["Failover Clustering node is no longer online"]),
+    log_signature(LikelyCause(QuorumLost), "SQL Server reports that {local} has lost quorum", &["(WSFC) node has lost quorum", "WSFC node has lost quorum"]),
+    log_signature(EarlyWarning(QuorumLost), "SQL Server reports that {local} has left the cluster", &["Failover Clustering node is no longer online"]),
 
-    log_signature(ProvenCause(SqlStopped), "SQL Server stops because Windows shuts down", &["SQL Server is terminating because of a system shutdown"]),
-    log_signature(ProvenCause(SqlStopped), "SQL Server is told to stop", &["SQL Server is terminating in response to", "Server shut down by request"])
-        .with_event_ids(&[17148]),
+    log_signature(ProvenCause(NodeStopped), "Windows shuts down{on}, and stops SQL Server", &["SQL Server is terminating because of a system shutdown"])
+        .with_event_ids(&[17147]).with_step(Step::Stops),
+    log_signature(ProvenCause(SqlStopped), "SQL Server is told to stop{on}", &["SQL Server is terminating in response to", "Server shut down by request"])
+        .with_event_ids(&[17148]).with_step(Step::Stops),
     // The same words begin a message about a single session.
     log_signature(HarmlessMessage, "", &["SQL Server is terminating this process"]),
-    log_signature(ProvenCause(SqlStopped), "SQL Server ends", &["SQL Server is terminating"]).with_event_ids(&[17147, 17311]),
-    log_signature(EarlyWarning(SqlStopped), "SQL Server begins to shut down", &["going offline because SQL Server is shutting down"]),
+    log_signature(ProvenCause(Crashed), "SQL Server ends{on} after a fatal exception", &["SQL Server is terminating because of fatal exception"])
+        .with_event_ids(&[17311]).with_step(Step::Stops),
+    log_signature(HarmlessMessage, "", &["SQL Server is terminating a system or background task"]),
+    log_signature(ProvenCause(SqlStopped), "SQL Server ends{on}", &["SQL Server is terminating"]).with_step(Step::Stops),
+    log_signature(EarlyWarning(SqlStopped), "SQL Server begins to shut down{on}", &["going offline because SQL Server is shutting down"]),
 
-    log_signature(ProvenCause(LeaseExpired), "the lease of {role} expires",
+    log_signature(ProvenCause(LeaseExpired), "the lease of {role} expires{on}",
         &["The lease between availability group {role} and the Windows Server Failover Cluster has expired",
           "replica of availability group {role} is going offline because either the lease expired",
           "SQL Server hosting availability group {role} did not receive a process event signal",
@@ -28,25 +34,52 @@ pub(super) const ERROR_LOG_SIGNATURES: &[LogSignature] = &[
           "The renewal of the lease between availability group {role} and the Windows"]).with_event_ids(&[19407, 19419, 19421, 19422]),
     log_signature(ProvenCause(LeaseExpired), "the lease expires (error 19407)", &["Error: 19407, Severity"]),
 
-    log_signature(ProvenCause(ReplicaNotSynchronized), "this replica of {role} is not synchronized and can't become the primary",
+    log_signature(ProvenCause(ReplicaNotSynchronized), "{local} is not synchronized and can't become the primary of {role}",
         &["availability replica for availability group {role} on this instance of SQL Server cannot become the primary"]).with_event_ids(&[41142]),
-    log_signature(ProvenCause(ReplicaNotSynchronized), "this replica can't become the primary (error 41142)", &["Error: 41142, Severity"]),
+    log_signature(ProvenCause(ReplicaNotSynchronized), "{local} can't become the primary (error 41142)", &["Error: 41142, Severity"]),
 
-    log_signature(PossibleCause(StorageLost), "SQL Server can't read or write a database file",
+    log_signature(ProvenCause(SqlUnhealthy), "an error of a database{on} fails {role}", &["encountered an error {} causing failure of the availability group {role}"])
+        .with_event_ids(&[41653]),
+    log_signature(PossibleCause(StorageLost), "SQL Server can't read or write a database file{on}",
         &["The operating system returned error {} to SQL Server during a", "LogWriter: Operating system error"]),
-    log_signature(EarlyWarning(StorageLost), "SQL Server reports I/O that takes longer than 15 s", &["I/O requests taking longer than"]),
-    log_signature(EarlyWarning(Unknown), "a scheduler of SQL Server is stuck",
+    log_signature(EarlyWarning(StorageLost), "SQL Server reports I/O that takes longer than 15 s{on}", &["I/O requests taking longer than"]),
+    log_signature(EarlyWarning(Unknown), "a scheduler of SQL Server is stuck{on}",
         &["appears to be non-yielding on Scheduler", "have not been picked up by a worker thread", "appear deadlocked due to a large number"]),
-    log_signature(EarlyWarning(Unknown), "SQL Server writes a memory dump", &["BEGIN STACK DUMP", "Stack Dump being sent to"]),
-    log_signature(EarlyWarning(Unknown), "Windows has paged out memory of SQL Server", &["process memory has been paged out"]),
-    log_signature(EarlyWarning(Unknown), "the connection to the replica on {peer} times out",
+    log_signature(EarlyWarning(Unknown), "SQL Server writes a memory dump{on}", &["BEGIN STACK DUMP", "Stack Dump being sent to"]),
+    log_signature(EarlyWarning(Unknown), "Windows has paged out memory of SQL Server{on}", &["process memory has been paged out"]),
+    log_signature(EarlyWarning(Unknown), "the connection from {local} to {peer} times out",
         &["previously established connection to availability replica {peer}"]),
-    log_signature(TimelineContext, "a snapshot backup freezes I/O", &["I/O is frozen on database"]),
+    log_signature(TimelineContext, "a snapshot backup freezes I/O{on}", &["I/O is frozen on database"]),
 
-    log_signature(UnexplainedFailure, "this replica of {role} stops being the primary", &["replica in availability group {role} has changed from 'PRIMARY_NORMAL' to 'RESOLVING"]),
-    log_signature(UnexplainedFailure, "this replica of {role} stops being a secondary", &["replica in availability group {role} has changed from 'SECONDARY_NORMAL' to 'RESOLVING"]),
-    log_signature(UnexplainedFailure, "databases change their role", &["is changing roles from PRIMARY to RESOLVING", "is changing roles from SECONDARY to RESOLVING"]),
-    log_signature(UnexplainedFailure, "{role} can't be brought online", &["Failed to bring availability group {role} online"]).with_event_ids(&[41131]),
-    log_signature(TimelineContext, "this replica of {role} is the primary", &["replica in availability group {role} has changed from 'PRIMARY_PENDING' to 'PRIMARY_NORMAL'"]),
-    log_signature(TimelineContext, "this replica of {role} is a secondary", &["replica in availability group {role} has changed from 'RESOLVING_NORMAL' to 'SECONDARY_NORMAL'"]),
+    log_signature(ProvenCause(LeaseExpired), "{local} stops being the primary of {role}: its lease has expired",
+        &["replica in availability group {role} has changed from 'PRIMARY_NORMAL' to {} because the lease"]).with_step(Step::Leaves(Reason::Lease)),
+    log_signature(UnexplainedFailure, "{local} stops being the primary of {role}: the cluster takes it offline",
+        &["replica in availability group {role} has changed from 'PRIMARY_NORMAL' to {} because the availability group is going offline"])
+        .with_step(Step::Leaves(Reason::Offline)),
+    log_signature(UnexplainedFailure, "{local} stops being the primary of {role}",
+        &["replica in availability group {role} has changed from 'PRIMARY_NORMAL' to {} because the local instance of SQL Server is shutting down"])
+        .with_step(Step::Leaves(Reason::Shutdown)),
+    log_signature(UnexplainedFailure, "{local} stops being the primary of {role}",
+        &["replica in availability group {role} has changed from 'PRIMARY_NORMAL' to 'RESOLVING"]).with_step(Step::Leaves(Reason::Unstated)),
+    log_signature(UnexplainedFailure, "{local} stops being a secondary of {role}",
+        &["replica in availability group {role} has changed from 'SECONDARY_NORMAL' to 'RESOLVING"]).with_step(Step::Waits),
+    log_signature(UnexplainedFailure, "databases change their role{on}", &["is changing roles from PRIMARY to RESOLVING", "is changing roles from SECONDARY to RESOLVING"]),
+    log_signature(UnexplainedFailure, "{role} can't be brought online{on}", &["Failed to bring availability group {role} online"]).with_event_ids(&[41131]),
+    log_signature(TimelineContext, "{local} is the primary of {role}",
+        &["replica in availability group {role} has changed from {} to 'PRIMARY_NORMAL'"]).with_step(Step::TakesOver),
+    log_signature(TimelineContext, "{local} is a secondary of {role}",
+        &["replica in availability group {role} has changed from {} to 'SECONDARY_NORMAL'"]).with_step(Step::Follows),
+
+    log_signature(Bookkeeping, "{local} loads {role}", &["replica in availability group {role} has changed from 'NOT_AVAILABLE'"]).with_step(Step::Loads),
+    log_signature(Bookkeeping, "{local} connects to {peer}",
+        &["A connection for availability group {role} from availability replica {node} with id {} to {peer}"]).with_step(Step::Connects),
+    log_signature(Bookkeeping, "a new error log begins{on}", &["Microsoft SQL Server 20{}("]).with_step(Step::Head),
+    log_signature(Bookkeeping, "the last sign of life of SQL Server{on}, as its next log says", &["last reported using a process ID of"])
+        .with_step(Step::LastAlive { silence_ms: None }),
+    log_signature(Bookkeeping, "SQL Server is starting{on}",
+        &["SQL Server is starting at", "Starting up database 'master'", "SQL Server is now ready for client connections"]).with_step(Step::Boots),
+    log_signature(Bookkeeping, "the error log is closed{on}", &["Attempting to cycle error log"]).with_step(Step::Cycles),
+    log_signature(Bookkeeping, "the error log goes on{on}", &["error log has been reinitialized"]).with_step(Step::Cycled),
+    log_signature(Bookkeeping, "SQL Server has shut down{on}", &["SQL Server shutdown has been initiated", "SQL Trace was stopped due to server shutdown"])
+        .with_step(Step::Exits),
 ];

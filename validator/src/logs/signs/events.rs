@@ -4,6 +4,7 @@
 use super::CauseEvidence::*;
 use super::{LogSignature, log_signature};
 use crate::logs::cause::Cause::*;
+use crate::logs::history::Step;
 
 #[rustfmt::skip]
 pub(super) const EVENT_SIGNATURES: &[LogSignature] = &[
@@ -25,7 +26,7 @@ pub(super) const EVENT_SIGNATURES: &[LogSignature] = &[
     log_signature(EarlyWarning(HeartbeatsLost), "the connection between two nodes was interrupted",
         &["lost communication with cluster node"]).with_event_ids(&[1592]),
 
-    log_signature(ProvenCause(StorageLost), "this node loses {resource}",
+    log_signature(ProvenCause(StorageLost), "{local} loses {resource}",
         &["Ownership of cluster disk {resource} has been unexpectedly lost"]).with_event_ids(&[1038]),
     log_signature(ProvenCause(StorageLost), "{resource} can't be brought online",
         &["Cluster physical disk resource {resource} cannot be brought online", "While disk resource {resource} was being brought online"])
@@ -40,20 +41,23 @@ pub(super) const EVENT_SIGNATURES: &[LogSignature] = &[
 
     log_signature(ProvenCause(WitnessLost), "the witness fails its health check",
         &["File share witness resource {resource} failed a periodic"]).with_event_ids(&[1562]),
-    log_signature(ProvenCause(WitnessLost), "this node can't get the witness",
+    log_signature(ProvenCause(WitnessLost), "{local} can't get the witness",
         &["File share witness resource {resource} failed to", "Cloud witness resource could not reach", "Cloud witness resource failed to"])
         .with_event_ids(&[1563, 1564, 1658, 1659]),
     log_signature(ProvenCause(WitnessLost), "the witness is not accessible",
         &["detected a problem with the witness resource", "because the witness was not accessible"]).with_event_ids(&[1558, 1573]),
 
-    log_signature(ProvenCause(QuorumLost), "quorum is lost; the Cluster service stops",
+    log_signature(ProvenCause(QuorumLost), "quorum is lost; the Cluster service stops{on}",
         &["shutting down because quorum was lost", "A quorum of cluster nodes was not present"]).with_event_ids(&[1177]),
+
+    log_signature(ProvenCause(Quarantined), "{local} is quarantined", &["local cluster node has been quarantined"]).with_event_ids(&[1676]),
+    log_signature(ProvenCause(Quarantined), "{node} is quarantined", &["Cluster node {node} has been quarantined"]).with_event_ids(&[1672]),
 
     log_signature(ProvenCause(RhsDeadlock), "a call to {resource} times out",
         &["caused the cluster resource {resource} (resource type", "Cluster resource {resource} (resource type {} either crashed or deadlocked",
           "A component on the server did not respond"]).with_event_ids(&[1230]),
 
-    log_signature(ProvenCause(SqlStopped), "the SQL Server service ends unexpectedly",
+    log_signature(ProvenCause(SqlStopped), "the SQL Server service ends unexpectedly{on}",
         &["service terminated unexpectedly", "service terminated with"]).with_event_ids(&[7024, 7031, 7034]).with_required_pattern("SQL Server ("),
     log_signature(TimelineContext, "the SQL Server service has stopped", &["service entered the stopped state"]).with_required_pattern("SQL Server ("),
 
@@ -81,7 +85,7 @@ pub(super) const EVENT_SIGNATURES: &[LogSignature] = &[
           "Cluster resource {resource} in clustered service or application {role} failed"]).with_event_ids(&[1069]),
     log_signature(UnexplainedFailure, "{role} does not come online completely",
         &["failed to bring clustered role {role} completely", "failed to bring clustered service or application {role} completely"]).with_event_ids(&[1205]),
-    log_signature(UnexplainedFailure, "the Cluster service ends unexpectedly",
+    log_signature(UnexplainedFailure, "the Cluster service ends unexpectedly{on}",
         &["The Cluster Service service terminated", "Cluster service suffered an unexpected fatal error", "was halted to prevent an inconsistency"])
         .with_event_ids(&[1000, 1073]),
     log_signature(UnexplainedFailure, "the cluster fails {role} over", &["attempting to fail over the clustered role {role}"]).with_event_ids(&[1153]),
@@ -90,11 +94,11 @@ pub(super) const EVENT_SIGNATURES: &[LogSignature] = &[
         &["The previous system shutdown at {} was unexpected", "has rebooted without cleanly shutting down", "has rebooted from a bugcheck"]),
     log_signature(EarlyWarning(Unknown), "the cluster ends a resource host process (RHS)",
         &["Resource Hosting Subsystem (RHS) process was terminated", "(RHS) stopped unexpectedly"]).with_event_ids(&[1146]),
-    log_signature(EarlyWarning(Unknown), "a node is quarantined", &["cluster node has been quarantined"]).with_event_ids(&[1676]),
     log_signature(EarlyWarning(Unknown), "{node} can't join the cluster", &["Cluster node {node} failed to join the cluster"]).with_event_ids(&[1653]),
     log_signature(EarlyWarning(NodeStopped), "a user or a program shuts Windows down or restarts it",
         &["has initiated the {} of computer {} on behalf of user"]),
     log_signature(TimelineContext, "{role} moves to {peer}",
-        &["Clustered role {role} is moving from cluster node {} to cluster node {peer}", "Clustered role {role} is moving to cluster node {peer}"]),
-    log_signature(TimelineContext, "{role} is online", &["successfully brought the clustered role {role} online"]),
+        &["Clustered role {role} is moving from cluster node {node} to cluster node {peer}", "Clustered role {role} is moving to cluster node {peer}"])
+        .with_step(Step::Moves),
+    log_signature(TimelineContext, "{role} is online{on}", &["successfully brought the clustered role {role} online"]).with_step(Step::Online),
 ];

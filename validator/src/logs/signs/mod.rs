@@ -6,11 +6,12 @@
 mod cluster_log;
 mod error_log;
 mod events;
-pub(super) mod resource_error;
+mod resource_error;
 
 use std::sync::LazyLock;
 
 use super::cause::Cause;
+use super::history::Step;
 use super::pattern::{MentionedNames, MessagePattern, NormalizedText, clean_name, leading_quoted_text};
 use super::read::{EventProvider, LogKind, LogRecord};
 
@@ -42,6 +43,8 @@ pub(super) enum CauseEvidence {
     ErrorCode(u32),
     /// The record points to no cause, and is only shown in the timeline of an incident.
     TimelineContext,
+    /// The record only helps to put the history together, and is not shown.
+    Bookkeeping,
     /// The log record is harmless and is ignored, although a pattern further down in the table of known
     /// messages would match it.
     HarmlessMessage,
@@ -64,6 +67,7 @@ impl CauseEvidence {
             CauseEvidence::UnexplainedFailure
             | CauseEvidence::ErrorCode(_)
             | CauseEvidence::TimelineContext
+            | CauseEvidence::Bookkeeping
             | CauseEvidence::HarmlessMessage => None,
         }
     }
@@ -72,9 +76,10 @@ impl CauseEvidence {
 /// A known log message: the patterns and event ids that identify it, and what it indicates.
 #[derive(Debug)]
 pub(super) struct LogSignature {
-    pub(super) evidence: CauseEvidence,
+    evidence: CauseEvidence,
+    step: Option<Step>,
     /// The summary of the message in an incident's timeline, with the same placeholders as the patterns.
-    pub(super) summary_template: &'static str,
+    summary_template: &'static str,
     /// The text patterns of the message. One must match, unless the record has one of the event ids.
     patterns: &'static [&'static str],
     event_ids: &'static [u32],
@@ -91,6 +96,7 @@ const fn log_signature(
 ) -> LogSignature {
     LogSignature {
         evidence,
+        step: None,
         summary_template: description,
         patterns,
         event_ids: &[],
@@ -100,6 +106,10 @@ const fn log_signature(
 }
 
 impl LogSignature {
+    const fn with_step(self, step: Step) -> LogSignature {
+        LogSignature { step: Some(step), ..self }
+    }
+
     const fn with_event_ids(self, events: &'static [u32]) -> LogSignature {
         LogSignature { event_ids: events, ..self }
     }
@@ -132,32 +142,55 @@ static COMPILED_SIGNATURES: LazyLock<Vec<CompiledSignature>> = LazyLock::new(|| 
         .collect()
 });
 
+/// The meaning of one log record.
+pub(super) struct Sighting {
+    pub(super) evidence: CauseEvidence,
+    pub(super) step: Option<Step>,
+    pub(super) summary_template: &'static str,
+    pub(super) names: MentionedNames,
+    pub(super) is_from_sql_server: bool,
+}
+
+/// Returns the meaning of a record, if it is a known message or the error of a resource.
+pub(super) fn recognize(record: &LogRecord) -> Option<Sighting> {
+    find_signature(record).or_else(|| resource_error::recognize_resource_error(record))
+}
+
 /// Finds the known message that a log record matches, and extracts the names in the record.
-pub(super) fn find_signature(record: &LogRecord) -> Option<(&'static LogSignature, MentionedNames)> {
+fn find_signature(record: &LogRecord) -> Option<Sighting> {
     let text = NormalizedText::new(&record.text);
     let event_id = record.event_id.filter(|id| *id >= FIRST_NON_CLUSTER_EVENT_ID || is_cluster_event(record));
     let has_prefix = matches!(record.kind, Some(LogKind::ClusterLog | LogKind::SqlErrorLog));
     let is_error = record.is_error.unwrap_or_else(|| contains_any_word(record, &["fail", "error", "unable"]));
     // Nearly all of a cluster.log is the trace of its components, which quotes other messages only as errors.
     let is_trace = record.is_error == Some(false) && record.text.starts_with('[');
-    let skipped =
-        if is_trace { events::EVENT_SIGNATURES.len() + error_log::ERROR_LOG_SIGNATURES.len() } else { 0 };
-    let (sign, mut names) = COMPILED_SIGNATURES[skipped..].iter().find_map(|compiled| {
-        let CompiledSignature { sign, patterns, required } = compiled;
-        let lacks = |required: &MessagePattern| required.match_and_extract(&text).is_none();
-        if sign.needs_error_level && !is_error || required.as_ref().is_some_and(lacks) {
-            return None;
-        }
-        let shortest = if has_prefix || required.is_some() { 0 } else { MIN_PATTERN_LENGTH_WITHOUT_PREFIX };
-        let mut allowed = patterns.iter().filter(|pattern| pattern.literal_length() >= shortest);
-        let by_text = allowed.find_map(|pattern| pattern.match_and_extract(&text));
-        // The id also identifies an event whose text is translated or cut off.
-        let has_id = event_id.is_some_and(|id| sign.event_ids.contains(&id));
-        let by_id = || Some(patterns.first().filter(|_| has_id)?.extract_first_quoted_name(&text));
-        Some((*sign, by_text.or_else(by_id)?))
-    })?;
+    let events = events::EVENT_SIGNATURES.len();
+    let of_sql_server = events..events + error_log::ERROR_LOG_SIGNATURES.len();
+    let skipped = if is_trace { of_sql_server.end } else { 0 };
+    let (index, sign, mut names) =
+        COMPILED_SIGNATURES.iter().enumerate().skip(skipped).find_map(|(index, compiled)| {
+            let CompiledSignature { sign, patterns, required } = compiled;
+            let lacks = |required: &MessagePattern| required.match_and_extract(&text).is_none();
+            if sign.needs_error_level && !is_error || required.as_ref().is_some_and(lacks) {
+                return None;
+            }
+            let shortest =
+                if has_prefix || required.is_some() { 0 } else { MIN_PATTERN_LENGTH_WITHOUT_PREFIX };
+            let mut allowed = patterns.iter().filter(|pattern| pattern.literal_length() >= shortest);
+            let by_text = allowed.find_map(|pattern| pattern.match_and_extract(&text));
+            // The id also identifies an event whose text is translated or cut off.
+            let has_id = event_id.is_some_and(|id| sign.event_ids.contains(&id));
+            let by_id = || Some(patterns.first().filter(|_| has_id)?.extract_first_quoted_name(&text));
+            Some((index, *sign, by_text.or_else(by_id)?))
+        })?;
     names.resource = names.resource.or_else(|| parse_reporting_resource_name(&record.text));
-    (sign.evidence != CauseEvidence::HarmlessMessage).then_some((sign, names))
+    (sign.evidence != CauseEvidence::HarmlessMessage).then_some(Sighting {
+        evidence: sign.evidence,
+        step: sign.step,
+        summary_template: sign.summary_template,
+        names,
+        is_from_sql_server: of_sql_server.contains(&index) && record.kind != Some(LogKind::ClusterLog),
+    })
 }
 
 fn contains_any_word(record: &LogRecord, words: &[&str]) -> bool {

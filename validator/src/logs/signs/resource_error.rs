@@ -1,6 +1,6 @@
 //! Recognizes the error codes that resources of any type write to cluster.log.
 
-use super::{CauseEvidence, parse_reporting_resource_name};
+use super::{CauseEvidence, Sighting, parse_reporting_resource_name};
 use crate::logs::pattern::MentionedNames;
 use crate::logs::read::LogRecord;
 
@@ -9,11 +9,8 @@ const ERROR_DESCRIPTION: &str = "{resource} reports an error";
 /// The words that precede an error code in a message of cluster.log.
 const ERROR_CODE_LABELS: [&str; 5] = ["error", "status", "code", "winerror", "hresult"];
 
-/// Recognizes a resource error in cluster.log, such as `[RES] Type <Name>: Failed with error 1069`. Returns
-/// its error code, a summary template and the resource's name.
-pub(in crate::logs) fn recognize_resource_error(
-    record: &LogRecord,
-) -> Option<(CauseEvidence, &'static str, MentionedNames)> {
+/// Recognizes a resource error in cluster.log, such as `[RES] Type <Name>: Failed with error 1069`.
+pub(super) fn recognize_resource_error(record: &LogRecord) -> Option<Sighting> {
     // The numbers of ODBC are SQL states and errors of SQL Server, not errors of Windows.
     if record.is_error != Some(true) || record.text.contains("ODBC") {
         return None;
@@ -23,7 +20,14 @@ pub(in crate::logs) fn recognize_resource_error(
         ..MentionedNames::default()
     };
     let (_, message) = record.text.split_once(':')?;
-    Some((CauseEvidence::ErrorCode(find_error_code(message)?), ERROR_DESCRIPTION, names))
+    let evidence = CauseEvidence::ErrorCode(find_error_code(message)?);
+    Some(Sighting {
+        evidence,
+        step: None,
+        summary_template: ERROR_DESCRIPTION,
+        names,
+        is_from_sql_server: false,
+    })
 }
 
 fn find_error_code(message: &str) -> Option<u32> {

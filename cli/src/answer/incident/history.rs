@@ -1,0 +1,132 @@
+//! Describes the changes of a primary or an owner, and what the logs leave open about them.
+
+use callboard_sim::model::time::Millis;
+use callboard_validator::logs::{Cause, Change, Doubt, Downtime, Host, Incident, Outcome, RoleKind};
+
+use super::{LogFiles, log_location};
+use crate::json::incident::ChangeV1;
+use crate::text::phrases::{display_duration, display_host, join_list, quoted_name};
+
+pub(super) fn describe_change(change: &Change, incident: &Incident, files: &LogFiles) -> ChangeV1 {
+    let name = |host: &Option<Host>| match host {
+        Some(Host::Named(name)) => Some(name.clone()),
+        _ => None,
+    };
+    let cell = |host: &Option<Host>| match host {
+        Some(Host::Named(name)) => name.clone(),
+        Some(Host::WriterOf(index)) if !files[*index].0.is_empty() => format!("({})", files[*index].0),
+        Some(Host::WriterOf(_)) => "(this server)".to_owned(),
+        None => "unknown".to_owned(),
+    };
+    let (away_ms, away_is) = match change.downtime {
+        Some(Downtime::Exactly(ms)) => (Some(ms), Some("exact")),
+        Some(Downtime::AtLeast(ms)) => (Some(ms), Some("at-least")),
+        Some(Downtime::AtMost(ms)) => (Some(ms), Some("at-most")),
+        None => (None, None),
+    };
+    ChangeV1 {
+        place: log_location(&change.observation, files),
+        role: change.role.clone(),
+        from: name(&change.from),
+        to: name(&change.to),
+        outcome: match change.outcome {
+            Outcome::Moved => "moved",
+            Outcome::Restarted => "restarted",
+            Outcome::NotBack => "not-back",
+        },
+        away_ms,
+        away_is,
+        cause: incident.cause.name(),
+        certain: incident.is_cause_certain,
+        cells: [
+            cell(&change.from),
+            cell(&change.to),
+            change.downtime.map_or("unknown".to_owned(), describe_downtime),
+            describe_reason(incident),
+        ],
+    }
+}
+
+/// Returns the cause in a few words, with what tells a patch night or a quarantine from a plain move or loss.
+fn describe_reason(incident: &Incident) -> String {
+    let Incident { cause, consequences, .. } = incident;
+    let is_telling = |later: &&Cause| **later == Cause::Quarantined || *cause == Cause::AdminMove;
+    let then = consequences.iter().rfind(is_telling).map(|later| format!(", then {}", later.name()));
+    let doubt = if incident.is_cause_certain || *cause == Cause::Unknown { "" } else { " (probable)" };
+    format!("{}{doubt}{}", cause.name(), then.unwrap_or_default())
+}
+
+fn describe_downtime(downtime: Downtime) -> String {
+    let (bound, ms) = match downtime {
+        Downtime::Exactly(ms) => ("", ms),
+        Downtime::AtLeast(ms) => ("at least ", ms),
+        Downtime::AtMost(ms) => ("at most ", ms),
+    };
+    format!("{bound}{}", display_duration(Millis(ms)))
+}
+
+fn describe_host(host: Option<&Host>, files: &LogFiles) -> String {
+    match host {
+        Some(Host::Named(name)) => display_host(name),
+        Some(Host::WriterOf(index)) if files.len() > 1 => {
+            format!("the server of {}", quoted_name(&files[*index].0))
+        }
+        Some(Host::WriterOf(_)) => "this server".to_owned(),
+        None => "another server".to_owned(),
+    }
+}
+
+/// Returns a sentence about the roles that went the same way as the first, with the longest time away.
+pub(super) fn change_sentence(changes: &[Change], files: &LogFiles) -> Option<String> {
+    let first = changes.first()?;
+    let is_alike =
+        |other: &&Change| (&other.from, &other.to, other.outcome) == (&first.from, &first.to, first.outcome);
+    let alike: Vec<&Change> = changes.iter().filter(is_alike).collect();
+    let names = join_list(alike.iter().map(|change| quoted_name(&change.role)), "and");
+    let (roles, was) = if alike.len() == 1 { ("Role", "was") } else { ("Roles", "were") };
+    let length = |(Downtime::Exactly(ms) | Downtime::AtLeast(ms) | Downtime::AtMost(ms)): &Downtime| *ms;
+    let longest = alike.iter().filter_map(|change| change.downtime).max_by_key(length);
+    let away =
+        longest.map(|time| format!(", and {was} away for {}", describe_downtime(time))).unwrap_or_default();
+    let (from, to) = (describe_host(first.from.as_ref(), files), describe_host(first.to.as_ref(), files));
+    Some(match first.outcome {
+        Outcome::Moved => format!("{roles} {names} moved from {from} to {to}{away}."),
+        Outcome::Restarted => format!("{roles} {names} came back on {to}{away}."),
+        Outcome::NotBack => format!("{roles} {names} went offline on {from}."),
+    })
+}
+
+/// Returns the gaps in the history of an incident, worded to complete the sentence "This log can't tell ...".
+pub(super) fn open_questions(incident: &Incident, files: &LogFiles) -> Vec<String> {
+    let change = incident.changes.first();
+    let old = describe_host(change.and_then(|change| change.from.as_ref()), files);
+    let describe = |doubt: &Doubt| match doubt {
+        Doubt::OldLogMissing => match change.and_then(|change| change.from.as_ref()) {
+            Some(_) => {
+                format!("why the role left {old}; that is in the error log of that server for that time")
+            }
+            None => "which server was the primary before, and why it lost the role; that is in its error log"
+                .to_owned(),
+        },
+        Doubt::OldLogSilent => {
+            format!(
+                "what happened on {old}, whose log says nothing then; it may have crashed or frozen, or a file is missing"
+            )
+        }
+        Doubt::NewLogMissing => "when the other server took over; that is in its error log".to_owned(),
+        Doubt::Quarantine => {
+            "whether the cluster has quarantined that node, which lost quorum 3 times within an hour; \
+                              `Get-ClusterNode` and event 1672 can"
+                .to_owned()
+        }
+    };
+    let has_ended = matches!(incident.cause, Cause::SqlStopped | Cause::Crashed | Cause::NodeStopped);
+    let about_outcome = change.and_then(|change| match (change.outcome, change.kind) {
+        (Outcome::NotBack, _) => Some("whether another server took over, or the role is still offline"),
+        (Outcome::Restarted, RoleKind::AvailabilityGroup) if has_ended => {
+            Some("why no other replica took over; it may have been down, not synchronized or set to manual failover")
+        }
+        _ => None,
+    });
+    incident.doubts.iter().map(describe).chain(about_outcome.map(str::to_owned)).collect()
+}

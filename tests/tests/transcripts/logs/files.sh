@@ -1,0 +1,62 @@
+## Each command says what a file is, and which command takes it
+file LOG/ERRORLOG; start 01:00:00 N1; stop 02:00:00
+printf 'Z7\253\357\n\0\0\2' > LOG/AlwaysOn_health_0_1.xel; printf 'ElfFile\0\0\1' > System.evtx
+printf '# Patching\nparam($Node)\n' > patch.ps1; printf 'SELECT name FROM sys.databases\nGO\n' > sizes.sql
+echo '<html><title>Failover Cluster Validation Report</title></html>' > report.htm
+take scenarios/estates/ag2.toml
+for name in LOG/ERRORLOG LOG/*.xel patch.ps1 sizes.sql report.htm; do callboard report $name -o page.html; done
+#> callboard: cannot read `LOG/ERRORLOG`: it is an error log or event log; give it to `callboard explain`
+#> [exit 2]
+#> callboard: cannot read `LOG/AlwaysOn_health_0_1.xel`: it is an Extended Events file; open it in Management Studio, or give the files ERRORLOG* beside it to `callboard explain`
+#> [exit 2]
+#> callboard: cannot read `patch.ps1`: it is a PowerShell script; callboard reads what a script prints: save that, and give it to `callboard import`
+#> [exit 2]
+#> callboard: cannot read `sizes.sql`: it is a T-SQL script that creates no availability group; run the query of `callboard import --query`, and import its result
+#> [exit 2]
+#> callboard: cannot read `report.htm`: it is a validation report; it has no roles and no votes, so run the script of `callboard import --collector` on a node
+#> [exit 2]
+callboard validate LOG/ERRORLOG; callboard run - < LOG/ERRORLOG; callboard sweep LOG
+#> callboard: cannot read `LOG/ERRORLOG`: it is an error log or event log; give it to `callboard explain`
+#> [exit 2]
+#> callboard: cannot read `-`: it is an error log or event log; give it to `callboard explain`
+#> [exit 2]
+#> callboard: `LOG` has logs; to read them, run: callboard explain LOG
+#> callboard: cannot read `LOG`: it is a folder
+#> [exit 2]
+callboard import System.evtx -o out; callboard import LOG -o out; callboard import LOG/ERRORLOG ag2.toml -o out | grep Finding
+#> callboard: cannot read `System.evtx`: it is a binary event log; in Event Viewer, save it as XML or CSV
+#> [exit 2]
+#> callboard: `LOG` has logs; to read them, run: callboard explain LOG
+#> callboard: no export in `LOG`
+#> [exit 4]
+#> Finding at LOG/ERRORLOG:1: nothing was taken from it: it is an error log or event log; give it to `callboard explain`.
+#> Finding at ag2.toml:1: nothing was taken from it: it is an estate; give it to `callboard validate`.
+callboard explain LOG/*.xel; callboard explain - < System.evtx; callboard explain ag2.toml
+#> callboard: cannot read `LOG/AlwaysOn_health_0_1.xel`: it is an Extended Events file; open it in Management Studio, or give the files ERRORLOG* beside it to `callboard explain`
+#> [exit 2]
+#> callboard: cannot read `-`: it is a binary event log; in Event Viewer, save it as XML or CSV
+#> [exit 2]
+#> callboard: nothing to explain in `ag2.toml`: it is an estate; give it to `callboard validate`
+#> [exit 4]
+
+## A folder of logs may have other files too
+file LOG/ERRORLOG; start 01:00:00 N1; stop 02:00:00; cp LOG/ERRORLOG LOG/SQLDump0001.log; cp LOG/ERRORLOG 'LOG/ERRORLOG - Copy'
+for number in 1 2 3; do printf 'Z7\253\357\n\0\0\2' > LOG/system_health_$number.xel; done; echo 'Ask Anna' > LOG/notes.txt
+callboard explain LOG | grep -v '^To \|what-if'
+#> sql-stopped: The SQL Server service stopped on N1.
+#> 2026-03-10, as the log has it (local time)
+#> 02:00:00  ERRORLOG line 5  SQL Server is told to stop on N1
+#> These logs can't tell who or what stopped it.
+#> Note: "LOG/system_health_1.xel" and 2 files like it were not read: it is an Extended Events file; open it in Management Studio, or give the files ERRORLOG* beside it to `callboard explain`.
+#> Read 10 lines; your cluster was not touched.
+
+## A folder without logs is named as that, unless the word is a message
+mkdir empty KDC_ERR_BADOPTION
+callboard explain empty/; callboard explain KDC_ERR_BADOPTION | head -1 | cut -c 1-17
+#> callboard: cannot read `empty/`: it is a folder without logs; put ERRORLOG, cluster.log or an export of the event log into it
+#> [exit 4]
+#> KDC_ERR_BADOPTION
+
+## A scenario that quotes a log is still a scenario
+printf '# 2026-03-10 02:00:00.12 spid7s      Recovery is complete.\ntitle = "t"\nestate = "shipped:ag2"\n' | callboard validate - | grep -c 'cannot read'
+#> 0

@@ -1,0 +1,207 @@
+## A patch night is told in order, and the restart of a secondary does not lead
+file a/ERRORLOG.1; start 01:00:00 N1; primary 01:00:09; leaves 22:30:00; secondary 22:30:04; no_quorum 22:34:00; shutdown 22:34:08
+file a/ERRORLOG; start 22:36:00 N1; secondary 22:36:05; waits 22:50:00 'of a user initiated failover'; primary 22:50:03
+file b/ERRORLOG.1; start 01:00:00 N2; secondary 01:00:12; waits 22:30:00; primary 22:30:03; leaves 22:50:01; secondary 22:50:05; no_quorum 23:20:00; shutdown 23:20:07
+file b/ERRORLOG; start 23:22:00 N2; secondary 23:22:05; stop 23:50:00
+callboard explain .
+#> admin-move: A person or a tool ordered a move. Role "Sales" moved from N2 to N1, and was away for 3 s.
+#> 2026-03-10, as the log has it (local time)
+#> 22:50:00  a/ERRORLOG line 6    a user fails role "Sales" over to N1
+#> 22:50:01  b/ERRORLOG.1 line 8  N2 stops being the primary of role "Sales": the cluster takes it offline
+#> 22:50:03  a/ERRORLOG line 7    N1 is the primary of role "Sales"
+#> 22:50:05  b/ERRORLOG.1 line 9  N2 is a secondary of role "Sales"
+#> These logs can't tell who ordered the move: a person or a patch tool.
+#> To do: If nobody planned it, check who was logged on, and the schedules of Cluster-Aware Updating and other patch tools.
+#> To rehearse it (then with your own estate and names):
+#>     callboard what-if shipped:replica-pair move Sales
+#>
+#> 2 changes of a primary or an owner, oldest first:
+#> WHEN                 ROLE   FROM  TO  AWAY  WHY
+#> 2026-03-10 22:30:03  Sales  N1    N2  3 s   admin-move (probable), then node-stopped
+#> 2026-03-10 22:50:03  Sales  N2    N1  3 s   admin-move
+#>
+#> 2 incidents without such a change, oldest first (-v shows each in full):
+#> 2026-03-10 23:20:07  b/ERRORLOG.1 line 11  node-stopped  Windows was shut down or restarted on N2. It was a secondary then.
+#> 2026-03-10 23:50:00  b/ERRORLOG line 6     sql-stopped   The SQL Server service stopped on N2. It was a secondary then.
+#> Read 33 lines; your cluster was not touched.
+callboard explain . -v | grep -A 9 '^admin-move: Prob' | tail -n 9 | grep -v '^2026\|tell'
+#> 22:30:00  a/ERRORLOG.1 line 6  N1 stops being the primary of role "Sales": the cluster takes it offline
+#> 22:30:00  b/ERRORLOG.1 line 6  N2 stops being a secondary of role "Sales"
+#> 22:30:03  b/ERRORLOG.1 line 7  N2 is the primary of role "Sales"
+#> 22:30:04  a/ERRORLOG.1 line 7  N1 is a secondary of role "Sales"
+#> 22:34:00  a/ERRORLOG.1 line 8  SQL Server reports that N1 has lost quorum
+#> 22:34:08  a/ERRORLOG.1 line 9  Windows shuts down on N1, and stops SQL Server
+#> 22:36:00  a/ERRORLOG line 1    SQL Server starts on N1
+
+## A restart that moves several groups is one incident
+file a/ERRORLOG; start 01:00:00 N1; for group in Sales HR; do primary 01:00:09; done; for group in Sales HR; do leaves 03:00:00; done; no_quorum 03:00:01; shutdown 03:00:09
+file b/ERRORLOG; start 01:00:00 N2; group=Sales; waits 03:00:00; primary 03:00:02; group=HR; waits 03:00:02; primary 03:00:05
+told
+#> node-stopped: Windows was shut down or restarted on N1. Roles "Sales" and "HR" moved from N1 to N2, and were away for 5 s.
+#> These logs can't tell who ordered the stop.
+#> WHEN                 ROLE   FROM  TO  AWAY  WHY
+#> 2026-03-10 03:00:02  Sales  N1    N2  2 s   node-stopped
+#> 2026-03-10 03:00:05  HR     N1    N2  5 s   node-stopped
+
+## A cycled log is no crash, and belongs to the server of its neighbors
+file a/ERRORLOG.1; start 01:00:00 N1; primary 01:00:09
+file a/ERRORLOG; cycled 12:00:00; leaves 14:00:00; secondary 14:00:05
+file b/ERRORLOG; start 01:00:00 N2; waits 14:00:00; primary 14:00:02
+told
+#> admin-move: Probable cause, not certain: a person or a tool ordered a move. Role "Sales" moved from N1 to N2, and was away for 2 s.
+#> These logs can't tell whether a failed health check took the role offline instead, which reads alike; cluster.log can.
+
+## A missing file is no crash
+file a/ERRORLOG.2; start 01:00:00 N1; primary 01:00:09
+file a/ERRORLOG; start 14:05:00 N1; secondary 14:05:05
+file b/ERRORLOG; start 01:00:00 N2; waits 14:00:00; primary 14:00:02
+told
+#> unknown: Role "Sales" moved from N1 to N2, and was away for at least 2 s. These lines do not say why.
+#> These logs can't tell what happened on N1, whose log says nothing then; it may have crashed or frozen, or a file is missing.
+#> Note: The error log before "./a/ERRORLOG" is missing, so the history has a gap there.
+
+## A primary that is stopped long after the takeover was not the cause by its stop
+file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; stop 14:20:00
+file b/ERRORLOG; start 01:00:00 N2; waits 14:00:00; primary 14:00:02
+told
+#> unknown: Role "Sales" moved from N1 to N2, and was away for at least 2 s. These lines do not say why.
+#> These logs can't tell what happened on N1, whose log says nothing then; it may have crashed or frozen, or a file is missing.
+#> These logs can't tell who or what stopped it.
+
+## A stalled primary that is first heard of after the takeover is the old primary
+file a/ERRORLOG; cycled 12:00:00; leaves 14:06:00 'the lease has expired'; secondary 14:06:05
+file b/ERRORLOG; start 01:00:00 N2; waits 14:00:00; primary 14:00:02
+told
+#> lease-expired: The lease between SQL Server and the cluster expired. Role "Sales" moved from the server of "./a/ERRORLOG" to N2, and was away for at least 2 s.
+#> These logs can't tell why SQL Server, the Cluster service or the whole node stood still.
+
+## One log names the other server if it knows only one partner
+file a/ERRORLOG; start 01:00:00 'N1\A'; primary 01:00:09
+line 01:00:12 "A connection for availability group 'Sales' from availability replica 'N1\\A' with id  [1F] to 'N2\\A' with id [2E] has been successfully established."
+leaves 10:00:00; secondary 10:00:05; waits 14:00:00; primary 14:00:02
+told
+#> unknown: Role "Sales" moved from "N2\A" to "N1\A", and was away for at least 2 s. These lines do not say why.
+#> This log can't tell why the role left "N2\A"; that is in the error log of that server for that time.
+#> WHEN                 ROLE   FROM  TO    AWAY          WHY
+#> 2026-03-10 10:00:00  Sales  N1\A  N2\A  unknown       admin-move (probable)
+#> 2026-03-10 14:00:02  Sales  N2\A  N1\A  at least 2 s  unknown
+#>
+#> This log can't tell whether a failed health check took the role offline instead, which reads alike; cluster.log can.
+#> This log can't tell when the other server took over; that is in its error log.
+
+## A third replica whose log is missing is not skipped
+file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; leaves 10:00:00; secondary 10:00:05
+file b/ERRORLOG; start 01:00:00 N2; waits 10:00:00; secondary 10:00:05; waits 14:00:00; primary 14:00:02
+told
+#> unknown: Role "Sales" moved from another server to N2, and was away for at least 2 s. These lines do not say why.
+#> These logs can't tell which server was the primary before, and why it lost the role; that is in its error log.
+#> WHEN                 ROLE   FROM     TO       AWAY          WHY
+#> 2026-03-10 10:00:00  Sales  N1       unknown  unknown       admin-move (probable)
+#> 2026-03-10 14:00:02  Sales  unknown  N2       at least 2 s  unknown
+#>
+#> These logs can't tell whether a failed health check took the role offline instead, which reads alike; cluster.log can.
+#> These logs can't tell when the other server took over; that is in its error log.
+
+## A start in summer time does not put one server an hour ahead of the other
+file a/ERRORLOG; start 01:00:00 N1 1:00; primary 01:00:09; day=2026-04-10; leaves 10:00:00; secondary 10:00:05
+file b/ERRORLOG; day=2026-04-01; start 01:00:00 N2 2:00; day=2026-04-10; waits 10:00:00; primary 10:00:02
+told
+#> admin-move: Probable cause, not certain: a person or a tool ordered a move. Role "Sales" moved from N1 to N2, and was away for 2 s.
+#> These logs can't tell whether a failed health check took the role offline instead, which reads alike; cluster.log can.
+
+## Servers in different time zones are put in order
+file a/ERRORLOG; start 01:00:00 N1 1:00; primary 01:00:09; stop 10:00:00
+file b/ERRORLOG; start 01:00:00 N2 -5:00; waits 04:00:00; primary 04:00:02
+told
+#> sql-stopped: The SQL Server service stopped on N1. Role "Sales" moved from N1 to N2, and was away for 2 s.
+#> These logs can't tell who or what stopped it.
+#> Note: The times in "./b/ERRORLOG" are 6 h behind those in "./a/ERRORLOG". Each is shown as its log has it, in the true order.
+
+## Trouble before an orderly handover makes its cause unknown, and an error of the disk explains it
+file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; line 09:59:30 'Worker 0x1 appears to be non-yielding on Scheduler 3.'; leaves 10:00:00; secondary 10:00:05; waits 14:00:00; primary 14:00:02
+file b/ERRORLOG; start 01:00:00 N2; waits 10:00:00; primary 10:00:02; line 13:59:50 'LogWriter: Operating system error 21 encountered.'; leaves 14:00:00
+told
+#> storage-lost: Probable cause, not certain: N2 lost access to a disk. Role "Sales" moved from N2 to N1, and was away for at least 2 s.
+#> These logs can't tell whether the path, the storage or a reservation by another node is at fault.
+#> These logs can't tell whether this came first or only came with the failure; read the minutes before it.
+#> WHEN                 ROLE   FROM  TO  AWAY          WHY
+#> 2026-03-10 10:00:02  Sales  N1    N2  at least 2 s  unknown
+#> 2026-03-10 14:00:02  Sales  N2    N1  at least 2 s  storage-lost (probable)
+#>
+#> These logs can't tell whether this was a planned move or a failed health check; cluster.log can.
+
+## A user who forces a failover after the primary has stopped did not cause it
+file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; stop 10:00:00
+file b/ERRORLOG; start 01:00:00 N2; waits 10:00:01; state 10:20:00 RESOLVING_NORMAL RESOLVING_PENDING_FAILOVER 'of a user initiated failover'; primary 10:20:03
+told
+#> sql-stopped: The SQL Server service stopped on N1. Role "Sales" moved from N1 to N2, and was away for 20 min 3 s.
+#> These logs can't tell who or what stopped it.
+
+## A clustered instance changes its node when its next log is of another
+fci() { file "$1"; start "$2" SQLV1; line "$2" "The NETBIOS name of the local node that is running the server is '$3'."; }
+fci LOG/ERRORLOG.3 01:00:00 N1; stop 08:00:00
+fci LOG/ERRORLOG.2 08:00:20 N2
+fci LOG/ERRORLOG.1 12:01:00 N1; line 12:01:00 'This instance of SQL Server last reported using a process ID of 90 at 10/03/2026 12:00:10 (local).'; stop 15:00:00
+fci LOG/ERRORLOG 15:00:15 N1
+told
+#> sql-stopped: The SQL Server service stopped on N1. Role "SQLV1" came back on N1, and was away for at least 15 s.
+#> These logs can't tell who or what stopped it.
+#> WHEN                 ROLE   FROM  TO  AWAY           WHY
+#> 2026-03-10 08:00:20  SQLV1  N1    N2  at least 20 s  admin-move (probable)
+#> 2026-03-10 12:01:00  SQLV1  N2    N1  at most 50 s   crashed
+#> 2026-03-10 15:00:15  SQLV1  N1    N1  at least 15 s  sql-stopped
+#>
+#> These logs can't tell whether a failed health check took the role offline instead, which reads alike; cluster.log can.
+#> These logs can't tell whether only the process crashed, or the whole node failed or lost power.
+
+## cluster.log decides what an error log leaves open
+file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; leaves 10:00:00; secondary 10:00:05; waits 14:00:00; primary 14:00:02
+file b/ERRORLOG; start 01:00:00 N2; waits 10:00:00; primary 10:00:02; leaves 14:00:00
+file cluster.log; echo 'The logs were generated using Coordinated Universal Time (UTC).' > cluster.log
+trace 08:59:59 '[RES] SQL Server Availability Group: [hadrag] Failure detected, diagnostics heartbeat is lost'
+trace 09:00:01 '[RCM] move of group Sales from N1(1) to N2(2) of type MoveType::Failover is about to succeed'
+trace 13:00:01 '[RCM] move of group Sales from N2(2) to N1(1) of type MoveType::Manual is about to succeed'
+told
+#> admin-move: A person or a tool ordered a move. Role "Sales" moved from N2 to N1, and was away for 2 s.
+#> These logs can't tell who ordered the move: a person or a patch tool.
+#> WHEN                 ROLE   FROM  TO  AWAY          WHY
+#> 2026-03-10 10:00:02  Sales  N1    N2  at least 2 s  health-check-timeout
+#> 2026-03-10 14:00:02  Sales  N2    N1  2 s           admin-move
+#>
+#> These logs can't tell why SQL Server froze.
+
+## In cluster.log, a takeover and the move back are two incidents
+file N2_cluster.log
+trace 10:00:00 "[NETWORK] Missed 40% of the heart beats with node 'N1' (1) on route 192.0.2.12:~3343~->192.0.2.11:~3343~"
+trace 10:00:12 '[NETWORK] Lost connection to node N1'
+trace 10:00:13 '[RCM] move of group Sales from N2(2) to N2(2) of type MoveType::NodeDown is about to succeed'
+trace 10:01:30 '[RCM] move of group Sales from N2(2) to N1(1) of type MoveType::Manual is about to succeed'
+cp N2_cluster.log N3_cluster.log
+told
+#> admin-move: A person or a tool ordered a move. Role "Sales" moved from N2 to N1.
+#> These logs can't tell who ordered the move: a person or a patch tool.
+#> WHEN                 ROLE   FROM  TO  AWAY     WHY
+#> 2026-03-10 10:00:13  Sales  N1    N2  unknown  heartbeats-lost
+#> 2026-03-10 10:01:30  Sales  N2    N1  unknown  admin-move
+#>
+#> These logs can't tell whether that node crashed, froze or was cut off; each side blames the other.
+
+## A connection that is lost without missed heartbeats is a stop
+file cluster.log; trace 10:00:12 '[NETWORK] Lost connection to node N1'
+told
+#> node-stopped: Probable cause, not certain: N1 was shut down, or its Cluster service was stopped.
+#> This log can't tell who ordered the stop.
+#> This log can't tell whether this came first or only came with the failure; read the minutes before it.
+
+## Quarantine is named where the cluster logs it, and suspected at the third loss of quorum
+file cluster.log
+trace 10:00:00 "Cluster node 'N1' was removed from the active failover cluster membership."
+trace 10:00:01 "Cluster node 'N1' has been quarantined. The node experienced '3' consecutive failures within an hour."
+callboard explain cluster.log | sed -n '1p; /^To do/p; /what-if/p'
+#> heartbeats-lost: The cluster lost contact with N1, and then the cluster quarantined N1.
+#> To do: Read the logs of the other node for that minute. If it kept running, check the network, its load and snapshots. A quarantined node stays out for 2 hours by default. Fix why it left the cluster, then run `Start-ClusterNode -ClearQuarantine` on it.
+#>     callboard what-if shipped:replica-pair network-cut N1 lasts=40s --then network-cut N1 lasts=40s --then network-cut N1 lasts=40s
+rm cluster.log; file a/ERRORLOG; start 01:00:00 N1; secondary 01:00:09
+for at in 10:00 10:05; do no_quorum $at:00; secondary $at:50; done; no_quorum 10:58:00
+callboard explain . | grep quarantine
+#> This log can't tell whether the cluster has quarantined that node, which lost quorum 3 times within an hour; `Get-ClusterNode` and event 1672 can.

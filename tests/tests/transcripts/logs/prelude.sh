@@ -1,0 +1,22 @@
+# Writes error logs. `file a/ERRORLOG` chooses the file, and `day` has the date of the lines that follow.
+day=2026-03-10
+file() { to=$1 && mkdir -p "$(dirname "$1")"; }
+line() { echo "$day $1.00 spid9s      $2" >> "$to"; }
+head_at() { line "$1" 'Microsoft SQL Server 2019 (RTM) - 15.0.2000.5 (X64)' && line "$1" "UTC adjustment: ${2:-1:00}"; }
+# start TIME SERVER [OFFSET]
+start() { head_at "$1" "$3" && line "$1" "Server name is '$2'." && line "$1" "Starting up database 'master'."; }
+cycled() { head_at "$1" && line "$1" 'The error log has been reinitialized. See the previous log for older entries.'; }
+state() { line "$1" "The state of the local availability replica in availability group '${group:-Sales}' has changed from '$2' to '$3'.  The state changed because ${4:-the availability group state has changed}."; }
+primary() { state "$1" PRIMARY_PENDING PRIMARY_NORMAL; }
+secondary() { state "$1" RESOLVING_NORMAL SECONDARY_NORMAL; }
+waits() { state "$1" SECONDARY_NORMAL RESOLVING_NORMAL "$2"; }
+leaves() { state "$1" PRIMARY_NORMAL RESOLVING_NORMAL "${2:-the availability group is going offline}"; }
+no_quorum() { line "$1" 'Always On: The availability replica manager is going offline because the local Windows Server Failover Clustering (WSFC) node has lost quorum.'; }
+stop() { line "$1" "SQL Server is terminating in response to a 'stop' request from Service Control Manager."; }
+shutdown() { line "$1" 'SQL Server is terminating because of a system shutdown.'; }
+
+# Writes a line of cluster.log.
+trace() { echo "00000a10.00001b20::2026/03/10-$1.000 INFO  $2" >> "$to"; }
+
+# The first line of the answer for this folder, what it leaves open, and its history.
+told() { callboard explain . | sed -n "1p; /can't tell/p; /^Note/p; /^WHEN/,/^\$/{/^Read /!p;}"; }

@@ -1,0 +1,242 @@
+//! Finds the cause of a handover in the error log of the old holder.
+
+use super::handover::{Handover, MAX_LAG_MS};
+use super::tenure::{MAX_STALL_MS, Tenure};
+use super::{Doubt, Outcome, Reason, RoleKind, Step, between, may_concern};
+use crate::logs::cause::Cause::{self, *};
+use crate::logs::incident::{MAX_CAUSE_DELAY_MS, MAX_RECORD_GAP_MS};
+use crate::logs::observation::Observation;
+use crate::logs::signs::CauseEvidence::{EarlyWarning, PossibleCause, ProvenCause};
+
+/// The time within which the Cluster service stops after it has handed its roles over.
+const MAX_SERVICE_STOP_MS: i64 = 10_000;
+/// The time within which a stop that follows a move counts as the purpose of that move.
+const MAX_MAINTENANCE_MS: i64 = 900_000;
+/// The default RestartPeriod: a second failure within it moves the role.
+const RESTART_PERIOD_MS: i64 = 900_000;
+
+/// The cause of a handover, as far as error logs show it. The numbers are indexes of records.
+#[derive(Debug, Clone)]
+pub(super) struct Finding {
+    pub(super) cause: Cause,
+    pub(super) is_certain: bool,
+    /// The record that shows the cause.
+    pub(super) sign: usize,
+    /// The records of other causes that came with it or after it.
+    pub(super) consequences: Vec<usize>,
+    pub(super) doubt: Option<Doubt>,
+}
+
+impl Finding {
+    fn certain(cause: Cause, sign: usize) -> Finding {
+        Finding { cause, is_certain: true, sign, consequences: Vec::new(), doubt: None }
+    }
+
+    fn probable(cause: Cause, sign: usize) -> Finding {
+        Finding { is_certain: false, ..Finding::certain(cause, sign) }
+    }
+
+    fn followed_by(mut self, record: Option<usize>) -> Finding {
+        self.consequences.extend(record);
+        self
+    }
+}
+
+/// Finds the cause of a handover. `last_failure` is the time at which the role last restarted for no known
+/// reason.
+pub(super) fn find_cause(handover: &Handover, records: &[Observation], last_failure: Option<i64>) -> Finding {
+    let unknown = |doubt| Finding {
+        doubt: Some(doubt),
+        ..Finding::probable(Unknown, handover.notice().unwrap_or(handover.pivot))
+    };
+    let ending = handover.old.as_ref().map(|old| Ending::new(handover, old, records));
+    let mut finding = match &ending {
+        Some(ending) => ending.cause(last_failure).unwrap_or_else(|| unknown(Doubt::OldLogSilent)),
+        None => unknown(Doubt::OldLogMissing),
+    };
+    // A user who fails a group over after its primary has failed did not cause the failure.
+    let is_first = |order: &usize| {
+        matches!(finding.cause, AdminMove | Unknown)
+            && handover.end_ms(records).is_none_or(|end| records[*order].millis() - end <= MAX_LAG_MS)
+            || records[finding.sign].millis() - records[*order].millis() > MAX_CAUSE_DELAY_MS
+    };
+    if let Some(order) =
+        handover.notice().filter(|notice| records[*notice].cause() == Some(AdminMove)).filter(is_first)
+    {
+        finding = Finding::certain(AdminMove, order);
+    }
+    let stop = ending.filter(|_| finding.cause == AdminMove).and_then(|ending| ending.stop_after_move());
+    finding.followed_by(stop)
+}
+
+/// The records of the old holder around the end of its tenure.
+struct Ending<'a> {
+    handover: &'a Handover,
+    old: &'a Tenure,
+    records: &'a [Observation],
+    /// The record that ends the tenure, unless it came too late to have a part in the handover.
+    end: Option<usize>,
+    /// The time of that record, or else of the takeover.
+    time: i64,
+    near: Vec<usize>,
+}
+
+impl<'a> Ending<'a> {
+    fn new(handover: &'a Handover, old: &'a Tenure, records: &'a [Observation]) -> Ending<'a> {
+        let (first, last) = handover.span(records);
+        let delay = handover
+            .end_ms(records)
+            .zip(handover.takeover_ms(records))
+            .map_or(0, |(end, takeover)| end - takeover);
+        let end = old.end.filter(|end| match records[*end].step {
+            Some(Step::Leaves(_)) => delay <= MAX_STALL_MS,
+            Some(Step::Stops | Step::Starts { .. }) => delay <= MAX_LAG_MS,
+            _ => false,
+        });
+        let time = end.and(handover.end_ms(records)).unwrap_or(last);
+        let mut ending = Ending { handover, old, records, end, time, near: Vec::new() };
+        ending.near =
+            ending.own_records(first.min(time) - MAX_RECORD_GAP_MS, time + MAX_RECORD_GAP_MS).collect();
+        ending
+    }
+
+    /// Returns the records of the old holder between two times, as far as they are of this tenure and process.
+    fn own_records(&self, start: i64, end: i64) -> impl Iterator<Item = usize> {
+        let is_own = |(index, record): &(usize, &Observation)| {
+            record.server == Some(self.old.server)
+                && self.old.start.is_none_or(|start| *index > start)
+                && may_concern(record, &self.old.role)
+        };
+        let is_over = |index: usize, record: &Observation| {
+            self.old.end.is_some_and(|end| index >= end)
+                && matches!(record.step, Some(Step::TakesOver | Step::Starts { .. }))
+        };
+        let own = between(self.records, start, end).filter(is_own);
+        own.take_while(move |(index, record)| !is_over(*index, record)).map(|(index, _)| index)
+    }
+
+    /// Returns the time from the end of the tenure to a record.
+    fn offset(&self, index: usize) -> i64 {
+        self.records[index].millis() - self.time
+    }
+
+    /// Finds the first record that fits, up to some time after the end.
+    fn first(&self, max_offset: i64, fits: impl Fn(&Observation) -> bool) -> Option<usize> {
+        self.near
+            .iter()
+            .copied()
+            .find(|index| self.offset(*index) <= max_offset && fits(&self.records[*index]))
+    }
+
+    fn reason(&self) -> Option<Reason> {
+        match self.records[self.end?].step {
+            Some(Step::Leaves(reason)) => Some(reason),
+            _ => None,
+        }
+    }
+
+    /// Whether the old holder wrote a record long after another server had taken over.
+    fn is_late(&self, index: usize) -> bool {
+        self.handover
+            .takeover_ms(self.records)
+            .is_some_and(|takeover| self.records[index].millis() - takeover > MAX_LAG_MS)
+    }
+
+    fn cause(&self, last_failure: Option<i64>) -> Option<Finding> {
+        let lease = self.first(MAX_CAUSE_DELAY_MS, |one| one.cause() == Some(LeaseExpired));
+        let quorum = self.first(MAX_LAG_MS, |one| one.cause() == Some(QuorumLost));
+        if let Some(planned) = self.windows_shutdown(lease.into_iter().chain(quorum).min()) {
+            return Some(planned);
+        }
+        let finding = self
+            .lost_contact(lease, quorum)
+            .or_else(|| self.stop())
+            .or_else(|| self.taken_offline(last_failure));
+        let disk_error = self.first(0, |one| one.evidence == PossibleCause(StorageLost));
+        match (disk_error, finding) {
+            (Some(error), finding)
+                if finding
+                    .as_ref()
+                    .is_none_or(|one| !matches!(one.cause, QuorumLost | SqlStopped | NodeStopped)) =>
+            {
+                let later =
+                    finding.filter(|one| !matches!(one.cause, AdminMove | Unknown)).map(|one| one.sign);
+                Some(Finding::probable(StorageLost, error).followed_by(later))
+            }
+            (_, finding) => finding,
+        }
+    }
+
+    /// At a shutdown the role leaves, the node loses quorum, and only then SQL Server says why it stops.
+    fn windows_shutdown(&self, first_trouble: Option<usize>) -> Option<Finding> {
+        let shutdown = self.first(MAX_RECORD_GAP_MS, Observation::shows_windows_shutdown)?;
+        let is_prompt =
+            first_trouble.is_none_or(|trouble| self.offset(shutdown) - self.offset(trouble) <= MAX_LAG_MS);
+        let has_stalled = self.end.is_none_or(|end| self.is_late(end));
+        (is_prompt && !has_stalled).then(|| Finding::certain(NodeStopped, shutdown))
+    }
+
+    /// Decides between a stall and a loss of quorum. Either lets the lease expire.
+    fn lost_contact(&self, lease: Option<usize>, quorum: Option<usize>) -> Option<Finding> {
+        let stop = self.first(0, |one| one.cause() == Some(SqlStopped));
+        let before_stop = |index: &usize| stop.is_none_or(|stop| *index < stop);
+        match (lease.filter(before_stop), quorum.filter(before_stop)) {
+            // A node that stood still finds on waking that the others have removed it.
+            (Some(lease), Some(quorum)) if self.is_late(lease.min(quorum)) && lease < quorum => {
+                Some(Finding::certain(LeaseExpired, lease).followed_by(Some(quorum)))
+            }
+            (Some(lease), None) => Some(Finding::certain(LeaseExpired, lease)),
+            (None, Some(quorum)) if self.reason() == Some(Reason::Offline) && self.offset(quorum) >= 0 => {
+                (self.offset(quorum) <= MAX_SERVICE_STOP_MS).then(|| Finding::probable(NodeStopped, quorum))
+            }
+            (lease, Some(quorum)) => Some(Finding::probable(QuorumLost, quorum).followed_by(lease)),
+            (None, None) => None,
+        }
+    }
+
+    fn stop(&self) -> Option<Finding> {
+        let end = self.end?;
+        let stop = self.first(MAX_LAG_MS, |one| one.step == Some(Step::Stops));
+        let has_begun = self.first(0, |one| one.evidence == EarlyWarning(SqlStopped)).is_some();
+        let by_stop = |stop: usize| Some(Finding::certain(self.records[stop].cause()?, stop));
+        match self.records[end].step? {
+            Step::Starts { after_crash, .. } => after_crash.then(|| Finding::certain(Crashed, end)),
+            // The cluster moves an instance by stopping its service.
+            Step::Stops if self.old.kind == RoleKind::Instance && self.handover.outcome == Outcome::Moved => {
+                by_stop(end).filter(|finding| finding.cause != SqlStopped)
+            }
+            Step::Stops => by_stop(end),
+            Step::Leaves(Reason::Shutdown) => {
+                stop.and_then(by_stop).or(Some(Finding::probable(QuorumLost, end)))
+            }
+            _ => stop.filter(|_| has_begun).and_then(by_stop),
+        }
+    }
+
+    /// The cluster takes a role offline in the same way for a move and after a failed health check. It is a
+    /// move if nothing speaks for a failure.
+    fn taken_offline(&self, last_failure: Option<i64>) -> Option<Finding> {
+        if let Some(error) = self.first(MAX_CAUSE_DELAY_MS, |one| one.evidence == ProvenCause(SqlUnhealthy)) {
+            return Some(Finding::certain(SqlUnhealthy, error));
+        }
+        let end = self.end.filter(|end| !matches!(self.records[*end].step, Some(Step::Starts { .. })))?;
+        // A timeout of a connection is about the other replica.
+        let is_trouble = |one: &Observation| {
+            matches!(one.evidence, EarlyWarning(_)) && one.mentioned_names.target_node_or_address.is_none()
+        };
+        let is_move = self.handover.outcome == Outcome::Moved
+            && matches!(self.reason(), Some(Reason::Offline) | None)
+            && !self.is_late(end)
+            && self.first(0, is_trouble).is_none()
+            && last_failure.is_none_or(|failure| self.time - failure > RESTART_PERIOD_MS);
+        Some(Finding::probable(if is_move { AdminMove } else { Unknown }, end))
+    }
+
+    /// Finds the stop for which a move made way, as on a patch night.
+    fn stop_after_move(&self) -> Option<usize> {
+        let mut later = self.own_records(self.time, self.time + MAX_MAINTENANCE_MS);
+        let stop = later.find(|index| self.records[*index].step == Some(Step::Stops))?;
+        (self.old.kind == RoleKind::AvailabilityGroup && self.records[stop].cause() != Some(Crashed))
+            .then_some(stop)
+    }
+}

@@ -1,0 +1,124 @@
+//! Limits the records that are kept from a set of logs, so that noise can't crowd out an incident.
+
+use super::history::Step;
+use super::incident::MAX_RECORD_GAP_MS;
+use super::observation::Observation;
+use super::read::LogKind;
+use super::signs::CauseEvidence;
+use super::timestamp::Timestamp;
+
+/// The time within which a log that says the same again adds nothing.
+const REPETITION_MS: i64 = 10_000;
+/// The number of latest records among which a repetition is looked for.
+const RECENT_RECORDS: usize = 8;
+/// The number of records at each end of a file that are never thinned out. The first are shown as warnings,
+/// and an incident may still follow the last.
+const RECORDS_AT_ENDS: usize = 100;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Class {
+    History,
+    Sign,
+    Background,
+}
+
+impl Class {
+    /// Returns the limit on the records of this class, in all files together.
+    fn limit(self) -> usize {
+        match self {
+            Class::History => 12_000,
+            Class::Sign => 8_000,
+            Class::Background => 5_000,
+        }
+    }
+}
+
+fn class(record: &Observation) -> Class {
+    match record.step {
+        Some(Step::Online) => Class::Background,
+        Some(_) => Class::History,
+        None if record.evidence.begins_incident() => Class::Sign,
+        None => Class::Background,
+    }
+}
+
+/// The number of records of each class that were kept.
+#[derive(Debug, Default)]
+pub(super) struct Room {
+    counts: [usize; 3],
+    /// Whether thinning out has stopped making room in the current file.
+    is_crowded: bool,
+}
+
+impl Room {
+    /// Adds a record to those of its file if it is worth keeping. Returns false if one that matters found no
+    /// room.
+    pub(super) fn admit(&mut self, record: Observation, kept: &mut Vec<Observation>) -> bool {
+        if is_repetition(&record, kept) {
+            return true;
+        }
+        let class = class(&record);
+        if class == Class::Background && self.counts[class as usize] == class.limit() && !self.is_crowded {
+            self.is_crowded = self.thin_out(kept) < RECORDS_AT_ENDS;
+        }
+        if self.counts[class as usize] == class.limit() {
+            return class == Class::Background;
+        }
+        self.counts[class as usize] += 1;
+        kept.push(record);
+        true
+    }
+
+    /// Leaves room for the next file.
+    pub(super) fn finish_file(&mut self, kept: &mut Vec<Observation>) {
+        if self.counts[Class::Background as usize] > Class::Background.limit() / 2 {
+            self.thin_out(kept);
+        }
+        self.is_crowded = false;
+        kept.shrink_to_fit();
+    }
+
+    /// Drops the background records that are far from any sign in their file, and returns their number.
+    fn thin_out(&mut self, kept: &mut Vec<Observation>) -> usize {
+        let is_background = |record: &Observation| class(record) == Class::Background;
+        let mut signs: Vec<i64> =
+            kept.iter().filter(|one| !is_background(one)).filter_map(local_millis).collect();
+        signs.sort_unstable();
+        let is_near_sign = |time: i64| {
+            let next = signs.partition_point(|sign| *sign < time - MAX_RECORD_GAP_MS);
+            signs.get(next).is_some_and(|sign| *sign <= time + MAX_RECORD_GAP_MS)
+        };
+        let (count, mut position) = (kept.len(), 0);
+        kept.retain(|record| {
+            position += 1;
+            let is_at_end = position <= RECORDS_AT_ENDS || position + RECORDS_AT_ENDS > count;
+            is_at_end || !is_background(record) || local_millis(record).is_none_or(is_near_sign)
+        });
+        self.counts[Class::Background as usize] -= count - kept.len();
+        count - kept.len()
+    }
+}
+
+fn local_millis(record: &Observation) -> Option<i64> {
+    record.time.map(Timestamp::to_millis)
+}
+
+/// Whether a record only repeats a recent one, as SQL Server does for each database and in loops.
+fn is_repetition(record: &Observation, kept: &[Observation]) -> bool {
+    let may_repeat = match record.log_kind {
+        LogKind::SqlErrorLog => true,
+        // The order of errors and failures shows which errors led to a failure.
+        LogKind::ClusterLog => {
+            !matches!(record.evidence, CauseEvidence::UnexplainedFailure | CauseEvidence::ErrorCode(_))
+        }
+        LogKind::Events | LogKind::EventsXml => false,
+    };
+    let is_same = |earlier: &Observation| {
+        let elapsed = local_millis(record).zip(local_millis(earlier)).map(|(now, then)| now - then);
+        (earlier.summary_template, earlier.evidence) == (record.summary_template, record.evidence)
+            && earlier.mentioned_names == record.mentioned_names
+            && elapsed.is_some_and(|elapsed| (0..REPETITION_MS).contains(&elapsed))
+    };
+    let mut recent = kept.iter().rev().take(RECENT_RECORDS).take_while(|earlier| earlier.step.is_none());
+    may_repeat && record.step.is_none() && recent.any(is_same)
+}
