@@ -16,7 +16,7 @@ callboard import groups.txt
 #> Imported a cluster with 1 role into imported/estate.toml.
 #> To do: No file names a node. Import the output of this into the same folder: Get-ClusterNode | Format-List *
 #>        No file names the release of Windows Server. Import again with it, as in --windows-server 2019
-#> Unknown: `anti-affinity-class-names`, `checkpoint`, `cross-subnet-threshold`, `directory`, `network` and 7 more, where the estate says so. Most is read by running this script on each node: callboard import --collector -o collect.ps1
+#> Unknown: `anti-affinity-class-names`, `checkpoint`, `cross-subnet-threshold`, `directory`, `network` and 7 more, where the estate says so. Most is read by running this script on a node, with -All: callboard import --collector -o collect.ps1
 #>
 #> FILE        READ AS
 #> groups.txt  console output
@@ -74,7 +74,7 @@ callboard import nodes.txt --windows-server 2019 --format brief
 #> FILE       READ AS
 #> nodes.txt  console output
 #> To do: Check it: callboard validate imported/estate.toml
-#> Unknown: `checkpoint`, `cross-subnet-threshold`, `directory`, `network`, `node-id` and 5 more, where the estate says so. Most is read by running this script on each node: callboard import --collector -o collect.ps1
+#> Unknown: `checkpoint`, `cross-subnet-threshold`, `directory`, `network`, `node-id` and 5 more, where the estate says so. Most is read by running this script on a node, with -All: callboard import --collector -o collect.ps1
 #> Only files were read; your cluster was not touched.
 callboard import nodes.txt --windows-server 2019 --show findings,not-understood | sed -n '/^findings/,$p' | sed -n '1,2p;$p'
 #> findings

@@ -174,6 +174,9 @@ for platform in azure aws '' moon; do
  "parameters": [{"ClusterObject": "IP", "Name": "ProbePort", "Value": "59999"}],
  "not_read": []}
 END
-    echo "$platform:" $(callboard import N1.json --out "in-$platform" > /dev/null; grep -h -o -E '^(platform = "[a-z]+"|probe-port = [0-9]+)' "in-$platform"/*.toml)
+    echo "$platform:" $(import N1.json | grep -o -E 'platform = "[a-z]+"|probe-port = [0-9]+')
 done
-#>
+#> azure: platform = "azure" probe-port = 59999
+#> aws: platform = "aws" probe-port = 59999
+#> : probe-port = 59999
+#> moon: probe-port = 59999

@@ -116,25 +116,25 @@ second() { sed "/^N2 .*Old bills/ $1" all-results.txt > changed.txt && import ch
 second 's/CONNECTED 0 1/CONNECTED NULL 0/'
 #>   changed.txt: the query for replicas
 #>   changed.txt:6: replica `N2` of `Sales EU` has not joined database `Old bills`
-#> [[replica]]    session-timeout = 10  synchronization-state = "NOT SYNCHRONIZING"
+#> [[replica]]    estimated-data-loss = 0  missing-databases = ["Old bills"]  synchronization-state = "NOT SYNCHRONIZING"
 callboard validate imported/estate.toml | grep -A 1 CLU040
 #> warning CLU040   imported/estate.toml:158: replica `N2` of `Sales EU` has not joined the database `Old bills`
 #>         fix      seed or restore each database there, and join it to the group
 second 's/CONNECTED 0 1/CONNECTED 1 1/'
 #>   changed.txt: the query for replicas
 #>   changed.txt:6: on replica `N2` of `Sales EU`, data movement is suspended for database `Old bills`
-#> [[replica]]    session-timeout = 10  synchronization-state = "NOT SYNCHRONIZING"
+#> [[replica]]    estimated-data-loss = 0  synchronization-state = "NOT SYNCHRONIZING"
 second 's/ CONNECTED/ DISCONNECTED/'
 #>   changed.txt: the query for replicas
 #>   changed.txt:6: replica `N2` of `Sales EU` is DISCONNECTED
-#> [[replica]]    session-timeout = 10  synchronization-state = "NOT SYNCHRONIZING"
+#> [[replica]]    estimated-data-loss = 0  synchronization-state = "NOT SYNCHRONIZING"
 second 's/bills 1 SYNCHRONIZED/bills 0 SYNCHRONIZED/'
 #>   changed.txt: the query for replicas
-#> [[replica]]    session-timeout = 10  synchronization-state = "SYNCHRONIZING"
+#> [[replica]]    estimated-data-loss = 0  synchronization-state = "SYNCHRONIZING"
 second d
 #>   changed.txt: the query for replicas
 #>   changed.txt:5: replica `N2` of `Sales EU` has no state for database `Old bills`, which it has probably not joined
-#> [[replica]]    session-timeout = 10  synchronization-state = "NOT SYNCHRONIZING"
+#> [[replica]]    missing-databases = ["Old bills"]  synchronization-state = "NOT SYNCHRONIZING"
 
 ## A query that failed, or came back empty, is told with its cause
 failed() { printf '%s\n' "$@" > result.txt && callboard import result.txt | grep -e Finding -e exit; }

@@ -92,18 +92,22 @@ release() {
     grep '^windows-server' "$1-$2-$3/estate.toml"
 }
 release 20348 17763 10
-#> An upgrade from Windows Server 2019 to 2022 is not finished; the estate has the oldest release of its nodes.
+#> An upgrade from Windows Server 2019 to 2022 is not finished.
 #> windows-server = "2019"
+#> windows-server = "2022"
 # Both nodes are done, but nobody has run Update-ClusterFunctionalLevel.
 release 17763 17763 9
-#> An upgrade from Windows Server 2016 to 2019 is not finished; the estate has the oldest release of its nodes.
+#> An upgrade from Windows Server 2016 to 2019 is not finished.
+#> windows-server = "2016"
+#> windows-server = "2019"
 #> windows-server = "2019"
 release 17763 17763 10
 #> windows-server = "2019"
 # A level above that of the oldest node does not hide that node.
 release 14393 17763 10
-#> An upgrade from Windows Server 2016 to 2019 is not finished; the estate has the oldest release of its nodes.
+#> An upgrade from Windows Server 2016 to 2019 is not finished.
 #> windows-server = "2016"
+#> windows-server = "2019"
 
 ## A build that nobody knows names no release, and neither does the functional level
 printf 'Name,Id,State,BuildNumber\nN1,1,Up,99999\n' > nodes.csv
@@ -181,7 +185,7 @@ END
 callboard import nodes.csv | sed '/^To do/,$d'
 #> Imported a cluster with 4 nodes into imported/estate.toml.
 #> Finding at nodes.csv:4: node `N3` is Joining.
-#> Dynamic quorum had taken the vote of `N2`; the simulation assigns the votes itself.
+#> Dynamic quorum had taken the vote of `N2`; answers start from that, but the vote can move.
 sed -n '/"N3"/,/^$/p' imported/estate.toml
 #> name = "N3"
 #> node-id = 3
