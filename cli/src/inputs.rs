@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use callboard_validator::check;
 use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin, Files, OpenFile};
-use callboard_validator::import::{self, FileCommand};
+use callboard_validator::import::{self, ESTATE_FILE_NAME, FileCommand};
 use callboard_validator::source::input::FileFormat;
 use callboard_validator::source::text::decode;
 
@@ -177,7 +177,8 @@ pub(crate) fn resolve_estate(path: &Path, io: &mut Io<'_>) -> Result<String, Err
     imported.map_or_else(|| resolve_file(path, io), Ok)
 }
 
-/// Resolves a path to exactly one file name. Fails for a folder, or a wildcard with several matches.
+/// Resolves a path to exactly one file name. A folder that `import` made stands for its estate. Fails for
+/// another folder, or a wildcard with several matches.
 pub(crate) fn resolve_file(path: &Path, io: &mut Io<'_>) -> Result<String, Error> {
     let paths = wildcards::expand_argument(path);
     let [path] = paths.as_slice() else {
@@ -189,6 +190,10 @@ pub(crate) fn resolve_file(path: &Path, io: &mut Io<'_>) -> Result<String, Error
     match ResolvedPath::from_path(path, io)? {
         ResolvedPath::File(name) => Ok(name),
         ResolvedPath::Folder(files) => {
+            let imported = portable_file_name(&path.join(ESTATE_FILE_NAME));
+            if let Some(estate) = files.iter().find(|file| **file == imported) {
+                return Ok(estate.clone());
+            }
             let example = files
                 .first()
                 .map_or(String::new(), |file| format!("; name one of its files, such as `{file}`"));

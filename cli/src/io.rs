@@ -2,8 +2,7 @@
 
 use std::io::{self, BufRead, BufReader, IsTerminal, Write};
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
-use std::time::{Duration, Instant};
+use std::sync::atomic::AtomicBool;
 
 use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::files::Files;
@@ -41,7 +40,7 @@ impl<'a> Io<'a> {
     pub fn for_current_process(out: &'a mut dyn Write, err: &'a mut dyn Write) -> Self {
         let watched = io::stderr().is_terminal();
         let (input, output) = (io::stdin(), io::stdout());
-        let width = terminal_size::terminal_size_of(&output).map(|(width, _)| usize::from(width.0));
+        let width = terminal::width();
         let is_interactive = input.is_terminal() && output.is_terminal();
         let asked = is_interactive.then(|| Box::new(BufReader::new(input)) as Box<dyn BufRead>);
         let stop = Arc::new(AtomicBool::new(false));
@@ -83,13 +82,33 @@ impl<'a> Io<'a> {
     /// Installs a handler so that Ctrl-C, SIGTERM and SIGHUP set [`Io::stop`]. A second signal ends the
     /// process.
     pub fn stop_when_interrupted(&self) {
-        /// Signals within this time count as one, because `timeout` and schedulers signal both the process
-        /// and its group.
-        const DUPLICATE_SIGNAL_WINDOW: Duration = Duration::from_secs(1);
-        if !self.interruptible {
-            return;
+        if self.interruptible {
+            terminal::stop_on_signal(Arc::clone(&self.stop));
         }
-        let stop = Arc::clone(&self.stop);
+    }
+
+    /// Caches standard input, for commands that read a file more than once.
+    pub fn cache_standard_input(&mut self) {
+        let files = std::mem::replace(&mut self.files, Box::new(DiskFiles));
+        self.files = Box::new(CachedInput::new(files));
+    }
+}
+
+#[cfg(not(target_family = "wasm"))]
+mod terminal {
+    use std::sync::Arc;
+    use std::sync::atomic::{AtomicBool, Ordering};
+    use std::time::{Duration, Instant};
+
+    /// Signals within this time count as one, because `timeout` and schedulers signal both the process and
+    /// its group.
+    const DUPLICATE_SIGNAL_WINDOW: Duration = Duration::from_secs(1);
+
+    pub(super) fn width() -> Option<usize> {
+        terminal_size::terminal_size_of(std::io::stdout()).map(|(width, _)| usize::from(width.0))
+    }
+
+    pub(super) fn stop_on_signal(stop: Arc<AtomicBool>) {
         let mut first = None;
         // If the handler cannot be installed, a signal simply ends the process.
         let _ = ctrlc::set_handler(move || {
@@ -99,12 +118,16 @@ impl<'a> Io<'a> {
             }
         });
     }
+}
 
-    /// Caches standard input, for commands that read a file more than once.
-    pub fn cache_standard_input(&mut self) {
-        let files = std::mem::replace(&mut self.files, Box::new(DiskFiles));
-        self.files = Box::new(CachedInput::new(files));
+/// In a browser there is no terminal, and the page stops a run by ending its worker.
+#[cfg(target_family = "wasm")]
+mod terminal {
+    pub(super) fn width() -> Option<usize> {
+        None
     }
+
+    pub(super) fn stop_on_signal(_stop: std::sync::Arc<std::sync::atomic::AtomicBool>) {}
 }
 
 /// A writer that discards output after the pipe is closed, as with `| head`. The command then finishes its

@@ -70,6 +70,8 @@ pub mod sampling {
 }
 
 use callboard_validator::files::Files;
+use commands::hints;
+use commands::overview::{self, Detail};
 use disk::DiskFiles;
 use error::Error;
 use exit::Exit;
@@ -85,7 +87,11 @@ use library::BuiltInOverlayReader;
     name = "callboard",
     version,
     max_term_width = 100,
-    after_help = "Try: callboard report shipped:contoso\nThe options of one command: callboard help COMMAND"
+    after_help = "Start here:
+  callboard report shipped:contoso               # see the report of an example
+  callboard import --collector -o collect.ps1    # get the script that reads your cluster
+  callboard explain \"event 1069\"                 # look up a message
+  callboard what-if --help                       # see the options and examples of a command"
 )]
 struct Cli {
     #[command(subcommand)]
@@ -96,6 +102,7 @@ struct Cli {
 
 #[derive(Debug, Subcommand)]
 enum Command {
+    Example(commands::example::Args),
     Report(commands::report::Args),
     Import(commands::import::Args),
     Validate(commands::validate::Args),
@@ -118,6 +125,8 @@ enum Command {
     Schema(commands::schema::Args),
     Completions(commands::manual::CompletionsArgs),
     Man(commands::manual::ManArgs),
+    #[command(hide = true)]
+    Menu(commands::menu::Args),
 }
 
 impl Command {
@@ -125,14 +134,27 @@ impl Command {
     /// redirected.
     fn handles_output_option(&self) -> bool {
         matches!(self, Command::Report(_))
+            || matches!(self, Command::Example(args) if args.makes_copy())
             || matches!(self, Command::Redact(args) if args.has_output_folder())
             || matches!(self, Command::Import(args) if args.has_output_folder())
             || matches!(self, Command::Apply(args) if args.has_output_folder())
             || matches!(self, Command::Plan(args) if args.plan_output_file().is_some())
     }
 
+    /// Returns true if the name after `--output` may choose this format.
+    fn lets_name_choose(&self, format: &str) -> bool {
+        match self {
+            // Only one lesson has a page.
+            Command::Lesson(_) => format != "html",
+            Command::Explain(args) => !args.prints_shipped_file(),
+            _ => !self.handles_output_option(),
+        }
+    }
+
     fn run(&self, io: &mut Io<'_>) -> Result<Exit, Error> {
         match self {
+            Command::Example(args) => commands::example::run(args, io),
+            Command::Menu(args) => commands::menu::run(args, io),
             Command::Report(args) => commands::report::run(args, io),
             Command::Import(args) => commands::import::run(args, io),
             Command::Validate(args) => commands::validate::run(args, io),
@@ -167,22 +189,51 @@ pub fn files() -> impl Files {
 
 /// Runs the program with these command-line arguments, the first of which is the program name.
 pub fn run(arguments: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Exit {
-    let program = commands::overview::with_grouped_help(make_values_case_insensitive(Cli::command()));
-    let arguments: Vec<OsString> =
+    let program = make_values_case_insensitive(Cli::command());
+    let mut arguments: Vec<OsString> =
         arguments.into_iter().map(|argument| dashes::repair_dashes(argument, &program)).collect();
-    let cli = match program.try_get_matches_from(&arguments).and_then(|found| Cli::from_arg_matches(&found)) {
+    hints::translate_requests(&mut arguments);
+    let cli = match parse(&program, &arguments) {
         Ok(cli) => cli,
-        Err(usage) => return print_usage(&usage, &arguments, io),
+        Err(mut usage) => {
+            hints::suggest_command(&mut usage, &overview::command_names(&program));
+            return print_usage(&usage, &arguments, io);
+        }
     };
     let files = if cli.command.handles_output_option() { cli.files.without_output() } else { cli.files };
     files.run_command(&|io| cli.command.run(io), io).unwrap_or_else(|error| match error {
         Error::ClosedPipe => Exit::CouldNot,
         error => {
+            let error = hints::suggest_shipped_file(error);
             // If standard error is closed too, there is nowhere to report that.
             let _ = writeln!(io.err, "callboard: {error}");
             error.exit()
         }
     })
+}
+
+/// Parses a command line. The name of the result file becomes the default of `--format`, so that option wins.
+fn parse(program: &clap::Command, arguments: &[OsString]) -> Result<Cli, clap::Error> {
+    let detail =
+        if arguments.get(1).is_some_and(|word| word == "help") { Detail::Full } else { Detail::Newcomer };
+    let parse_with = |program| {
+        Cli::from_arg_matches(&overview::with_grouped_help(program, detail).try_get_matches_from(arguments)?)
+    };
+    let cli = parse_with(program.clone())?;
+    match cli.files.named_format().filter(|format| cli.command.lets_name_choose(format)) {
+        Some(format) => parse_with(with_default_format(program.clone(), format)),
+        None => Ok(cli),
+    }
+}
+
+/// Makes a format the default of every subcommand that has it.
+fn with_default_format(command: clap::Command, format: &'static str) -> clap::Command {
+    command
+        .mut_args(|option| {
+            let has_it = option.get_possible_values().iter().any(|value| value.get_name() == format);
+            if option.get_id() == "format" && has_it { option.default_value(format) } else { option }
+        })
+        .mut_subcommands(|inner| with_default_format(inner, format))
 }
 
 /// Makes the values of all options case-insensitive, in all subcommands.

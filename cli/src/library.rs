@@ -10,6 +10,7 @@ use callboard_validator::syntax::nearest::{join_names, nearest};
 use callboard_validator::syntax::tree::{self, Node, Tree};
 
 use crate::disk::read_to_end;
+use crate::text::phrases::to_sentence;
 
 /// The library's folder in the repository. Built-in files can also be named by their path below it.
 const LIBRARY_FOLDER: &str = "scenarios";
@@ -306,6 +307,65 @@ fn short_file_name(path: &str) -> &str {
     let path = path.trim_end_matches('/');
     let name = path.rsplit('/').next().unwrap_or(path);
     name.strip_suffix(".toml").unwrap_or(name)
+}
+
+/// What a shipped estate is an example of.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Topic {
+    Cluster,
+    DoubleHop,
+}
+
+impl Topic {
+    pub(crate) const ALL: [Topic; 2] = [Topic::Cluster, Topic::DoubleHop];
+
+    pub(crate) fn heading(self) -> &'static str {
+        match self {
+            Topic::Cluster => "Clusters",
+            Topic::DoubleHop => "Double hops",
+        }
+    }
+
+    fn folder(self) -> &'static str {
+        match self {
+            Topic::Cluster => "estates",
+            Topic::DoubleHop => "estates/double-hop",
+        }
+    }
+}
+
+/// A shipped estate.
+#[derive(Debug)]
+pub(crate) struct Example {
+    pub(crate) name: &'static str,
+    pub(crate) topic: Topic,
+    /// The first sentence of the comment with which its file starts.
+    pub(crate) summary: String,
+}
+
+/// The example that a newcomer should see first.
+const FIRST_EXAMPLE: &str = "contoso";
+
+/// Lists the shipped estates.
+pub(crate) fn examples() -> Vec<Example> {
+    let example = |path: &'static String| {
+        let (folder, file) = path.rsplit_once('/')?;
+        let topic = Topic::ALL.into_iter().find(|topic| topic.folder() == folder)?;
+        let name = file.strip_suffix(".toml")?;
+        let text = std::str::from_utf8(callboard_scenarios::bytes(path)?).ok()?;
+        let comment = text.lines().map_while(|line| line.strip_prefix("# ")).collect::<Vec<_>>().join(" ");
+        let sentence = comment.split(". ").next()?.trim_end_matches('.');
+        let named = sentence.split_once(": ").filter(|(start, _)| start.eq_ignore_ascii_case(name));
+        Some(Example { name, topic, summary: to_sentence(named.map_or(sentence, |(_, rest)| rest)) })
+    };
+    let mut all: Vec<Example> = built_in_file_paths().iter().filter_map(example).collect();
+    all.sort_by_key(|example| (example.name != FIRST_EXAMPLE, example.name));
+    all
+}
+
+/// Returns the example that a misspelt name most likely means.
+pub(crate) fn similar_example(name: &str) -> Option<&'static str> {
+    nearest(name, examples().iter().map(|example| example.name))
 }
 
 /// Returns the path and the `sources` list of each built-in scenario and lesson that has one.

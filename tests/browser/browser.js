@@ -34,7 +34,9 @@ export async function withPage(browser, file, options, use) {
   const address = pathToFileURL(file).href;
   /** @type {string[]} */
   const incidents = [];
-  page.on("request", (request) => request.url().split("#")[0] === address || incidents.push(`request: ${request.url()}`));
+  // A blob is in the memory of the page.
+  const isOwn = (/** @type {string} */ url) => url.split("#")[0] === address || url.startsWith("blob:");
+  page.on("request", (request) => isOwn(request.url()) || incidents.push(`request: ${request.url()}`));
   page.on("pageerror", (error) => incidents.push(`script error: ${error.stack}`));
   page.on("console", (message) => incidents.push(`console: ${message.text()}`));
   page.on("dialog", (dialog) => {
@@ -58,7 +60,7 @@ export async function assertAccessible(page) {
   await page.evaluate(axe.source);
   const problems = await page.evaluate(async (tags) => {
     for (const details of document.querySelectorAll("details")) details.open = true;
-    const { violations } = await Reflect.get(window, "axe").run({ runOnly: tags, resultTypes: ["violations"], preload: false });
+    const { violations } = await Reflect.get(window, "axe").run({ runOnly: tags, resultTypes: ["violations"], preload: false, iframes: false });
     const found = /** @type {import("axe-core").Result[]} */ (violations).map(
       ({ id, nodes }) => `${id}: ${nodes[0].html} ${nodes[0].failureSummary}`,
     );

@@ -17,5 +17,5 @@ export default [
       ],
     },
   },
-  { files: ["tests/**/*.js"], languageOptions: { globals: { ...globals.node, ...globals.browser } } },
+  { files: ["tests/**/*.js", "cli/page/build.js"], languageOptions: { globals: { ...globals.node, ...globals.browser } } },
 ];

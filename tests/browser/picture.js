@@ -1,4 +1,4 @@
-// Makes docs/report.png, the picture in the README, from a real run: node tests/browser/picture.js [PROGRAM]
+// Makes the pictures of the manual from real runs: node tests/browser/picture.js [PROGRAM [callboard.html]]
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -19,5 +19,12 @@ await withPage(browser, report, { colorScheme: "light" }, async (page) => {
   const clip = { x: 32, y: 0, width: 1216, height };
   await page.screenshot({ path: join(repository, "docs/report.png"), fullPage: true, clip });
 });
+if (process.argv[3]) {
+  await withPage(browser, process.argv[3], { colorScheme: "light" }, async (page) => {
+    await page.getByRole("button", { name: "Try it" }).click();
+    await page.frameLocator("iframe").locator(".today").waitFor({ timeout: 120_000 });
+    await page.screenshot({ path: join(repository, "docs/browser.png"), fullPage: true, clip: { x: 32, y: 0, width: 1216, height: 1050 } });
+  });
+}
 await browser.close();
 rmSync(folder, { recursive: true });

@@ -38,6 +38,9 @@ const OUTPUT_SECTIONS: &[&str] = &["settings", "differences"];
 /// scenarios, or the JSON output of `run` or `what-if`; they are paired by title or file name. The exit code
 /// is 0 whatever differs.
 #[derive(Debug, clap::Args)]
+#[command(after_help = "Examples:
+  callboard diff shipped:k2 shipped:k2d
+  callboard diff prod exports --show settings    # what has drifted")]
 #[command(mut_arg("show", set_show_values(OUTPUT_SECTIONS)))]
 pub struct Args {
     /// The input before the change: an estate, a scenario, or the JSON output of `run` or `what-if`

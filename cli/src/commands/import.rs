@@ -119,7 +119,8 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             });
         }
     }
-    write::write_atomically(&changed)?;
+    changed.sort_by_key(|file| !file.path.ends_with(ESTATE_FILE_NAME));
+    super::save_files(&changed, io)?;
     let result = ImportV1::from_import(&imported, &|name| portable_file_name(&folder.join(name)));
     args.view.write_answer(
         args.format,

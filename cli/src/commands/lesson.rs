@@ -6,10 +6,11 @@ use std::path::{Path, PathBuf};
 use callboard_validator::lesson::Lesson;
 use clap::ValueEnum;
 
+use super::options::output_name::save_result;
 use super::report::prepare_html_file;
 use crate::analysis::lessons::{self, Answer, letter};
 use crate::disk::STANDARD_INPUT;
-use crate::disk::write::{self, PendingWrite};
+use crate::disk::write::PendingWrite;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
@@ -116,11 +117,8 @@ fn write_interactive_page(name: &str, lesson: &Lesson, io: &mut Io<'_>) -> Resul
     if io.width.is_none() {
         return Ok(io.out.write_all(&bytes)?);
     }
-    write::write_atomically(&[PendingWrite {
-        bytes,
-        ..prepare_html_file(Path::new(INTERACTIVE_PAGE_FILE), false, io)?
-    }])?;
-    Ok(writeln!(io.out, "Wrote {INTERACTIVE_PAGE_FILE}; open it in a browser.")?)
+    let file = prepare_html_file(Path::new(INTERACTIVE_PAGE_FILE), false, io)?;
+    save_result(&PendingWrite { bytes, ..file }, io)
 }
 
 fn no_interactive_page_error() -> Error {

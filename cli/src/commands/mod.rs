@@ -3,11 +3,14 @@
 pub(crate) mod change;
 pub mod compare;
 pub mod diff;
+pub(crate) mod example;
 pub mod explain;
+pub(crate) mod hints;
 pub mod hop;
 pub(crate) mod import;
 pub mod lesson;
 pub(crate) mod manual;
+pub(crate) mod menu;
 pub mod merge;
 pub mod options;
 pub(crate) mod overview;
@@ -151,7 +154,13 @@ fn write_files_to_folder(
             });
         }
     }
-    Ok(write::write_atomically(&changed)?)
+    save_files(&changed, io)
+}
+
+/// Writes all files or none, and says which.
+fn save_files(files: &[PendingWrite], io: &mut Io<'_>) -> Result<(), Error> {
+    write::write_atomically(files)?;
+    options::output_name::note_written(&files.iter().map(|file| file.path.clone()).collect::<Vec<_>>(), io)
 }
 
 renamed! { asked => options::verbs }

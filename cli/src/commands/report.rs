@@ -9,15 +9,18 @@ use clap::ValueEnum;
 
 use super::change::stored::LoadedPlan;
 use super::options::files::prepare_output_file;
+use super::options::output_name::save_result;
 use super::{read_estate_cluster_optional, sweep};
-use crate::disk::write::{self, PendingWrite};
+use crate::disk::write::PendingWrite;
 use crate::disk::{STANDARD_INPUT, portable_file_name};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
 use crate::json::answer::WithAnswer;
+use crate::json::plan::PlanV1;
 use crate::json::write_json;
+use crate::plan::planner::Plan;
 use crate::progress::ProgressLine;
 use crate::render;
 use crate::render::layout::LayoutWriter;
@@ -25,7 +28,6 @@ use crate::report::calls::ServiceCallsReportV1;
 use crate::report::estate::EstateReportV1;
 use crate::report::plan::PlanReportV1;
 use crate::report::{ReportV1, html};
-use crate::text::printable;
 
 /// The maximum number of estates on one report page. Each can take up to 1 MB.
 const MAX_ESTATES_PER_REPORT: usize = 20;
@@ -35,6 +37,10 @@ const MAX_ESTATES_PER_REPORT: usize = 20;
 /// The page needs no network. Without `--output` it is written to the current folder: `prod.html` for
 /// `prod.toml`. The exit code is 0 whatever the page shows.
 #[derive(Debug, clap::Args)]
+#[command(after_help = "Examples:
+  callboard report shipped:contoso
+  callboard report prod -o prod.html           # `prod` is the folder that `import -o prod` made
+  callboard report plan.json -o change.html    # the page for a change board")]
 pub(crate) struct Args {
     /// Estates or exports of a cluster, or one plan.json; `-` for standard input
     #[arg(required = true, value_name = "ESTATE")]
@@ -105,11 +111,8 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         io.out.write_all(&bytes)?;
         return Ok(Exit::Ok);
     };
-    let name = portable_file_name(&file.path);
-    write::write_atomically(&[PendingWrite { bytes, ..file }])?;
     render::answer::print_answer(&answer, &[], &mut LayoutWriter::for_standard_output(io))?;
-    let hint = if args.effective_format() == ReportFormat::Html { "; open it in a browser" } else { "" };
-    writeln!(io.out, "Wrote {}{hint}.", printable(&name))?;
+    save_result(&PendingWrite { bytes, ..file }, io)?;
     Ok(Exit::Ok)
 }
 
@@ -144,7 +147,7 @@ pub(super) fn prepare_html_file(path: &Path, is_named: bool, io: &mut Io<'_>) ->
     }
 }
 
-fn is_plan_file(path: &Path, io: &Io<'_>) -> bool {
+pub(super) fn is_plan_file(path: &Path, io: &Io<'_>) -> bool {
     let is_json_plan = |text: String| text.trim_start().starts_with('{') && text.contains("\"plan/1\"");
     !path.is_dir()
         && inputs::read_text(&portable_file_name(path), FileNameOrigin::Typed, io).is_ok_and(is_json_plan)
@@ -168,6 +171,17 @@ fn build_plan_report(path: &Path, io: &mut Io<'_>) -> Result<PlanReportV1, Error
     let stored = LoadedPlan::load(path, io)?;
     stored.refuse_if_outdated()?;
     let LoadedPlan { file_name: name, rehearsed_plan: plan, regenerated_json: document, .. } = &stored;
+    describe_plan(name, plan, document, io)
+}
+
+/// Returns the page of a plan that is not stored. Its commands name the file that `plan` suggests.
+pub(super) fn render_plan_page(plan: &Plan, document: &PlanV1, io: &mut Io<'_>) -> Result<String, Error> {
+    let mut report = ReportV1::empty();
+    report.plan = Some(describe_plan("plan.json", plan, document, io)?);
+    Ok(report.to_html())
+}
+
+fn describe_plan(name: &str, plan: &Plan, document: &PlanV1, io: &mut Io<'_>) -> Result<PlanReportV1, Error> {
     let mut estates = [None, None];
     if document.origin.desired.is_some() && !document.steps.is_empty() {
         estates = [

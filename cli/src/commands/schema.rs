@@ -36,7 +36,7 @@ use crate::report::ReportV1;
 #[derive(Debug, clap::Args)]
 pub struct Args {
     /// estate, scenario, answer, findings, runs, what-if, hops, rules, explain, placement, state, verify,
-    /// comparison, diff, import, redact, report, lesson, sample, rare, `life`, shard or sweep
+    /// comparison, diff, plan, apply, import, redact, report, lesson, sample, rare, `life`, shard or sweep
     name: String,
 }
 

@@ -3,7 +3,7 @@
 use std::io::{BufRead, Read};
 use std::path::PathBuf;
 
-use callboard_validator::change::{ESTATE_FILE, LiveCluster};
+use callboard_validator::change::LiveCluster;
 
 use super::{read_editable_estate, write_files_to_folder};
 use crate::disk::portable_file_name;
@@ -54,7 +54,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             quote_argument(&portable_file_name(&std::path::absolute(folder.join("FailoverClusters"))?));
         writeln!(
             io.out,
-            "Wrote the modules. In PowerShell 7: $env:CALLBOARD_CLUSTER = 'estate.toml'; Import-Module {}",
+            "In PowerShell 7: $env:CALLBOARD_CLUSTER = 'estate.toml'; Import-Module {}",
             printable(&path)
         )?;
     }
@@ -78,7 +78,6 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             |_, _| Err("an export never replaces an estate: name an empty folder"),
             io,
         )?;
-        writeln!(io.out, "Wrote {}.", printable(&portable_file_name(&folder.join(ESTATE_FILE))))?;
         return Ok(Exit::Ok);
     }
     if io.asked.is_some() {

@@ -153,10 +153,11 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             let files: Vec<PathBuf> = (0..sweep.examples.len())
                 .map(|number| counter_example::numbered_path(first, number))
                 .collect();
-            counter_example::save_all_files(&files, &sweep.scenarios, args.force)
+            counter_example::save_all_files(&files, &sweep.scenarios, args.force).map(|()| files)
         }
-        None => Ok(()),
+        None => Ok(Vec::new()),
     };
+    super::options::output_name::note_written(saved.as_deref().unwrap_or_default(), io)?;
     let result = answer::sweep::sweep_to_json(&sweep);
     match args.format.answer_format() {
         None => render::sweep::lines(&sweep, io.out)?,

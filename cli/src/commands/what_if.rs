@@ -8,7 +8,7 @@ use callboard_sim::chain::{self, WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::{Nominal, Seeded};
 use callboard_sim::model::verb::{TargetKind, VERBS, VerbInfo};
 use callboard_sim::verdict::{Assessment, AssessmentOptions, CiFailureConditions, MissingEvidence};
-use callboard_validator::asked::RequestedAction;
+use callboard_validator::asked::{EVERYDAY_WORDS, RequestedAction};
 use callboard_validator::finding::Report;
 use callboard_validator::what_if::ValidatedWhatIf;
 use callboard_validator::what_if::{self, EndTimeOption, InvalidArgument, WhatIfError};
@@ -35,7 +35,7 @@ use crate::text::quoted_words;
 /// Each `--then` starts when the cluster is stable again, or at its own `--at`. To check the files, use
 /// `callboard validate`.
 #[derive(Debug, clap::Args)]
-#[command(after_long_help = action_verbs_help())]
+#[command(after_help = EXAMPLES, after_long_help = action_verbs_help())]
 #[command(mut_arg("show", set_show_values(render::what_if::SECTION_NAMES)))]
 pub struct Args {
     /// Estate file, `-` for standard input
@@ -54,20 +54,11 @@ pub struct Args {
     /// Exit with 1 if the simulation has this kind of result (default: always 0)
     #[arg(long, value_enum, value_delimiter = ',', value_name = "WHAT")]
     fail_on: Vec<FailCondition>,
-    /// Output format [default: text; for -o NAME.html, html]
-    #[arg(long, value_enum)]
-    format: Option<WhatIfFormat>,
-    #[arg(from_global)]
-    output: Option<PathBuf>,
+    /// Output format; `-o NAME.html` and `-o NAME.json` choose it too
+    #[arg(long, value_enum, default_value = "text")]
+    format: WhatIfFormat,
     #[command(flatten)]
     view: VerbosityOptions,
-}
-
-impl Args {
-    fn effective_format(&self) -> WhatIfFormat {
-        let is_page = self.output.as_deref().is_some_and(inputs::is_html_file);
-        self.format.unwrap_or(if is_page { WhatIfFormat::Html } else { WhatIfFormat::Text })
-    }
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -110,19 +101,32 @@ enum FailCondition {
     Unknown,
 }
 
-/// Returns the help text that lists the verb of every fault and action, with its arguments.
+const EXAMPLES: &str = "Examples:
+  callboard what-if shipped:contoso patch SQL2
+  callboard what-if shipped:contoso lose SQL1 -o lose.html
+  callboard what-if shipped:k2 lose witness then lose N2";
+
+const EVERYDAY_VERBS: &str = "Everyday verbs:
+  patch [NODE]...       drain, restart and resume each node in turn
+  lose TARGET...        a node, disk, network, site or `witness` is gone, and stays away
+  failover TARGET       move a role, or all roles of a node; `to=NODE` says where
+  reboot NODE           restart Windows; `shutdown` leaves it off
+  stop TARGET           stop the Cluster service of a node, or take a role or resource offline
+  start TARGET          the opposite";
+
+/// Returns the help text that lists the everyday verbs, then every fault and action with its arguments.
 fn action_verbs_help() -> String {
-    let line = |info: &VerbInfo| {
+    let describe = |info: &VerbInfo| {
         let target = if info.target == TargetKind::None { "" } else { " TARGET" };
         let needed: String = info.required.iter().map(|key| format!(" {key}=...")).collect();
         let more: String = info.optional.iter().map(|key| format!(" [{key}=...]")).collect();
-        format!("  {}{target}{needed}{more}\n", info.name)
+        let meaning = info.meaning.split(';').next().unwrap_or_default();
+        format!("  {}{target}{needed}{more}\n      {meaning}\n", info.name)
     };
-    format!(
-        "Verbs:\n  patch [NODE]...  (drain, restart and resume each node in turn)\n{}\nAlso: reboot, \
-         shutdown, lose, start, stop, failover",
-        VERBS.iter().map(line).collect::<String>()
-    )
+    let list = |is_fault: bool| -> String {
+        VERBS.iter().filter(|info| info.fault.is_some() == is_fault).map(describe).collect()
+    };
+    format!("{EVERYDAY_VERBS}\n\nFaults:\n{}\nActions:\n{}\n{EXAMPLES}", list(true), list(false))
 }
 
 /// Runs `callboard what-if`.
@@ -138,7 +142,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     )?;
     let progress = ProgressLine::start("simulating", io);
     let outcome = simulate_actions(&chain, &verbs, args.seed)?;
-    let is_needed = args.effective_format() != WhatIfFormat::Lines || !args.fail_on.is_empty();
+    let is_needed = args.format != WhatIfFormat::Lines || !args.fail_on.is_empty();
     let mut assessment = is_needed.then(|| assess_outcome(&mut chain, &outcome, args.seed, &report, false));
     if let Some(assessment) =
         assessment.as_mut().filter(|_| new_findings.iter().any(findings::is_blocking_finding))
@@ -150,7 +154,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let build_answer = |assessment| {
         answer::what_if::what_if_answer(&name, &chain, &outcome, assessment, &report, &new_findings)
     };
-    if let Some((format, assessment)) = args.effective_format().answer_format().zip(assessment.as_ref()) {
+    if let Some((format, assessment)) = args.format.answer_format().zip(assessment.as_ref()) {
         let answer = build_answer(assessment).finish();
         let section = |name: &str, out: &mut dyn Write| {
             render::what_if::print_section((&chain, &requested, &outcome), &answer, name, out)
@@ -165,7 +169,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     // A terminal writer flushes every line, and there may be thousands.
     let mut out = BufWriter::with_capacity(1 << 16, &mut *io.out);
-    match (args.effective_format(), args.diff) {
+    match (args.format, args.diff) {
         (WhatIfFormat::Lines, true) => {
             lines::write(&chain.scenario.estate, &lasting_changes(&chain, &outcome), &mut out)?;
         }
@@ -227,7 +231,7 @@ fn check_argument_order(args: &Args) -> Result<(), Error> {
     };
     let (files, rest): (Vec<&str>, Vec<&str>) =
         args.verbs.0.iter().take(1).flat_map(|verb| &verb.words).map(String::as_str).partition(is_file);
-    let is_verb = first == "patch"
+    let is_verb = EVERYDAY_WORDS.contains(&first.as_ref())
         || VERBS.iter().any(|verb| verb.name == first)
         || !files.is_empty() && !is_file(&first.as_ref());
     if !is_verb || args.estate.exists() {

@@ -87,7 +87,7 @@ pub(crate) fn write_with_private_file(
     let mut private = create_temp_file(path, NEW_CONTENT_FILE_SUFFIX, true).map_err(write_error)?;
     let filled = private.write_all(bytes).and_then(|()| private.as_file().sync_all());
     filled
-        .and_then(|()| Ok(private.persist_noclobber(path)?))
+        .and_then(|()| create_file(private, path))
         .map_err(|error| write_error(describe_io_error(path, &error)))?;
     // A failure to clean up is ignored, so that the original error is reported.
     write_atomically(files).inspect_err(|_| drop(fs::remove_file(path)))
@@ -144,9 +144,9 @@ impl StagedWrite {
     fn commit(self, file: &PendingWrite) -> Result<CommittedWrite, String> {
         let StagedWrite { target, new_content: new, backup: old } = self;
         match &file.expected_old_content {
-            None => new.persist_noclobber(&target).map(drop).map_err(|failed| match failed.error.kind() {
+            None => create_file(new, &target).map_err(|error| match error.kind() {
                 io::ErrorKind::AlreadyExists => FILE_EXISTS_ERROR.to_owned(),
-                _ => describe_io_error(&target, &failed.error),
+                _ => describe_io_error(&target, &error),
             })?,
             Some(before) if read_bytes(&target)? != *before => {
                 return Err(CHANGED_SINCE_READ_ERROR.to_owned());
@@ -186,8 +186,9 @@ fn check_replaceable(path: &Path, is_user_named: bool) -> Result<PathBuf, String
         return Err(super::describe_non_regular_file(&metadata).to_owned());
     }
     // An administrator can write to read-only files. As in an editor, that is allowed for a file that the
-    // user named, but not for one that only an estate refers to.
-    if metadata.permissions().readonly() && !is_user_named {
+    // user named, but not for one that only an estate refers to. WASI has no permissions, and calls every
+    // file read-only.
+    if metadata.permissions().readonly() && !is_user_named && !cfg!(target_family = "wasm") {
         return Err("it is read-only".to_owned());
     }
     OpenOptions::new().write(true).open(&target).map_err(failed)?;
@@ -297,6 +298,16 @@ fn parse_temp_name(name: &OsStr, start: &OsStr) -> Option<InterruptedWrite> {
         };
     (random.len() == TEMP_NAME_RANDOM_CHARS && random.bytes().all(|byte| byte.is_ascii_alphanumeric()))
         .then_some(interrupted)
+}
+
+/// Gives the temporary file the name `target`, unless a file has that name.
+fn create_file(new: NamedTempFile, target: &Path) -> io::Result<()> {
+    // `linkat` of WASI's C library mixes up its two paths. In a browser, no other process can come between
+    // a check and a rename.
+    if cfg!(target_family = "wasm") && !target.exists() {
+        return replace_file(new, target);
+    }
+    new.persist_noclobber(target).map(drop).map_err(|failed| failed.error)
 }
 
 /// Atomically replaces `target` with the temporary file.
@@ -431,6 +442,19 @@ mod locks {
     pub(super) fn remove_unless_locked(path: &Path) -> bool {
         let is_free = OpenOptions::new().read(true).share_mode(0).open(path).is_ok();
         is_free && fs::remove_file(path).is_ok()
+    }
+}
+
+/// In a browser, no other process sees the files.
+#[cfg(target_family = "wasm")]
+mod locks {
+    use std::fs::{self, File};
+    use std::path::Path;
+
+    pub(super) fn lock(_file: &File) {}
+
+    pub(super) fn remove_unless_locked(path: &Path) -> bool {
+        fs::remove_file(path).is_ok()
     }
 }
 

@@ -29,6 +29,10 @@ const BATCH_SIZE: usize = 64;
 /// small because the states that those jobs find stay in memory until the merge.
 const NON_FINAL_LEVEL_BATCH_SIZE: usize = 8;
 
+/// What a node of the search tree counts as. It is the size with 64 bits, so that a sweep ends alike with 32.
+const SEARCH_NODE_BYTES: usize = 56;
+const _: () = assert!(size_of::<SearchNode>() <= SEARCH_NODE_BYTES);
+
 /// The maximum number of initial states of an estate.
 const MAX_INITIAL_STATES: usize = 10_000;
 /// The number of faults that one job tries at one state.
@@ -89,7 +93,7 @@ impl SweepSearch {
         let numbers =
             (0..sweep.initial_states.len()).map(|number| u16::try_from(number).expect("there are few"));
         self.search_nodes = numbers.map(SearchNode::start).collect();
-        self.search_tree_bytes = size_of_val(self.search_nodes.as_slice());
+        self.search_tree_bytes = self.search_nodes.len() * SEARCH_NODE_BYTES;
     }
 
     fn search_level<'a>(
@@ -197,7 +201,7 @@ impl SweepSearch {
             } else if self.is_state_limit_reached(sweep) {
                 self.result.unvisited += 1;
             } else {
-                self.search_tree_bytes += size_of::<SearchNode>() + size_of_val(&*link.options);
+                self.search_tree_bytes += SEARCH_NODE_BYTES + size_of_val(&*link.options);
                 self.visited_states.insert(&state, visited_state_tag(link.stage, only_losses));
                 let present = present.map(|present| HistoryFreeStateId(self.visited_states.intern(&present)));
                 self.search_nodes.push(SearchNode {

@@ -36,7 +36,7 @@ pub use chain::{ChainSummary, CheckOutput, CheckResult, describe_check};
 pub use estate::ESTATE_FILE_NAME;
 pub use folder::{OutputFolderReader, STATE_FILE_NAME};
 pub use notes::{Note, Notes};
-pub use read::formats::{FileCommand, describe_binary_file, describe_foreign_file, is_log};
+pub use read::formats::{FileCommand, describe_binary_file, describe_foreign_file, identify, is_log};
 pub use report::notes_to_report;
 
 use crate::source::files::{FileNameOrigin, Files, MemoryFiles};
@@ -132,6 +132,13 @@ pub fn is_export(files: &dyn Files, name: &str, origin: FileNameOrigin) -> bool 
     });
     // A damaged archive counts as an export, so that the import reports what is wrong with it.
     found || visited.is_err() && origin == FileNameOrigin::Typed
+}
+
+/// Whether an import would take anything from a file.
+pub fn has_facts(files: &dyn Files, name: &str) -> bool {
+    is_export(files, name, FileNameOrigin::Typed)
+        || read::read_export(files, name, FileNameOrigin::Typed, &mut Default::default())
+            .is_ok_and(|export| export.has_known_format)
 }
 
 /// Reads every file, and the files in every ZIP archive. An unreadable file is an error only if the user

@@ -61,8 +61,8 @@ pub(crate) fn chains_answer(
     if let Some(name) = file.strip_prefix(BUILT_IN_FILE_PREFIX) {
         let short = name.rsplit('/').next().unwrap_or(name).trim_end_matches(".toml");
         answer.basis = format!(
-            "This is an example. To put in your own names: callboard explain {} --output my.toml",
-            quote_argument(&format!("{BUILT_IN_FILE_PREFIX}{short}"))
+            "This is an example. To put in your own names: callboard example {} -o my.toml",
+            quote_argument(short)
         );
     }
     let disputed: BTreeSet<&String> = chains.iter().filter_map(|chain| chain.disputed.as_ref()).collect();

@@ -151,7 +151,10 @@ fn run_backend(
         }
         let script = portable_file_name(&folder.join(CHANGE_SCRIPT_FILE));
         let next = r"Copy it to a node, and start in Windows PowerShell with: .\apply.ps1 -WhatIf".to_owned();
-        (format!("Wrote {script}, with checklist.md and ansible.yml beside it."), [vec![next], kept].concat())
+        (
+            format!("The script is {script}, with checklist.md and ansible.yml beside it."),
+            [vec![next], kept].concat(),
+        )
     };
     let progress = args.current.is_some().then(|| stored.describe_progress(done));
     let lines: Vec<String> =

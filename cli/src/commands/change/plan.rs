@@ -11,10 +11,11 @@ use jiff::Timestamp;
 use super::stored;
 use crate::analysis::checkup::Checkup;
 use crate::commands::options::files::prepare_output_file;
+use crate::commands::options::output_name::save_result;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
-use crate::commands::{read_editable_estate, read_estate};
+use crate::commands::{read_editable_estate, read_estate, report};
 use crate::disk::portable_file_name;
-use crate::disk::write::{self, PendingWrite};
+use crate::disk::write::PendingWrite;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
@@ -33,7 +34,7 @@ use crate::{answer, inputs, render};
 ///
 /// Each step is simulated with its interruption, its failures and its undo. `-o plan.json` keeps the plan for
 /// `apply` and `gate`. The exit code is 1 if the gate is closed.
-#[derive(Debug, clap::Args)]
+#[derive(Debug, Clone, clap::Args)]
 #[command(mut_arg("show", set_show_values(render::plan::SECTION_NAMES)))]
 #[command(after_help = "Examples:
   callboard plan shipped:k2-before shipped:k2 -o plan.json
@@ -66,7 +67,8 @@ pub(crate) struct Args {
     /// every output
     #[arg(long = "override", value_name = "REASON", value_parser = parse_override_reason)]
     overridden: Option<String>,
-    /// Output format [default: text; for -o NAME.json, the plan in the file and text on the screen]
+    /// Output format [default: text; for -o NAME.html, html; for -o NAME.json, the plan in the file and text
+    /// on the screen]
     #[arg(long, value_enum)]
     format: Option<PlanFormat>,
     #[command(flatten)]
@@ -89,6 +91,7 @@ enum PlanFormat {
     Json,
     Brief,
     Checklist,
+    Html,
 }
 
 fn parse_kb_number(written: &str) -> Result<String, &'static str> {
@@ -117,6 +120,15 @@ fn parse_override_reason(written: &str) -> Result<String, &'static str> {
 }
 
 impl Args {
+    /// Takes `plan ESTATE patch` for `plan ESTATE --change patch`, unless a file has that name.
+    fn with_named_change(&self) -> Args {
+        let word = self.desired.as_ref().filter(|path| !path.exists()).and_then(|path| path.to_str());
+        match word.and_then(|word| PredefinedChange::from_str(word, true).ok()) {
+            Some(change) => Args { desired: None, change: Some(change), ..self.clone() },
+            None => self.clone(),
+        }
+    }
+
     /// Returns the `--output` path if it is a `.json` file that receives the change plan, while the text
     /// summary goes to the screen.
     pub(crate) fn plan_output_file(&self) -> Option<&PathBuf> {
@@ -127,6 +139,7 @@ impl Args {
 }
 
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+    let args = &args.with_named_change();
     io.cache_standard_input();
     let file = args.plan_output_file().map(|path| prepare_output_file(path, io)).transpose()?;
     if let Some(PendingWrite { path, expected_old_content: Some(bytes), .. }) = &file
@@ -174,10 +187,14 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         PlanFormat::Json => show(AnswerFormat::Json, io)?,
         PlanFormat::Brief => show(AnswerFormat::Brief, io)?,
         PlanFormat::Checklist => io.out.write_all(render_checklist(&document).as_bytes())?,
+        PlanFormat::Html => {
+            let page = report::render_plan_page(&plan, &document, io)?;
+            io.out.write_all(page.as_bytes())?;
+        }
     }
     if let Some(mut file) = file {
         write_json(&WithAnswer { answer: Some(&answer), result: &document }, &mut file.bytes)?;
-        write::write_atomically(&[file])?;
+        save_result(&file, io)?;
     }
     Ok(if document.gate.open { Exit::Ok } else { Exit::Failed })
 }

@@ -28,11 +28,10 @@ use crate::render::layout::LayoutWriter;
 #[derive(Debug, clap::Args)]
 #[group(skip)]
 pub struct Args {
-    /// A rule's code or name (SSIS006), a source as findings name it (seed:059, tension:T4, ssis:D-05,
-    /// wsfc:W-FO-02), or a message, an event (event 1069), an error number or name; log files or folders;
-    /// `-` for standard input; `shipped:NAME` prints a file that ships with callboard, to start your own from
+    /// A message, an event, an error number, a rule's code or the id of a source; log files or their folder;
+    /// `-` for standard input
     #[arg(value_name = "CODE-OR-MESSAGE", required_unless_present = "list", allow_negative_numbers = true)]
-    words: Vec<String>,
+    pub(super) words: Vec<String>,
     /// Print every message and code that is known, a line each
     #[arg(long, conflicts_with = "words")]
     list: bool,

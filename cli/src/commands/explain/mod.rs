@@ -7,6 +7,7 @@ pub mod moment;
 pub mod placement;
 pub mod state;
 
+use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 use clap::Subcommand;
 
 use crate::error::Error;
@@ -24,12 +25,24 @@ pub use code_or_message::rule;
 /// the event log as CSV, XML or text. A folder with the logs of all servers gives every change of the primary.
 /// `explain placement` and `explain state` explain an estate instead.
 #[derive(Debug, clap::Args)]
+#[command(after_help = "Examples:
+  callboard explain \"Cannot generate SSPI context\"
+  callboard explain \"event 1069\"
+  callboard explain SSIS010
+  callboard explain logs    # every failover in the logs of this folder")]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 pub struct Args {
     #[command(subcommand)]
     subcommand: Option<ExplainSubcommand>,
     #[command(flatten)]
     words: code_or_message::Args,
+}
+
+impl Args {
+    /// Returns true for `explain shipped:NAME`, whose result has only one format.
+    pub(crate) fn prints_shipped_file(&self) -> bool {
+        self.words.words.first().is_some_and(|word| word.trim().starts_with(BUILT_IN_FILE_PREFIX))
+    }
 }
 
 #[derive(Debug, Subcommand)]

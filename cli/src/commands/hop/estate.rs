@@ -124,7 +124,11 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let chains = simulate_chains(&estate, &filter, args, baseline, &name)?;
     if rows.is_empty() && chains.is_empty() {
         let has_services = !estate.call_graph.services.is_empty() || estate.cluster.nodes.is_empty();
-        let what = if has_services { "chain of calls from a client" } else { "package store" };
+        let what = if has_services {
+            "chain of calls from a client"
+        } else {
+            "package store of SSIS and no `[[call]]`"
+        };
         return Err(Error::NothingFound { name, what });
     }
     let mut hops = HopsV1::of(&estate, args.mode.0, &rows);

@@ -17,9 +17,11 @@ use crate::io::Io;
 ///
 /// Follows each chain of calls from a client through its services, with the roles on each possible owner. For
 /// SSIS, tries each client, and a user on each node, against each msdb, package folder and share.
-///
-/// Example: callboard hop shipped:iis-to-sql-server
 #[derive(Debug, clap::Args)]
+#[command(after_help = "Examples:
+  callboard hop shipped:iis-to-sql-server
+  callboard example linked-server -o my.toml       # copy an example, and put in your names
+  callboard hop my.toml --collector -o facts.ps1   # get the script that reads the facts")]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 pub struct Args {
     #[command(subcommand)]

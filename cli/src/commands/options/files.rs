@@ -8,6 +8,7 @@ use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::check;
 use callboard_validator::words::releases;
 
+use super::output_name::{format_named_by, save_result};
 use crate::disk::restricted::RestrictedFiles;
 use crate::disk::write::{self, PendingWrite};
 use crate::disk::{STANDARD_INPUT, path_from_portable_name, portable_file_name};
@@ -39,6 +40,11 @@ impl FileOptions {
     /// Clears `--output`, for a command that handles that option itself.
     pub(crate) fn without_output(self) -> FileOptions {
         FileOptions { output: None, ..self }
+    }
+
+    /// Returns the value of `--format` that the name after `--output` asks for.
+    pub(crate) fn named_format(&self) -> Option<&'static str> {
+        format_named_by(self.output.as_deref()?)
     }
 
     /// Runs a command with file access restricted as the options say, and redirects its result to `--output`.
@@ -89,10 +95,10 @@ impl FileOptions {
                 return Err(Error::Unwritable { name: portable_file_name(&file.path), why });
             }
 
-            let files = [PendingWrite { bytes: result, ..file }];
-            if let Err(not_written) = write::write_atomically(&files) {
-                io.out.write_all(&files[0].bytes)?;
-                return Err(not_written.into());
+            let file = PendingWrite { bytes: result, ..file };
+            if let Err(not_written) = save_result(&file, io) {
+                io.out.write_all(&file.bytes)?;
+                return Err(not_written);
             }
         }
         done

@@ -1,6 +1,7 @@
 //! Options that several commands share.
 
 pub(crate) mod files;
+pub(crate) mod output_name;
 pub mod selection;
 pub mod verbs;
 pub(crate) mod view;

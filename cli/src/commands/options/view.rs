@@ -49,7 +49,7 @@ impl AnswerOrLinesFormat {
     }
 }
 
-#[derive(Debug, Default, clap::Args)]
+#[derive(Debug, Clone, Default, clap::Args)]
 pub(crate) struct VerbosityOptions {
     /// Show everything below the answer
     #[arg(long, short)]

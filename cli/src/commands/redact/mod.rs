@@ -73,6 +73,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         portable_file_name(&destination.name_mapping_file),
     );
     destination.write_redaction(redaction)?;
+    super::options::output_name::note_written(&[destination.copy_folder, destination.name_mapping_file], io)?;
     VerbosityOptions::default().write_answer(
         args.format,
         &answer::redact::redaction_answer(&result),

@@ -28,6 +28,10 @@ use targets::ValidationTargets;
 
 /// Check estates, scenarios, SSIS configuration files and registry exports for mistakes
 #[derive(Debug, clap::Args)]
+#[command(after_help = "Examples:
+  callboard validate shipped:contoso
+  callboard validate prod --suggest    # print a patch with the corrections
+  callboard validate prod --fail-on warning --format junit -o findings.xml")]
 #[command(mut_arg("show", set_show_values(render::findings::SECTION_NAMES)))]
 pub struct Args {
     /// Files or folders to check, `-` for standard input

@@ -176,6 +176,12 @@ fn restart_failed_resource(cx: &mut StepContext<'_>, resource: ResourceId, reaso
     if state.state != ResourceState::Failed {
         return;
     }
+    // The cluster can't reach an isolated node. The role starts when the node rejoins, or fails over.
+    let group = &mut cx.world.groups[cx.estate.resources[resource].group];
+    if group.unmonitored {
+        group.stopped_unseen = true;
+        return;
+    }
     let owner = cx.world.owner_of(cx.estate, resource);
     let may_run = cx.estate.resources[resource].possible_owners.contains(owner);
     if !may_run || is_blocked_by_pause(cx, resource) {

@@ -43,6 +43,12 @@ callboard report estate.toml -o - | grep -o 'The file does not say.*'
 #> No difference between estate.toml and later.toml in 28 simulated cases.
 #> The file does not say when its facts were read.
 
+## A resource that fails on an isolated node is not restarted there
+sales '{ name = "N1" }, { name = "N2" }' '{ name = "VM", type = "Virtual Machine", group = "Sales" }'
+callboard what-if estate.toml network-cut N1 lasts=60s then fail IP at=40s | grep '^If'
+callboard sweep estate.toml --only nodes,networks,resources --faults 2 --max-states 300 | grep -c panicked
+#>
+
 ## A role with a virtual machine fails over if its address is being restarted when its node is cut off
 sales '{ name = "N1" }, { name = "N2" }' '{ name = "VM", type = "Virtual Machine", group = "Sales" }'
 callboard what-if estate.toml network-cut N1 | grep '^If'

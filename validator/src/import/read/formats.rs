@@ -10,6 +10,7 @@ use crate::import::record::{ExportRecord, LineIndex, ObjectKind, ParsedExport};
 use crate::logs::{LogSet, LogSummary};
 use crate::reader::recognition::looks_like_ssis_configuration;
 use crate::source::SourceId;
+use crate::source::files::{FileNameOrigin, Files};
 use crate::source::input::FileFormat::{self, Json, Registry, Toml as PlainText, Xml};
 use FileCommand::{Explain, Import, Validate};
 
@@ -258,6 +259,12 @@ impl FileStart<'_> {
 pub(in crate::import) fn looks_like_export(start: &str) -> bool {
     let file = FileStart::new(start);
     !is_estate(&file) && file.format(|format| (format.is_export)(&file)).is_some()
+}
+
+/// Returns the name of a file's format, with the commands that take it.
+pub fn identify(files: &dyn Files, name: &str) -> Option<(&'static str, &'static [FileCommand])> {
+    let start = super::read_file_start(files, name, FileNameOrigin::Typed).ok()?;
+    FileStart::new(&start).format(|_| true).map(|format| (format.name, format.commands))
 }
 
 /// Whether a text has records of a log that `explain` knows.

@@ -9,6 +9,7 @@ use crate::document::scenario::ScriptDocument;
 use crate::reader::Reader;
 use crate::source::{Located, Place, SourceId};
 use crate::survey::Survey;
+use crate::syntax::nearest::nearest;
 use crate::syntax::tree::{Node, Table, Tree, parse_value};
 use crate::words::{keywords, lists};
 
@@ -23,6 +24,24 @@ pub struct RequestedAction {
     pub words: Vec<String>,
     /// The time of the action, if the user gave one.
     pub at: Option<String>,
+}
+
+/// The words that only the command line has, in place of a verb.
+pub const EVERYDAY_WORDS: &[&str] = &["patch", "lose", "reboot", "shutdown", "crash", "stop", "start"];
+
+/// Reports a first word that is no verb, with what was probably meant.
+pub(super) fn report_unknown_verb(word: Located<&String>, survey: &Survey, reader: &mut Reader<'_>) {
+    let verbs = EVERYDAY_WORDS.iter().copied().chain(VERBS.iter().map(|info| info.name));
+    let is_target =
+        [Survey::node, Survey::group, Survey::resource].iter().any(|find| find(survey, word.value).is_some());
+    let help = match nearest(word.value, verbs) {
+        _ if is_target => format!("the verb comes first, as in `lose {}`", word.value),
+        Some(near) => format!("did you mean `{near}`?"),
+        None => {
+            format!("try {} or failover; `callboard what-if --help` lists all", EVERYDAY_WORDS.join(", "))
+        }
+    };
+    reader.report("SYN006", word.value, word.place, format!("no verb is named `{}`", word.value)).help(help);
 }
 
 /// The command-line arguments whose values are parsed as TOML instead of being taken as strings.

@@ -60,5 +60,7 @@ fn lasting_fault(name: &str, survey: &Survey) -> Option<&'static str> {
 /// Returns a verb for an unknown name, so that its error lists the kind of object that was probably meant.
 fn guess(name: &str, survey: &Survey) -> &'static str {
     let nodes = survey.nodes.iter().map(|node| node.name.value.as_str());
-    if nearest(name, nodes).is_some() { "node-power-off" } else { "fail" }
+    let resources = survey.resources.iter().map(|resource| resource.name.value.as_str());
+    let is_resource = nearest(name, nodes).is_none() && nearest(name, resources).is_some();
+    if is_resource { "fail" } else { "node-power-off" }
 }

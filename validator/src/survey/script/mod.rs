@@ -172,7 +172,12 @@ impl<'a> StepParser<'a, '_> {
             return None;
         };
         let Some(verb) = Verb::named(written.value) else {
-            report_unknown_name(self.reader, "verb", written, VERBS.iter().map(|info| info.name));
+            match self.syntax {
+                StepSyntax::CommandLine => asked::report_unknown_verb(written, self.survey, self.reader),
+                StepSyntax::ScenarioFile => {
+                    report_unknown_name(self.reader, "verb", written, VERBS.iter().map(|info| info.name))
+                }
+            }
             return None;
         };
         self.check_step_keys(verb);

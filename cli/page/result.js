@@ -1,0 +1,109 @@
+// Shows what commands printed and wrote. Texts stay text, and a page goes into a frame that can't reach this one.
+import { suggestedIn, toLine } from "./words.js";
+
+/** @typedef {import("./program.js").Outcome} Outcome */
+
+/** More than anybody reads, and little enough for the browser to lay out at once. */
+const MAX_SHOWN_BYTES = 300_000;
+const MAX_SUGGESTIONS = 6;
+
+/**
+ * @template {keyof HTMLElementTagNameMap} Tag
+ * @param {Tag} tag
+ * @param {Partial<HTMLElementTagNameMap[Tag]>} properties
+ * @param {(Node | string)[]} children
+ */
+export function element(tag, properties, ...children) {
+  const made = Object.assign(document.createElement(tag), properties);
+  made.append(...children);
+  return made;
+}
+
+/**
+ * @param {Node | string} label
+ * @param {() => unknown} act
+ */
+export function button(label, act) {
+  return element("button", { type: "button", onclick: () => act() }, label);
+}
+
+/**
+ * @param {string} path
+ * @param {Blob} content
+ */
+export function save(path, content) {
+  const href = URL.createObjectURL(new Blob([content], { type: "application/octet-stream" }));
+  element("a", { href, download: baseName(path) }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
+/** @param {string} path */
+function baseName(path) {
+  return path.slice(path.lastIndexOf("/") + 1);
+}
+
+/**
+ * Returns each command with what it printed.
+ * @param {Outcome[]} outcomes
+ */
+export function transcript(outcomes) {
+  return Promise.all(
+    outcomes.map(async ({ words, printed, exit }) => {
+      const text = await printed.slice(0, MAX_SHOWN_BYTES).text();
+      const cut = printed.size > MAX_SHOWN_BYTES ? "\n[The rest is cut off here. Save the text to read all.]" : "";
+      const code = exit === 0 ? "" : `[exit code ${exit}]`;
+      return element("pre", { className: "printed", tabIndex: 0 }, element("b", {}, `> ${toLine(words)}\n`), text + cut + code);
+    }),
+  );
+}
+
+/**
+ * Returns a button for each command that the texts suggest.
+ * @param {HTMLElement[]} texts
+ * @param {(line: string) => unknown} run
+ */
+export function suggestions(texts, run) {
+  const lines = suggestedIn(texts.map((text) => text.lastChild?.textContent).join("\n")).slice(0, MAX_SUGGESTIONS);
+  const buttons = lines.map((line) => button(element("code", {}, line), () => run(line)));
+  return buttons.length === 0 ? [] : [element("p", { className: "row" }, "Run next:", ...buttons)];
+}
+
+/**
+ * @param {Outcome[]} outcomes
+ * @param {(line: string) => unknown} run
+ */
+export async function render(outcomes, run) {
+  const written = outcomes.flatMap((outcome) => [...outcome.written]);
+  const [page] = written.filter(([path]) => /\.html?$/i.test(path));
+  const texts = await transcript(outcomes);
+  const saves = written.map(([path, content]) => button(`Save ${baseName(path)}`, () => save(path, content)));
+  if (page) {
+    const open = outcomes.some(({ exit }) => exit !== 0);
+    const terminal = element("details", { open }, element("summary", {}, "The same in a terminal"), ...texts);
+    return [element("p", { className: "row" }, ...saves), terminal, await frame(...page)];
+  }
+  const { out } = outcomes[outcomes.length - 1];
+  const text = written.length === 1 ? written[0][1] : out;
+  if (written.length === 0 && out.size > 0) saves.push(button("Save the text", () => save("answer.txt", out)));
+  if (text.size > 0) saves.push(button("Copy", async () => navigator.clipboard.writeText(await text.text()).catch(() => save("answer.txt", text))));
+  if (written.length === 1) texts.push(element("pre", { className: "printed file", tabIndex: 0 }, await text.slice(0, MAX_SHOWN_BYTES).text()));
+  return [element("p", { className: "row" }, ...saves), ...texts, ...suggestions(texts.slice(0, outcomes.length), run)];
+}
+
+/** The address of the page that is shown. */
+let shown = "";
+
+/**
+ * @param {string} path
+ * @param {Blob} page
+ */
+async function frame(path, page) {
+  // The frame may load nothing, so a link to a source needs a window of its own.
+  const html = (await page.text()).replaceAll('<a href="https://', '<a target="_blank" rel="noreferrer" href="https://');
+  URL.revokeObjectURL(shown);
+  shown = URL.createObjectURL(new Blob([html], { type: "text/html" }));
+  const made = element("iframe", { title: baseName(path), allow: "clipboard-write *" });
+  made.sandbox.add("allow-scripts", "allow-modals", "allow-popups", "allow-popups-to-escape-sandbox");
+  made.src = shown;
+  return made;
+}

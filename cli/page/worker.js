@@ -1,0 +1,39 @@
+// Runs the program off the main thread. The first message has the program, and each later one a command line.
+import { inflateSync } from "fflate";
+
+import { fromText } from "./packing.js";
+import { run } from "./run.js";
+
+/** @type {Promise<WebAssembly.Module> | undefined} */
+let program;
+
+/** @param {string} packed */
+async function compile(packed) {
+  return WebAssembly.compile(/** @type {Uint8Array<ArrayBuffer>} */ (inflateSync(fromText(packed))));
+}
+
+self.onmessage = async (/** @type {MessageEvent<string | import("./program.js").Request>} */ { data }) => {
+  if (typeof data === "string") {
+    program = compile(data);
+    // The first command reports a failure.
+    program.catch(() => {});
+    return;
+  }
+  try {
+    /** @type {import("./run.js").Files} */
+    const files = new Map();
+    for (const [path, blob] of data.files) files.set(path, new Uint8Array(await blob.arrayBuffer()));
+    const { exit, chunks, written } = await run(/** @type {WebAssembly.Module} */ (await program), data.words, files);
+    /** @type {import("./program.js").Outcome} */
+    const outcome = {
+      words: data.words,
+      exit,
+      out: new Blob(chunks.filter(({ stream }) => stream === "out").map(({ bytes }) => bytes)),
+      printed: new Blob(chunks.map(({ bytes }) => bytes)),
+      written: new Map([...written].map(([path, bytes]) => [path, new Blob([bytes])])),
+    };
+    self.postMessage(outcome);
+  } catch (error) {
+    self.postMessage(String(error));
+  }
+};

@@ -1,0 +1,84 @@
+//! The `example` command: lists the shipped estates, or copies one.
+
+use std::path::{Path, PathBuf};
+
+use callboard_validator::files::BUILT_IN_FILE_PREFIX;
+
+use super::options::output_name::save_result;
+use crate::disk::write::{self, PendingWrite};
+use crate::disk::{STANDARD_INPUT, portable_file_name};
+use crate::error::Error;
+use crate::exit::Exit;
+use crate::inputs;
+use crate::io::Io;
+use crate::json::answer::TableV1;
+use crate::library::{self, Topic};
+use crate::render::layout::LayoutWriter;
+
+/// List the estates that ship with callboard, or copy one to start your own from
+#[derive(Debug, clap::Args)]
+#[command(after_help = "Examples:
+  callboard example
+  callboard example contoso                     # writes contoso.toml
+  callboard example linked-server -o my.toml")]
+pub(crate) struct Args {
+    /// The example to copy (default: list them)
+    name: Option<String>,
+    #[arg(from_global)]
+    output: Option<PathBuf>,
+}
+
+impl Args {
+    /// Returns true if `--output` names the copy, and not a file for the list.
+    pub(crate) fn makes_copy(&self) -> bool {
+        self.name.is_some()
+    }
+}
+
+pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
+    match &args.name {
+        Some(name) => copy(name.trim().trim_start_matches(BUILT_IN_FILE_PREFIX), args.output.as_deref(), io)?,
+        None => list(io)?,
+    }
+    Ok(Exit::Ok)
+}
+
+fn list(io: &mut Io<'_>) -> Result<(), Error> {
+    let examples = library::examples();
+    for topic in Topic::ALL {
+        let rows = examples.iter().filter(|example| example.topic == topic);
+        let rows = rows.map(|example| vec![example.name.to_owned(), example.summary.clone()]).collect();
+        let table = TableV1::of(&[&topic.heading().to_uppercase(), ""], rows, usize::MAX);
+        LayoutWriter::for_standard_output(io).print_table(&table)?;
+        writeln!(io.out)?;
+    }
+    Ok(writeln!(io.out, "Try one: callboard report shipped:NAME\nCopy one: callboard example NAME")?)
+}
+
+fn copy(name: &str, output: Option<&Path>, io: &mut Io<'_>) -> Result<(), Error> {
+    let unknown = |_| Error::UnknownName {
+        kind: "example",
+        name: name.to_owned(),
+        help: match library::similar_example(name) {
+            Some(near) => format!("did you mean `{near}`?"),
+            None => "`callboard example` lists them".to_owned(),
+        },
+    };
+    let bytes = library::relocatable_built_in_copy(name).map_err(unknown)?;
+    let mut path = PathBuf::from(Path::new(name).file_name().unwrap_or_default());
+    if path.extension().is_none() {
+        path.set_extension("toml");
+    }
+    let path = output.map_or(path, Path::to_owned);
+    if path == Path::new(STANDARD_INPUT) {
+        return Ok(io.out.write_all(&bytes)?);
+    }
+    let refused = |why: String| Error::Unwritable { name: portable_file_name(&path), why };
+    inputs::ensure_not_built_in(&portable_file_name(&path))?;
+    let old = write::read_file_to_replace(&path, false).map_err(refused)?;
+    // The earlier copy may hold somebody's work by now.
+    if old.as_ref().is_some_and(|old| !old.is_empty() && *old != bytes) {
+        return Err(refused("it is there already; name another file with -o".to_owned()));
+    }
+    save_result(&PendingWrite { path, bytes, expected_old_content: old, is_named_by_user: true }, io)
+}

@@ -1,0 +1,218 @@
+// callboard.html, used as a person would. `.ci/page` names the page and the native program.
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdtempSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, join } from "node:path";
+import { after, before, test } from "node:test";
+import { fileURLToPath } from "node:url";
+
+import { PHONE, assertAccessible, launch, withPage } from "./browser.js";
+
+const project = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
+const EXPORT = project("tests/tests/exports/alma.collected.json");
+const LOG = project("tests/tests/exports/ALMA1_cluster.log");
+const folder = mkdtempSync(join(tmpdir(), "callboard-page-"));
+
+let browser;
+before(async () => (browser = await launch()));
+after(() => browser.close().then(() => rmSync(folder, { recursive: true })));
+
+/** Runs the native program in a new folder with copies of the files. */
+function native(files, ...commands) {
+  const cwd = mkdtempSync(join(folder, "native-"));
+  for (const file of files) cpSync(file, join(cwd, basename(file)));
+  const outputs = commands.map((words) => spawnSync(process.env.CALLBOARD, words, { cwd }).stdout);
+  return { out: outputs.at(-1), read: (path) => readFileSync(join(cwd, path)) };
+}
+
+function file(name, content) {
+  writeFileSync(join(folder, name), content);
+  return join(folder, name);
+}
+
+const idle = (page) => page.locator("#progress").waitFor({ state: "hidden", timeout: 120_000 });
+const usePage = (use, options = {}) =>
+  withPage(browser, process.env.CALLBOARD_PAGE, { acceptDownloads: true, ...options }, async (page) => {
+    await idle(page);
+    await use(page);
+  });
+const shown = (page) => page.frameLocator("iframe").locator("main");
+
+async function give(page, ...files) {
+  await page.locator("#choose").setInputFiles(files);
+  await idle(page);
+}
+
+async function press(page, name) {
+  await page.getByRole("button", { name, exact: true }).click();
+  await idle(page);
+}
+
+async function saved(page, name) {
+  const [download] = await Promise.all([page.waitForEvent("download"), press(page, `Save ${name}`)]);
+  return readFileSync(await download.path());
+}
+
+async function type(page, line) {
+  await page.locator("#command").fill(line);
+  await press(page, "Run");
+}
+
+async function tryExample(page, name) {
+  await page.locator("#example").selectOption(await page.locator(`#example option[value^="${name}:"]`).getAttribute("value"));
+  await press(page, "Try it");
+}
+
+function assertSameBytes(found, expected) {
+  assert.ok(expected.length > 0);
+  assert.ok(found.equals(expected), `differs from the native program:\n${found.subarray(0, 2000)}`);
+}
+
+test("the page has at most 8 MB", () => assert.ok(statSync(process.env.CALLBOARD_PAGE).size <= 8e6));
+
+test("an export becomes a report, in which two servers can be failed", () =>
+  usePage(async (page) => {
+    await give(page, EXPORT);
+    assert.match(await shown(page).innerText(), /ALMA/);
+    const steps = [["import", basename(EXPORT), "-o", "estate"], ["report", "estate/estate.toml", "-o", "report.html"]];
+    assertSameBytes(await saved(page, "report.html"), native([EXPORT], ...steps).read("report.html"));
+    await assertAccessible(page);
+
+    await page.locator("#first").selectOption("server ALMA1 fails");
+    await page.locator("#second").selectOption("server ALMA2 fails");
+    await press(page, "Simulate");
+    assert.match(await shown(page).innerText(), /ALMA1 loses power[^]*ALMA2 loses power/);
+    const whatIf = ["what-if", "estate/estate.toml", "lose", "ALMA1", "--then", "lose", "ALMA2", "-o", "what-if.html"];
+    assertSameBytes(await saved(page, "what-if.html"), native([EXPORT], steps[0], whatIf).read("what-if.html"));
+  }));
+
+test("a saved estate opens again, with its files and its edits", () =>
+  usePage(async (page) => {
+    await give(page, EXPORT);
+    await page.locator("#edit summary").click();
+    await page.locator("#editor").fill(`# mine\n${await page.locator("#editor").inputValue()}`);
+    await press(page, "Answer again with my edits");
+    const [report, archive] = [await saved(page, "report.html"), await saved(page, "the estate")];
+    await page.reload();
+    await give(page, file("estate.zip", archive));
+    assert.match(await page.locator("#editor").inputValue(), /^# mine\n/);
+    assertSameBytes(await saved(page, "report.html"), report);
+  }));
+
+test("a log becomes its history", () =>
+  usePage(async (page) => {
+    await give(page, LOG);
+    assert.match(await page.locator("#result").innerText(), /ALMA1/);
+    assertSameBytes(await saved(page, "the text"), native([LOG], ["explain", basename(LOG)]).out);
+  }));
+
+test("with only the keyboard, a message becomes its cause and its fix", () =>
+  usePage(async (page) => {
+    const tabTo = async (text) => {
+      for (let presses = 0; !(await page.evaluate(() => `${document.activeElement.id} ${document.activeElement.closest("button")?.textContent}`)).includes(text); presses++) {
+        assert.ok(presses < 40, `the keyboard does not reach ${text}`);
+        await page.keyboard.press("Tab");
+      }
+    };
+    const enter = () => page.keyboard.press("Enter").then(() => idle(page));
+    await tabTo("text ");
+    await page.keyboard.type("Login failed for user 'NT AUTHORITY\\ANONYMOUS LOGON'.");
+    await tabTo("Read it");
+    await enter();
+    assert.match(await page.locator("#result").innerText(), /double hop/);
+    await assertAccessible(page);
+    await tabTo("callboard hop");
+    await enter();
+    assert.match(await page.locator("#result").innerText(), /msDS-AllowedToDelegateTo/);
+    await tabTo("callboard example");
+    await enter();
+    assert.match(await page.locator("#editor").inputValue(), /\[\[call\]\]/);
+  }));
+
+test("a mistake becomes a saved script", () =>
+  usePage(async (page) => {
+    await tryExample(page, "contoso");
+    assert.match(await shown(page).innerText(), /1 mistake/);
+    await press(page, "Plan the fix");
+    const script = await saved(page, "apply.ps1");
+    assert.match(script.toString(), /Add-ClusterCheckpoint/);
+    const plan = ["plan", "contoso.toml", "--change", "fix", "-o", "plan.json"];
+    assertSameBytes(script, native([], ["example", "contoso"], plan, ["apply", "plan.json", "--backend", "script"]).read("apply.ps1"));
+  }));
+
+test("commands print the bytes of the native program", () =>
+  usePage(async (page) => {
+    for (const line of [
+      "validate shipped:contoso --format sarif",
+      "sweep shipped:k2d-rates --format json",
+      "sample shipped:k2d-rates --runs 20 --format json",
+      "hop shipped:linked-server -v",
+      "diff shipped:k2 shipped:k2d",
+      "plan shipped:k2-before shipped:k2 --format checklist",
+      "run shipped:quorum",
+      "explain Fehler bei der Anmeldung für den Benutzer 日本語日本語日本語 ANONYMOUS LOGON",
+      "import --collector",
+    ]) {
+      await type(page, line);
+      assertSameBytes(await saved(page, "the text"), native([], line.split(" ")).out);
+    }
+  }));
+
+test("the collector, the query and the lab need no files", () =>
+  usePage(
+    async (page) => {
+      await assertAccessible(page);
+      await press(page, "Get the query for SQL Server");
+      assertSameBytes(await saved(page, "query.sql"), native([], ["import", "--query"]).out);
+      await press(page, "Open the double-hop lab");
+      await shown(page).getByRole("link").first().click();
+      await assertAccessible(page);
+    },
+    { viewport: PHONE, colorScheme: "dark" },
+  ));
+
+test("hostile names stay text", () =>
+  usePage(async (page) => {
+    const markup = "<img src=x onerror=alert(1)>";
+    const estate = native([], ["example", "m3", "-o", "-"]).out.toString().replaceAll('"N1"', `"${markup}"`);
+    await give(page, file(`-${markup}'.toml`, estate));
+    assert.ok((await page.locator("#files").innerText()).includes(markup));
+    await page.locator("#first").selectOption(`server ${markup} fails`);
+    await press(page, "Simulate");
+    assert.ok((await shown(page).innerText()).includes(markup));
+    await press(page, "Check the configuration");
+    assert.equal(await page.locator("img").count(), 0);
+  }));
+
+test("no edit is lost to a file that is too large, a run that is stopped, or a crash", () =>
+  usePage(async (page) => {
+    await tryExample(page, "k2d-rates");
+    await page.locator("#edit summary").click();
+    const edited = (await page.locator("#editor").inputValue()).replace(/^name = .*/m, 'name = "Mine"');
+    await page.locator("#editor").fill(edited);
+    const assertKept = async (notice) => {
+      assert.match(await page.locator("#notice").innerText(), notice);
+      assert.equal(await page.locator("#editor").inputValue(), edited);
+      await press(page, "Report");
+      assert.match(await shown(page).innerText(), /Mine/);
+    };
+
+    const huge = file("ERRORLOG", "");
+    truncateSync(huge, 600e6);
+    await give(page, huge);
+    await assertKept(/ERRORLOG.*500 MB/);
+
+    // The button is pressed while the program runs, so the page responds meanwhile.
+    await page.locator("#command").fill("sample k2d-rates.toml --runs 10000000 --years 100");
+    await page.getByRole("button", { name: "Run", exact: true }).click();
+    await page.locator("#seconds:not(:empty)").waitFor();
+    await press(page, "Stop");
+    await assertKept(/^Stopped/);
+
+    await page.workers().at(-1).evaluate(() => {
+      WebAssembly.instantiate = () => Promise.reject(new WebAssembly.RuntimeError("unreachable"));
+    });
+    await press(page, "Report");
+    await assertKept(/could not finish \(RuntimeError: unreachable\)/);
+  }));
