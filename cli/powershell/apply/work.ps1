@@ -171,11 +171,11 @@ function Invoke-Work([string]$Task, [scriptblock]$Cmdlet) {
         # A failover returns before it is done.
         for ($waited = 0; $waited -lt 180 -and -not (Test-Same (Read-Setting $Change) $To); $waited += Wait-Moment $waited $Change.What) { }
     }
-    elseif ($wasAsked -and $all.Count -gt 1 -and $open.Count -eq 1 -and $open[0] -eq $all[-1] -and $open[0].Statement -and $open[0].What) {
-        # You have run the others, and most likely this one too. Seeding takes its time.
+    elseif ($wasAsked -and $open -and -not ($open | Where-Object { -not $_.What -or $_.Statement -notlike '* GRANT CREATE ANY DATABASE' })) {
+        # You have run the others, and most likely these too. Their effect is the seeding, which takes its time.
         for ($waited = 0; $waited -lt 300 -and (Test-Effect $open[0]) -eq $false; $waited += Wait-Moment $waited $open[0].What) { }
         $open = @(Find-OpenAction $all)
-        $remark += ' If you have, its effect is still to come.'
+        $remark += ' If you have, the seeding is still under way.'
     }
     $isShown = if ($Change.Read) { Test-Same (Read-Setting $Change) $To } else { [bool]$all }
     if ($open -or -not $isShown) { Request-Work $Task $remark $all $open }
