@@ -190,6 +190,11 @@ impl TrustChange {
             TrustChange::EnableTgtDelegation => trust.enables_tgt_delegation = true,
             TrustChange::RouteSuffix(suffix) => trust.name_suffixes.push(suffix.clone()),
         }
+        // Both directions are one trust, so they have one kind.
+        let back = direction.reversed();
+        if *self == TrustChange::CreateForestTrust && trusts.index_of(&back).is_some() {
+            trusts.get_or_insert(&back, kind).kind = TrustKind::Forest;
+        }
     }
 }
 

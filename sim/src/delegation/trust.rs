@@ -3,9 +3,6 @@
 //! An account of the estate's own domain is named by its `sAMAccountName`, and one of another domain by
 //! `WEST\name`. So namesakes in two domains are two accounts, and a name says where its account is.
 
-use crate::model::call::{ProcessIdentity, computer_account};
-use crate::model::service::NetworkIdentity;
-
 /// The maximum number of trusts in an estate, and of domains that it shows without a trust.
 pub const MAX_TRUSTS: usize = 500;
 
@@ -241,29 +238,6 @@ impl Trusts {
         self.qualify(self.position(domain).or_else(by_prefix).unwrap_or(0), name)
     }
 
-    /// Derives the network identity of a service from its account, as written in an estate.
-    pub fn identity_of(&self, written: &str) -> NetworkIdentity {
-        let NetworkIdentity::Account(name) = NetworkIdentity::of(written) else {
-            return NetworkIdentity::Machine;
-        };
-        let prefix = written.split_once('\\').map(|(prefix, _)| prefix);
-        let domain = prefix.or_else(|| Some(written.split_once('@')?.1)).unwrap_or_default();
-        NetworkIdentity::Account(self.account_in(domain.trim(), &name))
-    }
-
-    /// Returns the account of a computer or network name, in the domain that its DNS suffix shows.
-    pub fn computer_account(&self, host: &str) -> String {
-        self.qualify(self.position_of_host(host), &computer_account(host))
-    }
-
-    /// Returns the account that a process uses on `computer`; `None` if it has none in any domain.
-    pub fn account_of(&self, identity: &ProcessIdentity, computer: &str) -> Option<String> {
-        match identity {
-            ProcessIdentity::ComputerAccount { .. } => Some(self.computer_account(computer)),
-            _ => identity.directory_account_on(computer),
-        }
-    }
-
     /// Returns the DNS name of a computer's domain; `None` if there is only one domain.
     pub fn domain_of_host(&self, host: &str) -> Option<&str> {
         Some(&self.domains.get(self.position_of_host(host))?.dns_name)
@@ -328,7 +302,7 @@ impl Trusts {
         own.chain(added).any(|suffix| is_at_or_below(host, suffix))
     }
 
-    fn qualify(&self, domain: usize, name: &str) -> String {
+    pub(crate) fn qualify(&self, domain: usize, name: &str) -> String {
         if domain == 0 { name.to_owned() } else { format!(r"{}\{name}", self.domains[domain].prefix) }
     }
 
@@ -343,7 +317,7 @@ impl Trusts {
         account.split_once('\\').and_then(position).unwrap_or(0)
     }
 
-    fn position_of_host(&self, host: &str) -> usize {
+    pub(crate) fn position_of_host(&self, host: &str) -> usize {
         let suffix = host.split_once('.').map_or("", |(_, suffix)| suffix);
         let above = self.domains.iter().enumerate().filter(|(_, one)| is_at_or_below(suffix, &one.dns_name));
         above.max_by_key(|(_, domain)| domain.dns_name.len()).map_or(0, |(at, _)| at)

@@ -1,5 +1,7 @@
 //! Clients, services, and the calls between them.
 
+use super::service::NetworkIdentity;
+use crate::delegation::trust::Trusts;
 use std::collections::BTreeSet;
 
 use super::fact::FactSet;
@@ -279,5 +281,30 @@ impl CallGraph {
     /// Returns the role of each clustered service. A role can occur more than once.
     pub fn service_roles(&self) -> impl Iterator<Item = GroupId> {
         self.services.iter().filter_map(|service| service.role)
+    }
+}
+
+impl Trusts {
+    /// Derives the network identity of a service from its account, as written in an estate.
+    pub fn identity_of(&self, written: &str) -> NetworkIdentity {
+        let NetworkIdentity::Account(name) = NetworkIdentity::of(written) else {
+            return NetworkIdentity::Machine;
+        };
+        let prefix = written.split_once('\\').map(|(prefix, _)| prefix);
+        let domain = prefix.or_else(|| Some(written.split_once('@')?.1)).unwrap_or_default();
+        NetworkIdentity::Account(self.account_in(domain.trim(), &name))
+    }
+
+    /// Returns the account of a computer or network name, in the domain that its DNS suffix shows.
+    pub fn computer_account(&self, host: &str) -> String {
+        self.qualify(self.position_of_host(host), &computer_account(host))
+    }
+
+    /// Returns the account that a process uses on `computer`; `None` if it has none in any domain.
+    pub fn account_of(&self, identity: &ProcessIdentity, computer: &str) -> Option<String> {
+        match identity {
+            ProcessIdentity::ComputerAccount { .. } => Some(self.computer_account(computer)),
+            _ => identity.directory_account_on(computer),
+        }
     }
 }

@@ -73,6 +73,12 @@ fn add_edits(edits: &mut Vec<EstateEditV1>, route: &CallRoute, changes: &[RouteC
             });
             edits.push(edit);
         }
+        if let RouteChange::Trust(direction, TrustChange::CreateForestTrust) = change
+            && let Some(back) = route.trusts.index_of(&direction.reversed())
+        {
+            let (key, value) = (Key::TrustKind.name(), json!(route.trusts.all()[back].kind.name()));
+            edits.push(EstateEditV1 { table, name: None, number: Some(back + 1), key, value });
+        }
         if matches!(change, RouteChange::Account(_, AccountChange::LeaveProtectedUsers))
             && route.client.is_protected_user
         {

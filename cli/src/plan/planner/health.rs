@@ -11,8 +11,7 @@ use callboard_validator::change::{
 };
 use callboard_validator::words::names::same_name;
 
-use super::differences::replicas::{availability_group_name, availability_groups};
-use super::services::engine_service_name;
+use super::services::{availability_group_name, availability_groups, engine_service_name};
 
 /// The longest wait for a replica to catch up.
 const MAX_CATCH_UP_TIME: Millis = Millis::hours(24);

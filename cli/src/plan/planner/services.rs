@@ -1,11 +1,20 @@
 //! Classifies Windows services by how the simulation models them.
 
+use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::resource::{Resource, ResourceKind};
 use callboard_sim::model::version::ssis_versions_of_service;
 use callboard_validator::change::{Key, Kind, LiveCluster, Setting};
 use callboard_validator::words::names::same_name;
 
 use super::addresses::non_empty_text;
+
+pub(crate) fn availability_groups(cluster: &LiveCluster) -> impl Iterator<Item = AvailabilityGroupView<'_>> {
+    AvailabilityGroupView::all(cluster.estate(), cluster.simulation().world())
+}
+
+pub(crate) fn availability_group_name(group: AvailabilityGroupView<'_>) -> &str {
+    &group.estate.resources[group.group.resource].name
+}
 
 const DEFAULT_SQL_INSTANCE: &str = "MSSQLSERVER";
 

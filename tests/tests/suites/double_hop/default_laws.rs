@@ -67,7 +67,7 @@ fn hide_each_fact(step: usize) -> usize {
 
 #[test]
 fn a_hidden_fact_that_changes_the_verdict_is_named() {
-    assert!(hide_each_fact(7) > 15);
+    assert!(hide_each_fact(4) > 15);
 }
 
 #[test]

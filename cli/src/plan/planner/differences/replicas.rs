@@ -6,13 +6,7 @@ use callboard_sim::model::ids::ReplicaId;
 use callboard_validator::change::{Key, LiveCluster, ReplicaOperation, Setting, SqlOption};
 use serde_json::Value as Json;
 
-pub(crate) fn availability_groups(cluster: &LiveCluster) -> impl Iterator<Item = AvailabilityGroupView<'_>> {
-    AvailabilityGroupView::all(cluster.estate(), cluster.simulation().world())
-}
-
-pub(crate) fn availability_group_name(group: AvailabilityGroupView<'_>) -> &str {
-    &group.estate.resources[group.group.resource].name
-}
+pub(crate) use crate::plan::planner::services::{availability_group_name, availability_groups};
 
 pub(crate) fn group_role_name(group: AvailabilityGroupView<'_>) -> &str {
     &group.estate.groups[group.estate.resources[group.group.resource].group].name
