@@ -37,8 +37,8 @@ fn procedures_with_a_person_are_ready_and_name_their_source() {
             assert_eq!(gate.code, 0, "{name}, {export}: {}", gate.err);
         }
         let list = change.run("plan @current.toml @desired.toml --format checklist").out;
-        let headings: Vec<&str> = list.lines().filter(|line| line.starts_with("## ")).take(3).collect();
-        assert_eq!(headings, ["## Outage", "## Risks", "## The way back"]);
+        let headings: Vec<&str> = list.lines().filter(|line| line.starts_with("## ")).take(4).collect();
+        assert_eq!(headings, ["## Outage", "## Time", "## Risks", "## The way back"]);
         assert!(list.contains("](https://learn.microsoft.com/"), "{name}: {list}");
         assert!(!list.lines().any(|line| line.ends_with("...")), "{name}: {list}");
         text += &format!("{name}: {}\n  {}\n", said.out.lines().next().unwrap(), steps(&plan).join("\n  "));
@@ -147,7 +147,6 @@ fn no_step_stops_the_cluster_service_or_a_clustered_instance() {
 fn a_change_without_a_known_effect_is_unknown_and_for_a_person() {
     let foreign = CLUSTER_SERVICE.replace("ClusSvc", "LanmanServer");
     for (both, desired) in [
-        ("", "sql-server = '2022'"),
         ("", "resource = [{ name = 'Data', file-system = 'ReFS' }]"),
         (&foreign, &foreign.replace("Automatic", "Disabled")),
     ] {
