@@ -89,7 +89,7 @@ fn add_chain_steps(answer: &mut Answer, chain: &ChainSummary, estate: &str) {
     if !chain.unread_computers.is_empty() {
         answer.lacks(format!(
             "the settings of {}. Run this script there, and import its file into the same folder: callboard hop {estate} --collector -o collect-chain.ps1",
-            join_list(chain.unread_computers.iter().map(|name| display_host(name).to_string()), "and")
+            join_list(chain.unread_computers.iter().map(|name| display_host(name)), "and")
         ));
     }
 }

@@ -132,7 +132,7 @@ impl RouteChange {
             }
             RouteChange::Client(..) => {}
             RouteChange::Trust(direction, change) => {
-                change.apply(direction, Arc::make_mut(&mut route.trusts))
+                change.apply(direction, Arc::make_mut(&mut route.trusts));
             }
         }
     }

@@ -155,7 +155,7 @@ impl LiveCluster {
             Some(ReplicaOperation::SetEstateKey { key, to, .. }) => self.set_replica_key(work, key, to)?,
             Some(ReplicaOperation::Add(table)) => {
                 return self
-                    .change_atomically(|cluster| cluster.add_replica(&work.availability_group, table));
+                    .change_atomically(|cluster| cluster.add_replica(&work.availability_group, &table));
             }
             Some(ReplicaOperation::Remove(_)) => {
                 self.require_primary(&work.availability_group)?;
@@ -176,12 +176,12 @@ impl LiveCluster {
         self.commit_description(next)
     }
 
-    fn add_replica(&mut self, group: &str, table: Json) -> Result<(), Refusal> {
+    fn add_replica(&mut self, group: &str, table: &Json) -> Result<(), Refusal> {
         self.require_primary(group)?;
         let mut next = self.snapshot();
         next.replicas_mut().push(table.clone());
         self.commit_description(next)?;
-        self.admit_replica(group, &table)
+        self.admit_replica(group, table)
     }
 
     /// Checks a replica that has just been added against what its release allows (`ag:AG-02`), and lets it

@@ -31,12 +31,15 @@ pub(crate) fn endpoint_url(cluster: &LiveCluster, group: &str, replica: &str) ->
         let (_, rest) = stated(name)?.split_once("://")?;
         rest.get(name.split('\\').next()?.len()..).filter(|rest| rest.starts_with(['.', ':']))
     };
-    stated(replica).map(str::to_owned).unwrap_or_else(|| {
-        let usual = format!(":{DEFAULT_ENDPOINT_PORT}");
-        let replicas = cluster.availability_group(group).into_iter().flat_map(|view| {
-            view.group.replicas.iter().map(move |id| &view.estate.replicas[*id].server_name)
-        });
-        let rest = replicas.filter_map(after_host).next().unwrap_or(&usual);
-        format!("TCP://{}{rest}", replica.split('\\').next().unwrap_or_default())
-    })
+    stated(replica).map_or_else(
+        || {
+            let usual = format!(":{DEFAULT_ENDPOINT_PORT}");
+            let replicas = cluster.availability_group(group).into_iter().flat_map(|view| {
+                view.group.replicas.iter().map(move |id| &view.estate.replicas[*id].server_name)
+            });
+            let rest = replicas.filter_map(after_host).next().unwrap_or(&usual);
+            format!("TCP://{}{rest}", replica.split('\\').next().unwrap_or_default())
+        },
+        str::to_owned,
+    )
 }

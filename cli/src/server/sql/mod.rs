@@ -105,7 +105,7 @@ pub(super) fn execute(
     match database {
         Ok(database) => result["database"] = json!(database),
         Err(error) => {
-            result["error"] = json!({ "number": error.number, "message": to_sentence(&error.message) })
+            result["error"] = json!({ "number": error.number, "message": to_sentence(&error.message) });
         }
     }
     Ok(result)

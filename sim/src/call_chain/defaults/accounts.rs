@@ -54,7 +54,7 @@ fn list_spn(route: &mut CallRoute, name: &str, wanted: &str) {
 impl Trials<'_> {
     fn try_account(&mut self, name: &str, fact: Fact, odds: Odds, set: impl FnOnce(&mut Account)) {
         self.try_value(&FactOwner::Account(name.to_owned()), fact, odds, |route| {
-            set(account_mut(route, name))
+            set(account_mut(route, name));
         });
     }
 
@@ -81,7 +81,7 @@ impl Trials<'_> {
             self.try_keys(server);
             if !fronts.is_empty() {
                 self.try_account(server, Fact::AllowedToAct, Occasional, |one| {
-                    one.allowed_to_act.extend(fronts.clone())
+                    one.allowed_to_act.extend(fronts.clone());
                 });
             }
             if hop + 1 < route.legs.len() {
@@ -92,7 +92,7 @@ impl Trials<'_> {
         let (owner, other) = (FactOwner::Spn(spn.clone()), in_domain_of(&key, OTHER_ACCOUNT));
         let odds = if route.spn_owners(&spn).0 == spn { Common } else { Occasional };
         self.try_value(&owner, Fact::SpnHolders, odds, |route| {
-            account_mut(route, &other).add_spns([spn.clone()])
+            account_mut(route, &other).add_spns([spn.clone()]);
         });
         self.try_value(&owner, Fact::SpnHolders, odds, |route| list_spn(route, &other, &spn));
     }
@@ -104,7 +104,7 @@ impl Trials<'_> {
         self.try_flag(name, Common, Flag::TRUSTED_TO_AUTH_FOR_DELEGATION);
         self.try_account(name, Fact::Spns, Occasional, |one| one.spns.push(OTHER_SPN.to_owned()));
         self.try_account(name, Fact::MemberOf, Rare, |one| {
-            one.groups.push(AUTHORIZATION_ACCESS_GROUP.to_owned())
+            one.groups.push(AUTHORIZATION_ACCESS_GROUP.to_owned());
         });
         self.try_logon(name, Remote);
     }
@@ -171,13 +171,13 @@ impl Trials<'_> {
         let hosts: Vec<String> = spns.map(|parts| parts.host.to_lowercase()).collect();
         for direction in &directions {
             self.try_trust(direction, Fact::SelectiveAuthentication, Common, |trust| {
-                trust.is_selective = true
+                trust.is_selective = true;
             });
             self.try_trust(direction, Fact::TgtDelegation, Occasional, |trust| {
-                trust.enables_tgt_delegation = true
+                trust.enables_tgt_delegation = true;
             });
             self.try_trust(direction, Fact::NameSuffixes, Common, |trust| {
-                trust.name_suffixes.clone_from(&hosts)
+                trust.name_suffixes.clone_from(&hosts);
             });
             if trusts.index_of(direction).is_some() {
                 self.try_trust(direction, Fact::OneWay, Common, |trust| trust.is_one_way = true);
@@ -207,10 +207,10 @@ impl Trials<'_> {
         }
         for types in [EncTypes::AES, EncTypes::RC4].map(Some) {
             self.try_value(owner, Fact::DefaultEncTypes, Rare, |route| {
-                route.domain_policy.default_enc_types = types
+                route.domain_policy.default_enc_types = types;
             });
             self.try_value(owner, Fact::KdcEncTypes, Rare, |route| {
-                route.domain_policy.allowed_enc_types = types
+                route.domain_policy.allowed_enc_types = types;
             });
         }
     }

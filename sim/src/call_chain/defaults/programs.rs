@@ -43,14 +43,14 @@ impl Trials<'_> {
         let (call, to) = (&route.legs[hop].call, route.endpoint(hop, self.placement));
         let mut attempt = |fact, odds, set: &dyn Fn(&mut Call)| {
             self.try_value(&FactOwner::Call(call.index_in_file), fact, odds, |route| {
-                set(&mut route.legs[hop].call)
+                set(&mut route.legs[hop].call);
             });
         };
         let is_web_site = to.service.service_type.is_web_site();
         if hop == 0 && is_web_site {
             let is_in_zone = route.client.runs_linux() || !to.called_host(call).contains('.');
             attempt(Fact::AutomaticLogon, if is_in_zone { Remote } else { Usual }, &|call| {
-                call.automatic_logon = Some(false)
+                call.automatic_logon = Some(false);
             });
         }
         if hop > 0 {
@@ -92,11 +92,11 @@ impl Trials<'_> {
         });
         for host in hosts {
             self.try_value(&owner, Fact::Host, Common, |route| {
-                route.legs[hop].call.target_host = Some(host.clone())
+                route.legs[hop].call.target_host = Some(host.clone());
             });
             if is_alias {
                 self.try_value(&owner, Fact::CnameOf, Usual, |route| {
-                    route.legs[hop].call.cname_target = Some(host)
+                    route.legs[hop].call.cname_target = Some(host);
                 });
             }
         }
@@ -136,7 +136,7 @@ impl Trials<'_> {
         };
         if service.identity_is_assumed {
             attempt(Fact::ServiceAccount, Remote, &|one| {
-                one.identity_per_node = vec![ProcessIdentity::LocalService]
+                one.identity_per_node = vec![ProcessIdentity::LocalService];
             });
         }
         for (_, accepted) in AcceptedProtocols::NAMED {
@@ -158,7 +158,7 @@ impl Trials<'_> {
             match suffix.parse() {
                 Ok(port) => attempt(Fact::Port, Common, &|one| one.port = Some(port)),
                 Err(_) => {
-                    attempt(Fact::Instance, Occasional, &|one| one.instance_name = Some(suffix.clone()))
+                    attempt(Fact::Instance, Occasional, &|one| one.instance_name = Some(suffix.clone()));
                 }
             }
         }

@@ -59,7 +59,7 @@ fn trips() -> Vec<(&'static str, String, String, &'static str)> {
         ("removed replica", plain.clone(), sales(&pair, &[]), ""),
         ("new listener", with(NO_LISTENER), plain.clone(), ""),
         ("upgrade of Windows", plain.clone(), with("windows-server = '2022'"), ""),
-        ("upgrade of SQL Server", plain.clone(), with("sql-server = '2022'"), ""),
+        ("upgrade of SQL Server", plain, with("sql-server = '2022'"), ""),
         ("upgrade of a clustered instance", instance.clone(), estate(FCI, &["sql-server = '2022'"]), ""),
         ("subnet of a group", with(NETWORK), moved(&with(NETWORK)), ""),
         ("subnet of a clustered instance", instance.clone(), moved(&instance), ""),

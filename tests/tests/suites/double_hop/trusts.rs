@@ -29,7 +29,7 @@ fn chain_across([user, front, back]: [&str; 3], trusts: &str, setting: &str) -> 
     match setting.trim_end_matches(" by ntlm") {
         "plain" => drop(case["chain"].as_array_mut().unwrap().remove(0)),
         "unconstrained" => {
-            case["accounts"][web] = json!({ "user-account-control": ["TRUSTED_FOR_DELEGATION"] })
+            case["accounts"][web] = json!({ "user-account-control": ["TRUSTED_FOR_DELEGATION"] });
         }
         "list" => case["accounts"][web] = json!({ "ms-ds-allowed-to-delegate-to": list }),
         "any" => case["accounts"][web] = with_transition,

@@ -29,7 +29,7 @@ fn draw_estate(seed: u64) -> (String, usize) {
     }
     text += "[[group]]\nname = 'Cluster Group'\nowner-node = 'N1'\n";
     let without_vote = below(2);
-    for node in 0..count {
+    for (node, subnet) in subnets.iter().enumerate() {
         let (weight, state) =
             (usize::from(node < 2 || below(4) > 0), if down == Some(node) { "Down" } else { "Up" });
         write!(text, "[[node]]\nname = 'N{}'\nnode-weight = {weight}\nstate = '{state}'\n", node + 1)
@@ -37,7 +37,7 @@ fn draw_estate(seed: u64) -> (String, usize) {
         writeln!(
             text,
             "subnet = '10.0.{}.0/24'\ndynamic-weight = {}",
-            subnets[node],
+            subnet,
             usize::from(node != without_vote)
         )
         .unwrap();

@@ -180,7 +180,7 @@ impl Episode<'_> {
         let (handover, finding) = self.parts[0];
         let sign = &records[finding.sign];
         let last_alive = last_sign_of_life(records, finding.sign).filter(|_| finding.cause == Cause::Crashed);
-        // A crash is dated by its last sign of life, or by the other replica if that comes closer.
+        // A crash is dated by its last activity, or by the other replica if that comes closer.
         let noticed = handover.notice().map(|notice| &records[notice]).filter(|notice| {
             finding.cause == Cause::Crashed
                 && last_alive

@@ -11,7 +11,7 @@ use crate::logs::servers::Server;
 
 /// The time by which one server may log a change later than another, without having stood still.
 pub(super) const MAX_LAG_MS: i64 = 60_000;
-/// The longest time between the last sign of life of a server and a takeover that its crash explains.
+/// The longest time between the last activity of a server and a takeover that its crash explains.
 pub(super) const MAX_CRASH_TO_TAKEOVER_MS: i64 = 600_000;
 
 /// One change of a role's holder. At least one side is in the logs.

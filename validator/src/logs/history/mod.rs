@@ -87,7 +87,7 @@ pub enum Downtime {
     Exactly(u64),
     /// Counted from the moment at which a server noticed the fault.
     AtLeast(u64),
-    /// Counted from the last sign of life of the old server.
+    /// Counted from the last activity of the old server.
     AtMost(u64),
 }
 

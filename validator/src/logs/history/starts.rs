@@ -34,7 +34,7 @@ fn stated_time(record: &Observation) -> Option<i64> {
     Some(record.millis() - silence_ms?)
 }
 
-/// Returns the last sign of life before a start, dated at its time, if the record is a start that tells.
+/// Returns the last activity before a start, dated at its time, if the record is a start that tells.
 pub(super) fn last_sign_of_life(records: &[Observation], start: usize) -> Option<Observation> {
     let Some(Step::Starts { last_alive, .. }) = records[start].step else { return None };
     let record = &records[last_alive?];
@@ -50,7 +50,7 @@ pub(super) fn last_sign_of_life(records: &[Observation], start: usize) -> Option
         summary_template: if stated.is_some() {
             record.summary_template
         } else {
-            "the last sign of life of SQL Server{on}"
+            "the last activity of SQL Server{on}"
         },
         ..record.clone()
     })
@@ -102,7 +102,7 @@ pub(super) fn interpret(records: &mut [Observation], servers: &[Server]) {
             Some(Step::Cycles)
                 if process.head_ms.is_none_or(|head| record.millis() - head > MAX_CYCLE_MS) =>
             {
-                process.is_running = false
+                process.is_running = false;
             }
             Some(Step::TakesOver | Step::Follows) if !process.has_ended => process.is_running = true,
             _ => {}

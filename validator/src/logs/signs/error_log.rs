@@ -74,7 +74,7 @@ pub(super) const ERROR_LOG_SIGNATURES: &[LogSignature] = &[
     log_signature(Bookkeeping, "{local} connects to {peer}",
         &["A connection for availability group {role} from availability replica {node} with id {} to {peer}"]).with_step(Step::Connects),
     log_signature(Bookkeeping, "a new error log begins{on}", &["Microsoft SQL Server 20{}("]).with_step(Step::Head),
-    log_signature(Bookkeeping, "the last sign of life of SQL Server{on}, as its next log says", &["last reported using a process ID of"])
+    log_signature(Bookkeeping, "the last activity of SQL Server{on}, as its next log says", &["last reported using a process ID of"])
         .with_step(Step::LastAlive { silence_ms: None }),
     log_signature(Bookkeeping, "SQL Server is starting{on}",
         &["SQL Server is starting at", "Starting up database 'master'", "SQL Server is now ready for client connections"]).with_step(Step::Boots),

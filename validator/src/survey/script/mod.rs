@@ -175,7 +175,7 @@ impl<'a> StepParser<'a, '_> {
             match self.syntax {
                 StepSyntax::CommandLine => asked::report_unknown_verb(written, self.survey, self.reader),
                 StepSyntax::ScenarioFile => {
-                    report_unknown_name(self.reader, "verb", written, VERBS.iter().map(|info| info.name))
+                    report_unknown_name(self.reader, "verb", written, VERBS.iter().map(|info| info.name));
                 }
             }
             return None;

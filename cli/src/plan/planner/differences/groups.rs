@@ -14,17 +14,17 @@ use super::replicas::is_data_movement_suspended;
 use crate::plan::planner::step::owning_object;
 
 /// The change of one availability group.
-pub(in crate::plan::planner) struct GroupChange {
-    pub(in crate::plan::planner) name: String,
-    pub(in crate::plan::planner) is_new: bool,
-    pub(in crate::plan::planner) is_dropped: bool,
+pub(crate) struct GroupChange {
+    pub(crate) name: String,
+    pub(crate) is_new: bool,
+    pub(crate) is_dropped: bool,
     /// The changed options and databases.
-    pub(in crate::plan::planner) operations: Vec<GroupOperation>,
-    pub(in crate::plan::planner) listener: ListenerChange,
+    pub(crate) operations: Vec<GroupOperation>,
+    pub(crate) listener: ListenerChange,
 }
 
 /// The way from the current listener of a group to the desired one.
-pub(in crate::plan::planner) enum ListenerChange {
+pub(crate) enum ListenerChange {
     /// The resources need no statement, or SQL Server cannot make them. Only ports are set.
     Ports,
     /// Addresses are added and removed one by one.
@@ -35,14 +35,14 @@ pub(in crate::plan::planner) enum ListenerChange {
 
 /// What differs between the availability groups of two estates.
 #[derive(Default)]
-pub(in crate::plan::planner) struct GroupDifferences {
-    pub(in crate::plan::planner) changes: Vec<GroupChange>,
+pub(crate) struct GroupDifferences {
+    pub(crate) changes: Vec<GroupChange>,
     /// The desired values that the statements bring about in the cluster.
-    pub(in crate::plan::planner) results: Vec<(Setting, Value)>,
+    pub(crate) results: Vec<(Setting, Value)>,
     /// The current values that a statement needs, and that the estate lacks.
-    pub(in crate::plan::planner) unread: Vec<Setting>,
+    pub(crate) unread: Vec<Setting>,
     /// The differences that no statement can remove, each as a sentence.
-    pub(in crate::plan::planner) obstacles: Vec<String>,
+    pub(crate) obstacles: Vec<String>,
 }
 
 fn group_names(cluster: &LiveCluster) -> impl Iterator<Item = &String> {
@@ -65,7 +65,7 @@ fn can_be_made_by_statement(cluster: &LiveCluster, listeners: &[ListenerResource
 }
 
 /// Iterates over the addresses that only `own` has, each with the name of its resource.
-pub(in crate::plan::planner) fn addresses_only_in<'a>(
+pub(crate) fn addresses_only_in<'a>(
     own: &'a ListenerResources,
     other: &'a ListenerResources,
 ) -> impl Iterator<Item = (&'a String, &'a AddressSpec)> {
@@ -77,7 +77,7 @@ pub(in crate::plan::planner) fn addresses_only_in<'a>(
 }
 
 /// Returns true if a listener can take an address besides its own, of which each subnet has only one.
-pub(in crate::plan::planner) fn has_room_for(listener: &ListenerResources, address: &AddressSpec) -> bool {
+pub(crate) fn has_room_for(listener: &ListenerResources, address: &AddressSpec) -> bool {
     listener.spec.addresses.iter().all(|known| known.network != address.network)
 }
 

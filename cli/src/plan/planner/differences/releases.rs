@@ -47,7 +47,7 @@ impl Differences {
     }
 
     /// Returns the software that gets another release, with that release.
-    pub(in crate::plan::planner) fn upgrades(&self) -> impl Iterator<Item = (&Software, &Value)> {
+    pub(crate) fn upgrades(&self) -> impl Iterator<Item = (&Software, &Value)> {
         self.changes.iter().filter_map(|(setting, to)| match setting {
             Setting::Release(software) => Some((software, to)),
             _ => None,

@@ -10,7 +10,7 @@ use super::{Task, order_sequentially};
 use crate::plan::planner::differences::replicas::availability_groups;
 
 /// Builds the tasks that patch one node after the other.
-pub(in crate::plan::planner) fn rolling_patch_tasks(cluster: &LiveCluster) -> Vec<Task> {
+pub(crate) fn rolling_patch_tasks(cluster: &LiveCluster) -> Vec<Task> {
     order_sequentially("patch", rolling_upgrade_tasks(cluster))
 }
 

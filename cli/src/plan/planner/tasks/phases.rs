@@ -137,10 +137,7 @@ impl Sequence {
 }
 
 /// Builds the tasks of all phases.
-pub(in crate::plan::planner) fn tasks_in_phases(
-    differences: &Differences,
-    order: OrderTasks,
-) -> Result<Vec<Task>, Refusal> {
+pub(crate) fn tasks_in_phases(differences: &Differences, order: OrderTasks) -> Result<Vec<Task>, Refusal> {
     let mut first = Sequence { cluster: differences.current.clone(), tasks: Vec::new(), order };
     subnets::move_nodes(&mut first, differences);
     releases::upgrade_nodes(&mut first, differences);

@@ -54,7 +54,7 @@ pub(super) fn write_services(editor: &mut Editor<'_>, domains: &Domains, facts: 
     for service in editor.all(Kind::Service) {
         match service_type(editor, service).filter(|_| is_on(editor, service, facts)) {
             Some(ServiceType::Iis | ServiceType::AspNetCore) => {
-                write_web_site(editor, domains, service, facts)
+                write_web_site(editor, domains, service, facts);
             }
             Some(kind)
                 if windows_names(kind).is_some()
@@ -125,7 +125,7 @@ fn write_port(editor: &mut Editor<'_>, service: Entry, facts: &Facts, instance: 
     match (&ports[..], stated.filter(|port| ports.contains(port))) {
         (&[port], _) | (_, Some(port)) => editor.set(service, "port", port),
         ([], _) if is_off => {
-            editor.report(format!("TCP is off for {label}, so callers ask for an SPN without a port"))
+            editor.report(format!("TCP is off for {label}, so callers ask for an SPN without a port"));
         }
         ([], _) => editor.report(format!("the port of {label} was not read; its error log has it")),
         _ => editor
