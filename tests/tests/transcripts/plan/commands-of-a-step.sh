@@ -32,6 +32,7 @@ callboard plan ag3.toml --change patch --update KB1 | sed '/^Hash/d; /^More/,$d'
 #> Warning: While N2 is paused or down, N1 and N3 must not fail: the whole cluster could stop.
 #> Warning: While N3 is paused or down, N1 and N2 must not fail: the whole cluster could stop.
 #> Warning: While N1 is paused or down, N2 and N3 must not fail: the whole cluster could stop.
+#> Time: about 8 s, plus however long steps 2, 5 and 8 take, plus a person's time in steps 1, 4 and 7.
 #> To do: Keep the plan with -o plan.json, then: callboard apply plan.json --backend script
 #>        Afterwards Role runs on N2. The plan does not move it back.
 #>        Before each drain, check that the replicas are synchronized, and fail availability groups over in SQL Server.
@@ -90,6 +91,7 @@ END
 sed "s/depends-on = 'A'/depends-on = 'B'/" now.toml > new.toml
 callboard plan now.toml new.toml | sed '/^Hash/d; /^$/,$d'
 #> Ready: 1 step. Set the dependencies of Name to B. Nothing is interrupted.
+#> Time: about 1 s.
 #> To do: Keep the plan with -o plan.json, then: callboard apply plan.json --backend script
 
 ## A file keeps its encoding, a right is taken away, a value is named, and a text is emptied

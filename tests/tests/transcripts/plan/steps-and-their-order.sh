@@ -121,10 +121,11 @@ resource = [{ name = 'Disk', type = 'Physical Disk', group = 'G' }]
 END
 callboard plan now.toml --change patch --since 2026-03-14T20:00Z | sed '/^Hash/d; /^More/,$d'
 #> Ready: 9 steps. Update the nodes one after the other. "Disk" is offline for 4 s.
-#> There is no way back from steps 2, 3, 5, 6, 8 and 9.
+#> There is no way back from steps 2, 5 and 8.
 #> Warning: While N2 is paused or down, N1 and N3 must not fail: the whole cluster could stop.
 #> Warning: While N3 is paused or down, N1 and N2 must not fail: the whole cluster could stop.
 #> Warning: While N1 is paused or down, N2 and N3 must not fail: the whole cluster could stop.
+#> Time: about 10 s, plus however long steps 2, 5 and 8 take.
 #> To do: Keep the plan with -o plan.json, then: callboard apply plan.json --backend script
 #>        Update N4 yourself: it is down.
 #>        Afterwards G runs on N2. The plan does not move it back.
@@ -132,13 +133,13 @@ callboard plan now.toml --change patch --since 2026-03-14T20:00Z | sed '/^Hash/d
 #> STEP                     WHO     INTERRUPTS  UNDO
 #> 1 Drain N2               script  -           back to Up
 #> 2 Update and restart N2  person  -           no way back
-#> 3 Resume N2              script  -           no way back
+#> 3 Resume N2              script  -           back to Paused
 #> 4 Drain N3               script  -           back to Up
 #> 5 Update and restart N3  person  -           no way back
-#> 6 Resume N3              script  -           no way back
+#> 6 Resume N3              script  -           back to Paused
 #> 7 Drain N1               script  Disk (4 s)  back to Up
 #> 8 Update and restart N1  person  -           no way back
-#> 9 Resume N1              script  -           no way back
+#> 9 Resume N1              script  -           back to Paused
 #>
 
 ## A folder with packages is never deleted, and an empty one goes with its rights
@@ -155,6 +156,7 @@ END
 printf '%s\n' "windows-server = '2019'" "node = [{ name = 'N1', folder = [{ path = 'C:\\Parent\\Child' }] }]" > new.toml
 callboard plan now.toml new.toml | sed '/^Hash/d; /^More/,$d'
 #> Ready: 2 steps. Change the node N1. Nothing is interrupted.
+#> Time: about 2 s.
 #> To do: Keep the plan with -o plan.json, then: callboard apply plan.json --backend script
 #>        Delete C:\Store on N1 when nobody needs it.
 #>

@@ -9,6 +9,7 @@ group = [{ name = 'Billing', owner-node = 'Birch.harbor.example', default-owner 
 node = [{ name = 'ALDER' }, { name = 'BIRCH' }]
 END
 callboard redact estate.toml
+#> Wrote redacted and redacted.private.json.
 #> The folder redacted has the copy to hand on: 1 file with 10 names replaced.
 #> It has the same 1 finding as the original.
 #> To do: Keep redacted.private.json to yourself: it has the real names.

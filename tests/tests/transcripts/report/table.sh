@@ -47,7 +47,8 @@ callboard report estate.toml -o - | grep -o 'The file does not say.*'
 sales '{ name = "N1" }, { name = "N2" }' '{ name = "VM", type = "Virtual Machine", group = "Sales" }'
 callboard what-if estate.toml network-cut N1 lasts=60s then fail IP at=40s | grep '^If'
 callboard sweep estate.toml --only nodes,networks,resources --faults 2 --max-states 300 | grep -c panicked
-#>
+#> If the network of N1 fails, "IP" fails and the network of N1 is back, role "Sales" ("SQL Server" and "VM") is offline for 61.5 s and then runs on N2.
+#> 0
 
 ## A role with a virtual machine fails over if its address is being restarted when its node is cut off
 sales '{ name = "N1" }, { name = "N2" }' '{ name = "VM", type = "Virtual Machine", group = "Sales" }'

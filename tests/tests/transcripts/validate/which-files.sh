@@ -28,12 +28,12 @@ callboard run d | head -4
 ## A result replaces an earlier result or other text, but no estate or scenario, whatever its name
 write_over() { printf '%s\n' "$2" > "$1" && callboard rules --output "$1" | grep . || echo "$1 is replaced"; }
 write_over result.json '{ "estate": "e.toml" }'
-#> result.json is replaced
+#> Wrote result.json.
 write_over settings.txt "color = 'red'"
-#> settings.txt is replaced
+#> Wrote settings.txt.
 write_over notes.txt "node = 'N1'
 was lost at noon"
-#> notes.txt is replaced
+#> Wrote notes.txt.
 write_over scenario.bak "estate = 'e.toml'"
 #> callboard: cannot write `scenario.bak`: it describes a cluster, and a result never replaces that: name another file
 #> [exit 2]

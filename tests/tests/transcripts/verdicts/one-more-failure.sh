@@ -54,7 +54,6 @@ verdict estate.toml lose witness
 #> Unknown: how long updates take; here a restart takes 60 s
 #> yes-if: If the witness fails, no role is interrupted.
 #> Until that is repaired, N1 and N2 must not fail: the whole cluster would stop.
-#> Unknown: whether the lost share hangs its health check, which restarts other roles on that node; try `dll-hang` on the witness
 sed -i 's/{ name = "N2" }/&, { name = "N3" }, { name = "N4" }, { name = "N5" }/; /^network/d' estate.toml
 verdict estate.toml patch N2
 #> yes: If you patch N2, no role is interrupted.
