@@ -44,7 +44,7 @@ fn each_case_has_its_expected_result() {
 #[test]
 fn each_simulated_rule_has_a_case() {
     // The cases of C-21, C-14 and C-70 show these.
-    const SHOWN_ELSEWHERE: [&str; 4] = ["C-06", "C-20", "C-54", "C-73"];
+    const SHOWN_ELSEWHERE: [&str; 3] = ["C-20", "C-54", "C-73"];
     let cases = rule_cases();
     for rule in CALL_CHAIN_RULES
         .iter()
