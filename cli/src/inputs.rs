@@ -30,8 +30,19 @@ pub(crate) enum ResolvedPath {
 }
 
 impl ResolvedPath {
-    /// Resolves a path. A missing file is not an error here; it is reported when it is read.
+    /// Resolves a path, and fails with what a file is if it is a log, a script or the like.
     pub(crate) fn from_path(path: &Path, io: &mut Io<'_>) -> Result<ResolvedPath, Error> {
+        let resolved = ResolvedPath::of_any_format(path, io)?;
+        if let ResolvedPath::File(name) = &resolved
+            && let Some(why) = describe_foreign_file(name, io.files.as_ref())
+        {
+            return Err(Error::Unreadable { name: name.clone(), why });
+        }
+        Ok(resolved)
+    }
+
+    /// Resolves a path. A missing file is not an error here; it is reported when it is read.
+    pub(crate) fn of_any_format(path: &Path, io: &mut Io<'_>) -> Result<ResolvedPath, Error> {
         let name = portable_file_name(path);
         if let Some(wanted) = name.strip_prefix(BUILT_IN_FILE_PREFIX) {
             let unknown =
@@ -50,8 +61,10 @@ impl ResolvedPath {
             }
             return Ok(ResolvedPath::Folder(files.iter().map(|path| portable_file_name(path)).collect()));
         }
+        if name == STANDARD_INPUT {
+            io.cache_standard_input();
+        }
         if name == STANDARD_INPUT || path.exists() {
-            refuse_foreign_file(&name, path, io)?;
             return Ok(ResolvedPath::File(name));
         }
         match ResolvedPath::find_in_library(path) {
@@ -102,21 +115,16 @@ impl ResolvedPath {
     }
 }
 
-/// Fails with what a file is, if it is a log, a script or the like. Parsing it would only list errors.
-fn refuse_foreign_file(name: &str, path: &Path, io: &mut Io<'_>) -> Result<(), Error> {
-    if name == STANDARD_INPUT {
-        io.cache_standard_input();
-    } else if !path.is_file() || has_extension(name, &["toml"]) {
-        // A pipe can be read only once, and an estate may quote a log in a comment.
-        return Ok(());
+/// Says what a file is, if it is a log, a script or the like. Parsing it would only list errors.
+pub(crate) fn describe_foreign_file(name: &str, files: &dyn Files) -> Option<String> {
+    // A pipe can be read only once, and an estate may quote a log in a comment.
+    if name != STANDARD_INPUT && (!path_from_portable_name(name).is_file() || has_extension(name, &["toml"])) {
+        return None;
     }
-    let start = import::read_file_start(io.files.as_ref(), name, FileNameOrigin::Typed).unwrap_or_default();
+    let start = import::read_file_start(files, name, FileNameOrigin::Typed).ok()?;
     // Results, plans and scenarios have no format in the table of `import`.
     let may_be_own = FileFormat::of("", &start) == FileFormat::Json || check::is_toml_text(&start);
-    match (!may_be_own).then(|| import::describe_foreign_file(&start, FileCommand::Validate)).flatten() {
-        Some(why) => Err(Error::Unreadable { name: name.to_owned(), why }),
-        None => Ok(()),
-    }
+    if may_be_own { None } else { import::describe_foreign_file(&start, FileCommand::Validate) }
 }
 
 /// Lists the files below a folder that may be logs, such as those of SQL Server's LOG folder.

@@ -153,7 +153,7 @@ fn tokenize(text: &str) -> Result<Vec<DependencyToken>, String> {
             '(' => (DependencyToken::OpenParen, 1),
             ')' => (DependencyToken::CloseParen, 1),
             '[' => {
-                let end = rest.find(']').ok_or("a `[` is never closed")?;
+                let end = end_of_name(rest).ok_or("a `[` is never closed")?;
                 (DependencyToken::Name(rest[1..end].trim().to_owned()), end + 1)
             }
             _ => {
@@ -174,6 +174,13 @@ fn tokenize(text: &str) -> Result<Vec<DependencyToken>, String> {
         rest = rest[token_and_length.1..].trim_start();
     }
     Ok(tokens)
+}
+
+/// Finds the `]` that closes the name at the start of a text. A name may itself contain brackets.
+fn end_of_name(text: &str) -> Option<usize> {
+    let first = text.find(']')?;
+    let next_name = text[first..].find('[').map_or(text.len(), |at| first + at);
+    text[..next_name].rfind(']')
 }
 
 fn truncate_for_message(text: &str) -> String {
@@ -344,6 +351,7 @@ mod tests {
         assert_eq!(names("([a] or [b]) and ([c])"), Ok("a|b&c".to_owned()));
         assert_eq!(names("[a] and [b] AND [c d]"), Ok("a&b&c d".to_owned()));
         assert_eq!(names("[a] or [b]"), Ok("a|b".to_owned()));
+        assert_eq!(names("([Disk [1]] or [a]; b]) and [c]"), Ok("Disk [1]|a]; b&c".to_owned()));
         assert_eq!(names(""), Ok(String::new()));
     }
 

@@ -124,12 +124,18 @@ fn check_targets(
         }
         let is_typed = !targets.files_found_in_folders.contains(name);
         let in_folder = FolderScanReader(files);
-        let report = check::check_as_of(if is_typed { files } else { &in_folder }, name, today);
+        let mut report = check::check_as_of(if is_typed { files } else { &in_folder }, name, today);
+        let foreign = is_typed.then(|| inputs::describe_foreign_file(name, files)).flatten();
         match Error::unreadable(&report, name) {
-            Some(error) if is_typed => return Err(error),
+            Some(error) if is_typed => {
+                return Err(foreign.map_or(error, |why| Error::Unreadable { name: name.clone(), why }));
+            }
             Some(_) => all_read = false,
             None if is_config_or_registry_file(name) => unreferenced.push(name.clone()),
             None => {}
+        }
+        if let Some(what) = foreign {
+            replace_errors(&mut report, &what);
         }
         if !is_config_or_registry_file(name) {
             read.extend(report.sources.names().map(canonical_path));
@@ -204,5 +210,14 @@ impl TryFrom<FindingsFormat> for Format {
             name: name.to_owned(),
             help: "use text or json".to_owned(),
         })
+    }
+}
+
+/// Says what a file is instead of listing its errors. It stays a finding: exit code 1 is released.
+fn replace_errors(report: &mut Report, what: &str) {
+    report.findings.truncate(1);
+    if let Some(finding) = report.findings.first_mut() {
+        let (what, advice) = what.split_once("; ").map_or((what, None), |(what, advice)| (what, Some(advice)));
+        (finding.message, finding.help) = (what.to_owned(), advice.map(str::to_owned));
     }
 }

@@ -90,7 +90,7 @@ impl ValidationTargets {
     }
 
     fn add_files(&mut self, path: &Path, must_find_file: bool, io: &mut Io<'_>) -> Result<(), Error> {
-        let files = match ResolvedPath::from_path(path, io)? {
+        let files = match ResolvedPath::of_any_format(path, io)? {
             ResolvedPath::File(name) => {
                 self.always_checked_files.push(name);
                 return Ok(());

@@ -1,12 +1,13 @@
 //! Words what a plan means for availability groups: its warnings, and the work before and after its steps.
 
 use callboard_sim::model::availability_group::SSISDB;
-use callboard_validator::change::{GroupOperation, Key, ReplicaOperation, Setting};
+use callboard_validator::change::{GroupOperation, Key, ReplicaOperation, Setting, Value};
 
 use super::{join_with_and, setting_changes};
 use crate::json::plan::WarningWeight;
 use crate::plan::commands::sql::replica_servers;
 use crate::plan::planner::Plan;
+use crate::plan::planner::differences::replicas::availability_groups;
 use crate::plan::planner::gate::reasons::GroupWarning;
 use crate::plan::planner::seeding::{endpoint_url, is_seeded_automatically, stated_seeding_mode};
 use crate::plan::planner::step::{Lifecycle, SettingChange};
@@ -35,6 +36,14 @@ pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static
             LastingRisk,
             format!(
                 "Afterwards a recovery of {group} at the other site, on {}, can lose committed data.",
+                join_with_and(replicas)
+            ),
+        ),
+        GroupWarning::RemoteCommits(replicas) => (
+            "remote-commits",
+            Caution,
+            format!(
+                "Afterwards every commit in {group} waits for {} at the other site. Measure that delay first.",
                 join_with_and(replicas)
             ),
         ),
@@ -137,6 +146,13 @@ pub(super) fn preparations(plan: &Plan) -> Vec<String> {
                         task.availability_group
                     ));
                 }
+                if let ReplicaOperation::SetEstateKey { key: Key::EndpointUrl, to, .. } = &task.operation {
+                    all.push(format!(
+                        "Before you start, check that the other replicas reach {} at {}.",
+                        task.replica,
+                        to.as_str().unwrap_or_default()
+                    ));
+                }
             }
             _ => {}
         }
@@ -166,15 +182,21 @@ pub(super) fn follow_ups(plan: &Plan) -> Vec<String> {
             all.extend(late.map(|one| format!("{} counts from the next failover on.", one.setting)));
         }
         all.extend(
-            step.changes.iter().flat_map(|change| follow_up(change).into_iter().chain(gap_in_undo(change))),
+            step.changes.iter().flat_map(|change| follow_up(change).into_iter().chain(gap_in_undo(plan, change))),
         );
     }
     all.dedup();
     all
 }
 
+fn had_replica(plan: &Plan, node: &str) -> bool {
+    setting_changes(plan).next().map(|first| &first.cluster_before).is_some_and(|start| {
+        start.node(node).is_ok_and(|id| availability_groups(start).any(|one| one.replica_on_node(id).is_some()))
+    })
+}
+
 /// Returns what the undo of a change has to assume, or leaves out.
-fn gap_in_undo(change: &SettingChange) -> Option<String> {
+fn gap_in_undo(plan: &Plan, change: &SettingChange) -> Option<String> {
     let before = &change.cluster_before;
     let assumed_endpoints = |group: &str, mut replicas: Vec<String>| {
         replicas.retain(|one| before.description().replica_table(group, one)[Key::EndpointUrl].is_null());
@@ -192,6 +214,9 @@ fn gap_in_undo(change: &SettingChange) -> Option<String> {
         Setting::GroupTaskDone(task) if matches!(task.operation, GroupOperation::Drop(_)) => {
             assumed_endpoints(&task.availability_group, replica_servers(before, &task.availability_group))
         }
+        Setting::Node(node) if change.to == Value::None && had_replica(plan, node) => Some(format!(
+            "If the undo adds {node} again, disable and enable Always On there before it gets its replica."
+        )),
         Setting::Dependencies(group) if before.availability_group(group).is_some() => {
             let left = change.cluster_after.listeners(group);
             let gone = before

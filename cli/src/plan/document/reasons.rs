@@ -289,6 +289,14 @@ fn describe_overridable_blocker(objection: &OverridableBlocker) -> SafetyCheckPr
             &[group, replica],
             format!("Afterwards {replica} cannot take over {group}, even by a forced failover: {why}."),
         ),
+        OverridableBlocker::EndpointNotMoved { replica, port } => plan_wide_safety_problem(
+            "endpoint-not-moved",
+            &[replica],
+            format!(
+                "The plan changes the URL of {replica}, but not its endpoint. The replica disconnects unless \
+                 that listens on port {port} (LISTENER_PORT in ALTER ENDPOINT), and the firewall allows it."
+            ),
+        ),
         OverridableBlocker::TooFewSecondaries { group, required, synchronized } => plan_wide_safety_problem(
             "cannot-be-online",
             &[group],
@@ -560,6 +568,14 @@ fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheckProblemV1 {
             format!(
                 "The role {role} may not work on {node}, although it comes Online there. `callboard \
                  validate` says why."
+            ),
+        ),
+        PlanUncertainty::ListenerAccountChanges { role, node } => plan_wide_safety_problem(
+            "suspect",
+            &[role, node],
+            format!(
+                "On {node}, the listener of {role} runs under another account. Move its SPNs to that account \
+                 at the failover, or Kerberos logons through it fail."
             ),
         ),
         PlanUncertainty::UnknownReplicas(group) => plan_wide_safety_problem(

@@ -67,7 +67,11 @@ impl Protection {
 
     /// Returns true if the loss of the primary's site costs no committed transaction.
     pub(crate) fn is_lossless_remotely(&self) -> bool {
-        self.remote.iter().any(|one| self.lossless.contains(one))
+        self.lossless_remote().next().is_some()
+    }
+
+    pub(crate) fn lossless_remote(&self) -> impl Iterator<Item = &String> {
+        self.remote.iter().filter(|one| self.lossless.contains(one))
     }
 }
 

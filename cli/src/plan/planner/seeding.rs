@@ -43,3 +43,7 @@ pub(crate) fn endpoint_url(cluster: &LiveCluster, group: &str, replica: &str) ->
         str::to_owned,
     )
 }
+
+pub(crate) fn endpoint_port(url: &str) -> Option<u16> {
+    url.rsplit_once(':')?.1.trim().parse().ok()
+}

@@ -69,7 +69,8 @@ Describe 'The commands' {
         $offered | ForEach-Object { $command = $_; $realCommands[$command.Name].params.Keys | Where-Object { '2025' -in $realCommands[$command.Name].params[$_] -and $_ -notin $command.Parameters.Keys } | ForEach-Object { "$command -$_" } } | Should -BeNullOrEmpty
     }
     It 'take -WhatIf only where the real ones do [release]' {
-        $offered | Where-Object { $_.Parameters.ContainsKey('WhatIf') -ne $realCommands[$_.Name].whatif } | Should -BeNullOrEmpty
+        # Some real cmdlets declare -WhatIf as a parameter of their own, without ShouldProcess.
+        $offered | Where-Object { $real = $realCommands[$_.Name]; $_.Parameters.ContainsKey('WhatIf') -ne ($real.whatif -or $real.params.ContainsKey('WhatIf')) } | Should -BeNullOrEmpty
     }
     It 'are more than the real ones in nothing that is called Cluster [release]' {
         Get-Command -Module FailoverClusters -Name *-Cluster* | Where-Object { -not $realCommands.ContainsKey($_.Name) } | Should -BeNullOrEmpty

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_tests::callboard_on;
-use callboard_validator::change::{ClusterDescription, ESTATE_FILE, Kind, LiveCluster, Setting, Value};
+use callboard_validator::change::{ClusterDescription, ESTATE_FILE, Kind, LiveCluster, Setting, SqlOption, Value};
 use callboard_validator::files::MemoryFiles;
 use callboard_validator::keys::{
     ChangedBy, DefaultValue, ExportSource, Key, SettingEffect, StringKind, TableKind, ValueType,
@@ -184,11 +184,21 @@ fn workloads(list: &Json, field: &str) -> Outcome {
     Outcome::Interrupts(names.filter(|name| WORKLOADS.contains(name)).map(str::to_owned).collect())
 }
 
+/// The estate in which a key is changed. An option of a group takes a statement, which needs a replica.
+fn estate_for(key: Key) -> Json {
+    let mut estate = estate();
+    if SqlOption::of(key).is_some() {
+        let on = |node| json!({ "availability-group": "AG", "replica-server-name": node, "availability-mode": "SYNCHRONOUS_COMMIT", "failover-mode": "MANUAL" });
+        estate["replica"] = json!([on("N1"), on("N2")]);
+    }
+    estate
+}
+
 fn what_if(key: Key, value: &Json) -> Json {
     let target = Some(owner_of(key)).filter(|name| !name.is_empty()).unwrap_or("cluster".to_owned());
     let (property, value) = (format!("property={key}"), format!("value={value}"));
     let said = callboard_on(
-        files(&[("a.toml", &estate())]),
+        files(&[("a.toml", &estate_for(key))]),
         &["what-if", "a.toml", "set", &target, &property, &value, "--format=json"],
     );
     if said.code == 2 { Json::Null } else { serde_json::from_str(&said.out).unwrap() }
@@ -207,7 +217,7 @@ fn by_set(key: Key, value: &Json) -> Outcome {
 }
 
 fn by_plan(key: Key, value: &Json) -> Outcome {
-    let both = files(&[("a.toml", &estate()), ("b.toml", &with(estate(), key, value))]);
+    let both = files(&[("a.toml", &estate_for(key)), ("b.toml", &with(estate_for(key), key, value))]);
     let said = callboard_on(both, &["plan", "a.toml", "b.toml", "--format=json"]);
     if said.code != 0 {
         return Outcome::Refused;

@@ -88,7 +88,7 @@ fn of_plan(change: Change, options: &str) -> Vec<String> {
 fn of_plans() -> Vec<String> {
     let kinds =
         ["sql-server = '2022'", &resource("Orders AG", "contained = true, health-check-timeout = 45000")];
-    let endpoints = ["'TCP://n3:5022'", "\"TCP://o'neil:5023\""]
+    let endpoints = ["'TCP://n3:5022'", "\"TCP://o'neil:5022\""]
         .map(|url| with_keys(["", "", &format!("endpoint-url = {url}")]));
     let basic = [
         groups::replicas(&[("N1", groups::AUTOMATIC), ("N2", groups::AUTOMATIC)]),

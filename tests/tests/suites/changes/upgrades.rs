@@ -147,21 +147,22 @@ fn the_same_releases_written_in_another_way_are_no_change() {
 }
 
 #[test]
-fn a_new_subnet_takes_the_roles_ahead_of_the_last_node_and_can_be_undone() {
+fn a_new_subnet_takes_the_roles_ahead_and_can_be_undone_until_the_listener_loses_its_old_address() {
     let plan = new_subnet(&estate(PAIR, &[NETWORK]));
     assert_eq!(
-        steps(&plan, &["Rename the network", "Give", "Add", "Fail", "Take"]),
+        steps(&plan, &["Rename the network", "Give", "Add", "Remove", "Fail", "Take"]),
         [
             "Rename the network Public to Public (old)",
             "Give N2 an address in 203.0.113.0/24",
             "Add 203.0.113.60 to the listener SALESLSN",
             "Fail Sales AG over to N2",
             "Give N1 an address in 203.0.113.0/24",
+            "Remove the listener SALESLSN from Sales AG!",
             "Add the listener SALESLSN to Sales AG",
             "Fail Sales AG over to N1",
         ]
     );
-    assert_eq!(final_steps(&plan), [""; 0]);
+    assert_eq!(final_steps(&plan), ["Remove the listener SALESLSN from Sales AG"]);
 }
 
 #[test]

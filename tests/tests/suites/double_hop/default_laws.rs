@@ -71,9 +71,9 @@ fn a_hidden_fact_that_changes_the_verdict_is_named() {
 }
 
 #[test]
-#[ignore = "slow"]
-fn slow_a_hidden_fact_that_changes_the_verdict_is_named_in_more_chains() {
-    assert!(hide_each_fact(2) > 60);
+#[ignore = "long: in .ci/full"]
+fn a_hidden_fact_that_changes_the_verdict_is_named_in_every_chain() {
+    assert!(hide_each_fact(1) > 60);
 }
 
 fn named_keys(case: &Value) -> Vec<String> {

@@ -145,10 +145,15 @@ impl RoleMoveAssessment {
                 PlanUncertainty::AddressNotInDns(self.resource_name(name))
             }
             other => match other.doubted_role(self.cluster.estate()) {
-                Some((role, node)) => PlanUncertainty::RoleMayFailOnNode {
-                    role: self.role_name(role),
-                    node: self.node_name(node),
-                },
+                Some((role, node)) => {
+                    let (role, node) = (self.role_name(role), self.node_name(node));
+                    match other {
+                        MissingEvidence::ListenerAccountChanges { .. } => {
+                            PlanUncertainty::ListenerAccountChanges { role, node }
+                        }
+                        _ => PlanUncertainty::RoleMayFailOnNode { role, node },
+                    }
+                }
                 None => PlanUncertainty::IncompleteSimulation { step },
             },
         });

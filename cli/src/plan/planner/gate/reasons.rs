@@ -86,6 +86,11 @@ pub(crate) enum OverridableBlocker {
         replica: String,
         why: Unfitness,
     },
+    /// The URL of a replica gets another port, and no step moves the endpoint there.
+    EndpointNotMoved {
+        replica: String,
+        port: u16,
+    },
     WrongConfiguration {
         step: usize,
         resource: String,
@@ -201,6 +206,8 @@ pub(crate) enum GroupWarning {
     NoRemoteReplica(String),
     /// None of these secondaries outside the primary's site has every committed transaction any more.
     RemoteDataLoss(Vec<String>),
+    /// Commits wait for these secondaries outside the primary's site, and did not before.
+    RemoteCommits(Vec<String>),
     /// Data movement to this secondary stays suspended.
     Suspended(String),
     /// The databases are in no group afterwards. The list is empty if the estate does not name them.
@@ -260,6 +267,11 @@ pub(crate) enum PlanUncertainty {
     /// A validation rule says that the role may not work on the node, although it comes online in the
     /// simulation.
     RoleMayFailOnNode {
+        role: String,
+        node: String,
+    },
+    /// The listener of the role goes to an instance with another account, which may lack its SPNs.
+    ListenerAccountChanges {
         role: String,
         node: String,
     },

@@ -11,6 +11,7 @@ use super::reasons::{GroupWarning, HardPlanBlocker, OverridableBlocker, PlanUnce
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::differences::replicas::{availability_group_name, availability_groups};
 use crate::plan::planner::protection::{Protection, Unfitness, unfitness};
+use crate::plan::planner::seeding::{endpoint_port, endpoint_url};
 use crate::plan::planner::step::{PlanStep, SettingChange};
 
 fn has_automatic_failover_partner(group: AvailabilityGroupView<'_>) -> bool {
@@ -43,12 +44,7 @@ impl SafetyGate {
         availability_groups(current).for_each(|group| self.check_group_meanwhile(current, group, steps));
         for (number, step) in (1..).zip(steps) {
             for change in &step.changes {
-                // The undo of a new endpoint needs the old one, which has no default.
-                if let Setting::ReplicaTaskDone(task) = &change.setting
-                    && matches!(&task.operation, ReplicaOperation::SetEstateKey { key: Key::EndpointUrl, from, .. } if from.is_null())
-                {
-                    self.settings_with_unknown_value.push(change.setting.clone());
-                }
+                self.check_endpoint(desired, change);
                 self.check_copies_can_be_made(step, change);
                 if let (Setting::GroupTaskDone(task), Some(end)) = (&change.setting, end) {
                     self.check_group_task(number, task, change, end);
@@ -95,6 +91,34 @@ impl SafetyGate {
         {
             let (step, until) = (first + 1, last + 2);
             self.warnings.push(PlanWarning::NoAutomaticFailover { step, until, group: name.to_owned() });
+        }
+    }
+
+    /// Checks a new ENDPOINT_URL. SQL Server takes any, and uses it only when the replicas connect again.
+    fn check_endpoint(&mut self, desired: &LiveCluster, change: &SettingChange) {
+        let Setting::ReplicaTaskDone(task) = &change.setting else { return };
+        let (group, replica) = (&task.availability_group, &task.replica);
+        let url = endpoint_url(&change.cluster_after, group, replica);
+        match &task.operation {
+            ReplicaOperation::SetEstateKey { key: Key::EndpointUrl, from, .. } => match from.as_str() {
+                // The undo needs the old URL, which has no default.
+                None => self.settings_with_unknown_value.push(change.setting.clone()),
+                Some(old) => self.overridable_blockers.extend(
+                    (endpoint_port(&url).filter(|port| Some(*port) != endpoint_port(old)))
+                        .map(|port| OverridableBlocker::EndpointNotMoved { replica: replica.clone(), port }),
+                ),
+            },
+            ReplicaOperation::Add(_) => {}
+            _ => return,
+        }
+        let names = desired.availability_group(group).into_iter().flat_map(|view| {
+            view.group.replicas.iter().map(move |id| &view.estate.replicas[*id].server_name)
+        });
+        let mut others = names.filter(|other| !same_name(other, replica));
+        if let Some(other) = others.find(|other| same_name(&endpoint_url(desired, group, other), &url)) {
+            self.hard_blockers.push(HardPlanBlocker::NoStatement(format!(
+                "{replica} and {other} cannot both have the endpoint {url}. Correct `endpoint-url`."
+            )));
         }
     }
 
@@ -204,6 +228,8 @@ impl SafetyGate {
                 && !new.remote.is_empty()
                 && !new.lossless.is_empty())
             .then(|| GroupWarning::RemoteDataLoss(new.remote.clone())),
+            (!old.is_lossless_remotely() && new.is_lossless_remotely())
+                .then(|| GroupWarning::RemoteCommits(new.lossless_remote().cloned().collect())),
         ];
         let suspended = new.suspended.iter().filter(|one| !old.suspended.contains(one)).cloned();
         for warning in warnings.into_iter().flatten().chain(suspended.map(GroupWarning::Suspended)) {

@@ -94,9 +94,10 @@ pub(super) fn simulate_step_failures(
             is_undo_useless: false,
         })
         .collect();
-    // Also undo the whole plan in reverse, because one undo can leave a state that breaks the next.
-    let mut cluster = end.clone();
-    for (step, failures) in steps.iter().zip(&mut per_step).rev() {
+    // Also undo the plan in reverse from its point of no return, because one undo can leave a state that breaks the next.
+    let last = steps.iter().position(|step| step.point_of_no_return.is_some());
+    let mut cluster = last.map_or(end, |at| steps[at].cluster_before()).clone();
+    for (step, failures) in steps[..last.unwrap_or(steps.len())].iter().zip(&mut per_step).rev() {
         if let Err(why) = simulator.simulate_undo(step, &mut cluster) {
             failures.undo_outage_times = Err(why);
             break;

@@ -32,7 +32,8 @@ fn offline_count(cluster: &LiveCluster) -> usize {
 
 /// Returns the task that makes the changes of a step again.
 fn repeat(step: &PlanStep) -> Task {
-    step.changes.iter().fold(Task::new(step.title.clone()), |task, change| {
+    let empty = Task { point_of_no_return: step.point_of_no_return.clone(), ..Task::new(step.title.clone()) };
+    step.changes.iter().fold(empty, |task, change| {
         task.with_writes(vec![(change.setting.clone(), change.to.clone())], change.lifecycle)
             .with_implied_settings(change.implied_writes())
     })

@@ -32,9 +32,20 @@ pub(super) fn move_nodes(sequence: &mut Sequence, differences: &Differences) {
             extend_listeners(sequence, &differences.desired, change, node);
         }
         if !outdated.is_empty() {
-            sequence.append(&sequence.steps_to(sequence.cluster.snapshot().without_resources(&outdated)));
+            remove_addresses(sequence, change, &outdated);
         }
     }
+}
+
+/// Removes the addresses of a subnet that the last node has left. SQL Server would not take them back.
+fn remove_addresses(sequence: &mut Sequence, change: &SubnetMove, outdated: &[String]) {
+    let mut steps = sequence.steps_to(sequence.cluster.snapshot().without_resources(outdated));
+    let is_statement = |one: &SettingChange| matches!(one.setting, Setting::GroupTaskDone(_));
+    if let Some(step) = steps.iter_mut().find(|step| step.changes.iter().any(is_statement)) {
+        step.point_of_no_return =
+            Some(format!("SQL Server gives a listener no address in {}, where no node is", change.old_prefix));
+    }
+    sequence.append(&steps);
 }
 
 /// Gives their new addresses to the listeners that can follow to a moved node, before any role relies on it.
