@@ -118,7 +118,8 @@ impl ResolvedPath {
 /// Says what a file is, if it is a log, a script or the like. Parsing it would only list errors.
 pub(crate) fn describe_foreign_file(name: &str, files: &dyn Files) -> Option<String> {
     // A pipe can be read only once, and an estate may quote a log in a comment.
-    if name != STANDARD_INPUT && (!path_from_portable_name(name).is_file() || has_extension(name, &["toml"])) {
+    if name != STANDARD_INPUT && (!path_from_portable_name(name).is_file() || has_extension(name, &["toml"]))
+    {
         return None;
     }
     let start = import::read_file_start(files, name, FileNameOrigin::Typed).ok()?;

@@ -217,7 +217,8 @@ impl TryFrom<FindingsFormat> for Format {
 fn replace_errors(report: &mut Report, what: &str) {
     report.findings.truncate(1);
     if let Some(finding) = report.findings.first_mut() {
-        let (what, advice) = what.split_once("; ").map_or((what, None), |(what, advice)| (what, Some(advice)));
+        let (what, advice) =
+            what.split_once("; ").map_or((what, None), |(what, advice)| (what, Some(advice)));
         (finding.message, finding.help) = (what.to_owned(), advice.map(str::to_owned));
     }
 }

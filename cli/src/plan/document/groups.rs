@@ -7,7 +7,6 @@ use super::{join_with_and, setting_changes};
 use crate::json::plan::WarningWeight;
 use crate::plan::commands::sql::replica_servers;
 use crate::plan::planner::Plan;
-use crate::plan::planner::differences::replicas::availability_groups;
 use crate::plan::planner::gate::reasons::GroupWarning;
 use crate::plan::planner::seeding::{endpoint_url, is_seeded_automatically, stated_seeding_mode};
 use crate::plan::planner::step::{Lifecycle, SettingChange};
@@ -182,7 +181,9 @@ pub(super) fn follow_ups(plan: &Plan) -> Vec<String> {
             all.extend(late.map(|one| format!("{} counts from the next failover on.", one.setting)));
         }
         all.extend(
-            step.changes.iter().flat_map(|change| follow_up(change).into_iter().chain(gap_in_undo(plan, change))),
+            step.changes
+                .iter()
+                .flat_map(|change| follow_up(change).into_iter().chain(gap_in_undo(plan, change))),
         );
     }
     all.dedup();
@@ -190,8 +191,10 @@ pub(super) fn follow_ups(plan: &Plan) -> Vec<String> {
 }
 
 fn had_replica(plan: &Plan, node: &str) -> bool {
-    setting_changes(plan).next().map(|first| &first.cluster_before).is_some_and(|start| {
-        start.node(node).is_ok_and(|id| availability_groups(start).any(|one| one.replica_on_node(id).is_some()))
+    let Some(start) = setting_changes(plan).next().map(|first| &first.cluster_before) else { return false };
+    let (estate, node) = (start.estate(), start.node(node));
+    node.is_ok_and(|id| {
+        estate.availability_groups.iter().any(|one| estate.replica_able_to_run_on(one, id).is_some())
     })
 }
 

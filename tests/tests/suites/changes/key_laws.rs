@@ -4,7 +4,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_tests::callboard_on;
-use callboard_validator::change::{ClusterDescription, ESTATE_FILE, Kind, LiveCluster, Setting, SqlOption, Value};
+use callboard_validator::change::{
+    ClusterDescription, ESTATE_FILE, Kind, LiveCluster, Setting, SqlOption, Value,
+};
 use callboard_validator::files::MemoryFiles;
 use callboard_validator::keys::{
     ChangedBy, DefaultValue, ExportSource, Key, SettingEffect, StringKind, TableKind, ValueType,

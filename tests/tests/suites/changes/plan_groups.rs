@@ -120,7 +120,14 @@ fn what_cannot_work_is_not_ready() {
     let basic =
         [replicas(&[("N1", AUTOMATIC), ("N2", AUTOMATIC)]), group("basic = true, databases = ['Orders']")];
     let plain = between(&[], &[]).read("current.toml");
-    let refusals: [(Change, &str); 16] = [
+    let url_of_n2 =
+        |url: &str| with_keys(["", &format!("endpoint-url = '{url}'"), "endpoint-url = 'TCP://n3:5022'"]);
+    let refusals: [(Change, &str); 18] = [
+        (between(&[&url_of_n2("TCP://n2:5022")], &[&url_of_n2("TCP://n2:5023")]), "listens on port 5023"),
+        (
+            between(&[&url_of_n2("TCP://n2:5022")], &[&url_of_n2("tcp://N3:5022")]),
+            "cannot both have the endpoint",
+        ),
         (
             between(
                 &[],
@@ -180,7 +187,7 @@ fn the_first_warning_says_what_is_lost() {
         let (said, _) = change.plan("");
         assert!(said.out.lines().nth(1).unwrap().contains(words), "{}", said.out);
     }
-    assert_eq!(kinds(&between(&[], &[&all_synchronous]).plan("").1["warnings"]), [""; 0]);
+    assert_eq!(kinds(&between(&[], &[&all_synchronous]).plan("").1["warnings"]), ["remote-commits"]);
 }
 
 #[test]

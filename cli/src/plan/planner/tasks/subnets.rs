@@ -42,8 +42,10 @@ fn remove_addresses(sequence: &mut Sequence, change: &SubnetMove, outdated: &[St
     let mut steps = sequence.steps_to(sequence.cluster.snapshot().without_resources(outdated));
     let is_statement = |one: &SettingChange| matches!(one.setting, Setting::GroupTaskDone(_));
     if let Some(step) = steps.iter_mut().find(|step| step.changes.iter().any(is_statement)) {
-        step.point_of_no_return =
-            Some(format!("SQL Server gives a listener no address in {}, where no node is", change.old_prefix));
+        step.point_of_no_return = Some(format!(
+            "SQL Server gives a listener no address in {}, where no node is",
+            change.old_prefix
+        ));
     }
     sequence.append(&steps);
 }
