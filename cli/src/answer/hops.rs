@@ -22,8 +22,16 @@ type PackageStoreAccessResults<'a> = &'a [PackageStoreRequestV1];
 
 pub(crate) fn package_store_access_answer(path: &str, estate: &Estate, result: &HopsV1) -> Answer {
     if !estate.services.iter().any(|service| matches!(service.kind, ServiceKind::Ssis { .. })) {
-        let mut answer = Answer::new("The estate has no SSIS service, so there is no hop to show.");
-        answer.advise("If SSIS is installed, add it to each node as [[node.service]].");
+        let (lack, advice) = if estate.call_graph.calls.is_empty() {
+            (
+                "describes no call and has no SSIS service",
+                "Add a [[client]], a [[service]] for each server, and a [[call]] with `from` and `to` for each connection. For an example: callboard explain shipped:listener-with-two-accounts",
+            )
+        } else {
+            ("has no SSIS service", "If SSIS is installed, add it to each node as [[node.service]].")
+        };
+        let mut answer = Answer::new(format!("The estate {lack}, so there is no hop to show."));
+        answer.advise(advice);
         answer.basis = simulation_disclaimer(path);
         return answer;
     }

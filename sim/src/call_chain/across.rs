@@ -6,6 +6,7 @@ use super::fault::{ChainFault, FailureCause, NoKerberosReason, UnknownOutcomeRea
 use super::outcome::{ChainVerdict, HopProtocol};
 use crate::delegation::referral::{Referral, TrustDoubt};
 use crate::delegation::trust::TrustPath;
+use crate::model::call::Authentication;
 
 /// The open questions about the credentials of a logon session.
 #[derive(Debug, Clone, Copy, Default)]
@@ -71,15 +72,22 @@ impl Connection<'_> {
         accounts
     }
 
-    /// Returns the reason to doubt that a request for an SPN reaches its owner.
+    /// Returns the reason to doubt that a request for an SPN reaches its owner. A ticket that was seen settles
+    /// that for a short name, but not for an external trust, which may work by turns (`chains:T-16`).
     pub(super) fn doubt_about_referral(&self, requester: &str, spn: &str) -> Option<TrustDoubt> {
         let kdc = self.exchanges.kdc;
         let owner = kdc.owner_for(requester, spn).account()?;
-        if let Referral::Doubtful(doubt) = kdc.referral(requester, &owner.name, spn) {
-            Some(doubt)
-        } else {
-            None
+        match kdc.referral(requester, &owner.name, spn) {
+            Referral::Doubtful(TrustDoubt::ShortHostName) if self.was_seen_with(Authentication::Kerberos) => {
+                None
+            }
+            Referral::Doubtful(doubt) => Some(doubt),
+            _ => None,
         }
+    }
+
+    pub(super) fn was_seen_with(&self, protocol: Authentication) -> bool {
+        self.call.observed_authentication == Some(protocol)
     }
 
     /// Returns the reason why a request does not reach the account that has an SPN in another forest.

@@ -110,7 +110,8 @@ pub fn evaluate_chains(estate: &Estate, query: ChainQuery<'_>) -> Option<Vec<Cha
             // What was observed belongs to the present owners and domain controllers.
             if answer.is_placement_from_estate
                 && query.baseline_policy.is_none()
-                && let Some(outcome) = observed::contradict(&answer.route, &answer.outcome)
+                && let Some(outcome) =
+                    observed::contradict(&answer.route, &answer.role_placement, &answer.outcome)
             {
                 all.push(ChainAnswer { outcome, fixes: Some(Vec::new()), ..answer.clone() });
                 continue;

@@ -56,4 +56,11 @@ pub enum ChainAssumption {
     /// `DefaultDomainSupportedEncTypes` keeps RC4 for this account after the update of April 2026, on which
     /// the sources differ (`chains:C-84`).
     DefaultKeepsRc4(String),
+    /// A domain name that no trust explains stands for the domain of the computer on which its account is used.
+    DomainOfComputer {
+        /// The NetBIOS name or UPN suffix in the name of the account.
+        alias: String,
+        /// The DNS name of the computer's domain.
+        dns_name: String,
+    },
 }

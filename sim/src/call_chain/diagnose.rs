@@ -10,7 +10,7 @@ use crate::delegation::account::Account;
 use crate::delegation::forwarded_tgt::TgtWithheldReason;
 use crate::delegation::refusal::Refusal;
 use crate::delegation::s4u2proxy::DelegationPermission;
-use crate::delegation::s4u2self::{self, AUTHORIZATION_ACCESS_GROUP, S4u2SelfForwardability};
+use crate::delegation::s4u2self::{self, S4u2SelfForwardability};
 use crate::delegation::spn;
 
 impl Connection<'_> {
@@ -190,7 +190,7 @@ impl Connection<'_> {
             return None;
         } else if !requester.is_service(mode) {
             ChainFault::AccountWithoutSpn { account }
-        } else if !user.token_groups_readable && !requester.matches_trustee(AUTHORIZATION_ACCESS_GROUP) {
+        } else if !s4u2self::may_read_groups(requester, user) {
             ChainFault::UserGroupsUnreadable { account, user: user.name.clone() }
         } else {
             return None;

@@ -108,6 +108,8 @@ pub enum NoKerberosReason {
     OwnerDoesNotTrust { user: String, server: String },
     /// The forest of `user` does not route the SPN's DNS suffix to that of the account `server`.
     SuffixNotRouted { user: String, server: String },
+    /// No source says whether Kerberos crosses the trust, and the call was seen to use NTLM.
+    NtlmSeenAcrossTrust(TrustDoubt),
 }
 
 /// The party whose settings forbid NTLM for a call.
@@ -168,6 +170,8 @@ pub enum UnknownOutcomeReason {
     ListNotRead { account: String, fact: ChainFact },
     /// The call was seen to use this protocol, which the facts of the estate do not explain.
     OtherProtocolObserved(Authentication),
+    /// The ticket of the call was seen to come from this domain, in which the estate has no account for its SPN.
+    OtherRealmObserved(String),
 }
 
 impl ChainFault {
@@ -186,6 +190,7 @@ impl ChainFault {
             ChainFault::NoKerberos(NoKerberosReason::OwnerDoesNotTrust { .. })
             | ChainFault::DomainNotTrusted { .. }
             | ChainFault::OutcomeUnknown(UnknownOutcomeReason::TrustNotStated(_)) => &["chains:T-10"],
+            ChainFault::NoKerberos(NoKerberosReason::NtlmSeenAcrossTrust(doubt)) => doubt.rules(),
             ChainFault::NoKerberos(_) => &["chains:C-04"],
             ChainFault::NtlmBarred(NtlmBlocker::ProtectedUser) => &["delegation:D-64"],
             ChainFault::NtlmBarred(_) => &["delegation:D-40"],

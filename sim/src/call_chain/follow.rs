@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::across::SessionDoubts;
 use super::assumption::ChainAssumption;
+use super::change::account_mut;
 use super::connect::{CallFailure, Connection};
 use super::defaults;
 use super::fault::{ChainFault, FailureCause};
@@ -18,6 +19,18 @@ use crate::second_hop::placement::RolePlacement;
 /// Simulates a call chain, with each of its roles on the owner node that `placement` gives.
 pub fn simulate_chain(route: &CallRoute, placement: &RolePlacement, mode: KdcMode) -> CallChainOutcome {
     defaults::doubt_unread_lists(route, placement, mode, follow_calls(route, placement, mode))
+}
+
+impl CallRoute {
+    /// Whether a call would succeed on Windows if `account` had its SPN on the list for constrained delegation.
+    pub fn would_pass_with_list(&self, hop: usize, placement: &RolePlacement, account: &str) -> bool {
+        let Some(spn) = self.endpoint(hop, placement).requested_spn(&self.legs[hop].call) else {
+            return false;
+        };
+        let mut route = self.clone();
+        account_mut(&mut route, account).allowed_to_delegate_to.push(spn);
+        follow_calls(&route, placement, KdcMode::Windows).stopped_at_hop.is_none_or(|end| end > hop)
+    }
 }
 
 /// Simulates a call chain as if every list of its accounts had been read in full.
@@ -104,5 +117,15 @@ fn domain_assumptions(route: &CallRoute) -> BTreeSet<ChainAssumption> {
             dns_name: dns_name.clone(),
         })
     });
-    [one_domain, short_names, same_domain].into_iter().flatten().collect()
+    let is_on_chain = |domain: &str| {
+        route
+            .directory
+            .accounts
+            .iter()
+            .any(|account| route.trusts.domain_of_account(&account.name) == Some(domain))
+    };
+    let aliases = route.trusts.aliases().filter(|(_, domain)| is_on_chain(domain)).map(|(alias, domain)| {
+        ChainAssumption::DomainOfComputer { alias: alias.to_owned(), dns_name: domain.to_owned() }
+    });
+    [one_domain, short_names, same_domain].into_iter().flatten().chain(aliases).collect()
 }

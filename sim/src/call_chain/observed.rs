@@ -1,23 +1,34 @@
-//! Compares a simulated chain with the protocols that were observed on its calls.
+//! Compares a simulated chain with the protocols and tickets that were observed on its calls.
 
 use super::fault::{ChainFault, FailureCause, NoKerberosReason, UnknownOutcomeReason};
 use super::outcome::{CallChainOutcome, ChainVerdict, HopProtocol};
 use super::route::CallRoute;
 use crate::model::call::Authentication;
 use crate::model::fact::{ChainFact, FactOwner};
+use crate::second_hop::placement::RolePlacement;
 
 /// Returns the outcome as `unknown` if an observation shows that the estate lacks a fact; `None` if none does.
-pub(super) fn contradict(route: &CallRoute, outcome: &CallChainOutcome) -> Option<CallChainOutcome> {
-    let (hop, protocol) = route.legs.iter().enumerate().find_map(|(hop, leg)| {
+pub(super) fn contradict(
+    route: &CallRoute,
+    placement: &RolePlacement,
+    outcome: &CallChainOutcome,
+) -> Option<CallChainOutcome> {
+    let (hop, reason) = route.legs.iter().enumerate().find_map(|(hop, leg)| {
+        let realm =
+            leg.call.observed_realm.as_ref().filter(|realm| !route.explains_realm(hop, placement, realm));
+        if let Some(realm) = realm {
+            return Some((hop, UnknownOutcomeReason::OtherRealmObserved(realm.clone())));
+        }
         let observed = leg.call.observed_authentication?;
-        is_contradicted(route, outcome, hop, observed).then_some((hop, observed))
+        is_contradicted(route, outcome, hop, observed)
+            .then_some((hop, UnknownOutcomeReason::OtherProtocolObserved(observed)))
     })?;
     let mut hops = outcome.hops.clone();
     for later in &mut hops[hop..] {
         (later.protocol, later.authenticated_account) = (HopProtocol::Unknown, None);
         later.auth_steps.clear();
     }
-    let fault = ChainFault::OutcomeUnknown(UnknownOutcomeReason::OtherProtocolObserved(protocol));
+    let fault = ChainFault::OutcomeUnknown(reason);
     Some(CallChainOutcome {
         verdict: ChainVerdict::Unknown,
         hops,

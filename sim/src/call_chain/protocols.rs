@@ -64,12 +64,20 @@ impl Connection<'_> {
             Ok(spn) => spn,
             Err(reason) => return self.log_on_with_ntlm(account, reason),
         };
+        let Some(doubt) = self.doubt_about_referral(account, &spn) else {
+            return self.log_on_with_kerberos(account, client, &spn);
+        };
+        if self.was_seen_with(Authentication::Ntlm) {
+            return self.log_on_with_ntlm(account, NoKerberosReason::NtlmSeenAcrossTrust(doubt));
+        }
         let result = self.log_on_with_kerberos(account, client, &spn);
-        let Some(doubt) = self.doubt_about_referral(account, &spn) else { return result };
-        // The caller arrives for certain only if it does with Kerberos and with NTLM.
-        self.outcome.protocol = HopProtocol::Unknown;
         self.outcome.rule_ids.extend(doubt.rules());
         self.doubts.may_lack_ticket = Some(doubt);
+        if self.was_seen_with(Authentication::Kerberos) {
+            return result;
+        }
+        // The caller arrives for certain only if it does with Kerberos and with NTLM.
+        self.outcome.protocol = HopProtocol::Unknown;
         if result.is_ok() == self.ntlm_blocker_for(account).is_none() {
             result
         } else {

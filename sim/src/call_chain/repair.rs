@@ -20,6 +20,9 @@ use crate::model::call::short_host_name;
 use crate::model::service_type::ServiceType;
 use crate::second_hop::placement::RolePlacement;
 
+/// The maximum number of partial fixes that are tried for a chain which no single strategy repairs.
+const MAX_MIXED_DRAFTS: usize = 64;
+
 /// A set of changes that makes a call chain work, verified by simulation.
 #[derive(Debug, Clone)]
 pub struct CallChainFix {
@@ -49,16 +52,19 @@ pub(super) fn find_fixes(
     working: &[WorkingRouteAndPlacement<'_>],
     mode: KdcMode,
 ) -> Vec<CallChainFix> {
-    let wants_user = follow_calls(route, placements[0], mode).verdict.is_success();
+    let verdict = follow_calls(route, placements[0], mode).verdict;
     let mut search = FixSearch {
         role_placements: placements,
         kdc_mode: mode,
-        requires_user_identity: wants_user,
+        requires_user_identity: verdict.is_success(),
         drafts_by_skipped_approach: BTreeMap::new(),
     };
     let mut drafts = Vec::from_iter(search.complete_draft(DraftFix::new(route), None));
     for (approach, draft) in std::mem::take(&mut search.drafts_by_skipped_approach) {
         drafts.extend(search.complete_draft(draft, Some(approach)));
+    }
+    if drafts.is_empty() && verdict.is_broken() {
+        drafts.extend(search.mix_approaches(route));
     }
     let mut all: Vec<CallChainFix> = Vec::new();
     for draft in drafts {
@@ -210,18 +216,31 @@ impl FixSearch<'_> {
         }
     }
 
+    /// Proposes remedies for the first placement under which a chain fails; `None` if it works under all.
+    fn next_remedies(&self, route: &CallRoute) -> Option<Vec<CandidateRemedy>> {
+        self.role_placements.iter().find_map(|placement| {
+            let outcome = follow_calls(route, placement, self.kdc_mode);
+            (!self.is_chain_fixed(&outcome)).then(|| propose_remedies(route, placement, &outcome))
+        })
+    }
+
+    /// Searches depth first, safest first, for a fix that needs several fallbacks, such as a proxy and a new trust.
+    fn mix_approaches(&self, route: &CallRoute) -> Option<DraftFix> {
+        let mut open = vec![DraftFix::new(route)];
+        for _ in 0..MAX_MIXED_DRAFTS {
+            let draft = open.pop()?;
+            let Some(remedies) = self.next_remedies(&draft.route) else { return Some(draft) };
+            open.extend(remedies.iter().rev().filter_map(|remedy| draft.clone().with_remedy(remedy)));
+        }
+        None
+    }
+
     /// Adds remedies to a partial fix until the call chain works on all owner nodes under test, choosing the
     /// strategy `preferred` where possible. It terminates because each step adds a new change, and a chain
     /// has finitely many.
     fn complete_draft(&mut self, mut draft: DraftFix, preferred: Option<FixApproach>) -> Option<DraftFix> {
         loop {
-            let outcome = |placement: &&RolePlacement| follow_calls(&draft.route, placement, self.kdc_mode);
-            let mut outcomes = self.role_placements.iter().map(|placement| (*placement, outcome(placement)));
-            let Some((placement, outcome)) = outcomes.find(|(_, outcome)| !self.is_chain_fixed(outcome))
-            else {
-                return Some(draft);
-            };
-            let mut remedies = propose_remedies(&draft.route, placement, &outcome);
+            let Some(mut remedies) = self.next_remedies(&draft.route) else { return Some(draft) };
             // A fix drops the user's identity or weakens security only if that is its declared strategy.
             let is_fallback = |approach: FixApproach| approach >= FixApproach::ConnectAsServiceAccount;
             let chosen = remedies.iter().position(|remedy| Some(remedy.approach) == preferred);

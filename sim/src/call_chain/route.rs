@@ -143,6 +143,17 @@ impl CallRoute {
         }
     }
 
+    /// Whether the estate explains that the domain `realm` issues the ticket for a call: the account of the
+    /// service is there, or one that has the SPN.
+    pub fn explains_realm(&self, hop: usize, placement: &RolePlacement, realm: &str) -> bool {
+        let to = self.endpoint(hop, placement);
+        let owners = to.requested_spn(&self.legs[hop].call).map(|spn| self.spn_owners(&spn).1);
+        owners.into_iter().flatten().chain(to.decrypting_account()).any(|account| {
+            let domain = self.trusts.domain_of_account(&account).or(self.context.dns_domain.as_deref());
+            domain.is_none_or(|domain| domain.eq_ignore_ascii_case(realm))
+        })
+    }
+
     /// Whether the estate states a fact in full, so that no default stands in for it.
     pub fn states(&self, owner: &FactOwner, fact: ChainFact) -> bool {
         self.context.stated_facts.contains(owner, fact)

@@ -4,6 +4,7 @@ use super::account::{Account, UserAccountControl};
 use super::encryption::EncTypes;
 use super::s4u2self::AUTHORIZATION_ACCESS_GROUP;
 use super::spn;
+use super::trust::in_domain_of;
 
 /// A change to an Active Directory account.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -38,6 +39,8 @@ pub enum AccountChange {
     RemoveDelegationTo(String),
     /// Grants this user the right "Allowed to authenticate" on the account.
     AllowToAuthenticate(String),
+    /// Adds the account to Windows Authorization Access Group in the domain of this user, which is not its own.
+    JoinAuthorizationAccessGroupOf(String),
 }
 
 impl AccountChange {
@@ -75,7 +78,10 @@ impl AccountChange {
                 account.flags = flags.without(UserAccountControl::TRUSTED_FOR_DELEGATION);
             }
             AccountChange::JoinAuthorizationAccessGroup => {
-                account.groups.push(AUTHORIZATION_ACCESS_GROUP.to_owned());
+                account.groups.push(in_domain_of(&account.name, AUTHORIZATION_ACCESS_GROUP));
+            }
+            AccountChange::JoinAuthorizationAccessGroupOf(user) => {
+                account.groups.push(in_domain_of(user, AUTHORIZATION_ACCESS_GROUP));
             }
             AccountChange::ClearSensitiveFlag => {
                 account.flags = flags.without(UserAccountControl::NOT_DELEGATED);

@@ -56,7 +56,9 @@ impl<'a> Kdc<'a> {
             TrustPath::Untrusted => Referral::Untrusted,
             path if path.is_external() => Referral::Doubtful(TrustDoubt::ExternalTrust),
             TrustPath::Across(_) if !host.contains('.') => Referral::Doubtful(TrustDoubt::ShortHostName),
-            TrustPath::Across(crossing) if self.trusts.routes(crossing, host, owner) => Referral::Certain,
+            TrustPath::Across(crossing) if self.trusts.routes(crossing, host, [requester, owner]) => {
+                Referral::Certain
+            }
             TrustPath::Across(_) => Referral::SuffixNotRouted,
         }
     }

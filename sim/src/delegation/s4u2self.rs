@@ -5,9 +5,16 @@ use super::kdc::{Kdc, Reply};
 use super::mode::KdcMode;
 use super::refusal::{KrbError, Refusal};
 use super::ticket::{Ticket, TicketFlags, TicketTarget};
+use super::trust::in_domain_of;
 
 /// The built-in group whose members may read the group list of every user (`chains:C-72`).
 pub const AUTHORIZATION_ACCESS_GROUP: &str = "Windows Authorization Access Group";
+
+/// Whether a service may read the groups of a user. Only the group of the user's own domain gives that right.
+pub(crate) fn may_read_groups(service: &Account, user: &Account) -> bool {
+    user.token_groups_readable
+        || service.matches_trustee(&in_domain_of(&user.name, AUTHORIZATION_ACCESS_GROUP))
+}
 
 /// Whether an S4U2Self ticket is forwardable, and why (`delegation:D-15`).
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -121,10 +128,7 @@ impl<'a> Kdc<'a> {
             let why = "a service can request an S4U2Self ticket only for itself";
             return Err(Refusal::kerberos(KrbError::KRB_AP_ERR_BADMATCH, why, &["delegation:D-13"]));
         }
-        if self.mode == KdcMode::Windows
-            && !user.token_groups_readable
-            && !service.matches_trustee(AUTHORIZATION_ACCESS_GROUP)
-        {
+        if self.mode == KdcMode::Windows && !may_read_groups(service, user) {
             let why = "the service account may not read the user's groups (tokenGroupsGlobalAndUniversal)";
             return Err(Refusal::of_unknown_code(why, &["chains:C-72"]));
         }

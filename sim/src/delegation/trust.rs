@@ -99,7 +99,7 @@ impl<'a> TrustPath<'a> {
     }
 
     /// Whether a referral along the path keeps the flag ok-as-delegate (`chains:T-11`).
-    pub(crate) fn lets_tgts_cross(self) -> bool {
+    pub fn lets_tgts_cross(self) -> bool {
         self.crossing()
             .is_none_or(|crossing| crossing.settings().is_some_and(|set| set.enables_tgt_delegation))
     }
@@ -147,9 +147,12 @@ pub struct Trusts {
     /// The estate's own domain, then the others. Empty if there is no other.
     domains: Vec<KnownDomain>,
     trusts: Vec<Trust>,
+    /// The further names by which accounts are written, each with the position of its domain.
+    aliases: Vec<(String, usize)>,
 }
 
-pub(super) static ONE_DOMAIN: Trusts = Trusts { domains: Vec::new(), trusts: Vec::new() };
+pub(super) static ONE_DOMAIN: Trusts =
+    Trusts { domains: Vec::new(), trusts: Vec::new(), aliases: Vec::new() };
 
 /// Returns the `sAMAccountName` in the name of an account of any domain.
 pub fn logon_name(account: &str) -> &str {
@@ -187,6 +190,23 @@ impl Trusts {
                 });
             }
         }
+    }
+
+    /// Takes a NetBIOS name or a UPN suffix for the domain of a computer, unless it stands for a domain already.
+    pub fn add_alias(&mut self, alias: &str, host: &str) {
+        if !self.is_one_domain() && !self.knows(alias) {
+            self.aliases.push((alias.to_owned(), self.position_of_host(host)));
+        }
+    }
+
+    /// Iterates over the aliases, each with the DNS name of its domain.
+    pub(crate) fn aliases(&self) -> impl Iterator<Item = (&str, &str)> {
+        self.aliases.iter().map(|(alias, at)| (alias.as_str(), self.domains[*at].dns_name.as_str()))
+    }
+
+    /// Whether a name is the DNS name, the prefix or an alias of a domain.
+    pub fn knows(&self, domain: &str) -> bool {
+        self.position_of_name(domain).is_some()
     }
 
     fn add_trust(&mut self, trust: Trust) {
@@ -234,8 +254,7 @@ impl Trusts {
     /// Returns the name of the account `name` of a domain, which is given by its prefix or its DNS name. An
     /// unknown domain is taken for the estate's own.
     pub fn account_in(&self, domain: &str, name: &str) -> String {
-        let by_prefix = || self.domains.iter().position(|known| known.prefix.eq_ignore_ascii_case(domain));
-        self.qualify(self.position(domain).or_else(by_prefix).unwrap_or(0), name)
+        self.qualify(self.position_of_name(domain).unwrap_or(0), name)
     }
 
     /// Returns the DNS name of a computer's domain; `None` if there is only one domain.
@@ -293,13 +312,29 @@ impl Trusts {
             .map_or(TrustPath::Untrusted, TrustPath::Across)
     }
 
-    /// Whether a forest trust routes the name of a host to the forest of the account `server`
-    /// (`chains:T-18`).
-    pub(crate) fn routes(&self, crossing: Crossing<'_>, host: &str, server: &str) -> bool {
-        let forest = self.domains[self.position_of_account(server)].forest;
-        let own = self.domains.iter().filter(|domain| domain.forest == forest).map(|domain| &domain.dns_name);
+    /// Whether a forest trust routes the name of a host from the forest of the account `user` to that of `server`
+    /// (`chains:T-18`). A forest keeps its own names, unless a longer suffix is routed.
+    pub(crate) fn routes(&self, crossing: Crossing<'_>, host: &str, [user, server]: [&str; 2]) -> bool {
+        let fit = |suffix: &str| is_at_or_below(host, suffix).then_some(suffix.len());
         let added = crossing.settings().into_iter().flat_map(|trust| &trust.name_suffixes);
-        own.chain(added).any(|suffix| is_at_or_below(host, suffix))
+        let routed = self.names_in_forest_of(server).chain(added.map(String::as_str)).filter_map(fit).max();
+        routed > self.names_in_forest_of(user).filter_map(fit).max()
+    }
+
+    /// Whether the forest of the account `server` can claim a DNS suffix, because it overlaps no name of another.
+    pub(crate) fn can_claim(&self, suffix: &str, server: &str) -> bool {
+        let overlaps = |name: &&str| is_at_or_below(suffix, name) || is_at_or_below(name, suffix);
+        self.domain_names()
+            .filter(overlaps)
+            .all(|name| self.names_in_forest_of(server).any(|own| own == name))
+    }
+
+    fn names_in_forest_of(&self, account: &str) -> impl Iterator<Item = &str> {
+        let forest = self.domains[self.position_of_account(account)].forest;
+        self.domains
+            .iter()
+            .filter(move |domain| domain.forest == forest)
+            .map(|domain| domain.dns_name.as_str())
     }
 
     pub(crate) fn qualify(&self, domain: usize, name: &str) -> String {
@@ -308,6 +343,12 @@ impl Trusts {
 
     fn position(&self, dns_name: &str) -> Option<usize> {
         self.domains.iter().position(|domain| domain.dns_name.eq_ignore_ascii_case(dns_name))
+    }
+
+    fn position_of_name(&self, domain: &str) -> Option<usize> {
+        let by_prefix = || self.domains.iter().position(|known| known.prefix.eq_ignore_ascii_case(domain));
+        let by_alias = || Some(self.aliases.iter().find(|(alias, _)| alias.eq_ignore_ascii_case(domain))?.1);
+        self.position(domain).or_else(by_prefix).or_else(by_alias)
     }
 
     fn position_of_account(&self, account: &str) -> usize {

@@ -211,6 +211,8 @@ pub struct Call {
     pub execute_as: bool,
     /// The protocol that the call was seen to use: Kerberos or NTLM.
     pub observed_authentication: Option<Authentication>,
+    /// The DNS name of the domain that was seen to issue the ticket for the call.
+    pub observed_realm: Option<String>,
 }
 
 /// The account under which a call is made.

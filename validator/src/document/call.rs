@@ -75,4 +75,7 @@ pub struct CallDocument {
     /// The protocol that `klist` or SQL Server's `auth_scheme` showed for the call: "kerberos" or "ntlm". If
     /// the other keys do not explain it, the result is unknown. Default: not observed.
     pub observed_authentication: Field<String>,
+    /// The domain that issued the ticket for the call, as `klist` showed it. If neither the account of the service
+    /// nor one with its SPN is in that domain, the result is unknown. Default: not observed.
+    pub observed_realm: Field<String>,
 }

@@ -52,6 +52,13 @@ impl LastImport {
         last.ok_or_else(|| format!("`{STATE_FILE_NAME}` is damaged or of a later version; without it, everything in the estate counts as written by hand"))
     }
 
+    /// Renames the accounts that were imported before the estate had several domains.
+    pub(super) fn add_domains_to_accounts(&mut self, index: &ObjectNameIndex) {
+        for account in self.things.iter_mut().filter(|object| object.kind == ObjectKind::Account) {
+            account.names = vec![index.with_domain(account.name(), account.text_fact("DistinguishedName"))];
+        }
+    }
+
     /// Returns the cluster name of the previous import, or else that of a hand-written estate in the folder.
     fn cluster_name(&self, read_output_file: OutputFolderReader<'_>) -> Option<String> {
         let imported = self

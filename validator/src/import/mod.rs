@@ -41,6 +41,8 @@ pub use report::notes_to_report;
 
 use crate::source::files::{FileNameOrigin, Files, MemoryFiles};
 use crate::source::text::decode;
+use crate::survey::trusts;
+use crate::words::names::same_name;
 use folder::LastImport;
 use inventory::{Fact, FactValue, Inventory, InventoryObject};
 use record::{ObjectKind, ParsedExport};
@@ -207,8 +209,16 @@ fn import_cluster(
         exports.iter_mut().flat_map(|export| std::mem::take(&mut export.other_nodes)).collect();
     exports.extend(other_nodes);
     exports.sort_by_key(|export| Reverse(export.export_time));
-    let last = LastImport::load(read_output_file).map_err(ImportError::Refused)?;
-    let name_index = names::ObjectNameIndex::new(&exports, &last.names);
+    let mut last = LastImport::load(read_output_file).map_err(ImportError::Refused)?;
+    let present = read_output_file(ESTATE_FILE_NAME).map_err(ImportError::Refused)?;
+    let present = present.and_then(|bytes| decode(bytes).ok()).map(|file| file.text).unwrap_or_default();
+    let domains = trusts::of_text(&present);
+    let own_domain = domains.domain_names().next();
+    let name_index = names::ObjectNameIndex::new(&exports, &last.names, own_domain);
+    last.add_domains_to_accounts(&name_index);
+    if own_domain.is_none() {
+        report_several_domains(&exports, &mut notes);
+    }
     let mut inventory = merge::merge_exports(&exports, &name_index, options.node.as_deref(), &mut notes);
     health::report_unhealthy_states(&inventory, &mut notes);
     if let Some(windows) = options.windows {
@@ -239,11 +249,7 @@ fn import_cluster(
         .count();
     let has_only_accounts = inventory.has_only_accounts();
     let (mut files, unknown) = if has_only_accounts {
-        let estate = read_output_file(ESTATE_FILE_NAME)
-            .map_err(ImportError::Refused)?
-            .and_then(|bytes| decode(bytes).ok());
-        let text = estate.map(|estate| estate.text).unwrap_or_default();
-        (estate::generate_directory_estate(&inventory, &text, &mut notes), BTreeSet::new())
+        (estate::generate_directory_estate(&inventory, &present, own_domain, &mut notes), BTreeSet::new())
     } else {
         estate::generate_estate(&inventory, &mut notes)
     };
@@ -273,6 +279,22 @@ fn import_cluster(
         has_only_accounts,
         chain: None,
     })
+}
+
+/// Reports that accounts, or those whose delegation they accept, are in several domains while the estate has one.
+fn report_several_domains(exports: &[ParsedExport], notes: &mut Notes) {
+    let mut first = None;
+    for export in exports {
+        for domain in export.records.iter().flat_map(read::directory::domains_of_account) {
+            let first = first.get_or_insert_with(|| domain.clone());
+            if !same_name(first, &domain) {
+                let text = format!(
+                    "the accounts of {first} and {domain} are taken for those of one domain, so namesakes count as one. Add a [[directory.trust]] to the estate, and import again"
+                );
+                return notes.push_unreliable_data_finding(&export.name, text);
+            }
+        }
+    }
 }
 
 fn check_counts(inventory: &Inventory) -> Result<(), ImportError> {

@@ -3,9 +3,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use callboard_sim::delegation::trust::Trusts;
 use toml_edit::{ArrayOfTables, DocumentMut, Item, Table, Value};
 
-use crate::survey::directory::strip_domain;
+use crate::survey::directory::account_name;
+use crate::survey::trusts;
 use crate::words::names::folded;
 
 /// The estate keys that identify one TOML table among those of an array, such as `[[node]]`.
@@ -33,9 +35,22 @@ impl MergeConflict {
 /// Applies the changes between two generated estates to the user's `edited` copy. Returns the result and the
 /// conflicts, in which the user's edit wins, or `None` if `edited` is not TOML.
 pub(super) fn merge_three_way(last: &str, edited: &str, new: &str) -> Option<(String, Vec<MergeConflict>)> {
+    let domains = [new, edited].into_iter().map(trusts::of_text).find(|domains| !domains.is_one_domain());
+    let mut domains = domains.unwrap_or_default();
     let [last, edited, new] = [last, edited, new].map(|text| text.parse::<DocumentMut>().ok());
-    let (mut edited, mut disagreements) = (edited?, Vec::new());
-    merge_tables(&last.unwrap_or_default(), &mut edited, new?.as_table(), "the estate", &mut disagreements);
+    let (mut edited, new, mut disagreements) = (edited?, new?, Vec::new());
+    let accounts = new.get("directory").and_then(|directory| directory.get("account")?.as_array_of_tables());
+    for name in accounts.into_iter().flatten().filter_map(|account| account.get("name")?.as_str()) {
+        trusts::add_domain_of_account(&mut domains, name);
+    }
+    merge_tables(
+        &last.unwrap_or_default(),
+        &mut edited,
+        new.as_table(),
+        "the estate",
+        &domains,
+        &mut disagreements,
+    );
     Some((edited.to_string(), disagreements))
 }
 
@@ -44,6 +59,7 @@ fn merge_tables(
     edited: &mut Table,
     new: &Table,
     table_label: &str,
+    domains: &Trusts,
     disagreements: &mut Vec<MergeConflict>,
 ) {
     let keys: Vec<&str> =
@@ -55,7 +71,7 @@ fn merge_tables(
         if sample.is_table() {
             let [old_item, mut table, new_item] = [old_item, Some(&item), new_item]
                 .map(|item| item.and_then(|item| item.clone().into_table().ok()).unwrap_or_default());
-            merge_tables(&old_item, &mut table, &new_item, &format!("[{key}]"), disagreements);
+            merge_tables(&old_item, &mut table, &new_item, &format!("[{key}]"), domains, disagreements);
             item = if table.is_empty() { Item::None } else { Item::Table(table) };
         } else if [old_item, Some(&item), new_item].into_iter().flatten().any(Item::is_array_of_tables) {
             // An empty list is written as `file = []`, and becomes an array of tables once it has an entry.
@@ -63,7 +79,7 @@ fn merge_tables(
             let [old_item, list, new_item] = [old_item, Some(&item), new_item].map(|item| {
                 item.and_then(|item| item.clone().into_array_of_tables().ok()).unwrap_or_default()
             });
-            let merged = merge_table_arrays(&old_item, list, &new_item, key, disagreements);
+            let merged = merge_table_arrays(&old_item, list, &new_item, key, domains, disagreements);
             // The whitespace around a key differs between `key = []` and `[[key]]`.
             if item.is_value() != merged.is_empty()
                 && let Some(mut key) = edited.key_mut(key)
@@ -128,16 +144,20 @@ fn merge_table_arrays(
     edited: ArrayOfTables,
     new: &ArrayOfTables,
     kind: &str,
+    domains: &Trusts,
     disagreements: &mut Vec<MergeConflict>,
 ) -> ArrayOfTables {
-    let exported: BTreeSet<String> =
-        new.iter().filter_map(|table| table.get("name")?.as_str()).map(folded).collect();
+    let exported: BTreeSet<String> = new
+        .iter()
+        .filter_map(|table| table.get("name")?.as_str())
+        .map(|name| folded(&account_name(domains, name)))
+        .collect();
     let name = |table: &Table| {
         let name =
             IDENTIFYING_KEYS.iter().filter_map(|key| table.get(key)?.as_str()).collect::<Vec<_>>().join(" ");
         let text = |key| table.get(key).and_then(Item::as_str).unwrap_or_default();
         match kind {
-            "account" => exported_account_name(&name, &exported),
+            "account" => exported_account_name(&name, &exported, domains),
             "call" => format!("{} to {name}", text("from")),
             "trust" => format!("{} {}", text("trusted"), text("trusting")),
             _ => name,
@@ -155,6 +175,7 @@ fn merge_table_arrays(
                     &mut table,
                     new_table,
                     &table_label,
+                    domains,
                     disagreements,
                 );
             }
@@ -184,8 +205,8 @@ fn merge_table_arrays(
 }
 
 /// Returns the exports' name for an account that the user wrote with its domain, or without its `$`.
-fn exported_account_name(written: &str, exported: &BTreeSet<String>) -> String {
-    let name = strip_domain(written);
+fn exported_account_name(written: &str, exported: &BTreeSet<String>, domains: &Trusts) -> String {
+    let name = account_name(domains, written);
     let has = |name: &str| exported.contains(&folded(name));
     if name.ends_with('$') || has(&name) || !has(&format!("{name}$")) { name } else { name + "$" }
 }

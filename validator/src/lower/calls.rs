@@ -174,6 +174,7 @@ impl Lowering<'_, '_> {
             execute_as: self.flag_or_default(&document.execute_as, false),
             observed_authentication: self
                 .parse_optional_keyword(&document.observed_authentication, &OBSERVABLE_PROTOCOLS),
+            observed_realm: self.parse_host_name(&document.observed_realm),
             origin: from?,
             target_service_index: to?,
         })

@@ -9,7 +9,6 @@ use callboard_sim::delegation::encryption::EncTypes;
 use callboard_sim::delegation::forwarded_tgt::TgtForwarding;
 use callboard_sim::delegation::hop::{self, FirstHop, ImpersonationLevel};
 use callboard_sim::delegation::policy::{DomainPolicy, KdcUpdate, NtlmPolicy};
-use callboard_sim::delegation::s4u2self::AUTHORIZATION_ACCESS_GROUP;
 use callboard_sim::delegation::spn::SpnParts;
 use callboard_sim::delegation::trust::logon_name;
 use callboard_sim::model::domain::{Domain, StatedAccount};
@@ -166,11 +165,7 @@ impl Lowering<'_, '_> {
         let is_protected = |group: &String| same_name(logon_name(group), PROTECTED_USERS_GROUP);
         let (protected, groups): (Vec<_>, Vec<_>) = trimmed_strings_of_field(&document.member_of)
             .iter()
-            .map(|group| match same_name(&strip_domain(group), AUTHORIZATION_ACCESS_GROUP) {
-                // A built-in group is the same in every domain.
-                true => AUTHORIZATION_ACCESS_GROUP.to_owned(),
-                false => account_name(&self.survey.trusts, group),
-            })
+            .map(|group| account_name(&self.survey.trusts, group))
             .partition(is_protected);
         Some(StatedAccount {
             name: wanted,

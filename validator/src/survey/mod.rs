@@ -30,7 +30,7 @@ mod sites;
 pub(crate) mod sql_hosts;
 pub mod ssis;
 pub mod stores;
-mod trusts;
+pub(crate) mod trusts;
 pub(crate) mod unknown;
 pub(crate) mod witness;
 

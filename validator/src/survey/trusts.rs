@@ -1,15 +1,28 @@
 //! Resolves `[[directory.trust]]`, and finds the domains that an estate shows without stating a trust.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use callboard_sim::delegation::trust::{MAX_TRUSTS, Trust, TrustDirection, TrustKind, Trusts};
 use callboard_sim::model::call::short_host_name;
 use callboard_sim::model::service::NetworkIdentity;
 
-use super::same_name;
+use super::{folded, same_name};
 use crate::document::estate::{EstateDocument, TrustDocument};
 use crate::document::values::Flag;
 use crate::reader::Reader;
+use crate::source::files::MemoryFiles;
 use crate::syntax::field::Field;
 use crate::words::accounts::Account;
+
+/// Returns the domains of an estate's text, whatever errors it has otherwise.
+pub(crate) fn of_text(text: &str) -> Trusts {
+    const NAME: &str = "estate.toml";
+    let files = MemoryFiles(BTreeMap::from([(NAME.to_owned(), text.as_bytes().to_vec())]));
+    let mut reader = Reader::new(&files);
+    let Some(tree) = reader.load_toml(NAME, None) else { return Trusts::default() };
+    let document = reader.deserialize_document::<EstateDocument>(tree);
+    resolve(&document, &mut reader)
+}
 
 pub(super) fn resolve(document: &EstateDocument, reader: &mut Reader<'_>) -> Trusts {
     let tables = &document.directory.trust;
@@ -91,30 +104,93 @@ fn check_against(trust: Trust, earlier: &[Trust]) -> Result<Trust, TrustProblem>
     Ok(trust)
 }
 
-/// Adds each domain that both the account and the computer of a service show. One of the two alone does not, because
-/// a domain can have another NetBIOS name, and its computers other DNS suffixes.
+/// The account of a client or service, with the domain as it is written, and the computer on which it is used.
+struct Logon<'a> {
+    domain: &'a str,
+    computer: &'a str,
+    is_of_service: bool,
+}
+
+/// Lists the logons with domain accounts whose names have a domain.
+fn logons(document: &EstateDocument) -> Vec<Logon<'_>> {
+    let services = document.service.iter().map(|one| (&one.value.account, &one.value.computer, true));
+    let clients = document.client.iter().map(|one| (&one.value.user, &one.value.computer, false));
+    let logons = services.chain(clients).filter_map(|(account, computer, is_of_service)| {
+        let (account, computer) = (account.text()?, computer.text().unwrap_or_default().trim());
+        let domain = Account::of(account).domain;
+        let is_local = NetworkIdentity::of(account) == NetworkIdentity::Machine
+            || ["", "IIS APPPOOL", short_host_name(computer)].iter().any(|local| same_name(local, domain));
+        (!is_local).then_some(Logon { domain, computer, is_of_service })
+    });
+    logons.collect()
+}
+
+/// Finds the domains behind the names that no trust explains. What is left is in the estate's own.
 fn add_shown_domains(trusts: &mut Trusts, own: &str, document: &EstateDocument) {
-    let is_own = |prefix: &str| same_name(prefix, short_host_name(own)) || same_name(prefix, own);
-    let services = || document.service.iter().map(|service| &service.value);
-    let mut accounts = services()
-        .map(|service| &service.account)
-        .chain(document.client.iter().map(|client| &client.value.user));
-    let knows_own_prefix =
-        accounts.any(|account| account.text().is_some_and(|text| is_own(Account::of(text).domain)));
-    for service in services() {
-        let Some((computer, account)) = service.computer.text().zip(service.account.text()) else { continue };
-        let Some((host, suffix)) = computer.trim().split_once('.') else { continue };
-        let (suffix, prefix) = (normalize(suffix), Account::of(account).domain);
-        let is_in_own_domain =
-            matches!(trusts.identity_of(account), NetworkIdentity::Account(name) if !name.contains('\\'));
-        let is_address = suffix.starts_with(|c: char| c.is_ascii_digit());
-        let is_other_prefix = !(prefix.is_empty() || is_own(prefix) || same_name(prefix, host))
-            && (same_name(short_host_name(prefix), short_host_name(&suffix))
-                || knows_own_prefix && !prefix.contains('.'));
-        let has_room = trusts.domain_names().count() < MAX_TRUSTS;
-        if is_in_own_domain && is_other_prefix && suffix != own && !is_address && has_room {
-            trusts.add_domain(own, &suffix, short_host_name(prefix));
+    let (own_logons, others): (Vec<_>, Vec<_>) = logons(document)
+        .into_iter()
+        .partition(|logon| same_name(logon.domain, short_host_name(own)) || same_name(logon.domain, own));
+    let (has_trusts, knows_own_prefix) = (!trusts.is_one_domain(), !own_logons.is_empty());
+    // Both the account and the computer must show a domain. One of the two alone does not, because a domain can
+    // have another NetBIOS name, and its computers other DNS suffixes.
+    for Logon { domain, computer, .. } in others.iter().filter(|logon| has_trusts || logon.is_of_service) {
+        let suffix = normalize(computer.split_once('.').map_or("", |(_, suffix)| suffix));
+        let is_name = suffix.starts_with(|c: char| !c.is_ascii_digit());
+        let is_other = same_name(short_host_name(domain), short_host_name(&suffix))
+            || knows_own_prefix && !domain.contains('.');
+        if is_name && is_other && suffix != own && !trusts.knows(domain) {
+            add_domain(trusts, own, &suffix, domain);
         }
+    }
+    if trusts.is_one_domain() {
+        return;
+    }
+    for name in account_names(document) {
+        add_domain_of_account(trusts, name);
+    }
+    // A name that is also used at home may be the estate's own NetBIOS name, or one of its UPN suffixes.
+    let (at_home, abroad): (Vec<_>, Vec<_>) =
+        others.iter().partition(|logon| trusts.domain_of_host(logon.computer) == Some(own));
+    let may_be_own = at_home.iter().filter(|logon| !knows_own_prefix || logon.domain.contains('.'));
+    let may_be_own: BTreeSet<String> = may_be_own.map(|logon| folded(logon.domain)).collect();
+    for logon in
+        abroad.into_iter().filter(|logon| !may_be_own.contains(&folded(logon.domain))).take(MAX_TRUSTS)
+    {
+        trusts.add_alias(logon.domain, logon.computer);
+    }
+}
+
+/// Lists the names of accounts and groups that the chains of an estate can depend on.
+fn account_names(document: &EstateDocument) -> Vec<&str> {
+    let mut names = Vec::new();
+    names.extend(document.client.iter().filter_map(|client| client.value.user.text()));
+    names.extend(document.service.iter().filter_map(|service| service.value.account.text()));
+    names.extend(document.call.iter().filter_map(|call| call.value.login.text()));
+    for account in document.directory.account.iter().map(|account| &account.value) {
+        names.extend(account.name.text());
+        for list in [&account.ms_ds_allowed_to_act_on_behalf_of_other_identity, &account.member_of] {
+            names.extend(list.value().into_iter().flatten().map(|name| name.value.as_str()));
+        }
+        let trustees = account.allowed_to_authenticate.value().into_iter().flatten();
+        names.extend(trustees.map(|name| name.value.as_str()));
+    }
+    names
+}
+
+/// Adds to several domains one that the name of an account alone proves to be another: a DNS name before a
+/// backslash, or a UPN suffix below a foreign domain.
+pub(crate) fn add_domain_of_account(trusts: &mut Trusts, account: &str) {
+    let Some(own) = trusts.domain_names().next().map(str::to_owned) else { return };
+    let domain = normalize(Account::of(account).domain);
+    let is_foreign = account.contains('\\') || trusts.domain_of_host(&format!("host.{domain}")) != Some(&own);
+    if domain.contains('.') && is_foreign && !trusts.knows(&domain) {
+        add_domain(trusts, &own, &domain, &domain);
+    }
+}
+
+fn add_domain(trusts: &mut Trusts, own: &str, dns_name: &str, written: &str) {
+    if trusts.domain_names().count() < MAX_TRUSTS {
+        trusts.add_domain(own, dns_name, short_host_name(written));
     }
 }
 

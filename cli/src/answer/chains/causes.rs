@@ -81,10 +81,9 @@ impl CallChainDescriber<'_> {
             ChainFault::NotAllowedToDelegate { account, has_list: false } => {
                 let stated = self.call_route.directory.account(account);
                 if stated.is_some_and(Account::is_trusted_for_delegation) {
-                    about(
-                        account,
-                        &format!("has no constrained delegation{hedge}. That would work without the TGT"),
-                    )
+                    let helps = self.call_route.would_pass_with_list(*hop, self.role_placement, account);
+                    let cure = if helps { ". That would work without the TGT" } else { "" };
+                    about(account, &format!("has no constrained delegation{hedge}{cure}"))
                 } else {
                     about(account, &format!("is not allowed to delegate{hedge}"))
                 }
@@ -243,6 +242,12 @@ impl CallChainDescriber<'_> {
                 self.domain_of(user),
                 self.domain_of(server)
             ),
+            NoKerberosReason::NtlmSeenAcrossTrust(TrustDoubt::ShortHostName) => {
+                format!("the short name in {spn} was seen to get no ticket across the forest trust")
+            }
+            NoKerberosReason::NtlmSeenAcrossTrust(_) => {
+                "the call was seen to get no ticket across the external trust".to_owned()
+            }
             NoKerberosReason::ServiceHasNoKey => {
                 format!("{to} runs as LocalService or a local user, and has no key")
             }
@@ -329,6 +334,11 @@ impl CallChainDescriber<'_> {
                     _ => format!("The call was seen to use Kerberos, so an account has {spn}, but the estate does not say which."),
                 }
             }
+            UnknownOutcomeReason::OtherRealmObserved(realm) => format!(
+                "The ticket for {spn} was seen to come from {realm}, but by the estate the account of {to} is in another domain. So its `account` or `computer` is wrong, or another account has the SPN: `setspn -T {realm} -Q {spn}` shows which. After a repair, remove `observed-realm`.",
+                spn = self.display_spn(hop),
+                realm = truncate_identifier(realm)
+            ),
             UnknownOutcomeReason::AccountNotImported(account) => format!(
                 "The import did not read the account {}. Add it as [[directory.account]].",
                 self.display_account(account)

@@ -161,10 +161,18 @@ impl<'a> CallChainWithFix<'a> {
             (CallAccount::SqlLogin(_), _) => {
                 format!("Create a SQL login on {service}, and let {from} use it.")
             }
-            (CallAccount::WindowsLogin(_), Some(ServiceType::SsisCatalog)) => format!(
-                "Run the package from the SSIS step of an Agent job on {}, with a proxy that has access to {service}. The user only starts the job.",
-                display_host(self.calling_computer(hop))
-            ),
+            (CallAccount::WindowsLogin(proxy), Some(ServiceType::SsisCatalog)) => {
+                let (trusts, computer) = (&self.call_route.trusts, self.calling_computer(hop));
+                let domain =
+                    trusts.account_of(proxy, computer).and_then(|name| trusts.domain_of_account(&name));
+                format!(
+                    "Run the package from the SSIS step of an Agent job on {}, with a proxy{} that has access to {service}. The user only starts the job.",
+                    display_host(computer),
+                    domain
+                        .map(|name| format!(" of the domain {}", truncate_identifier(name)))
+                        .unwrap_or_default()
+                )
+            }
             (CallAccount::WindowsLogin(_), None) => {
                 format!("Let {from} log on to {service} with an account of a domain that its server trusts.")
             }

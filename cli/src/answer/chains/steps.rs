@@ -9,7 +9,7 @@ use callboard_sim::delegation::trust::{TrustDirection, TrustKind, logon_name};
 
 use super::cmdlets::{account_argument, account_cmdlet, dsacls, server_option};
 use super::fixes::CallChainWithFix;
-use super::wording::{format_account, truncate_identifier};
+use super::wording::{domain_of, format_account, truncate_identifier};
 use crate::json::chains::FixStepV1;
 use crate::text::phrases::join_list;
 use crate::text::powershell::string_literal_for_console as literal;
@@ -112,6 +112,10 @@ impl CallChainWithFix<'_> {
                 format!("Add {who} to {AUTHORIZATION_ACCESS_GROUP}."),
                 [format!("Add-ADGroupMember -Identity '{AUTHORIZATION_ACCESS_GROUP_SID}' -Members {identity}")],
             ),
+            AccountChange::JoinAuthorizationAccessGroupOf(user) => step(
+                format!("Add {who} to {AUTHORIZATION_ACCESS_GROUP} of {}, the user's domain.", domain_of(route, user)),
+                [format!("Add-ADGroupMember -Identity '{AUTHORIZATION_ACCESS_GROUP_SID}' -Members ({get}){}", server_option(route, user))],
+            ),
             AccountChange::ClearSensitiveFlag => step(
                 format!("Clear \"Account is sensitive and cannot be delegated\" for {who}."),
                 control("-AccountNotDelegated $false"),
@@ -152,6 +156,9 @@ impl CallChainWithFix<'_> {
             | DisableUnconstrainedDelegation
             | JoinAuthorizationAccessGroup
             | LeaveProtectedUsers => admin,
+            JoinAuthorizationAccessGroupOf(user) => {
+                format!("a domain administrator of {}", domain_of(self.call_route, user))
+            }
             _ if self.call_route.directory.account(name).is_some_and(Account::is_domain_controller) => admin,
             AddSpn(_) | RemoveSpn(_) => format!("{admin}, or whoever may write the SPNs of the account"),
             AllowToAuthenticate(_) => format!("whoever may change the permissions of {account}"),

@@ -173,6 +173,11 @@ impl CallChainDescriber<'_> {
                 self.display_account(account),
                 KdcUpdate::AES_BY_DEFAULT
             ),
+            ChainAssumption::DomainOfComputer { alias, dns_name } => format!(
+                "the domain {} is {}, like the computer of its account (if not, write the account with the DNS name of its domain)",
+                display_host(alias),
+                display_host(dns_name)
+            ),
             ChainAssumption::SameDomain { netbios_name, dns_name } => format!(
                 "the domain {} is {} (if not, correct `directory.domain`)",
                 display_host(netbios_name),

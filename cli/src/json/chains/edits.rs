@@ -2,12 +2,13 @@
 //! the domain.
 
 use callboard_sim::call_chain::{
-    AccountChange, CallChainFix, CallChange, CallRoute, ClientChange, RouteChange, ServiceChange, TrustChange,
+    AccountChange, CallChainFix, CallChange, CallRoute, ClientChange, HopProtocol, RouteChange,
+    ServiceChange, TrustChange,
 };
 use callboard_sim::delegation::account::{Account, UserAccountControl};
 use callboard_sim::delegation::hop::ImpersonationLevel;
 use callboard_sim::delegation::trust::Trust;
-use callboard_sim::model::call::{CallAccount, ProcessIdentity};
+use callboard_sim::model::call::{Authentication, CallAccount, ProcessIdentity};
 use callboard_validator::document::keys::Key;
 use schemars::JsonSchema;
 use serde::Serialize;
@@ -36,6 +37,15 @@ pub(crate) fn estate_edits(fix: &CallChainFix) -> Vec<EstateEditV1> {
     let mut edits = Vec::new();
     add_edits(&mut edits, &fix.fixed_route, &fix.changes);
     fix.repairs.iter().for_each(|repair| add_edits(&mut edits, &repair.route, &repair.changes));
+    // An observation of NTLM would contradict the repaired call.
+    for (leg, hop) in fix.fixed_route.legs.iter().zip(&fix.outcome_after_fix.hops) {
+        if leg.call.observed_authentication == Some(Authentication::Ntlm)
+            && hop.protocol == HopProtocol::Kerberos
+        {
+            let (number, key) = (Some(leg.call.index_in_file + 1), Key::ObservedAuthentication.name());
+            edits.push(EstateEditV1 { table: "call", name: None, number, key, value: Value::Null });
+        }
+    }
     edits
 }
 
@@ -127,7 +137,9 @@ fn account_change_to_edit(account: &Account, change: &AccountChange) -> (Key, Va
             let stated = flags.filter(|(_, flag)| account.flags.has(*flag) && !default.flags.has(*flag));
             (Key::UserAccountControl, stated.map(|(name, _)| name).collect())
         }
-        AccountChange::JoinAuthorizationAccessGroup | AccountChange::LeaveProtectedUsers => {
+        AccountChange::JoinAuthorizationAccessGroup
+        | AccountChange::JoinAuthorizationAccessGroupOf(_)
+        | AccountChange::LeaveProtectedUsers => {
             let groups =
                 account.groups.iter().filter(|group| !default.groups.contains(group)).map(String::as_str);
             (Key::MemberOf, groups.chain(account.protected.then_some("Protected Users")).collect())

@@ -103,9 +103,10 @@ impl Trials<'_> {
         self.try_account(name, list, Occasional, |one| one.allowed_to_delegate_to.push(OTHER_SPN.to_owned()));
         self.try_flag(name, Common, Flag::TRUSTED_TO_AUTH_FOR_DELEGATION);
         self.try_account(name, Fact::Spns, Occasional, |one| one.spns.push(OTHER_SPN.to_owned()));
-        self.try_account(name, Fact::MemberOf, Rare, |one| {
-            one.groups.push(AUTHORIZATION_ACCESS_GROUP.to_owned());
-        });
+        let users = self.route.directory.accounts.iter().filter(|user| !user.token_groups_readable);
+        let groups: Vec<String> =
+            users.map(|user| in_domain_of(&user.name, AUTHORIZATION_ACCESS_GROUP)).collect();
+        self.try_account(name, Fact::MemberOf, Rare, |one| one.groups.extend(groups));
         self.try_logon(name, Remote);
     }
 

@@ -8,14 +8,14 @@ use crate::delegation::change::AccountChange;
 use crate::delegation::forwarded_tgt::{TgtForwarding, TgtWithheldReason};
 use crate::delegation::hop::ImpersonationLevel;
 use crate::delegation::spn;
-use crate::delegation::trust::in_domain_of;
+use crate::delegation::trust::{TrustPath, in_domain_of};
 use crate::model::call::{Authentication, CallAccount, ProcessIdentity};
 use crate::model::service_type::ServiceType;
 
 /// The name of the SQL login that a fix proposes to create.
 const PROPOSED_SQL_LOGIN: &str = "app_login";
 /// The name of the Windows account that a fix proposes to create.
-pub(super) const PROPOSED_WINDOWS_LOGIN: &str = "svc-app-login";
+const PROPOSED_WINDOWS_LOGIN: &str = "svc-app-login";
 /// The name of the Windows account that a fix proposes as the proxy of an Agent job.
 const PROPOSED_PROXY: &str = "svc-ssis-proxy";
 
@@ -117,9 +117,28 @@ impl FailingHop<'_> {
         ]
     }
 
-    /// Returns the change that makes the call with a new Windows account of the target's domain.
-    pub(super) fn connect_as_new_account(self, name: &str) -> RouteChange {
-        let name = in_domain_of(&self.target().computer_account(), name);
+    /// Returns the change that makes the call with a new Windows account of the target's domain. A package gets
+    /// one only as a proxy.
+    pub(super) fn connect_as_new_account(self) -> Option<RouteChange> {
+        let name = in_domain_of(&self.target().computer_account(), PROPOSED_WINDOWS_LOGIN);
+        self.caller().is_none_or(|from| !from.type_info().runs_packages).then(|| self.connect_as(name))
+    }
+
+    /// Returns the change that runs a package as the proxy of an Agent job. The proxy logs on to the computer
+    /// `catalog` too, so both ends must trust its domain (`chains:T-10`).
+    fn connect_as_proxy(self, catalog: &str) -> RouteChange {
+        let (trusts, target) = (&self.route.trusts, self.target().computer_account());
+        let is_trusted = |proxy: &String| {
+            [catalog, target.as_str()].iter().all(|server| trusts.path(proxy, server) != TrustPath::Untrusted)
+        };
+        let [there, here] = [target.as_str(), catalog].map(|end| in_domain_of(end, PROPOSED_PROXY));
+        let elsewhere = trusts.domain_names().map(|domain| trusts.account_in(domain, PROPOSED_PROXY));
+        let elsewhere =
+            elsewhere.filter(|proxy| !matches!(trusts.path(proxy, catalog), TrustPath::Unstated(_)));
+        self.connect_as([there, here.clone()].into_iter().chain(elsewhere).find(is_trusted).unwrap_or(here))
+    }
+
+    fn connect_as(self, name: String) -> RouteChange {
         let login = CallAccount::WindowsLogin(ProcessIdentity::DomainAccount { name, domain: None });
         self.call_change(CallChange::ConnectAsAccount(login))
     }
@@ -161,7 +180,7 @@ impl FailingHop<'_> {
             // (`chains:C-30`).
             (!runs_packages).then(|| act_as(before, sql_login()))
         } else {
-            Some(self.connect_as_new_account(PROPOSED_WINDOWS_LOGIN))
+            self.connect_as_new_account()
         };
         // Whatever can read a directory can bind to it with an account of its own.
         let can_store_login =
@@ -183,7 +202,7 @@ impl FailingHop<'_> {
             ),
             candidate_remedy(
                 FixApproach::AgentJob,
-                runs_packages.then(|| self.connect_as_new_account(PROPOSED_PROXY)),
+                runs_packages.then(|| self.connect_as_proxy(&from.computer_account())),
             ),
             candidate_remedy(FixApproach::ForwardTgt, self.switch_on_delegation()),
             candidate_remedy(

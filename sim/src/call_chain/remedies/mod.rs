@@ -176,8 +176,12 @@ impl<'a> FailingHop<'a> {
             ChainFault::AccountDisabled { account } => {
                 one(FixApproach::RemoveAccountProtection, account_change(account, Enable))
             }
-            ChainFault::UserGroupsUnreadable { account, .. } => {
-                one(FixApproach::CorrectSettings, account_change(account, JoinAuthorizationAccessGroup))
+            ChainFault::UserGroupsUnreadable { account, user } => {
+                let join = match self.route.trusts.share_domain(account, user) {
+                    true => JoinAuthorizationAccessGroup,
+                    false => AccountChange::JoinAuthorizationAccessGroupOf(user.clone()),
+                };
+                one(FixApproach::CorrectSettings, account_change(account, join))
             }
             ChainFault::AccountWithoutSpn { account } => {
                 vec![candidate_remedy(FixApproach::CorrectSettings, self.register_caller_spn(account))]

@@ -45,8 +45,17 @@ impl FailingHop<'_> {
                 return vec![self.extend_trust(user, server)];
             }
             NoKerberosReason::SuffixNotRouted { user, server } => {
-                Vec::from_iter(self.route_suffix(user, server))
+                // The SPN may only be left on an account of the other forest.
+                let key =
+                    self.intended_spn_owner().filter(|key| !self.route.trusts.share_forest(key, server));
+                return Vec::from_iter(match key {
+                    Some(key) => {
+                        Some(candidate_remedy(FixApproach::MoveSpn, self.move_requested_spn(server, &key)))
+                    }
+                    None => self.remedy_for_unrouted_name(user, server),
+                });
             }
+            NoKerberosReason::NtlmSeenAcrossTrust(doubt) => return self.remedies_for_doubt(*doubt),
         };
         let is_about_spn = matches!(reason, NoKerberosReason::SpnNotRegistered);
         let a_record = self

@@ -1,19 +1,26 @@
 //! Remedies for a call that crosses from one domain into another.
 
-use super::delegation::PROPOSED_WINDOWS_LOGIN;
 use super::{CandidateRemedy, FailingHop, FixApproach, account_change, candidate_remedy};
 use crate::call_chain::change::{CallChange, RouteChange, TrustChange};
 use crate::delegation::change::AccountChange;
 use crate::delegation::referral::TrustDoubt;
 use crate::delegation::spn::SpnParts;
 use crate::delegation::trust::{Crossing, TrustDirection, TrustKind, TrustPath, is_at_or_below};
+use crate::model::call::short_host_name;
 use crate::second_hop::names::full_name;
+
+/// The labels under which countries register names, as in `co.uk`.
+const PUBLIC_LABELS: [&str; 7] = ["ac", "co", "com", "edu", "gov", "net", "org"];
+
+/// Whether a DNS suffix belongs to no organization.
+fn is_public_suffix(suffix: &str) -> bool {
+    suffix.split_once('.').is_none_or(|(label, rest)| rest.len() == 2 && PUBLIC_LABELS.contains(&label))
+}
 
 impl FailingHop<'_> {
     pub(super) fn remedies_for_missing_trust(self, user: &str, server: &str) -> Vec<CandidateRemedy> {
-        let other_account = self.connect_as_new_account(PROPOSED_WINDOWS_LOGIN);
         vec![
-            candidate_remedy(FixApproach::ConnectWithStoredLogin, [other_account]),
+            candidate_remedy(FixApproach::ConnectWithStoredLogin, self.connect_as_new_account()),
             self.extend_trust(user, server),
         ]
     }
@@ -48,20 +55,35 @@ impl FailingHop<'_> {
     /// Takes the likeliest trust for granted, so that the rest of the fix can be simulated.
     pub(super) fn declare_trust(self, domain: &str) -> CandidateRemedy {
         let own = self.route.trusts.domain_names().next().unwrap_or_default();
-        let is_one_tree = is_at_or_below(domain, own) || is_at_or_below(own, domain);
-        let kind = if is_one_tree { TrustKind::WithinForest } else { TrustKind::Forest };
-        let direction = TrustDirection { trusted: domain.to_owned(), trusting: own.to_owned() };
+        let is_in_tree = |other: &&str| is_at_or_below(domain, other) || is_at_or_below(other, domain);
+        let stated = self.route.trusts.all().iter().map(|trust| &trust.direction);
+        let stated = stated.flat_map(|ends| [ends.trusted.as_str(), ends.trusting.as_str()]);
+        let relative = stated.chain([own]).filter(is_in_tree).max_by_key(|name| name.len());
+        let kind = if relative.is_some() { TrustKind::WithinForest } else { TrustKind::Forest };
+        let direction =
+            TrustDirection { trusted: domain.to_owned(), trusting: relative.unwrap_or(own).to_owned() };
         candidate_remedy(
             FixApproach::CorrectSettings,
             [RouteChange::Trust(direction, TrustChange::Declare(kind))],
         )
     }
 
-    pub(super) fn route_suffix(self, user: &str, server: &str) -> Option<RouteChange> {
-        let spn = self.requested_spn();
-        let suffix = SpnParts::parse(&spn)?.host.split_once('.')?.1.to_lowercase();
-        let direction = self.route.trusts.path(user, server).crossing()?.direction();
-        Some(RouteChange::Trust(direction, TrustChange::RouteSuffix(suffix)))
+    /// Proposes routing the suffix of the called host or, if another forest has it, a name in the domain of the
+    /// account `server` (`chains:T-18`).
+    pub(super) fn remedy_for_unrouted_name(self, user: &str, server: &str) -> Option<CandidateRemedy> {
+        let (trusts, spn) = (&self.route.trusts, self.requested_spn());
+        let host = SpnParts::parse(&spn)?.host.to_lowercase();
+        let mut suffixes = [host.split_once('.')?.1, host.as_str()].into_iter();
+        let Some(suffix) =
+            suffixes.find(|suffix| !is_public_suffix(suffix) && trusts.can_claim(suffix, server))
+        else {
+            let routed = full_name(short_host_name(&host), trusts.domain_of_account(server));
+            let change = self.call_change(CallChange::UseHost(routed));
+            return Some(candidate_remedy(FixApproach::DedicatedHostName, [change]));
+        };
+        let direction = trusts.path(user, server).crossing()?.direction();
+        let change = RouteChange::Trust(direction, TrustChange::RouteSuffix(suffix.to_owned()));
+        Some(candidate_remedy(FixApproach::CorrectSettings, [change]))
     }
 
     pub(super) fn let_tgts_cross(self) -> CandidateRemedy {

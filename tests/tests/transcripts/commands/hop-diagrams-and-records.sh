@@ -43,8 +43,8 @@ group = [{ name = 'DB' }]
 resource = [{ name = 'SQL', type = 'SQL Server', group = 'DB', virtual-server-name = 'SQLV' }]
 END
 callboard hop estate.toml --show dcom | without_basis
-#> The estate has no SSIS service, so there is no hop to show.
-#> To do: If SSIS is installed, add it to each node as [[node.service]].
+#> The estate describes no call and has no SSIS service, so there is no hop to show.
+#> To do: Add a [[client]], a [[service]] for each server, and a [[call]] with `from` and `to` for each connection. For an example: callboard explain shipped:listener-with-two-accounts
 #>
 #>
 #> This result has no dcom.

@@ -3,18 +3,27 @@
 ## An example is copied, fixed as advised, and compared
 callboard explain shipped:linked-server --output my.toml
 callboard hop my.toml --fail-on broken --format brief | sed -n '1p;$p'
+#> Wrote my.toml.
 #> Anna reaches "Stock" as NT AUTHORITY\ANONYMOUS LOGON: "Orders" cannot pass the user's credentials on (double hop).
 #> [exit 1]
 cp my.toml fixed.toml
 sed -i 's/^# \(\[\[directory\|name\|ms-ds\)/\1/' fixed.toml
 callboard hop fixed.toml --fail-on broken
 #> Anna reaches "Stock" as CONTOSO\anna.
+#> To do: If it fails all the same, check what is assumed, in that order. Then suspect: tickets from before a change (run klist purge on WS1, and restart the services in the middle); a SQL alias or named pipes on WS1 or DB1, which change the SPN; a missing permission of CONTOSO\anna at "Stock".
 #>
 #> HOP  FROM           TO             ASKS FOR                           OVER      ARRIVES AS
 #> 1    Anna on WS1    Orders on DB1  MSSQLSvc/DB1.contoso.example:1433  Kerberos  CONTOSO\anna
 #> 2    Orders on DB1  Stock on DB2   MSSQLSvc/DB2.contoso.example:1433  Kerberos  CONTOSO\anna
 #>
-#> Assumed: "Orders" impersonates its callers; CONTOSO\svc-sql has the SPNs of "Orders"; CONTOSO\svc-sql2 has the SPNs of "Stock".
+#> Assumed: CONTOSO\svc-sql has the SPNs of "Orders" (`service-principal-name`). Check:
+#>            setspn -L 'CONTOSO\svc-sql'
+#>          CONTOSO\svc-sql2 has the SPNs of "Stock" (`service-principal-name`). Check:
+#>            setspn -L 'CONTOSO\svc-sql2'
+#>          Anna calls "Orders" as DB1.contoso.example, not by an alias, a short name or an address (`host`). Check on WS1:
+#>            klist
+#>          -v lists 20 more defaults. This writes a script that reads the facts:
+#>            callboard hop fixed.toml --collector -o collect-chain.ps1
 #> More: -v, or --show chains,fixes,exchanges
 #> Simulated from fixed.toml; nothing was changed.
 callboard diff fixed.toml my.toml | without_basis
@@ -55,7 +64,7 @@ call = [
 END
 callboard validate my.toml | grep -E '^error|fix '
 #> error   SYN003   my.toml:3: `IIS server` is not a valid value for this key
-#>         fix      one of: iis, aspnet-core, winrm, sql-server, file-share, report-server, analysis-services, reverse-proxy, ldap, other
+#>         fix      one of: iis, aspnet-core, winrm, sql-server, file-share, report-server, analysis-services, reverse-proxy, ldap, other, ssis-catalog
 #> error   SYN005   my.toml:4: the service `Orders` has no `computer`
 #>         fix      set `computer` to where it runs, or `resource` to a resource of the cluster
 #> error   SYN005   my.toml:5: the service `Logic` has no `service-class`
@@ -97,18 +106,26 @@ callboard hop my.toml | head -2
 callboard hop my.toml --ntlm blocked --fail-on broken | without_basis
 #> With NTLM blocked, 1 of 2 chains stops working.
 #> Anna cannot log on to "Shop".
-#> Anna cannot use Kerberos for "Shop", because no account has the SPN HTTP/shop.contoso.example.
+#> Anna cannot use Kerberos for "Shop", because no account has the SPN HTTP/shop.contoso.example, as far as the file says.
 #> The domain blocks NTLM.
 #> To do: Register HTTP/shop.contoso.example and HTTP/shop for WEB1$.
 #>          setspn -S 'HTTP/shop.contoso.example' 'CONTOSO\WEB1$'
 #>          setspn -S 'HTTP/shop' 'CONTOSO\WEB1$'
 #>        Then run klist purge on Anna. Simulated: Anna then arrives as CONTOSO\anna.
+#>        Who may do this: a domain administrator, or whoever may write the SPNs of the account.
 #>
 #> HOP  FROM          TO            ASKS FOR                   OVER  ARRIVES AS
 #> 1    Anna on Anna  Shop on WEB1  HTTP/shop.contoso.example  NTLM  refused
 #>
 #> You would see: HTTP Error 401.1 - Unauthorized
-#> Assumed: nobody has added an SPN to WEB1$; shop.contoso.example is an A record in DNS (for a CNAME, set `cname-of`).
+#> Assumed: shop.contoso.example is an A record in DNS, not a CNAME (`cname-of`). Check on Anna:
+#>            Resolve-DnsName 'shop.contoso.example'
+#>          WEB1$ has its HOST/ SPNs, and nobody has added an SPN to it (`service-principal-name`). Check:
+#>            setspn -L 'CONTOSO\WEB1$'
+#>          Anna works on a computer of its own (`computer`). Check on Anna:
+#>            hostname
+#>          -v lists 3 more defaults. This writes a script that reads the facts:
+#>            callboard hop my.toml --collector -o collect-chain.ps1
 #> More: -v, or --show chains,fixes,exchanges
 #> [exit 1]
 
@@ -146,7 +163,9 @@ to = "Shop"
 END
 callboard hop k2.toml | grep -i 'anna\|manage'
 #> Anna reaches "Shop" as Anna.
+#> To do: If it fails all the same, check what is assumed, in that order. Then suspect: tickets from before a change (run klist purge on Anna); a missing permission of Anna at "Shop".
 #> 1    Anna on Anna  Shop on WEB1  HTTP/WEB1  Kerberos  Anna
+#> Assumed: Anna calls "Shop" as WEB1, not by an alias, a short name or an address (`host`). Check on Anna:
 #> Client C1 can manage the packages in every store listed below.
 ## Mistakes in trusts are findings
 cat > my.toml <<'END'
@@ -164,7 +183,12 @@ END
 callboard validate my.toml | grep ^error
 sed -i /^domain/d my.toml
 callboard validate my.toml | grep trust
-#>
+#> error   SYN005   my.toml:4: a trust has no `kind`
+#> error   SYN003   my.toml:5: `child` is not a kind of trust
+#> error   SYN003   my.toml:6: both ends of the trust are `east.example`
+#> error   SYN003   my.toml:8: the trust of `east.example` in `north.example` is listed twice
+#> error   SYN003   my.toml:9: the two directions between `east.example` and `north.example` differ in `kind`
+#> error   SYN005   my.toml:3: a trust needs `directory.domain`
 ## A fix registers its SPN before it connects, and a service without IIS can give its SPN to the computer
 callboard hop shipped:remoting-spn-conflict | grep -e setspn.-S -e Enter-PSSession
 cat > my.toml <<'END'
@@ -175,9 +199,16 @@ service = [{ name = "Deploy", kind = "aspnet-core", computer = "APP1", account =
 call = [{ from = "Ben", to = "Deploy", host = "deploy.corp.example" }]
 END
 callboard hop my.toml --show fixes | grep 'setspn -[SD]'
-#>
+#>          setspn -S 'HTTP/APP1.contoso.example:5985' 'CONTOSO\APP1$'
+#>          setspn -S 'HTTP/APP1:5985' 'CONTOSO\APP1$'
+#>          Enter-PSSession -ComputerName 'APP1.contoso.example' -SessionOption (New-PSSessionOption -IncludePortInSPN)
+#>          setspn -D 'HTTP/deploy.corp.example' 'CORP\svc-app'
+#>          setspn -S 'HTTP/deploy.corp.example' 'CORP\APP1$'
+#>          setspn -S 'HTTP/deploy' 'CORP\APP1$'
 ## A result that rests on DefaultDomainSupportedEncTypes after April 2026 says that the sources differ
 callboard explain shipped:linked-server --output my.toml > /dev/null
 sed -i 's/^domain = .*/&\ndefault-domain-supported-enc-types = 39\naccount = [{ name = "svc-sql", has-aes-keys = false }]/' my.toml
 callboard hop my.toml --kdc-update 2026-04 | head -n 3
-#>
+#> With the update of 2026-04 on the domain controllers, no chain stops working. 1 is broken already.
+#> Unknown: whether DefaultDomainSupportedEncTypes keeps RC4 for CONTOSO\svc-sql after the update of 2026-04; Microsoft says so, and one published measurement found the opposite
+#> Unknown: whether svc-sql2 has AES keys; that is assumed until you state `has-aes-keys`

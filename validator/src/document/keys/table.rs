@@ -604,4 +604,5 @@ keys! {
     + Call: AutomaticLogon "automatic-logon" => changed_with_table(Flag).default_to_number(1),
     + Call: ExecuteAs "execute-as" => changed_with_table(Flag).default_to_number(0),
     + Call: ObservedAuthentication "observed-authentication" => changed_with_table(PLAIN_TEXT_VALUE_TYPE),
+    + Call: ObservedRealm "observed-realm" => changed_with_table(Text(M::Domain)),
 }

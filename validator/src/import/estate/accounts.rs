@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use callboard_sim::delegation::account::UserAccountControl;
 use callboard_sim::delegation::spn;
+use callboard_sim::delegation::trust::logon_name;
 use callboard_sim::model::service::NetworkIdentity;
 use callboard_sim::second_hop::names::host_spns;
 
@@ -45,14 +46,17 @@ impl EstateBuilder<'_> {
         if accounts.is_empty() || self.lacks_a_service_account() || !accounts.iter().all(is_complete) {
             self.toml_sections[0].mark_unknown_if_missing(&["directory"]);
         }
-        self.add_directory_table(&self.cluster_account_names());
+        self.add_directory_table(&self.cluster_account_names(), None);
     }
 
     /// Adds only the `[directory]` table, for the text of an estate whose other tables were written by hand.
-    pub(super) fn add_accounts_to_existing_estate(&mut self, estate: &str) {
+    pub(super) fn add_accounts_to_existing_estate(&mut self, estate: &str, own_domain: Option<&str>) {
         let words = estate.split(|c: char| !c.is_alphanumeric() && !"-_.".contains(c));
         let names = words.flat_map(|word| [word, word.split('.').next().unwrap_or(word)]);
-        self.add_directory_table(&names.flat_map(|name| [folded(name), folded(name) + "$"]).collect());
+        self.add_directory_table(
+            &names.flat_map(|name| [folded(name), folded(name) + "$"]).collect(),
+            own_domain,
+        );
         // For a chain of calls, a list that was read and is empty is a fact, and a missing one a default.
         self.toml_sections.iter_mut().for_each(|section| section.stated_if_empty = &DECIDING_LISTS);
         let accounts = self.inventory.objects_of_kind(ObjectKind::Account);
@@ -67,11 +71,11 @@ impl EstateBuilder<'_> {
 
     /// Adds the `[directory]` table and its accounts. `used` has the lowercase names of the accounts that the
     /// estate refers to.
-    fn add_directory_table(&mut self, used: &BTreeSet<String>) {
+    fn add_directory_table(&mut self, used: &BTreeSet<String>, own_domain: Option<&str>) {
         let accounts = self.inventory.objects_of_kind(ObjectKind::Account);
         let mut directory = EstateSection::new("[directory]", "");
         let cluster_domain = self.inventory.cluster().and_then(|cluster| cluster.text_fact("Domain"));
-        directory.set_text("domain", cluster_domain.or(common_domain(&accounts).as_deref()));
+        directory.set_text("domain", own_domain.or(cluster_domain).or(common_domain(&accounts).as_deref()));
         self.toml_sections.push(directory);
         let is_whole_domain = accounts.len() > MAX_ACCOUNTS_IMPORTED_IN_FULL;
         for account in accounts {
@@ -126,10 +130,13 @@ impl EstateBuilder<'_> {
 
     /// Whether a service logs on as a domain account that is in none of the exports.
     fn lacks_a_service_account(&self) -> bool {
+        let accounts = self.inventory.objects_of_kind(ObjectKind::Account);
+        let exported: BTreeSet<String> =
+            accounts.iter().map(|account| folded(logon_name(account.name()))).collect();
         self.inventory.objects_of_kind(ObjectKind::Service).into_iter().any(|service| {
             let account = normalize_account(service.text_fact("account").unwrap_or_default());
             !same_name(Account::of(&account).domain, service.parent_name())
-                && matches!(NetworkIdentity::of(&account), NetworkIdentity::Account(name) if self.inventory.get(ObjectKind::Account, &[&name]).is_none())
+                && matches!(NetworkIdentity::of(&account), NetworkIdentity::Account(name) if !exported.contains(&folded(&name)))
         })
     }
 
@@ -165,7 +172,7 @@ fn is_relevant_account(account: &InventoryObject, used: &BTreeSet<String>) -> bo
         strip_prefix_ignore_case(name, "MSSQLSvc/").is_some()
             || spn::SpnParts::parse(name).is_some_and(|parts| is_used(&format!("{}$", parts.short_host())))
     };
-    is_used(account.name())
+    is_used(logon_name(account.name()))
         || account.has_fact(DUPLICATE_SPNS_PROPERTY)
         || account.list_fact(SPNS_KEY).unwrap_or_default().iter().any(is_relevant_spn)
         || DELEGATION_KEYS.iter().any(|key| !account.list_fact(key).unwrap_or_default().is_empty())
@@ -175,7 +182,8 @@ fn is_relevant_account(account: &InventoryObject, used: &BTreeSet<String>) -> bo
 /// duplicate SPNs listed there, and the `HOST/` names that every computer has.
 fn duplicate_and_host_spns(account: &InventoryObject) -> Vec<String> {
     let mut spns = account.list_fact(DUPLICATE_SPNS_PROPERTY).unwrap_or_default().to_vec();
-    if let Some(computer) = account.name().strip_suffix('$').filter(|_| !account.has_fact("kind")) {
+    if let Some(computer) = logon_name(account.name()).strip_suffix('$').filter(|_| !account.has_fact("kind"))
+    {
         let domain = account.text_fact("DistinguishedName").and_then(dns_domain);
         spns.extend(host_spns(computer, domain.as_deref()));
     }

@@ -103,9 +103,11 @@ pub(super) fn generate_estate(inventory: &Inventory, notes: &mut Notes) -> (Memo
 }
 
 /// Generates an estate with only `[directory]`, for merging into `present`, the text of the existing estate.
+/// `own_domain` is its domain, if it has several.
 pub(super) fn generate_directory_estate(
     inventory: &Inventory,
     present: &str,
+    own_domain: Option<&str>,
     notes: &mut Notes,
 ) -> MemoryFiles {
     let mut draft = EstateBuilder {
@@ -117,7 +119,7 @@ pub(super) fn generate_directory_estate(
         toml_sections: Vec::new(),
         output_files: BTreeMap::new(),
     };
-    draft.add_accounts_to_existing_estate(present);
+    draft.add_accounts_to_existing_estate(present, own_domain);
     let lines = draft.toml_sections.iter().flat_map(EstateSection::to_toml_lines);
     let text = lines.fold(format!("{HEADER_COMMENT}\n"), |text, (_, line)| text + &line + "\n");
     MemoryFiles(BTreeMap::from([(ESTATE_FILE_NAME.to_owned(), text.into_bytes())]))

@@ -64,9 +64,7 @@ impl FileMerger<'_> {
                 ],
             ),
             ObjectKind::Account if !is_account(record) => return None,
-            ObjectKind::Account => {
-                (kind, vec![text("samaccountname").or_else(|| self.name_index.derive_logon_name(record))?])
-            }
+            ObjectKind::Account => (kind, vec![self.name_index.account_name(record)?]),
             _ => (kind, vec![text("name")?]),
         })
     }

@@ -17,6 +17,8 @@ pub(in crate::import::chain) struct Ticket {
     /// The user, as `name@realm`.
     pub(in crate::import::chain) client: String,
     pub(in crate::import::chain) spn: String,
+    /// The domain that issued the ticket, in lower case; empty if the listing does not show it.
+    pub(in crate::import::chain) realm: String,
     flags: Option<u32>,
 }
 
@@ -66,7 +68,9 @@ fn read_windows_line(line: &str, tickets: &mut Vec<Ticket>) {
             let client = format!("{}@{}", name.trim(), realm.trim().to_lowercase());
             tickets.push(Ticket { client, ..Ticket::default() });
         }
-        (Some((spn, _)), Some(ticket)) if ticket.spn.is_empty() => spn.trim().clone_into(&mut ticket.spn),
+        (Some((spn, realm)), Some(ticket)) if ticket.spn.is_empty() => {
+            (ticket.spn, ticket.realm) = (spn.trim().to_owned(), realm.trim().to_lowercase());
+        }
         // The flags of the ticket come before those of the cache.
         (None, Some(ticket)) if ticket.flags.is_none() => {
             let digits = line.split_once(" ->").and_then(|(before, _)| before.rsplit_once("0x"));
@@ -83,9 +87,15 @@ fn read_mit_line(line: &str, client: &str, tickets: &mut Vec<Ticket>) {
         let bits = [('F', FORWARDABLE), ('f', FORWARDED), ('O', OK_AS_DELEGATE)];
         ticket.flags =
             Some(bits.iter().filter(|(letter, _)| letters.contains(*letter)).map(|(_, bit)| bit).sum());
-    } else if let Some((spn, _)) = line.rsplit(' ').next().and_then(|principal| principal.rsplit_once('@'))
+    } else if let Some((spn, realm)) =
+        line.rsplit(' ').next().and_then(|principal| principal.rsplit_once('@'))
         && line.starts_with(|first: char| first.is_ascii_digit())
     {
-        tickets.push(Ticket { client: client.to_lowercase(), spn: spn.to_owned(), flags: None });
+        tickets.push(Ticket {
+            client: client.to_lowercase(),
+            spn: spn.to_owned(),
+            realm: realm.to_lowercase(),
+            flags: None,
+        });
     }
 }

@@ -28,6 +28,12 @@ impl AccountTables {
         AccountTables(editor.all(Kind::Account).into_iter().map(keyed).collect())
     }
 
+    /// Finds the table of an account, also of a computer that is written without its `$`.
+    pub(super) fn find(&self, key: &str) -> Option<Entry> {
+        let key = folded(key);
+        self.0.get(&key).or_else(|| self.0.get(key.strip_suffix('$')?)).copied()
+    }
+
     pub(super) fn find_or_add(&mut self, editor: &mut Editor<'_>, key: &str) -> Entry {
         *self.0.entry(folded(key)).or_insert_with(|| editor.add(Kind::Account, &[("name", key)]))
     }

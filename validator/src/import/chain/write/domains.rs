@@ -60,6 +60,11 @@ impl Domains {
         self.dns_names.get(&folded(Account::of(account).domain)).unwrap_or(&self.own)
     }
 
+    /// Whether an account is certainly in a domain that neither the estate nor a file names, given its DNS name.
+    pub(super) fn is_stranger(&self, account: &str) -> bool {
+        !self.own.is_empty() && !self.dns_names.contains_key(&folded(Account::of(account).domain))
+    }
+
     /// Writes an account or group without its domain if that is the estate's own, and else with its DNS name.
     pub(super) fn key(&self, account: &str) -> String {
         let (domain, name) = (self.of(account), Account::of(account).name);

@@ -14,6 +14,10 @@ use crate::import::chain::read::klist::{self, Ticket, TicketCache};
 use crate::words::names::{same_name, short_computer_name};
 
 pub(super) const OBSERVED: &str = "observed-authentication";
+const OBSERVED_REALM: &str = "observed-realm";
+const SENSITIVE: &str = "NOT_DELEGATED";
+const UNCONSTRAINED: &str = "TRUSTED_FOR_DELEGATION";
+const MAY_BE_OLD: &str = "If the ticket is older than a change, run klist purge and try again";
 
 pub(super) fn write_tickets(editor: &mut Editor<'_>, domains: &Domains, routes: &[CallRoute], facts: &Facts) {
     let Some(cache) = klist::parse(facts.tickets.iter().map(String::as_str)) else { return };
@@ -34,38 +38,68 @@ pub(super) fn write_tickets(editor: &mut Editor<'_>, domains: &Domains, routes: 
         }
         return;
     };
+    if domains.is_stranger(user) {
+        return editor.report(format!(
+            "its tickets were left out: they belong to {user}, but the estate's domain is {} and no trust names the other. If that is the user, correct `user` and add the [[directory.trust]]",
+            domains.own
+        ));
+    }
     if editor.get(client, "user").is_none() {
         editor.set(client, "user", user.as_str());
     }
-    write_tgt(editor, domains, client, &cache);
     let name = editor.text(client, "name").to_owned();
     let mut own: Vec<&CallRoute> =
         routes.iter().filter(|route| same_name(&route.client.name, &name)).collect();
     own.dedup_by_key(|route| route.legs[0].call.index_in_file);
+    write_tgt(editor, domains, client, own.first().copied(), &cache);
     for route in own {
         write_first_hop(editor, domains, route, &cache);
     }
 }
 
-fn write_tgt(editor: &mut Editor<'_>, domains: &Domains, client: Entry, cache: &TicketCache) {
+fn write_tgt(
+    editor: &mut Editor<'_>,
+    domains: &Domains,
+    client: Entry,
+    route: Option<&CallRoute>,
+    cache: &TicketCache,
+) {
     if cache.is_mit {
         editor.set(client, "system", "linux");
     }
-    match cache.is_forwardable() {
+    let Some(is_forwardable) = cache.is_forwardable() else { return };
+    let user = domains.key(editor.text(client, "user"));
+    let account = route.and_then(|route| {
+        route.directory.account(&route.trusts.account_of(&route.client.user, &route.client.computer)?)
+    });
+    let is_barred = account.is_some_and(|account| account.protected || account.is_sensitive());
+    if is_forwardable || cache.is_mit {
+        editor.set(client, "forwardable", is_forwardable);
+    } else if !is_barred {
         // Windows always asks for a forwardable TGT, so the domain controller has refused it.
-        Some(false) if !cache.is_mit => {
-            let user = domains.key(editor.text(client, "user"));
-            let account = AccountTables::new(editor, domains).find_or_add(editor, &user);
-            if editor.get(account, FLAGS).is_none() {
-                editor.set_list(account, FLAGS, &["NOT_DELEGATED".to_owned()]);
-                editor.notes.push_assumption(format!(
-                    "{user} is a sensitive account, because the TGT is not forwardable. Membership in Protected Users has the same effect"
-                ));
-            }
-        }
-        Some(is_forwardable) => editor.set(client, "forwardable", is_forwardable),
-        None => {}
+        mark_as_sensitive(editor, domains, &user);
     }
+    if is_forwardable && is_barred {
+        editor.report(format!(
+            "the TGT is forwardable, but by the estate {user} cannot be delegated. {MAY_BE_OLD}"
+        ));
+    }
+}
+
+fn mark_as_sensitive(editor: &mut Editor<'_>, domains: &Domains, user: &str) {
+    let account = AccountTables::new(editor, domains).find_or_add(editor, user);
+    if editor.decided.contains(&(account, FLAGS)) {
+        return editor.report(format!(
+            "the TGT is not forwardable, but the directory does not mark {user} as sensitive. {MAY_BE_OLD}"
+        ));
+    }
+    let mut flags = editor.list(account, FLAGS);
+    flags.retain(|flag| !same_name(flag, SENSITIVE));
+    flags.push(SENSITIVE.to_owned());
+    editor.set_list(account, FLAGS, &flags);
+    editor.notes.push_assumption(format!(
+        "{user} is a sensitive account, because the TGT is not forwardable. Membership in Protected Users has the same effect"
+    ));
 }
 
 fn write_first_hop(editor: &mut Editor<'_>, domains: &Domains, route: &CallRoute, cache: &TicketCache) {
@@ -88,17 +122,62 @@ fn write_first_hop(editor: &mut Editor<'_>, domains: &Domains, route: &CallRoute
         });
     };
     editor.set(call, OBSERVED, "kerberos");
-    if ticket.is_ok_as_delegate() == Some(true)
-        && let ([owner], _) | (_, Some(owner)) =
-            (&route.spn_owners(&asked).1[..], endpoint.decrypting_account().as_ref())
+    if !ticket.realm.is_empty() && !route.explains_realm(0, &RolePlacement::default(), &ticket.realm) {
+        editor.set(call, OBSERVED_REALM, ticket.realm.as_str());
+        return editor.report(format!(
+            "the ticket for {asked} comes from {}, but by the estate the account of \"{}\" is in another domain",
+            ticket.realm, leg.service.name
+        ));
+    }
+    editor.remove(call, OBSERVED_REALM);
+    if let ([owner], _) | (_, Some(owner)) =
+        (&route.spn_owners(&asked).1[..], endpoint.decrypting_account().as_ref())
     {
-        let account = AccountTables::new(editor, domains).find_or_add(editor, &domains.key(owner));
-        let flag = "TRUSTED_FOR_DELEGATION".to_owned();
-        if editor.get(account, FLAGS).is_none() {
-            editor.set_list(account, FLAGS, &[flag]);
-        } else if !editor.list(account, FLAGS).contains(&flag) {
-            editor.report(format!("the ticket for {asked} allows unconstrained delegation, but {owner} does not; it may be old, so run klist purge"));
+        write_unconstrained(editor, domains, route, ticket, owner);
+    }
+}
+
+/// Compares the flag ok-as-delegate with the account that has the SPN. A ticket can be old, so it overrules the
+/// estate only to say that delegation fails, and never overrules what was just read from the directory.
+fn write_unconstrained(
+    editor: &mut Editor<'_>,
+    domains: &Domains,
+    route: &CallRoute,
+    ticket: &Ticket,
+    owner: &str,
+) {
+    let (mut tables, key, spn) = (AccountTables::new(editor, domains), domains.key(owner), &ticket.spn);
+    let stated = tables.find(&key);
+    let has_flag =
+        |account: &Entry| editor.list(*account, FLAGS).iter().any(|flag| same_name(flag, UNCONSTRAINED));
+    let user = route.trusts.account_of(&route.client.user, &route.client.computer).unwrap_or_default();
+    let path = route.trusts.path(&user, owner);
+    match (ticket.is_ok_as_delegate(), stated.filter(has_flag)) {
+        (Some(true), None) => {
+            let account = stated.unwrap_or_else(|| tables.find_or_add(editor, &key));
+            if editor.get(account, FLAGS).is_none() {
+                editor.set_list(account, FLAGS, &[UNCONSTRAINED.to_owned()]);
+            } else {
+                editor.report(format!("the ticket for {spn} allows unconstrained delegation, but {owner} does not; it may be old, so run klist purge"));
+            }
         }
+        // A trust that lets no TGT cross removes the flag (`chains:T-11`).
+        (Some(false), Some(account)) if path.lets_tgts_cross() => {
+            let start = format!("the ticket for {spn} does not allow unconstrained delegation");
+            if editor.decided.contains(&(account, FLAGS)) {
+                return editor
+                    .report(format!("{start}, but the directory trusts {owner} for it. {MAY_BE_OLD}"));
+            }
+            editor.update_list(account, FLAGS, &[], &[UNCONSTRAINED.to_owned()]);
+            let other = if path.crossing().is_some() {
+                " A trust without TGT delegation has the same effect."
+            } else {
+                ""
+            };
+            editor
+                .report(format!("{start}, so {UNCONSTRAINED} was removed from {owner}.{other} {MAY_BE_OLD}"));
+        }
+        _ => {}
     }
 }
 

@@ -52,6 +52,13 @@ pub(in crate::import) fn has_dollar_suffix(record: &ExportRecord, name: &str) ->
         || classes.is_empty() && (is_in("Computers") || is_in("Domain Controllers"))
 }
 
+/// Lists the DNS domains of an account and of those whose delegation it accepts, as far as the record shows them.
+pub(in crate::import) fn domains_of_account(record: &ExportRecord) -> Vec<String> {
+    let own = record.get_text("distinguishedname").map(str::to_owned);
+    let trustees = record.get("msdsallowedtoactonbehalfofotheridentity").and_then(PropertyValue::to_list);
+    own.into_iter().chain(trustees.into_iter().flatten()).filter_map(|name| dns_domain(&name)).collect()
+}
+
 fn object_classes(record: &ExportRecord) -> Vec<String> {
     record.get("objectclass").and_then(PropertyValue::to_list).unwrap_or_default()
 }
