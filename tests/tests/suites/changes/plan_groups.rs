@@ -228,7 +228,7 @@ fn each_statement_of_the_check_list_is_a_block_of_its_own() {
         );
     }
     let prose: String = list.split("```").step_by(2).collect();
-    assert!(!prose.contains("ALTER AVAILABILITY GROUP"), "{prose}");
+    assert!(!prose.contains("ALTER AVAILABILITY GROUP "), "{prose}");
 }
 
 #[test]

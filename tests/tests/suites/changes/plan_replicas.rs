@@ -111,7 +111,6 @@ fn the_rehearsal_waits_for_a_replica_only_in_a_step_that_waits_for_it() {
     let three = |patch: &str| sales(&[&near, &near, &far], &format!("node = [{{ name = 'N3' }}]\n{patch}"));
     let others = [
         "group = [{ name = 'Sales', owner-node = 'N3' }]",
-        "resource = [{ name = 'Sales AG', databases = ['Audit', 'Sales'] }]",
         "sql-server = '2022'",
         "windows-server = '2022'",
     ];
@@ -126,6 +125,10 @@ fn the_rehearsal_waits_for_a_replica_only_in_a_step_that_waits_for_it() {
         assert!(!slow.is_empty(), "{}", plan["title"]);
         assert!(slow.iter().all(|step| !awaited(step, "results").is_empty()), "{}", plan["title"]);
     }
+    // Seeding lasts as long as the size of the database demands, so it has no figure.
+    let seeding = plan(&three(""), &three("resource = [{ name = 'Sales AG', databases = ['Audit', 'Sales'] }]"));
+    let step = &seeding["steps"][0];
+    assert!(step["open_ended"] == true && !awaited(step, "results").is_empty(), "{step:#}");
 }
 
 #[test]
@@ -299,7 +302,7 @@ fn no_difference_of_a_replica_is_ignored() {
     for desired in keys.map(with).into_iter().chain([sales(&[MANUAL], N3), sales(&[MANUAL; 3], N3)]) {
         let plan = plan(&current, &desired);
         assert_eq!(each(&plan["steps"], "who"), ["person"], "{desired}");
-        assert_eq!(plan["steps"][0]["simulated"], false);
+        assert_eq!(plan["steps"][0]["simulated"], true, "{desired}");
     }
     let keys = ["catch-up-time = 5", "estimated-data-loss = 5", "synchronization-state = 'SYNCHRONIZING'"];
     for desired in keys.map(with).into_iter().chain([sales(&[], N3)]) {

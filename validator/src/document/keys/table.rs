@@ -323,7 +323,7 @@ keys! {
         FileSystem "file-system" => set_manually(PLAIN_TEXT_VALUE_TYPE).for_resource_types(DISK_TYPES).windows_name("FileSystem").read_from_export(L::Volumes),
         Volumes "volumes" => set_manually(UnorderedList(M::Volume)).for_resource_types(DISK_TYPES).read_from_export(L::Volumes).not_settable("the volumes of a disk cannot change during a simulation"),
         DbFailover "db-failover" => set_manually(Flag).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES).takes_effect(AppliesImmediately).default_to_number(0),
-        RequiredSynchronizedSecondaries "required-synchronized-secondaries-to-commit" => set_manually(Number(0, 8)).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES).default_to_number(0),
+        RequiredSynchronizedSecondaries "required-synchronized-secondaries-to-commit" => set_manually(Number(0, 8)).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES).takes_effect(AppliesImmediately).default_to_number(0),
         Databases "databases" => set_manually(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas).for_resource_types(AVAILABILITY_GROUP_TYPES),
         DiskFiles "file" => set_by_cmdlet(Table(T::File)).for_resource_types(DISK_TYPES).read_from_export(L::SsisSettings).not_settable("use `file-edit`"),
         DiskFolders "folder" => set_by_cmdlet(Table(T::Folder)).for_resource_types(DISK_TYPES).read_from_export(L::SsisSettings).not_settable(CANNOT_CHANGE_FOLDERS_HELP),
@@ -604,4 +604,5 @@ keys! {
     + Call: AutomaticLogon "automatic-logon" => changed_with_table(Flag).default_to_number(1),
     + Call: ExecuteAs "execute-as" => changed_with_table(Flag).default_to_number(0),
     + Call: ObservedAuthentication "observed-authentication" => changed_with_table(PLAIN_TEXT_VALUE_TYPE),
+    + Call: ObservedRealm "observed-realm" => changed_with_table(Text(M::Domain)),
 }
