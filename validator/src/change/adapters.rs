@@ -228,9 +228,13 @@ impl LiveCluster {
         }
         next.set_and_mark_known(&to.network, Key::NetworkNodes, json!(joined));
         next.set_value(node, Key::Subnet, to.of_node.clone());
-        // An address that outlasts its network is outside the new one, and fails until it is changed.
-        let network = if left.is_empty() { &to.network } else { &from.network };
+        // An address that outlasts its network is outside the new one. It fails until it is changed, or
+        // until its subnet is back.
+        let subnet = Subnet::parse(&to.prefix, None);
         for address in self.addresses_in(&from.network) {
+            let stated = self.description.text_value(&address, Key::Address).and_then(|one| one.parse().ok());
+            let is_back = subnet.zip(stated).is_some_and(|(subnet, stated)| subnet.contains(stated));
+            let network = if left.is_empty() || is_back { &to.network } else { &from.network };
             next.set_value(&address, Key::Network, json!(network));
         }
         if left.is_empty() {
