@@ -4,6 +4,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::diagnosis::Loss;
 use callboard_sim::verdict::survival::{ComponentKind, worst_damage_and_outage};
+use callboard_validator::import::Note;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -56,10 +57,11 @@ impl DiagnosisV1 {
     pub(super) fn new(
         path: &str,
         checkup: &Checkup,
+        warnings: &[Note],
         estate: &Estate,
         parts: &[Component<'_>],
     ) -> DiagnosisV1 {
-        let (problems, exam) = (checkup::describe_problems(checkup), &checkup.exam);
+        let (problems, exam) = (checkup::describe_problems(checkup, warnings), &checkup.exam);
         let mistakes = count_with_noun(problems.mistakes.len(), "mistake");
         let (status, headline) = match (&problems.broken_now[..], &problems.mistakes[..]) {
             ([_, ..], []) => (StatusV1::BrokenNow, "Something is broken now".to_owned()),

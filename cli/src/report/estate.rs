@@ -10,6 +10,7 @@ use callboard_sim::verdict::survival::{Survival, Survives, Swept};
 use callboard_sim::world::World;
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::finding::Report;
+use callboard_validator::import::Note;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -77,6 +78,7 @@ impl EstateReportV1 {
     /// `describe` reads the estate in its editable form, which is needed only to search for cures.
     pub(crate) fn from_analysis(
         examined: &EstateAnalysis,
+        import_warnings: &[Note],
         describe: impl FnOnce() -> Option<ClusterDescription>,
         stop: &AtomicBool,
     ) -> EstateReportV1 {
@@ -93,7 +95,7 @@ impl EstateReportV1 {
         let roles = roles::reported_roles(estate);
         verdict.extend(statements::build_survival_verdict(estate, &parts));
         let checkup = check_up(swept, report, &parts, describe, stop);
-        let diagnosis = DiagnosisV1::new(&swept.path, &checkup, estate, &parts);
+        let diagnosis = DiagnosisV1::new(&swept.path, &checkup, import_warnings, estate, &parts);
         let findings = FindingGroupsV1::from_validation(estate, report, &parts);
         let unknown = collect_unknown_facts(answer, &parts);
         EstateReportV1 {
@@ -109,7 +111,7 @@ impl EstateReportV1 {
                 estate,
                 &diagnosis,
                 &findings,
-                unknown.first().filter(|_| !diagnosis.problems.undecided.is_empty()),
+                unknown.first().filter(|_| diagnosis.problems.undecided.len() > import_warnings.len()),
                 &parts,
             ),
             diagnosis,

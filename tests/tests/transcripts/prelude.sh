@@ -11,3 +11,6 @@ as_powershell_saves() { printf '\377\376' && sed 's/$/\r/' | iconv -f UTF-8 -t U
 
 # Drops the closing line that says what an answer is based on, for cases that are about something else.
 without_basis() { sed '/^Simulated from /d; /^Simulated: /d; /^Only files were read/d'; }
+
+# Makes `callboard` drop the line that names the files it wrote, which would come before every answer of `import`.
+hide_written_files() { callboard() { { "$PROGRAM" "$@" 2>&1 || echo "[exit $?]"; } | sed '/^Wrote /d'; }; }

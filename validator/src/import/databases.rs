@@ -20,6 +20,8 @@ enum Trouble {
     /// The primary has no row or no state for it.
     Missing,
     Suspended,
+    /// The primary's own copy is NOT SYNCHRONIZING without being suspended.
+    Stalled,
 }
 
 /// The rows of one result about one replica.
@@ -106,7 +108,9 @@ impl<'a> ReplicaHealth<'a> {
             && record.sql_value(&["synchronizationstatedesc"]).is_none();
         let trouble = match () {
             () if flag(record, &["issuspended"]) == Some(true) => Some(Trouble::Suspended),
-            () if replica.is_primary => None,
+            () if replica.is_primary => {
+                (reported == Some(SynchronizationState::NotSynchronizing)).then_some(Trouble::Stalled)
+            }
             () if is_joined == Some(false) => Some(Trouble::NotJoined),
             () => (has_no_state && is_joined.is_none()).then_some(Trouble::Missing),
         };
@@ -128,9 +132,16 @@ impl<'a> ReplicaHealth<'a> {
         *known = (*known).min((trouble, database, at));
     }
 
+    pub(super) fn has_suspended_database(&self) -> bool {
+        self.troubles.values().any(|(trouble, ..)| *trouble == Trouble::Suspended)
+    }
+
     /// Returns the databases of which the replica has no copy that takes part in the group.
     pub(super) fn missing_databases(&self) -> Vec<String> {
-        let missing = self.troubles.values().filter(|(trouble, ..)| *trouble != Trouble::Suspended);
+        let missing = self
+            .troubles
+            .values()
+            .filter(|(trouble, ..)| matches!(trouble, Trouble::NotJoined | Trouble::Missing));
         missing.map(|(_, database, _)| (*database).to_owned()).collect()
     }
 
@@ -153,6 +164,7 @@ impl<'a> ReplicaHealth<'a> {
                     format!("{replica} has no state for {names}, which it has probably not joined")
                 }
                 Trouble::Suspended => format!("on {replica}, data movement is suspended for {names}"),
+                Trouble::Stalled => format!("the primary {replica} shows {names} as NOT SYNCHRONIZING"),
             };
             notes.push_finding(found[0].2, text);
         }

@@ -334,6 +334,11 @@ pub(super) struct ParsedExport {
 }
 
 impl ParsedExport {
+    /// Whether rows were unreadable or cut off, so that what the file lacks may still exist.
+    pub(super) fn has_lost_rows(&self) -> bool {
+        !self.unreadable_row_lines.is_empty() || self.truncated_listing.is_some()
+    }
+
     /// Adds the records and problems that another reader found in the same file.
     pub(super) fn append(&mut self, other: ParsedExport) {
         let is_mixed = !self.records.is_empty() && !other.records.is_empty();

@@ -11,9 +11,10 @@ use jiff::civil::DateTime;
 use super::databases::{ReplicaHealth, ReplicaRows};
 use super::inventory::{Fact, FactValue, Inventory};
 use super::keys::parse_number;
+use super::listed_databases::ListedDatabases;
 use super::notes::Notes;
 use super::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue, lowercase_alphanumerics};
-use super::views::{ADDED_BY_SCRIPT, SCRIPT_MARKER, View};
+use super::views::{ADDED_BY_SCRIPT, CREATOR_COLUMN, SCRIPT_MARKER};
 use crate::document::keys::{TableKind, ValueType};
 use crate::words::keywords::canonical_keyword;
 use crate::words::names::folded;
@@ -23,6 +24,8 @@ use crate::words::names::folded;
 pub(super) const REPLICA_MODE_PROPERTIES: [&str; 2] = ["Availability", "Failover"];
 /// The name of the imported property that holds the primary replica of an availability group.
 pub(super) const PRIMARY_REPLICA_PROPERTY: &str = "Primary";
+/// The name of the imported property that holds the replica on which a script creates an availability group.
+pub(super) const CREATOR_PROPERTY: &str = "Creator";
 
 /// The largest number of replicas that any release allows in one group (`ag:AG-02`).
 const MAX_REPLICAS: usize = 9;
@@ -214,7 +217,7 @@ pub(super) fn add_availability_groups(
     inventory: &mut Inventory,
     notes: &mut Notes,
 ) {
-    let (databases, mut distributed) = (listed_databases(exports), Vec::new());
+    let (databases, mut distributed) = (ListedDatabases::new(exports), Vec::new());
     for mut views in results_by_availability_group(exports, notes).into_values() {
         inventory.has_query_result |= !views.iter().all(InstanceQueryResult::is_scripted);
         if views.iter().all(|view| view.first_row().record.get_text(SCRIPT_MARKER) == Some(ADDED_BY_SCRIPT)) {
@@ -297,7 +300,7 @@ fn results_by_availability_group<'a>(
                     availability_group: group,
                     rows_by_replica: BTreeMap::new(),
                     seen_replica_databases: BTreeSet::new(),
-                    is_partial: !export.unreadable_row_lines.is_empty() || export.truncated_listing.is_some(),
+                    is_partial: export.has_lost_rows(),
                 });
             }
             let view = views.last_mut().expect("the first row of a file begins a view");
@@ -330,6 +333,9 @@ fn add_availability_group(views: &[InstanceQueryResult<'_>], inventory: &mut Inv
                 FactValue::List(view.databases().into_values().map(str::to_owned).collect()),
             );
         }
+        if let Some(creator) = record.sql_value(&[CREATOR_COLUMN]) {
+            set_group_fact(CREATOR_PROPERTY, FactValue::from_text(creator));
+        }
         set_group_fact(
             PRIMARY_REPLICA_PROPERTY,
             view.primary_rows().map_or(FactValue::LeftOut, |rows| FactValue::from_text(rows[0].replica)),
@@ -360,24 +366,6 @@ fn add_availability_group(views: &[InstanceQueryResult<'_>], inventory: &mut Inv
     }
 }
 
-/// The rows of `Get-DbaAgDatabase` with their places, by the lowercase names of group and replica.
-type ListedDatabases<'a> = BTreeMap<(String, String), Vec<(&'a ExportRecord, String)>>;
-
-fn listed_databases(exports: &[ParsedExport]) -> ListedDatabases<'_> {
-    let mut all = ListedDatabases::new();
-    for export in exports {
-        for record in export.records.iter().filter(|record| View::of(record) == Some(View::DbaDatabase)) {
-            if let [Some(group), Some(server)] =
-                ["availabilitygroup", "sqlinstance"].map(|column| record.sql_value(&[column]))
-            {
-                let at = format!("{}:{}", export.name, record.line);
-                all.entry((folded(group), folded(server))).or_default().push((record, at));
-            }
-        }
-    }
-    all
-}
-
 /// Adds the state of each replica, which is the worst that any result gives for one of its databases.
 fn add_states(
     views: &[InstanceQueryResult<'_>],
@@ -386,7 +374,12 @@ fn add_states(
     notes: &mut Notes,
 ) {
     let group = views[0].availability_group;
+    let primary = views[0].primary_rows().map(|rows| &rows[0]);
     let replicas: BTreeSet<&String> = views.iter().flat_map(|view| view.rows_by_replica.keys()).collect();
+    let mut replicas = Vec::from_iter(replicas);
+    // The primary comes first: what is suspended there reaches no secondary (`SC-14`).
+    replicas.sort_by_key(|replica| primary.is_none_or(|row| folded(row.replica) != **replica));
+    let mut is_suspended_for_all = false;
     for replica in replicas {
         let mut results: Vec<_> =
             views.iter().filter_map(|view| Some((view, view.rows_by_replica.get(replica)?))).collect();
@@ -395,17 +388,13 @@ fn add_states(
         results.truncate(if first.is_primary() { 1 } else { usize::MAX });
         let mut health = ReplicaHealth::default();
         results.iter().for_each(|(view, rows)| health.add(&view.rows_of(rows)));
-        if let Some(rows) = listed.get(&(folded(group), replica.clone())) {
-            let rows =
-                rows.iter().map(|(record, at)| (*record, at.as_str(), record.sql_value(&["name"]))).collect();
-            let is_primary = first.is_primary();
-            health.add(&ReplicaRows {
-                rows,
-                absent: Vec::new(),
-                is_partial: true,
-                is_primary,
-                is_from_primary: false,
-            });
+        if let Some(rows) = listed.rows_of(group, first.replica, primary.map(|row| row.replica)) {
+            health.add(&rows);
+        }
+        if first.is_primary() {
+            is_suspended_for_all = health.has_suspended_database();
+        } else if is_suspended_for_all {
+            health.state = Some(SynchronizationState::NotSynchronizing);
         }
         health.report(group, first.replica, notes);
         let Some(state) = health.state else { continue };

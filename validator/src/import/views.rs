@@ -26,6 +26,8 @@ pub(super) const ALL_LISTENERS_KNOWN_PROPERTY: &str = "AllListeners";
 pub(super) const SCRIPT_MARKER: &str = "scripted";
 /// The value of [`SCRIPT_MARKER`] for a row that a script adds to a group which it does not create.
 pub(super) const ADDED_BY_SCRIPT: &str = "added";
+/// The column of a row from a script with the replica on which the group is created.
+pub(super) const CREATOR_COLUMN: &str = "creator";
 
 /// The source of a row from SQL Server, other than one about a replica.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -120,7 +122,7 @@ impl<'a> Row<'a> {
 
     /// Whether no row of the file was lost, so that what its results lack does not exist.
     fn is_from_whole_file(self) -> bool {
-        self.export.unreadable_row_lines.is_empty() && self.export.truncated_listing.is_none()
+        !self.export.has_lost_rows()
     }
 
     /// Stores a value, unless an export has stated one.

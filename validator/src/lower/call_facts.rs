@@ -67,6 +67,11 @@ impl Lowering<'_, '_> {
         for client in survey.calling_clients.iter().map(|client| &client.value) {
             let name = client.name.text().unwrap_or_default().trim();
             add(stated, &FactOwner::Client(name.to_owned()), of_client(client));
+        }
+        // A client states this for its user's account, even if it makes no call.
+        for client in survey.calling_clients.iter().chain(&survey.document.client).map(|client| &client.value)
+        {
+            let name = client.name.text().unwrap_or_default().trim();
             let user = account_name(&survey.trusts, client.user.text().unwrap_or(name));
             let is_protected =
                 client.groups.iter().any(|group| group.value.to_lowercase().ends_with("protected users"));

@@ -47,6 +47,9 @@ fn availability_group_in_promise(survey: &Survey, promise: &PromiseDocument) -> 
 }
 
 fn explain_mode_conflict(survey: &Survey, resource: usize, losses: usize) -> Option<(String, &'static str)> {
+    if survey.is_primary_unknown(resource) {
+        return None;
+    }
     let primary =
         survey.initial_primary(resource).filter(|one| matches!(one.instance, InstanceRef::StandAlone(..)))?;
     let partners = survey.automatic_failover_partners(resource).len();

@@ -33,7 +33,15 @@ fn check_automatic_failover(survey: &Survey, findings: &mut Findings<'_>) {
         let partners = survey.automatic_failover_partners(resource);
         let reasons: Vec<String> =
             partners.iter().filter_map(|partner| explain_unready_partner(survey, partner)).collect();
-        let (reason, help) = if !primary.availability_and_failover_modes.is_automatic() {
+        let (reason, help) = if survey.is_primary_unknown(resource) {
+            let automatic =
+                survey.replicas_of(resource).filter(|one| one.availability_and_failover_modes.is_automatic());
+            if automatic.count() > 1 {
+                findings.not_checked(name, SkipReason::Unknown, "`owner-node` was not read");
+                continue;
+            }
+            ("no two of its replicas have the failover mode AUTOMATIC".to_owned(), SET_REPLICA_MODES_HELP)
+        } else if !primary.availability_and_failover_modes.is_automatic() {
             (
                 format!("its primary `{}` has the failover mode MANUAL", primary.name.value),
                 SET_REPLICA_MODES_HELP,

@@ -26,14 +26,19 @@ fn check_names(survey: &Survey, findings: &mut Findings<'_>) {
         let nodes: Vec<&str> =
             unrouted.nodes.iter().map(|node| survey.nodes[*node].name.value.as_str()).collect();
         let nodes = nodes.join(" or ");
-        let why = match survey.platform {
-            Platform::Azure => "has no probe port, so no load balancer follows it",
-            _ => "belongs to one machine, and AWS does not move it",
+        let ways = survey.platform.ways_to_reach_a_role();
+        let (why, way) = match (unrouted.taken_probe_port, survey.platform) {
+            (Some(port), _) => (
+                format!("has the probe port {port}, on which SQL Server listens itself"),
+                "a free port, such as 59999, here and in the probe of the load balancer",
+            ),
+            (None, Platform::Azure) => ("has no probe port, so no load balancer follows it".to_owned(), ways),
+            (None, _) => ("belongs to one machine, and AWS does not move it".to_owned(), ways),
         };
         let place =
             survey.document.resource[unrouted.address].value.probe_port.place().unwrap_or(address.place);
         let message =
             format!("clients cannot reach `{name}` after a failover to {nodes}: `{}` {why}", address.value);
-        findings.report(name, place, message).help(format!("use {}", survey.platform.ways_to_reach_a_role()));
+        findings.report(name, place, message).help(format!("use {way}"));
     }
 }

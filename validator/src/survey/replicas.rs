@@ -5,6 +5,7 @@ use callboard_sim::model::availability_group::{
 };
 use callboard_sim::model::version::SqlVersion;
 
+use super::unknown::EstateTableRef;
 use super::{NameProblem, ResourceType, ServiceFacts, Survey, folded, same_name};
 use crate::document::estate::ServiceDocument;
 use crate::document::replica::ReplicaDocument;
@@ -149,6 +150,13 @@ impl Survey {
             .or_else(|| self.replicas_of(resource).next())
     }
 
+    /// Whether the primary of an availability group is only a default, because its role's owner was not read.
+    pub(crate) fn is_primary_unknown(&self, resource: usize) -> bool {
+        self.resources[resource].group.is_some_and(|role| {
+            self.groups[role].owner.is_none() && self.is_unknown(EstateTableRef::Group(role), "owner-node")
+        })
+    }
+
     /// Resolves `[[replica]]`, and adds the SQL Server services that the replicas imply to their nodes.
     pub(super) fn resolve_replicas(&mut self, reader: &mut Reader<'_>) {
         for (position, written) in self.document.replica.clone().iter().enumerate() {
@@ -255,7 +263,9 @@ impl Survey {
             Some((host, instance)) => (host, Some(names::parse_instance_name(instance))),
             None => (name.value.as_str(), None),
         };
-        if let Some(node) = self.node(host) {
+        let by_netbios_name =
+            || self.nodes.iter().position(|node| names::same_computer(&node.name.value, host));
+        if let Some(node) = self.node(host).or_else(by_netbios_name) {
             let service = Located::new(sql_service_name(instance.unwrap_or(DEFAULT_INSTANCE)), name.place);
             return Some(InstanceRef::StandAlone(node, self.find_or_add_service(node, service)));
         }

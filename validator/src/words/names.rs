@@ -68,6 +68,20 @@ pub fn short_computer_name(written: &str) -> &str {
     name.split('.').next().filter(|host| is_dns_name && !host.is_empty()).unwrap_or(name)
 }
 
+/// Whether two short names mean one computer. NetBIOS keeps only the first 15 characters of a longer name.
+pub(crate) fn same_computer(a: &str, b: &str) -> bool {
+    const NETBIOS_LENGTH: usize = 15;
+    let is_cut_from =
+        |short: &str, long: &str| long.get(..NETBIOS_LENGTH).is_some_and(|start| same_name(start, short));
+    same_name(a, b) || is_cut_from(a, b) || is_cut_from(b, a)
+}
+
+/// Returns the short name of the host, and the port, of an endpoint such as `TCP://n1.contoso.com:5022`.
+pub(crate) fn split_endpoint_url(url: &str) -> Option<(&str, u16)> {
+    let (host, port) = url.split_once("://")?.1.rsplit_once(':')?;
+    Some((short_computer_name(host), port.trim().parse().ok()?))
+}
+
 /// Removes the quotes that "Copy as path" puts around a path.
 pub fn strip_path_quotes(written: &str) -> &str {
     written.trim().strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(written)

@@ -120,7 +120,7 @@ pub const RESOURCE_TYPES: &[ResourceTypeInfo] = { use ResourceTypeInfo as Row; &
         ..PLAIN },
     Row { name: "SQL Server Availability Group", kind: AvailabilityGroup, synonyms: &["Availability Group"],
         ..PLAIN },
-    Row { name: "Distributed Network Name", kind: DistributedNetworkName, noun: "host", ..PLAIN },
+    Row { name: "Distributed Network Name", kind: DistributedNetworkName, noun: "host", ..MODELLED },
     Row { name: "Generic Script", ignores_case: false, blank_properties: &["ScriptFilepath"], ..PLAIN },
     VIRTUAL_MACHINE,
 ]};

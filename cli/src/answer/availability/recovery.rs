@@ -1,6 +1,6 @@
 //! Explains why an availability group stays down or refuses an action, and what an administrator must do.
 
-use callboard_sim::model::availability_group::SystemPermission;
+use callboard_sim::model::availability_group::{SynchronizationState, SystemPermission};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, NodeSet, ResourceId};
 use callboard_sim::model::verb::{Action, Verb};
@@ -42,10 +42,20 @@ fn describe_failover_obstacle(estate: &Estate, obstacle: FailoverObstacle, on: N
     }
 }
 
+/// Whether a replica gets no data from the start. It is simulated as suspended, but the estate states no cause:
+/// it may as well be disconnected, reverting, or lack a database.
+fn starts_without_data(estate: &Estate, unfit: &IneligibleReplica) -> bool {
+    unfit.obstacle == FailoverObstacle::DataMovementSuspended
+        && estate.replicas[unfit.replica].synchronization_state == SynchronizationState::NotSynchronizing
+}
+
 fn describe_failover_obstacles(estate: &Estate, unfit: &[IneligibleReplica]) -> String {
     let mut clauses: Vec<String> = unfit
         .iter()
-        .map(|replica| describe_failover_obstacle(estate, replica.obstacle, replica.node))
+        .map(|replica| match starts_without_data(estate, replica) {
+            true => format!("{} is NOT SYNCHRONIZING", format_node(estate, replica.node)),
+            false => describe_failover_obstacle(estate, replica.obstacle, replica.node),
+        })
         .collect();
     clauses.dedup();
     join_list(clauses, "and")
@@ -129,6 +139,13 @@ pub(super) fn replica_repair_advice(estate: &Estate, unfit: &IneligibleReplica) 
             format!("Upgrade SQL Server on {on}, and wait until it is synchronized")
         }
         FailoverObstacle::NotSynchronized => format!("Wait until {on} is synchronized"),
+        FailoverObstacle::DataMovementSuspended if starts_without_data(estate, unfit) => {
+            let cure = match replica.missing_databases.is_empty() {
+                true => format!("Reconnect {on} or resume data movement to it"),
+                false => format!("Join the missing databases on {on}"),
+            };
+            format!("{cure}, and wait until it is synchronized")
+        }
         FailoverObstacle::DataMovementSuspended => {
             format!("Resume data movement to {on}, and wait until it is synchronized")
         }

@@ -10,6 +10,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::MissingEvidence;
 use callboard_sim::verdict::diagnosis::{Defect, Doubt, find_defects};
+use callboard_validator::import::Note;
 
 use super::actions::describe_action;
 use super::wording::{describe_promise, format_node, format_resource, format_role};
@@ -17,13 +18,14 @@ use super::{Answer, Urgency, unknown};
 use crate::analysis::checkup::{Checkup, Exam, Remedy, Symptom};
 use crate::json::advice::AdviceV1;
 use crate::json::checkup::{ProblemV1, ProblemsV1, RemedyV1};
-use crate::text::count_with_noun;
 use crate::text::phrases::{join_list, quote_argument, quoted_name, to_sentence};
+use crate::text::{count_with_noun, printable};
 
 /// The most problems of one kind in a short answer.
 const MAX_LISTED: usize = 3;
 
-pub(crate) fn describe_problems(checkup: &Checkup) -> ProblemsV1 {
+/// `warnings` are those of an import. The simulation does not know of them, so they leave its result open.
+pub(crate) fn describe_problems(checkup: &Checkup, warnings: &[Note]) -> ProblemsV1 {
     let Exam { estate, diagnosis, .. } = &checkup.exam;
     let mistakes = checkup.mistakes.iter().map(|mistake| {
         let (remedy, advice) = remedies::describe(estate, mistake);
@@ -36,8 +38,12 @@ pub(crate) fn describe_problems(checkup: &Checkup) -> ProblemsV1 {
     ProblemsV1 {
         broken_now: diagnosis.defects.iter().map(|defect| defects::describe(estate, defect)).collect(),
         mistakes: mistakes.collect(),
-        undecided: describe_doubts(&checkup.exam),
+        undecided: warnings.iter().map(describe_warning).chain(describe_doubts(&checkup.exam)).collect(),
     }
+}
+
+fn describe_warning(warning: &Note) -> String {
+    printable(&format!("The import warns at {}: {}.", warning.place, warning.text)).into_owned()
 }
 
 /// Names the node, witness or site that a fault takes away.

@@ -464,7 +464,9 @@ fn a_transcript_may_have_colors_json_and_rows_without_their_gaps() {
     );
     assert_eq!(found.notes.findings[0].place, "pasted.txt:5");
     let report = imported(&pasted("<html><title>Failover Cluster Validation Report</title></html>"));
-    assert!(report.files.0.is_empty() && report.notes.findings[0].text.ends_with("a validation report"));
+    assert!(
+        report.files.0.is_empty() && report.notes.findings[0].text.contains("it is a validation report; ")
+    );
 }
 
 fn nodes_of(cluster: &str, rows: &str) -> String {

@@ -1,5 +1,7 @@
 # What the cases of this folder share.
 
+hide_written_files
+
 # Imports into a fresh folder. Prints what each file was read as, the findings and what was not understood.
 notes_of() {
     rm -rf imported

@@ -13,7 +13,7 @@ notes_of report.htm events.xml agent.txt empty.txt mail.txt
 #>   empty.txt: an empty file
 #>   mail.txt: no known export
 #> findings
-#>   report.htm:1: nothing was taken from it: it is a validation report
+#>   report.htm:1: nothing was taken from it: it is a validation report; it has no roles and no votes, so run the script of `callboard import --collector` on a node
 #>   events.xml:1: nothing was taken from it: it is a list of events
 #>   agent.txt:1: nothing was taken from it: it is monitoring data
 #>   empty.txt:1: nothing was taken from it: it is an empty file

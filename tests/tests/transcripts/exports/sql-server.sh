@@ -154,7 +154,7 @@ failed 'member_name member_type_desc' '----------- ----------------' '' '(0 rows
 #> Finding at result.txt:1: the query returned no rows for the cluster: the node has no quorum or is in no cluster, or Always On is not enabled; run it on the primary.
 #> [exit 2]
 callboard import --query -o replicas.sql && callboard import replicas.sql | grep Finding
-#> Finding at replicas.sql:1: nothing was taken from it: it is the query itself; run it, and import its result.
+#> Finding at replicas.sql:1: nothing was taken from it: it is a copy of the query itself; run it, and import its result.
 
 ## A script gives the group as its statements leave it, without states
 cat > create.sql <<'END'

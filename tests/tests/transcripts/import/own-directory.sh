@@ -153,6 +153,7 @@ grep -e ^name -e ^ms-ds imported/estate.toml
 #> name = "svc-sql"
 #> ms-ds-allowed-to-act-on-behalf-of-other-identity = ["svc-ssis"]
 #> name = "svc-web"
+#> ms-ds-allowed-to-act-on-behalf-of-other-identity = []
 ## Of a whole domain, the accounts stay that the estate uses or whose SPNs name its computers
 mkdir shop
 printf '[[client]]\nname = "Anna"\nuser = "user7@corp.example"\ncomputer = "WS1"\n' > shop/estate.toml
@@ -193,4 +194,10 @@ callboard hop shop/estate.toml | head -n 2
 sed -i 's/\.\.\.}/}/' ad.txt
 callboard import ad.txt -o shop > /dev/null
 callboard hop shop/estate.toml | head -n 2
-#>
+#> Finding at ad.txt:2: the export shows `ms-ds-allowed-to-delegate-to` of `svc-sql` only in part, so it is listed under `unknown`. To get all of it, end the command with `| ConvertTo-Json`.
+#> ms-ds-allowed-to-delegate-to = ["cifs/A.contoso.example", "cifs/B.contoso.example", "cifs/C.contoso.example", "cifs/D.contoso.example"]
+#> unknown = ["ms-ds-allowed-to-delegate-to"]
+#> callboard cannot tell whether Anna reaches "Stock": the call from "Orders" to "Stock" is uncertain.
+#> The list `ms-ds-allowed-to-delegate-to` of CONTOSO\svc-sql was not read in full, and the entry that this call needs may be in the rest. To read it: (Get-ADUser -Identity 'svc-sql' -Properties msDS-AllowedToDelegateTo).'msDS-AllowedToDelegateTo'
+#> Anna reaches "Stock" as NT AUTHORITY\ANONYMOUS LOGON: "Orders" cannot pass the user's credentials on (double hop).
+#> The account CONTOSO\svc-sql is allowed to delegate, but MSSQLSvc/DB2.contoso.example:1433 is not on its list.

@@ -1,5 +1,7 @@
 # What the cases of this folder share.
 
+hide_written_files
+
 # A file of collect.ps1. Takes the node, the day, the keys of the SSIS file, the drive letter and further resources.
 collected() {
     cat <<END

@@ -18,7 +18,6 @@ use super::notes::Notes;
 use crate::check;
 use crate::finding::{Finding, Severity};
 use crate::source::files::MemoryFiles;
-pub(super) use replicas::host_of_server_name;
 pub(super) use roles::{CORE_GROUP, is_built_in};
 use section::EstateSection;
 

@@ -8,11 +8,14 @@ use callboard_sim::model::version::SqlVersion;
 use super::EstateBuilder;
 use super::roles::resource_type_of;
 use super::section::EstateSection;
+use crate::import::hosts::{host_of_server_name, stand_alone_node};
 use crate::import::inventory::{FactValue, Inventory, InventoryObject};
 use crate::import::notes::Notes;
 use crate::import::record::ObjectKind;
-use crate::import::replicas::{PRIMARY_REPLICA_PROPERTY, REPLICA_MODE_PROPERTIES, parse_keyword};
-use crate::words::names::{self, folded, same_name, short_computer_name};
+use crate::import::replicas::{
+    CREATOR_PROPERTY, PRIMARY_REPLICA_PROPERTY, REPLICA_MODE_PROPERTIES, parse_keyword,
+};
+use crate::words::names::{self, folded, same_computer, same_name};
 use crate::words::releases::parse_sql_release;
 use crate::words::resource_types::ResourceType;
 
@@ -23,6 +26,8 @@ pub(super) struct ResolvedAvailabilityGroup<'a> {
     group_settings: Option<&'a InventoryObject>,
     /// The replicas in failover order, as far as that is known.
     replicas: Vec<ResolvedReplica<'a>>,
+    /// The replica on which a script creates the group, if no file says where the group is now.
+    assumed_primary: Option<&'a str>,
 }
 
 struct ResolvedReplica<'a> {
@@ -32,16 +37,22 @@ struct ResolvedReplica<'a> {
     has_automatic_failover: bool,
     /// The SQL Server resource that hosts the replica, if that is a failover cluster instance.
     clustered_instance: Option<&'a InventoryObject>,
+    /// The node of a stand-alone instance, or the network name of a clustered one.
+    host: &'a str,
 }
 
 impl ResolvedReplica<'_> {
     fn host_name(&self) -> &str {
-        host_of_server_name(self.imported_replica.name())
+        self.host
     }
-}
 
-pub(in crate::import) fn host_of_server_name(server_name: &str) -> &str {
-    short_computer_name(server_name.split('\\').next().unwrap_or(server_name))
+    /// Returns the name that the replica would have after its node, if that was renamed. An estate finds the
+    /// node by it.
+    fn name_after_node(&self) -> Option<String> {
+        let name = self.imported_replica.name();
+        let instance = name.find('\\').map_or("", |at| &name[at..]);
+        (!same_computer(host_of_server_name(name), self.host)).then(|| format!("{}{instance}", self.host))
+    }
 }
 
 /// Matches the replicas of each availability group to the cluster, and reports a finding for each group where
@@ -93,11 +104,16 @@ fn resolve_availability_group<'a>(
     replicas.sort_by_key(|candidate| {
         preferred.iter().position(|node| same_name(node, candidate.host_name())).unwrap_or(preferred.len())
     });
-    Ok(ResolvedAvailabilityGroup {
-        resource,
-        group_settings: inventory.get(ObjectKind::AvailabilityGroup, &[name]),
-        replicas,
-    })
+    let group_settings = inventory.get(ObjectKind::AvailabilityGroup, &[name]);
+    let has_owner = role_of_resource(inventory, resource).is_some_and(|role| role.has_fact("owner-node"));
+    let assumed_primary = group_settings
+        .filter(|group| !has_owner && group.text_fact(PRIMARY_REPLICA_PROPERTY).is_none())
+        .and_then(|group| group.text_fact(CREATOR_PROPERTY));
+    if let Some(primary) = assumed_primary {
+        // While the owner of the role is unknown, the first replica is taken for the primary.
+        replicas.sort_by_key(|replica| !same_name(replica.imported_replica.name(), primary));
+    }
+    Ok(ResolvedAvailabilityGroup { resource, group_settings, replicas, assumed_primary })
 }
 
 fn role_of_resource<'a>(inventory: &'a Inventory, resource: &InventoryObject) -> Option<&'a InventoryObject> {
@@ -120,7 +136,9 @@ fn resolve_replica<'a>(
         .zip(parse_keyword(failover, FailoverMode::NAMED))
         .ok_or_else(|| format!("a mode of `{}` is not known", replica_object.name()))?;
     let host = host_of_server_name(replica_object.name());
-    let clustered = match inventory.get(ObjectKind::Node, &[host]) {
+    let node = stand_alone_node(inventory, replica_object.name())
+        .filter(|node| inventory.get(ObjectKind::Node, &[node]).is_some());
+    let clustered = match node {
         Some(_) => None,
         None => Some(find_clustered_instance(inventory, host).ok_or_else(|| {
             format!("`{host}` is no node and no failover cluster instance in these files; add the file of collect.ps1")
@@ -131,6 +149,7 @@ fn resolve_replica<'a>(
         availability_and_failover_mode: [availability, failover],
         has_automatic_failover: mode == FailoverMode::Automatic,
         clustered_instance: clustered,
+        host: node.unwrap_or(host),
     })
 }
 
@@ -250,12 +269,24 @@ impl EstateBuilder<'_> {
 
     pub(super) fn add_replicas(&mut self) {
         for group in &self.availability_groups {
+            let name = group.resource.name();
+            if let Some(primary) = group.assumed_primary {
+                self.notes.push_assumption(format!(
+                    "the primary of `{name}` is still `{primary}`, on which the script creates it"
+                ));
+            }
             let releases = group.releases(self.inventory, self.sql_server);
             for (replica, release) in group.replicas.iter().zip(releases) {
                 let mut section = EstateSection::from_object("[[replica]]", replica.imported_replica);
                 section.keys.remove("name");
-                section.set_text("availability-group", Some(group.resource.name()));
-                section.set_text("replica-server-name", Some(replica.imported_replica.name()));
+                section.set_text("availability-group", Some(name));
+                let (stated, renamed) = (replica.imported_replica.name(), replica.name_after_node());
+                if let Some(renamed) = &renamed {
+                    self.notes.push_assumption(format!(
+                        "replica `{stated}` of `{name}` has an earlier name of its node; the estate calls it `{renamed}`, but REPLICA ON needs `{stated}`"
+                    ));
+                }
+                section.set_text("replica-server-name", renamed.as_deref().or(Some(stated)));
                 section.set_text("availability-mode", Some(replica.availability_and_failover_mode[0]));
                 section.set_text("failover-mode", Some(replica.availability_and_failover_mode[1]));
                 section.set_text("sql-server", release.map(|release| release.ssis_names().name));

@@ -8,6 +8,7 @@ use super::EstateBuilder;
 use super::artefacts::{FileTablesByLocation, StorageLocation};
 use super::section::EstateSection;
 use super::shared_volumes;
+use crate::import::implied::{IMPLIED_ADDRESS_PROPERTY, ONLY_GROUPS_PROPERTY};
 use crate::import::inventory::{DEFAULTS_OMITTED_PROPERTY, FactValue, InventoryObject};
 use crate::import::record::ObjectKind;
 use crate::words::names::{folded, same_name};
@@ -214,6 +215,12 @@ impl<'a> EstateBuilder<'a> {
             }
             Some(ResourceType::AvailabilityGroup) => self.add_availability_group(resource, &mut section),
             _ => {}
+        }
+        // `only-availability-groups` says that for the whole estate.
+        if resource.has_fact(IMPLIED_ADDRESS_PROPERTY)
+            && !inventory.cluster().is_some_and(|cluster| cluster.has_fact(ONLY_GROUPS_PROPERTY))
+        {
+            section.mark_unknown_if_missing(&["probe-port"]);
         }
         section.mark_unknown_if_missing(&["type", "state", "depends-on", "possible-owners"]);
         if !resource.has_fact(DEFAULTS_OMITTED_PROPERTY) {

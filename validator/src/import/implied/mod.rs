@@ -13,7 +13,7 @@ use super::record::ObjectKind;
 use super::views::{MEMBER_STATE_PROPERTY, SUBNET_PROPERTIES};
 use crate::words::subnets::Subnet;
 
-pub(super) use roles::ONLY_GROUPS_PROPERTY;
+pub(super) use roles::{IMPLIED_ADDRESS_PROPERTY, ONLY_GROUPS_PROPERTY};
 pub(super) use votes::has_lost_its_vote;
 
 /// Returns the inventory with all that follows from it.

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use std::net::Ipv4Addr;
 
 use super::Draft;
-use crate::import::estate::{host_of_server_name, is_built_in};
+use crate::import::estate::is_built_in;
+use crate::import::hosts::{host_of_server_name, stand_alone_node};
 use crate::import::inventory::{Fact, FactValue, Inventory, InventoryObject};
 use crate::import::notes::Notes;
 use crate::import::record::ObjectKind;
@@ -16,6 +17,8 @@ use crate::words::subnets::Subnet;
 
 /// The imported property that marks a cluster whose roles are known only as far as SQL Server shows them.
 pub(in crate::import) const ONLY_GROUPS_PROPERTY: &str = "OnlyGroups";
+/// The imported property that marks an address which only SQL Server has shown, without its probe port.
+pub(in crate::import) const IMPLIED_ADDRESS_PROPERTY: &str = "ImpliedAddress";
 
 /// Adds a role for each availability group that no listing of resources has.
 pub(super) fn add_availability_groups(stated: &Inventory, inventory: &mut Inventory, notes: &mut Notes) {
@@ -72,22 +75,20 @@ fn servers_of<'a>(stated: &'a Inventory, group: &'a InventoryObject) -> Vec<&'a 
     replicas.chain(group.list_fact("Servers").unwrap_or_default().iter().map(String::as_str)).collect()
 }
 
-/// Returns the description of a server that is a failover cluster instance: it is named after none of its
-/// nodes.
+/// Returns the description of a server that is a failover cluster instance.
 fn clustered_instance<'a>(stated: &'a Inventory, server: &str) -> Option<&'a InventoryObject> {
-    let host = host_of_server_name(server);
-    let is_clustered = |nodes: &[String]| !nodes.iter().any(|node| same_name(node, host));
     stated
         .get(ObjectKind::Instance, &[server])
-        .filter(|instance| instance.list_fact("Nodes").is_some_and(is_clustered))
+        .filter(|instance| instance.has_fact("Nodes") && stand_alone_node(stated, server).is_none())
 }
 
 /// Adds the nodes of a replica if no file lists them, and the role of a failover cluster instance.
 fn add_server(stated: &Inventory, server: &str, at: &str, inventory: &mut Inventory) {
     let (host, instance) = (host_of_server_name(server), clustered_instance(stated, server));
-    let nodes = instance
-        .and_then(|instance| instance.list_fact("Nodes"))
-        .map_or(vec![host.to_owned()], <[String]>::to_vec);
+    let nodes = instance.and_then(|instance| instance.list_fact("Nodes")).map_or_else(
+        || vec![stand_alone_node(stated, server).unwrap_or(host).to_owned()],
+        <[String]>::to_vec,
+    );
     if !stated.listed_object_kinds.contains(&ObjectKind::Node) {
         for node in &nodes {
             inventory.get_or_insert(ObjectKind::Node, &[node], at);
@@ -124,7 +125,7 @@ fn add_role(
     let (name, primary) = (group.name(), group.text_fact(PRIMARY_REPLICA_PROPERTY));
     let owner = primary.and_then(|server| match clustered_instance(stated, server) {
         Some(instance) => instance.text_fact("OwnerNode"),
-        None => Some(host_of_server_name(server)),
+        None => stand_alone_node(stated, server).or(Some(host_of_server_name(server))),
     });
     let owner =
         owner.and_then(|node| inventory.get(ObjectKind::Node, &[node])).map(|node| node.name().to_owned());
@@ -139,7 +140,14 @@ fn add_role(
                 "the listener of `{name}` has only addresses of IPv6, which are not simulated"
             ));
         }
-        providers.push(format!("[{}]", listener.add_to(inventory)));
+        let resource = listener.add_to(inventory);
+        if primary.is_some() && listener.state() == Some("Offline") {
+            // The group would have gone down with it (`ag:AG-87`), so its resources are not the usual ones.
+            is_whole = false;
+            listener.report_offline(&resource, inventory, notes);
+        } else {
+            providers.push(format!("[{resource}]"));
+        }
     }
     let depends_on =
         if providers.is_empty() { FactValue::LeftOut } else { FactValue::Text(providers.join(" and ")) };
@@ -182,7 +190,12 @@ impl<'a> Listener<'a> {
             [] => is_distributed.then_some(FactValue::LeftOut),
             _ => Some(FactValue::Text(names.join(" or "))),
         };
-        let name = format!("{role}_{}", self.object.name());
+        // A distributed name is named as its port (`cloud:SC-61`).
+        let port = self.object.number_fact("Port").filter(|_| is_distributed).map(|port| port.to_string());
+        let name = (port.filter(|port| {
+            inventory.get(ObjectKind::Resource, &[port]).is_none_or(|other| !other.has_fact("group"))
+        }))
+        .unwrap_or_else(|| format!("{role}_{}", self.object.name()));
         Draft::new(inventory, ObjectKind::Resource, &name, at)
             .text("type", kind.name())
             .text("group", role)
@@ -191,6 +204,18 @@ impl<'a> Listener<'a> {
             .value("depends-on", depends_on)
             .defaults(&["possible-owners"]);
         name
+    }
+
+    /// Records that the listener should be online, as its group is.
+    fn report_offline(&self, resource: &str, inventory: &mut Inventory, notes: &mut Notes) {
+        let (name, group, at) = (self.object.name(), self.group.name(), &self.object.at);
+        Draft::new(inventory, ObjectKind::Resource, resource, at)
+            .value("persistent-state", FactValue::Number(1));
+        notes.push_finding(
+            at,
+            format!("no address of the listener `{name}` of `{group}` is online, so clients cannot use it"),
+        );
+        notes.findings_also_in_estate.extend(notes.findings.last().cloned());
     }
 
     /// Returns the state of the network name: that of its best address, or else that of the group.
@@ -224,6 +249,7 @@ fn add_address(role: &str, address: Ipv4Addr, object: &InventoryObject, inventor
         .text("subnet-mask", object.text_fact("subnet-mask"))
         .text("network", network.as_deref())
         .text("State", object.text_fact("State"))
+        .value(IMPLIED_ADDRESS_PROPERTY, FactValue::Number(1))
         .defaults(&["depends-on", "possible-owners"]);
     name
 }

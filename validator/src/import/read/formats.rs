@@ -64,6 +64,9 @@ static FORMATS: &[InputFormat] = &[
         detect: |file| matches!(file.syntax, PlainText | Xml),
         is_export: |file| file.syntax == PlainText && file.has_cluster_listing(),
         reader: Reader::Text(read_pasted) },
+    InputFormat { name: "result of a query that failed", extensions: &[], commands: &[Import, Explain],
+        detect: |file| file.syntax == PlainText && file.is_failed_query(), is_export: |_| false,
+        reader: Reader::Text(read_pasted) },
     InputFormat { name: "T-SQL script that creates no availability group", extensions: &[], commands: &[],
         detect: |file| file.syntax == PlainText && file.begins_with_one_of(TSQL_STATEMENTS), is_export: |_| false,
         reader: Reader::Refused { advice: "run the query of `callboard import --query`, and import its result" } },
@@ -247,11 +250,25 @@ impl FileStart<'_> {
             || start.starts_with('<') && (start.contains("<html") || start.contains("<!doctype html"))
     }
 
-    pub(super) fn has_cluster_listing(&self) -> bool {
+    fn read_as_console_text(&self) -> ParsedExport {
         let mut export = ParsedExport::default();
         console::read_console_text(self.text, &mut export);
-        export.records.iter().any(|record| record.infer_kind().is_some_and(|kind| kind != ObjectKind::Other))
+        export
     }
+
+    pub(super) fn has_cluster_listing(&self) -> bool {
+        has_objects(&self.read_as_console_text())
+    }
+
+    /// Whether an error message, or a result without rows, is all that a query has left.
+    fn is_failed_query(&self) -> bool {
+        let export = self.read_as_console_text();
+        export.has_failed_query && !has_objects(&export)
+    }
+}
+
+fn has_objects(export: &ParsedExport) -> bool {
+    export.records.iter().any(|record| record.infer_kind().is_some_and(|kind| kind != ObjectKind::Other))
 }
 
 /// Whether the first lines of a file look like an export of cluster settings, rather than an estate, saved
@@ -350,6 +367,7 @@ mod tests {
             (r#"{"schema": "runs/1", "OwnerNode": "N1"}"#, "JSON file", false),
             ("Name OwnerNode State\n---- --------- -----\nSQLG N1        Online\n", "console output", true),
             ("USE master\ncreate availability group G for replica on", "T-SQL script", false),
+            ("Msg 300, Level 14, State 1, Line 4\nDenied.", "result of a query that failed", false),
             ("<project/>", "XML file", false),
             ("<Objs Version=\"1.1.0.1\">", "CLIXML file", true),
             ("<DtsServiceConfiguration>", "SSIS configuration", false),

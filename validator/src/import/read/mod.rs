@@ -64,7 +64,16 @@ pub(super) fn read_file_start(
         .take(1 << 16)
         .read_to_end(&mut start)
         .map_err(|why| why.to_string())?;
-    Ok(String::from_utf8_lossy(&start).into_owned())
+    Ok(with_line_feeds(&String::from_utf8_lossy(&start)))
+}
+
+/// Converts a text whose lines end in CR alone. An editor may have added a line feed at its end.
+fn with_line_feeds(text: &str) -> String {
+    if text.trim_end().contains('\n') {
+        text.to_owned()
+    } else {
+        text.replace("\r\n", "\n").replace('\r', "\n")
+    }
 }
 
 /// Detects the format of one file and parses it into records. The error says why none of it could be read.
@@ -161,7 +170,7 @@ fn decode_console_text(mut bytes: Vec<u8>) -> Result<(String, bool), String> {
         })
         .collect();
     let text = text.trim_end_matches(['\u{1a}', '\0']);
-    Ok((if text.contains('\n') { text.to_owned() } else { text.replace('\r', "\n") }, is_unicode))
+    Ok((with_line_feeds(text), is_unicode))
 }
 
 /// Decodes a result that sqlcmd has written in the code page of a western console, 437 or 850. Their letters

@@ -2,12 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use crate::import::hosts::host_of_server_name;
 use crate::import::record::{ExportRecord, ParsedExport};
-use crate::import::views::{ADDED_BY_SCRIPT, SCRIPT_MARKER};
+use crate::import::views::{ADDED_BY_SCRIPT, CREATOR_COLUMN, SCRIPT_MARKER};
 use crate::tsql::{
     self, GroupAction, GroupDefinition, ListenerDefinition, OptionName, OptionValue, Setting, Statement,
 };
-use crate::words::names::{folded, same_name};
+use crate::words::names::{folded, same_computer, same_name};
 
 /// The most rows that one group gives: its replicas times its databases.
 const MAX_ROWS: usize = 20_000;
@@ -50,6 +51,8 @@ struct Group {
     line: usize,
     /// Whether the script creates the group, rather than adding to one that exists.
     is_created: bool,
+    /// The server of the `:Connect` before CREATE.
+    created_on: Option<String>,
 }
 
 pub(super) fn read_script(text: &str, export: &mut ParsedExport) -> Result<(), String> {
@@ -62,7 +65,7 @@ pub(super) fn read_script(text: &str, export: &mut ParsedExport) -> Result<(), S
                 let listeners = definition.listener.take().into_iter().collect();
                 groups.insert(
                     folded(&definition.name),
-                    Group { definition, listeners, line, is_created: true },
+                    Group { definition, listeners, line, is_created: true, created_on: item.server },
                 );
             }
             Ok(Statement::AlterGroup { group, action }) => {
@@ -99,7 +102,7 @@ impl Group {
             replicas: Vec::new(),
             listener: None,
         };
-        Group { definition, listeners: Vec::new(), line, is_created: false }
+        Group { definition, listeners: Vec::new(), line, is_created: false, created_on: None }
     }
 
     /// Carries out a statement, and returns whether it changes the definition of a group.
@@ -147,15 +150,28 @@ impl Group {
         cells.iter().fold(row, |row, (column, text)| row.with_text_property(column, text))
     }
 
+    /// Returns the replica on which the group is created, and which so is its first primary. A group has one
+    /// replica on a host, and `:Connect` may have a port in place of the instance.
+    fn creator(&self) -> Option<&str> {
+        let host = host_of_server_name(self.created_on.as_deref()?);
+        let mut servers = self.definition.replicas.iter().map(|replica| replica.server.as_str());
+        servers.find(|server| same_computer(host_of_server_name(server), host))
+    }
+
     /// Lists a row for each database on each replica.
     fn replica_rows(&self) -> impl Iterator<Item = ExportRecord> {
         let group = &self.definition;
         let databases: BTreeMap<String, &String> =
             group.databases.iter().filter(|_| self.is_created).map(|name| (folded(name), name)).collect();
+        let creator = self.creator().unwrap_or_default();
         group.replicas.iter().flat_map(move |replica| {
             let options = replica.options.iter().chain(group.options.iter().filter(|_| self.is_created));
             let row = options.fold(
-                self.row(&[("name", &group.name), ("replica_server_name", &replica.server)]),
+                self.row(&[
+                    ("name", &group.name),
+                    ("replica_server_name", &replica.server),
+                    (CREATOR_COLUMN, creator),
+                ]),
                 with_option,
             );
             let rows = databases.values().map(|name| row.clone().with_text_property("database_name", name));

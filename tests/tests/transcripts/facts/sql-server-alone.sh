@@ -1,0 +1,195 @@
+# What a DBA has: the result of the query, the listings of dbatools, and the script of a group.
+
+## A database that dbatools lists on the primary is missing on a replica whose listing lacks it
+answer() { { dba_replicas; cat; } > dba.txt && callboard what-if dba.txt --windows-server 2019 lose N1 | grep -e ^warning -e ^Reason -e 'data is lost:'; }
+{ dba_database N1 Orders Audit; dba_database N2 orders; } | answer
+#> warning: dba.txt:29: replica `N2` of `Sales` has no state for database `Audit`, which it has probably not joined
+#> Reason: N1 is down, and no replica takes over: N2 is NOT SYNCHRONIZING.
+{ dba_database N1 Orders Audit; dba_database N2 Audit Orders; } | answer
+#> No committed data is lost: N2 was synchronized.
+# An instance that was not asked lacks nothing.
+dba_database N1 Orders Audit | answer
+#> No committed data is lost: N2 was synchronized.
+# Without the listing of the primary, that of another replica tells.
+{ dba_replica N3 Secondary; dba_database N3 Orders Audit; dba_database N2 Orders; } | answer | grep ^warning
+#> warning: dba.txt:37: replica `N2` of `Sales` has no state for database `Audit`, which it has probably not joined
+
+## A database that is suspended on the primary reaches no secondary
+results '/^N1 .*Old bills/ s/CONNECTED 0 1/CONNECTED 1 1/'
+callboard report results.txt -o page.html | grep -e ^warning -e ^Broken -e 'Nothing to fix'
+#> warning: results.txt:4: on replica `N1` of `Sales EU`, data movement is suspended for database `Old bills`
+#> Broken now: replica "FCI1\DR" of "Sales EU" gets no data, is at least 4 s behind, and falls further behind.
+#> Broken now: replica N2 of "Sales EU" gets no data.
+verdict results.txt
+#> no
+
+## A warning of the import that the estate cannot show leaves open whether there is anything to fix
+headline() { results "$1" && callboard report results.txt -o page.html | grep -o -e '^No[^.]*' -e '^The import.*'; }
+headline ''
+#> Nothing to fix
+headline '/^N1 .*Old bills/ s/SYNCHRONIZED/NOT SYNCHRONIZING/'
+#> No mistake found, but not everything is known
+#> The import warns at results.txt:4: the primary replica `N1` of `Sales EU` shows database `Old bills` as NOT SYNCHRONIZING.
+headline s/NORMAL_QUORUM/FORCED_QUORUM/
+#> No mistake found, but not everything is known
+#> The import warns at results.txt:11: the cluster runs with forced quorum; the simulation starts as if it had a majority.
+grep -c 'forced quorum' page.html
+#> 1
+callboard plan results.txt --change fix | grep -e '^No' -e '^The import'
+#> No step to plan: no mistake was found, but not everything is known.
+#> The import warns at results.txt:11: the cluster runs with forced quorum; the simulation starts as if it had a majority.
+
+## A listener without an address that is online is a finding, and what a failover does to it is unknown
+for state in OFFLINE FAILED; do
+    results "s/ ONLINE\$/ $state/"
+    callboard validate results.txt | grep -o 'CLU040.*'
+    callboard report results.txt -o page.html | grep -e ^warning -e ^Broken
+    verdict results.txt
+done
+#> CLU040   results.txt/as-imported:111: `Sales EU_saleslsn` of role `Sales EU` is Offline, but is meant to be online
+#> warning: results.txt:29: no address of the listener `saleslsn` of `Sales EU` is online, so clients cannot use it
+#> Broken now: "Sales EU_saleslsn" of role "Sales EU" is offline.
+#> unknown
+#> CLU040   results.txt/as-imported:90: `Sales EU_192.0.2.40` of role `Sales EU` is Failed
+#> warning: results.txt:29: no address of the listener `saleslsn` of `Sales EU` is online, so clients cannot use it
+#> Broken now: "Sales EU_saleslsn" of role "Sales EU" is offline.
+#> unknown
+
+## A distributed listener is named as its port, and only the port of the instance is unfit
+for port in 6789 1433; do
+    results "/198.51.100.40/d; s/saleslsn 1433 .*/saleslsn $port NULL NULL NULL/"
+    callboard validate results.txt | grep -o -e '^No errors[^,]*' -e 'CLU051.*'
+    verdict results.txt
+done
+#> No errors. 1 warning
+#> yes-if
+#> No errors. 2 warnings
+#> CLU051   results.txt/as-imported:74: the distributed network name `1433` is not named as a free port, which SQL Server reads from its name
+#> unknown
+
+## SQL Server does not show probe ports, which decides only in one subnet of Azure
+results '/^FCI1/d; /198.51.100.40/d'
+printf '%s\n' Name,OwnerNode,State 'Sales EU,N1,Online' > roles.csv
+callboard import results.txt -o alone > /dev/null && callboard import results.txt roles.csv -o with-roles > /dev/null
+for estate in alone with-roles; do for platform in on-premises azure aws; do
+    sed "1a platform = '$platform'" $estate/estate.toml > cloud.toml
+    echo $estate $platform $(verdict cloud.toml) $(callboard validate cloud.toml | grep -o 'CLU05.')
+done; done
+#> alone on-premises yes-if
+#> alone azure unknown CLU052
+#> alone aws no CLU050
+#> with-roles on-premises yes-if
+#> with-roles azure unknown CLU052
+#> with-roles aws no CLU050
+
+## A probe port on which SQL Server listens is of no use
+results '/^FCI1/d; /198.51.100.40/d' && callboard import results.txt > /dev/null
+probe() {
+    sed "1a platform = 'azure'
+s/^address = \"192.0.2.40\"/&\nprobe-port = $1/; s/^dns-name = .*/&\nport = $2/" imported/estate.toml > cloud.toml
+    verdict cloud.toml && callboard validate cloud.toml | sed -n '/CLU05/,+1 s/.*\(clients\|use \)/\1/p'
+}
+probe 1433 1433
+#> no
+#> clients cannot reach `Sales EU_saleslsn` after a failover to N2: `Sales EU_192.0.2.40` has the probe port 1433, on which SQL Server listens itself
+#> use a free port, such as 59999, here and in the probe of the load balancer
+probe 5022 1433 | head -2
+#> no
+#> clients cannot reach `Sales EU_saleslsn` after a failover to N2: `Sales EU_192.0.2.40` has the probe port 5022, on which SQL Server listens itself
+probe 50001 50001 | head -1
+#> no
+probe 59999 1433
+#> yes-if
+
+## A replica is on the node that has the first 15 characters of its name, or the other way round
+replica_on() {
+    results "s/^N2 SYNC/$1 SYNC/; s/^N2 N2 N2/$1 $2 $2/; s/^N2 /$2 /; ${3:-}"
+    rm -rf imported && callboard import results.txt | grep '^Assumed: replica'
+    grep -e ^replica-server -e ^virtual-server imported/estate.toml | grep -v -e FCI1 -e '"N1"'
+    callboard validate imported/estate.toml | head -1 && verdict imported/estate.toml
+}
+replica_on SQL-PRODUCTION-02 SQL-PRODUCTION-
+#> replica-server-name = "SQL-PRODUCTION-02"
+#> No errors. 1 warning, 0 notes in imported/estate.toml.
+#> yes-if
+replica_on SQL-PRODUCTION- SQL-PRODUCTION-02
+#> replica-server-name = "SQL-PRODUCTION-"
+#> No errors. 1 warning, 0 notes in imported/estate.toml.
+#> yes-if
+
+## A replica with one node and another name was renamed, if its failover mode or its endpoint shows that
+replica() {
+    results "s/^N2 SYNC/OLD\\\\A SYNC/; s/^N2 N2 N2/OLD\\\\A N2 N2/; $1"
+    rm -rf imported && callboard import results.txt | grep '^Assumed: replica'
+    grep -e ^replica-server -e ^virtual-server imported/estate.toml | grep -v -e FCI1 -e '"N1"'
+    callboard validate imported/estate.toml | grep -o '^[^.,]*errors\?' && verdict imported/estate.toml
+}
+replica 's/n2.alma/other.alma/'
+#> Assumed: replica `OLD\A` of `Sales EU` has an earlier name of its node; the estate calls it `N2\A`, but REPLICA ON needs `OLD\A`.
+#> replica-server-name = 'N2\A'
+#> No errors
+#> yes-if
+replica '/^OLD/ s/COMMIT AUTOMATIC/COMMIT MANUAL/' | grep ^replica
+#> replica-server-name = 'N2\A'
+# A failover cluster instance can have one node too.
+replica '/^OLD/ s/COMMIT AUTOMATIC/COMMIT MANUAL/; s/n2.alma/old.alma/' | grep -e ^replica -e ^virtual
+#> virtual-server-name = "OLD"
+#> replica-server-name = 'OLD\A'
+
+## The replica on which a script creates the group is assumed to be the primary, and no rule relies on that
+first() { rm -rf imported && callboard import create.sql --windows-server 2019 | grep '^Assumed: the primary'; grep -m 1 ^replica-server imported/estate.toml; }
+check() { callboard validate imported/estate.toml | grep -o -e 'because.*' -e '^Unknown.*CLU042.*'; }
+{ echo ':Connect n2.alma.example,51433'; create_script; } > create.sql && first && check
+#> Assumed: the primary of `Sales` is still `N2`, on which the script creates it.
+#> replica-server-name = "N2"
+#> Unknown: `owner-node` was not read (needed by CLU042)
+create_script > create.sql && first && check
+#> replica-server-name = "DR1"
+#> Unknown: `owner-node` was not read (needed by CLU042)
+# Whichever is the primary, one automatic replica has no partner.
+create_script | sed '/N2/ s/AUTOMATIC/MANUAL/' > create.sql && first > /dev/null && check
+#> because no two of its replicas have the failover mode AUTOMATIC
+
+## A script whose lines end in CR alone is read like any other
+{ printf '%s\n' '-- By the wizard' ':Connect N2'; create_script; } > plain.sql && callboard import plain.sql -o plain > /dev/null
+tr '\n' '\r' < plain.sql > cr.sql && { cat cr.sql; echo; } > edited.sql
+for name in cr edited; do callboard import $name.sql -o $name > /dev/null && cmp plain/estate.toml $name/estate.toml && echo same; done
+#> same
+#> same
+
+## A replica that gets no data is not called suspended, because the estate states no cause
+for change in 's/ CONNECTED/ DISCONNECTED/' 's/SYNCHRONIZED/REVERTING/' 's/CONNECTED 0 1/CONNECTED NULL 0/'; do
+    results "/^FCI1/d; /^N2 .*Old bills/ $change"
+    callboard what-if results.txt lose N1 | grep ^Reason
+    callboard what-if results.txt failover 'Sales EU' to N2 | grep '^To do'
+done
+#> Reason: N1 is down, and no replica takes over: N2 is NOT SYNCHRONIZING.
+#> To do: Reconnect N2 or resume data movement to it, and wait until it is synchronized. Not simulated.
+#> Reason: N1 is down, and no replica takes over: N2 is NOT SYNCHRONIZING.
+#> To do: Reconnect N2 or resume data movement to it, and wait until it is synchronized. Not simulated.
+#> Reason: N1 is down, and no replica takes over: N2 is NOT SYNCHRONIZING.
+#> To do: Join the missing databases on N2, and wait until it is synchronized. Not simulated.
+
+## Every command says what the result of a failed query is, and explain knows the missing permission
+printf '%s\n' 'Msg 300, Level 14, State 1, Line 4' \
+    "VIEW SERVER PERFORMANCE STATE permission was denied on object 'server', database 'master'." \
+    'Msg 297, Level 16, State 1, Line 4' 'The user does not have permission to perform this action.' > denied.txt
+echo 'Sqlcmd: Error: Microsoft ODBC Driver 17 for SQL Server : Login timeout expired.' > away.txt
+printf '%s\n' 'member_name member_type_desc' '----------- ----------------' '' '(0 rows affected)' > empty.txt
+for command in 'validate denied.txt' 'hop denied.txt' 'sweep denied.txt' 'report away.txt' 'report empty.txt'; do
+    callboard $command | grep -o 'it is [^;]*'
+done
+#> it is a result of a query that failed
+#> it is a result of a query that failed
+#> it is a result of a query that failed
+#> it is a result of a query that failed
+#> it is a result of a query that failed
+callboard explain denied.txt | grep ' · '
+#> SQL error 300 · the login lacks a permission on the server
+
+## Access that is denied to a witness gets the advice for its kind
+for kind in 'Cloud Witness' 'File Share Witness'; do
+    callboard explain "Cluster resource '$kind' of type '$kind' in clustered role 'Cluster Group' failed. The error code was '0x5' ('Access is denied.')." | grep -m 1 ' · '
+done
+#> cloud witness denied · the cloud witness is denied access to its storage account
+#> share witness setup · the file share witness could not be set up
