@@ -309,10 +309,12 @@ fn find_code_kind_label(
     let name = if word.is_number() { before.next().map_or("", |word| word.text) } else { word.text };
     let qualifiers: Vec<&MessageWord<'_>> = before.take(2).collect();
     let is_after = |names: &[&str]| qualifiers.iter().any(|word| word.is_one_of(names));
-    let has_severity = words.get(position + 1).is_some_and(|next| next.is_one_of(&["severity", "level"]));
+    let has_severity =
+        words.get(position + 1).is_some_and(|next| next.is_one_of(&["severity", "level", "ebene"]));
     match name.to_ascii_lowercase().trim_end_matches(|c: char| c.is_ascii_digit() && !word.is_number()) {
         "event" | "events" | "eventid" | "ereignis" | "failoverclustering" => Some(CodeKindLabel::EventId),
         "msg" => Some(CodeKindLabel::SqlServerError),
+        "meldung" if has_severity => Some(CodeKindLabel::SqlServerError),
         "error" if has_severity || is_after(&["sql"]) => Some(CodeKindLabel::SqlServerError),
         "error" | "code" if is_after(&["system", "os", "windows"]) => Some(CodeKindLabel::Win32Error),
         "code" if is_about_kerberos && is_after(&["failure", "result"]) => Some(CodeKindLabel::KerberosError),

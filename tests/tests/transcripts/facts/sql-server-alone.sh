@@ -186,6 +186,8 @@ done
 #> it is a result of a query that failed
 callboard explain denied.txt | grep ' · '
 #> SQL error 300 · the login lacks a permission on the server
+echo 'Meldung 300, Ebene 14, Status 1, Zeile 4' | callboard explain - | grep ' · '
+#> SQL error 300 · the login lacks a permission on the server
 
 ## Access that is denied to a witness gets the advice for its kind
 for kind in 'Cloud Witness' 'File Share Witness'; do

@@ -64,7 +64,7 @@ static FORMATS: &[InputFormat] = &[
         detect: |file| matches!(file.syntax, PlainText | Xml),
         is_export: |file| file.syntax == PlainText && file.has_cluster_listing(),
         reader: Reader::Text(read_pasted) },
-    InputFormat { name: "result of a query that failed", extensions: &[], commands: &[Import, Explain],
+    InputFormat { name: "result of a query that failed", extensions: &[], commands: &[Import],
         detect: |file| file.syntax == PlainText && file.is_failed_query(), is_export: |_| false,
         reader: Reader::Text(read_pasted) },
     InputFormat { name: "T-SQL script that creates no availability group", extensions: &[], commands: &[],
