@@ -37,11 +37,13 @@ test("every state shows its own result, and nothing of it before the prediction"
           history.replaceState(null, "", `#${id}/${key}`);
           dispatchEvent(new Event("hashchange"));
           const part = (selector) => document.querySelector(`.bench:not([hidden]) ${selector}`);
-          const { summary, failing_hop } = data.outcomes[states[key].outcome];
+          const { summary, failing_hop, is_disputed } = data.outcomes[states[key].outcome];
           if (part(".exchanges li") || part('[data-phase="result"]:not([hidden])')) return true;
           part(`[data-prediction="${failing_hop ?? ""}"]`).click();
           part("tbody").replaceChildren();
-          const isRight = part(".summary .text").textContent === summary && part(".grade").textContent.startsWith("Correct");
+          const grade = is_disputed && !part(".exchanges li:last-child.refused") ? "Half right" : "Correct";
+          if (part(".causes").textContent.includes("the file says")) return true;
+          const isRight = part(".summary .text").textContent === summary && part(".grade").textContent.startsWith(grade);
           return !isRight || part(".exchanges").children.length !== states[key].exchanges.length;
         }),
       );

@@ -19,6 +19,9 @@ const LANES = 4;
 const TRAVEL_TIME = 750;
 /** Milliseconds to read an exchange before the next one starts. */
 const READING_TIME = 1300;
+/** The command line adds this to a cause that rests on a default. In the lab, the settings are the whole truth. */
+const FILE_HEDGE = ", as far as the file says";
+const SESSION_IDS = "`-li` chooses whose old tickets are deleted: `0x3e7` is the computer's own session, and `0x3e4` that of Network Service.";
 
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
@@ -217,6 +220,16 @@ class Bench {
     return data.outcomes[this.state.outcome];
   }
 
+  /** Whether the diagram ends with a successful logon, and only Microsoft's rule speaks against it. */
+  get isOnlyUnsupported() {
+    return this.outcome.is_disputed && !data.exchanges[this.state.exchanges[this.state.exchanges.length - 1]].is_refused;
+  }
+
+  /** Then the diagram backs one prediction, and the rule another. */
+  get isHalfRight() {
+    return this.isOnlyUnsupported && (this.prediction === null || this.prediction === this.outcome.failing_hop);
+  }
+
   /** The task that the chosen settings answer, if any. */
   get task() {
     return this.experiment.tasks.find((task) => task.key === this.key);
@@ -272,6 +285,7 @@ class Bench {
     const isNew = (/** @type {number} */ at) => options[at] !== (tried?.[at] ?? settings[at].options[0]);
     const hint = tried ? "Now predict, or put the setting back." : "Predict first. Then you can change these settings.";
     this.enter("predict", hint, (at) => tried !== null && isNew(at));
+    this.part(".goal").hidden = !this.task;
     this.part(".question").replaceChildren(...prose(this.task?.question ?? ""));
     const notes = options.flatMap(({ label, note, warning: risk }, at) => {
       if (!isNew(at)) return [];
@@ -329,8 +343,9 @@ class Bench {
   showResult() {
     const { assumed, failing_hop, is_disputed, message, summary } = this.outcome;
     this.enter("result", "Change one thing, and predict again.", () => true);
-    const isRight = this.prediction === failing_hop;
-    const grade = isRight ? "Correct" : is_disputed ? "A trap" : "Not quite";
+    const { isHalfRight } = this;
+    const isRight = this.prediction === failing_hop && !isHalfRight;
+    const grade = isHalfRight ? "Half right" : isRight ? "Correct" : is_disputed ? "A trap" : "Not quite";
     this.part(".grade").replaceChildren(element("b", isRight ? "right" : "", `${grade}:`), ` ${this.describeResult()}.`);
     const kind = is_disputed ? "wrong" : failing_hop ? "no" : "yes";
     for (const mark of findAll(this.section, ".summary .mark")) mark.hidden = !mark.classList.contains(kind);
@@ -351,7 +366,7 @@ class Bench {
     const answer = this.task ? [element("p", "answer", element("b", "", ...prose(this.task.question)), " ", ...prose(this.task.answer))] : [];
     const questions = checks.map((id) => find(document, `[data-check="${id}"] span`).textContent).join(" ");
     this.part(".causes").replaceChildren(
-      ...(causes.length ? [paragraph(causes.join(" "))] : []),
+      ...(causes.length ? [paragraph(causes.join(" ").replaceAll(FILE_HEDGE, ""))] : []),
       ...answer,
       ...(caveat ? [warning(caveat, "Assumed.")] : []),
       ...this.options.flatMap((option) => (option.warning ? [warning(option.warning)] : [])),
@@ -383,8 +398,10 @@ class Bench {
     details.hidden = !fix;
     if (!fix) return;
     const commands = fix.powershell ? [element("pre", "", fix.powershell)] : [];
-    const notes = fix.afterwards ? [fix.afterwards, ...fix.cautions] : fix.cautions;
-    find(details, "div").replaceChildren(paragraph(fix.change), ...commands, ...notes.map(paragraph));
+    const cautions = fix.cautions.map((caution) => warning(caution, "The price:"));
+    const sessions = fix.afterwards?.includes(" -li ") ? [SESSION_IDS] : [];
+    const afterwards = fix.afterwards ? [fix.afterwards, ...sessions] : [];
+    find(details, "div").replaceChildren(paragraph(fix.change), ...cautions, ...commands, ...afterwards.map(paragraph));
   }
 
   /** @param {number?} failingHop */
@@ -394,6 +411,7 @@ class Bench {
 
   describeResult() {
     const { failing_hop, is_disputed } = this.outcome;
+    if (this.isOnlyUnsupported) return "Windows accepts the logon, and Microsoft's rule predicts a refusal";
     return is_disputed ? "Kerberos and Microsoft's rule disagree" : this.describe(failing_hop);
   }
 
@@ -403,7 +421,7 @@ class Bench {
     const settings = this.options.map((option, at) => {
       return this.tried && option !== this.tried[at] ? element("b", "", option.label) : option.label;
     });
-    const prediction = `${this.prediction === failing_hop ? "✓" : "✕"} ${this.describe(this.prediction)}`;
+    const prediction = `${this.isHalfRight ? "½" : this.prediction === failing_hop ? "✓" : "✕"} ${this.describe(this.prediction)}`;
     const headings = findAll(this.section, "thead th");
     const cells = [...settings, prediction, this.describeResult()].map((content, at) => {
       const cell = element("td", "", content);

@@ -23,6 +23,8 @@ pub(super) struct LabExperiment {
     pub(super) id: String,
     pub(super) title: String,
     story: String,
+    /// Explains the SPNs that the exchanges of this chain show.
+    about_spns: String,
     /// The tasks for the learner, in the order in which the page suggests them.
     #[serde(rename(deserialize = "task"))]
     pub(super) tasks: Vec<Task>,

@@ -51,11 +51,12 @@ struct Case {
 }
 
 impl Guide {
-    /// Reads the guide, and puts the terms of the lesson before its own.
+    /// Reads the guide, and sorts the terms of the lesson among its own.
     pub(super) fn with_terms(terms: &[(String, String)]) -> Result<Guide, String> {
         let mut guide: Guide =
             toml::from_str(include_str!("guide.toml")).map_err(|error| error.to_string())?;
-        guide.terms.splice(0..0, terms.iter().cloned().map(|(name, says)| Term { name, says }));
+        guide.terms.extend(terms.iter().cloned().map(|(name, says)| Term { name, says }));
+        guide.terms.sort_by_key(|term| term.name.to_lowercase());
         Ok(guide)
     }
 }

@@ -1,7 +1,7 @@
 //! Simulates one configuration for the double-hop lab (an interactive HTML lesson), with the functions that
 //! `callboard hop` uses.
 
-use callboard_sim::call_chain::{self, ChainAssumption, ChainQuery};
+use callboard_sim::call_chain::{self, CallChainFix, CallRoute, ChainAssumption, ChainQuery};
 use callboard_sim::clients::RequestVerdict;
 use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::delegation::step::{HopStep, StepKind};
@@ -41,8 +41,8 @@ pub(super) struct LabOutcome {
     verdict: &'static str,
     /// The number of the hop whose service refuses the connection, counted from 1.
     pub(super) failing_hop: Option<usize>,
-    /// Whether the Kerberos simulation and Microsoft's rule for SSIS disagree. The page counts that as a
-    /// refusal.
+    /// Whether the Kerberos simulation and Microsoft's rule for SSIS disagree. `failing_hop` counts that
+    /// as a refusal.
     is_disputed: bool,
     summary: String,
     causes: Vec<String>,
@@ -94,6 +94,8 @@ fn simulate_call_chain(estate: &Estate) -> Option<LabSimulation> {
         answer.outcome.failure_causes.iter().map(|cause| Check::that_finds(&cause.fault)).collect();
     checks.dedup();
     let fix = chain.fixes.into_iter().next();
+    let lost_identity =
+        answer.fixes.iter().flatten().next().and_then(|fix| describe_lost_identity(&answer.route, fix));
     let outcome = LabOutcome {
         verdict: chain.verdict,
         failing_hop: chain.failing_hop,
@@ -109,7 +111,7 @@ fn simulate_call_chain(estate: &Estate) -> Option<LabSimulation> {
             change: fix.change,
             powershell: fix.powershell,
             afterwards: fix.afterwards,
-            cautions: fix.cautions,
+            cautions: lost_identity.into_iter().chain(fix.cautions).collect(),
         }),
     };
     let exchanges = narrate_chain(&answer.route, &answer.outcome);
@@ -118,6 +120,19 @@ fn simulate_call_chain(estate: &Estate) -> Option<LabSimulation> {
         auth_exchanges: exchanges,
         client_and_service_names: chain.path,
         equivalent_command: "callboard hop lab.toml --as-stated",
+    })
+}
+
+/// Warns if the last service no longer sees the user after a fix.
+fn describe_lost_identity(route: &CallRoute, fix: &CallChainFix) -> Option<String> {
+    let account_at = |hop: usize| fix.outcome_after_fix.hops.get(hop)?.authenticated_account.as_ref();
+    let (user, account) = (account_at(0)?, account_at(1)?);
+    let last = &route.legs.last()?.service.name;
+    (user != account).then(|| {
+        format!(
+            "This gives up every user's identity: {last} sees `{account}` for all of them, so it cannot give them different permissions or audit them. To keep it, let {} use an ordinary account here.",
+            route.client.name
+        )
     })
 }
 
@@ -143,8 +158,7 @@ fn simulate_ssis_double_hop(estate: &Estate) -> Option<LabSimulation> {
         (true, true) => format!("{user} can manage the packages in msdb."),
         (false, false) => format!("{user} can't manage the packages in msdb (double hop)."),
         (false, true) => {
-            "The logon would arrive, but Microsoft does not support this setup. It counts as refused."
-                .to_owned()
+            "The logon arrives in the simulation, but Microsoft does not support this setup.".to_owned()
         }
         (true, false) => {
             format!("Microsoft's rule does not block {user}, but Kerberos does. Expect a refusal.")

@@ -140,6 +140,21 @@ fn a_result_that_needs_the_loopback_check_changed_says_so() {
 }
 
 #[test]
+fn a_fix_that_gives_up_the_identity_of_the_user_says_so() {
+    for fix in items(&DATA["outcomes"]).map(|outcome| &outcome["fix"]).filter(|fix| fix.is_object()) {
+        let warns =
+            items(&fix["cautions"]).any(|one| one.as_str().unwrap().contains("every user's identity"));
+        assert_eq!(warns, fix["change"].as_str().unwrap().contains("its own account"), "{fix}");
+    }
+}
+
+#[test]
+fn the_terms_are_in_alphabetical_order() {
+    let names = PAGE.split("<dt>").skip(1).map(|rest| rest.split_once("</dt>").unwrap().0.to_lowercase());
+    assert!(names.clone().count() > 20 && names.is_sorted());
+}
+
+#[test]
 fn unconstrained_delegation_and_credssp_come_with_a_warning() {
     let settings = items(&DATA["experiments"]).flat_map(|experiment| items(&experiment["settings"]));
     for option in settings.flat_map(|setting| items(&setting["options"])) {
