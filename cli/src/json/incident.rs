@@ -50,6 +50,9 @@ pub(crate) struct IncidentV1 {
     pub(crate) to_do: String,
     /// A command that simulates the same fault on a built-in example estate.
     pub(crate) rehearse: Option<String>,
+    /// Where that simulation differs from the incident, for text output.
+    #[serde(skip)]
+    pub(crate) rehearsal_caveat: Option<&'static str>,
     /// The incident's date and time zone, for text output.
     #[serde(skip)]
     pub(crate) date: String,

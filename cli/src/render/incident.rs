@@ -82,6 +82,9 @@ impl IncidentPrinter {
         layout.print_paragraph("To do: ", Style::new().bold(), &incident.to_do)?;
         if let Some(command) = &incident.rehearse {
             writeln!(layout.out, "To rehearse it (then with your own estate and names):\n    {command}")?;
+            if let Some(caveat) = incident.rehearsal_caveat {
+                layout.print_paragraph("", Style::new(), caveat)?;
+            }
         }
         Ok(())
     }

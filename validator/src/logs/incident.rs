@@ -6,7 +6,7 @@ use std::ops::Range;
 use super::LogDiagnosis;
 use super::cause::Cause;
 use super::clock::Timeline;
-use super::history::{self, Change, Doubt, Step};
+use super::history::{self, Change, Doubt, Host, Step};
 use super::observation::Observation;
 use super::signs::CauseEvidence::*;
 
@@ -16,6 +16,9 @@ pub(super) const MAX_RECORD_GAP_MS: i64 = 120_000;
 const SIMULTANEITY_WINDOW_MS: i64 = 1_000;
 /// The longest time by which the log record of a cause may follow the failure that it explains.
 pub(super) const MAX_CAUSE_DELAY_MS: i64 = 5_000;
+
+/// The longest time from the moment at which a node leaves the cluster to the stop of SQL Server at a shutdown.
+const MAX_SHUTDOWN_MS: i64 = 60_000;
 
 /// A failure or failover found in logs: the records that belong to it, and its root cause.
 #[derive(Debug, Clone)]
@@ -40,11 +43,27 @@ pub struct Incident {
     pub changes: Vec<Change>,
     /// Whether the incident befell a server that the logs know only as a secondary at that time.
     pub is_on_secondary: bool,
+    /// The roles of that secondary that stayed with their primary, as far as its log shows it.
+    pub steady_roles: Vec<(String, Host)>,
     /// The reasons why the history of the incident is incomplete.
     pub doubts: Vec<Doubt>,
 }
 
 impl Incident {
+    /// Returns the fatal exception that SQL Server logged shortly before it crashed. It speaks for a crash of the
+    /// process alone: a node that fails or loses power leaves no such line.
+    pub fn fatal_exception(&self) -> Option<&Observation> {
+        let crash = self.timeline.iter().find(|one| one.evidence == ProvenCause(Cause::Crashed))?;
+        let is_exception = |one: &&Observation| {
+            one.cause() == Some(Cause::Crashed) && !matches!(one.step, Some(Step::Starts { .. }))
+        };
+        let has_lost_node = self.consequences.contains(&Cause::HeartbeatsLost);
+        let mut own =
+            self.timeline.iter().filter(|one| one.server == crash.server && one.millis() <= crash.millis());
+        own.find(is_exception)
+            .filter(|one| self.cause == Cause::Crashed && one.is_from_sql_server && !has_lost_node)
+    }
+
     /// Returns the time of the cause, or of the first change if a stalled server logged the cause later.
     pub(super) fn sort_time_ms(&self) -> i64 {
         let changes = self.changes.iter().map(|change| change.observation.millis());
@@ -213,7 +232,17 @@ impl<'a> IncidentCandidate<'a> {
     /// Chooses the root cause, with the record that shows it, and says whether it is certain.
     fn root_cause(&self, signs: &[Sign<'a>]) -> Option<(Sign<'a>, bool)> {
         let records = || self.observations.iter().copied();
-        let failure = records().find(|record| record.evidence == UnexplainedFailure);
+        // At a shutdown of Windows a replica leaves its role first, and SQL Server says why only afterwards.
+        let shutdowns = records().filter(|record| record.shows_windows_shutdown());
+        let shutdowns: BTreeSet<_> = shutdowns.filter_map(|one| Some((one.server?, one.millis()))).collect();
+        let is_of_shutdown = |record: &Observation| {
+            let time = record.millis();
+            record.server.is_some_and(|server| {
+                shutdowns.range((server, time)..=(server, time + MAX_SHUTDOWN_MS)).next().is_some()
+            })
+        };
+        let failure =
+            records().find(|record| record.evidence == UnexplainedFailure && !is_of_shutdown(record));
         let is_late = |sign: &Observation| {
             failure.is_some_and(|failure| sign.millis() - failure.millis() > MAX_CAUSE_DELAY_MS)
         };
@@ -240,7 +269,8 @@ impl<'a> IncidentCandidate<'a> {
             all().filter_map(|record| Some((self.indicated_cause(record)?, record))).collect();
         let ((cause, sign), is_cause_certain) = self.root_cause(&signs)?;
         // An early warning may have come before the record that decides.
-        let first = all().find(|record| record.evidence.cause() == Some(cause)).unwrap_or(sign);
+        let is_earlier = |record: &&Observation| record.millis() <= sign.millis();
+        let first = all().take_while(is_earlier).find(|record| record.cause() == Some(cause)).unwrap_or(sign);
         // Lost heartbeats and moves are logged by other nodes than the one they are about.
         let logged_by =
             sign.logging_node.clone().filter(|_| !matches!(cause, Cause::HeartbeatsLost | Cause::AdminMove));
@@ -262,6 +292,7 @@ impl<'a> IncidentCandidate<'a> {
             timeline: without_repetitions(self.relevant_observations(cause)),
             is_on_secondary: sign.server.is_some()
                 && all().any(|one| one.server == sign.server && one.is_on_secondary),
+            steady_roles: Vec::new(),
             doubts: Vec::new(),
         })
     }

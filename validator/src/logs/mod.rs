@@ -90,7 +90,9 @@ impl LogDiagnosis {
         changes
     }
 
-    fn add(&mut self, incident: Incident) {
+    fn add(&mut self, mut incident: Incident) {
+        incident.timeline.shrink_to_fit();
+        incident.changes.shrink_to_fit();
         self.incidents.push(incident);
         if self.incidents.len() == MAX_INCIDENTS + MAX_INCIDENTS / 4 {
             self.keep_latest();
@@ -133,11 +135,13 @@ impl LogSet {
             files_after_gaps,
             ..LogDiagnosis::default()
         };
+        let mut reigns = Vec::new();
         for mut timeline in timelines {
-            history::take_incidents(&mut timeline.observations, &servers, &mut diagnosis);
+            reigns.extend(history::take_incidents(&mut timeline.observations, &servers, &mut diagnosis));
             incident::add_incidents(&timeline, &mut diagnosis);
         }
         diagnosis.keep_latest();
+        history::name_steady_roles(&mut diagnosis.incidents, &reigns);
         history::suspect_quarantine(&mut diagnosis.incidents);
         diagnosis
     }

@@ -84,10 +84,13 @@ impl Server {
             .filter(|_| node.zip(self.computer()).is_some_and(|(a, b)| !a.eq_ignore_ascii_case(b)))
     }
 
-    /// Returns the other replica of a group, if the logs of this server know exactly one.
-    pub(super) fn only_partner(&self, group: &str) -> Option<Host> {
-        let partners = self.partners.get(&group.to_lowercase()).filter(|partners| partners.len() == 1)?;
-        partners.first().cloned().map(Host::Named)
+    pub(super) fn has_name(&self, name: &str) -> bool {
+        self.name.as_ref().is_some_and(|own| own.eq_ignore_ascii_case(name))
+    }
+
+    /// Returns the other replicas of a group that the logs of this server know.
+    pub(super) fn partners(&self, group: &str) -> impl Iterator<Item = &String> {
+        self.partners.get(&group.to_lowercase()).into_iter().flatten()
     }
 }
 

@@ -36,6 +36,13 @@ pub(super) const WINDOWS_SHUTDOWN: &str = "Windows was shut down or restarted{on
 /// The description of [`Cause::AdminMove`] where the next sentence names the roles.
 pub(super) const ORDERED_MOVE: &str = "a person or a tool ordered a move";
 
+/// The description of [`Cause::Crashed`] after a fatal exception.
+pub(super) const PROCESS_CRASH: &str =
+    "SQL Server ended{on} right after a fatal exception, so probably only its process crashed";
+
+/// The next step after such a crash.
+pub(super) const READ_DUMP: &str = "Open the newest SQLDump*.txt of that time in the LOG folder of that node: it names the statement and the module that failed. Keep the .mdmp file beside it for support. Event 7031 or 7034 in the System log confirms that Windows ran on.";
+
 /// The next step where the error log of the old primary has the cause, and was not read.
 pub(super) const BRING_ERROR_LOGS: &str = "Copy the files ERRORLOG* of each replica into a folder of its own, and give these folders to `callboard explain`.";
 

@@ -53,7 +53,27 @@ fn describe_reason(incident: &Incident) -> String {
     let is_telling = |later: &&Cause| **later == Cause::Quarantined || *cause == Cause::AdminMove;
     let then = consequences.iter().rfind(is_telling).map(|later| format!(", then {}", later.name()));
     let doubt = if incident.is_cause_certain || *cause == Cause::Unknown { "" } else { " (probable)" };
-    format!("{}{doubt}{}", cause.name(), then.unwrap_or_default())
+    let late = if may_be_dated_late(incident) { "; the takeover can be earlier" } else { "" };
+    format!("{}{doubt}{}{late}", cause.name(), then.unwrap_or_default())
+}
+
+/// Whether the only time of a change is from a server that may have stood still, and so have logged it late.
+fn may_be_dated_late(incident: &Incident) -> bool {
+    let has_stalled = |cause: &Cause| matches!(cause, Cause::LeaseExpired | Cause::HealthCheckTimeout);
+    incident.doubts.contains(&Doubt::NewLogMissing)
+        && (has_stalled(&incident.cause) || incident.consequences.iter().any(has_stalled))
+}
+
+/// Says that an incident befell a secondary, and which roles went on meanwhile.
+pub(super) fn secondary_sentence(incident: &Incident, files: &LogFiles) -> String {
+    let Some((_, primary)) = incident.steady_roles.first() else {
+        return "It was a secondary then.".to_owned();
+    };
+    let alike = incident.steady_roles.iter().filter(|(_, host)| host == primary);
+    let names = Vec::from_iter(alike.map(|(role, _)| quoted_name(role)));
+    let roles = if names.len() == 1 { "role" } else { "roles" };
+    let (names, primary) = (join_list(names, "and"), describe_host(Some(primary), files));
+    format!("It was a secondary then, and {roles} {names} stayed online on {primary}.")
 }
 
 fn describe_downtime(downtime: Downtime) -> String {
@@ -100,7 +120,8 @@ pub(super) fn change_sentence(changes: &[Change], files: &LogFiles) -> Option<St
 pub(super) fn open_questions(incident: &Incident, files: &LogFiles) -> Vec<String> {
     let change = incident.changes.first();
     let old = describe_host(change.and_then(|change| change.from.as_ref()), files);
-    let describe = |doubt: &Doubt| match doubt {
+    let describe = |doubt: &Doubt| {
+        match doubt {
         Doubt::OldLogMissing => match change.and_then(|change| change.from.as_ref()) {
             Some(_) => {
                 format!("why the role left {old}; that is in the error log of that server for that time")
@@ -113,12 +134,16 @@ pub(super) fn open_questions(incident: &Incident, files: &LogFiles) -> Vec<Strin
                 "what happened on {old}, whose log says nothing then; it may have crashed or frozen, or a file is missing"
             )
         }
+        Doubt::NewLogMissing if may_be_dated_late(incident) => {
+            "when the other server took over, which can be minutes earlier: a server that stalls writes its log late".to_owned()
+        }
         Doubt::NewLogMissing => "when the other server took over; that is in its error log".to_owned(),
         Doubt::Quarantine => {
             "whether the cluster has quarantined that node, which lost quorum 3 times within an hour; \
                               `Get-ClusterNode` and event 1672 can"
                 .to_owned()
         }
+    }
     };
     let has_ended = matches!(incident.cause, Cause::SqlStopped | Cause::Crashed | Cause::NodeStopped);
     let about_outcome = change.and_then(|change| match (change.outcome, change.kind) {

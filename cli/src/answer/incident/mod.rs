@@ -57,6 +57,7 @@ fn describe_incident(incident: &Incident, files: &LogFiles) -> IncidentV1 {
         timeline: incident.timeline.iter().map(|entry| describe_observation(entry, files)).collect(),
         cannot_tell: open_questions(incident, error.is_some(), files),
         to_do: error.as_ref().map_or_else(|| next_step(incident), ResourceError::repair_advice),
+        rehearsal_caveat: rehearsal::caveat(incident),
         rehearse: rehearsal::command(incident),
         is_in_error_logs_only: is_in_error_logs_only(incident),
         date: timeline_heading(&incident.first_cause_observation),
@@ -70,7 +71,7 @@ fn is_in_error_logs_only(incident: &Incident) -> bool {
 
 /// Returns the cause of an incident, and what it did to the roles.
 fn summary(incident: &Incident, error: Option<&ResourceError<'_>>, files: &LogFiles) -> String {
-    let on_secondary = || incident.is_on_secondary.then(|| "It was a secondary then.".to_owned());
+    let on_secondary = || incident.is_on_secondary.then(|| history::secondary_sentence(incident, files));
     let change = history::change_sentence(&incident.changes, files);
     let error = error.map(ResourceError::summary_sentence);
     let sentences = match (incident.cause, change) {
@@ -90,6 +91,7 @@ fn describe_cause(incident: &Incident, cause: Cause) -> String {
     let shutdown = shutdown.filter(|_| cause == Cause::NodeStopped);
     let template = match cause {
         Cause::NodeStopped if shutdown.is_some() => advice::WINDOWS_SHUTDOWN,
+        Cause::Crashed if incident.fatal_exception().is_some() => advice::PROCESS_CRASH,
         Cause::AdminMove if !incident.changes.is_empty() => advice::ORDERED_MOVE,
         _ => IncidentAdvice::for_cause(cause).description,
     };
@@ -132,6 +134,7 @@ fn next_step(incident: &Incident) -> String {
     let action = |cause| IncidentAdvice::for_cause(cause).recommended_action;
     match incident.doubts.contains(&Doubt::OldLogMissing) {
         true => advice::BRING_ERROR_LOGS.to_owned(),
+        false if incident.fatal_exception().is_some() => advice::READ_DUMP.to_owned(),
         false if incident.consequences.contains(&Cause::Quarantined) => {
             format!("{} {}", action(incident.cause), action(Cause::Quarantined))
         }
@@ -161,7 +164,9 @@ fn open_questions(incident: &Incident, has_error_code: bool, files: &LogFiles) -
     };
     // The logs of the cluster show whether the node went down with SQL Server.
     let is_settled = |later: &Cause| matches!(later, Cause::HeartbeatsLost | Cause::SqlStopped);
-    if cause == Cause::Crashed && incident.consequences.iter().any(is_settled) {
+    if incident.fatal_exception().is_some() {
+        questions = vec!["what raised the exception; the memory dump can"];
+    } else if cause == Cause::Crashed && incident.consequences.iter().any(is_settled) {
         questions = vec!["why it ended"];
     }
     questions.into_iter().map(str::to_owned).chain(history::open_questions(incident, files)).collect()

@@ -17,10 +17,42 @@ pub(super) fn command(incident: &Incident) -> Option<String> {
         (Some(decisive), _) => general(*decisive),
         (_, None) if incident.is_on_secondary => on("replica-pair", on_secondary(incident)),
         (_, Some((RoleKind::Instance, outcome))) => on("k2d", on_instance(incident.cause, outcome)),
+        // The general rehearsals of these causes are on a shared disk, which a replica does not have.
+        (_, Some((RoleKind::AvailabilityGroup, outcome)))
+            if matches!(incident.cause, StorageLost | SqlUnhealthy) =>
+        {
+            on("replica-pair", failure_of_group(outcome))
+        }
         (_, Some((_, Outcome::Restarted))) => on("replica-pair", restart_in_place(incident.cause)),
         _ => on("replica-pair", on_primary(incident, has_moved)).or_else(|| general(incident.cause)),
     };
     arguments.map(|arguments| format!("callboard {arguments}"))
+}
+
+/// Says where the rehearsal of an incident on a replica differs from it, because no verb has its fault.
+pub(super) fn caveat(incident: &Incident) -> Option<&'static str> {
+    let kind = incident.changes.first().map(|change| change.kind);
+    match (incident.cause, kind) {
+        _ if incident.consequences.iter().any(|later| *later == Quarantined || later.prevents_failover()) => {
+            None
+        }
+        (SqlStopped, None | Some(RoleKind::AvailabilityGroup)) => {
+            Some("No verb stops a replica's service in an orderly way. A crash ends alike, with other times.")
+        }
+        (StorageLost, Some(RoleKind::AvailabilityGroup)) => Some(
+            "No verb takes a disk from a replica. This fails the group, as the loss of a database does with DB_FAILOVER.",
+        ),
+        _ => None,
+    }
+}
+
+/// Returns the verbs for a group that fails. The cluster restarts it in place once, and then moves it.
+fn failure_of_group(outcome: Outcome) -> Option<&'static str> {
+    match outcome {
+        Outcome::Moved => Some("fail \"Sales AG\" --then fail \"Sales AG\""),
+        Outcome::Restarted => Some("fail \"Sales AG\""),
+        Outcome::NotBack => None,
+    }
 }
 
 fn has_windows_shutdown(incident: &Incident) -> bool {
@@ -37,7 +69,7 @@ fn on_primary(incident: &Incident, has_moved: bool) -> Option<&'static str> {
         QuorumLost if has_moved => "network-cut N1",
         LeaseExpired if has_moved && led_to(QuorumLost) => "node-hang N1 lasts=2min",
         LeaseExpired if has_moved => "service-hang \"Sales AG\"",
-        SqlUnhealthy if has_moved => "fail \"Sales AG\" --then fail \"Sales AG\"",
+        SqlUnhealthy if has_moved => failure_of_group(Outcome::Moved)?,
         _ => return None,
     })
 }
@@ -46,7 +78,7 @@ fn restart_in_place(cause: Cause) -> Option<&'static str> {
     Some(match cause {
         LeaseExpired => "node-hang N1 lasts=15s",
         QuorumLost | HeartbeatsLost | NetworkLost => "network-cut N1 N2 lasts=60s",
-        SqlUnhealthy | HealthCheckTimeout => "fail \"Sales AG\"",
+        SqlUnhealthy | HealthCheckTimeout => failure_of_group(Outcome::Restarted)?,
         _ => return None,
     })
 }

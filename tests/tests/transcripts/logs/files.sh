@@ -47,6 +47,7 @@ callboard explain LOG | grep -v '^To \|what-if'
 #> 2026-03-10, as the log has it (local time)
 #> 02:00:00  ERRORLOG line 5  SQL Server is told to stop on N1
 #> These logs can't tell who or what stopped it.
+#> No verb stops a replica's service in an orderly way. A crash ends alike, with other times.
 #> Note: "LOG/system_health_1.xel" and 2 files like it were not read: it is an Extended Events file; open it in Management Studio, or give the files ERRORLOG* beside it to `callboard explain`.
 #> Read 10 lines; your cluster was not touched.
 

@@ -205,3 +205,83 @@ rm cluster.log; file a/ERRORLOG; start 01:00:00 N1; secondary 01:00:09
 for at in 10:00 10:05; do no_quorum $at:00; secondary $at:50; done; no_quorum 10:58:00
 callboard explain . | grep quarantine
 #> This log can't tell whether the cluster has quarantined that node, which lost quorum 3 times within an hour; `Get-ClusterNode` and event 1672 can.
+
+## A secondary leaves its role before Windows shuts down, and the group stays online if the primary's log shows it
+file b/ERRORLOG; start 01:00:00 N2; secondary 01:00:12; no_quorum 10:00:00; waits 10:00:00; shutdown 10:00:07
+told
+#> node-stopped: Windows was shut down or restarted on N2. It was a secondary then.
+#> This log can't tell who ordered the stop.
+file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; line 10:00:11 "A connection timeout has occurred on a previously established connection to availability replica 'N2'."
+told
+#> node-stopped: Windows was shut down or restarted on N2. It was a secondary then, and role "Sales" stayed online on N1.
+#> These logs can't tell who ordered the stop.
+
+## A shutdown long after a move did not cause the move
+file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; leaves 10:00:00; secondary 10:00:05; no_quorum 10:01:16; shutdown 10:01:24
+file b/ERRORLOG; start 01:00:00 N2; waits 10:00:00; primary 10:00:03
+told
+#> admin-move: Probable cause, not certain: a person or a tool ordered a move, and then Windows was shut down or restarted on N1. Role "Sales" moved from N1 to N2, and was away for 3 s.
+#> These logs can't tell whether a failed health check took the role offline instead, which reads alike; cluster.log can.
+
+## The first replica to start takes over from nobody, unless its partner ran in the meantime
+file a/ERRORLOG; start 09:10:04 N1; secondary 09:10:11; waits 09:10:20; primary 09:10:22; knows 09:10:49 N1 N2
+file b/ERRORLOG; start 09:10:40 N2; alive 09:10:40 09:08:00; secondary 09:10:47
+told
+#> Nothing in these lines shows a failover or a failed role. That says nothing about other times or nodes.
+rm b/ERRORLOG; start 09:10:40 N2; alive 09:10:40 09:10:15; secondary 09:10:47
+told
+#> unknown: Role "Sales" moved from N2 to N1, and was away for at least 2 s. These lines do not say why.
+#> These logs can't tell why the role left N2; that is in the error log of that server for that time.
+
+## A partner that was a secondary or stopped all the time is not the old primary
+file a/ERRORLOG; start 01:00:00 N1; secondary 01:00:11; knows 01:00:12 N1 N2; waits 10:00:00; primary 10:00:02
+file b/ERRORLOG; start 01:00:00 N2; secondary 01:00:11; waits 10:00:00; secondary 10:00:04
+told
+#> unknown: Role "Sales" moved from another server to N1, and was away for at least 2 s. These lines do not say why.
+#> These logs can't tell which server was the primary before, and why it lost the role; that is in its error log.
+rm b/ERRORLOG; file b/ERRORLOG.1; start 01:00:00 N2; secondary 01:00:11; stop 08:00:00
+file b/ERRORLOG; start 12:00:00 N2; alive 12:00:00 08:00:00; secondary 12:00:05
+told | head -n 2
+#> unknown: Role "Sales" moved from another server to N1, and was away for at least 2 s. These lines do not say why.
+#> These logs can't tell which server was the primary before, and why it lost the role; that is in its error log.
+
+## A fatal exception speaks for a crash of the process only if the log ends with it
+file a/ERRORLOG.1; start 01:00:00 N1; primary 01:00:09; exception 11:20:31
+file a/ERRORLOG; start 11:40:00 N1; secondary 11:40:05
+file b/ERRORLOG; start 01:00:00 N2; waits 11:20:36; primary 11:20:43
+callboard explain . | sed -n "1p; /can't tell/p; /^To do/p"
+#> crashed: SQL Server ended on N1 right after a fatal exception, so probably only its process crashed. Role "Sales" moved from N1 to N2, and was away for at least 7 s.
+#> These logs can't tell what raised the exception; the memory dump can.
+#> To do: Open the newest SQLDump*.txt of that time in the LOG folder of that node: it names the statement and the module that failed. Keep the .mdmp file beside it for support. Event 7031 or 7034 in the System log confirms that Windows ran on.
+rm a/ERRORLOG.1; file a/ERRORLOG.1; start 01:00:00 N1; primary 01:00:09; exception 08:00:00
+told
+#> crashed: SQL Server ended on N1 without an orderly stop. Role "Sales" moved from N1 to N2, and was away for at least 7 s.
+#> These logs can't tell whether only the process crashed, or the whole node failed or lost power.
+
+## A session that ends with an exception is no stop of SQL Server
+file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09
+line 08:00:00 'A user request from the session with SPID 61 generated a fatal exception. SQL Server is terminating this session.'
+told
+#> Nothing in these lines shows a failover or a failed role. That says nothing about other times or nodes.
+
+## The log of a stalled primary alone does not date the takeover
+file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; leaves 03:07:42 'the lease has expired'; secondary 03:07:51; waits 06:00:00; primary 06:00:02
+told
+#> unknown: Role "Sales" moved from another server to N1, and was away for at least 2 s. These lines do not say why.
+#> This log can't tell which server was the primary before, and why it lost the role; that is in its error log.
+#> WHEN                 ROLE   FROM     TO       AWAY          WHY
+#> 2026-03-10 03:07:42  Sales  N1       unknown  unknown       lease-expired; the takeover can be earlier
+#> 2026-03-10 06:00:02  Sales  unknown  N1       at least 2 s  unknown
+#>
+#> This log can't tell why SQL Server, the Cluster service or the whole node stood still.
+#> This log can't tell when the other server took over, which can be minutes earlier: a server that stalls writes its log late.
+
+## A replica is rehearsed as a replica, and a verb that only stands in is named as that
+file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; line 09:59:50 'LogWriter: Operating system error 21 encountered.'; leaves 10:00:00; secondary 10:00:05; waits 14:00:00; primary 14:00:02
+file b/ERRORLOG; start 01:00:00 N2; waits 10:00:00; primary 10:00:02; stop 14:00:00
+callboard explain . | grep -A 1 what-if
+#>     callboard what-if shipped:replica-pair service-kill "Sales AG"
+#> No verb stops a replica's service in an orderly way. A crash ends alike, with other times.
+#> --
+#>     callboard what-if shipped:replica-pair fail "Sales AG" --then fail "Sales AG"
+#> No verb takes a disk from a replica. This fails the group, as the loss of a database does with DB_FAILOVER.

@@ -20,3 +20,8 @@ trace() { echo "00000a10.00001b20::2026/03/10-$1.000 INFO  $2" >> "$to"; }
 
 # The first line of the answer for this folder, what it leaves open, and its history.
 told() { callboard explain . | sed -n "1p; /can't tell/p; /^Note/p; /^WHEN/,/^\$/{/^Read /!p;}"; }
+
+# knows TIME SERVER PARTNER, and alive TIME 'TIME OF THE LAST ACTIVITY'
+knows() { line "$1" "A connection for availability group 'Sales' from availability replica '$2' with id  [1F] to '$3' with id [2E] has been successfully established."; }
+alive() { line "$1" "This instance of SQL Server last reported using a process ID of 90 at 3/10/2026 $2 (local)."; }
+exception() { line "$1" 'SqlDumpExceptionHandler: Process 143 generated fatal exception c0000005 EXCEPTION_ACCESS_VIOLATION. SQL Server is terminating this process.'; }

@@ -16,7 +16,8 @@ use crate::logs::signs::CauseEvidence::{Bookkeeping, LikelyCause, ProvenCause};
 /// Handovers of different roles that one cause on one server explains. It is never empty.
 struct Episode<'a> {
     parts: Vec<&'a (Handover, Finding)>,
-    roles: BTreeSet<String>,
+    /// In lower case and in order. Most episodes have one, for which a set would take ten times the memory.
+    roles: Vec<String>,
 }
 
 /// Adds the incidents of some handovers, and returns for each record whether it belongs to one.
@@ -56,16 +57,16 @@ fn join<'a>(handovers: &'a [(Handover, Finding)], records: &[Observation]) -> Ve
         let key = (handover.old.as_ref().map(|old| old.server).ok_or(sign.server), finding.cause);
         let fits = |episode: &&mut Episode<'a>| {
             let elapsed = sign.millis() - records[episode.finding().sign].millis();
-            elapsed.abs() <= MAX_RECORD_GAP_MS && !episode.roles.contains(&role)
+            elapsed.abs() <= MAX_RECORD_GAP_MS && !episode.has_role(&role)
         };
         if let Some(episode) =
             latest.get(&key).and_then(|number: &usize| episodes.get_mut(*number)).filter(fits)
         {
             episode.parts.push(part);
-            episode.roles.insert(role);
+            episode.roles.insert(episode.roles.partition_point(|other| *other < role), role);
         } else {
             latest.insert(key, episodes.len());
-            episodes.push(Episode { parts: vec![part], roles: BTreeSet::from([role]) });
+            episodes.push(Episode { parts: vec![part], roles: vec![role] });
         }
     }
     episodes
@@ -74,6 +75,10 @@ fn join<'a>(handovers: &'a [(Handover, Finding)], records: &[Observation]) -> Ve
 impl Episode<'_> {
     fn finding(&self) -> &Finding {
         &self.parts[0].1
+    }
+
+    fn has_role(&self, role: &str) -> bool {
+        self.roles.binary_search(&role.to_lowercase()).is_ok()
     }
 
     fn old_server(&self) -> Option<usize> {
@@ -115,11 +120,7 @@ impl Episode<'_> {
     fn is_related(&self, records: &[Observation], index: usize) -> bool {
         let record = &records[index];
         let Some(server) = record.server else { return true };
-        let is_other_role = record
-            .mentioned_names
-            .role
-            .as_ref()
-            .is_some_and(|role| !self.roles.contains(&role.to_lowercase()));
+        let is_other_role = record.mentioned_names.role.as_ref().is_some_and(|role| !self.has_role(role));
         let old = self.parts[0].0.old.as_ref().filter(|old| old.server == server);
         if is_other_role {
             // The groups of which the old primary is a secondary suffer with it.
@@ -210,6 +211,7 @@ impl Episode<'_> {
             timeline: without_repetitions(rows.into_iter()),
             changes: Vec::new(),
             is_on_secondary: false,
+            steady_roles: Vec::new(),
             doubts: finding
                 .doubt
                 .into_iter()
@@ -227,8 +229,7 @@ impl Episode<'_> {
         incident.consequences.retain(|cause| seen.insert(*cause));
         let own = self.parts.iter().map(|(handover, _)| handover.to_change(records, incident.cause));
         let others = owner_changes(&of_cluster, incident.node.as_ref()).into_iter();
-        incident.changes =
-            own.chain(others.filter(|change| !self.roles.contains(&change.role.to_lowercase()))).collect();
+        incident.changes = own.chain(others.filter(|change| !self.has_role(&change.role))).collect();
         incident
     }
 }

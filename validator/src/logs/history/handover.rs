@@ -1,6 +1,7 @@
 //! Pairs each holder of a role with the next one, and measures the time between them.
 
 use super::judge::{self, Finding};
+use super::presence::Presence;
 use super::starts::last_sign_of_life;
 use super::tenure::{MAX_STALL_MS, RoleHistory, Tenure};
 use super::{Change, Downtime, Host, Outcome, RoleKind, Step, between};
@@ -19,7 +20,8 @@ pub(super) struct Handover {
     pub(super) old: Option<Tenure>,
     pub(super) new: Option<Tenure>,
     pub(super) outcome: Outcome,
-    /// The server on the side that is not in the logs, if the other side knows only one partner.
+    /// The server on the side that is not in the logs, if the other side knows only one partner and
+    /// that partner's log does not rule it out.
     partner: Option<Host>,
     /// The record in which the role arrives, or else the one in which it leaves.
     pub(super) pivot: usize,
@@ -29,18 +31,20 @@ pub(super) struct Handover {
 
 /// Returns the handovers of all roles in order of time, each with its cause.
 pub(super) fn pair(
-    roles: &[RoleHistory],
+    roles: Vec<RoleHistory>,
     records: &[Observation],
     servers: &[Server],
+    presence: &Presence<'_>,
 ) -> Vec<(Handover, Finding)> {
     let mut all = Vec::new();
     for role in roles {
+        let role = &role;
         let sides = || role.tenures.iter().map(Some);
         let pairs = [None].into_iter().chain(sides()).zip(sides().chain([None]));
         let mut last_failure = None;
         for mut handover in pairs.flat_map(|(old, new)| handovers_between(old, new, role, records, servers)) {
             if let (Some(known), None) | (None, Some(known)) = (&handover.old, &handover.new) {
-                handover.partner = servers[known.server].only_partner(&handover.role);
+                handover.partner = presence.partner(known, handover.pivot, records);
             }
             if let Some(suspect) = find_unannounced_primary(&handover, role, records, servers) {
                 handover.old = Some(suspect);
@@ -51,7 +55,7 @@ pub(super) fn pair(
             all.push((handover, finding));
         }
     }
-    all.sort_by_key(|(handover, _)| handover.pivot);
+    all.sort_by_cached_key(|(handover, _)| handover.pivot);
     all
 }
 
@@ -78,10 +82,9 @@ fn handovers_between(
         new.filter(|new| new.notice.is_some()).and_then(|new| Handover::new(None, Some(new), Outcome::Moved))
     };
     let is_direct = |old: &Tenure, new: &Tenure| {
-        let is_pair = matches!(
-            (servers[old.server].only_partner(&old.role), &new.host),
-            (Some(Host::Named(partner)), Host::Named(name)) if partner.eq_ignore_ascii_case(name)
-        );
+        let mut partners = servers[old.server].partners(&old.role);
+        let is_pair = partners.next().is_some_and(|partner| servers[new.server].has_name(partner))
+            && partners.next().is_none();
         is_pair || !has_holder_between(old, new, role, records)
     };
     match (old, new) {

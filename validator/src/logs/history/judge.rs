@@ -173,7 +173,11 @@ impl<'a> Ending<'a> {
         let is_prompt =
             first_trouble.is_none_or(|trouble| self.offset(shutdown) - self.offset(trouble) <= MAX_LAG_MS);
         let has_stalled = self.end.is_none_or(|end| self.is_late(end));
-        (is_prompt && !has_stalled).then(|| Finding::certain(NodeStopped, shutdown))
+        // A drain at a shutdown takes seconds. A server that went on as a secondary was left by a move.
+        let began = first_trouble.map_or(shutdown, |trouble| trouble.min(shutdown));
+        let went_on =
+            self.old.rejoin.is_some_and(|rejoin| self.offset(began) - self.offset(rejoin) > MAX_LAG_MS);
+        (is_prompt && !has_stalled && !went_on).then(|| Finding::certain(NodeStopped, shutdown))
     }
 
     /// Decides between a stall and a loss of quorum. Either lets the lease expire.

@@ -2,12 +2,14 @@
 //!
 //! `starts` tells starts of SQL Server from cycled logs and finds crashes. `tenure` lists who held each role,
 //! and `handover` pairs each holder with the next. `judge` finds the cause in the old primary's log, and
-//! `claim` collects the records of each incident. `owners` reads the moves in the logs of the cluster.
+//! `claim` collects the records of each incident. `owners` reads the moves in the logs of the cluster, and
+//! `presence` tells where a server was while it logged nothing.
 
 mod claim;
 mod handover;
 mod judge;
 mod owners;
+mod presence;
 mod starts;
 mod tenure;
 
@@ -21,6 +23,8 @@ use super::servers::Server;
 use super::signs::CauseEvidence;
 
 pub(super) use owners::owner_changes;
+pub(super) use presence::name_steady_roles;
+use presence::{Presence, Reign};
 pub(super) use starts::parse_silence;
 
 /// The limit on the records that are searched around one moment. It bounds the work for any input.
@@ -163,19 +167,24 @@ impl Step {
 }
 
 /// Adds an incident for each change that SQL Server's logs show, and removes the records that belong to them.
+/// Returns the periods between the changes.
 pub(super) fn take_incidents(
     records: &mut Vec<Observation>,
     servers: &[Server],
     diagnosis: &mut LogDiagnosis,
-) {
+) -> Vec<Reign> {
     drop_copies(records);
     owners::interpret(records);
     starts::interpret(records, servers);
-    let tenures = tenure::list(records, servers);
-    let handovers = handover::pair(&tenures, records, servers);
+    let presence = Presence::new(records, servers);
+    let mut roles = tenure::list(records, servers);
+    roles.iter_mut().for_each(|role| presence.settle_first_starts(role, records));
+    let reigns = roles.iter().flat_map(|role| presence.reigns(role, records)).collect();
+    let handovers = handover::pair(roles, records, servers, &presence);
     let mut is_claimed = claim::add_incidents(&handovers, records, diagnosis).into_iter();
     records
         .retain(|record| is_claimed.next() == Some(false) && record.evidence != CauseEvidence::Bookkeeping);
+    reigns
 }
 
 /// Drops the records that another file of the same server has too.

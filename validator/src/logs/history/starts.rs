@@ -11,7 +11,7 @@ use crate::logs::signs::CauseEvidence::{ProvenCause, TimelineContext};
 use crate::logs::timestamp::{DateFormat, Timestamp};
 
 /// The time after the head of a log within which a start shows itself.
-const MAX_START_MS: i64 = 300_000;
+pub(super) const MAX_START_MS: i64 = 300_000;
 /// The time after the head of a log within which it says that it was cycled.
 const MAX_CYCLE_MS: i64 = 10_000;
 

@@ -145,6 +145,10 @@ impl Reader<'_> {
         state.open.insert(key.clone(), tenures.len());
         state.was_secondary = false;
         let notice = state.notices.remove(key).filter(|_| start.is_some());
+        if tenures.is_empty() {
+            // The usual room for four would be most of the memory that logs with many roles take.
+            tenures.reserve_exact(1);
+        }
         tenures.push(Tenure {
             role: role.to_owned(),
             kind: key.0,

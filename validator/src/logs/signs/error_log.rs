@@ -18,8 +18,9 @@ pub(super) const ERROR_LOG_SIGNATURES: &[LogSignature] = &[
         .with_event_ids(&[17147]).with_step(Step::Stops),
     log_signature(ProvenCause(SqlStopped), "SQL Server is told to stop{on}", &["SQL Server is terminating in response to", "Server shut down by request"])
         .with_event_ids(&[17148]).with_step(Step::Stops),
-    // The same words begin a message about a single session.
-    log_signature(HarmlessMessage, "", &["SQL Server is terminating this process"]),
+    // The same words end the messages about a single session, which SQL Server may survive.
+    log_signature(EarlyWarning(Crashed), "a session of SQL Server has a fatal exception{on}", &["generated fatal exception", "generated a fatal exception"]),
+    log_signature(HarmlessMessage, "", &["SQL Server is terminating this process", "SQL Server is terminating this session"]),
     log_signature(ProvenCause(Crashed), "SQL Server ends{on} after a fatal exception", &["SQL Server is terminating because of fatal exception"])
         .with_event_ids(&[17311]).with_step(Step::Stops),
     log_signature(HarmlessMessage, "", &["SQL Server is terminating a system or background task"]),
