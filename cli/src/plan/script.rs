@@ -235,7 +235,7 @@ fn change_to_powershell(change: &PlanChangeV1) -> String {
     format!("            @{{  {}\n            }}", lines.join("\n                "))
 }
 
-/// Renders a `do` or `undo`. It goes through `Invoke-Work` unless the cluster alone shows its result.
+/// Renders a `do` or `undo`. It goes through the script's function Invoke-Work unless the cluster alone shows its result.
 fn write_command(change: &PlanChangeV1, call: &PowerShellCall, actions: &[SqlActionV1]) -> String {
     match call.manual_instruction() {
         _ if !change.read.is_confirmation() && actions.is_empty() => call.to_string(),

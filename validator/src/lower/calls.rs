@@ -118,6 +118,7 @@ impl Lowering<'_, '_> {
             groups: document
                 .groups
                 .iter()
+                .filter(|group| !is_protected(group))
                 .map(|group| account_name(&self.survey.trusts, &group.value))
                 .collect(),
             system: self.parse_optional_keyword(&document.system, &ClientSystem::NAMED),

@@ -69,6 +69,7 @@ pub fn redact(files: &dyn Files, name: &str) -> Result<Redaction, Box<Report>> {
     let mut stand_ins = Pseudonyms::avoiding_words_in(&reader.sources);
     stand_ins.record_replacement(ESTATE_FILE_NAME, file_name(name));
     stand_ins.preserve_network_membership(&tree);
+    stand_ins.preserve_ports(&tree);
     order::assign_ordered_pseudonyms(&tree, &mut stand_ins);
     let mut by_location = HashMap::new();
     let mut file_names = HashMap::new();

@@ -9,6 +9,7 @@ use super::private_list::{PrivateList, Replacement};
 use crate::source::Sources;
 use crate::syntax::tree::{Node, Tree};
 use crate::words::names::{folded, strip_prefix_ignore_case};
+use crate::words::resource_types::ResourceType;
 use crate::words::subnets::Subnet;
 
 /// The pseudonyms that one redaction has assigned so far, and the state for allocating more.
@@ -45,6 +46,20 @@ impl Pseudonyms {
         self.address_allocator.estate_networks.extend(networks.iter().filter_map(|network| {
             Subnet::parse(network.get("address")?.text()?, network.get("address-mask").and_then(Tree::text))
         }));
+    }
+
+    /// Keeps the name of each distributed listener that is a port, because SQL Server reads the port from it.
+    pub(super) fn preserve_ports(&mut self, estate: &Tree) {
+        let Some(Node::Array(resources)) = estate.get("resource").map(|all| &all.node) else { return };
+        for resource in resources {
+            let [name, kind] =
+                ["name", "type"].map(|key| resource.get(key).and_then(Tree::text).unwrap_or_default());
+            if ResourceType::named(kind) == ResourceType::DistributedNetworkName
+                && name.parse::<u16>().is_ok()
+            {
+                self.by_original_name.insert(folded(name), name.to_owned());
+            }
+        }
     }
 
     /// Replaces each user-chosen name and address in a text.

@@ -159,7 +159,7 @@ const ADVICE_BY_CAUSE: &[(Cause, IncidentAdvice)] = &[
     (Cause::Quarantined, IncidentAdvice {
         description: "the cluster quarantined {node}",
         open_question: "why that node kept leaving the cluster; that is in the hour before",
-        recommended_action: "A quarantined node stays out for 2 hours by default. Fix why it left the cluster, then run `Start-ClusterNode -ClearQuarantine` on it.",
+        recommended_action: "A quarantined node stays out for 2 hours by default. Fix why it left the cluster, then start it with the switch ClearQuarantine of `Start-ClusterNode`.",
         simulation_arguments: Some("what-if shipped:replica-pair network-cut N1 lasts=40s --then network-cut N1 lasts=40s --then network-cut N1 lasts=40s"),
     }),
 ];

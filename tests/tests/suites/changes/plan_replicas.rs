@@ -109,11 +109,8 @@ fn the_rehearsal_waits_for_a_replica_only_in_a_step_that_waits_for_it() {
     let slow = |modes: &str| format!("{modes}, catch-up-time = 7200");
     let (near, far) = (slow(AUTOMATIC), slow(ASYNCHRONOUS));
     let three = |patch: &str| sales(&[&near, &near, &far], &format!("node = [{{ name = 'N3' }}]\n{patch}"));
-    let others = [
-        "group = [{ name = 'Sales', owner-node = 'N3' }]",
-        "sql-server = '2022'",
-        "windows-server = '2022'",
-    ];
+    let others =
+        ["group = [{ name = 'Sales', owner-node = 'N3' }]", "sql-server = '2022'", "windows-server = '2022'"];
     let plans = others.map(|other| plan(&three(""), &three(other)));
     for plan in plans.into_iter().chain([patch(&three(""))]) {
         let slow: Vec<_> = plan["steps"]
@@ -126,7 +123,8 @@ fn the_rehearsal_waits_for_a_replica_only_in_a_step_that_waits_for_it() {
         assert!(slow.iter().all(|step| !awaited(step, "results").is_empty()), "{}", plan["title"]);
     }
     // Seeding lasts as long as the size of the database demands, so it has no figure.
-    let seeding = plan(&three(""), &three("resource = [{ name = 'Sales AG', databases = ['Audit', 'Sales'] }]"));
+    let seeding =
+        plan(&three(""), &three("resource = [{ name = 'Sales AG', databases = ['Audit', 'Sales'] }]"));
     let step = &seeding["steps"][0];
     assert!(step["open_ended"] == true && !awaited(step, "results").is_empty(), "{step:#}");
 }

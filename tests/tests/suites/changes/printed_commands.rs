@@ -15,7 +15,7 @@ use callboard_validator::rules::RULES;
 use serde_json::{Value, json};
 
 /// Windows programs that the checker does not know.
-const ACCEPTED: [&str; 3] = ["winrm", "findstr", "dsacls"];
+const ACCEPTED: [&str; 4] = ["winrm", "findstr", "dsacls", "netdom"];
 
 /// Programs whose name starts a command in a sentence.
 const PROGRAMS: [&str; 9] = ["reg", "sc", "sc.exe", "net", "setspn", "icacls", "klist", "nltest", "sqlcmd"];

@@ -3,7 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use callboard_tests::changes::{Change, FCI, estate};
-use callboard_tests::groups;
+use callboard_tests::{drawn, groups};
 use serde_json::Value;
 
 use crate::changes::change_script::assert_arrived;
@@ -129,6 +129,31 @@ fn every_trip_arrives_and_goes_back_and_causes_only_the_outages_of_its_plan() {
     for change in travel(|_| true, "Test-Trip script -RunSql; Test-Trip person") {
         assert_outages_are_named(&change, "on-script.state");
         assert_outages_are_named(&change, "on-person.state");
+    }
+}
+
+/// Three replicas whose modes and delays a seed draws, with a change that takes them down in turns.
+fn draw_change(seed: u64) -> Change {
+    let mut genes = drawn::bytes(seed, 8).into_iter().map(usize::from);
+    let mut pick = |all: &[&'static str]| all[genes.next().unwrap() % all.len()];
+    let modes =
+        [AUTOMATIC, pick(&[AUTOMATIC, groups::MANUAL]), pick(&[AUTOMATIC, groups::MANUAL, ASYNCHRONOUS])];
+    let (required, delay) = (pick(&["", "", ONE_REQUIRED]), pick(&["= 120", "= 600", "= 1500"]));
+    let estate = |patch| sales(&modes, &[required, patch]).replace("= 600", delay);
+    let goal = pick(&["", "", ON_N3, "sql-server = '2022'", "windows-server = '2022'"]);
+    Change::between(&estate(""), &estate(goal)).handed_over(if goal.is_empty() { PATCH } else { "" })
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn a_person_who_takes_no_time_causes_no_outage_that_the_plan_does_not_name() {
+    let changes: Vec<Change> = (0..12).map(draw_change).collect();
+    let each = changes.iter().map(|change| {
+        let folder = change.0.path().display();
+        format!("Open-Folder '{folder}'; Open-Trip on.state; Assert-End (Invoke-Trip) 0 '^DONE'\n")
+    });
+    if holds(&changes[0], &format!(". $env:TESTS/trips.ps1\n{}", each.collect::<String>())) {
+        changes.iter().for_each(|change| assert_outages_are_named(change, "on.state"));
     }
 }
 

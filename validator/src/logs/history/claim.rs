@@ -190,6 +190,7 @@ impl Episode<'_> {
         });
         let first = noticed.or(last_alive.as_ref()).unwrap_or(sign);
         let mut rows: Vec<&Observation> = members.iter().copied().chain(&last_alive).collect();
+        rows.extend(rows.is_empty().then_some(first));
         rows.sort_by_key(|record| record.millis());
         let consequences = finding.consequences.iter().filter_map(|index| records[*index].cause());
         let obstacles =
