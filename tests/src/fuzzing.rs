@@ -81,8 +81,14 @@ impl Target {
             Target::Scenario => hold_file("fuzzed.toml", bytes, &["fuzzed.toml"]),
             Target::IniXml => hold_file("estates/k2/MsDtsSrvr.ini.xml", bytes, &[K2_FILE, K2]),
             Target::Reg => hold_file("estates/k2/n1.reg", bytes, &[K2_EXPORT, K2]),
-            Target::ExportText => hold_export(&[b"PS> \n", bytes].concat()),
-            Target::ExportTree => hold_export(bytes),
+            Target::ExportText => {
+                hold_export(&[b"PS> \n", bytes].concat());
+                hold_facts(bytes);
+            }
+            Target::ExportTree => {
+                hold_export(bytes);
+                hold_facts(bytes);
+            }
             Target::ExportLog => {
                 hold_export(&[b"[=== Cluster Logs ===]\n", bytes].concat());
                 hold_log(bytes);
@@ -178,6 +184,18 @@ fn hold_export(bytes: &[u8]) {
     let again = import(&files, &names, &Options::default(), &|name| Ok(first.files.0.get(name).cloned()))
         .expect("it was imported before");
     assert_eq!(String::from_utf8_lossy(&again.files.0[ESTATE_FILE_NAME]), text);
+}
+
+/// Beside a chain file, and alone, any bytes give a refusal or an estate that is TOML.
+fn hold_facts(bytes: &[u8]) {
+    let chain = &shipped()["estates/double-hop/iis-to-sql-server.toml"];
+    let files = |name: &str| Ok(if name == "chain.toml" { chain } else { bytes }.to_vec());
+    let names = ["facts.txt", "chain.toml"].map(|name| (name.to_owned(), FileNameOrigin::Typed));
+    for names in [&names[..], &names[..1]] {
+        let Ok(imported) = import(&files, names, &Options::default(), &|_| Ok(None)) else { continue };
+        let text = std::str::from_utf8(&imported.files.0[ESTATE_FILE_NAME]).expect("an estate is UTF-8");
+        assert!(text.parse::<toml::Table>().is_ok(), "{text}");
+    }
 }
 
 /// For any bytes, each incident points at lines that exist and has no cause twice, and `explain` prints only text.

@@ -280,8 +280,8 @@ fn a_file_that_is_named_often_is_held_once() {
 
 /// Each piece is repeated until every limit on kept records is reached, in several files.
 #[test]
-#[ignore = "slow: in .ci/run"]
-fn slow_logs_of_any_length_take_bounded_memory() {
+#[ignore = "long: in .ci/full"]
+fn logs_of_any_length_take_bounded_memory() {
     let state = |from: &str, to: &str| {
         format!("replica in availability group 'G#' has changed from '{from}' to '{to}'")
     };

@@ -52,7 +52,7 @@ pub struct Args {
     #[arg(long, value_enum, default_value_t)]
     mode: NextFaultTiming,
     /// Use only typical durations and choices, instead of every random outcome
-    #[arg(long, visible_alias = "typical")]
+    #[arg(long = "typical", visible_alias = "textbook")]
     textbook: bool,
     /// Test the promises again with other values for each assumption that matters
     #[arg(long)]

@@ -188,7 +188,11 @@ fn fix_advice(chain: &ChainV1, lists_fixes: bool) -> Vec<String> {
             "Fixes are searched for {MAX_FIX_SEARCHES} chains at most. Choose with --client and --target."
         )];
     }
-    let Some((first, others)) = chain.fixes.split_first() else { return Vec::new() };
+    let Some((first, others)) = chain.fixes.split_first() else {
+        let advice = "callboard found no change of accounts, names or trusts that cures this chain. Try another \
+                      layout in the file, such as a server in the domain of the next one.";
+        return Vec::from_iter(chain.arrival.is_broken().then(|| advice.to_owned()));
+    };
     let mut lines = describe_fix(chain, first);
     // A switch in the client is often the quickest cure, so it is offered wherever it ranks.
     let is_switch = |fix: &ChainFixV1| fix.edits.iter().all(|edit| edit.table == "client");

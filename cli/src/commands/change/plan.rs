@@ -51,11 +51,10 @@ pub(crate) struct Args {
     /// Plan this kind of change, which has no desired estate
     #[arg(long, value_enum)]
     change: Option<PredefinedChange>,
-    /// With patch: the update of Windows that each node gets, such as KB5031989. Not for updates of SQL
-    /// Server, which Get-HotFix does not list
+    /// With --change patch: the update of Windows or SQL Server that each node gets, such as KB5031989
     #[arg(long, value_name = "KB", conflicts_with = "desired", value_parser = parse_kb_number)]
     update: Option<String>,
-    /// With patch and no --update: a node is done if it was restarted after this time, such as
+    /// With --change patch and no --update: a node is done if it was restarted after this time, such as
     /// 2026-03-14T20:00Z [default: the present]
     #[arg(long, value_name = "TIME", value_parser = parse_time,  conflicts_with_all = ["desired", "update"])]
     since: Option<Timestamp>,

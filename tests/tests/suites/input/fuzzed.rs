@@ -23,6 +23,47 @@ fn kept_inputs_hold() {
     }
 }
 
+/// Damages an input in a few places: cuts, repeats, and puts in pieces of another or single bytes.
+fn mutate(input: &[u8], other: &[u8], seed: u64) -> Vec<u8> {
+    const BYTES: &[u8] = b"\0\t\n\r \"'(),-./09:;=@[\\]{}\xc3\xff";
+    let genes = drawn::bytes(seed, 128);
+    let mut genes = genes.chunks(2).map(|pair| usize::from(pair[0]) << 8 | usize::from(pair[1]));
+    let mut below = |limit: usize| genes.next().unwrap() % limit.max(1);
+    let mut bytes = input.to_vec();
+    for _ in 0..=below(8) {
+        let (start, from) = (below(bytes.len()), below(other.len()));
+        let longest = 1 << below(9);
+        let end = bytes.len().min(start + below(longest));
+        let piece = match below(4) {
+            0 => Vec::new(),
+            1 => bytes[start..end].repeat(2),
+            2 => other[from..other.len().min(from + longest)].to_vec(),
+            _ => vec![BYTES[below(BYTES.len())]],
+        };
+        bytes.splice(start..end, piece);
+    }
+    bytes
+}
+
+/// Needs no fuzzer, and finds less than one. An input that fails is kept in the temporary folder of the tests.
+#[test]
+#[ignore = "long: in .ci/full"]
+fn damaged_inputs_hold() {
+    for target in [Target::ExportText, Target::ExportTree, Target::ExportLog, Target::Tsql] {
+        let folder = std::fs::read_dir(workspace().join("tests/tests/fuzzed").join(target.name())).unwrap();
+        let mut inputs: Vec<_> = folder.map(|entry| std::fs::read(entry.unwrap().path()).unwrap()).collect();
+        inputs.sort();
+        for (seed, input) in (0..20_000).zip(inputs.iter().cycle()) {
+            let bytes = mutate(input, &inputs[seed / inputs.len() % inputs.len()], seed as u64);
+            if std::panic::catch_unwind(|| target.hold(&bytes)).is_err() {
+                let path = format!("{}/damaged-{}", env!("CARGO_TARGET_TMPDIR"), target.name());
+                std::fs::write(&path, bytes).unwrap();
+                panic!("{path} does not hold");
+            }
+        }
+    }
+}
+
 #[test]
 fn shipped_files_hold() {
     for (folder, target) in [

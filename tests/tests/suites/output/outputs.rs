@@ -18,7 +18,7 @@ fn committed_schemas_are_fresh() {
     for name in callboard::commands::schema::SCHEMAS
         .map(|(name, _)| name)
         .into_iter()
-        .chain(["redact", "plan", "apply", "report"])
+        .chain(["redact", "plan", "apply", "report", "import"])
     {
         let said = callboard(&["schema", name]);
         let path = workspace().join(format!("docs/schemas/{name}.schema.json"));
