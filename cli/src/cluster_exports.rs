@@ -7,13 +7,10 @@ use callboard_validator::check;
 use callboard_validator::files::{
     BUILT_IN_FILE_PREFIX, FileNameOrigin, Files, MemoryFiles, OpenFile, resolve,
 };
-use callboard_validator::import::{self, ESTATE_FILE_NAME, ImportError, Imported, Note, Options};
+use callboard_validator::import::{self, ESTATE_FILE_NAME, ImportError, Imported, Options};
 
-use crate::disk::{
-    DiskFiles, files_below, path_from_portable_name, portable_file_name, read_to_end, wildcards,
-};
+use crate::disk::{DiskFiles, files_below, path_from_portable_name, portable_file_name, read_to_end};
 use crate::error::Error;
-use crate::inputs;
 use crate::io::Io;
 use crate::text::phrases::quote_argument;
 use crate::text::printable;
@@ -117,22 +114,11 @@ pub(crate) fn import_as_virtual_estate(path: &Path, io: &mut Io<'_>) -> Result<O
     Ok(import_and_warn(path, io)?.map(|(estate, _)| estate))
 }
 
-/// Resolves a path to the name of an estate, with the warnings of its import that the estate does not show.
-pub(crate) fn resolve_estate_with_warnings(
+/// The same, with the notes of the import.
+pub(crate) fn import_and_warn(
     path: &Path,
     io: &mut Io<'_>,
-) -> Result<(String, Vec<Note>), Error> {
-    let imported = match wildcards::expand_argument(path).as_slice() {
-        [one] => import_and_warn(one, io)?,
-        _ => None,
-    };
-    match imported {
-        Some((estate, notes)) => Ok((estate, notes.findings_not_in_estate())),
-        None => Ok((inputs::resolve_file(path, io)?, Vec::new())),
-    }
-}
-
-fn import_and_warn(path: &Path, io: &mut Io<'_>) -> Result<Option<(String, import::Notes)>, Error> {
+) -> Result<Option<(String, import::Notes)>, Error> {
     let Some((name, imported)) = import_if_export(path, io)? else { return Ok(None) };
     let (estate, notes) = add_estate_to_file_reader(&name, imported, io)?;
     for finding in notes.findings.iter().take(MAX_PRINTED_IMPORT_WARNINGS) {

@@ -11,7 +11,6 @@ use super::change::stored::LoadedPlan;
 use super::options::files::prepare_output_file;
 use super::options::output_name::save_result;
 use super::{read_estate_cluster_optional, sweep};
-use crate::cluster_exports;
 use crate::disk::write::PendingWrite;
 use crate::disk::{STANDARD_INPUT, portable_file_name};
 use crate::error::Error;
@@ -155,7 +154,7 @@ pub(super) fn is_plan_file(path: &Path, io: &Io<'_>) -> bool {
 }
 
 fn add_estate_report(page: &mut ReportV1, path: &Path, io: &mut Io<'_>) -> Result<(), Error> {
-    let (name, warnings) = cluster_exports::resolve_estate_with_warnings(path, io)?;
+    let (name, warnings) = inputs::resolve_estate_with_warnings(path, io)?;
     let (estate, report) = read_estate_cluster_optional(&name, io)?;
     if estate.cluster.nodes.is_empty() {
         page.without_cluster.push(ServiceCallsReportV1::new(name, &estate, &report));

@@ -20,7 +20,10 @@ type SortedNames<'a> = BTreeMap<String, Option<NameToReplace<'a>>>;
 
 /// Assigns a pseudonym to each name whose sort order affects a simulation.
 pub(super) fn assign_ordered_pseudonyms(estate: &Tree, stand_ins: &mut Pseudonyms) {
-    let sorted = sorted_names(estate);
+    let mut sorted = sorted_names(estate);
+    for (_, chosen) in sorted.iter_mut().filter(|(name, _)| stand_ins.existing_pseudonym(name).is_some()) {
+        *chosen = None;
+    }
     let digits = sorted.len().to_string().len();
     let sorted: Vec<_> = sorted.into_iter().collect();
     let (mut lower, mut rank) = ("", 0);

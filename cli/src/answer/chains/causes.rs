@@ -335,7 +335,7 @@ impl CallChainDescriber<'_> {
                 }
             }
             UnknownOutcomeReason::OtherRealmObserved(realm) => format!(
-                "The ticket for {spn} was seen to come from {realm}, but by the estate the account of {to} is in another domain. So its `account` or `computer` is wrong, or another account has the SPN: `setspn -T {realm} -Q {spn}` shows which. After a repair, remove `observed-realm`.",
+                "The ticket for {spn} was seen to come from {realm}, but by the estate the account of {to} is in another domain. So its `account` or `computer` is wrong, or another account has the SPN: setspn -T {realm} -Q {spn} shows which. After a repair, remove `observed-realm`.",
                 spn = self.display_spn(hop),
                 realm = truncate_identifier(realm)
             ),

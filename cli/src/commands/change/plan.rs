@@ -28,7 +28,7 @@ use crate::plan::planner::cluster_identity_mismatch;
 use crate::plan::stored::PlanFileError;
 use crate::progress::ProgressLine;
 use crate::text::printable;
-use crate::{answer, cluster_exports, inputs, render};
+use crate::{answer, inputs, render};
 
 /// Find and rehearse the steps from one estate to another
 ///
@@ -237,7 +237,7 @@ fn find_cures(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
             help: "--update and --since go with --change patch".to_owned(),
         });
     }
-    let (name, warnings) = cluster_exports::resolve_estate_with_warnings(&args.current, io)?;
+    let (name, warnings) = inputs::resolve_estate_with_warnings(&args.current, io)?;
     let (estate, report) = read_estate(&name, io)?;
     let current = ClusterDescription::read(io.files.as_ref(), &name).ok_or(Error::NothingToPlay { name })?;
     let _progress = ProgressLine::start("looking for cures", io);

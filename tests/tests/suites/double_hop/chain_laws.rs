@@ -147,13 +147,22 @@ fn behavior(results: &[Value]) -> Vec<Value> {
         .collect()
 }
 
+/// A reverse proxy can only delegate, and some trusts allow no delegation (`trusts:T-15`). The answer must then
+/// say that it has no fix.
+fn admits_stuck_proxy(estate: &Value) -> bool {
+    let has_proxy = estate["service"].as_array().unwrap().iter().any(|one| one["kind"] == "reverse-proxy");
+    has_proxy
+        && estate["directory"]["trust"].is_array()
+        && ask("hop", estate, &[]).out.contains("found no change")
+}
+
 #[test]
 fn every_broken_chain_has_fixes_that_work_in_the_file_and_the_safe_ones_come_first() {
     let (mut tried, mut wrong) = (0, Vec::new());
     for estate in estates() {
         for chain in chains(&estate) {
             let fixes = chain["fixes"].as_array().unwrap();
-            if is_broken(&chain) && fixes.is_empty() {
+            if is_broken(&chain) && fixes.is_empty() && !admits_stuck_proxy(&estate) {
                 wrong.push(format!("no fix for {}\n{}", chain["causes"], text(&estate)));
             }
             assert!(fixes.is_sorted_by_key(|fix| fix["weakens_security"] == true), "{}", text(&estate));

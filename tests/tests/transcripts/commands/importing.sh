@@ -13,6 +13,7 @@ Name State
 Shop Online
 END
 callboard import groups.txt
+#> Wrote imported/estate.toml and imported/last-import.state.
 #> Imported a cluster with 1 role into imported/estate.toml.
 #> To do: No file names a node. Import the output of this into the same folder: Get-ClusterNode | Format-List *
 #>        No file names the release of Windows Server. Import again with it, as in --windows-server 2019
@@ -65,6 +66,7 @@ callboard import . prod/files/of-alma2.reg -o prod --show files | sed -n '/^file
   for n in 2 3 4 5 6 7 8; do echo "N$n   Paused"; done
 } > nodes.txt
 callboard import nodes.txt --windows-server 2019 --format brief
+#> Wrote imported/estate.toml and imported/last-import.state.
 #> Imported a cluster with 8 nodes into imported/estate.toml.
 #> Finding at nodes.txt:6: node `N2` is Paused.
 #> Finding at nodes.txt:7: node `N3` is Paused.

@@ -35,14 +35,14 @@ callboard plan now.toml desired.toml --override 'agreed with Pat' --format brief
 ## A check list has no commands to undo a step that has no way back
 callboard plan shipped:m3 --change patch --format checklist | sed -n '/^## The undo, step by step/,$p' | grep -v '^$' | head -9
 #> ## The undo, step by step
-#> ### Undo step 9: no way back
+#> ### Undo step 9: back to Paused
 #> - [ ] Check first. Roles on N1 other than G: none
+#> Failover Cluster Manager: Nodes, N1, Pause, Drain Roles.
+#> ```powershell
+#> Get-ClusterNode -Name 'N1' | Suspend-ClusterNode -Drain -Wait
+#> ```
 #> ### Undo step 8: no way back
 #> - [ ] Check first. Roles on N1: none
-#> ### Undo step 7: back to Up
-#> Failover Cluster Manager: Nodes, N1, Resume, Do Not Fail Roles Back.
-#> ```powershell
-#> Get-ClusterNode -Name 'N1' | Resume-ClusterNode -Failback NoFailback
 
 ## A plan without steps says when something is left for a person
 callboard explain shipped:k2d > now.toml
@@ -93,6 +93,7 @@ callboard apply plan.json --current half.toml --format json | grep '"outcome"'
 callboard sample shipped:k2d-rates --runs 2 --years 1 --threads 1 --shard 0/1 -o shard.json
 merge() { sed -E "$1" shard.json > edited.json; callboard merge edited.json | cut -d: -f1-3; }
 merge 's|shard/1|shard/2|'
+#> Wrote shard.json.
 #> callboard: cannot read `edited.json`: entry 1 is `shard/2`, and this version reads `shard/1`
 #> [exit 2]
 merge 's/"causes":\[/&[0,"0"],/'
@@ -115,12 +116,14 @@ rates = { mttf = '100years', mttr = '1h' }
 END
 callboard sample estate.toml --runs 2 --threads 1 --shard 0/1 -o shard.json
 callboard merge shard.json --format brief
+#> Wrote shard.json.
 #> Estimated 0 s of downtime a year for "Shop": 100 % available.
 #> There was no outage in 2.0 simulated years. For rarer ones, raise --runs or use --rare.
 #> Simulated from the failure rates in estate.toml, not measured. Planned work, and faults without a rate, are not included.
 
 ## A redacted copy comes with what to keep, what to check, and how to translate back
 callboard redact shipped:m3 -o copy
+#> Wrote copy and copy.private.json.
 #> The folder copy has the copy to hand on: 1 file with 8 names replaced.
 #> It has the same 1 finding as the original.
 #> To do: Keep copy.private.json to yourself: it has the real names.
@@ -154,9 +157,10 @@ sed 's/1000/3000/' now.toml > desired.toml
 callboard plan now.toml desired.toml --format brief > answer
 wc -l < answer; grep 'more row' answer
 #> 30
-#> ... and 2 more rows (-v)
+#> ... and 3 more rows (-v)
 
 ## Merged shards keep the confidence that they were sampled with
 callboard sample shipped:k2d-rates --runs 3 --threads 1 --confidence 99 --shard 0/1 -o shard.json
 callboard merge shard.json --show statistics | grep between
+#> Wrote shard.json.
 #>                        mean           99 % between

@@ -8,6 +8,7 @@ callboard rules -o prod/last-import.state
 #> [exit 2]
 { seq 100; head -c 100 prod/last-import.state; } > report.txt
 callboard rules -o report.txt; head -1 report.txt
+#> Wrote report.txt.
 #> SSIS001  warning  SSIS should run outside the cluster, as Microsoft recommends
 
 ## A result replaces neither a folder nor a pipe, and follows no link to nowhere
@@ -32,6 +33,7 @@ callboard rules -o loop.txt
 touch .report.txt.Ab3dEf7h.callboard-new .report.txt.mine.callboard-new .report.txt.my-notes.callboard-new
 callboard rules -o report.txt
 #> callboard: an earlier run was interrupted before it changed `report.txt`
+#> Wrote report.txt.
 ls -A
 #> .report.txt.mine.callboard-new
 #> .report.txt.my-notes.callboard-new
@@ -62,7 +64,7 @@ callboard plan now.toml desired.toml -o plan.json > /dev/null
 callboard apply plan.json --backend script > /dev/null
 touch -t 200101010000 apply.ps1 marker
 callboard apply plan.json --backend script | head -1
-#> Wrote apply.ps1, with checklist.md and ansible.yml beside it.
+#> The script is apply.ps1, with checklist.md and ansible.yml beside it.
 [ apply.ps1 -nt marker ] && echo rewritten || echo untouched
 #> untouched
 echo 'Ask Pat first.' >> checklist.md
@@ -204,7 +206,7 @@ mkdir build elsewhere
 ln -s ../elsewhere build/prod
 take tests/tests/exports/alma.collected.json
 callboard import alma.collected.json -o build/prod --confine-to build | head -1
-#> Imported cluster ALMA with 3 nodes, 5 roles, 28 resources and 3 accounts into build/prod/estate.toml.
+#> Wrote build/prod/estate.toml and 3 more files.
 rm -r elsewhere/files && ln -s .. elsewhere/files
 callboard import alma.collected.json -o build/prod --confine-to build | head -1
 #> callboard: cannot write `build/prod/files/of-alma2.reg`: a link leads out of the folder of `--confine-to`
@@ -222,6 +224,9 @@ callboard validate estate.toml --only CLU012 --suggest | grep '^delta'
 
 ## A what-if that is saved under the name of a page is a page, unless a format is given
 callboard what-if shipped:k2d lose N2 -o answer.HTML; head -1 answer.HTML
+#> Wrote answer.HTML; open it in a browser.
 #> <!doctype html>
 callboard what-if shipped:k2d lose N2 -o answer.html --format brief; cut -d: -f1 answer.html | head -1
+#> Wrote answer.html.
+#> warning: `answer.html` is not HTML; --help lists the formats of the command
 #> yes-if

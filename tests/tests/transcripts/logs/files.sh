@@ -16,8 +16,13 @@ for name in LOG/ERRORLOG LOG/*.xel patch.ps1 sizes.sql report.htm; do callboard 
 #> callboard: cannot read `report.htm`: it is a validation report; it has no roles and no votes, so run the script of `callboard import --collector` on a node
 #> [exit 2]
 callboard validate LOG/ERRORLOG; callboard run - < LOG/ERRORLOG; callboard sweep LOG
-#> callboard: cannot read `LOG/ERRORLOG`: it is an error log or event log; give it to `callboard explain`
-#> [exit 2]
+#> 1 error, 0 warnings, 0 notes in LOG/ERRORLOG.
+#>
+#> error   SYN001   LOG/ERRORLOG:1: it is an error log or event log
+#>         fix      give it to `callboard explain`
+#>
+#> Only files were checked, not your cluster. More: -v, --show skipped, `callboard explain CODE`.
+#> [exit 1]
 #> callboard: cannot read `-`: it is an error log or event log; give it to `callboard explain`
 #> [exit 2]
 #> callboard: `LOG` has logs; to read them, run: callboard explain LOG

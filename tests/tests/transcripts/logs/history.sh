@@ -199,7 +199,7 @@ trace 10:00:00 "Cluster node 'N1' was removed from the active failover cluster m
 trace 10:00:01 "Cluster node 'N1' has been quarantined. The node experienced '3' consecutive failures within an hour."
 callboard explain cluster.log | sed -n '1p; /^To do/p; /what-if/p'
 #> heartbeats-lost: The cluster lost contact with N1, and then the cluster quarantined N1.
-#> To do: Read the logs of the other node for that minute. If it kept running, check the network, its load and snapshots. A quarantined node stays out for 2 hours by default. Fix why it left the cluster, then run `Start-ClusterNode -ClearQuarantine` on it.
+#> To do: Read the logs of the other node for that minute. If it kept running, check the network, its load and snapshots. A quarantined node stays out for 2 hours by default. Fix why it left the cluster, then start it with the switch ClearQuarantine of `Start-ClusterNode`.
 #>     callboard what-if shipped:replica-pair network-cut N1 lasts=40s --then network-cut N1 lasts=40s --then network-cut N1 lasts=40s
 rm cluster.log; file a/ERRORLOG; start 01:00:00 N1; secondary 01:00:09
 for at in 10:00 10:05; do no_quorum $at:00; secondary $at:50; done; no_quorum 10:58:00

@@ -14,9 +14,12 @@ callboard plan shipped:ag2 shipped:ag2 -o nodes.json
 ## With a format, or another ending, the file gets what the screen would
 callboard plan shipped:ag2 shipped:ag2 -o plan.txt
 head -n 1 plan.txt
+#> Wrote plan.txt.
 #> Nothing to change: the cluster is as desired.
 callboard plan shipped:ag2 shipped:ag2 -o plan.json --format brief
 head -n 1 plan.json
+#> Wrote plan.json.
+#> warning: `plan.json` is not JSON; --help lists the formats of the command
 #> yes: Nothing to change: the cluster is as desired.
 
 ## A plan is for one cluster, and an override needs a reason in words
@@ -71,7 +74,7 @@ sed -i 's/^- \[ \] Node/- [x] Node/' checklist.md
 callboard apply plan.json --backend script
 tail -n 1 apply.ps1 | tr -d '\r'
 grep -m 1 -F '[x]' checklist.md
-#> Wrote apply.ps1, with checklist.md and ansible.yml beside it.
+#> The script is apply.ps1, with checklist.md and ansible.yml beside it.
 #> Copy it to a node, and start in Windows PowerShell with: .\apply.ps1 -WhatIf
 #> # SIG # End signature block
 #> - [x] Node N2: Up -> Paused
@@ -96,6 +99,7 @@ printf '%s\n' '#!/bin/sh' 'echo "started with $*" >&2' > powershell
 chmod +x powershell
 run() { callboard apply plan.json --backend powershell --powershell ./powershell "$@"; }
 run
+#> Wrote apply.ps1, checklist.md and ansible.yml.
 #> callboard: nothing was changed: nobody is here to agree; add --yes, or preview with --what-if
 #> [exit 2]
 run --yes --step
@@ -129,6 +133,7 @@ callboard apply plan.json --format json |
 printf '%s\n' '#!/bin/sh' 'cat result.json' > powershell
 chmod +x powershell
 callboard apply plan.json --backend powershell --powershell ./powershell --what-if
+#> Wrote apply.ps1, checklist.md and ansible.yml.
 #> Nothing was changed.
 #> Step 1, preview: Drain N2
 #>   Node N2: Paused
