@@ -35,8 +35,7 @@ function Test-Instance([string]$Server) {
     if ($SqlRights[$Server]) { return $true }
     if ($SqlSilent -contains $Server) { return $false }
     try {
-        $rights = Invoke-Sql $Server ("SELECT HAS_PERMS_BY_NAME(NULL, NULL, 'VIEW ANY DEFINITION') AS definitions, HAS_PERMS_BY_NAME(NULL, NULL, 'VIEW SERVER STATE') AS states, " +
-            "HAS_PERMS_BY_NAME(NULL, NULL, 'ALTER ANY AVAILABILITY GROUP') AS alters, IS_SRVROLEMEMBER('sysadmin') AS administers")
+        $rights = Invoke-Sql $Server "SELECT HAS_PERMS_BY_NAME(NULL, NULL, 'VIEW ANY DEFINITION') AS definitions, HAS_PERMS_BY_NAME(NULL, NULL, 'VIEW SERVER STATE') AS states, HAS_PERMS_BY_NAME(NULL, NULL, 'ALTER ANY AVAILABILITY GROUP') AS alters, IS_SRVROLEMEMBER('sysadmin') AS administers"
         if ("$($rights.definitions)$($rights.states)" -ne '11') { throw 'This account needs VIEW ANY DEFINITION and VIEW SERVER STATE.' }
         $SqlRights[$Server] = $rights
         $SqlProblems.Remove($Server)

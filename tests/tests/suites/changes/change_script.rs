@@ -29,8 +29,8 @@ pub(super) fn assert_arrived(change: &Change) -> usize {
 }
 
 #[test]
-#[ignore = "slow: in .ci/run"]
-fn slow_killed_after_any_command_the_documented_procedure_finishes_or_goes_back() {
+#[ignore = "long: in .ci/full"]
+fn killed_after_any_command_the_documented_procedure_finishes_or_goes_back() {
     let change = clustering_ssis().handed_over("");
     if !holds(&change, "Test-EveryKill; Test-Checklist") {
         return;
@@ -266,8 +266,8 @@ fn slow_a_german_server_has_its_own_names_and_inherited_rights() {
 }
 
 #[test]
-#[ignore = "slow: in .ci/run"]
-fn slow_everyday_changes_go_from_the_collector_to_the_gate_and_back() {
+#[ignore = "long: in .ci/full"]
+fn everyday_changes_go_from_the_collector_to_the_gate_and_back() {
     holds_in_german(
         "Test-ReplaceNode; Test-Disk L; Test-Address; Test-Rename; Test-Account; Test-Witness; Test-Patch",
     );

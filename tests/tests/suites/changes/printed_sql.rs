@@ -34,12 +34,13 @@ fn sql_in(text: &str) -> Option<&str> {
 }
 
 /// The T-SQL in the strings of an output. A person's task has several statements, which the plan also lists.
+/// The title of a source only names a statement.
 fn in_json(value: &Value) -> Vec<String> {
     match value {
         Value::String(text) => Vec::from_iter(sql_in(text).map(str::to_owned)),
         Value::Array(items) => items.iter().flat_map(in_json).collect(),
         Value::Object(fields) => {
-            let is_skipped = |key: &str| ["Task", "task", "what", "origin"].contains(&key);
+            let is_skipped = |key: &str| ["Task", "task", "what", "origin", "sources"].contains(&key);
             fields.iter().filter(|(key, _)| !is_skipped(key)).flat_map(|(_, one)| in_json(one)).collect()
         }
         _ => Vec::new(),

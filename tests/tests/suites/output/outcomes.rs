@@ -110,8 +110,8 @@ impl Answers {
 }
 
 #[test]
-#[ignore = "slow: in .ci/run"]
-fn slow_questions_about_drawn_clusters_end_as_their_golden() {
+#[ignore = "long: in .ci/full"]
+fn questions_about_drawn_clusters_end_as_their_golden() {
     let mut answers = Answers::default();
     for seed in 0..1_200 {
         let made = made(&drawn::bytes(seed, 400));
@@ -187,8 +187,8 @@ fn as_question(name: &str) -> Option<(String, Overlay, Vec<String>)> {
 }
 
 #[test]
-#[ignore = "slow: in .ci/run"]
-fn slow_questions_about_shipped_scenarios_are_answered_as_their_golden() {
+#[ignore = "long: in .ci/full"]
+fn questions_about_shipped_scenarios_are_answered_as_their_golden() {
     let mut answers = Answers::default();
     for name in shipped_scenarios() {
         let group = short_name(&name).to_owned();
@@ -246,8 +246,8 @@ fn slow_questions_about_shipped_scenarios_are_answered_as_their_golden() {
 }
 
 #[test]
-#[ignore = "slow: in .ci/run"]
-fn slow_questions_about_wrong_estates_are_answered_as_their_golden() {
+#[ignore = "long: in .ci/full"]
+fn questions_about_wrong_estates_are_answered_as_their_golden() {
     let mut answers = Answers::default();
     for rule in RULES.iter().filter(|rule| !rule.code.starts_with("SYN")) {
         let group = rule.code;
