@@ -32,7 +32,7 @@ function Read-SqlRelease([string]$Node, [string[]]$Services) {
 function Read-Adapter([string]$Node, [string[]]$Subnets, [string[]]$Names) {
     # In which of the two subnets is the node? Windows numbers a new network, and later steps need its name.
     $goal = [int](-not $Undo)
-    $own = Get-ClusterNetworkInterface | Where-Object { Test-Same $_.Node.Name $Node } | ForEach-Object { $_.Network }
+    $own = Get-ClusterNetworkInterface | Where-Object { Test-Same $_.Node $Node } | ForEach-Object { $_.Network }
     foreach ($network in $own | Where-Object { $_.AddressMask }) {
         $bits = -join (([ipaddress]$network.AddressMask).GetAddressBytes() | ForEach-Object { [Convert]::ToString($_, 2) })
         $at = [array]::IndexOf($Subnets, "$($network.Address)/$(($bits -replace '0').Length)")

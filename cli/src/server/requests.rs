@@ -46,10 +46,7 @@ pub(super) fn execute_cmdlet(cluster: &mut LiveCluster, request: CmdletRequest<'
         match request.str_field("do") {
             "set" => properties::set_property(cluster, request)?,
             "upgrade" => releases::upgrade(cluster, request)?,
-            "readdress" => {
-                let [node, address, mask] = ["on", "address", "mask"].map(|field| request.str_field(field));
-                cluster.readdress(node, name, address, mask)?;
-            }
+            "readdress" => readdress(cluster, request)?,
             "add-role" | "add-resource" => add_role_or_resource(cluster, request, name)?,
             _ => machines::execute_machine_request(cluster, request)?,
         }
@@ -198,7 +195,20 @@ fn add_role_or_resource(
             &Value::Resource { kind: request.string_field("type"), role: request.string_field("role") },
         )?;
     }
-    // The id must be new, because a removed or renamed object may have had the same name.
+    assign_new_id(cluster, kind, name)
+}
+
+fn readdress(cluster: &mut LiveCluster, request: CmdletRequest<'_>) -> Result<(), Refusal> {
+    let [node, adapter, address, mask] =
+        ["on", "name", "address", "mask"].map(|field| request.str_field(field));
+    let known = cluster.description().names(Kind::Network);
+    cluster.readdress(node, adapter, address, mask)?;
+    let mut new = cluster.description().names(Kind::Network).into_iter().filter(|one| !known.contains(one));
+    new.try_for_each(|network| assign_new_id(cluster, Kind::Network, &network))
+}
+
+/// Gives an id to a new object. A removed or renamed object may have had the same name.
+fn assign_new_id(cluster: &mut LiveCluster, kind: Kind, name: &str) -> Result<(), Refusal> {
     let id = objects::guid_from_text(&format!("{name} {}", cluster.simulation().transitions()));
     cluster.unsimulated_state_mut(kind, name)?.id = Some(id);
     Ok(())
