@@ -186,8 +186,10 @@ function Invoke-Work([string]$Task, [scriptblock]$Cmdlet) {
 function Request-Work([string]$Task, [string]$Remark, $All, $Open) {
     # Statements that must wait for other work of yours are asked for later.
     $next = @(foreach ($action in $Open) { if (-not $action.Statement) { break }; $action })
-    $Result.statements = @($next | ForEach-Object { [ordered]@{ server = $_.Server; statement = $_.Statement } })
     $canCheck = (Test-Readable $Change) -and ($Change.Read -or ($All -and $All[-1].What))
+    # A confirmation covers the whole change, so there is no later.
+    $due = if ($canCheck) { $next } else { $Open | Where-Object { $_.Statement } }
+    $Result.statements = @($due | Where-Object { $_ } | ForEach-Object { [ordered]@{ server = $_.Server; statement = $_.Statement } })
     if ($All.Count -gt 1 -and $next -and ($canCheck -or $next.Count -eq $Open.Count)) {
         $Task = ($Task -replace 'Connect to .*') + $(if ($next.Count -eq 1) { 'Run this statement in master.' } else { 'Run each of these statements by itself, in master, in this order.' })
         $script:Details = $next | ForEach-Object { "  On $($_.Server):  $($_.Statement);" }

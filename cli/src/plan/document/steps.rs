@@ -14,7 +14,7 @@ use crate::plan::commands::{self, SettingTransition, by_hand, sql};
 use crate::plan::planner::rehearsal::checks::Checks;
 use crate::plan::planner::rehearsal::conditions::StepCondition;
 use crate::plan::planner::rehearsal::failures::{FailureResult, Recovery};
-use crate::plan::planner::step::{Lifecycle, SettingChange, owning_object, time_between};
+use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange, owning_object, time_between};
 use crate::plan::planner::{Plan, SimulatedStep};
 use crate::text::phrases::{display_duration, singular_or_plural};
 
@@ -62,7 +62,7 @@ fn step_to_json(
     origin: &PlanInputsV1,
 ) -> SimulatedPlanStepV1 {
     let changes: Vec<PlanChangeV1> =
-        step.changes.iter().map(|change| change_to_json(change, step.is_simulated, plan, origin)).collect();
+        step.changes.iter().map(|change| change_to_json(change, step, plan, origin)).collect();
     let needs_person = |call: fn(&PlanChangeV1) -> &Option<PowerShellCall>| {
         changes.iter().flat_map(call).any(|call| call.manual_instruction().is_some())
     };
@@ -306,11 +306,11 @@ fn undo_summary(change: &SettingChange, count: usize) -> String {
 
 fn change_to_json(
     change: &SettingChange,
-    is_simulated: bool,
+    step: &PlanStep,
     plan: &Plan,
     origin: &PlanInputsV1,
 ) -> PlanChangeV1 {
-    let setting = &change.setting;
+    let (setting, is_simulated) = (&change.setting, step.is_simulated);
     let is_readable = |setting: &Setting| !commands::needs_confirmation(setting, plan);
     let (from, to) = match is_readable(setting) {
         true if is_old_value_unknown(change, plan) => (&Value::Unknown, &change.to),
@@ -335,7 +335,11 @@ fn change_to_json(
         setting,
         from: &change.to,
         to: &change.from,
-        cluster_before: &change.cluster_after,
+        // The step renames what a statement has created, and the undo removes it under that name.
+        cluster_before: match setting {
+            Setting::GroupTaskDone(_) => step.cluster_after(),
+            _ => &change.cluster_after,
+        },
         cluster_after: &change.cluster_before,
         is_undo: true,
     };

@@ -160,15 +160,17 @@ fn a_person_who_takes_no_time_causes_no_outage_that_the_plan_does_not_name() {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn every_ordinary_change_of_a_group_arrives_and_goes_back() {
-    // `serve` has no Configuration Manager.
-    let all = groups::ordinary().into_iter().filter(|(name, ..)| !name.contains("account"));
+    // `serve` has no Configuration Manager, and installs no new instance.
+    let is_served = |name: &str| !["change the service account", "replace an instance"].contains(&name);
+    let all = groups::ordinary().into_iter().filter(|(name, ..)| is_served(name));
     travel_along(all.map(|(name, change, _)| (name, change, "")), "Test-Trip script -RunSql");
 }
 
 #[test]
 #[ignore = "long: in .ci/full"]
 fn every_trip_arrives_and_goes_back_without_a_connection() {
-    travel(|_| true, "Test-TripWithoutConnection");
+    // The script of a clustered instance makes no connection.
+    travel(|name| !name.contains("clustered instance"), "Test-TripWithoutConnection");
 }
 
 #[test]
