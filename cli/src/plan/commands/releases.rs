@@ -71,7 +71,7 @@ pub(super) fn write_call(software: &Software, transition: &SettingTransition<'_>
                 (false, _) => format!(
                     "On {node}, run the Setup of SQL Server {to}: Installation, Upgrade from a previous version \
                      (setup.exe /ACTION=Upgrade), for the instance {names}.{}",
-                    moves_by_setup(software, transition)
+                    after_setup(software, transition)
                 ),
             }
         }
@@ -99,12 +99,15 @@ fn fresh_installation(cluster: &LiveCluster, node: &str) -> String {
     )
 }
 
-/// Says which failover cluster instances Setup moves by itself.
-fn moves_by_setup(
+/// Says which failover cluster instances Setup moves by itself, or what a replica may need afterwards.
+fn after_setup(
     software: &Software,
     &SettingTransition { to, cluster_before: before, .. }: &SettingTransition<'_>,
 ) -> String {
-    let Software::SqlServer { node, instance: None } = software else { return String::new() };
+    let Software::SqlServer { node, instance: None } = software else {
+        return " If its databases are suspended afterwards, resume each there with SET HADR RESUME."
+            .to_owned();
+    };
     let (estate, roles) = (before.estate(), before.node(node).map(|id| before.clustered_instances_on(id)));
     let describe = |role| {
         let target = before.setup_moves_instance_to(role, SqlVersion::named(&to.to_string())?)?;

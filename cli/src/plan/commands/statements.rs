@@ -82,12 +82,15 @@ pub(super) fn modify_listener(group: &str, listener: &str, change: &str) -> Stri
 }
 
 /// Returns the statements that back up a database and its log, and those that restore both for a secondary.
+/// The backups leave the regular chain of backups alone.
 pub(super) fn backup_and_restore(database: &str) -> [[String; 2]; 2] {
     let name = quote_identifier(database);
     let files = [("DATABASE", "bak"), ("LOG", "trn")]
         .map(|(what, extension)| (what, quote_literal(&format!(r"{BACKUP_FOLDER}\{database}.{extension}"))));
     [
-        files.clone().map(|(what, file)| format!("BACKUP {what} {name} TO DISK = {file}")),
+        files
+            .clone()
+            .map(|(what, file)| format!("BACKUP {what} {name} TO DISK = {file} WITH COPY_ONLY, INIT")),
         files.map(|(what, file)| format!("RESTORE {what} {name} FROM DISK = {file} WITH NORECOVERY")),
     ]
 }

@@ -119,8 +119,8 @@ pub(super) fn preparations(plan: &Plan) -> Vec<String> {
             let urls =
                 added.iter().map(|(group, replica)| endpoint_url(&change.cluster_after, group, replica));
             all.push(format!(
-                "Before you start, check that {} can take a replica: the same release and folders, the logins \
-                 and jobs, and CONNECT on the endpoints for each other's accounts. The plan uses {}; if that \
+                "Before you start, check that {} can take a replica: the same release and folders, the logins, \
+                 jobs and TDE certificates, and CONNECT on the endpoints for each other's accounts. The plan uses {}; if that \
                  is wrong, state `endpoint-url`.",
                 join_with_and(added.iter().map(|(_, replica)| replica)),
                 join_with_and(urls)
@@ -177,8 +177,13 @@ pub(super) fn follow_ups(plan: &Plan) -> Vec<String> {
                 && matches!(one.setting, Setting::Property(..))
                 && one.setting.when_effective().needs_restart()
         });
-        if step.changes.iter().any(is_listener) {
-            all.extend(late.map(|one| format!("{} counts from the next failover on.", one.setting)));
+        let late: Vec<String> = late.map(|one| one.setting.to_string()).collect();
+        if !late.is_empty() && step.changes.iter().any(is_listener) {
+            all.push(format!(
+                "Afterwards take the listener offline, and bring its group online again, which interrupts it. \
+                 Until then, or the next failover, the defaults count instead of {}.",
+                join_with_and(late)
+            ));
         }
         all.extend(
             step.changes
@@ -250,6 +255,12 @@ fn follow_up(change: &SettingChange) -> Option<String> {
         Setting::ReplicaTaskDone(task) if matches!(task.operation, ReplicaOperation::Remove(_)) => {
             copies(&format!("the databases of {}", task.availability_group), vec![task.replica.clone()])
         }
+        Setting::Node(node) if change.from == Value::None => {
+            let site = after.description().text_value(node, Key::NodeSite)?;
+            Some(format!(
+                "Check with Get-ClusterFaultDomain that {node} is in the site {site}. No step puts it there."
+            ))
+        }
         Setting::GroupTaskDone(task) => {
             let group = &task.availability_group;
             match &task.operation {
@@ -257,6 +268,9 @@ fn follow_up(change: &SettingChange) -> Option<String> {
                     "Run Enable Always On Support for SSISDB, or no package runs after a failover."
                         .to_owned(),
                 ),
+                GroupOperation::AddListener(spec) => {
+                    Some(format!("For Kerberos, the account of SQL Server needs the SPNs of {}.", spec.name))
+                }
                 GroupOperation::RemoveDatabase(name) => copies(name, secondaries(group)),
                 GroupOperation::Drop(_) => copies(&format!("the databases of {group}"), secondaries(group)),
                 GroupOperation::AddDatabase(name) => {

@@ -35,8 +35,8 @@ impl AvailabilityGroupView<'_> {
     /// Ranks a replica as the next primary: the lower, the less data can be lost.
     pub(crate) fn risk_of_going_on_with(self, replica: ReplicaId) -> impl Ord + use<> {
         let lag = self.estate.replicas[replica].estimated_data_loss;
-        let is_suspended = self.world.replica(replica).is_suspended;
-        (replica != self.primary(), !self.has_all_commits(replica), is_suspended, lag.is_none(), lag)
+        let gets_no_data = self.world.replica(replica).is_suspended || self.is_older_than_primary(replica);
+        (replica != self.primary(), !self.has_all_commits(replica), gets_no_data, lag.is_none(), lag)
     }
 
     /// Returns the manual steps that bring the availability group online; `None` if it is online already, or

@@ -198,3 +198,10 @@ fn nothing_fails_over_or_back_to_an_older_release() {
         "no"
     );
 }
+
+#[test]
+fn a_recovery_prefers_a_secondary_that_still_gets_data() {
+    let upgraded = "node = [{ name = 'N1', sql-server = '2022' }, { name = 'N3', sql-server = '2022' }]";
+    let answer = what_if("two-data-centers", upgraded, "node-power-off N1").to_string();
+    assert!(answer.contains("on N3: ALTER") && !answer.contains("on N2: ALTER"), "{answer}");
+}
