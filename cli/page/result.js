@@ -90,20 +90,19 @@ export async function render(outcomes, run) {
   return [element("p", { className: "row" }, ...saves), ...texts, ...suggestions(texts.slice(0, outcomes.length), run)];
 }
 
-/** The address of the page that is shown. */
-let shown = "";
-
 /**
  * @param {string} path
  * @param {Blob} page
  */
 async function frame(path, page) {
-  // The frame may load nothing, so a link to a source needs a window of its own.
-  const html = (await page.text()).replaceAll('<a href="https://', '<a target="_blank" rel="noreferrer" href="https://');
-  URL.revokeObjectURL(shown);
-  shown = URL.createObjectURL(new Blob([html], { type: "text/html" }));
+  const srcdoc = (await page.text())
+    // The frame may load nothing, so a link to a source needs a window of its own.
+    .replaceAll('<a href="https://', '<a target="_blank" rel="noreferrer" href="https://')
+    // Without this base, a link to a part of the page would lead to the file around it.
+    .replace("base-uri 'none'", "base-uri about:")
+    .replace("<title>", '<base href="about:srcdoc"><title>');
   const made = element("iframe", { title: baseName(path), allow: "clipboard-write *" });
   made.sandbox.add("allow-scripts", "allow-modals", "allow-popups", "allow-popups-to-escape-sandbox");
-  made.src = shown;
+  made.srcdoc = srcdoc;
   return made;
 }

@@ -182,7 +182,7 @@ fn a_report_is_named_after_its_estate_and_replaces_only_a_page_of_its_own() {
     assert_script_succeeds(
         r#"
         cd ..; cp "$ESTATES/m2.toml" 'my cluster/prod.v2.toml'
-        ends 0 report 'my cluster/prod.v2.toml'; grep -q 'Wrote prod.v2.html' out
+        ends 0 report 'my cluster/prod.v2.toml'; grep -q 'Wrote prod.v2.html' err
         ends 0 report 'my cluster/prod.v2.toml'; grep -q '<h1>M2</h1>' prod.v2.html
         echo '<p>mine' >m2.html
         ends 2 report shipped:m2; grep -q 'not a report of callboard' err; grep -qx '<p>mine' m2.html

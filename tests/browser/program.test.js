@@ -66,7 +66,8 @@ async function tryExample(page, name) {
 
 function assertSameBytes(found, expected) {
   assert.ok(expected.length > 0);
-  assert.ok(found.equals(expected), `differs from the native program:\n${found.subarray(0, 2000)}`);
+  const at = Math.max(0, found.findIndex((byte, index) => byte !== expected[index]) - 100);
+  assert.ok(found.equals(expected), `found:\n${found.subarray(at, at + 400)}\nexpected:\n${expected.subarray(at, at + 400)}`);
 }
 
 test("the page has at most 8 MB", () => assert.ok(statSync(process.env.CALLBOARD_PAGE).size <= 8e6));
@@ -151,10 +152,11 @@ test("commands print the bytes of the native program", () =>
       "diff shipped:k2 shipped:k2d",
       "plan shipped:k2-before shipped:k2 --format checklist",
       "run shipped:quorum",
-      "explain Fehler bei der Anmeldung für den Benutzer 日本語日本語日本語 ANONYMOUS LOGON",
+      "explain Login failed for user 日本語日本語日本語-für",
       "import --collector",
     ]) {
       await type(page, line);
+      assert.doesNotMatch(await page.locator("#result").innerText(), /\[exit code [2-9]\]/, line);
       assertSameBytes(await saved(page, "the text"), native([], line.split(" ")).out);
     }
   }));

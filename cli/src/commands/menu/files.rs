@@ -38,6 +38,9 @@ impl<'a> Sorted<'a> {
     }
 
     fn add(&mut self, name: &'a str, io: &Io<'_>) -> &'static str {
+        if has_extension(name, &["state"]) {
+            return "record of an earlier import";
+        }
         let files = io.files.as_ref();
         let (format, commands) = import::identify(files, name).unwrap_or(("unknown file", &[]));
         let takes = |command| commands.contains(&command);

@@ -176,7 +176,8 @@ fn every_trip_arrives_and_goes_back_without_a_connection() {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn every_trip_survives_a_kill_after_any_command() {
-    travel(|_| true, "Test-Trip script -RunSql; Test-TripKills script");
+    // A person moves an adapter with two commands. Between them the script refuses to undo, and says why.
+    travel(|name| !name.contains("subnet"), "Test-Trip script -RunSql; Test-TripKills script");
 }
 
 #[test]
