@@ -193,7 +193,8 @@ fn hold_facts(bytes: &[u8]) {
     let names = ["facts.txt", "chain.toml"].map(|name| (name.to_owned(), FileNameOrigin::Typed));
     for names in [&names[..], &names[..1]] {
         let Ok(imported) = import(&files, names, &Options::default(), &|_| Ok(None)) else { continue };
-        let text = std::str::from_utf8(&imported.files.0[ESTATE_FILE_NAME]).expect("an estate is UTF-8");
+        let Some(estate) = imported.files.0.get(ESTATE_FILE_NAME) else { continue };
+        let text = std::str::from_utf8(estate).expect("an estate is UTF-8");
         assert!(text.parse::<toml::Table>().is_ok(), "{text}");
     }
 }

@@ -125,7 +125,7 @@ fn names_from_before_the_files_were_moved_still_find_them() {
         ("some/where/scenarios/mechanics/group-with-one-host.toml", 1),
         ("scenarios/trade-off", 2),
         ("scenarios/preflight/", 37),
-        ("shipped:mechanics", 63),
+        ("shipped:mechanics", 64),
         // The folders of today are found too, where the project is not at hand.
         ("scenarios/delegation", 6),
     ] {

@@ -31,7 +31,8 @@ pub(super) fn add_split_brain_note(assessed: &AssessedRun<'_>, answer: &mut Answ
 /// Returns true if a resource of another role runs in the same resource host process as the witness, so that a
 /// hang of the witness would restart it.
 fn shares_host_with_a_role(assessed: &AssessedRun<'_>, witness: ResourceId) -> bool {
-    let (estate, world) = (assessed.estate(), &assessed.run.last);
+    // The failure moves the witness, so the node that counts is the one from before.
+    let (estate, world) = (assessed.estate(), assessed.initial_state);
     !estate.resources[witness].separate_monitor
         && estate.resources.pairs().any(|(id, one)| {
             !one.separate_monitor

@@ -110,9 +110,6 @@ callboard what-if shipped:k2d lose N2 --horizon 15s --format brief | without_bas
 
 ## A lost witness share may hang other roles only where it shares their process
 take scenarios/estates/ag2w.toml
-callboard what-if ag2w.toml witness-loss | grep -c '^Unknown'
-#> 0
-sed -i 's/^type = "SQL Server Availability Group"/&\nseparate-monitor = 0/' ag2w.toml
 callboard what-if ag2w.toml witness-loss | grep '^Unknown'
 #> Unknown: whether the lost share hangs its health check, which restarts other roles on that node; try `dll-hang` on the witness
 sed -i 's/^type = "File Share Witness"/&\nseparate-monitor = 1/' ag2w.toml

@@ -113,7 +113,7 @@ imported klist.txt
 callboard hop out/estate.toml | sed -n 2p
 #> Finding at klist.txt: the ticket for HTTP/WEB1.east.example comes from west.example, but by the estate the account of "Shop" is in another domain.
 #> unknown
-#> The ticket for HTTP/WEB1.east.example was seen to come from west.example, but by the estate the account of "Shop" is in another domain. So its `account` or `computer` is wrong, or another account has the SPN: `setspn -T west.example -Q HTTP/WEB1.east.example` shows which. After a repair, remove `observed-realm`.
+#> The ticket for HTTP/WEB1.east.example was seen to come from west.example, but by the estate the account of "Shop" is in another domain. So its `account` or `computer` is wrong, or another account has the SPN: setspn -T west.example -Q HTTP/WEB1.east.example shows which. After a repair, remove `observed-realm`.
 
 ## Only a suffix that the server's forest can claim is routed; otherwise the host gets another name
 for host in shop.west.example shop.com shop.co.uk www.shop.test; do
