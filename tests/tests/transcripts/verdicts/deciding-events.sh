@@ -78,7 +78,6 @@ callboard what-if estate.toml witness-loss lasts=1m | without_basis
 #> If the witness fails for 60 s, no role is interrupted.
 #> The witness stays offline until the cluster retries it, 15 min after the start.
 #> Until that is repaired, N1 and N2 must not fail: the whole cluster would stop.
-#> Unknown: whether the lost share hangs its health check, which restarts other roles on that node; try `dll-hang` on the witness
 #>
 #>    0 s  the witness fails
 #>    0 s  the cluster marks "Quorum" as failed
