@@ -1,5 +1,5 @@
 // The controls of the page. `callboard menu` says what to offer; this file knows nothing about clusters.
-import { Notice, Program } from "./program.js";
+import { COULD_NOT, Notice, Program } from "./program.js";
 import { button, element, render, save, suggestions, transcript } from "./result.js";
 import { toLine, toWords } from "./words.js";
 import { Workspace, decode, filesBelow } from "./workspace.js";
@@ -20,9 +20,6 @@ import { Workspace, decode, filesBelow } from "./workspace.js";
  * @property {Action[]} tools
  * @property {Group<Action>[]} examples
  */
-
-/** Exit codes from this one on mean that a command could not do its job. */
-const COULD_NOT = 2;
 
 /**
  * @template {HTMLElement} Type
@@ -167,7 +164,12 @@ async function perform({ label, commands }, earlier = new Map()) {
 
 /** @param {string} line */
 function runLine(line) {
-  work(() => perform({ label: "Your command", commands: [toWords(line)] }, results));
+  work(async () => {
+    const { estate } = menu;
+    await perform({ label: "Your command", commands: [toWords(line)] }, results);
+    // People copy an example to put in their own names.
+    if (menu.estate !== estate) find("edit", HTMLDetailsElement).open = true;
+  });
 }
 
 /** @param {[string, Blob][]} entries */

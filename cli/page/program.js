@@ -11,6 +11,9 @@
  * @property {Files} written
  */
 
+/** Exit codes from this one on mean that a command could not do its job. */
+export const COULD_NOT = 2;
+
 /** A failure whose message is meant for the user. */
 export class Notice extends Error {}
 

@@ -1,4 +1,5 @@
 // Shows what commands printed and wrote. Texts stay text, and a page goes into a frame that can't reach this one.
+import { COULD_NOT } from "./program.js";
 import { suggestedIn, toLine } from "./words.js";
 
 /** @typedef {import("./program.js").Outcome} Outcome */
@@ -78,7 +79,8 @@ export async function render(outcomes, run) {
   const texts = await transcript(outcomes);
   const saves = written.map(([path, content]) => button(`Save ${baseName(path)}`, () => save(path, content)));
   if (page) {
-    const open = outcomes.some(({ exit }) => exit !== 0);
+    // A bad verdict is on the page itself.
+    const open = outcomes.some(({ exit }) => exit >= COULD_NOT);
     const terminal = element("details", { open }, element("summary", {}, "The same in a terminal"), ...texts);
     return [element("p", { className: "row" }, ...saves), terminal, await frame(...page)];
   }

@@ -131,6 +131,18 @@ test("with only the keyboard, a message becomes its cause and its fix", () =>
     assert.match(await page.locator("#editor").inputValue(), /\[\[call\]\]/);
   }));
 
+test("an anonymous logon leads to a chain with one's own names, to which pasted accounts add", () =>
+  usePage(async (page) => {
+    const paste = (text) => page.locator("#text").fill(text).then(() => press(page, "Read it"));
+    await paste("Login failed for user 'NT AUTHORITY\\ANONYMOUS LOGON'.");
+    assert.equal(await page.getByRole("button", { name: "callboard explain", exact: true }).count(), 0);
+    await press(page, "callboard hop shipped:linked-server");
+    await press(page, "callboard example linked-server -o my.toml");
+    await page.locator("#editor").fill((await page.locator("#editor").inputValue()).replaceAll("Stock", "Mine"));
+    await paste("Registered ServicePrincipalNames for CN=svc-sql,DC=contoso,DC=example:\n\tMSSQLSvc/DB1.contoso.example:1433\n");
+    assert.match(await page.locator("#result").innerText(), /Anna reaches "Mine" as NT AUTHORITY/);
+  }));
+
 test("a mistake becomes a saved script", () =>
   usePage(async (page) => {
     await tryExample(page, "contoso");

@@ -141,6 +141,8 @@ pub(super) fn describe_power_loss_timing(steps: &[(SimTime, &Action)]) -> &'stat
 pub(super) fn describe_action_sequence(estate: &Estate, mut actions: &[&Action]) -> String {
     const MAX_DESCRIBED_ACTIONS: usize = 4;
     let mut phrases = Vec::new();
+    // "You patch N1 and N2 loses power" would be read as a failure during the patch.
+    let mut follows_patch = false;
     while let [first, rest @ ..] = actions {
         let mut patched = Vec::new();
         while let [
@@ -157,11 +159,16 @@ pub(super) fn describe_action_sequence(estate: &Estate, mut actions: &[&Action])
         phrases.push(match patched.len() {
             0 => {
                 actions = rest;
-                describe_action(estate, first)
+                format!(
+                    "{}{}",
+                    if follows_patch { "afterwards " } else { "" },
+                    describe_action(estate, first)
+                )
             }
             1 => format!("you patch {}", patched[0]),
-            _ => format!("you patch {} in turn", join_list(patched, "and")),
+            _ => format!("you patch {} in turn", join_list(patched.iter().cloned(), "and")),
         });
+        follows_patch = !patched.is_empty();
     }
     if phrases.len() > MAX_DESCRIBED_ACTIONS {
         let more = phrases.split_off(MAX_DESCRIBED_ACTIONS - 1).len();

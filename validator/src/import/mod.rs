@@ -138,6 +138,15 @@ pub fn is_export(files: &dyn Files, name: &str, origin: FileNameOrigin) -> bool 
     found || visited.is_err() && origin == FileNameOrigin::Typed
 }
 
+/// Whether a file has accounts of the directory, and no object of a cluster.
+pub fn has_only_accounts(files: &dyn Files, name: &str) -> bool {
+    read::read_export(files, name, FileNameOrigin::Typed, &mut Default::default()).is_ok_and(|export| {
+        let kinds = export.records.iter().filter_map(|record| record.infer_kind());
+        let mut kinds = kinds.filter(|kind| *kind != ObjectKind::Other).peekable();
+        kinds.peek().is_some() && kinds.all(|kind| kind == ObjectKind::Account)
+    })
+}
+
 /// Whether an import would take anything from a file.
 pub fn has_facts(files: &dyn Files, name: &str) -> bool {
     is_export(files, name, FileNameOrigin::Typed)

@@ -208,7 +208,9 @@ impl<'a> CallChainWithFix<'a> {
             });
             if needs_restart || in_directory && !is_last {
                 let part = endpoint.type_info().part_to_restart.map(|part| format!("{part} of "));
-                restarted.push(part.unwrap_or_default() + &quoted_name(&leg.service.name));
+                restarted.push(
+                    part.unwrap_or_else(|| "the service ".to_owned()) + &quoted_name(&leg.service.name),
+                );
             }
         }
         purged.dedup();

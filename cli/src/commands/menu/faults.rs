@@ -32,6 +32,10 @@ pub(super) fn what_if(name: &str, estate: &Estate) -> Option<WhatIf> {
     };
     let servers = nodes().map(|node| loss("lose", format!("server {node} fails"), node));
     let patches = nodes().map(|node| choice(format!("we patch {node}"), &["patch", node]));
+    // A second event then comes while the node is away, and not after it is back.
+    let absences = nodes().map(|node| {
+        choice(format!("{node} is down for its patch"), &["drain", node, "--then", "shutdown", node])
+    });
     let all_patched = choice("we patch all servers, in turn".to_owned(), &["patch"]);
     let witness = cluster.witness.iter().map(|_| choice("the witness is lost".to_owned(), &["witness-loss"]));
     let sites =
@@ -42,7 +46,7 @@ pub(super) fn what_if(name: &str, estate: &Estate) -> Option<WhatIf> {
         .map(|disk| loss("lose", format!("disk {} is lost", disk.name), &disk.name));
     let mut groups = vec![
         Group { heading: "A server fails", choices: servers.collect() },
-        Group { heading: "Patching", choices: patches.chain([all_patched]).collect() },
+        Group { heading: "Patching", choices: patches.chain([all_patched]).chain(absences).collect() },
         Group {
             heading: "Other failures",
             choices: witness.chain(sites).chain(networks).chain(disks).collect(),

@@ -51,6 +51,8 @@ impl<'a> Sorted<'a> {
             (&mut self.plans, "plan")
         } else if !takes(FileCommand::Import) {
             return format;
+        } else if !takes(FileCommand::Explain) && import::has_only_accounts(files, name) {
+            (&mut self.facts, "accounts of the directory")
         } else if import::is_export(files, name, FileNameOrigin::Typed) {
             (&mut self.exports, if takes(FileCommand::Explain) { format } else { "export of a cluster" })
         } else if takes(FileCommand::Validate) {

@@ -32,3 +32,17 @@ first linked-server.toml alma.collected.json --newest 1
 #> "explain","ALMA1_cluster.log"]]
 #> "hop","linked-server.toml"]]
 #> "report","estate/estate.toml","-o","report.html"]]
+
+## Accounts add to the estate that the user gave, in whatever form they come
+callboard example linked-server >/dev/null 2>&1
+printf 'Registered ServicePrincipalNames for CN=svc-sql,DC=contoso,DC=example:\n\tMSSQLSvc/DB1.contoso.example:1433\n' >setspn.txt
+printf 'SamAccountName : svc-sql\nTrustedForDelegation : False\n' >list.txt
+printf 'dn: CN=svc-sql,DC=contoso,DC=example\nsAMAccountName: svc-sql\nuserAccountControl: 512\n' >users.ldf
+printf '#TYPE Microsoft.ActiveDirectory.Management.ADUser\n"Name","SamAccountName"\n"svc-sql","svc-sql"\n' >users.csv
+for file in setspn.txt list.txt users.ldf users.csv; do
+    callboard menu linked-server.toml "$file" --newest 1 | sed -n '/"import": {/,/^      ]/p' | tr -d ' \n' | cut -d '[' -f 3
+done
+#> "import","linked-server.toml","setspn.txt","-o","estate"]
+#> "import","linked-server.toml","list.txt","-o","estate"]
+#> "import","linked-server.toml","users.ldf","-o","estate"]
+#> "import","linked-server.toml","users.csv","-o","estate"]

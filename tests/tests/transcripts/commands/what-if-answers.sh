@@ -301,3 +301,7 @@ callboard what-if estate.toml online Till --show after | grep -e '^If' -e '^Unkn
 #> If you bring "Till" online, the cluster keeps changing state and never becomes stable.
 #> Unknown: how it ends; the cluster is still changing when the simulation stops
 #> stopped at 0 s: the cluster keeps changing state
+
+## A failure after a patch does not read like one during it
+callboard what-if shipped:k2 patch N1 --then lose N2 | grep -o '^If [^,]*'
+#> If you patch N1 and afterwards N2 loses power

@@ -141,7 +141,7 @@ callboard hop my.toml --kdc-update 2026-04 | head -6
 #> The account CONTOSO\svc-sql has no AES keys, because its password is too old, and RC4 is not used (KDC_ERR_ETYPE_NOSUPP). Some clients continue with NTLM, and the next server then sees ANONYMOUS LOGON.
 #> To do: Set the password of CONTOSO\svc-sql again, which creates its AES keys. Its services need the password too.
 #>          Set-ADAccountPassword -Identity 'svc-sql' -Reset -NewPassword (Read-Host -AsSecureString -Prompt 'Password')
-#>        Then restart the application pool of "Shop", restart "Orders" and run klist purge on WS1. Simulated: Anna then arrives as CONTOSO\WEB1$.
+#>        Then restart the application pool of "Shop", restart the service "Orders" and run klist purge on WS1. Simulated: Anna then arrives as CONTOSO\WEB1$.
 
 ## A sweep names the faults after which a chain is broken
 callboard sweep shipped:listener-with-two-accounts | grep chain
