@@ -163,11 +163,18 @@ fn merge_table_arrays(
             _ => name,
         }
     };
-    let [last, mut unseen] = [last, new]
-        .map(|list| list.iter().map(|table| (folded(&name(table)), table)).collect::<BTreeMap<_, _>>());
+    // Namesakes are matched in their order, so that none is lost.
+    let ids = |list: &ArrayOfTables| -> Vec<(String, usize)> {
+        let mut counts = BTreeMap::new();
+        let number =
+            |name: String| (name.clone(), *counts.entry(name).and_modify(|count| *count += 1).or_insert(0));
+        list.iter().map(|table| folded(&name(table))).map(number).collect()
+    };
+    let [last, mut unseen] =
+        [last, new].map(|list| ids(list).into_iter().zip(list).collect::<BTreeMap<_, _>>());
     let mut merged = ArrayOfTables::new();
-    for mut table in edited {
-        let (id, table_label) = (folded(&name(&table)), format!("{kind} `{}`", name(&table)));
+    for (id, mut table) in ids(&edited).into_iter().zip(edited) {
+        let table_label = format!("{kind} `{}`", name(&table));
         match (last.get(&id), unseen.remove(&id)) {
             (old_table, Some(new_table)) => {
                 merge_tables(

@@ -49,6 +49,7 @@ fn mutate(input: &[u8], other: &[u8], seed: u64) -> Vec<u8> {
 #[test]
 #[ignore = "long: in .ci/full"]
 fn damaged_inputs_hold() {
+    let mut failed = Vec::new();
     for target in [Target::ExportText, Target::ExportTree, Target::ExportLog, Target::Tsql] {
         let folder = std::fs::read_dir(workspace().join("tests/tests/fuzzed").join(target.name())).unwrap();
         let mut inputs: Vec<_> = folder.map(|entry| std::fs::read(entry.unwrap().path()).unwrap()).collect();
@@ -56,12 +57,13 @@ fn damaged_inputs_hold() {
         for (seed, input) in (0..20_000).zip(inputs.iter().cycle()) {
             let bytes = mutate(input, &inputs[seed / inputs.len() % inputs.len()], seed as u64);
             if std::panic::catch_unwind(|| target.hold(&bytes)).is_err() {
-                let path = format!("{}/damaged-{}", env!("CARGO_TARGET_TMPDIR"), target.name());
+                let path = format!("{}/damaged-{}-{seed}", env!("CARGO_TARGET_TMPDIR"), target.name());
                 std::fs::write(&path, bytes).unwrap();
-                panic!("{path} does not hold");
+                failed.push(path);
             }
         }
     }
+    assert!(failed.is_empty(), "these do not hold: {failed:#?}");
 }
 
 #[test]
