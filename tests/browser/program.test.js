@@ -44,8 +44,9 @@ async function give(page, ...files) {
   await idle(page);
 }
 
+// By key: on a busy machine, a click right after the page has scrolled can land in the frame that was there before.
 async function press(page, name) {
-  await page.getByRole("button", { name, exact: true }).click();
+  await page.getByRole("button", { name, exact: true }).press("Enter");
   await idle(page);
 }
 
