@@ -1,6 +1,6 @@
 # What a stand-in for Microsoft's FailoverClusters module must do, so that scripts written for a cluster run without one.
 #
-# The test `slow_the_module_behaves_like_the_real_one` runs it against the module of `callboard serve`.
+# The test `the_module_behaves_like_the_real_one` runs it against the module of `callboard serve`.
 #
 # Parameters, or the environment variables of the same meaning:
 #   Module   STANDIN_MODULE    the module under test: a name or a path

@@ -50,8 +50,8 @@ fn killed_after_any_command_the_documented_procedure_finishes_or_goes_back() {
 }
 
 #[test]
-#[ignore = "slow: in .ci/run"]
-fn slow_everyday_changes_arrive_and_go_back_by_script_and_by_hand() {
+#[ignore = "long: in .ci/full"]
+fn everyday_changes_arrive_and_go_back_by_script_and_by_hand() {
     let changes: Vec<_> =
         everyday().into_iter().map(|(name, change)| (name, change.handed_over(""))).collect();
     // One PowerShell for all: its start takes longer than a change.

@@ -62,8 +62,8 @@ fn a_property_that_is_not_simulated_reads_as_it_was_set() {
 }
 
 #[test]
-#[ignore = "slow: in .ci/run"]
-fn slow_the_module_behaves_like_the_real_one() {
+#[ignore = "long: in .ci/full"]
+fn the_module_behaves_like_the_real_one() {
     holds(
         &Change::between("", ""),
         r#"
