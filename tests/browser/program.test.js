@@ -44,7 +44,7 @@ async function give(page, ...files) {
   await idle(page);
 }
 
-// By key: on a busy machine, a click right after the page has scrolled can land in the frame that was there before.
+// A key reaches the button wherever the page has just scrolled to; a click needs the right place.
 async function press(page, name) {
   await page.getByRole("button", { name, exact: true }).press("Enter");
   await idle(page);

@@ -46,3 +46,9 @@ done
 #> "import","linked-server.toml","list.txt","-o","estate"]
 #> "import","linked-server.toml","users.ldf","-o","estate"]
 #> "import","linked-server.toml","users.csv","-o","estate"]
+
+## A node that is down for its patch is still away when the next one fails
+callboard example k2 -o k2.toml >/dev/null 2>&1
+away=$(callboard menu k2.toml | sed -n '/"N1 is down for its patch"/,/]/s/^ *"\([^":]*\)",\?$/\1/p')
+callboard what-if k2.toml $away --then lose N2 | grep -o '^If [^:]*'
+#> If you drain N1, you shut down N1 and N2 loses power, the whole cluster stops
