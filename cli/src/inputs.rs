@@ -34,9 +34,9 @@ impl ResolvedPath {
     pub(crate) fn from_path(path: &Path, io: &mut Io<'_>) -> Result<ResolvedPath, Error> {
         let resolved = ResolvedPath::of_any_format(path, io)?;
         if let ResolvedPath::File(name) = &resolved
-            && let Some(why) = describe_foreign_file(name, io.files.as_ref())
+            && let Some(file) = identify_foreign_file(name, io.files.as_ref())
         {
-            return Err(Error::Unreadable { name: name.clone(), why });
+            return Err(Error::Unreadable { name: name.clone(), why: file.to_string() });
         }
         Ok(resolved)
     }
@@ -131,7 +131,7 @@ pub(crate) fn resolve_estate_with_warnings(
 }
 
 /// Says what a file is, if it is a log, a script or the like. Parsing it would only list errors.
-pub(crate) fn describe_foreign_file(name: &str, files: &dyn Files) -> Option<String> {
+pub(crate) fn identify_foreign_file(name: &str, files: &dyn Files) -> Option<import::ForeignFile> {
     // A pipe can be read only once, and an estate may quote a log in a comment.
     if name != STANDARD_INPUT && (!path_from_portable_name(name).is_file() || has_extension(name, &["toml"]))
     {
@@ -140,7 +140,7 @@ pub(crate) fn describe_foreign_file(name: &str, files: &dyn Files) -> Option<Str
     let start = import::read_file_start(files, name, FileNameOrigin::Typed).ok()?;
     // Results, plans and scenarios have no format in the table of `import`.
     let may_be_own = FileFormat::of("", &start) == FileFormat::Json || check::is_toml_text(&start);
-    if may_be_own { None } else { import::describe_foreign_file(&start, FileCommand::Validate) }
+    if may_be_own { None } else { import::identify_foreign_file(&start, FileCommand::Validate) }
 }
 
 /// Lists the files below a folder that may be logs, such as those of SQL Server's LOG folder.

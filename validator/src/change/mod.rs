@@ -12,6 +12,7 @@ mod drive_letter;
 mod edit;
 mod estate_files;
 mod groups;
+mod identity;
 mod listeners;
 mod machines;
 mod manual;

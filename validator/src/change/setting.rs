@@ -11,7 +11,7 @@ use super::releases::Software;
 use super::replicas::ReplicaTask;
 use crate::document::keys::{Key, SettingEffect};
 use crate::survey::dependencies;
-use crate::words::names::{folded, same_name};
+use crate::words::names::same_name;
 
 /// The storage that holds a file: a node's local drives or a clustered disk.
 #[derive(Debug, Clone, PartialEq)]
@@ -23,7 +23,7 @@ pub enum Volume {
 }
 
 /// One aspect of a cluster that can be read and changed, such as a property or a role's owner. Its `Display`
-/// text identifies it uniquely.
+/// text is for people; [`Setting::identity`] identifies it.
 #[derive(Debug, Clone)]
 #[allow(missing_docs, reason = "the fields are names")]
 pub enum Setting {
@@ -94,11 +94,6 @@ impl Setting {
             Some(property) => Setting::Property(name.to_owned(), property),
             None => Setting::Other { kind: Kind::from_key(key), name: name.to_owned(), key: key.name() },
         }
-    }
-
-    /// Returns a case-insensitive key that identifies this setting.
-    pub fn identity(&self) -> String {
-        folded(&self.to_string())
     }
 
     /// Returns the estate key that stores this setting, if there is one.

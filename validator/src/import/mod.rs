@@ -38,7 +38,10 @@ pub use chain::{ChainSummary, CheckOutput, CheckResult, describe_check};
 pub use estate::ESTATE_FILE_NAME;
 pub use folder::{OutputFolderReader, STATE_FILE_NAME};
 pub use notes::{Note, Notes};
-pub use read::formats::{FileCommand, describe_binary_file, describe_foreign_file, identify, is_log};
+pub use read::formats::{
+    FileCommand, ForeignFile, describe_binary_file, describe_foreign_file, identify, identify_foreign_file,
+    is_log,
+};
 pub use report::notes_to_report;
 
 use crate::source::files::{FileNameOrigin, Files, MemoryFiles};

@@ -125,17 +125,18 @@ fn check_targets(
         let is_typed = !targets.files_found_in_folders.contains(name);
         let in_folder = FolderScanReader(files);
         let mut report = check::check_as_of(if is_typed { files } else { &in_folder }, name, today);
-        let foreign = is_typed.then(|| inputs::describe_foreign_file(name, files)).flatten();
+        let foreign = is_typed.then(|| inputs::identify_foreign_file(name, files)).flatten();
         match Error::unreadable(&report, name) {
             Some(error) if is_typed => {
-                return Err(foreign.map_or(error, |why| Error::Unreadable { name: name.clone(), why }));
+                return Err(foreign
+                    .map_or(error, |file| Error::Unreadable { name: name.clone(), why: file.to_string() }));
             }
             Some(_) => all_read = false,
             None if is_config_or_registry_file(name) => unreferenced.push(name.clone()),
             None => {}
         }
-        if let Some(what) = foreign {
-            replace_errors(&mut report, &what);
+        if let Some(file) = foreign {
+            replace_errors(&mut report, file);
         }
         if !is_config_or_registry_file(name) {
             read.extend(report.sources.names().map(canonical_path));
@@ -214,11 +215,10 @@ impl TryFrom<FindingsFormat> for Format {
 }
 
 /// Says what a file is instead of listing its errors. It stays a finding: exit code 1 is released.
-fn replace_errors(report: &mut Report, what: &str) {
+fn replace_errors(report: &mut Report, file: import::ForeignFile) {
     report.findings.truncate(1);
     if let Some(finding) = report.findings.first_mut() {
-        let (what, advice) =
-            what.split_once("; ").map_or((what, None), |(what, advice)| (what, Some(advice)));
-        (finding.message, finding.help) = (what.to_owned(), advice.map(str::to_owned));
+        finding.message = file.message;
+        finding.help = Some(file.advice);
     }
 }

@@ -178,7 +178,7 @@ const POWERSHELL_STATEMENTS: &[&str] = &[
 
 impl InputFormat {
     /// Says what a file of this format is, and what to do with it.
-    fn describe(&self) -> String {
+    fn describe(&self) -> ForeignFile {
         let is_spelled_with_vowel = ["SSIS", "XML", "LDIF"].iter().any(|start| self.name.starts_with(start));
         let has_vowel = self.name.starts_with(['a', 'e', 'i', 'o', 'u', 'E']) || is_spelled_with_vowel;
         let advice = match self.reader {
@@ -188,7 +188,7 @@ impl InputFormat {
                 format!("give it to {}", Vec::from_iter(commands).join(" or "))
             }
         };
-        format!("it is {} {}; {advice}", if has_vowel { "an" } else { "a" }, self.name)
+        ForeignFile { message: format!("it is {} {}", if has_vowel { "an" } else { "a" }, self.name), advice }
     }
 }
 
@@ -293,12 +293,32 @@ pub fn is_log(start: &str) -> bool {
 pub fn describe_binary_file(start: &str) -> Option<String> {
     FileStart::new(start)
         .format(|format| matches!(format.reader, Reader::Binary { .. }))
-        .map(InputFormat::describe)
+        .map(|format| format.describe().to_string())
+}
+
+/// A file that a command does not take.
+#[derive(Debug, Clone)]
+pub struct ForeignFile {
+    /// The clause that says what the file is.
+    pub message: String,
+    /// The clause that says what to do with it.
+    pub advice: String,
+}
+
+impl std::fmt::Display for ForeignFile {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{}; {}", self.message, self.advice)
+    }
+}
+
+/// Returns the result of [`identify_foreign_file`] as one text.
+pub fn describe_foreign_file(start: &str, command: FileCommand) -> Option<String> {
+    identify_foreign_file(start, command).map(|file| file.to_string())
 }
 
 /// Says what a file is and which command takes it, judging by its first lines. Returns `None` if `command`
 /// takes it, or if its format is unknown.
-pub fn describe_foreign_file(start: &str, command: FileCommand) -> Option<String> {
+pub fn identify_foreign_file(start: &str, command: FileCommand) -> Option<ForeignFile> {
     let file = FileStart::new(start);
     let format =
         file.format(|format| !GENERAL_FORMATS.contains(&format.name) || (format.is_export)(&file))?;
