@@ -85,14 +85,20 @@ fn template_environment() -> Environment<'static> {
     let mut environment = Environment::new();
     let syntax = SyntaxConfig::builder().trim_blocks(true).lstrip_blocks(true).build();
     environment.set_syntax(syntax.expect("the delimiters are the default ones"));
-    environment.set_undefined_behavior(UndefinedBehavior::SemiStrict);
-    environment.add_filter("duration", |ms: u64| display_duration(Millis(ms)));
-    environment.add_filter("outage", |ms: u64, is_assumed: bool| match is_assumed {
-        true => rough_duration(Millis(ms)),
-        false => display_duration(Millis(ms)),
+    // The JSON of a page leaves out empty lists and absent values, so a template must take them as empty. The
+    // test `templates::` finds the misspelled field that a strict mode would.
+    environment.set_undefined_behavior(UndefinedBehavior::Chainable);
+    environment
+        .add_filter("duration", |ms: Option<u64>| ms.map(Millis).map(display_duration).unwrap_or_default());
+    environment.add_filter("outage", |ms: Option<u64>, is_assumed: Option<bool>| {
+        let describe = if is_assumed == Some(true) { rough_duration } else { display_duration };
+        ms.map(Millis).map(describe).unwrap_or_default()
     });
-    environment.add_filter("plural", |count: usize, noun: &str| count_with_noun(count, noun));
-    environment.add_filter("listed", |items: Vec<String>, glue: &str| join_list(items, glue));
+    environment
+        .add_filter("plural", |count: Option<usize>, noun: &str| count_with_noun(count.unwrap_or(0), noun));
+    environment.add_filter("listed", |items: Option<Vec<String>>, glue: &str| {
+        join_list(items.unwrap_or_default(), glue)
+    });
     environment.add_filter("json", to_script_safe_json);
     for (name, source) in SHARED_TEMPLATES {
         environment.add_template(name, source).expect("the built-in templates are well-formed");
@@ -131,4 +137,19 @@ fn bundle_scripts(modules: &[&str]) -> String {
 
 fn csp_source_hash(source: &str) -> String {
     format!("sha256-{}", STANDARD.encode(hmac_sha256::Hash::hash(source.as_bytes())))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_field_that_is_left_out_is_empty() {
+        let template = "{% for one in answer.list %}x{% endfor %}{{ answer.text }}{{ answer.object.field }}\
+            {{ answer.list[1:]|length }}, {{ answer.list|map(attribute='kind')|list|listed('and') }}\
+            {{ answer.ms|duration }}{{ answer.ms|outage(answer.flag) }}{{ answer.count|plural('role') }}";
+        let data = serde_json::json!({ "answer": {} });
+        let page = PageTemplate { template, styles: &[], scripts: &[] }.render(&data);
+        assert_eq!(page, "0, 0 roles\n");
+    }
 }

@@ -6,6 +6,7 @@ mod agreement;
 mod browser;
 mod files;
 mod pages;
+mod templates;
 
 use callboard::disk::DiskFiles;
 use callboard_tests::{Overlay, callboard, callboard_on, fresh};

@@ -154,6 +154,16 @@ fn the_page_of_a_plan_has_what_a_board_decides_on_in_order() {
 }
 
 #[test]
+fn the_page_of_a_plan_without_a_failover_has_its_statements() {
+    let folder = tempfile::tempdir().unwrap();
+    let desired = folder.path().join("desired.toml");
+    let estate = callboard_tests::fresh::read("scenarios/estates/replica-pair.toml");
+    std::fs::write(&desired, estate.replace(r#"["Sales"]"#, r#"["Sales", "Stock"]"#)).unwrap();
+    let shown = text(&page(&[&plan(&folder, &["shipped:replica-pair", desired.to_str().unwrap()])]));
+    assert!(shown.contains("ADD DATABASE [Stock]") && shown.contains("Data and recovery"), "{shown}");
+}
+
+#[test]
 fn a_closed_gate_offers_no_hash() {
     let folder = tempfile::tempdir().unwrap();
     let desired = folder.path().join("desired.toml");
