@@ -24,3 +24,10 @@ impl UnknownFact {
         }
     }
 }
+
+impl Estate {
+    /// Returns whether the estate lists this key of an object as unknown.
+    pub(crate) fn is_unknown(&self, of: Object, key: &'static str) -> bool {
+        self.unknown.contains(&UnknownFact { of, key })
+    }
+}

@@ -1,7 +1,9 @@
 //! The nodes, replicas and witness that a run leaves away, although the question did not ask for that.
 
-use super::effects::{MissingEvidence, RunEffects};
-use super::orders::{CommandFailure, CommandFailureCause};
+use super::effects::RunEffects;
+use super::failures::CommandFailure;
+use super::missing_evidence::MissingEvidence;
+use super::orders::CommandFailureCause;
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::why::{StateReason, reasons_for_state};
 use crate::engine::due;

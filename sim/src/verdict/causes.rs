@@ -1,32 +1,18 @@
 //! The reason why a role is offline at the end of a run.
 
 use super::availability::AvailabilityGroupOutage;
-use super::effects::CompletedRun;
+use super::completed_run::CompletedRun;
+use super::failures::{ResourceFailure, exceeded_failover_threshold, last_resource_failure};
 use crate::decisions::placement::{self, possible_owners};
 use crate::decisions::why::{self, StateReason};
-use crate::history::record::RecordKind;
 use crate::impact::RoleImpact;
 use crate::model::effect::SettingEffect;
 use crate::model::expectation::Subject;
 use crate::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
 use crate::model::resource::ResourceKind;
-use crate::model::time::{Millis, SimTime};
+use crate::model::time::Millis;
 use crate::model::verb::{Action, SettingTarget};
-use crate::world::reason::Reason;
 use crate::world::{MoveCause, ResourceState, World};
-
-/// The failure of a resource on a node.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct ResourceFailure {
-    /// The resource that failed.
-    pub resource: ResourceId,
-    /// The node that owned the resource when it failed.
-    pub node: NodeId,
-    /// The reason for the failure, as recorded in the trace.
-    pub reason: Reason,
-    /// Whether the resource failed while it was coming online.
-    pub is_start_failure: bool,
-}
 
 /// The reason why a role stays offline.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -103,35 +89,6 @@ pub(super) fn paused_nodes(world: &World, among: NodeSet) -> NodeSet {
     among.iter().filter(|node| world.nodes[*node].paused).collect()
 }
 
-/// Returns the latest failure of a resource of the role, before the time `before` if that is given.
-pub(super) fn last_resource_failure(
-    run: &CompletedRun<'_>,
-    role: GroupId,
-    before: Option<SimTime>,
-) -> Option<ResourceFailure> {
-    let estate = run.estate();
-    let earlier = run.trace().iter().rev().filter(|record| before.is_none_or(|end| record.at < end));
-    earlier
-        .filter_map(ResourceFailure::from_record)
-        .find(|failure| estate.resources[failure.resource].group == role)
-}
-
-impl ResourceFailure {
-    pub(super) fn from_record(record: &crate::history::record::Record) -> Option<ResourceFailure> {
-        let RecordKind::ResourceStateChanged { resource, from, to: ResourceState::Failed } = record.what
-        else {
-            return None;
-        };
-        let at_start = from != ResourceState::Online;
-        Some(ResourceFailure {
-            resource,
-            node: record.node?,
-            reason: record.reason,
-            is_start_failure: at_start,
-        })
-    }
-}
-
 fn no_eligible_node_cause(run: &CompletedRun<'_>, role: GroupId) -> Option<OfflineCause> {
     let (estate, world) = (run.estate(), run.final_world());
     let (owner, owners) = (world.groups[role].owner, possible_owners(estate, role));
@@ -174,16 +131,6 @@ fn failed_resources_cause(run: &CompletedRun<'_>, role: GroupId) -> Option<Offli
         },
         None => OfflineCause::ResourcesFailed { failure, resources },
     })
-}
-
-/// Returns the failover threshold that refused the latest attempt to fail the role over; `None` if that
-/// attempt was not refused.
-pub(super) fn exceeded_failover_threshold(run: &CompletedRun<'_>, role: GroupId) -> Option<u32> {
-    run.trace().iter().rev().find_map(|record| match record.what {
-        RecordKind::FailoverRefused { group, limit, .. } if group == role => Some(Some(limit)),
-        RecordKind::GroupMoved { group, .. } if group == role => Some(None),
-        _ => None,
-    })?
 }
 
 fn property_change_cause(run: &CompletedRun<'_>, impact: &RoleImpact) -> Option<OfflineCause> {

@@ -1,8 +1,7 @@
 //! States of availability groups in which a validation rule expects a failure that the engine does not
 //! simulate. Unlike a role that is suspect on every other node, these depend on the node that a run reaches.
 
-use super::effects::MissingEvidence;
-use super::variants::is_setting_unknown;
+use super::missing_evidence::MissingEvidence;
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::model::availability_group::{AvailabilityGroup, ReplicaInstance};
 use crate::model::estate::Estate;
@@ -68,7 +67,7 @@ fn intruder(earlier: AvailabilityGroupView<'_>, now: AvailabilityGroupView<'_>) 
 /// Returns the resource of a clustered replica. Unread owners default to all nodes, which proves nothing.
 fn instance_with_read_owners(estate: &Estate, replica: ReplicaId) -> Option<ResourceId> {
     let ReplicaInstance::Clustered(instance) = estate.replicas[replica].instance else { return None };
-    (!is_setting_unknown(estate, Object::Resource(instance), "possible-owners")).then_some(instance)
+    (!estate.is_unknown(Object::Resource(instance), "possible-owners")).then_some(instance)
 }
 
 /// Returns whether a failover takes the listener to another account than the one with its SPN (`ag:AG-80`).

@@ -3,72 +3,28 @@
 use std::collections::BTreeSet;
 
 use super::availability::AvailabilityGroupEffects;
-use super::causes::{self, OfflineCause, ResourceFailure};
+use super::causes::{self, OfflineCause};
+use super::completed_run::{CompletedRun, leaves_owner_node};
 use super::doubts;
-use super::orders::{self, CommandFailure, FailedCommand};
+use super::failures::{CommandFailure, ResourceFailure};
+use super::missing_evidence::{MissingEvidence, roles_without_resources};
+use super::orders::{self, FailedCommand};
 use crate::call_chain::{ChainRegression, regressions_after_change};
-use crate::chain::WhatIfSequenceOutcome;
 use crate::decisions::clients::{self, Answer};
-use crate::decisions::quiescence::{self, Quiescence};
-use crate::decisions::ssis::{self, MissingInformation};
+use crate::decisions::ssis;
 use crate::engine::due::{self, UpcomingEvent};
-use crate::history::record::{Record, RecordKind};
+use crate::history::record::RecordKind;
 use crate::impact::{self, RoleImpact, RunConsequences};
 use crate::model::availability_group::ReplicaInstance;
 use crate::model::effect::SettingEffect;
 use crate::model::estate::Estate;
-use crate::model::ids::{ClientId, GroupId, NodeId, NodeSet, ReplicaId, ResourceId};
+use crate::model::ids::{ClientId, GroupId, NodeSet, ResourceId};
 use crate::model::object::Object;
 use crate::model::resource::ResourceKind;
-use crate::model::scenario::{Scenario, ScriptStep};
 use crate::model::time::SimTime;
 use crate::model::verb::Action;
-use crate::run::Outage;
 use crate::world::World;
 use crate::world::event::Event;
-
-/// A finished simulation run, with the scenario that it simulated.
-pub(super) struct CompletedRun<'a> {
-    /// The scenario, with the actual time of each step in its script.
-    pub(super) scenario: &'a Scenario,
-    pub(super) simulation_result: &'a WhatIfSequenceOutcome,
-}
-
-impl CompletedRun<'_> {
-    pub(super) fn estate(&self) -> &Estate {
-        self.scenario.estate_version(self.final_world().estate)
-    }
-
-    pub(super) fn steps(&self) -> &[ScriptStep] {
-        &self.scenario.script
-    }
-
-    pub(super) fn initial_world(&self) -> &World {
-        &self.simulation_result.before
-    }
-
-    pub(super) fn final_world(&self) -> &World {
-        &self.simulation_result.run.last
-    }
-
-    pub(super) fn trace(&self) -> &[Record] {
-        &self.simulation_result.run.trace
-    }
-
-    pub(super) fn outages(&self) -> &[Outage] {
-        &self.simulation_result.run.outages
-    }
-
-    /// Returns the nodes that are cluster members before the run, and not after it.
-    pub(super) fn lost_nodes(&self) -> NodeSet {
-        self.initial_world().working_members().difference(self.final_world().working_members())
-    }
-
-    pub(super) fn is_unfinished(&self) -> bool {
-        self.simulation_result.run.given_up
-            || quiescence::remaining_activity(self.final_world()) == Quiescence::UnderWay
-    }
-}
 
 /// The effects of one simulated run on roles, clients and the cluster itself.
 #[derive(Debug, Clone, Default)]
@@ -124,67 +80,6 @@ pub enum ClusterStop {
     StillDownAtEnd,
     /// The cluster is down until this time, when it forms again for the last time.
     DownUntil(SimTime),
-}
-
-/// The reason why the simulation cannot tell whether some part of the cluster works after a run.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum MissingEvidence {
-    /// The cluster is still changing when the simulation stops.
-    RunUnfinished,
-    /// The simulation's random choices have more possible outcomes than were tried, so an untried one may end
-    /// worse.
-    TooManyRandomOutcomes,
-    /// The estate does not say in which site the witness share is, and the run ends worse if it is in the
-    /// lost site.
-    UnknownWitnessShareSite,
-    /// The estate does not show which configuration an SSIS service reads.
-    UnknownSsisConfiguration(ResourceId, MissingInformation),
-    /// The estate does not show whether this client's request succeeds.
-    UnknownRequestResult(ClientId),
-    /// The estate does not show who has DCOM access on this node.
-    UnknownDcomAccess(NodeId),
-    /// This role must start again, and its resources were not imported.
-    RoleResourcesNotImported(GroupId),
-    /// The new address of this network name was not registered in DNS.
-    AddressNotRegisteredInDns(ResourceId),
-    /// The role comes online on this node, and a validation rule says that it may not work there.
-    RoleMayFailOnNode(GroupId, NodeId),
-    /// A setting of this object changes, and any interruption that the change causes is not simulated.
-    SettingChangeNotSimulated(Object),
-    /// A changed setting leaves the cluster with an error that a validation rule finds, whether or not this
-    /// run shows its harm.
-    NewValidationError,
-    /// This availability group moves to another node, and the estate lists neither its replicas nor its
-    /// possible owners.
-    UnknownReplicaNodes(ResourceId),
-    /// It is unknown whether a chain of calls through this role works on its new node.
-    UnknownCallChainResult(GroupId),
-    /// This replica, a failover cluster instance, moves to this node, which has another replica of its group.
-    /// SQL Server may then drop it (`ag:AG-93`).
-    ReplicasShareNode(ReplicaId, NodeId),
-    /// A listener goes to a primary that runs under another account, so its SPN may not fit (`ag:AG-80`).
-    ListenerAccountChanges {
-        /// The primary before the run.
-        from: ReplicaId,
-        /// The new primary.
-        to: ReplicaId,
-        /// The node of the new primary.
-        node: NodeId,
-    },
-}
-
-impl MissingEvidence {
-    /// Returns the role and the node, if a validation rule says that the role may not work there.
-    pub fn doubted_role(self, estate: &Estate) -> Option<(GroupId, NodeId)> {
-        match self {
-            MissingEvidence::RoleMayFailOnNode(role, node) => Some((role, node)),
-            MissingEvidence::ReplicasShareNode(replica, node)
-            | MissingEvidence::ListenerAccountChanges { to: replica, node, .. } => {
-                Some((estate.resources[estate.replicas[replica].availability_group].group, node))
-            }
-            _ => None,
-        }
-    }
 }
 
 /// Something that a run leaves broken, such as a role, a client's access or committed data. Runs are compared
@@ -396,7 +291,7 @@ impl RunEffects {
         }));
         let reached = states.iter().chain([run.final_world()]);
         all.extend(reached.flat_map(|state| doubts::between(estate, run.initial_world(), state)));
-        let empty = super::roles_without_resources(estate);
+        let empty = roles_without_resources(estate);
         all.extend(
             empty.filter(|role| leaves_owner_node(run, *role)).map(MissingEvidence::RoleResourcesNotImported),
         );
@@ -449,14 +344,6 @@ fn object_harmed_by(estate: &Estate, order: &FailedCommand) -> HarmedObject {
         }
         CommandFailure::Refused(..) | CommandFailure::NodeDoesNotJoin(_) => HarmedObject::FailedCommand,
     }
-}
-
-/// Returns whether a role leaves its owner node, or loses it.
-pub(super) fn leaves_owner_node(run: &CompletedRun<'_>, role: GroupId) -> bool {
-    let owner = run.initial_world().groups[role].owner;
-    let moves =
-        |record: &Record| matches!(record.what, RecordKind::GroupMoved { group, .. } if group == role);
-    run.initial_world().is_alive(owner) && !run.final_world().is_alive(owner) || run.trace().iter().any(moves)
 }
 
 /// Returns whether a role's services are offline throughout. Such a role does not count as recovered when its

@@ -4,7 +4,8 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use super::effects::{CompletedRun, HarmedObject, RunEffects};
+use super::completed_run::CompletedRun;
+use super::effects::{HarmedObject, RunEffects};
 use super::next_failure::{self, FailureSearchStats};
 use super::trial::Outcome;
 use crate::chain::{InitialState, WhatIfSequence, WhatIfSequenceOutcome};

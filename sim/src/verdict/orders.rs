@@ -1,18 +1,18 @@
 //! Finds the commands that the cluster refuses, or accepts without achieving them.
 
 use super::availability::{ReplicaCommandFailure, check_failover_target, explain_failed_command};
-use super::causes::{ResourceFailure, last_resource_failure, paused_nodes};
-use super::effects::CompletedRun;
+use super::causes::paused_nodes;
+use super::completed_run::CompletedRun;
+use super::failures::{CommandFailure, ResourceFailure, last_resource_failure};
 use crate::decisions::placement::{self, possible_owners};
 use crate::decisions::why::{self, StateReason};
 use crate::history::record::{Record, RecordKind};
 use crate::impact;
 use crate::model::expectation::Subject;
 use crate::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
-use crate::model::object::Object;
 use crate::model::scenario::ScriptStep;
 use crate::model::time::SimTime;
-use crate::model::verb::{Action, Verb};
+use crate::model::verb::Action;
 use crate::world::reason::Reason;
 use crate::world::{MoveCause, World};
 
@@ -33,25 +33,6 @@ impl FailedCommand {
             _ => None,
         }
     }
-}
-
-/// The way in which a command fails.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum CommandFailure {
-    /// The cluster or SQL Server refuses the operator's command, given by its verb and its target.
-    Refused(Verb, Object),
-    /// Draining a node fails to move this role off it.
-    DrainFailed(GroupId),
-    /// The role moves to this node, and does not come online there.
-    NotOnlineOnTarget(GroupId, NodeId),
-    /// A command moves the role to this node, but the role ends up on another.
-    RoleLeavesTarget(GroupId, NodeId),
-    /// A command brings the role online, but it is not online at the end of the run.
-    RoleNotOnline(GroupId),
-    /// A command brings the resource online, but it is not online at the end of the run.
-    ResourceNotOnline(ResourceId),
-    /// A command starts or restarts the node, but it is not a member of the cluster at the end of the run.
-    NodeDoesNotJoin(NodeId),
 }
 
 /// The reason why a command fails.

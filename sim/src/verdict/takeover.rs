@@ -1,11 +1,11 @@
 //! Simulates handing a role to another node, because the placement rules alone don't say whether it will run
 //! there.
 
-use super::Verdict;
-use super::assessment::{Assessment, AssessmentOptions};
+use super::assessment::{Assessment, AssessmentOptions, Verdict};
 use super::effects::{ClusterStop, RunEffects};
 use super::evaluated::EvaluatedOutcome;
-use super::orders::{CommandFailure, FailedCommand};
+use super::failures::CommandFailure;
+use super::orders::FailedCommand;
 use super::trial::Trial;
 use crate::chain::{
     self, BatchStartTime, SETTLE_TIMEOUT, ScriptStepBatch, StopCondition, WhatIfSequence,

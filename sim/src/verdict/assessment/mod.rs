@@ -5,9 +5,10 @@ mod unknown_settings;
 use std::borrow::BorrowMut;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Verdict;
-use super::effects::{CompletedRun, HarmedObject, MissingEvidence, RunEffects};
+use super::completed_run::CompletedRun;
+use super::effects::{HarmedObject, RunEffects};
 use super::evaluated::{EvaluatedOutcome, with_temporary_script};
+use super::missing_evidence::MissingEvidence;
 use super::trial::{Budget, Coverage, Outcome, Trial, outcomes};
 use super::unread::{self, SettingInfluence, UnknownSetting};
 use crate::chain::{
@@ -36,6 +37,23 @@ const MAX_RANDOM_OUTCOMES: usize = 1_024;
 /// The most nodes whose unknown settings are varied one by one. In a larger cluster, only the nodes that a
 /// run touches are varied.
 const MAX_NODES_WITH_VARIED_SETTINGS: usize = 8;
+
+/// Whether the cluster survives a simulated fault or command, ordered from best to worst.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Verdict {
+    /// Everything works after the simulated fault or command, however the simulation's random choices turn
+    /// out.
+    Yes,
+    /// Everything works afterwards, provided that nothing in
+    /// [`Aftermath::risks`](crate::impact::Aftermath::risks) fails too.
+    YesUnlessAnotherFailure,
+    /// The result depends on a random choice or missing information, or something that matters is not
+    /// simulated.
+    Unknown,
+    /// However the simulation's random choices turn out, clients lose a service, a wrong configuration comes
+    /// online, committed data can be lost, or a command fails.
+    No,
+}
 
 /// The options for computing the verdict of a run.
 #[derive(Debug, Clone, Copy, Default)]
@@ -226,6 +244,19 @@ impl Assessment {
                 }),
             is_result_uncertain: self.verdict == Verdict::Unknown || !missing.is_empty(),
         }
+    }
+}
+
+impl<W: BorrowMut<WhatIfSequence>> Trial<W> {
+    /// Simulates the typical outcome, and computes the verdict on all outcomes as `what-if` does.
+    ///
+    /// # Panics
+    ///
+    /// If an action misses its stated time, which none does that [`Trial::set_up`] has set up.
+    pub fn assess(&mut self, options: AssessmentOptions<'_>) -> (WhatIfSequenceOutcome, Assessment) {
+        let simulated = self.simulate(&mut Nominal).expect("no action has a stated time").simulated;
+        let assessment = Assessment::from_trial(self, &simulated, &mut Nominal, options);
+        (simulated, assessment)
     }
 }
 

@@ -6,12 +6,12 @@ use super::{MAX_NODES_WITH_VARIED_SETTINGS, OutcomeComparison, roles_harmed_in_o
 use crate::chain::WhatIfSequence;
 use crate::model::ids::{GroupId, NodeSet};
 use crate::model::object::Object;
-use crate::verdict::availability::{SYNCHRONIZATION_STATE_KEY, unknown_settings_with_replica_states};
+use crate::verdict::availability::SYNCHRONIZATION_STATE_KEY;
 use crate::verdict::evaluated::EvaluatedOutcome;
 use crate::verdict::trial::{Budget, Trial};
-use crate::verdict::unread::{SettingInfluence, affects_membership};
-use crate::verdict::variants::combinations::{MAX_COMBINATIONS, list_setting_combinations};
-use crate::verdict::variants::{UnknownSettingVariant, list_setting_variants};
+use crate::verdict::unread::variants::combinations::{MAX_COMBINATIONS, list_setting_combinations};
+use crate::verdict::unread::variants::{UnknownSettingVariant, list_setting_variants};
+use crate::verdict::unread::{SettingInfluence, affects_membership, unknown_settings_with_replica_states};
 
 impl OutcomeComparison<'_> {
     pub(super) fn try_unknown_settings(&mut self, what_if: &WhatIfSequence) {

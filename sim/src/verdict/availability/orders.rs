@@ -10,8 +10,8 @@ use crate::model::ids::{GroupId, NodeId, ResourceId};
 use crate::model::object::Object;
 use crate::model::time::SimTime;
 use crate::model::verb::{Action, Verb};
-use crate::verdict::effects::CompletedRun;
-use crate::verdict::orders::CommandFailure;
+use crate::verdict::completed_run::CompletedRun;
+use crate::verdict::failures::CommandFailure;
 use crate::world::reason::Reason;
 use crate::world::{ResourceState, World};
 

@@ -6,8 +6,8 @@ use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::availability::recovery::RecoveryProcedure;
 use crate::model::ids::{GroupId, NodeId, ResourceId};
 use crate::model::time::Millis;
-use crate::verdict::causes::{exceeded_failover_threshold, last_resource_failure};
-use crate::verdict::effects::CompletedRun;
+use crate::verdict::completed_run::CompletedRun;
+use crate::verdict::failures::{exceeded_failover_threshold, last_resource_failure};
 use crate::world::ResourceState;
 
 /// An availability group that clients can't use at the end of a run.

@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;
 
-use super::{worst_data_loss, worst_failovers};
+use super::effects::{worst_data_loss, worst_failovers};
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::history::record::RecordKind;
 use crate::impact::{self, RunConsequences};
@@ -21,7 +21,7 @@ use crate::model::verb::Action;
 use crate::run::Failover;
 use crate::sweep::{Mode, Settings};
 use crate::verdict::causes::{self, OfflineCause};
-use crate::verdict::effects::CompletedRun;
+use crate::verdict::completed_run::CompletedRun;
 use crate::verdict::evaluated::with_temporary_script;
 use crate::verdict::recovery::Recovery;
 use crate::verdict::trial::{Budget, Coverage, Harm, MAX_OUTCOMES, Outcome, Pace, Search, Trial};

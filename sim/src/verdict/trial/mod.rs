@@ -13,7 +13,6 @@ pub use self::outcomes::{Budget, Coverage};
 use self::outcomes::{OutcomeChoices, OutcomeEnumerator};
 pub(super) use self::search::{MAX_OUTCOMES, Search};
 pub(super) use self::sequel::{Sequel, Settled};
-use super::{Assessment, AssessmentOptions};
 use crate::chain::{
     self, BatchStartTime, InitialState, SETTLE_TIMEOUT, ScriptStepBatch, WhatIfSequence,
     WhatIfSequenceOutcome,
@@ -23,7 +22,7 @@ use crate::model::scenario::{Scenario, ScriptStep};
 use crate::model::time::{Millis, SimTime};
 use crate::model::verb::Action;
 use crate::sweep::coupling::RoleCoupling;
-use crate::world::choices::{Choices, Nominal};
+use crate::world::choices::Choices;
 
 /// A what-if that is ready to be simulated many times. What depends only on the estate is computed once.
 ///
@@ -128,17 +127,6 @@ impl<W: BorrowMut<WhatIfSequence>> Trial<W> {
         });
         OutcomeEnumerator::new(coupling, &scenario.estate)
             .for_each(budget, |choices| self.simulate(choices).into_iter().for_each(&mut visit))
-    }
-
-    /// Simulates the typical outcome, and computes the verdict on all outcomes as `what-if` does.
-    ///
-    /// # Panics
-    ///
-    /// If an action misses its stated time, which none does that [`Trial::set_up`] has set up.
-    pub fn assess(&mut self, options: AssessmentOptions<'_>) -> (WhatIfSequenceOutcome, Assessment) {
-        let simulated = self.simulate(&mut Nominal).expect("no action has a stated time").simulated;
-        let assessment = Assessment::from_trial(self, &simulated, &mut Nominal, options);
-        (simulated, assessment)
     }
 
     pub(super) fn parts(&mut self) -> (&InitialState, &mut WhatIfSequence) {

@@ -1,4 +1,4 @@
-# A mock of Microsoft's FailoverClusters module that shares no code with callboard.
+# A mock of Microsoft's FailoverClusters module that does not run callboard.
 #   CALLBOARD_CLUSTER   the folder of exports to load (as tests/tests/exports); a new import of the module starts again from it
 #   COMPUTERNAME        the node on which scripts run
 $import = if ($env:CALLBOARD_CLUSTER) { $env:CALLBOARD_CLUSTER } else { Join-Path $PSScriptRoot '../../../../exports' }

@@ -5,11 +5,11 @@
 //! varied for all of them at once, because roles rarely affect each other. A key of nodes is varied node by
 //! node, and for several nodes together. [`combinations`] varies several keys at once.
 
-pub(super) mod combinations;
+pub(in crate::verdict) mod combinations;
 
 use std::collections::BTreeSet;
 
-use super::availability::{SYNCHRONIZATION_STATE_KEY, unknown_settings_with_replica_states};
+use super::unknown_settings_with_replica_states;
 use crate::decisions::placement::possible_owners;
 use crate::engine::start::is_unusable_address;
 use crate::impact;
@@ -23,10 +23,11 @@ use crate::model::object::Object;
 use crate::model::resource::{Resource, ResourceKind};
 use crate::model::time::Millis;
 use crate::model::unknown::UnknownFact;
+use crate::verdict::availability::SYNCHRONIZATION_STATE_KEY;
 
 /// Values to try instead of the defaults, for some settings that were not imported.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct UnknownSettingVariant {
+pub(in crate::verdict) struct UnknownSettingVariant {
     /// The settings that get another value, grouped by their key in the estate file; never empty.
     varied_keys: Vec<VariedKey>,
 }
@@ -77,7 +78,7 @@ enum UnknownSettingValue {
 /// Lists the alternative values of unknown settings that are worth simulating, one key at a time and the
 /// simplest of each key first. Nodes in `varied_nodes` are tried one by one. The state of those in
 /// `fixed_nodes` is not varied, because the what-if takes it for granted.
-pub(super) fn list_setting_variants(
+pub(in crate::verdict) fn list_setting_variants(
     estate: &Estate,
     varied_nodes: NodeSet,
     fixed_nodes: NodeSet,
@@ -122,7 +123,7 @@ fn alternative_values_by_key(
 
 /// Returns whether other values of an unknown setting are simulated. Times, names and rarely changed policies
 /// are not.
-pub(super) fn has_alternative_values(estate: &Estate, fact: &UnknownFact) -> bool {
+pub(in crate::verdict) fn has_alternative_values(estate: &Estate, fact: &UnknownFact) -> bool {
     let nodes = estate.cluster.nodes.ids().take(1).collect();
     alternative_values(estate, fact, nodes).iter().any(|value| {
         value.has_effect_alone(estate) && value.is_consistent_with(estate, fact.of, NodeSet::EMPTY)
@@ -134,7 +135,7 @@ pub(super) fn has_alternative_values(estate: &Estate, fact: &UnknownFact) -> boo
 fn alternative_values(estate: &Estate, fact: &UnknownFact, nodes: NodeSet) -> Vec<UnknownSettingValue> {
     let nowhere_else = UnknownSettingValue::PossibleOwnersLimitedTo(NodeSet::EMPTY);
     let each_node = |value: fn(NodeId) -> UnknownSettingValue| nodes.iter().map(value);
-    let networks_were_read = !is_setting_unknown(estate, Object::Cluster, "network");
+    let networks_were_read = !estate.is_unknown(Object::Cluster, "network");
     match (fact.of, fact.key) {
         (Object::Resource(_), "possible-owners") => {
             let but_one = nodes.iter().map(|node| estate.cluster.all_nodes().difference(NodeSet::of(node)));
@@ -203,10 +204,6 @@ fn is_synchronous_with_unknown_state(estate: &Estate, id: ReplicaId) -> bool {
     estate.replicas[id].synchronization_state_is_unknown && estate.replicas[id].modes.is_synchronous()
 }
 
-pub(super) fn is_setting_unknown(estate: &Estate, of: Object, key: &'static str) -> bool {
-    estate.unknown.contains(&UnknownFact { of, key })
-}
-
 /// Returns the subsets of unknown settings that get another value together. For node settings: each node
 /// alone, all but each one, and all. For other objects: all.
 fn setting_subsets_to_vary(facts: &[UnknownFact], varied_nodes: NodeSet) -> Vec<Vec<UnknownFact>> {
@@ -224,12 +221,12 @@ fn setting_subsets_to_vary(facts: &[UnknownFact], varied_nodes: NodeSet) -> Vec<
 
 impl UnknownSettingVariant {
     /// Returns the unknown settings that get an alternative value.
-    pub(super) fn varied_settings(&self) -> impl Iterator<Item = UnknownFact> {
+    pub(in crate::verdict) fn varied_settings(&self) -> impl Iterator<Item = UnknownFact> {
         self.varied_keys.iter().flat_map(|key| key.settings.iter().copied())
     }
 
     /// Sets the alternative values in an estate, for the settings that are unknown there.
-    pub(super) fn apply(&self, estate: &mut Estate) {
+    pub(in crate::verdict) fn apply(&self, estate: &mut Estate) {
         let unread: BTreeSet<UnknownFact> =
             unknown_settings_with_replica_states(estate).into_iter().collect();
         for VariedKey { settings, value } in &self.varied_keys {
@@ -247,7 +244,11 @@ impl UnknownSettingVariant {
 
     /// Returns the varied settings that belong to `roles`. For an estate key with none of those, returns all
     /// its varied settings.
-    pub(super) fn settings_of_roles(&self, estate: &Estate, roles: &BTreeSet<GroupId>) -> Vec<UnknownFact> {
+    pub(in crate::verdict) fn settings_of_roles(
+        &self,
+        estate: &Estate,
+        roles: &BTreeSet<GroupId>,
+    ) -> Vec<UnknownFact> {
         let is_of_role = |fact: &UnknownFact| fact.role(estate).is_some_and(|role| roles.contains(&role));
         let of_key = |key: &VariedKey| {
             let own: Vec<UnknownFact> = key.settings.iter().copied().filter(is_of_role).collect();
@@ -258,7 +259,7 @@ impl UnknownSettingVariant {
 
     /// Returns whether these trial values change a role's owner node or dependencies. That changes which
     /// services a fault interrupts, so an additional interruption counts as a worse result.
-    pub(super) fn varies_owner_or_dependencies(&self) -> bool {
+    pub(in crate::verdict) fn varies_owner_or_dependencies(&self) -> bool {
         self.varied_keys.iter().any(|key| {
             matches!(key.value, UnknownSettingValue::OwnerNode(_) | UnknownSettingValue::DependsOnWholeRole)
         })
@@ -418,11 +419,12 @@ impl UnknownSettingValue {
 
 /// Returns whether a node owns a resource that was imported as Online, so that it can't be Down.
 fn is_node_known_to_run(estate: &Estate, node: NodeId) -> bool {
-    let owned = estate.groups.pairs().filter(|(id, role)| {
-        role.owner_node == node && !is_setting_unknown(estate, Object::Group(*id), "owner-node")
-    });
+    let owned = estate
+        .groups
+        .pairs()
+        .filter(|(id, role)| role.owner_node == node && !estate.is_unknown(Object::Group(*id), "owner-node"));
     owned.flat_map(|(_, role)| &role.resources).any(|one| {
-        estate.resources[*one].starts_online && !is_setting_unknown(estate, Object::Resource(*one), "state")
+        estate.resources[*one].starts_online && !estate.is_unknown(Object::Resource(*one), "state")
     })
 }
 
@@ -462,7 +464,7 @@ fn add_dependencies_within_role(estate: &mut Estate, dependent: ResourceId) {
 
 /// Returns whether a witness can be added to the estate. That needs the core group, and some resource to copy
 /// policies from.
-pub(super) fn can_add_witness(estate: &Estate) -> bool {
+pub(in crate::verdict) fn can_add_witness(estate: &Estate) -> bool {
     estate.core_group().is_some() && !estate.resources.is_empty()
 }
 

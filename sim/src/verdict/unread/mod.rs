@@ -1,9 +1,17 @@
-//! Finds the settings that were not imported from the real cluster and that matter to a run, except those for
-//! which the `variants` module simulates other values.
+//! Unread facts: the settings that were not imported from the real cluster, and how much each one matters.
+//!
+//! [`variants`] has the other values to simulate, and [`sweep`] tries them on a sweep. This file finds the facts
+//! that matter to a run although no other value of theirs is simulated.
 
+pub(super) mod sweep;
+pub(super) mod variants;
+
+use self::variants::{can_add_witness, has_alternative_values};
+use super::availability::SYNCHRONIZATION_STATE_KEY;
 use super::causes::OfflineCause;
-use super::effects::{CompletedRun, RunEffects, leaves_owner_node};
-use super::variants::{can_add_witness, has_alternative_values, is_setting_unknown};
+use super::completed_run::{CompletedRun, leaves_owner_node};
+use super::effects::RunEffects;
+use super::missing_evidence::is_client_role;
 use crate::model::estate::Estate;
 use crate::model::expectation::Subject;
 use crate::model::ids::GroupId;
@@ -54,13 +62,20 @@ impl UnknownFact {
     }
 }
 
-/// Returns the roles whose resources were not imported. They show no outage in a simulation, although they
-/// have one on the real cluster.
-pub fn roles_without_resources(estate: &Estate) -> impl Iterator<Item = GroupId> {
-    let lacks_resources = is_setting_unknown(estate, Object::Cluster, "resource");
-    estate.groups.ids().filter(move |id| {
-        lacks_resources && estate.groups[*id].resources.is_empty() && is_client_role(estate, *id)
-    })
+/// Returns the unknown settings of an estate, plus one for each availability group that has a synchronous
+/// secondary of unknown state.
+pub(super) fn unknown_settings_with_replica_states(estate: &Estate) -> Vec<UnknownFact> {
+    let groups = estate.availability_groups.iter().filter(|group| {
+        let mut secondaries = group
+            .replicas
+            .iter()
+            .filter(|one| **one != group.initial_primary)
+            .map(|one| &estate.replicas[*one]);
+        secondaries.any(|replica| replica.synchronization_state_is_unknown && replica.modes.is_synchronous())
+    });
+    let states = groups
+        .map(|group| UnknownFact { of: Object::Resource(group.resource), key: SYNCHRONIZATION_STATE_KEY });
+    estate.unknown.iter().copied().chain(states).collect()
 }
 
 /// Returns the unknown settings that the state of a node, role or resource depends on.
@@ -79,10 +94,6 @@ pub fn unknown_settings_for_state(estate: &Estate, subject: Subject) -> Vec<Unkn
         .filter(decides)
         .map(|fact| UnknownSetting { object_and_key: *fact, influence: SettingInfluence::DecidesVerdict })
         .collect()
-}
-
-fn is_client_role(estate: &Estate, role: GroupId) -> bool {
-    !estate.groups[role].core && estate.groups[role].name != "Available Storage"
 }
 
 /// The parts of the cluster that the steps of a run act on or interrupt: membership, networks and roles.
@@ -161,7 +172,7 @@ pub(super) fn find_unsimulated_unknown_settings(
 /// Returns whether nodes or a witness that were not imported, and that the simulation can't add, might
 /// prevent the harm of a run.
 pub(super) fn could_unimported_voters_prevent_harm(estate: &Estate, effects: &RunEffects) -> bool {
-    let lacks_nodes = is_setting_unknown(estate, Object::Cluster, "node");
+    let lacks_nodes = estate.is_unknown(Object::Cluster, "node");
     let lacks_votes =
         lacks_nodes || estate.unknown.iter().any(|fact| cannot_simulate_unknown_witness(estate, fact));
     let is_preventable = |cause: &Option<OfflineCause>| {

@@ -4,12 +4,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicBool, Ordering};
 
-use super::availability::unknown_settings_with_replica_states;
-use super::unread::{SettingInfluence, UnknownSetting};
 use super::variants::combinations::{MAX_COMBINATIONS, list_setting_combinations};
-use super::variants::{
-    UnknownSettingVariant, has_alternative_values, is_setting_unknown, list_setting_variants,
-};
+use super::variants::{UnknownSettingVariant, has_alternative_values, list_setting_variants};
+use super::{SettingInfluence, UnknownSetting, unknown_settings_with_replica_states};
 use crate::impact::is_needed_by_clients;
 use crate::judge::promise::depends_on_unknown_config;
 use crate::model::estate::Estate;
@@ -53,7 +50,7 @@ impl SweepUncertainty {
     ) -> SweepUncertainty {
         let estate = &fault_list.estate;
         let lacks_objects =
-            ["node", "resource"].into_iter().any(|key| is_setting_unknown(estate, Object::Cluster, key));
+            ["node", "resource"].into_iter().any(|key| estate.is_unknown(Object::Cluster, key));
         let is_uncertain = |promise: &Promise| {
             lacks_objects
                 || promise_concerns_roles(estate, promise, suspects)

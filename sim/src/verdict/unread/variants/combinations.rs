@@ -7,9 +7,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use super::{
-    UnknownSettingValue, UnknownSettingVariant, VariedKey, alternative_values_by_key, is_setting_unknown,
-};
+use super::{UnknownSettingValue, UnknownSettingVariant, VariedKey, alternative_values_by_key};
 use crate::model::estate::Estate;
 use crate::model::ids::NodeSet;
 use crate::model::object::Object;
@@ -67,10 +65,8 @@ fn split_off_competing_roles(estate: &Estate, alternatives: &mut Vec<VariedKey>)
         let Object::Group(role) = fact.of else { return false };
         let has_classes = !estate.groups[role].anti_affinity_class_names.is_empty();
         match estate.cluster.enforced_anti_affinity {
-            true => has_classes || is_setting_unknown(estate, fact.of, "anti-affinity-class-names"),
-            false => {
-                has_classes && is_setting_unknown(estate, Object::Cluster, "cluster-enforced-anti-affinity")
-            }
+            true => has_classes || estate.is_unknown(fact.of, "anti-affinity-class-names"),
+            false => has_classes && estate.is_unknown(Object::Cluster, "cluster-enforced-anti-affinity"),
         }
     };
     let mut by_role: BTreeMap<UnknownFact, Vec<VariedKey>> = BTreeMap::new();

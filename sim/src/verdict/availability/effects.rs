@@ -1,0 +1,200 @@
+//! The effects of one run on availability groups: failovers, data loss, and the replicas that are left behind.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::obstacles::{self, FailoverObstacle, IneligibleReplica};
+use super::upgrade::RollingUpgrade;
+use crate::decisions::availability::AvailabilityGroupView;
+use crate::decisions::availability::catalog::{self, SsisdbTask};
+use crate::decisions::quiescence::{self, Quiescence};
+use crate::history::record::RecordKind;
+use crate::model::availability_group::{DataLoss, ReplicaInstance};
+use crate::model::estate::Estate;
+use crate::model::ids::{NodeSet, ResourceId};
+use crate::run::{Failover, ListenerChange, MissingFailoverInput, Run};
+use crate::verdict::completed_run::CompletedRun;
+use crate::world::World;
+
+/// The effects of one run on the availability groups. Each group is identified by its cluster resource.
+#[derive(Debug, Clone, Default)]
+pub struct AvailabilityGroupEffects {
+    /// For each availability group, the failover with the worst data loss; see [`worst_failovers`].
+    pub failovers: Vec<Failover>,
+    /// The availability groups that change their node although the estate states neither replicas nor
+    /// possible owners.
+    pub groups_moved_without_known_replicas: BTreeSet<ResourceId>,
+    /// The availability groups that are Online for some time without being able to commit (`ag:AG-09`).
+    pub groups_with_blocked_commits: BTreeSet<ResourceId>,
+    /// The secondary replicas of online availability groups whose instances stopped or hung during the run,
+    /// on nodes that are up.
+    pub stopped_secondary_replicas: Vec<IneligibleReplica>,
+    /// The replicas that a forced failover leaves suspended.
+    pub suspended_replicas: Vec<SuspendedReplicas>,
+    /// The availability group listeners that are online at the end of the run with other IP addresses than
+    /// before, or with other addresses in DNS.
+    pub changed_listeners: Vec<ListenerChange>,
+    /// The manual SSISDB tasks that the failovers and updates require, by availability group.
+    pub ssisdb_tasks: Vec<(ResourceId, SsisdbTask)>,
+    /// The rolling upgrade that the steps perform; `None` unless they patch a cluster that has replicas.
+    pub rolling_upgrade: Option<RollingUpgrade>,
+}
+
+/// The replicas of one availability group to which data movement is suspended at the end of a run, and was
+/// not before (`ag:AG-51`).
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct SuspendedReplicas {
+    /// The resource of the availability group.
+    pub availability_group: ResourceId,
+    /// The nodes of the suspended replicas.
+    pub nodes: NodeSet,
+    /// The nodes whose replicas can have transactions that the primary lacks (`ag:AG-64`).
+    pub diverged_nodes: NodeSet,
+}
+
+impl AvailabilityGroupEffects {
+    pub(in crate::verdict) fn from_run(run: &CompletedRun<'_>) -> AvailabilityGroupEffects {
+        let (estate, world, all) = (run.estate(), run.final_world(), &run.simulation_result.run.failovers);
+        let upgrade = RollingUpgrade::from_steps(estate, run.steps());
+        let is_changed = |change: &&ListenerChange| {
+            let (first, last) = (&change.initial_registration, &change.latest_registration);
+            world.serving(estate, last.listener.resource)
+                && !first.online_addresses.is_empty()
+                && (first.online_addresses != last.online_addresses
+                    || first.registered_addresses != last.registered_addresses)
+        };
+        let blocked = run.trace().iter().filter_map(|record| match record.what {
+            RecordKind::CommitsBlocked { resource, blocked: true } => Some(resource),
+            _ => None,
+        });
+        let unplaced =
+            all.iter().filter(|failover| failover.missing_fact == Some(MissingFailoverInput::Replicas));
+        AvailabilityGroupEffects {
+            failovers: worst_failovers(&run.simulation_result.run),
+            groups_moved_without_known_replicas: unplaced
+                .map(|failover| failover.availability_group)
+                .collect(),
+            groups_with_blocked_commits: blocked.collect(),
+            stopped_secondary_replicas: AvailabilityGroupView::all(estate, world)
+                .flat_map(|view| newly_stopped_secondary_replicas(view, run.initial_world()))
+                .collect(),
+            suspended_replicas: AvailabilityGroupView::all(estate, world)
+                .filter_map(|view| newly_suspended_replicas(view, run.initial_world()))
+                .collect(),
+            changed_listeners: run
+                .simulation_result
+                .run
+                .listener_changes
+                .iter()
+                .filter(is_changed)
+                .cloned()
+                .collect(),
+            ssisdb_tasks: required_ssisdb_tasks(run, upgrade.as_ref()),
+            rolling_upgrade: upgrade,
+        }
+    }
+
+    /// Returns the failovers that have happened and can have lost committed data.
+    pub fn failovers_with_data_loss(&self) -> impl Iterator<Item = &Failover> {
+        self.failovers.iter().filter(|failover| has_lost_data(failover))
+    }
+}
+
+fn has_lost_data(failover: &Failover) -> bool {
+    failover.at.is_some() && matches!(failover.data_loss, DataLoss::Possible { .. })
+}
+
+/// Returns, for each availability group that fails over in a run or needs to, the failover with the worst
+/// data loss. Ties go to the last.
+pub fn worst_failovers(run: &Run) -> Vec<Failover> {
+    let rank = |failover: &Failover| (has_lost_data(failover), failover.data_loss);
+    // A group that is still changing may not need the failover that it seems to wait for.
+    let is_stable = !run.given_up && quiescence::remaining_activity(&run.last) != Quiescence::UnderWay;
+    let all = run.failovers.iter().filter(|failover| failover.at.is_some() || is_stable);
+    let mut worst: BTreeMap<ResourceId, Failover> = BTreeMap::new();
+    for failover in all {
+        let known = worst.entry(failover.availability_group).or_insert(*failover);
+        if rank(failover) >= rank(known) {
+            *known = *failover;
+        }
+    }
+    worst.into_values().collect()
+}
+
+fn newly_stopped_secondary_replicas(
+    view: AvailabilityGroupView<'_>,
+    before: &World,
+) -> Vec<IneligibleReplica> {
+    let is_new = |replica: &_| {
+        view.world.serving(view.estate, view.group.resource)
+            && AvailabilityGroupView { world: before, ..view }.is_instance_responding(*replica)
+    };
+    let unfit = view
+        .secondaries()
+        .filter(is_new)
+        .filter_map(|one| obstacles::find_obstacle(view, one, obstacles::FailoverInitiator::SqlServer));
+    let is_stand_alone = |one: &IneligibleReplica| {
+        matches!(view.estate.replicas[one.replica].instance, ReplicaInstance::StandAlone(_))
+    };
+    unfit
+        .filter(|one| {
+            matches!(one.obstacle, FailoverObstacle::InstanceStopped | FailoverObstacle::InstanceHangs)
+                && is_stand_alone(one)
+        })
+        .collect()
+}
+
+/// Returns the worst data loss of each availability group that failed over in a run, or that is down at its
+/// end and would have to continue without its primary.
+pub fn worst_data_loss(estate: &Estate, run: &Run) -> BTreeMap<ResourceId, DataLoss> {
+    let at_risk = groups_with_data_at_risk(estate, &run.last)
+        .map(|group| (group, DataLoss::Possible { estimate: None }));
+    let mut losses: BTreeMap<ResourceId, DataLoss> = at_risk.collect();
+    for failover in worst_failovers(run) {
+        let loss = losses.entry(failover.availability_group).or_insert(failover.data_loss);
+        *loss = failover.data_loss.max(*loss);
+    }
+    losses
+}
+
+fn newly_suspended_replicas(view: AvailabilityGroupView<'_>, before: &World) -> Option<SuspendedReplicas> {
+    let new = view
+        .secondaries()
+        .filter(|one| view.world.replica(*one).is_suspended && !before.replica(*one).is_suspended);
+    let new: Vec<_> = new.collect();
+    let diverged = new.iter().filter(|one| view.world.replica(**one).has_diverged);
+    (!new.is_empty()).then(|| SuspendedReplicas {
+        availability_group: view.group.resource,
+        nodes: new.iter().map(|one| view.replica_node(*one)).collect(),
+        diverged_nodes: diverged.map(|one| view.replica_node(*one)).collect(),
+    })
+}
+
+fn required_ssisdb_tasks(
+    run: &CompletedRun<'_>,
+    upgrade: Option<&RollingUpgrade>,
+) -> Vec<(ResourceId, SsisdbTask)> {
+    let (estate, mut duties) = (run.estate(), Vec::new());
+    let patched = upgrade.map_or(NodeSet::EMPTY, |upgrade| upgrade.patched_nodes);
+    for group in &estate.availability_groups {
+        let is_patched =
+            group.replicas.iter().any(|one| !estate.replica_nodes(*one).intersection(patched).is_empty());
+        let fails_over =
+            run.simulation_result.run.failovers.iter().any(|one| one.availability_group == group.resource);
+        let at_update = catalog::task_before_sql_update(group).filter(|_| is_patched);
+        let at_failover = catalog::tasks_after_failover(estate, group).into_iter().filter(|_| fails_over);
+        duties.extend(at_update.into_iter().chain(at_failover).map(|duty| (group.resource, duty)));
+    }
+    duties
+}
+
+/// Returns the availability groups whose primary has stopped while no secondary has every committed
+/// transaction.
+pub(in crate::verdict) fn groups_with_data_at_risk<'a>(
+    estate: &'a Estate,
+    world: &'a World,
+) -> impl Iterator<Item = ResourceId> + 'a {
+    let is_at_risk = |view: &AvailabilityGroupView<'_>| {
+        !view.is_instance_running(view.primary()) && !view.secondaries().any(|one| view.has_all_commits(one))
+    };
+    AvailabilityGroupView::all(estate, world).filter(is_at_risk).map(|view| view.group.resource)
+}
