@@ -6,6 +6,7 @@ pub mod difference;
 pub(crate) mod findings;
 pub mod lessons;
 pub mod outcome;
+pub(crate) mod recovery;
 pub(crate) mod sampling;
 pub(crate) mod sweep;
 pub(crate) mod sweep_rows;

@@ -5,6 +5,7 @@ use callboard_sim::choices::Seeded;
 use callboard_sim::judge::Judgement;
 use callboard_sim::run::{self, Run, RunVerdict};
 use callboard_sim::verdict::Assessment;
+use callboard_sim::world::World;
 use callboard_validator::finding::Finding;
 
 use callboard_validator::check::{
@@ -12,6 +13,8 @@ use callboard_validator::check::{
 };
 use callboard_validator::files::Files;
 use callboard_validator::finding::{Report, Severity};
+
+use super::recovery::WaysOut;
 
 /// The result of validating and simulating one scenario file.
 #[derive(Debug)]
@@ -162,9 +165,26 @@ fn simulate_scenario(rehearsal: LoadedScenario, seed: Option<u64>) -> SimulatedS
     SimulatedScenario { rehearsal, run }
 }
 
+/// The verdict on the run of a scenario, and the ways out of its harm.
+pub(crate) struct ScenarioImpact {
+    pub(crate) assessment: Assessment,
+    pub(crate) ways_out: WaysOut,
+}
+
+impl Outcome {
+    /// Returns `None` if the scenario was not simulated. `seed` must be the one that it was simulated with.
+    pub(crate) fn impact(&self, seed: Option<u64>) -> Option<ScenarioImpact> {
+        let SimulationResult::Played(simulated) = &self.course else { return None };
+        let scenario = &simulated.rehearsal.scenario;
+        let assessment = simulated.assess_impact(seed, &self.report.findings);
+        let ways_out = WaysOut::find(scenario, &World::new(scenario), &simulated.run, &assessment);
+        Some(ScenarioImpact { assessment, ways_out })
+    }
+}
+
 impl SimulatedScenario {
     /// Assesses the impact of the run. `seed` must be the one that the run was simulated with.
-    pub(crate) fn assess_impact(&self, seed: Option<u64>, findings: &[Finding]) -> Assessment {
+    fn assess_impact(&self, seed: Option<u64>, findings: &[Finding]) -> Assessment {
         let scenario = &self.rehearsal.scenario;
         let suspects = super::findings::roles_with_unsimulated_problems(&scenario.estate, findings);
         match seed {

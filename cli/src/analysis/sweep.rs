@@ -3,14 +3,19 @@
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
 
+use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fault_class::FaultClass;
-use callboard_sim::model::scenario::Scenario;
+use callboard_sim::model::scenario::{Scenario, ScriptStep};
+use callboard_sim::model::time::SimTime;
 use callboard_sim::sweep::assumptions::{AssumptionSensitivity, Combination, Verdicts, vary};
 use callboard_sim::sweep::counter_example::CounterExample;
 use callboard_sim::sweep::{Exploration, Settings, explore, vocabulary};
 use callboard_sim::verdict::WitnessSiteRisk;
 use callboard_sim::verdict::availability::AvailabilityGroupSweep;
+use callboard_sim::verdict::recovery::Recovery;
 use callboard_sim::verdict::{CallChainSweep, SweepUncertainty};
+use callboard_sim::world::choices::FixedChoices;
+use callboard_sim::{promise, run};
 use callboard_validator::check;
 use callboard_validator::files::Files;
 
@@ -47,6 +52,37 @@ pub struct SweepResult {
     /// Whether the promises also hold with other values of the assumptions (values that Microsoft does not
     /// document); `None` unless `--assumptions` was given.
     pub varied: Option<AssumptionSensitivity>,
+    /// The recovery from each downtime of an availability group, as far as the budget goes.
+    pub recoveries: Vec<Option<Recovery>>,
+    /// The steps with which `what-if` shows the first broken promise; `None` if that needs no fault, or needs
+    /// random choices that `what-if` does not make.
+    pub what_if_steps: Option<Vec<ScriptStep>>,
+}
+
+/// Returns the value of [`SweepResult::what_if_steps`].
+pub(crate) fn steps_that_break_first_promise(
+    estate: &Estate,
+    found: &Exploration,
+    examples: &[CounterExample],
+) -> Option<Vec<ScriptStep>> {
+    let broken = found.broken.first()?;
+    let example = examples.first()?;
+    let promise = &estate.promises[broken.breach.promise];
+    let start = &found.starts[usize::from(broken.path.start)].world;
+    if example.scenario.script.is_empty() || !promise::holds(estate, start, promise) {
+        return None;
+    }
+    let breaks_promise = |scenario: &Scenario| {
+        let run = run::run(scenario, &mut FixedChoices::new(&[]));
+        CounterExample { scenario: scenario.clone(), run, ..example.clone() }.is_confirmed(promise)
+    };
+    // The time of a single fault seldom matters, and the command is shorter without it.
+    let mut immediate = example.scenario.clone();
+    if let [step] = immediate.script.as_mut_slice() {
+        step.at = SimTime::START;
+    }
+    let scenario = [&immediate, &example.scenario].into_iter().find(|scenario| breaks_promise(scenario))?;
+    Some(scenario.script.clone())
 }
 
 /// Repeats the search of fault sequences for every combination of values of the assumptions (undocumented

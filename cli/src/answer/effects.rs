@@ -14,6 +14,7 @@ use super::availability::data_loss;
 use super::impact::{AssessedRun, MAX_EFFECTS_PER_KIND};
 use super::wording::{self, format_resource, format_resources, format_role};
 use super::{Answer, Urgency, Weight, actions, broken_chains, failure_causes, uncertainty};
+use crate::analysis::recovery::Workaround;
 use crate::text::phrases::{
     display_duration, display_host, join_list, quote_argument, singular_or_plural, to_sentence,
 };
@@ -195,11 +196,16 @@ impl AssessedRun<'_> {
     }
 
     fn failed_actions(&self, answer: &mut Answer) -> Vec<String> {
-        let explain = |order| failure_causes::explain_failed_action(self.estate(), order);
-        let mut orders: Vec<_> = self.effects().failed_commands.iter().map(explain).collect();
-        orders.dedup();
-        let (clauses, advice): (_, Vec<_>) = orders.into_iter().take(MAX_EFFECTS_PER_KIND).unzip();
-        self.add_remedies(answer, advice.into_iter().flatten().collect());
+        let mut clauses: Vec<String> = Vec::new();
+        let mut remedies = Vec::new();
+        for failed in &self.effects().failed_commands {
+            let (clause, remedy) = failure_causes::explain_failed_action(self.estate(), failed);
+            if clauses.len() < MAX_EFFECTS_PER_KIND && clauses.last() != Some(&clause) {
+                clauses.push(clause);
+                remedies.extend(remedy.map(|text| (text, Workaround::of(self.estate(), failed))));
+            }
+        }
+        self.add_remedies(answer, remedies);
         clauses
     }
 

@@ -1,9 +1,8 @@
 //! Explains why a role stays offline or an administrator's action fails, and what to do about it.
 
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::ids::{GroupId, ResourceId};
+use callboard_sim::model::ids::{GroupId, NodeSet, ResourceId};
 use callboard_sim::model::object::Object;
-use callboard_sim::model::verb::{Action, ResumeFailback};
 use callboard_sim::verdict::{
     CommandFailure, CommandFailureCause, FailedCommand, OfflineCause, ResourceFailure,
 };
@@ -25,24 +24,8 @@ pub(super) fn availability_group_of_role(estate: &Estate, role: GroupId) -> Opti
     estate.groups[role].resources.iter().copied().find(|one| estate.resources[*one].is_availability_group())
 }
 
-/// What to do about an action that fails.
-#[derive(PartialEq)]
-pub(super) struct Remedy {
-    pub(super) text: String,
-    /// The actions that the text asks for; empty if they can't be simulated.
-    pub(super) actions: Vec<Action>,
-    /// Whether the failed action is to follow them. If not, they replace it.
-    pub(super) is_preparation: bool,
-}
-
-impl From<String> for Remedy {
-    fn from(text: String) -> Remedy {
-        Remedy { text, actions: Vec::new(), is_preparation: false }
-    }
-}
-
 /// Describes why an administrator's action failed, and returns the advice if there is any.
-pub(super) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (String, Option<Remedy>) {
+pub(super) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (String, Option<String>) {
     let (role, node) = (|id| format_role(estate, id), |id| format_node(estate, id));
     let what = match (order.failure, &order.cause) {
         (CommandFailure::Refused(..), Some(CommandFailureCause::NotAPossibleOwner(..))) => {
@@ -70,7 +53,7 @@ pub(super) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (
     };
     let Some(cause) = &order.cause else { return (what, None) };
     if let CommandFailureCause::ReplicaState(refusal) = cause {
-        return recovery::explain_failed_action(estate, order.failure, refusal, &what);
+        return recovery::explain_failed_action(estate, order, refusal, &what);
     }
     let group = match order.failure {
         CommandFailure::Refused(_, Object::Group(one)) | CommandFailure::DrainFailed(one) => {
@@ -78,7 +61,6 @@ pub(super) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (
         }
         _ => None,
     };
-    let mut actions = Vec::new();
     let to_do = match (cause, order.failure) {
         (CommandFailureCause::NotAPossibleOwner(..), _)
         | (CommandFailureCause::RecordedInTrace(Reason::NoEligibleNode | Reason::TargetNotEligible), _)
@@ -89,12 +71,7 @@ pub(super) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (
         (CommandFailureCause::NotAPossibleOwner(to, _), _) => {
             Some(format!("Choose another node, or prepare {} and make it a possible owner.", node(*to)))
         }
-        (CommandFailureCause::CandidateNodesPaused(paused), _) => {
-            actions.extend(
-                paused.iter().map(|node| Action::Resume { node, failback: Some(ResumeFailback::No) }),
-            );
-            Some(format!("First resume {}: a paused node takes no roles.", format_nodes(estate, *paused)))
-        }
+        (CommandFailureCause::CandidateNodesPaused(paused), _) => Some(advice_to_resume(estate, *paused)),
         (CommandFailureCause::BlockedByAntiAffinity, CommandFailure::DrainFailed(one)) => Some(format!(
             "Plan for the downtime of {}, or set ClusterEnforcedAntiAffinity to 0 first.",
             role(one)
@@ -109,10 +86,11 @@ pub(super) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (
         )),
         _ => None,
     };
-    (
-        format!("{what}, because {}", describe_action_failure(estate, cause)),
-        to_do.map(|text| Remedy { text, actions, is_preparation: true }),
-    )
+    (format!("{what}, because {}", describe_action_failure(estate, cause)), to_do)
+}
+
+pub(super) fn advice_to_resume(estate: &Estate, paused: NodeSet) -> String {
+    format!("First resume {}: a paused node takes no roles.", format_nodes(estate, paused))
 }
 
 fn describe_action_failure(estate: &Estate, cause: &CommandFailureCause) -> String {

@@ -22,6 +22,7 @@ use super::{
     Answer, Weight, cloud, events, existing_problems, failure_causes, membership, risks, timeline,
     uncertainty,
 };
+use crate::analysis::recovery::WaysOut;
 use crate::json::answer::{InterruptedRoleV1, TableV1};
 use crate::json::reasons::VerdictReasonV1;
 use crate::text::count_with_noun;
@@ -42,6 +43,7 @@ pub(super) struct AssessedRun<'a> {
     pub(super) initial_state: &'a World,
     pub(super) run: &'a Run,
     pub(super) assessment: &'a Assessment,
+    pub(super) ways_out: &'a WaysOut,
     pub(super) findings: &'a [Finding],
 }
 

@@ -1,7 +1,6 @@
 //! The answer of `run`: whether the scenarios meet their expectations, and what happens in them.
 
 use callboard_sim::judge::Judgement;
-use callboard_sim::verdict::Assessment;
 use callboard_sim::world::World;
 use callboard_validator::finding::Finding;
 use callboard_validator::finding::{Report, Severity};
@@ -9,33 +8,23 @@ use callboard_validator::finding::{Report, Severity};
 use super::impact::AssessedRun;
 use super::wording::{simulation_disclaimer, spell_out_states};
 use super::{Answer, Urgency, Weight};
-use crate::analysis::outcome::{Outcome, SimulatedScenario, SimulationResult};
-use crate::json::answer::{AnswerV1, TableV1};
+use crate::analysis::outcome::{Outcome, ScenarioImpact, SimulatedScenario, SimulationResult};
+use crate::json::answer::TableV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::{singular_or_plural, truncate_chars};
 
 const MAX_FAILED_EXPECTATIONS: usize = 5;
 const MAX_LISTED_SCENARIOS: usize = 18;
 
-/// Builds the answer of `callboard run`, for a single scenario or for a suite.
-pub(crate) fn scenarios_answer(
-    outcomes: &[Outcome],
-    unreadable: &[(String, Report)],
-    seed: Option<u64>,
-) -> AnswerV1 {
-    match (outcomes, unreadable) {
-        ([one], []) => scenario_answer(one, seed).finish(),
-        _ => scenario_suite_answer(outcomes, unreadable).finish(),
-    }
-}
-
-fn scenario_answer(outcome: &Outcome, seed: Option<u64>) -> Answer {
-    let mut answer = match &outcome.course {
-        SimulationResult::Played(simulated) => {
-            let findings = &outcome.report.findings;
-            describe_run(&outcome.path, simulated, &simulated.assess_impact(seed, findings), findings)
+/// Builds the answer of `callboard run` for a single scenario.
+pub(crate) fn scenario_answer(outcome: &Outcome, impact: Option<&ScenarioImpact>) -> Answer {
+    let mut answer = match (&outcome.course, impact) {
+        (SimulationResult::Played(simulated), Some(impact)) => {
+            describe_run(&outcome.path, simulated, impact, &outcome.report.findings)
         }
-        SimulationResult::Refused(_) => Answer::new("Not simulated: Windows would reject this cluster."),
+        (SimulationResult::Refused(_), _) | (_, None) => {
+            Answer::new("Not simulated: Windows would reject this cluster.")
+        }
     };
     let (total, failures) = (outcome.judgements().len(), failed_expectations(outcome));
     let count = match failures.len() {
@@ -68,7 +57,7 @@ fn scenario_answer(outcome: &Outcome, seed: Option<u64>) -> Answer {
 fn describe_run(
     path: &str,
     simulated: &SimulatedScenario,
-    assessment: &Assessment,
+    impact: &ScenarioImpact,
     findings: &[Finding],
 ) -> Answer {
     let (scenario, run) = (&simulated.rehearsal.scenario, &simulated.run);
@@ -79,7 +68,8 @@ fn describe_run(
         injected_actions: steps,
         initial_state: &World::new(scenario),
         run,
-        assessment,
+        assessment: &impact.assessment,
+        ways_out: &impact.ways_out,
         findings,
     }
     .build_answer();
@@ -113,7 +103,7 @@ fn failed_expectations(outcome: &Outcome) -> Vec<String> {
     outcome.judgements().iter().enumerate().filter(|(_, judgement)| !judgement.held).map(failure).collect()
 }
 
-fn scenario_suite_answer(outcomes: &[Outcome], unreadable: &[(String, Report)]) -> Answer {
+pub(crate) fn scenario_suite_answer(outcomes: &[Outcome], unreadable: &[(String, Report)]) -> Answer {
     let (passed, failed): (Vec<&Outcome>, Vec<&Outcome>) = outcomes.iter().partition(|one| one.passed());
     let total = outcomes.len() + unreadable.len();
     let verdict = if passed.len() == total { "PASS" } else { "FAIL" };

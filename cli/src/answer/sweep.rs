@@ -2,12 +2,9 @@
 
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::SimTime;
 use callboard_sim::model::verb::Action;
-use callboard_sim::sweep::counter_example::CounterExample;
-use callboard_sim::world::choices::FixedChoices;
-use callboard_sim::{promise, run};
+use callboard_sim::promise;
 use callboard_validator::finding::Report;
 use callboard_validator::written;
 
@@ -29,11 +26,7 @@ pub(crate) fn sweep_to_json(sweep: &SweepResult) -> SweepV1 {
     let (estate, mut json) = (&sweep.vocabulary.estate, SweepV1::of(sweep));
     json.broken_chains =
         sweep.chains.broken_chains.iter().map(|one| chains::result::from_break(estate, one)).collect();
-    availability::sweep::add_recovery_advice(
-        &mut json.availability_groups,
-        estate,
-        &sweep.availability_groups,
-    );
+    availability::sweep::add_recovery_advice(&mut json.availability_groups, sweep);
     json
 }
 
@@ -73,7 +66,7 @@ pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1, report: &Repor
     }
     super::broken_chains::add_chains_to_sweep(&mut answer, &sweep.path, estate, &sweep.chains);
     add_promise_results(&mut answer, sweep, result);
-    availability::sweep::add_downtime_summary(&mut answer, estate, &sweep.availability_groups);
+    availability::sweep::add_downtime_summary(&mut answer, sweep);
     if let Some(names) = &result.assumptions_that_matter {
         answer.note(match names.is_empty() {
             true => "No other value of an assumption changes whether a promise is kept.".to_owned(),
@@ -114,27 +107,9 @@ pub(crate) fn what_if_command(sweep: &SweepResult, fault: &Action) -> String {
     format!("callboard what-if {} {}", quote_argument(&sweep.path), fault_arguments(sweep, fault))
 }
 
-/// Returns the `callboard what-if` command line that reproduces the first violated promise of the estate;
-/// `None` if that needs no fault, or needs random choices that `what-if` does not make.
+/// Returns the `callboard what-if` command line that reproduces the first violated promise of the estate.
 fn first_broken_promise_command(sweep: &SweepResult) -> Option<String> {
-    let (broken, example) = (sweep.found.broken.first()?, sweep.examples.first()?);
-    let estate = &sweep.vocabulary.estate;
-    let promise = &estate.promises[broken.breach.promise];
-    let start = &sweep.found.starts[usize::from(broken.path.start)].world;
-    if example.scenario.script.is_empty() || !promise::holds(estate, start, promise) {
-        return None;
-    }
-    let breaks_promise = |scenario: &Scenario| {
-        let run = run::run(scenario, &mut FixedChoices::new(&[]));
-        CounterExample { scenario: scenario.clone(), run, ..example.clone() }.is_confirmed(promise)
-    };
-    // The time of a single fault seldom matters, and the command is shorter without it.
-    let mut immediate = example.scenario.clone();
-    if let [step] = immediate.script.as_mut_slice() {
-        step.at = SimTime::START;
-    }
-    let scenario = [&immediate, &example.scenario].into_iter().find(|scenario| breaks_promise(scenario))?;
-    let steps = scenario.script.iter().enumerate().map(|(index, step)| {
+    let steps = sweep.what_if_steps.as_ref()?.iter().enumerate().map(|(index, step)| {
         let arguments = fault_arguments(sweep, &step.action);
         if index == 0 && step.at == SimTime::START {
             arguments

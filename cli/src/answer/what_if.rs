@@ -15,6 +15,7 @@ use super::impact::AssessedRun;
 use super::wording::format_nodes;
 use super::{Answer, Weight, risks, validation};
 use crate::analysis::findings::victim_of_finding;
+use crate::analysis::recovery::WaysOut;
 use crate::text::phrases::{quote_argument, quoted_name};
 
 pub(crate) fn what_if_answer(
@@ -22,6 +23,7 @@ pub(crate) fn what_if_answer(
     chain: &WhatIfSequence,
     outcome: &WhatIfSequenceOutcome,
     assessment: &Assessment,
+    ways_out: &WaysOut,
     report: &Report,
     new_findings: &[Finding],
 ) -> Answer {
@@ -35,6 +37,7 @@ pub(crate) fn what_if_answer(
         initial_state: &outcome.before,
         run: &outcome.run,
         assessment,
+        ways_out,
         findings,
     };
     let mut answer = simulated.build_answer();

@@ -105,19 +105,18 @@ pub(super) fn write_outcomes(
     seed: Option<u64>,
     io: &mut Io<'_>,
 ) -> Result<(), Error> {
-    let answer = answer::runs::scenarios_answer(outcomes, unreadable, seed);
     let result = || RunsV1::of(outcomes).with_unreadable(unreadable);
     match (outcomes, unreadable) {
         ([one], []) => view.write_answer(
             format,
-            &answer,
+            &answer::runs::scenario_answer(one, one.impact(seed).as_ref()).finish(),
             result,
             (render::run::SECTION_NAMES, &|name, out| render::run::print_section(one, name, out)),
             io,
         ),
         _ => view.write_answer(
             format,
-            &answer,
+            &answer::runs::scenario_suite_answer(outcomes, unreadable).finish(),
             result,
             (&["expectations"], &|_, out| render::suite::print_section(outcomes, unreadable, out)),
             io,

@@ -18,7 +18,8 @@ use super::read_estate;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::counter_example;
 use crate::analysis::findings::roles_with_unsimulated_problems;
-use crate::analysis::sweep::{SweepResult, sweep_with_other_assumptions};
+use crate::analysis::recovery;
+use crate::analysis::sweep::{SweepResult, steps_that_break_first_promise, sweep_with_other_assumptions};
 use crate::answer;
 use crate::commands::options::view::{AnswerOrLinesFormat, VerbosityOptions, set_show_values};
 use crate::disk::{STANDARD_INPUT, portable_file_name, write};
@@ -254,6 +255,8 @@ fn run_sweep(
     let groups = AvailabilityGroupSweep::run(&vocabulary, &settings, &io.stop);
     let chains = CallChainSweep::run(&vocabulary, &settings, &io.stop);
     Ok(SweepResult {
+        recoveries: recovery::after_downtimes(&vocabulary.estate, &groups),
+        what_if_steps: steps_that_break_first_promise(&vocabulary.estate, &found, &examples),
         path,
         classes,
         settings,

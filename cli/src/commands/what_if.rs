@@ -4,6 +4,7 @@ use std::io::{BufWriter, Write};
 use std::path::PathBuf;
 
 use crate::analysis::findings;
+use crate::analysis::recovery::WaysOut;
 use callboard_sim::chain::{self, WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::{Nominal, Seeded};
 use callboard_sim::model::verb::{TargetKind, VERBS, VerbInfo};
@@ -152,7 +153,16 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     drop(progress);
     let requested = requested_actions(&verbs, &chain, &outcome);
     let build_answer = |assessment| {
-        answer::what_if::what_if_answer(&name, &chain, &outcome, assessment, &report, &new_findings)
+        let ways_out = WaysOut::of_what_if(&chain, &outcome, assessment);
+        answer::what_if::what_if_answer(
+            &name,
+            &chain,
+            &outcome,
+            assessment,
+            &ways_out,
+            &report,
+            &new_findings,
+        )
     };
     if let Some((format, assessment)) = args.format.answer_format().zip(assessment.as_ref()) {
         let answer = build_answer(assessment).finish();

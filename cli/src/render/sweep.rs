@@ -45,10 +45,7 @@ pub(crate) fn print_section(
         "outages" => print_outages_by_fault(result, out),
         "groups" => {
             writeln!(out, "\navailability groups")?;
-            let lines = availability::sweep::downtime_detail_lines(
-                &sweep.vocabulary.estate,
-                &sweep.availability_groups,
-            );
+            let lines = availability::sweep::downtime_detail_lines(sweep);
             lines.iter().try_for_each(|line| writeln!(out, "{line}"))
         }
         "search" => print_search_statistics(sweep, result, out),

@@ -10,6 +10,7 @@ use serde::Serialize;
 
 use super::replay::{FailureTimelineV1, WhatIfSimulation};
 use crate::analysis::findings::roles_with_unsimulated_problems;
+use crate::analysis::recovery::WaysOut;
 use crate::analysis::sweep::SweepResult;
 use crate::answer::what_if::what_if_answer;
 
@@ -33,9 +34,10 @@ pub(super) fn judge<'a>(
         &suspects,
         stop,
         |what_if, outcome, assessment| {
+            let ways_out = WaysOut::of_what_if(what_if, outcome, assessment);
             FailureTimelineV1::from_run(
                 &WhatIfSimulation { action_sequence: what_if, outcome, assessment, seed: None },
-                what_if_answer(&sweep.path, what_if, outcome, assessment, report, &[]),
+                what_if_answer(&sweep.path, what_if, outcome, assessment, &ways_out, report, &[]),
             )
         },
     )

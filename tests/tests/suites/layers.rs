@@ -9,7 +9,29 @@ use callboard_tests::workspace;
 const SIM: &[&str] = &[
     "compat",
     "live",
+    "verdict/diagnosis",
+    "verdict/survival",
     "verdict",
+    "verdict/takeover",
+    "verdict/chain_sweep",
+    "verdict/witness_site",
+    "verdict/availability/sweep",
+    "verdict/recovery",
+    "verdict/assessment",
+    "verdict/unread",
+    "verdict/absences",
+    "verdict/evaluated",
+    "verdict/next_failure",
+    "verdict/trial",
+    "verdict/effects",
+    "verdict/orders",
+    "verdict/causes",
+    "verdict/availability",
+    "verdict/doubts",
+    "verdict/locations",
+    "verdict/missing_evidence",
+    "verdict/failures",
+    "verdict/completed_run",
     "trade_off",
     "impact",
     "sweep",
@@ -172,6 +194,10 @@ fn imports(text: &str, module: &[String]) -> Vec<Vec<String>> {
         if before.is_some_and(|before| before.is_alphanumeric() || "_:$".contains(before)) {
             continue;
         }
+        // A visibility uses nothing of the module that it names.
+        if code[..start].ends_with("pub(in ") {
+            continue;
+        }
         let mut base = if word == "crate::" { Vec::new() } else { module[..module.len() - 1].to_vec() };
         let mut rest = &code[start + word.len()..];
         while let Some(after) = rest.strip_prefix("super::") {
@@ -218,4 +244,23 @@ fn an_import_is_found_however_it_is_written() {
         ["run", "world", "model/ids", "judge/Judge/new", "engine/groups/moves", "engine/step/Step"];
     assert_eq!(found, expected);
     assert_eq!(layer(SIM, &module), layer(SIM, &["engine".to_owned(), "groups".to_owned()]));
+}
+
+#[test]
+fn nothing_in_answer_simulates() {
+    const SIMULATIONS: [&str; 8] = [
+        "Trial",
+        "run::run(",
+        "chain::simulate",
+        "Assessment::",
+        "Recovery::find",
+        "find_recovery(",
+        "commands_succeed(",
+        "WaysOut::",
+    ];
+    for file in sources(&workspace().join("cli/src/answer")) {
+        let text = fs::read_to_string(&file).expect("a source is text");
+        let found = SIMULATIONS.iter().find(|name| text.contains(**name));
+        assert_eq!(found, None, "{}: simulate in `analysis/`, and pass the result", file.display());
+    }
 }

@@ -3,15 +3,16 @@
 use callboard_sim::model::availability_group::{SynchronizationState, SystemPermission};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, NodeSet, ResourceId};
-use callboard_sim::model::verb::{Action, Verb};
-use callboard_sim::verdict::CommandFailure;
+use callboard_sim::model::verb::Verb;
 use callboard_sim::verdict::availability::{
     AvailabilityGroupOutage, FailoverObstacle, GroupOutageCause, IneligibleReplica, ReplicaCommandFailure,
 };
+use callboard_sim::verdict::{CommandFailure, FailedCommand};
 use callboard_sim::world::reason::Reason;
 
 use super::quoted_group_name;
-use crate::answer::failure_causes::Remedy;
+use crate::analysis::recovery::{Detour, Workaround, is_by_cluster};
+use crate::answer::failure_causes::advice_to_resume;
 use crate::answer::wording::{format_node, format_nodes, format_resource, format_role};
 use crate::text::phrases::{display_duration, join_list};
 use crate::text::tsql;
@@ -165,27 +166,19 @@ pub(super) fn replica_repair_advice(estate: &Estate, unfit: &IneligibleReplica) 
 /// clause for any role.
 pub(in crate::answer) fn explain_failed_action(
     estate: &Estate,
-    failure: CommandFailure,
+    failed: &FailedCommand,
     refusal: &ReplicaCommandFailure,
     what: &str,
-) -> (String, Option<Remedy>) {
+) -> (String, Option<String>) {
+    let failure = failed.failure;
     let name = quoted_group_name(estate, refusal.availability_group);
-    let is_drain = matches!(failure, CommandFailure::DrainFailed(_));
+    let remedy = match Workaround::of(estate, failed) {
+        Some(workaround) => Some(describe_workaround(estate, workaround, &name)),
+        None => advice_after_refusal(estate, failure, refusal),
+    };
     if let Some(instance) = refusal.carrying_instance {
-        let (group, to) = (estate.resources[instance].group, refusal.target_node);
-        let text = format!(
-            "{} role {}{}: {name} follows its instance.",
-            if is_drain { "First move" } else { "Move" },
-            format_role(estate, group),
-            to.map(|to| format!(" to {}", format_node(estate, to))).unwrap_or_default()
-        );
-        return (
-            format!(
-                "{what}, because {name} goes only with its instance {}",
-                format_resource(estate, instance)
-            ),
-            Some(Remedy { text, actions: vec![Action::Move { group, to }], is_preparation: is_drain }),
-        );
+        let instance = format_resource(estate, instance);
+        return (format!("{what}, because {name} goes only with its instance {instance}"), remedy);
     }
     let why = match (refusal.sql_server_reason, refusal.ineligible_replicas.as_slice(), refusal.target_node) {
         (Some(reason @ (Reason::QuorumWasForced | Reason::AlreadyPrimary | Reason::Locked)), ..)
@@ -206,34 +199,26 @@ pub(in crate::answer) fn explain_failed_action(
     let stays =
         refusal.online_primary_node.filter(|_| matches!(failure, CommandFailure::Refused(Verb::Failover, _)));
     let stays = stays.map(|on| format!(". Role {name} stays online on {}", format_node(estate, on)));
-    let remedy = failover_in_sql_server(estate, failure, refusal)
-        .or_else(|| advice_after_refusal(estate, failure, refusal).map(Remedy::from));
     (clause + &stays.unwrap_or_default(), remedy)
 }
 
-fn is_by_cluster(failure: CommandFailure) -> bool {
-    matches!(failure, CommandFailure::DrainFailed(_) | CommandFailure::Refused(Verb::Move, _))
-}
-
-/// Returns the planned failover that does what the cluster's own tools could not.
-fn failover_in_sql_server(
-    estate: &Estate,
-    failure: CommandFailure,
-    refusal: &ReplicaCommandFailure,
-) -> Option<Remedy> {
-    let ready = refusal.working_failover_target.filter(|ready| {
-        is_by_cluster(failure) && refusal.target_node.is_none_or(|target| target == *ready)
-    })?;
-    let (availability_group, is_drain) =
-        (refusal.availability_group, matches!(failure, CommandFailure::DrainFailed(_)));
-    let text = format!(
-        "{} over in SQL Server. Run on {}: {}",
-        if is_drain { "First fail" } else { "Fail" },
-        format_node(estate, ready),
-        tsql::failover_statement(&estate.resources[availability_group].name)
-    );
-    let failover = Action::Failover { availability_group, to: Some(ready), allow_data_loss: false };
-    Some(Remedy { text, actions: vec![failover], is_preparation: is_drain })
+fn describe_workaround(estate: &Estate, workaround: Workaround, group_name: &str) -> String {
+    let is_first = workaround.is_preparation;
+    match workaround.detour {
+        Detour::Resume(paused) => advice_to_resume(estate, paused),
+        Detour::MoveInstance { role, to } => format!(
+            "{} role {}{}: {group_name} follows its instance.",
+            if is_first { "First move" } else { "Move" },
+            format_role(estate, role),
+            to.map(|to| format!(" to {}", format_node(estate, to))).unwrap_or_default()
+        ),
+        Detour::FailOver { availability_group, to } => format!(
+            "{} over in SQL Server. Run on {}: {}",
+            if is_first { "First fail" } else { "Fail" },
+            format_node(estate, to),
+            tsql::failover_statement(&estate.resources[availability_group].name)
+        ),
+    }
 }
 
 fn advice_after_refusal(

@@ -3,13 +3,12 @@
 
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::verdict::availability::{
-    AvailabilityGroupDowntime, AvailabilityGroupSweep, FaultSequence,
-};
+use callboard_sim::verdict::availability::{AvailabilityGroupDowntime, FaultSequence};
 use callboard_sim::verdict::recovery::Recovery;
-use callboard_sim::verdict::trial::Trial;
 
 use super::{QUERY_REPLICA_STATES_ADVICE, quoted_group_name};
+use crate::analysis::recovery::MIN_SEARCHED_DOWNTIMES;
+use crate::analysis::sweep::SweepResult;
 use crate::answer::actions::describe_action;
 use crate::answer::failure_causes;
 use crate::answer::parts::Topic;
@@ -20,17 +19,13 @@ use crate::json::availability::AvailabilityGroupDowntimeV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_duration, join_list, singular_or_plural, to_sentence};
 
-const MAX_LISTED_DOWNTIMES: usize = 4;
-/// The limit on searches for a recovery times resources, for one list of downtimes.
-const MAX_RECOVERY_WORK: usize = 4_000;
+const MAX_LISTED_DOWNTIMES: usize = MIN_SEARCHED_DOWNTIMES;
 const NO_SEARCH: &str = "For a recovery, give these faults to `callboard what-if`.";
 
 /// Adds a count of the faults that keep an availability group down, and a summary of the first few cases.
-pub(in crate::answer) fn add_downtime_summary(
-    answer: &mut Answer,
-    estate: &Estate,
-    found: &AvailabilityGroupSweep,
-) {
+pub(in crate::answer) fn add_downtime_summary(answer: &mut Answer, sweep: &SweepResult) {
+    let estate = &sweep.vocabulary.estate;
+    let found = &sweep.availability_groups;
     let unplaced: Vec<String> = estate
         .availability_groups_with_unknown_owners
         .iter()
@@ -84,7 +79,7 @@ pub(in crate::answer) fn add_downtime_summary(
             risky => format!("{risky} of them {} data at risk", singular_or_plural(risky, "puts", "put")),
         }
     ));
-    for (downtime, recovery) in with_recoveries(estate, found).take(MAX_LISTED_DOWNTIMES) {
+    for (downtime, recovery) in with_recoveries(sweep).take(MAX_LISTED_DOWNTIMES) {
         let subject = if has_several {
             format!("{} is ", quoted_group_name(estate, downtime.availability_group))
         } else {
@@ -95,16 +90,17 @@ pub(in crate::answer) fn add_downtime_summary(
             describe_faults(estate, downtime),
             describe_duration(downtime),
             describe_data_loss(estate, downtime),
-            recovery.map_or(NO_SEARCH.to_owned(), |recovery| recovery::summary(estate, &recovery))
+            recovery.map_or(NO_SEARCH.to_owned(), |recovery| recovery::summary(estate, recovery))
         ));
     }
 }
 
 /// Returns the lines of `sweep --show groups`: the cause, data loss and advice for each downtime of an
 /// availability group.
-pub(crate) fn downtime_detail_lines(estate: &Estate, found: &AvailabilityGroupSweep) -> Vec<String> {
+pub(crate) fn downtime_detail_lines(sweep: &SweepResult) -> Vec<String> {
+    let estate = &sweep.vocabulary.estate;
     let mut lines = Vec::new();
-    for (downtime, recovery) in with_recoveries(estate, found) {
+    for (downtime, recovery) in with_recoveries(sweep) {
         let role = estate.resources[downtime.availability_group].group;
         let why = failure_causes::describe_offline_cause(estate, role, &downtime.cause);
         lines.push(format!("  If {}:", describe_faults(estate, downtime)));
@@ -118,7 +114,7 @@ pub(crate) fn downtime_detail_lines(estate: &Estate, found: &AvailabilityGroupSw
             lines.push(format!("    {} {}", if at == 0 { "To do:" } else { "      " }, advice.text));
         }
     }
-    lines.push(match found.longest_outage {
+    lines.push(match sweep.availability_groups.longest_outage {
         Some(longest) => format!(
             "  Other interruptions end by themselves, within {} in all, and lose no data.",
             display_duration(longest)
@@ -129,38 +125,29 @@ pub(crate) fn downtime_detail_lines(estate: &Estate, found: &AvailabilityGroupSw
 }
 
 /// Fills in the recovery advice (`advice` and `to_do`) of each availability group downtime in the JSON result.
-pub(crate) fn add_recovery_advice(
-    rows: &mut [AvailabilityGroupDowntimeV1],
-    estate: &Estate,
-    found: &AvailabilityGroupSweep,
-) {
-    for (row, (downtime, recovery)) in rows.iter_mut().zip(with_recoveries(estate, found)) {
-        row.advice = full_advice(estate, downtime, recovery);
+pub(crate) fn add_recovery_advice(rows: &mut [AvailabilityGroupDowntimeV1], sweep: &SweepResult) {
+    for (row, (downtime, recovery)) in rows.iter_mut().zip(with_recoveries(sweep)) {
+        row.advice = full_advice(&sweep.vocabulary.estate, downtime, recovery);
         row.to_do = row.advice.iter().map(|advice| &*advice.text).collect::<Vec<_>>().join(" ");
     }
 }
 
-/// Pairs each downtime with the recovery from its first fault sequence, as far as the budget goes.
-fn with_recoveries<'a>(
-    estate: &'a Estate,
-    found: &'a AvailabilityGroupSweep,
-) -> impl Iterator<Item = (&'a AvailabilityGroupDowntime, Option<Recovery>)> {
-    let most = (MAX_RECOVERY_WORK / estate.resources.len().max(1)).max(MAX_LISTED_DOWNTIMES);
-    let mut trial = None;
-    found.downtimes.iter().enumerate().map(move |(at, downtime)| {
-        let trial = trial.get_or_insert_with(|| Trial::new(estate.clone()));
-        (downtime, (at < most).then(|| downtime.find_recovery(trial)).flatten())
-    })
+/// Pairs each downtime with the recovery from its first fault sequence, if one was searched for and found.
+fn with_recoveries(
+    sweep: &SweepResult,
+) -> impl Iterator<Item = (&AvailabilityGroupDowntime, Option<&Recovery>)> {
+    let downtimes = sweep.availability_groups.downtimes.iter().enumerate();
+    downtimes.map(|(at, downtime)| (downtime, sweep.recoveries.get(at).and_then(Option::as_ref)))
 }
 
 fn full_advice(
     estate: &Estate,
     downtime: &AvailabilityGroupDowntime,
-    recovery: Option<Recovery>,
+    recovery: Option<&Recovery>,
 ) -> Vec<AdviceV1> {
     let role = estate.resources[downtime.availability_group].group;
     let mut advice =
-        recovery.map_or(vec![AdviceV1::other(NO_SEARCH)], |found| recovery::advice(estate, &found));
+        recovery.map_or(vec![AdviceV1::other(NO_SEARCH)], |found| recovery::advice(estate, found));
     advice.extend(failure_causes::advice_on_cause(estate, role, &downtime.cause));
     advice
 }

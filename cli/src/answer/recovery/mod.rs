@@ -9,12 +9,13 @@ use std::collections::BTreeSet;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::verb::{Action, Fault};
-use callboard_sim::verdict::recovery::{Path, Recovery, Way, commands_succeed};
+use callboard_sim::verdict::recovery::{Path, Recovery, Way};
 
-use super::failure_causes::{Remedy, availability_group_of_role};
+use super::failure_causes::availability_group_of_role;
 use super::impact::AssessedRun;
 use super::wording::{format_resources, format_roles};
 use super::{Answer, Urgency};
+use crate::analysis::recovery::Workaround;
 use crate::json::advice::{AdviceKindV1, AdviceV1, WayBackV1};
 use crate::text::phrases::{singular_or_plural, to_sentence};
 use crate::text::{count_with_noun, printable};
@@ -25,28 +26,22 @@ const MAX_NAMED_STEPS: usize = 5;
 impl AssessedRun<'_> {
     /// Adds the ways to bring back the roles that stay offline.
     pub(super) fn add_recovery(&self, answer: &mut Answer) {
-        let roles: Vec<GroupId> =
-            self.effects().roles_left_offline.iter().map(|lost| lost.impact.role).collect();
-        if let Some(recovery) = Recovery::find(self.scenario, self.run, &roles) {
-            answer.offer(Urgency::Recovery, advice(self.estate(), &recovery));
+        if let Some(recovery) = &self.ways_out.recovery {
+            answer.offer(Urgency::Recovery, advice(self.estate(), recovery));
         }
     }
 
-    /// Adds the remedies for failed commands. They count as simulated if together they get the only command of
-    /// the question done.
-    pub(super) fn add_remedies(&self, answer: &mut Answer, remedies: Vec<Remedy>) {
-        let mut commands: Vec<Action> = remedies.iter().flat_map(|remedy| remedy.actions.clone()).collect();
-        commands.dedup();
-        let works = match self.injected_actions[..] {
-            [(_, asked)] if !commands.is_empty() => {
-                commands.extend(remedies.iter().any(|remedy| remedy.is_preparation).then(|| asked.clone()));
-                commands_succeed(self.scenario, self.initial_state, &commands)
+    /// Adds the advice for failed commands, each with the workaround that it describes. It counts as simulated
+    /// only if it leaves out none of the workarounds that were simulated together.
+    pub(super) fn add_remedies(&self, answer: &mut Answer, remedies: Vec<(String, Option<Workaround>)>) {
+        let proven = &self.ways_out.proven_workarounds;
+        let is_complete = proven.iter().all(|one| remedies.iter().any(|(_, shown)| *shown == Some(*one)));
+        let to_advice = |(text, workaround): (String, Option<Workaround>)| {
+            if is_complete && workaround.is_some_and(|one| proven.contains(&one)) {
+                AdviceV1 { simulated: true, ..AdviceV1::other(text) }
+            } else {
+                AdviceV1::untried(AdviceKindV1::Other, &text)
             }
-            _ => false,
-        };
-        let to_advice = |remedy: Remedy| match works && !remedy.actions.is_empty() {
-            true => AdviceV1 { simulated: true, ..AdviceV1::other(remedy.text) },
-            false => AdviceV1::untried(AdviceKindV1::Other, &remedy.text),
         };
         answer.offer(Urgency::Step, remedies.into_iter().map(to_advice));
     }

@@ -13,7 +13,8 @@ use crate::model::time::Millis;
 use crate::sweep::coupling::RoleCoupling;
 use crate::sweep::exhaustive::Exhaustive;
 use crate::sweep::side_by_side::for_each_outcome;
-use crate::verdict::{doubts, locations};
+use crate::verdict::doubts;
+use crate::verdict::locations;
 use crate::world::choices::Choices;
 
 /// The source of the random choices for one simulated outcome. A clone made before the run replays it.

@@ -1,0 +1,131 @@
+//! The simulated ways out of a run that ends badly: for the roles that stay offline, and the commands that fail.
+
+use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
+use callboard_sim::model::scenario::Scenario;
+use callboard_sim::model::verb::{Action, ResumeFailback, Verb};
+use callboard_sim::run::Run;
+use callboard_sim::verdict::availability::AvailabilityGroupSweep;
+use callboard_sim::verdict::recovery::{Recovery, commands_succeed};
+use callboard_sim::verdict::trial::Trial;
+use callboard_sim::verdict::{Assessment, CommandFailure, CommandFailureCause, FailedCommand};
+use callboard_sim::world::World;
+
+/// The limit on searches for a recovery times resources, for the downtimes of one sweep.
+const MAX_SEARCH_WORK: usize = 4_000;
+/// The downtimes that get a search however large the estate is. An answer lists that many.
+pub(crate) const MIN_SEARCHED_DOWNTIMES: usize = 4;
+
+/// The simulated remedies for the harm of one run.
+pub(crate) struct WaysOut {
+    /// `None` if no role stays offline, or the cluster is still changing.
+    pub(crate) recovery: Option<Recovery>,
+    /// The workarounds that together get the only command of the run done; empty if they do not.
+    pub(crate) proven_workarounds: Vec<Workaround>,
+}
+
+impl WaysOut {
+    pub(crate) fn of_what_if(
+        what_if: &WhatIfSequence,
+        outcome: &WhatIfSequenceOutcome,
+        assessment: &Assessment,
+    ) -> WaysOut {
+        WaysOut::find(&what_if.scenario, &outcome.before, &outcome.run, assessment)
+    }
+
+    /// Searches after `run`, which began in the state `before`.
+    pub(crate) fn find(scenario: &Scenario, before: &World, run: &Run, assessment: &Assessment) -> WaysOut {
+        let effects = &assessment.effects;
+        let estate = scenario.estate_version(run.last.estate);
+        let roles: Vec<GroupId> = effects.roles_left_offline.iter().map(|lost| lost.impact.role).collect();
+        let mut workarounds: Vec<Workaround> =
+            effects.failed_commands.iter().filter_map(|failed| Workaround::of(estate, failed)).collect();
+        workarounds.dedup();
+        if !get_command_done(&workarounds, scenario, before) {
+            workarounds.clear();
+        }
+        WaysOut { recovery: Recovery::find(scenario, run, &roles), proven_workarounds: workarounds }
+    }
+}
+
+fn get_command_done(workarounds: &[Workaround], scenario: &Scenario, before: &World) -> bool {
+    let [asked] = &scenario.script[..] else { return false };
+    let mut commands: Vec<Action> = workarounds.iter().flat_map(|one| one.detour.actions()).collect();
+    if workarounds.iter().any(|one| one.is_preparation) {
+        commands.push(asked.action.clone());
+    }
+    !commands.is_empty() && commands_succeed(scenario, before, &commands)
+}
+
+/// Other commands that may achieve what a failed command was to do.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) struct Workaround {
+    pub(crate) detour: Detour,
+    /// Whether the failed command is to follow. If not, the detour replaces it.
+    pub(crate) is_preparation: bool,
+}
+
+/// The commands of a [`Workaround`].
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Detour {
+    /// Resume the paused nodes that could take the role.
+    Resume(NodeSet),
+    /// Move the failover cluster instance that an availability group follows.
+    MoveInstance { role: GroupId, to: Option<NodeId> },
+    /// Fail an availability group over in SQL Server, because the cluster's own tools can't move it.
+    FailOver { availability_group: ResourceId, to: NodeId },
+}
+
+impl Workaround {
+    pub(crate) fn of(estate: &Estate, failed: &FailedCommand) -> Option<Workaround> {
+        let refusal = match failed.cause.as_ref()? {
+            CommandFailureCause::CandidateNodesPaused(paused) => {
+                return Some(Workaround { detour: Detour::Resume(*paused), is_preparation: true });
+            }
+            CommandFailureCause::ReplicaState(refusal) => refusal,
+            _ => return None,
+        };
+        let detour = match (refusal.carrying_instance, refusal.working_failover_target) {
+            (Some(instance), _) => {
+                Detour::MoveInstance { role: estate.resources[instance].group, to: refusal.target_node }
+            }
+            (None, Some(to))
+                if is_by_cluster(failed.failure) && refusal.target_node.is_none_or(|asked| asked == to) =>
+            {
+                Detour::FailOver { availability_group: refusal.availability_group, to }
+            }
+            (None, _) => return None,
+        };
+        Some(Workaround { detour, is_preparation: matches!(failed.failure, CommandFailure::DrainFailed(_)) })
+    }
+}
+
+impl Detour {
+    fn actions(self) -> Vec<Action> {
+        match self {
+            Detour::Resume(nodes) => {
+                nodes.iter().map(|node| Action::Resume { node, failback: Some(ResumeFailback::No) }).collect()
+            }
+            Detour::MoveInstance { role, to } => vec![Action::Move { group: role, to }],
+            Detour::FailOver { availability_group, to } => {
+                vec![Action::Failover { availability_group, to: Some(to), allow_data_loss: false }]
+            }
+        }
+    }
+}
+
+/// Returns whether the command that failed was one of the cluster's, rather than one of SQL Server's.
+pub(crate) fn is_by_cluster(failure: CommandFailure) -> bool {
+    matches!(failure, CommandFailure::DrainFailed(_) | CommandFailure::Refused(Verb::Move, _))
+}
+
+/// Returns the recovery from each downtime of a sweep, in their order and as far as the budget goes.
+pub(crate) fn after_downtimes(estate: &Estate, found: &AvailabilityGroupSweep) -> Vec<Option<Recovery>> {
+    if found.downtimes.is_empty() {
+        return Vec::new();
+    }
+    let most = (MAX_SEARCH_WORK / estate.resources.len().max(1)).max(MIN_SEARCHED_DOWNTIMES);
+    let mut trial = Trial::new(estate.clone());
+    found.downtimes.iter().take(most).map(|downtime| downtime.find_recovery(&mut trial)).collect()
+}
