@@ -67,6 +67,8 @@ pub fn ordinary() -> Vec<Ordinary> {
     let all_synchronous = replicas(&[("N1", AUTOMATIC), ("N2", AUTOMATIC), ("N3", MANUAL)]);
     let [seeded, restored] = ["seeding-mode = 'AUTOMATIC'", "seeding-mode = 'MANUAL'"].map(|mode| with_keys([mode; 3]));
     let [old_account, new_account] = [r"account = 'CORP\old'", r"account = 'CORP\new'"].map(|account| with_keys([account; 3]));
+    let readable = |node: u8| format!("allow-connections = 'READ_ONLY', read-only-routing-url = 'TCP://n{node}:1433'");
+    let routes = "primary-allow-connections = 'READ_WRITE', read-only-routing-list = [['N2', 'N3']]";
     vec![
         ("add a database", between(&[&seeded], &[&seeded, STOCK]), &["N2: GRANT CREATE ANY", "N3: GRANT CREATE ANY", "N1: ADD DATABASE [Stock]"]),
         ("add a database by backup", between(&[&restored], &[&restored, STOCK]), &["N1: ADD DATABASE [Stock]", "N2: SET HADR AVAILABILITY", "N3: SET HADR AVAILABILITY"]),
@@ -82,6 +84,8 @@ pub fn ordinary() -> Vec<Ordinary> {
         ("switch off DB_FAILOVER", between(&[&group("db-failover = true")], &[]), &["N1: DB_FAILOVER = OFF"]),
         ("move the backups", between(&[], &[&group("automated-backup-preference = 'secondary_only'"), &with_keys(["", "backup-priority = 80", ""])]), &["N1: = SECONDARY_ONLY", "N1: BACKUP_PRIORITY = 80"]),
         ("read from a secondary", between(&[], &[&with_keys(["", "allow-connections = 'READ_ONLY'", "session-timeout = 30"])]), &["N1: SECONDARY_ROLE (ALLOW_CONNECTIONS = READ_ONLY)", "N1: SESSION_TIMEOUT = 30"]),
+        ("support distributed transactions", between(&[], &[&group("dtc-support = 'PER_DB'")]), &["N1: SET (DTC_SUPPORT = PER_DB)"]),
+        ("route readers", between(&[&with_keys(["", &readable(2), ""])], &[&with_keys([routes, &readable(2), &readable(3)])]), &["N1: PRIMARY_ROLE (ALLOW_CONNECTIONS = READ_WRITE)", "N1: = READ_ONLY)", "N1: READ_ONLY_ROUTING_URL = N'TCP://n3:1433'", "N1: READ_ONLY_ROUTING_LIST = ((N'N2', N'N3'))"]),
         ("suspend a replica", between(&[], &[&suspended]), &["N3: [Billing] SET HADR SUSPEND", "N3: [Orders] SET HADR SUSPEND"]),
         ("resume a replica", between(&[&suspended], &[]), &["N3: [Billing] SET HADR RESUME", "N3: [Orders] SET HADR RESUME"]),
         ("repair permissions", between(&[&with_keys(["", "granted-to-system = ['CONNECT SQL', 'VIEW SERVER STATE']", ""])], &[]), &["N2: GRANT ALTER ANY AVAILABILITY GROUP TO"]),

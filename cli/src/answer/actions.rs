@@ -104,6 +104,9 @@ pub(crate) fn describe_action(estate: &Estate, action: &Action) -> String {
                 change.key_and_value().1
             )
         }
+        Action::DatabaseLoss { database, .. } => {
+            format!("database {} loses its files", quoted_name(database))
+        }
         Action::ServiceStart(target) => format!("you start {}", service_name(estate, *target)),
         _ => format!("you run `{}`", action.verb().info().name),
     }

@@ -10,7 +10,7 @@ use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::availability::GroupOutageCause;
 use callboard_sim::verdict::{ClusterStop, OfflineCause};
 
-use super::availability::data_loss;
+use super::availability::{data_loss, side_effects};
 use super::impact::{AssessedRun, MAX_EFFECTS_PER_KIND};
 use super::wording::{self, format_resource, format_resources, format_role};
 use super::{Answer, Urgency, Weight, actions, broken_chains, failure_causes, uncertainty};
@@ -29,6 +29,7 @@ impl AssessedRun<'_> {
         harms.extend(self.offline_roles());
         harms.extend(self.offline_causes(answer));
         harms.extend(data_loss::describe_pending_failovers(estate, &self.run.last, effects));
+        harms.extend(side_effects::describe_not_working(estate, effects));
         harms.extend(self.wrong_starts(answer));
         harms.extend(self.failed_actions(answer));
         harms.extend(self.lost_access(answer));

@@ -92,6 +92,7 @@ fn describe_absence(estate: &Estate, absence: &Absence) -> String {
                 ReplicaAbsence::Hung => "its SQL Server does not respond",
                 ReplicaAbsence::Unreachable => "it cannot reach the primary",
                 ReplicaAbsence::Older => "it has an older release of SQL Server than the primary",
+                ReplicaAbsence::DatabaseLost => "its copy of a database has lost its files",
             };
             format!(
                 "Replica {} gets no data: {reason}.",

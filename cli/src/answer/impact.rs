@@ -16,7 +16,7 @@ use callboard_sim::verdict::{Absence, Assessment, MissingEvidence, RunEffects};
 use callboard_sim::world::World;
 use callboard_validator::finding::Finding;
 
-use super::availability::{notes, upgrade};
+use super::availability::{notes, side_effects, upgrade};
 use super::wording::{self, format_node, format_resource, format_resources, format_role};
 use super::{
     Answer, Weight, cloud, events, existing_problems, failure_causes, membership, risks, timeline,
@@ -79,6 +79,7 @@ impl AssessedRun<'_> {
         membership::add_unsimulated_health_checks(self, &mut answer);
         answer.notes(self.address_change());
         notes::add_failover_side_effects(&mut answer, estate, effects);
+        side_effects::add_side_effects(&mut answer, estate, effects);
         answer.notes(self.failbacks());
         answer.notes(self.broken_promises());
         answer.notes(self.aborted_packages());

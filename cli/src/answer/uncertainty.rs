@@ -83,7 +83,9 @@ pub(super) fn describe_worst_problem(estate: &Estate, effects: &RunEffects) -> O
             .next()
             .map(|change| super::broken_chains::describe_chain_change(estate, change))
     };
-    lost.or_else(wrong).or_else(chain).or_else(|| {
+    let not_working =
+        || super::availability::side_effects::describe_not_working(estate, effects).into_iter().next();
+    lost.or_else(not_working).or_else(wrong).or_else(chain).or_else(|| {
         effects.failed_commands.first().map(|order| failure_causes::explain_failed_action(estate, order).0)
     })
 }

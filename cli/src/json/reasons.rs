@@ -5,6 +5,7 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, ResourceId};
 use callboard_sim::model::object::Object;
 use callboard_sim::record_text::object_name;
+use callboard_sim::verdict::availability::AvailabilityGroupEffects;
 use callboard_sim::verdict::{
     Assessment, ClusterStop, CommandFailure, FailedCommand, MissingEvidence, OfflineCause, SettingInfluence,
     UnknownSetting,
@@ -73,6 +74,9 @@ pub enum VerdictReasonKind {
     /// A chain of calls (client to service to service) that worked before the fault or change is `anonymous`
     /// or `refused` afterwards. `object` names the chain's client and services.
     ChainBroken,
+    /// An availability group is Online, but not working. `detail` is `missing`, `differs` or `disabled` for an
+    /// object of its new primary, and `database-lost` for one of its databases. `object` names that.
+    NotWorking,
 }
 
 impl VerdictReasonV1 {
@@ -189,6 +193,10 @@ impl VerdictReasonV1 {
             add(NotSimulated, Some(detail), &objects);
         }
         assessment.assumptions.iter().for_each(|one| add(Assumption, Some(one.name()), &[]));
+        let first_milder =
+            all.iter().position(|reason| !matches!(reason.kind, ClusterStops | DataLoss | RoleOffline));
+        let at = first_milder.unwrap_or(all.len());
+        all.splice(at..at, not_working_reasons(estate, &effects.availability_group_effects));
         let chains = all.iter_mut().filter(|reason| reason.kind == ChainBroken);
         for (reason, change) in chains.zip(effects.broken_call_chains()) {
             reason.object = Some(change.route.client_and_service_names().collect::<Vec<_>>().join(" > "));
@@ -197,6 +205,22 @@ impl VerdictReasonV1 {
         orders.zip(&effects.failed_commands).for_each(|(reason, order)| reason.sql_error = order.sql_error());
         all
     }
+}
+
+fn not_working_reasons(estate: &Estate, effects: &AvailabilityGroupEffects) -> Vec<VerdictReasonV1> {
+    let reason = |group: ResourceId, detail: &'static str, name: &String| VerdictReasonV1 {
+        object: Some(name.clone()),
+        ..VerdictReasonV1::new(VerdictReasonKind::NotWorking, detail)
+            .with_object(estate, Object::Resource(group))
+    };
+    let mut all = Vec::new();
+    for lost in &effects.lost_databases {
+        all.extend(lost.names.iter().map(|name| reason(lost.availability_group, "database-lost", name)));
+    }
+    for (group, gaps) in effects.gaps() {
+        all.extend(gaps.iter().map(|gap| reason(group, gap.difference.name(), &gap.name)));
+    }
+    all
 }
 
 fn role_id_to_object(id: GroupId) -> Object {

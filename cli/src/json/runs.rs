@@ -339,9 +339,27 @@ impl<'a> RunV1<'a> {
     }
 }
 
+/// Lists the topics that no simulation of this estate covers.
+pub(crate) fn limits_of(estate: &Estate) -> Vec<String> {
+    let mut lines = NOT_MODELLED.to_vec();
+    if !estate.availability_groups.is_empty() {
+        lines.push(
+            "passwords, permissions, server roles and settings, replication and change data capture: they \
+             do not move with an availability group, and are never compared",
+        );
+    }
+    if estate.availability_groups.iter().any(|group| !group.db_failover) {
+        lines.push(
+            "lost database files, unless you ask `lose DATABASE`: with DB_FAILOVER off, the group stays Online \
+             and nothing fails over",
+        );
+    }
+    lines.into_iter().map(str::to_owned).collect()
+}
+
 /// Lists the topics that are never simulated, and the DCOM permissions that this run had to assume.
 pub fn not_modelled(estate: &Estate, run: &Run) -> Vec<String> {
-    let mut lines: Vec<String> = NOT_MODELLED.iter().map(|line| (*line).to_owned()).collect();
+    let mut lines = limits_of(estate);
     let nodes = run.trace.iter().filter_map(|record| match &record.what {
         RecordKind::ClientAnswered { answer, .. } if answer.dcom_not_stated => answer.node,
         _ => None,

@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use super::availability::AvailabilityGroupDowntimeV1;
 use super::chains::BrokenChainV1;
-use super::runs::{NOT_MODELLED, RecordV1, trace_record_to_json};
+use super::runs::{RecordV1, limits_of, trace_record_to_json};
 use crate::analysis::sweep::SweepResult;
 
 /// The result of `sweep`: the faults that cause outages, and the promises that fault sequences break.
@@ -198,7 +198,7 @@ impl SweepV1 {
                 played: varied.played.len(),
                 left_out: varied.left_out,
             }),
-            not_modelled: NOT_MODELLED.iter().map(|line| (*line).to_owned()).collect(),
+            not_modelled: limits_of(&sweep.vocabulary.estate),
         }
     }
 }

@@ -6,6 +6,7 @@ pub(crate) mod powershell;
 mod printable;
 pub mod prose;
 mod quoted;
+pub(crate) mod side_effects;
 pub(crate) mod transactions;
 pub(crate) mod tsql;
 

@@ -5,6 +5,7 @@ mod coordinators;
 mod overload;
 mod risk;
 mod roles;
+mod side_effects;
 
 pub use aftermath::RunConsequences;
 pub use coordinators::{LostCoordinator, lost_coordinators};
@@ -14,5 +15,6 @@ pub use roles::{
     RoleImpact, RoleOutage, downtime_per_role, is_needed_by_clients, lost_access, role_outages, services,
     wrong_configurations,
 };
+pub use side_effects::{Gap, GroupSideEffect, SideEffect, side_effects};
 
 renamed! { Aftermath => RunConsequences, is_used => is_needed_by_clients, roles => downtime_per_role }

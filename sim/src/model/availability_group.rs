@@ -1,9 +1,12 @@
 //! SQL Server availability groups: their replicas, health check and listeners.
 
+use std::sync::Arc;
+
 use super::assumptions::{Assumptions, assumed};
 use super::estate::Estate;
 use super::ids::{GroupId, NodeId, NodeSet, ReplicaId, ResourceId, ServiceId};
 use super::resource::{Resource, ResourceKind};
+use super::server_object::{DirectClient, ServerObject, ServerObjectKind};
 use super::service::ServiceKind;
 use super::time::Millis;
 use super::version::SqlVersion;
@@ -32,9 +35,24 @@ pub struct AvailabilityGroup {
     /// only until SQL Server overwrites them (`ag:AG-40`), so the resource itself lists every node that can
     /// ever be an owner.
     pub initial_possible_owners: Option<NodeSet>,
+    /// `AUTOMATED_BACKUP_PREFERENCE`: where backup jobs are told to run (`ag:AG-133`).
+    pub backup_preference: BackupPreference,
+    /// Whether the group has logins and jobs of its own (`ag:AG-122`).
+    pub is_contained: bool,
+    /// Whether the group is known to have no listener.
+    pub lacks_listener: bool,
+    /// The objects of the instances that are not the same on all replicas, by kind and name.
+    pub server_objects: Arc<[ServerObject]>,
+    /// The clients that bypass the listener, by name.
+    pub direct_clients: Arc<[DirectClient]>,
 }
 
 impl AvailabilityGroup {
+    /// Iterates over the kinds of object that stay on their instance when the group fails over.
+    pub fn kinds_left_behind(&self) -> impl Iterator<Item = ServerObjectKind> {
+        ServerObjectKind::all().filter(|kind| !(self.is_contained && kind.info().is_contained))
+    }
+
     /// Returns whether the availability group contains SSISDB, the SSIS catalog database (`ag:AG-110`).
     pub(crate) fn has_ssisdb(&self) -> bool {
         self.databases.iter().flatten().any(|name| name.eq_ignore_ascii_case(SSISDB))
@@ -90,6 +108,19 @@ pub struct Replica {
     pub missing_permissions: Option<Vec<SystemPermission>>,
     /// The release of a stand-alone instance, if one of its replicas states it. Else it has that of its node.
     pub release: Option<SqlVersion>,
+    /// The kinds of object that were read on the instance.
+    pub compared: Vec<ServerObjectKind>,
+    /// `BACKUP_PRIORITY`: the highest is preferred for backups, and 0 never.
+    pub backup_priority: u32,
+    /// The clients that the replica accepts as a secondary.
+    pub secondary_connections: SecondaryConnections,
+    /// The clients that the replica accepts as the primary.
+    pub primary_connections: PrimaryConnections,
+    /// `READ_ONLY_ROUTING_LIST`: where it sends readers as the primary. Each item is a set of replicas that
+    /// share the load (`ag:AG-134`).
+    pub routing_list: Vec<Vec<ReplicaId>>,
+    /// The measured time that it needs for its redo queue (`ag:AG-135`).
+    pub redo_time: Option<Millis>,
 }
 
 impl Replica {
@@ -280,6 +311,23 @@ keywords! {
     SystemPermission {
         AlterAnyAvailabilityGroup "ALTER ANY AVAILABILITY GROUP", ConnectSql "CONNECT SQL",
         ViewServerState "VIEW SERVER STATE"
+    }
+    /// Where the backups of a group should run (`ag:AG-133`).
+    BackupPreference { Primary "PRIMARY", SecondaryOnly "SECONDARY_ONLY", Secondary "SECONDARY", Any "NONE" }
+    /// The clients that a secondary accepts (`ag:AG-134`).
+    SecondaryConnections { No "NO", ReadOnly "READ_ONLY", All "ALL" }
+    /// The clients that a primary accepts (`ag:AG-134`).
+    PrimaryConnections { All "ALL", ReadWrite "READ_WRITE" }
+}
+
+impl BackupPreference {
+    /// Returns whether a replica in this role and with this priority can be the preferred one.
+    pub fn admits(self, is_primary: bool, priority: u32) -> bool {
+        match self {
+            BackupPreference::Primary => is_primary,
+            BackupPreference::SecondaryOnly => !is_primary && priority > 0,
+            BackupPreference::Secondary | BackupPreference::Any => priority > 0,
+        }
     }
 }
 

@@ -28,6 +28,7 @@ pub mod registry;
 mod releases;
 pub mod resource;
 pub mod scenario;
+pub mod server_object;
 pub mod service;
 pub mod service_type;
 pub mod ssis;

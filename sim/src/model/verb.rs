@@ -34,6 +34,8 @@ pub enum TargetKind {
     Path,
     /// The script verb applies to a site.
     Site,
+    /// The script verb applies to a database of an availability group.
+    Database,
 }
 
 /// One row of the table of script verbs (faults and commands): name, arguments and meaning.
@@ -154,6 +156,8 @@ verbs! {
         Sites ["wsfc:W-HB-02"];
     Repair "repair" Anything ["fault"], ["node"],
         "ends a `fault` that no other verb ends, such as `disk-path-loss`; `target` and `node` are those of the fault";
+    DatabaseLoss "database-loss" Database [], ["node"],
+        "a database of an availability group loses its files on the primary, whose instance goes on; `node` chooses among groups that have this name";
 }
 
 impl Verb {
@@ -261,6 +265,10 @@ pub enum Action {
     },
     ServiceStart(ServiceTarget),
     SiteLoss(SiteId),
+    DatabaseLoss {
+        availability_group: ResourceId,
+        database: String,
+    },
 }
 
 /// A change of a property on the running cluster, which switches the simulation to another version of the
@@ -479,6 +487,7 @@ impl Action {
                 (Object::Resource(availability_group), Some(node))
             }
             Action::ServiceStart(service) => (service.object(), None),
+            Action::DatabaseLoss { availability_group, .. } => (Object::Resource(availability_group), None),
         }
     }
 
@@ -487,6 +496,7 @@ impl Action {
         match self {
             Action::NodePowerOff(_) => Verb::NodePowerOff,
             Action::SiteLoss(_) => Verb::SiteLoss,
+            Action::DatabaseLoss { .. } => Verb::DatabaseLoss,
             Action::NodeStop { .. } => Verb::NodeStop,
             Action::NodeStart { .. } => Verb::NodeStart,
             Action::NodeReboot(_) => Verb::NodeReboot,

@@ -45,6 +45,8 @@ pub enum ReplicaAbsence {
     Unreachable,
     /// Its instance has an older release than the primary.
     Older,
+    /// Its copy of a database has lost its files.
+    DatabaseLost,
 }
 
 impl Absence {
@@ -123,6 +125,7 @@ fn replicas(view: AvailabilityGroupView<'_>, before: &World) -> Vec<Absence> {
                 ReplicaAbsence::Stopped(view.estate.services[service].start_type)
             }
             ReplicaInstance::StandAlone(_) if view.is_instance_hung(replica) => ReplicaAbsence::Hung,
+            _ if view.world.replica(replica).has_lost_database => ReplicaAbsence::DatabaseLost,
             _ if view.is_older_than_primary(replica) => ReplicaAbsence::Older,
             _ if view.is_replica_up(replica) && !view.reaches_primary(replica) => ReplicaAbsence::Unreachable,
             // A failover cluster instance that is down is reported as a role.

@@ -137,7 +137,7 @@ impl RunEffects {
                 .filter(|one| has_new_address(run, *one))
                 .collect(),
             pending_failbacks: pending_failbacks(run),
-            availability_group_effects: AvailabilityGroupEffects::from_run(run),
+            availability_group_effects: AvailabilityGroupEffects::from_run(run, states),
             missing_evidence: Vec::new(),
             interrupted_roles: roles,
             lasting_consequences: aftermath,
@@ -158,6 +158,7 @@ impl RunEffects {
             || !self.failed_commands.is_empty()
             || !self.new_client_refusals.is_empty()
             || self.broken_call_chains().next().is_some()
+            || self.availability_group_effects.groups_not_working().next().is_some()
             || self.client_request_answers.iter().any(|answer| answer.verdict.is_refusal())
     }
 
@@ -191,6 +192,9 @@ impl RunEffects {
         own.regressed_call_chains.extend(
             self.regressed_call_chains.iter().filter(|change| change.moved_roles.contains(&role)).cloned(),
         );
+        let side_effects = self.availability_group_effects.side_effects.iter();
+        own.availability_group_effects.side_effects =
+            side_effects.filter(|one| is_own(one.availability_group)).cloned().collect();
         own.failed_starts.extend(self.failed_starts.iter().filter(|one| is_own(one.resource)));
         own.lasting_consequences
             .wrong_starts
@@ -224,6 +228,7 @@ impl RunEffects {
             (self.cluster_stop == Some(ClusterStop::StillDownAtEnd)).then_some(HarmedObject::Cluster),
         );
         harms.extend(self.lasting_consequences.wrong_starts.keys().copied().map(of_resource));
+        harms.extend(self.availability_group_effects.groups_not_working().map(of_resource));
         harms.extend(self.failed_commands.iter().map(|order| object_harmed_by(estate, order)));
         let losses = self.availability_group_effects.failovers_with_data_loss();
         harms.extend(

@@ -363,6 +363,7 @@ reasons! {
         &["ag:AG-110"];
     ReplicaIsOlder ("the replica has an older release of SQL Server, and cannot read the upgraded databases (41142)")
         &["ag:AG-101"], &[(SqlServerMessage, &[41142])];
+    DatabaseNotOnline ("one of its databases is not online, and DB_FAILOVER is ON (41653)") &["ag:AG-17"];
 }
 
 /// Describes how long a resource took to come online, including any disk arbitration.

@@ -85,6 +85,8 @@ pub struct ReplicaWorld {
     /// Whether this replica's SQL Server instance hangs because of a `service-hang` fault that was injected
     /// into the availability group.
     pub(crate) hung_as_primary: bool,
+    /// Whether the replica's copy of a database has lost its files (`ag:AG-17`).
+    pub has_lost_database: bool,
 }
 
 /// The session between a secondary replica and the primary (`ag:AG-06`, `AG-08`).

@@ -484,6 +484,14 @@ fn canonicalize_object_names(top: &mut Json, survey: &Survey) {
         top[Key::Replicas][replica.document_index][Key::ReplicaGroup] =
             resource_name(Some(replica.availability_group));
     }
+    for object in &survey.server_objects {
+        top[Key::ServerObjects][object.document_index][Key::ServerObjectGroup] =
+            resource_name(Some(object.availability_group));
+    }
+    for client in &survey.direct_clients {
+        top[Key::DirectClients][client.document_index][Key::DirectClientGroup] =
+            resource_name(Some(client.availability_group));
+    }
     for (network, facts) in list_items_mut(&mut top[Key::Networks]).iter_mut().zip(&survey.networks) {
         replace(&mut network[Key::NetworkNodes], nodes(&facts.nodes));
     }

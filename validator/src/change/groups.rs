@@ -9,7 +9,7 @@ use serde_json::{Value as Json, json};
 use super::cluster::{LiveCluster, Refusal};
 use super::description::Kind;
 use super::listeners::{AddressSpec, ListenerSpec};
-use super::object::{ClusterObject, json_table, text_or_empty};
+use super::object::{ClusterObject, json_table};
 use super::options::SqlOption;
 use crate::document::keys::Key;
 use crate::tsql::OptionName;
@@ -252,7 +252,7 @@ impl LiveCluster {
         self.leave_copies(group, |_, _| true);
         let role = self.description.role_of(group).to_owned();
         let mut next = self.snapshot();
-        next.replicas_mut().retain(|table| !same_name(text_or_empty(&table[Key::ReplicaGroup]), group));
+        next.remove_replicas(group);
         self.commit_description(next)?;
         self.stop_and_remove(group)?;
         match self.estate().groups[self.role(&role)?].resources.is_empty() {

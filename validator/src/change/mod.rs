@@ -25,6 +25,8 @@ mod registry;
 mod releases;
 mod rename;
 mod replicas;
+mod routing;
+mod server_objects;
 mod setting;
 mod storage;
 mod structure;
@@ -43,6 +45,7 @@ pub use properties::{PROPERTIES, Property};
 pub use registry::{Registry, RegistryData};
 pub use releases::Software;
 pub use replicas::{ReplicaOperation, ReplicaTask};
+pub use routing::{NO_ROUTING, RoutingList};
 pub use setting::{Dependencies, Setting, TextFile, Value, Volume, Witness, dependencies_of_expression};
 pub use storage::{describe_icacls_rights, format_icacls_rights, parent_of};
 

@@ -4,6 +4,7 @@ use callboard_sim::model::version::SqlVersion;
 use serde_json::Value as Json;
 
 use super::cluster::Refusal;
+use super::routing::{NO_ROUTING, RoutingList};
 use crate::document::keys::{DefaultValue, Key, TableKind};
 use crate::tsql::OptionName;
 
@@ -39,6 +40,15 @@ const OPTIONS: &[SqlOption] = &[
     option(Key::SessionTimeout, OptionName::SessionTimeout, "session_timeout"),
     option(Key::BackupPriority, OptionName::BackupPriority, "backup_priority"),
     option(Key::AllowConnections, OptionName::SecondaryConnections, "secondary_role_allow_connections_desc"),
+    option(Key::DtcSupport, OptionName::DtcSupport, "dtc_support"),
+    option(Key::RoutingUrl, OptionName::ReadOnlyRoutingUrl, "read_only_routing_url"),
+    option(
+        Key::PrimaryAllowConnections,
+        OptionName::PrimaryConnections,
+        "primary_role_allow_connections_desc",
+    ),
+    // The list has a view of its own.
+    option(Key::RoutingList, OptionName::ReadOnlyRoutingList, ""),
 ];
 
 impl SqlOption {
@@ -68,11 +78,29 @@ impl SqlOption {
             // The key shares its row with the failover cluster instance, whose default depends on the release.
             (Json::Null, _) if self.key == Key::HealthCheckTimeout => Some("30000".to_owned()),
             (Json::Null, DefaultValue::Keyword(word)) => Some(word.to_owned()),
+            _ if self.key == Key::RoutingList => Some(RoutingList::read(stated).to_string()),
+            _ if self.key == Key::RoutingUrl => {
+                Some(stated.as_str().filter(|url| !url.is_empty()).unwrap_or(NO_ROUTING).to_owned())
+            }
             _ if self.key.row().value_type.is_number() => {
                 self.key.to_windows_number(stated).map(|number| number.to_string())
             }
             _ => stated.as_str().map(str::to_owned),
         }
+    }
+
+    /// Returns whether a desired estate that leaves the key out asks for no change, rather than for a default.
+    pub fn stays_if_left_out(self) -> bool {
+        matches!(
+            self.key,
+            // A plan chooses the first two for a replica that does not state them.
+            Key::EndpointUrl
+                | Key::SeedingMode
+                | Key::DtcSupport
+                | Key::PrimaryAllowConnections
+                | Key::RoutingUrl
+                | Key::RoutingList
+        )
     }
 
     /// Returns whether two values of the estate mean the same.

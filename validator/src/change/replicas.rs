@@ -152,7 +152,14 @@ impl LiveCluster {
             None => return Ok(()),
             Some(ReplicaOperation::SetMode { to, .. }) => self.set_replica_mode(work, to)?,
             Some(ReplicaOperation::Synchronize(_)) => self.wait_until_synchronized(work)?,
-            Some(ReplicaOperation::SetEstateKey { key, to, .. }) => self.set_replica_key(work, key, to)?,
+            Some(ReplicaOperation::SetEstateKey { key, to, .. }) => {
+                // An undo restores what SQL Server had, even where the estate does not state all of it.
+                if !is_undo {
+                    self.check_routing(&work.availability_group, key, &to)
+                        .map_err(|error| Refusal(error.message))?;
+                }
+                self.set_replica_key(work, key, to)?
+            }
             Some(ReplicaOperation::Add(table)) => {
                 return self
                     .change_atomically(|cluster| cluster.add_replica(&work.availability_group, &table));
@@ -168,8 +175,7 @@ impl LiveCluster {
                 }
                 self.leave_copies(&work.availability_group, |server, _| same_name(server, &work.replica));
                 let mut next = self.snapshot();
-                next.replicas_mut()
-                    .retain(|table| !is_table_of_replica(table, &work.availability_group, &work.replica));
+                next.remove_replica(&work.availability_group, &work.replica);
                 next
             }
         };

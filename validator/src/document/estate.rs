@@ -23,7 +23,7 @@ pub use self::ssis::{
     TransferDocument,
 };
 use super::call::{CallDocument, CalledServiceDocument};
-use super::replica::ReplicaDocument;
+use super::replica::{DirectClientDocument, ReplicaDocument, ServerObjectDocument};
 use super::values::Quantity;
 use crate::source::Located;
 use crate::syntax::field::{Entries, Field};
@@ -106,6 +106,10 @@ pub struct EstateDocument {
     /// only with a load balancer, a distributed network name, or a subnet for each node. Default
     /// "on-premises".
     pub platform: Field<String>,
+    /// The logins, jobs and other objects that are not the same on all replicas of an availability group.
+    pub server_object: Vec<Located<ServerObjectDocument>>,
+    /// The computers that use the databases of an availability group without its listener.
+    pub direct_client: Vec<Located<DirectClientDocument>>,
 }
 
 /// A validation warning that you know and accept.

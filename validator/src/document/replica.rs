@@ -1,9 +1,10 @@
-//! The keys of `[[replica]]` in an estate file. The doc comments become the descriptions in the JSON Schema.
+//! The keys of `[[replica]]`, `[[server-object]]` and `[[direct-client]]` in an estate file. The doc comments
+//! become the descriptions in the JSON Schema.
 
 use schemars::JsonSchema;
 use serde::Deserialize;
 
-use super::values::Quantity;
+use super::values::{Flag, Quantity, Side};
 use crate::source::Located;
 use crate::syntax::field::Field;
 
@@ -53,12 +54,58 @@ pub struct ReplicaDocument {
     /// SEEDING_MODE, how the replica gets a copy of a database: "AUTOMATIC", or "MANUAL" by backup and
     /// restore. Default "MANUAL", but a plan seeds automatically unless this is stated.
     pub seeding_mode: Field<String>,
-    /// BACKUP_PRIORITY, 0 to 100. Only `plan` uses it. Default 50.
+    /// BACKUP_PRIORITY, 0 to 100: the highest is preferred for backups, and 0 never. Default 50.
     pub backup_priority: Field<u32>,
-    /// ALLOW_CONNECTIONS as a secondary, whether clients can read there: "NO", "READ_ONLY" or "ALL". Only
-    /// `plan` uses it. Default "NO".
+    /// ALLOW_CONNECTIONS as a secondary, whether clients can read there: "NO", "READ_ONLY" or "ALL". Default
+    /// "NO".
     pub allow_connections: Field<String>,
     /// The keys of this table whose values were not read from the real cluster: only "synchronization-state".
     /// A result that depends on it says so.
     pub unknown: Vec<Located<String>>,
+    /// The kinds of server object that were read on this instance: any of "login", "job", "linked-server",
+    /// "credential" and "database". Default: none.
+    pub compared: Vec<Located<String>>,
+    /// ALLOW_CONNECTIONS as the primary: "ALL", or "READ_WRITE", which refuses read-only clients. Default
+    /// "ALL".
+    pub primary_allow_connections: Field<String>,
+    /// READ_ONLY_ROUTING_URL, such as `TCP://n2.example.com:1433`; empty if it has none. Default: not read.
+    pub read_only_routing_url: Field<String>,
+    /// READ_ONLY_ROUTING_LIST: the replicas to which it sends read-only clients while it is the primary, in
+    /// order. Those of a nested list share the load. An empty list means none. Default: not read.
+    pub read_only_routing_list: Field<Vec<Located<Side>>>,
+    /// How long the replica needs for its redo queue after a failover, in s. Default: unknown.
+    pub redo_time: Field<Quantity>,
+}
+
+/// An object of a SQL Server instance that is not the same on all replicas of an availability group.
+#[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
+#[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
+pub struct ServerObjectDocument {
+    /// "login", "job", "linked-server", "credential", or "database" for one that is in no group. Required.
+    pub kind: Field<String>,
+    /// The name of the object in SQL Server. Required.
+    pub name: Field<String>,
+    /// The availability group whose replicas differ. Required.
+    pub availability_group: Field<String>,
+    /// Whether the group uses the object. With false, the difference changes no verdict. Default true.
+    pub needed: Field<Flag>,
+    /// The replicas that do not have it. Default: none.
+    pub missing_on: Vec<Located<String>>,
+    /// The replicas on which it is another: a login with another SID, a linked server with another target.
+    /// Default: none.
+    pub differs_on: Vec<Located<String>>,
+    /// The replicas on which the login or job is disabled. Default: none.
+    pub disabled_on: Vec<Located<String>>,
+}
+
+/// A computer that uses the databases of an availability group without its listener.
+#[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
+#[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
+pub struct DirectClientDocument {
+    /// The availability group. Required.
+    pub availability_group: Field<String>,
+    /// The name of the computer. Required.
+    pub host: Field<String>,
+    /// The replica that its connection string names. Required.
+    pub connects_to: Field<String>,
 }

@@ -181,7 +181,7 @@ pub enum Dependencies {
     All(Vec<Located<String>>),
 }
 
-/// One side of a network partition: the names of its nodes or sites.
+/// One name or a list of them: a side of a network partition, or an item of a routing list.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Side(pub Vec<String>);
 
@@ -192,7 +192,7 @@ impl<'de> Deserialize<'de> for Side {
             type Value = Side;
 
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str("the name of a node or site, or a list of them")
+                f.write_str("a name, or a list of names")
             }
 
             fn visit_str<E: de::Error>(self, name: &str) -> Result<Side, E> {

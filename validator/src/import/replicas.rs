@@ -39,7 +39,7 @@ struct Setting {
 }
 
 #[rustfmt::skip]
-const GROUP_SETTINGS: [Setting; 7] = [
+const GROUP_SETTINGS: [Setting; 8] = [
     Setting { key: "db-failover", columns: &["dbfailover"], default: None },
     Setting { key: "required-synchronized-secondaries-to-commit", columns: &["requiredsynchronizedsecondariestocommit"], default: None },
     Setting { key: "health-check-timeout", columns: &["healthchecktimeout"], default: None },
@@ -47,15 +47,18 @@ const GROUP_SETTINGS: [Setting; 7] = [
     Setting { key: "automated-backup-preference", columns: &["automatedbackuppreferencedesc"], default: Some("SECONDARY") },
     Setting { key: "basic", columns: &["basicfeatures"], default: Some("0") },
     Setting { key: "contained", columns: &["iscontained"], default: Some("0") },
+    Setting { key: "dtc-support", columns: &["dtcsupport"], default: Some("NONE") },
 ];
 
 #[rustfmt::skip]
-const REPLICA_SETTINGS: [Setting; 5] = [
+const REPLICA_SETTINGS: [Setting; 7] = [
     Setting { key: "session-timeout", columns: &["sessiontimeout"], default: None },
     Setting { key: "endpoint-url", columns: &["endpointurl"], default: None },
     Setting { key: "seeding-mode", columns: &["seedingmodedesc", "seedingmode"], default: None },
     Setting { key: "backup-priority", columns: &["backuppriority"], default: Some("50") },
     Setting { key: "allow-connections", columns: &["secondaryroleallowconnectionsdesc"], default: Some("NO") },
+    Setting { key: "primary-allow-connections", columns: &["primaryroleallowconnectionsdesc"], default: Some("ALL") },
+    Setting { key: "read-only-routing-url", columns: &["readonlyroutingurl"], default: None },
 ];
 
 impl Setting {

@@ -4,6 +4,7 @@ use callboard_sim::model::availability_group::{AvailabilityGroup, Listener, Repl
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{Id, ReplicaId};
 use callboard_sim::model::resource::SqlHealth;
+use callboard_sim::model::server_object::{DirectClient, ServerObject};
 use callboard_sim::model::time::Millis;
 
 use super::Lowering;
@@ -53,11 +54,14 @@ impl Lowering<'_, '_> {
             .replicas_of(index)
             .take_while(|replica| replica.document_index != primary.document_index)
             .count();
-        let primary = ReplicaId::from_index(estate.replicas.len() + before);
-        let replicas = survey
-            .replicas_of(index)
-            .map(|replica| estate.replicas.push(self.lower_replica(replica)))
+        let replicas: Vec<ReplicaId> = (estate.replicas.len()..)
+            .take(survey.replicas_of(index).count())
+            .map(ReplicaId::from_index)
             .collect();
+        let primary = replicas[before];
+        for replica in survey.replicas_of(index) {
+            estate.replicas.push(self.lower_replica(replica, &replicas));
+        }
         let mut group = self.lower_availability_group(index, replicas, primary);
         group.initial_possible_owners =
             self.has_explicit_possible_owners(index).then_some(estate.resources[resource].possible_owners);
@@ -101,8 +105,28 @@ impl Lowering<'_, '_> {
             names
         });
         self.check_keyword(Key::BackupPreference, &document.automated_backup_preference);
+        self.check_keyword(Key::DtcSupport, &document.dtc_support);
+        let server_objects = survey.server_objects_of(index).map(|object| ServerObject {
+            kind: object.kind,
+            name: object.name.value.clone(),
+            is_needed: object.is_needed,
+            differences: object
+                .differences
+                .iter()
+                .map(|(on, difference)| (replicas[*on], *difference))
+                .collect(),
+        });
+        let direct_clients = survey.direct_clients_of(index).map(|client| DirectClient {
+            host: client.host.value.clone(),
+            connects_to: replicas[client.connects_to],
+        });
         AvailabilityGroup {
             resource: self.ids.resources[index],
+            backup_preference: survey.backup_preference(index),
+            is_contained: survey.is_contained(index),
+            lacks_listener: survey.lacks_listener(index),
+            server_objects: server_objects.collect(),
+            direct_clients: direct_clients.collect(),
             replicas,
             initial_primary: primary,
             db_failover: self.is_flag_key_enabled(Key::DbFailover, &document.db_failover),
@@ -139,11 +163,11 @@ impl Lowering<'_, '_> {
         listeners
     }
 
-    fn lower_replica(&mut self, facts: &ReplicaFacts) -> Replica {
+    /// `ids` are those of the replicas of its group.
+    fn lower_replica(&mut self, facts: &ReplicaFacts, ids: &[ReplicaId]) -> Replica {
         let document = &self.survey.document.replica[facts.document_index].value;
         let session_timeout = self.duration_or_default(Key::SessionTimeout, &document.session_timeout);
         self.check_keyword(Key::SeedingMode, &document.seeding_mode);
-        self.check_keyword(Key::AllowConnections, &document.allow_connections);
         self.number_if_set(Key::BackupPriority, &document.backup_priority, u32::MAX);
         Replica {
             availability_group: self.ids.resources[facts.availability_group],
@@ -165,6 +189,14 @@ impl Lowering<'_, '_> {
             listener_account: self.survey.listener_account(facts),
             missing_permissions: facts.missing_permissions.clone(),
             release: facts.release,
+            compared: facts.compared.clone(),
+            backup_priority: self.survey.backup_priority(facts),
+            secondary_connections: facts.secondary_connections,
+            primary_connections: facts.primary_connections,
+            routing_list: (facts.routing_list.iter())
+                .map(|balanced| balanced.iter().map(|position| ids[*position]).collect())
+                .collect(),
+            redo_time: self.duration_if_set(Key::RedoTime, &document.redo_time),
         }
     }
 }

@@ -161,6 +161,10 @@ pub(super) fn lower_action(step: &Step, estate: &Estate, lowered: &ModelIdsAndSt
     match step {
         Step::NodePowerOff(node) => Action::NodePowerOff(ids.nodes[*node]),
         Step::SiteLoss(site) => Action::SiteLoss(SiteId::from_index(*site)),
+        Step::DatabaseLoss { availability_group, database } => Action::DatabaseLoss {
+            availability_group: ids.resources[*availability_group],
+            database: database.clone(),
+        },
         Step::NodeStop { node, how } => Action::NodeStop { node: ids.nodes[*node], how: *how },
         Step::NodeStart { node, how } => Action::NodeStart { node: ids.nodes[*node], how: *how },
         Step::NodeReboot(node) => Action::NodeReboot(ids.nodes[*node]),

@@ -6,6 +6,7 @@ pub mod rule;
 mod ambiguous_name;
 mod another_second_hop;
 mod change_waits_for_restart;
+mod client_bypasses_listener;
 mod client_on_server;
 mod cluster_service_not_automatic;
 mod clustered_service_starts_by_itself;
@@ -43,16 +44,20 @@ mod misspelt_checkpoint_key;
 mod mixed_releases;
 mod modes_contradict_promise;
 mod mount_point_without_root_disk;
+mod needed_job_disabled;
+mod needed_object_differs;
 mod never_brought_online;
 mod no_automatic_partner;
 mod no_name_of_its_own;
 mod no_network_name_for_clients;
+mod no_replica_for_backups;
 mod no_room_on_the_survivor;
 mod node_needs_a_licence;
 mod node_not_up;
 mod not_modelled;
 mod not_the_selected_group;
 mod one_node_cluster;
+mod other_objects_differ;
 mod oversized_file;
 mod own_resource_in_core_group;
 mod owner_cannot_run_ssis;
@@ -78,6 +83,7 @@ mod required_provider_missing;
 mod resource_not_online;
 mod retry_before_restart_period;
 mod role_without_usable_address;
+mod routing_ends_at_failover;
 mod same_subnet_tolerates_more;
 mod server_name_is_not_virtual;
 mod service_accounts_differ;
@@ -210,6 +216,12 @@ pub static RULES: &[&Rule] = &[
     &unreachable_in_the_cloud::RULE,
     &unfit_distributed_name::RULE,
     &probe_port_not_read::RULE,
+    &needed_object_differs::RULE,
+    &needed_job_disabled::RULE,
+    &other_objects_differ::RULE,
+    &client_bypasses_listener::RULE,
+    &no_replica_for_backups::RULE,
+    &routing_ends_at_failover::RULE,
     &toml_syntax::RULE,
     &unknown_key::RULE,
     &wrong_value::RULE,

@@ -83,6 +83,7 @@ fn is_fault(step: &Step) -> bool {
         step,
         Step::NodePowerOff(_)
             | Step::SiteLoss(_)
+            | Step::DatabaseLoss { .. }
             | Step::NodeStop { .. }
             | Step::NodeStart { .. }
             | Step::NodeReboot(_)

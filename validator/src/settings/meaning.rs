@@ -58,7 +58,8 @@ fn normalized_text(form: ValueType, tree: &Tree) -> String {
             let item_form = form.string_kind().map_or(form, ValueType::Text);
             let items: Vec<String> = items.iter().map(|item| normalized_text(item_form, item)).collect();
             if matches!(form, ValueType::OrderedList(_)) {
-                items.join("\n")
+                // The items of a routing list can be lists themselves.
+                items.join("\n\n")
             } else {
                 join_sorted_unique(items, "\n")
             }

@@ -108,7 +108,12 @@ impl SettingsReader<'_> {
         let kind = if key == "group" { "role" } else { key };
         let mut name_counts: BTreeMap<String, usize> = BTreeMap::new();
         for table in tables {
-            let keys = if table.get("name").is_some() { &["name"][..] } else { &ENTRY_IDENTIFYING_KEYS };
+            let keys: &[&str] = match TableKind::from_header(header) {
+                Some(TableKind::ServerObject) => &["kind", "name", "availability-group"],
+                Some(TableKind::DirectClient) => &["host", "availability-group", "connects-to"],
+                _ if table.get("name").is_some() => &["name"],
+                _ => &ENTRY_IDENTIFYING_KEYS,
+            };
             let (mut label, mut identity) = (kind.to_owned(), kind.to_owned());
             // `from` identifies a call, but is only a setting of a file.
             let keys = keys.iter().filter(|name| **name != "from" || key == "call");

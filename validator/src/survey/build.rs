@@ -44,6 +44,8 @@ impl Survey {
             clients: Vec::new(),
             calling_clients: Vec::new(),
             replicas: Vec::new(),
+            server_objects: Vec::new(),
+            direct_clients: Vec::new(),
             name_problems: Vec::new(),
             place,
             platform: parse_sql_keyword(reader, &document.platform, &Platform::NAMED).unwrap_or_default(),
@@ -78,6 +80,7 @@ impl Survey {
         survey.resolve_ssis_resources(reader);
         survey.sql_servers = survey.find_sql_servers();
         survey.resolve_replicas(reader);
+        survey.resolve_replica_references(reader);
         survey.resolve_node_releases(reader);
         survey.resolve_replica_releases(reader);
         survey.dependency_problems = survey.find_dependency_problems();

@@ -25,6 +25,7 @@ pub(crate) mod replicas;
 pub mod rights;
 pub mod script;
 pub mod server_names;
+pub(crate) mod server_objects;
 pub mod services;
 mod sites;
 pub(crate) mod sql_hosts;
@@ -133,6 +134,10 @@ pub struct Survey {
     pub(crate) calling_clients: Vec<Located<ClientDocument>>,
     /// The availability group replicas, sorted by the resource index of their group and then in file order.
     pub(crate) replicas: Vec<replicas::ReplicaFacts>,
+    /// The objects that differ between replicas, sorted by group, kind and name.
+    pub(crate) server_objects: Vec<server_objects::ServerObjectFacts>,
+    /// The clients that bypass a listener, sorted by group and name.
+    pub(crate) direct_clients: Vec<server_objects::DirectClientFacts>,
     /// The duplicate and missing names of nodes, roles and other objects. Any of them prevents a simulation.
     pub name_problems: Vec<NameProblem>,
     /// The source location for findings about the estate file as a whole.

@@ -1,13 +1,16 @@
 //! The replicas of availability groups, with their instances resolved.
 
 use callboard_sim::model::availability_group::{
-    AvailabilityMode, FailoverMode, ReplicaModes, SynchronizationState, SystemPermission,
+    AvailabilityMode, BackupPreference, FailoverMode, PrimaryConnections, ReplicaModes, SecondaryConnections,
+    SynchronizationState, SystemPermission,
 };
+use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::model::version::SqlVersion;
 
 use super::unknown::EstateTableRef;
 use super::{NameProblem, ResourceType, ServiceFacts, Survey, folded, same_name};
 use crate::document::estate::ServiceDocument;
+use crate::document::keys::Key;
 use crate::document::replica::ReplicaDocument;
 use crate::reader::Reader;
 use crate::reader::names::{parse_keyword_field, report_unknown_name};
@@ -43,6 +46,12 @@ pub(crate) struct ReplicaFacts {
     pub(crate) missing_permissions: Option<Vec<SystemPermission>>,
     /// The release that a replica of the same instance states.
     pub(crate) release: Option<SqlVersion>,
+    /// The kinds of server object that were read on the instance.
+    pub(crate) compared: Vec<ServerObjectKind>,
+    pub(crate) secondary_connections: SecondaryConnections,
+    pub(crate) primary_connections: PrimaryConnections,
+    /// The routing list, as positions among the replicas of the group.
+    pub(crate) routing_list: Vec<Vec<usize>>,
 }
 
 /// The SQL Server instance that hosts a replica.
@@ -86,6 +95,26 @@ impl Survey {
         self.resources[resource].group.is_some_and(|role| self.resources_in(role).any(is_name))
     }
 
+    /// Returns whether an availability group is known to have no name for clients.
+    pub(crate) fn lacks_listener(&self, resource: usize) -> bool {
+        !self.has_listener(resource)
+            && !self.is_unknown(EstateTableRef::Resource(resource), "depends-on")
+            && !self.is_unknown(EstateTableRef::TopLevel, "resource")
+    }
+
+    /// Returns where the backups of an availability group should run.
+    pub(crate) fn backup_preference(&self, resource: usize) -> BackupPreference {
+        let stated = self.document.resource[resource].value.automated_backup_preference.text();
+        let known = BackupPreference::NAMED.iter().find(|(name, _)| Some(*name) == stated);
+        known.map_or(BackupPreference::Secondary, |(_, preference)| *preference)
+    }
+
+    /// Returns the BACKUP_PRIORITY of a replica.
+    pub(crate) fn backup_priority(&self, replica: &ReplicaFacts) -> u32 {
+        let stated = self.document.replica[replica.document_index].value.backup_priority.value().copied();
+        stated.or(Key::BackupPriority.row().default_number()).unwrap_or_default()
+    }
+
     /// Returns the position of the first replica in the group with the same account; `None` if the account is
     /// not stated, or the group has no listener.
     pub(crate) fn listener_account(&self, replica: &ReplicaFacts) -> Option<usize> {
@@ -100,6 +129,15 @@ impl Survey {
     pub(crate) fn replicas_of(&self, resource: usize) -> impl Iterator<Item = &ReplicaFacts> + Clone {
         let first = self.replicas.partition_point(|replica| replica.availability_group < resource);
         self.replicas[first..].iter().take_while(move |replica| replica.availability_group == resource)
+    }
+
+    /// Iterates over the databases of the groups with replicas, each with the resource index of its group.
+    pub(crate) fn databases(&self) -> impl Iterator<Item = (usize, &str)> + Clone {
+        let groups = self.replicas.chunk_by(|one, next| one.availability_group == next.availability_group);
+        groups.map(|replicas| replicas[0].availability_group).flat_map(|group| {
+            let names = self.document.resource[group].value.databases.value().into_iter().flatten();
+            names.map(move |name| (group, name.value.as_str()))
+        })
     }
 
     /// Returns the resource index of a role's availability group, if the estate states its replicas.
@@ -234,6 +272,20 @@ impl Survey {
             service_account: self.resolve_service_account(instance?, &document.account, reader),
             missing_permissions: find_missing_permissions(document, reader),
             release: None,
+            compared: super::server_objects::parse_kinds(&document.compared, reader),
+            secondary_connections: parse_sql_keyword(
+                reader,
+                &document.allow_connections,
+                SecondaryConnections::NAMED,
+            )
+            .unwrap_or(SecondaryConnections::No),
+            primary_connections: parse_sql_keyword(
+                reader,
+                &document.primary_allow_connections,
+                PrimaryConnections::NAMED,
+            )
+            .unwrap_or(PrimaryConnections::All),
+            routing_list: Vec::new(),
         };
         check_replica_modes(&replica, document, reader);
         Some(replica)
@@ -241,7 +293,11 @@ impl Survey {
 
     /// Finds the resource of an availability group by its own name or its role's, and reports an unknown
     /// name.
-    fn resolve_availability_group(&self, name: Located<&String>, reader: &mut Reader<'_>) -> Option<usize> {
+    pub(super) fn resolve_availability_group(
+        &self,
+        name: Located<&String>,
+        reader: &mut Reader<'_>,
+    ) -> Option<usize> {
         let is_group = |resource: &usize| self.resources[*resource].kind == ResourceType::AvailabilityGroup;
         let of_role = || self.resources_in(self.group(name.value)?).find(is_group);
         let found = self.resource(name.value).filter(is_group).or_else(of_role);

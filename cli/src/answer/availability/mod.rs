@@ -3,6 +3,7 @@
 pub(super) mod data_loss;
 pub(super) mod notes;
 pub(super) mod recovery;
+pub(super) mod side_effects;
 pub(crate) mod sweep;
 pub(super) mod upgrade;
 

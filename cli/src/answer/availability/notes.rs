@@ -68,6 +68,9 @@ pub(in crate::answer) fn add_failover_side_effects(
         availability.changed_listeners.iter().filter(is_registered).collect();
     answer.listeners = listeners.iter().map(|change| ListenerV1::from_change(estate, change)).collect();
     add_listener_delays(answer, estate, &listeners);
+    if !listeners.is_empty() {
+        answer.note("Connections that were open to the old subnet can hang for minutes.");
+    }
     add_ssisdb_notes(answer, estate, effects);
 }
 

@@ -1,7 +1,7 @@
 //! The queries with which the change script sees whether a statement about a group has had its effect.
 
 use callboard_sim::model::availability_group::SystemPermission;
-use callboard_validator::change::{Key, LiveCluster, SqlOption, Value};
+use callboard_validator::change::{Key, LiveCluster, NO_ROUTING, RoutingList, SqlOption, Value};
 use serde_json::Value as Json;
 
 use super::SettingTransition;
@@ -19,6 +19,16 @@ pub(super) struct Reads<'a> {
 
 fn name_if(is_there: bool, name: &str) -> &str {
     if is_there { name } else { SqlFactV1::NONE }
+}
+
+/// Returns the value of an option as its column has it.
+fn column_value(option: SqlOption, stated: &Json) -> String {
+    let value = option.value(stated).unwrap_or_default();
+    match option.key {
+        Key::DtcSupport => u8::from(!option.is_same(stated, &Json::Null)).to_string(),
+        Key::RoutingUrl if value == NO_ROUTING => SqlFactV1::NONE.to_owned(),
+        _ => value,
+    }
 }
 
 /// Returns that an instance can take a replica: Always On is enabled, and its endpoint is started.
@@ -92,7 +102,7 @@ impl<'a> Reads<'a> {
     pub(super) fn option(&self, option: SqlOption, value: &Json) -> SqlFactV1 {
         let (what, column) =
             (format!("{} of {}", option.name.keyword(), self.group), format!("g.{}", option.column));
-        self.fact(what, &column, "", "", &option.value(value).unwrap_or_default())
+        self.fact(what, &column, "", "", &column_value(option, value))
     }
 
     pub(super) fn has_database(&self, database: &str, is_there: bool) -> SqlFactV1 {
@@ -138,8 +148,28 @@ impl<'a> Reads<'a> {
 
     pub(super) fn replica_option(&self, replica: &str, option: SqlOption, value: &Json) -> SqlFactV1 {
         let what = format!("{} of the replica {replica} of {}", option.name.keyword(), self.group);
+        if option.key == Key::RoutingList {
+            return self.routing_list(replica, what, &RoutingList::read(value));
+        }
         let query = tsql::replica_column_query(self.group, replica, option.column);
-        SqlFactV1::new(what, self.servers.clone(), query, &option.value(value).unwrap_or_default())
+        SqlFactV1::new(what, self.servers.clone(), query, &column_value(option, value))
+    }
+
+    fn routing_list(&self, replica: &str, what: String, list: &RoutingList) -> SqlFactV1 {
+        let rows = (1..)
+            .zip(&list.0)
+            .flat_map(|(priority, names)| names.iter().map(move |name| format!("{priority} {name}")));
+        self.replica_fact(
+            replica,
+            what,
+            "CONVERT(nvarchar(10), l.routing_priority) + N' ' + t.replica_server_name",
+            [
+                " JOIN sys.availability_read_only_routing_lists l ON l.replica_id = r.replica_id JOIN \
+                 sys.availability_replicas t ON t.replica_id = l.read_only_replica_id",
+                "",
+            ],
+            &Value::Set(rows.collect()).to_string(),
+        )
     }
 
     pub(super) fn has_joined(&self, replica: &str) -> SqlFactV1 {

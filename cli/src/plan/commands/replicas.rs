@@ -60,6 +60,14 @@ pub(super) fn replica_work(task: &ReplicaTask, transition: &SettingTransition<'_
 impl GroupWork<'_> {
     fn set_key(&mut self, replica: &str, key: Key, to: &Json) {
         match (key, SqlOption::of(key)) {
+            (Key::RoutingUrl, _)
+                if to.as_str().is_none_or(str::is_empty) && !self.after.can_clear_routing_url(self.group) =>
+            {
+                self.work.note(format!(
+                    "The routing address of {replica} stays, because this release cannot take it away. It has no \
+                     effect while no list names {replica}."
+                ));
+            }
             (_, Some(option)) => {
                 let assignment = statements::assignment(option, to).unwrap_or_default();
                 let statement = statements::modify_replica(self.group, replica, &assignment);

@@ -1,6 +1,8 @@
 //! The T-SQL statements of a plan that change an availability group. All names are escaped.
 
-use callboard_validator::change::{AddressSpec, GROUP_KINDS, GroupSpec, Key, ListenerSpec, SqlOption};
+use callboard_validator::change::{
+    AddressSpec, GROUP_KINDS, GroupSpec, Key, ListenerSpec, NO_ROUTING, RoutingList, SqlOption,
+};
 use serde_json::Value as Json;
 
 use crate::text::tsql::{quote_identifier, quote_literal};
@@ -16,15 +18,32 @@ pub(super) fn set_hadr(database: &str, action: &str) -> String {
     format!("ALTER DATABASE {} SET HADR {action}", quote_identifier(database))
 }
 
-/// Returns `NAME = VALUE` for a value of the estate; `None` if it has none, and no default.
+/// The clauses of a replica that hold options, with the keys of those.
+const ROLE_CLAUSES: [(&str, [Key; 2]); 2] = [
+    ("SECONDARY_ROLE", [Key::AllowConnections, Key::RoutingUrl]),
+    ("PRIMARY_ROLE", [Key::PrimaryAllowConnections, Key::RoutingList]),
+];
+
+/// Returns `NAME = VALUE` for a value of the estate, in the clause of its role if it has one. `None` if it has
+/// no value, and no default.
 pub(super) fn assignment(option: SqlOption, stated: &Json) -> Option<String> {
-    let (keyword, value) = (option.name.keyword(), option.value(stated)?);
-    Some(match option.key {
-        Key::DbFailover => format!("{keyword} = {}", if value == "0" { "OFF" } else { "ON" }),
-        Key::EndpointUrl => format!("{keyword} = {}", quote_literal(&value)),
-        Key::AllowConnections => format!("SECONDARY_ROLE ({keyword} = {value})"),
-        _ => format!("{keyword} = {value}"),
-    })
+    let bare = bare_assignment(option, stated)?;
+    let role = ROLE_CLAUSES.iter().find(|(_, keys)| keys.contains(&option.key));
+    Some(role.map_or_else(|| bare.clone(), |(role, _)| format!("{role} ({bare})")))
+}
+
+fn bare_assignment(option: SqlOption, stated: &Json) -> Option<String> {
+    let value = option.value(stated)?;
+    let value = match option.key {
+        Key::DbFailover => if value == "0" { "OFF" } else { "ON" }.to_owned(),
+        Key::RoutingUrl if value == NO_ROUTING => value,
+        Key::EndpointUrl | Key::RoutingUrl => quote_literal(&value),
+        Key::RoutingList if !RoutingList::read(stated).0.is_empty() => {
+            format!("({})", RoutingList::read(stated).format(quote_literal))
+        }
+        _ => value,
+    };
+    Some(format!("{} = {value}", option.name.keyword()))
 }
 
 pub(super) fn modify_replica(group: &str, replica: &str, assignment: &str) -> String {
@@ -33,8 +52,23 @@ pub(super) fn modify_replica(group: &str, replica: &str, assignment: &str) -> St
 
 /// Returns a replica with the options that its table states.
 fn replica_definition(table: &Json) -> String {
-    let stated = SqlOption::of_replica().filter(|option| !table[option.key].is_null());
-    let options: Vec<String> = stated.filter_map(|option| assignment(option, &table[option.key])).collect();
+    let stated = |key: Key| {
+        let option = SqlOption::of(key)?;
+        // A new replica has no routing, and not every release takes NONE for that.
+        if table[key].is_null() || option.value(&table[key])? == NO_ROUTING {
+            return None;
+        }
+        bare_assignment(option, &table[key])
+    };
+    let is_in_role = |key: &Key| ROLE_CLAUSES.iter().any(|(_, keys)| keys.contains(key));
+    let plain = SqlOption::of_replica().map(|option| option.key).filter(|key| !is_in_role(key));
+    let mut options: Vec<String> = plain.filter_map(stated).collect();
+    for (role, keys) in ROLE_CLAUSES {
+        let inner: Vec<String> = keys.into_iter().filter_map(stated).collect();
+        if !inner.is_empty() {
+            options.push(format!("{role} ({})", inner.join(", ")));
+        }
+    }
     let name = table[Key::ReplicaServerName].as_str().unwrap_or_default();
     format!("{} WITH ({})", quote_literal(name), options.join(", "))
 }

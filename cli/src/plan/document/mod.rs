@@ -6,6 +6,7 @@ mod origin;
 mod procedure;
 mod reasons;
 mod releases;
+mod side_effects;
 mod sources;
 mod sql;
 mod steps;

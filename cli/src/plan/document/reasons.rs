@@ -50,6 +50,7 @@ fn lasts(warning: &PlanWarning) -> bool {
             !matches!(warning, GroupWarning::Seeding { .. } | GroupWarning::ListenerMadeAnew(_))
         }
         Release(_) => warning_weight(warning) == WarningWeight::LastingRisk,
+        SideEffect(one) => one.until.is_none(),
         NodeOverload { is_permanent, .. } => *is_permanent,
         PromiseNotKept(_)
         | ClientRequestRefused(_)
@@ -85,6 +86,7 @@ fn warning_weight(warning: &PlanWarning) -> WarningWeight {
         | PendingFailback(_)
         | NoCheckpointCmdlets(_) => WarningWeight::Caution,
         Release(warning) => releases::weight(warning),
+        SideEffect(one) => super::side_effects::weight(one),
         PromiseNotKept(_) => WarningWeight::Note,
         Group { group, warning } => groups::describe_warning(group, warning).1,
     }
@@ -216,6 +218,7 @@ fn describe_overridable_blocker(objection: &OverridableBlocker) -> SafetyCheckPr
                  Look at `owner-node`, possible owners, networks and services."
             ),
         ),
+        OverridableBlocker::NotWorking(one) => super::side_effects::describe(one),
         OverridableBlocker::UnsupportedRelease { windows, sql } => {
             releases::describe_unsupported(*windows, *sql)
         }
@@ -360,6 +363,7 @@ fn describe_failure_impact(stops_cluster: bool, roles: &[String]) -> String {
 
 fn describe_plan_warning(caution: &PlanWarning) -> SafetyCheckProblemV1 {
     match caution {
+        PlanWarning::SideEffect(one) => super::side_effects::describe(one),
         PlanWarning::Group { group, warning } => {
             let (kind, _, text) = groups::describe_warning(group, warning);
             let step = if let GroupWarning::Seeding { step, .. } = warning { Some(*step) } else { None };

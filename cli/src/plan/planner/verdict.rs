@@ -5,6 +5,7 @@ use callboard_sim::verdict::{SettingInfluence, UnknownSetting, Verdict};
 use callboard_validator::change::{Key, Kind, Setting};
 
 use super::Plan;
+use super::gate::reasons::PlanWarning;
 use super::step::owning_object;
 
 impl Plan {
@@ -30,7 +31,7 @@ impl Plan {
             || !self.manual_follow_ups.is_empty()
             || self.outages.iter().any(|outage| outage.is_permanent)
             || !gate.overridable_blockers.is_empty()
-            || !gate.warnings.is_empty();
+            || gate.warnings.iter().any(PlanWarning::is_condition);
         match (is_unknown, has_conditions) {
             (true, _) => Verdict::Unknown,
             (false, true) => Verdict::YesUnlessAnotherFailure,

@@ -35,7 +35,7 @@ rows! {
         "After a failover the old primary is a secondary, and nothing fails back.";
     "AG-16" Observed Simulated []
         "A primary that is cut off loses its role to a ready partner on the side with quorum.";
-    "AG-17" Documented Carried "no verb damages a database"
+    "AG-17" Documented Simulated ["tests/tests/suites/verdicts/other_side.rs::a_lost_database_moves_the_group_only_with_db_failover_and_a_partner"]
         "With DB_FAILOVER, a database that is no longer online fails the group (41653).";
     "AG-20" Documented Simulated []
         "Only the instance of the primary is watched: its service, its lease and sp_server_diagnostics.";
@@ -129,7 +129,7 @@ rows! {
         "Packages of the SSIS catalog that run during a failover are lost.";
     "AG-111" Documented Carried "an estate does not state master keys"
         "The master key of SSISDB must be encrypted by the service master key of each instance.";
-    "AG-112" Documented Carried "an estate does not state Agent jobs"
+    "AG-112" Documented Carried "an estate does not say which Agent jobs run packages"
         "Agent jobs are outside the group, and must exist on each instance.";
     "AG-113" Documented Carried "the update itself is not simulated"
         "An update of SQL Server cannot patch SSISDB inside a group, and the instance may not start (912).";
@@ -141,4 +141,16 @@ rows! {
         "A contained availability group takes logins and jobs along.";
     "AG-123" Documented OutOfScope "it has no cluster"
         "A read-scale availability group has no automatic failover.";
+    "AG-130" Documented Simulated ["tests/tests/suites/verdicts/other_side.rs::only_the_primary_at_the_end_counts"]
+        "Logins, Agent jobs, linked servers, credentials and other databases stay on their instance. A user is tied to its login by the SID.";
+    "AG-131" Documented Simulated ["tests/tests/suites/verdicts/other_side.rs::each_side_effect_is_said_only_where_it_applies"]
+        "Only clients of the listener follow a failover.";
+    "AG-132" Documented Simulated ["tests/tests/suites/verdicts/other_side.rs::each_side_effect_is_said_only_where_it_applies"]
+        "The primary keeps its log until every secondary has it (9002).";
+    "AG-133" Documented Simulated ["tests/tests/suites/verdicts/other_side.rs::each_side_effect_is_said_only_where_it_applies"]
+        "Backup jobs that honor the preference run only on the preferred replica, and succeed where they skip.";
+    "AG-134" Documented Simulated ["tests/tests/suites/verdicts/other_side.rs::each_side_effect_is_said_only_where_it_applies"]
+        "A read-only client goes to the first readable replica in the list of the current primary. An upgraded secondary cannot be read.";
+    "AG-135" Documented Simulated ["tests/tests/suites/verdicts/other_side.rs::each_side_effect_is_said_only_where_it_applies"]
+        "A new primary opens its databases only after it has redone its queue.";
 }

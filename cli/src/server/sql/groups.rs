@@ -138,6 +138,8 @@ impl Session<'_> {
     }
 
     fn note_new_replica(&mut self, group: &str, replica: &ReplicaDefinition) -> Answer {
+        let list = &self.cluster.description().replica_table(group, &replica.server)[Key::RoutingList];
+        self.cluster.check_routing(group, Key::RoutingList, list)?;
         let options = self.sort_options(&replica.options)?.others;
         let (view, id) = self.cluster.find_replica(group, &replica.server).map_err(numbered(41152))?;
         let state = self.state.replica_mut(group, &replica.server);
@@ -228,6 +230,7 @@ impl Session<'_> {
         options.keys.sort_by_key(|(key, _)| (*key == Key::FailoverMode) == is_automatic);
         self.state.replica_mut(group, server).options.extend(options.others);
         for (key, to) in options.keys {
+            self.cluster.check_routing(group, key, &to)?;
             let mode = match key {
                 Key::AvailabilityMode => replica.availability_mode().map(ModeChange::Availability),
                 Key::FailoverMode => replica.failover_mode().map(ModeChange::Failover),

@@ -1,6 +1,6 @@
 //! Between the options of T-SQL and the keys of an estate.
 
-use callboard_validator::change::{GROUP_KINDS, Key, SqlOption};
+use callboard_validator::change::{GROUP_KINDS, Key, NO_ROUTING, RoutingList, SqlOption};
 use callboard_validator::tsql::{OptionName, OptionValue, ServerError, Setting};
 use serde_json::{Value as Json, json};
 
@@ -23,11 +23,12 @@ fn key_of(name: OptionName) -> Option<Key> {
 /// Returns a value as an estate states it. A default is left out, but a plan tells MANUAL seeding from none.
 fn stated(key: Key, value: &OptionValue) -> Json {
     let value = match value {
+        OptionValue::Word(NO_ROUTING) if key == Key::RoutingUrl => Json::Null,
         OptionValue::Word(word @ ("ON" | "OFF")) => json!(u8::from(*word == "ON")),
         OptionValue::Word(word) => json!(word),
         OptionValue::Number(number) => json!(number),
         OptionValue::Text(text) => json!(text),
-        OptionValue::Routes(routes) => json!(routes),
+        OptionValue::Routes(routes) => RoutingList(routes.clone()).to_json(),
     };
     let is_default = SqlOption::of(key).is_some_and(|option| option.is_same(&value, &Json::Null));
     if is_default && key != Key::SeedingMode { Json::Null } else { value }

@@ -35,12 +35,29 @@ impl AvailabilityGroupView<'_> {
         if !self.estate.replicas[replica].grants_cluster_permissions(&self.estate.assumptions) {
             return Err(Reason::SystemLacksPermissions);
         }
+        if self.gives_way_for_lost_database(replica) {
+            return Err(Reason::DatabaseNotOnline);
+        }
         let kind = self.failover_kind(replica);
         self.check_can_become_primary(replica, kind)?;
         match kind == Some(FailoverKind::Automatic) && !self.is_automatic_failover_partner(replica) {
             true => Err(Reason::FailoverModeIsManual),
             false => Ok(replica),
         }
+    }
+
+    /// Returns whether a replica has lost a database, and `DB_FAILOVER` finds a partner to take over from it
+    /// (`ag:AG-17`).
+    pub(crate) fn gives_way_for_lost_database(self, replica: ReplicaId) -> bool {
+        let is_ready = |partner: ReplicaId| {
+            partner != replica
+                && self.is_automatic_failover_partner(partner)
+                && self.has_all_commits(partner)
+                && self.is_replica_up(partner)
+        };
+        self.world.replica(replica).has_lost_database
+            && self.group.db_failover
+            && self.secondaries().any(is_ready)
     }
 
     /// Checks the quorum and synchronization conditions for a replica to become primary. Only a forced

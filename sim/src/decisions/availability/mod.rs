@@ -1,6 +1,7 @@
-//! Read-only queries about availability groups with replicas (`ag:AG-01` to `AG-113`).
+//! Read-only queries about availability groups with replicas (`ag:AG-01` to `AG-135`).
 
 pub mod catalog;
+pub mod duties;
 pub mod failover;
 pub mod listener;
 pub mod owners;
@@ -146,6 +147,7 @@ impl<'a> AvailabilityGroupView<'a> {
         let (from, to) = (self.replica_node(replica), self.replica_node(self.primary()));
         self.is_replica_up(replica)
             && !self.is_older_than_primary(replica)
+            && !self.world.replica(replica).has_lost_database
             && (from == to || self.world.links.can_communicate(&self.estate.cluster, from, to))
     }
 

@@ -2,11 +2,13 @@
 
 use crate::engine::context::StepContext;
 use crate::engine::membership::{forming, freeze, hangs};
-use crate::engine::resources::{health, lease, pending, services};
-use crate::history::record::RecordKind;
+use crate::engine::resources::replicas::availability_group_view;
+use crate::engine::resources::{failure, health, lease, pending, services};
+use crate::history::record::{Object, RecordKind};
 use crate::model::ids::*;
 use crate::model::resource::ResourceKind;
 use crate::model::scenario::{Fault, ServiceTarget};
+use crate::model::verb::Verb;
 use crate::world::Machine;
 use crate::world::ResourceState;
 use crate::world::reason::Reason;
@@ -23,6 +25,23 @@ pub(crate) fn begin_fault(cx: &mut StepContext<'_>, fault: Fault) {
             record_refused_fault(cx, fault, Reason::MachineIsOff);
         }
         _ => set_fault_active(cx, fault, true),
+    }
+}
+
+/// Takes a database away from the primary. Only with `DB_FAILOVER` and a partner that is ready does the
+/// cluster learn of it (`ag:AG-17`).
+pub(crate) fn lose_database(cx: &mut StepContext<'_>, resource: ResourceId) {
+    let group =
+        cx.estate.availability_group(resource).expect("the verb is read only for a group with replicas");
+    let view = availability_group_view(cx, group);
+    let primary = view.primary();
+    if !view.has_active_primary() {
+        let refusal = RecordKind::Refused { verb: Verb::DatabaseLoss, object: Object::Resource(resource) };
+        return cx.record(Some(view.owner_node()), refusal, Reason::NothingRuns);
+    }
+    cx.world.replica_mut(primary).has_lost_database = true;
+    if availability_group_view(cx, group).gives_way_for_lost_database(primary) {
+        failure::fail_resource(cx, resource, Reason::DatabaseNotOnline);
     }
 }
 

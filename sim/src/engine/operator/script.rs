@@ -43,6 +43,7 @@ pub(crate) fn perform_script_action(cx: &mut StepContext<'_>, action: &Action) {
     match *action {
         Action::NodePowerOff(node) => nodes::power_off_node(cx, node),
         Action::SiteLoss(site) => power_off_site(cx, site),
+        Action::DatabaseLoss { availability_group, .. } => faults::lose_database(cx, availability_group),
         Action::NodeStop { node, how } => nodes::stop_node_cleanly(cx, node, how),
         Action::NodeStart { node, how } => nodes::start_node(cx, node, how),
         Action::NodeReboot(node) => nodes::stop_node_cleanly(cx, node, StopKind::Reboot),
@@ -133,6 +134,7 @@ fn uses_default_trace_record(action: &Action) -> bool {
         | Action::Failover { .. }
         | Action::ResumeReplica { .. }
         | Action::ServiceStart(_)
+        | Action::DatabaseLoss { .. }
         | Action::Restart(_) => true,
         Action::FaultEnds(_)
         | Action::SiteLoss(_)

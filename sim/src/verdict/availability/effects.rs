@@ -2,12 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::lost_databases::LostDatabases;
 use super::obstacles::{self, FailoverObstacle, IneligibleReplica};
 use super::upgrade::RollingUpgrade;
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::availability::catalog::{self, SsisdbTask};
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::history::record::RecordKind;
+use crate::impact::{Gap, GroupSideEffect, SideEffect, side_effects};
 use crate::model::availability_group::{DataLoss, ReplicaInstance};
 use crate::model::estate::Estate;
 use crate::model::ids::{NodeSet, ResourceId};
@@ -37,6 +39,12 @@ pub struct AvailabilityGroupEffects {
     pub ssisdb_tasks: Vec<(ResourceId, SsisdbTask)>,
     /// The rolling upgrade that the steps perform; `None` unless they patch a cluster that has replicas.
     pub rolling_upgrade: Option<RollingUpgrade>,
+    /// What the run costs the groups that are online at its end, besides their outages.
+    pub side_effects: Vec<GroupSideEffect>,
+    /// What an upgrade costs them only while it runs.
+    pub passing_side_effects: Vec<GroupSideEffect>,
+    /// The databases that can't be used at the end, although their group is online.
+    pub lost_databases: Vec<LostDatabases>,
 }
 
 /// The replicas of one availability group to which data movement is suspended at the end of a run, and was
@@ -52,7 +60,7 @@ pub struct SuspendedReplicas {
 }
 
 impl AvailabilityGroupEffects {
-    pub(in crate::verdict) fn from_run(run: &CompletedRun<'_>) -> AvailabilityGroupEffects {
+    pub(in crate::verdict) fn from_run(run: &CompletedRun<'_>, states: &[World]) -> AvailabilityGroupEffects {
         let (estate, world, all) = (run.estate(), run.final_world(), &run.simulation_result.run.failovers);
         let upgrade = RollingUpgrade::from_steps(estate, run.steps());
         let is_changed = |change: &&ListenerChange| {
@@ -68,7 +76,13 @@ impl AvailabilityGroupEffects {
         });
         let unplaced =
             all.iter().filter(|failover| failover.missing_fact == Some(MissingFailoverInput::Replicas));
+        let lasting = side_effects_until(run, world);
+        let passing =
+            if upgrade.is_some() { passing_side_effects(run, states, &lasting) } else { Vec::new() };
         AvailabilityGroupEffects {
+            side_effects: lasting,
+            passing_side_effects: passing,
+            lost_databases: LostDatabases::find(run),
             failovers: worst_failovers(&run.simulation_result.run),
             groups_moved_without_known_replicas: unplaced
                 .map(|failover| failover.availability_group)
@@ -93,10 +107,46 @@ impl AvailabilityGroupEffects {
         }
     }
 
+    /// Iterates over the groups whose new primary lacks objects that they need.
+    pub fn gaps(&self) -> impl Iterator<Item = (ResourceId, &[Gap])> {
+        self.side_effects.iter().filter_map(|one| match &one.effect {
+            SideEffect::NotWorking(gaps) => Some((one.availability_group, &gaps[..])),
+            _ => None,
+        })
+    }
+
+    /// Iterates over the groups that are Online at the end, but not working.
+    pub fn groups_not_working(&self) -> impl Iterator<Item = ResourceId> {
+        self.gaps()
+            .map(|(group, _)| group)
+            .chain(self.lost_databases.iter().map(|one| one.availability_group))
+    }
+
     /// Returns the failovers that have happened and can have lost committed data.
     pub fn failovers_with_data_loss(&self) -> impl Iterator<Item = &Failover> {
         self.failovers.iter().filter(|failover| has_lost_data(failover))
     }
+}
+
+fn side_effects_until(run: &CompletedRun<'_>, state: &World) -> Vec<GroupSideEffect> {
+    let [before, after] =
+        [run.initial_world(), state].map(|world| (run.scenario.estate_version(world.estate), world));
+    side_effects(before, after)
+}
+
+/// Returns the side effects of the states on the way that are over at the end.
+fn passing_side_effects(
+    run: &CompletedRun<'_>,
+    states: &[World],
+    lasting: &[GroupSideEffect],
+) -> Vec<GroupSideEffect> {
+    let mut passing: Vec<GroupSideEffect> = Vec::new();
+    for one in states.iter().flat_map(|state| side_effects_until(run, state)) {
+        if one.effect.matters_briefly() && !lasting.iter().chain(&passing).any(|known| known.is_like(&one)) {
+            passing.push(one);
+        }
+    }
+    passing
 }
 
 fn has_lost_data(failover: &Failover) -> bool {

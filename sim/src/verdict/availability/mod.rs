@@ -2,6 +2,7 @@
 //! recover it.
 
 mod effects;
+mod lost_databases;
 mod obstacles;
 mod orders;
 mod outage;
@@ -10,6 +11,7 @@ mod upgrade;
 
 pub(super) use effects::groups_with_data_at_risk;
 pub use effects::{AvailabilityGroupEffects, SuspendedReplicas, worst_data_loss, worst_failovers};
+pub use lost_databases::LostDatabases;
 pub use obstacles::{FailoverObstacle, IneligibleReplica};
 pub use orders::ReplicaCommandFailure;
 pub(super) use orders::{check_failover_target, explain_failed_command};

@@ -149,7 +149,11 @@ fn roles_needing_replay(estate: &Estate, suspects: &[GroupId]) -> BTreeSet<Group
     let ssis = estate.intended.iter().map(|intended| intended.resource).filter(|one| {
         !estate.clients.is_empty() || ssis::missing_information_on_any_owner(estate, &world, *one).is_some()
     });
-    ssis.chain(estate.availability_groups_with_unknown_owners.iter().copied())
+    let with_gaps = (estate.availability_groups.iter())
+        .filter(|group| group.server_objects.iter().any(|object| object.is_needed))
+        .map(|group| group.resource);
+    ssis.chain(with_gaps)
+        .chain(estate.availability_groups_with_unknown_owners.iter().copied())
         .map(|one| estate.resources[one].group)
         .chain(estate.call_graph.service_roles())
         .chain(super::doubts::roles(estate))

@@ -42,8 +42,10 @@ fn ordinary_changes_are_rehearsed_statements_with_a_way_back() {
             assert!(step["simulated"] == true && step["no_way_back"].is_null(), "{name}: {}", step["title"]);
             for change in items(&step["changes"]).filter(|one| one["sql"].is_array()) {
                 let has_effect = |way: &str| items(&change[way]).any(|one| one["effect"].is_object());
-                let is_read =
-                    change["read"]["command"] == "Read-Owner" || has_effect("sql") && has_effect("undo_sql");
+                // Before SQL Server 2025, nothing takes a routing address away.
+                let stays = change["what"].to_string().contains("read-only-routing-url");
+                let is_read = change["read"]["command"] == "Read-Owner"
+                    || has_effect("sql") && (stays || has_effect("undo_sql"));
                 assert!(is_read, "{name}: nothing shows the effect of {}", change["what"]);
             }
             let commands: String =
@@ -203,7 +205,7 @@ fn a_member_of_a_distributed_group_is_not_fully_rehearsed() {
     let plan = between(&[&member], &[&member, &primary("N2")]).plan("").1;
     assert_eq!(
         (kinds(&plan["warnings"]), &plan["answer"]["verdict"]),
-        (vec!["distributed-group"], &"unknown".into())
+        (vec!["distributed-group", "not-compared"], &"unknown".into())
     );
 }
 
@@ -239,10 +241,8 @@ fn the_page_of_a_patch_plan_serves_a_change_board() {
     let page = &report["plan"];
     let irreversible = items(&page["steps"]).filter(|step| step["no_way_back"].is_string());
     assert_eq!(Vec::from_iter(irreversible.map(|step| &step["title"].as_str().unwrap()[..6])), ["Update"; 3]);
-    assert_eq!(
-        (&page["cluster"], &page["warnings"]),
-        (&"Two data centers".into(), &Value::Array(Vec::new()))
-    );
+    assert_eq!(page["cluster"], "Two data centers");
+    assert!(items(&page["warnings"]).all(|one| one.to_string().contains("Not compared")), "{page}");
     assert!(page["time"].as_str().unwrap().contains("however long steps"));
     assert!(page["protection"].to_string().contains("N3 can take over, but may lack the latest data"));
     assert!(page["risks"].to_string().contains("does not fail over by itself"));

@@ -55,6 +55,7 @@ callboard validate estate.toml | grep -A 1 CLU048
 #> Replica N2 gets no data: its SQL Server is not running, and does not start at boot (startup type Manual).
 #> Afterwards, N1 and site "Main" must not fail: "Orders" could stay offline and going on could lose data.
 #> Until N2 is back, N1 must not fail: "Orders" would stay offline.
+#> The log can't be truncated, and grows on N1 until N2 is back in "Orders" or removed.
 #> To do: Start SQL Server on N2: the cluster does not do that.
 #> Unknown: how long updates and catching up take; here a restart takes 60 s
 #>

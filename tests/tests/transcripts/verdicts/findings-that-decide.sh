@@ -40,6 +40,8 @@ verdict estate.toml lose N1
 #> Role "Orders" is offline for 27.6 s and then runs on N2.
 #> No committed data is lost: N2 was synchronized.
 #> Until N1 is back, N2 must not fail: "Orders" would stay offline.
+#> The log can't be truncated, and grows on N2 until N1 is back in "Orders" or removed.
+#> Not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group. To read them, run the query of `callboard import --query` on each replica.
 #> To do: First run every replica under the account that has the SPN of the listener.
 
 ## SQL Server without a dependency on its disk may not survive a move, unless that is acknowledged

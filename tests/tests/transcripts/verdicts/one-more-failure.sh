@@ -80,4 +80,4 @@ verdict estate.toml service-kill MSSQLSERVER node=N3 | grep 'must not'
 callboard plan shipped:contoso --change patch | grep '^Warning\|(--show gate)' | cut -c1-70
 #> Warning: While SQL1 is paused or down, SQL2 must not fail: Documents,
 #> Warning: While SQL2 is paused or down, SQL1 must not fail: Documents,
-#> ... and 2 more (--show gate).
+#> ... and 3 more (--show gate).

@@ -193,8 +193,8 @@ pub struct ResourceDocument {
     /// Network Name: RegisterAllProvidersIP: whether DNS has the addresses of a listener that are offline,
     /// too. Default 1 if an availability group depends on it, else 0.
     pub register_all_providers_ip: Field<Flag>,
-    /// SQL Server Availability Group: DB_FAILOVER, whether a damaged database causes a failover. Not
-    /// simulated, because no verb damages a database. Default 0.
+    /// SQL Server Availability Group: DB_FAILOVER, whether a damaged database causes a failover. Default
+    /// 0.
     pub db_failover: Field<Flag>,
     /// SQL Server Availability Group: REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT, 0 to 8. With fewer
     /// synchronized secondaries the role stays online, but nothing can be committed. Default 0.
@@ -203,7 +203,7 @@ pub struct ResourceDocument {
     /// unknown.
     pub databases: Field<Vec<Located<String>>>,
     /// SQL Server Availability Group: AUTOMATED_BACKUP_PREFERENCE, where backup jobs should run: "PRIMARY",
-    /// "SECONDARY_ONLY", "SECONDARY" or "NONE". Only `plan` uses it. Default "SECONDARY".
+    /// "SECONDARY_ONLY", "SECONDARY" or "NONE". Default "SECONDARY".
     pub automated_backup_preference: Field<String>,
     /// SQL Server Availability Group: whether it is a basic group of Standard Edition, with at most two
     /// replicas and one database. Default 0.
@@ -216,6 +216,9 @@ pub struct ResourceDocument {
     pub distributed_group: Field<String>,
     /// Network Name: the TCP port of a listener. Only `plan` uses it. Default 1433.
     pub port: Field<u32>,
+    /// SQL Server Availability Group: DTC_SUPPORT for distributed transactions: "NONE" or "PER_DB". Only `plan`
+    /// uses it. Default "NONE".
+    pub dtc_support: Field<String>,
 }
 
 /// A registry checkpoint: a key that the cluster saves with a resource and restores on its next owner node.

@@ -568,6 +568,8 @@ keys! {
     }
 
     @ Trust ["trust"],
+    @ ServerObject ["server-object"],
+    @ DirectClient ["direct-client"],
 
     + Node: ReadAt "read-at" => non_windows_key(PLAIN_TEXT_VALUE_TYPE),
     + Node: NodeWindowsServer "windows-server" => set_manually(Text(M::WindowsRelease)).read_from_export(L::Nodes)
@@ -605,4 +607,23 @@ keys! {
     + Call: ExecuteAs "execute-as" => changed_with_table(Flag).default_to_number(0),
     + Call: ObservedAuthentication "observed-authentication" => changed_with_table(PLAIN_TEXT_VALUE_TYPE),
     + Call: ObservedRealm "observed-realm" => changed_with_table(Text(M::Domain)),
+    + Resource: DtcSupport "dtc-support" => set_manually(NamedEnum(&[&["NONE", "0", "false"], &["PER_DB", "1", "true"]])).read_from_export(L::Replicas)
+        .for_resource_types(AVAILABILITY_GROUP_TYPES).takes_effect(AppliesImmediately).with_default(default_keyword("NONE")),
+    + Replica: PrimaryAllowConnections "primary-allow-connections" => changed_with_table(NamedEnum(&[&["ALL"], &["READ_WRITE"]])).read_from_export(L::Replicas).with_default(default_keyword("ALL")),
+    + Replica: RoutingUrl "read-only-routing-url" => changed_with_table(Text(M::HostEndpoint)).read_from_export(L::Replicas),
+    + Replica: RoutingList "read-only-routing-list" => changed_with_table(OrderedList(M::HostEndpoint)).read_from_export(L::Replicas),
+    + Replica: RedoTime "redo-time" => set_by_cluster(Time(Seconds, 0, MAX_SQL_INT)).read_from_export(L::Replicas),
+    + Replica: Compared "compared" => non_windows_key(UnorderedList(M::Other)).read_from_export(L::Replicas).with_default(Empty),
+    + Estate: ServerObjects "server-object" => set_by_cluster(Table(T::ServerObject)).read_from_export(L::Replicas),
+    + ServerObject: ServerObjectKind "kind" => changed_with_table(PLAIN_TEXT_VALUE_TYPE),
+    + ServerObject: ServerObjectName "name" => changed_with_table(Text(M::OtherObjectName)),
+    + ServerObject: ServerObjectGroup "availability-group" => changed_with_table(Text(M::Resource)),
+    + ServerObject: Needed "needed" => changed_with_table(Flag).default_to_number(1),
+    + ServerObject: MissingOn "missing-on" => changed_with_table(UnorderedList(M::HostEndpoint)).with_default(Empty),
+    + ServerObject: DiffersOn "differs-on" => changed_with_table(UnorderedList(M::HostEndpoint)).with_default(Empty),
+    + ServerObject: DisabledOn "disabled-on" => changed_with_table(UnorderedList(M::HostEndpoint)).with_default(Empty),
+    + Estate: DirectClients "direct-client" => set_by_cluster(Table(T::DirectClient)).read_from_export(L::Replicas),
+    + DirectClient: DirectClientGroup "availability-group" => changed_with_table(Text(M::Resource)),
+    + DirectClient: DirectClientHost "host" => changed_with_table(Text(M::Host)),
+    + DirectClient: DirectClientTarget "connects-to" => changed_with_table(Text(M::HostEndpoint)),
 }

@@ -14,11 +14,14 @@ use crate::words::names::{folded, same_computer, same_name};
 const MAX_ROWS: usize = 20_000;
 
 /// The columns of the query that have the value of an option.
-const COLUMNS: [(OptionName, &str); 16] = [
+const COLUMNS: [(OptionName, &str); 19] = [
     (OptionName::EndpointUrl, "endpoint_url"),
     (OptionName::SeedingMode, "seeding_mode_desc"),
     (OptionName::BackupPriority, "backup_priority"),
     (OptionName::SecondaryConnections, "secondary_role_allow_connections_desc"),
+    (OptionName::PrimaryConnections, "primary_role_allow_connections_desc"),
+    (OptionName::ReadOnlyRoutingUrl, "read_only_routing_url"),
+    (OptionName::DtcSupport, "dtc_support"),
     (OptionName::AutomatedBackupPreference, "automated_backup_preference_desc"),
     (OptionName::Basic, "basic_features"),
     (OptionName::Contained, "is_contained"),

@@ -7,6 +7,7 @@ use crate::words::keywords::same_word;
 
 /// The only verb of a loss that takes no target.
 const WITNESS_LOSS: &str = "witness-loss";
+const DATABASE_LOSS: &str = "database-loss";
 
 /// Splits a normalized `lose` into one action for each verb that its targets need. Any other action is
 /// returned as it is.
@@ -53,6 +54,7 @@ fn lasting_fault(name: &str, survey: &Survey) -> Option<&'static str> {
         None if survey.find_site(name).is_some() => "site-loss",
         None if survey.network(name).is_some() => "network-cut",
         None if same_word(name, "witness") || share.is_some_and(|path| same_name(path, name)) => WITNESS_LOSS,
+        None if survey.databases().any(|(_, database)| same_name(database, name)) => DATABASE_LOSS,
         None => return None,
     })
 }
@@ -61,6 +63,13 @@ fn lasting_fault(name: &str, survey: &Survey) -> Option<&'static str> {
 fn guess(name: &str, survey: &Survey) -> &'static str {
     let nodes = survey.nodes.iter().map(|node| node.name.value.as_str());
     let resources = survey.resources.iter().map(|resource| resource.name.value.as_str());
-    let is_resource = nearest(name, nodes).is_none() && nearest(name, resources).is_some();
-    if is_resource { "fail" } else { "node-power-off" }
+    if nearest(name, nodes).is_some() {
+        "node-power-off"
+    } else if nearest(name, resources).is_some() {
+        "fail"
+    } else if nearest(name, survey.databases().map(|(_, database)| database)).is_some() {
+        DATABASE_LOSS
+    } else {
+        "node-power-off"
+    }
 }

@@ -99,6 +99,7 @@ pub enum Step {
     ServiceStart(ServiceRef),
     SiteLoss(usize),
     Repair(FaultRef),
+    DatabaseLoss { availability_group: usize, database: String },
 }
 
 /// A fault that persists for some time, such as a hung service. The numbers are the indexes of nodes and
@@ -263,6 +264,7 @@ impl<'a> StepParser<'a, '_> {
             Verb::ClientLoad => self.parse_client_request(target?, RequestAction::Load)?,
             Verb::ClientSave => self.parse_client_request(target?, RequestAction::Save)?,
             Verb::Failover => self.parse_failover(target?)?,
+            Verb::DatabaseLoss => self.parse_database_loss(target?)?,
             Verb::ServiceStart => self.parse_service_start(target?)?,
             Verb::Set if self.targets_replica(target?) => self.parse_modify_replica(target?)?,
             Verb::Set => self.parse_set(target?)?,

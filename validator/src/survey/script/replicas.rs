@@ -1,8 +1,9 @@
-//! Parses the script steps for availability groups: `failover`, and `resume` and `set` with a `node`.
+//! Parses the script steps for availability groups: `failover`, `database-loss`, and `resume` and `set` with a `node`.
 
 use callboard_sim::model::availability_group::{AvailabilityMode, FailoverMode, ModeChange};
 
 use super::{ServiceRef, Step, StepParser};
+use crate::reader::names::report_unknown_name;
 use crate::source::Located;
 use crate::survey::replicas::parse_sql_keyword;
 use crate::survey::{ResourceType, same_name};
@@ -54,6 +55,29 @@ impl StepParser<'_, '_> {
             return None;
         }
         Some((group, node))
+    }
+
+    pub(super) fn parse_database_loss(&mut self, target: Located<&String>) -> Option<Step> {
+        let survey = self.survey;
+        let mut found: Vec<_> =
+            survey.databases().filter(|(_, name)| same_name(name, target.value)).collect();
+        if found.is_empty() {
+            let known = survey.databases().map(|(_, name)| name);
+            report_unknown_name(self.reader, "database of a group with replicas", target, known);
+            return None;
+        }
+        if let Some(node) = self.step_document.value.node.located() {
+            let node = self.resolve_node(node)?;
+            found.retain(|(group, _)| survey.replica_on_node(*group, node).is_some());
+        }
+        found.dedup_by_key(|(group, _)| *group);
+        let [(availability_group, name)] = found[..] else {
+            let message = format!("it is not clear which group's `{}` is meant", target.value);
+            self.report_invalid_step(target.place, message)
+                .help("name a `node` that has a replica of that group, and of no other with this database");
+            return None;
+        };
+        Some(Step::DatabaseLoss { availability_group, database: name.to_owned() })
     }
 
     pub(super) fn parse_failover(&mut self, target: Located<&String>) -> Option<Step> {

@@ -311,6 +311,9 @@ impl GroupDifferences {
         for option in SqlOption::of_group() {
             let (key, setting) = (option.key, Setting::from_key(group, option.key));
             let [from, to] = [current, desired].map(|one| one.description().value(group, key).clone());
+            if to.is_null() && option.stays_if_left_out() {
+                continue;
+            }
             if !current.is_known(&setting) {
                 self.unread.extend((!to.is_null()).then_some(setting));
             } else if desired.is_known(&setting) && !option.is_same(&from, &to) {

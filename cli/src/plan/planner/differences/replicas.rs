@@ -59,8 +59,9 @@ pub(crate) fn replica_key_changes(
         && is_data_movement_suspended(old) != is_data_movement_suspended(new);
     let options = SqlOption::of_replica().filter(|option| match option.key {
         Key::AvailabilityMode | Key::FailoverMode => false,
-        // A plan chooses these for a replica that does not state them, so leaving them out asks for nothing.
-        Key::EndpointUrl | Key::SeedingMode if to[option.key].is_null() => false,
+        // A list names other replicas, so it has its own place among the steps.
+        Key::RoutingList => false,
+        key if to[key].is_null() && option.stays_if_left_out() => false,
         key => !option.is_same(&from[key], &to[key]),
     });
     let others =
@@ -83,6 +84,7 @@ fn differing_read_only_keys(old: &Replica, new: &Replica) -> Vec<Key> {
         (Key::SynchronizationState, has_other_state),
         (Key::CatchUpTime, old.catch_up_time != new.catch_up_time),
         (Key::EstimatedDataLoss, old.estimated_data_loss != new.estimated_data_loss),
+        (Key::RedoTime, new.redo_time.is_some() && old.redo_time != new.redo_time),
     ];
     all.into_iter().filter_map(|(key, differs)| differs.then_some(key)).collect()
 }

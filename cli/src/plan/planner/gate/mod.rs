@@ -100,6 +100,7 @@ impl SafetyGate {
         gate.check_updates(start, steps);
         gate.add_move_warnings(&rehearsal.moves);
         gate.check_replicas(differences, steps, order.blocked.is_none().then_some(end));
+        gate.check_side_effects(&rehearsal.side_effects);
         gate.check_releases(differences, steps);
         gate.check_subnet_moves(differences, steps);
         gate

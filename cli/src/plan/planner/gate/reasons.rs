@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use callboard_sim::impact::LostCoordinator;
+use callboard_sim::impact::{LostCoordinator, SideEffect};
 use callboard_sim::model::version::{SqlVersion, WindowsVersion};
 use callboard_validator::change::{Property, Refusal, Setting, Value};
 use callboard_validator::finding::Finding;
@@ -13,6 +13,7 @@ use crate::plan::planner::differences::releases::ReleaseObstacle;
 use crate::plan::planner::protection::Unfitness;
 use crate::plan::planner::rehearsal::end_state::BadOwner;
 use crate::plan::planner::rehearsal::failures::FailureEvent;
+use crate::plan::planner::rehearsal::side_effects::StepSideEffect;
 
 /// A reason why the change script would not reach the desired estate. It blocks the plan, even with
 /// `--override`.
@@ -69,6 +70,8 @@ pub(crate) enum OverridableBlocker {
         service: String,
         start_type: Value,
     },
+    /// The plan leaves a group on a primary that lacks what it needs.
+    NotWorking(StepSideEffect),
     BadOwner(BadOwner),
     UnsupportedRelease {
         windows: WindowsVersion,
@@ -136,6 +139,7 @@ pub(crate) enum PlanWarning {
     },
     CoordinatorLost(LostCoordinator),
     Release(ReleaseWarning),
+    SideEffect(StepSideEffect),
     Group {
         group: String,
         warning: GroupWarning,
@@ -195,6 +199,16 @@ pub(crate) enum PlanWarning {
         step: usize,
         client: String,
     },
+}
+
+impl PlanWarning {
+    /// Returns whether the warning makes the verdict conditional. Readers, backups and the like do not.
+    pub(crate) fn is_condition(&self) -> bool {
+        match self {
+            PlanWarning::SideEffect(one) => matches!(one.effect, SideEffect::NotWorking(_)),
+            _ => true,
+        }
+    }
 }
 
 /// What a plan costs an availability group or its clients.

@@ -1,6 +1,7 @@
 //! Checks what the steps mean for availability groups: for their data, their clients and their recovery.
 
 use callboard_sim::decisions::availability::{AvailabilityGroupView, catalog};
+use callboard_sim::impact::SideEffect;
 use callboard_validator::change::{
     GroupOperation, GroupTask, Key, LiveCluster, Refusal, ReplicaOperation, Setting,
 };
@@ -11,6 +12,7 @@ use super::reasons::{GroupWarning, HardPlanBlocker, OverridableBlocker, PlanUnce
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::differences::replicas::{availability_group_name, availability_groups};
 use crate::plan::planner::protection::{Protection, Unfitness, unfitness};
+use crate::plan::planner::rehearsal::side_effects::StepSideEffect;
 use crate::plan::planner::seeding::{endpoint_port, endpoint_url};
 use crate::plan::planner::step::{PlanStep, SettingChange};
 
@@ -53,6 +55,20 @@ impl SafetyGate {
         }
         for group in end.into_iter().flat_map(availability_groups) {
             self.check_protection(current.availability_group(availability_group_name(group)), group);
+        }
+    }
+
+    pub(super) fn check_side_effects(&mut self, all: &[StepSideEffect]) {
+        for one in all {
+            match (&one.effect, one.until) {
+                (SideEffect::NotWorking(_), None) => {
+                    self.overridable_blockers.push(OverridableBlocker::NotWorking(one.clone()));
+                }
+                // A suspended or older replica has a warning of its own.
+                (SideEffect::LogHeld(_), _) => {}
+                (effect, Some(_)) if !effect.matters_briefly() => {}
+                _ => self.warnings.push(PlanWarning::SideEffect(one.clone())),
+            }
         }
     }
 

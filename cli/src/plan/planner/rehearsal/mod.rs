@@ -5,6 +5,7 @@ pub(crate) mod conditions;
 pub(crate) mod end_state;
 pub(crate) mod failures;
 pub(super) mod moves;
+pub(crate) mod side_effects;
 
 use std::thread;
 
@@ -16,6 +17,7 @@ use self::conditions::StepConditions;
 use self::end_state::BadOwner;
 use self::failures::StepFailures;
 use self::moves::RoleMoveAssessment;
+use self::side_effects::StepSideEffect;
 use super::differences::Differences;
 use super::order::Order;
 use super::step::PlanStep;
@@ -36,6 +38,7 @@ pub(super) struct Rehearsal {
     pub(super) weak_nodes: Vec<(String, Vec<String>)>,
     /// The same for sites.
     pub(super) weak_sites: Vec<(String, Vec<String>)>,
+    pub(super) side_effects: Vec<StepSideEffect>,
 }
 
 impl Rehearsal {
@@ -95,6 +98,7 @@ impl Rehearsal {
                 bad_owners,
                 weak_nodes,
                 weak_sites,
+                side_effects: side_effects::find(differences, steps),
             }
         });
         if !can_undo_updates {

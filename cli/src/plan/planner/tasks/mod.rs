@@ -13,6 +13,7 @@ mod regrouping;
 mod releases;
 mod replicas;
 mod resources;
+mod routing;
 mod subnets;
 
 use std::collections::BTreeMap;

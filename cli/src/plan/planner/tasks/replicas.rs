@@ -14,6 +14,7 @@ use serde_json::json;
 
 use super::Milestone::*;
 use super::Task;
+use super::routing::RoutingTasks;
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::differences::replicas::{
     availability_group_name, availability_groups, group_role_name, is_data_movement_suspended,
@@ -147,8 +148,10 @@ fn replica_settings(
 }
 
 fn add_replica_task(differences: &Differences, new: AvailabilityGroupView<'_>, replica: ReplicaId) -> Task {
-    replica_task(new, replica, ReplicaOperation::Add(replica_settings(&differences.desired, new, replica)))
-        .requires(NodesAdded, "")
+    let mut table = replica_settings(&differences.desired, new, replica);
+    // The list can name replicas that are added later, so it has a task of its own.
+    table.as_object_mut().and_then(|keys| keys.remove(Key::RoutingList.name()));
+    replica_task(new, replica, ReplicaOperation::Add(table)).requires(NodesAdded, "")
 }
 
 fn remove_replica_task(
@@ -263,13 +266,15 @@ impl<'a> AvailabilityGroupChange<'a> {
         };
         let goes_first =
             |one: &ReplicaChange<'_>| (is_full || self.is_in_the_way(one)) && !one.is_in_failover;
-        let (suspensions, mut preparations): (Vec<_>, Vec<_>) = self
+        let (last, mut preparations): (Vec<_>, Vec<_>) = self
             .current_group
             .group
             .replicas
             .iter()
             .flat_map(|id| self.replica_setting_tasks(*id))
-            .partition(|(suspends, _)| *suspends);
+            .partition(|(is_last, _)| *is_last);
+        let routing = RoutingTasks::of(self.differences, self.current_group);
+        preparations.extend(routing.before_removals.into_iter().map(|task| (false, task)));
         let dead = self.replicas.iter().filter(|one| is_dead(one));
         preparations
             .extend(dead.map(|one| (false, remove_replica_task(self.differences, one.group, one.id))));
@@ -300,11 +305,12 @@ impl<'a> AvailabilityGroupChange<'a> {
                 .filter(|replica| replica.is_new)
                 .map(|replica| add_replica_task(self.differences, replica.group, replica.id))
                 .collect(),
+            routing.after_additions,
             set(TO_SYNCHRONOUS_COMMIT, |one| one.is_ever_synchronous() && !one.old_modes.is_synchronous()),
             self.failover_tasks(),
             demote_or_remove(false),
             set(TO_AUTOMATIC_FAILOVER, |one| !one.old_modes.is_automatic() && one.new_modes.is_automatic()),
-            suspensions.into_iter().map(|(_, task)| task).collect(),
+            last.into_iter().map(|(_, task)| task).collect(),
         ];
         ReplicaTasks {
             preparations: preparations.into_iter().map(|(_, task)| task).collect(),
@@ -321,7 +327,8 @@ impl<'a> AvailabilityGroupChange<'a> {
         old.is_removed && self.replicas.iter().any(|new| new.is_new && same_name(&node(new), &node(old)))
     }
 
-    /// Builds the tasks for the keys of a replica, each with whether it suspends data movement.
+    /// Builds the tasks for the keys of a replica, each with whether it comes last: it suspends data
+    /// movement, or takes away an address that a routing list may still need.
     fn replica_setting_tasks(&self, replica: ReplicaId) -> Vec<(bool, Task)> {
         let (group, Differences { current, desired, .. }) = (self.current_group, self.differences);
         let Some(id) = matching_replica(group, replica, desired) else { return Vec::new() };
@@ -330,7 +337,11 @@ impl<'a> AvailabilityGroupChange<'a> {
         let task = |operation: ReplicaOperation| {
             let is_movement =
                 matches!(operation, ReplicaOperation::SetEstateKey { key: Key::SynchronizationState, .. });
-            (is_movement && is_data_movement_suspended(new), replica_task(group, replica, operation))
+            let clears_address = matches!(&operation, ReplicaOperation::SetEstateKey { key: Key::RoutingUrl, to, .. } if to == "");
+            (
+                is_movement && is_data_movement_suspended(new) || clears_address,
+                replica_task(group, replica, operation),
+            )
         };
         replica_key_changes([old, new], tables.each_ref()).into_iter().map(task).collect()
     }

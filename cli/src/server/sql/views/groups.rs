@@ -1,17 +1,15 @@
 //! The views of availability groups and their replicas.
 
-use std::cmp::Reverse;
-
 use callboard_sim::model::availability_group::{ReplicaInstance, ReplicaRole};
 use callboard_sim::world::ResourceState;
 use callboard_validator::change::{Key, Kind, SqlOption};
-use callboard_validator::tsql::{OptionName, OptionValue, Table};
-use callboard_validator::words::names::{folded, same_name};
+use callboard_validator::tsql::Table;
+use callboard_validator::words::names::same_name;
 
 use super::databases::{HEALTH, health};
 use super::{Viewer, code, id};
 use crate::server::objects::object_guid;
-use crate::server::sql::state::{Member, Options};
+use crate::server::sql::state::Member;
 
 const PREFERENCES: [&str; 4] = ["PRIMARY", "SECONDARY_ONLY", "SECONDARY", "NONE"];
 const ROLES: [&str; 3] = ["RESOLVING", "PRIMARY", "SECONDARY"];
@@ -19,15 +17,6 @@ const OPERATIONAL_STATES: [&str; 6] =
     ["PENDING_FAILOVER", "PENDING", "ONLINE", "OFFLINE", "FAILED", "FAILED_NO_QUORUM"];
 const RECOVERY: [&str; 2] = ["ONLINE_IN_PROGRESS", "ONLINE"];
 const JOIN_STATES: [&str; 3] = ["NOT_JOINED", "JOINED_STANDALONE", "JOINED_FCI"];
-
-fn other_option(options: &Options, name: OptionName) -> Option<&str> {
-    match options.get(&name)? {
-        OptionValue::Word("NONE") => None,
-        OptionValue::Word(word) => Some(word),
-        OptionValue::Text(text) => Some(text),
-        OptionValue::Number(_) | OptionValue::Routes(_) => None,
-    }
-}
 
 impl Member<'_> {
     /// Returns an option of the group or of the replica in capitals, or its default.
@@ -40,18 +29,13 @@ impl Member<'_> {
 
     /// Whether the preference and the priorities of its group choose it for backups.
     pub(in crate::server::sql) fn is_preferred_for_backups(self, viewer: Viewer<'_>) -> bool {
-        let preference = self.option(Key::BackupPreference);
-        let may_back_up = |one: &Member<'_>| match preference.as_str() {
-            "PRIMARY" => one.is_primary(),
-            "SECONDARY_ONLY" if one.is_primary() => false,
-            _ => one.number(Key::BackupPriority) > Some(0),
+        let is_connected = |id| {
+            viewer
+                .state
+                .members_of(viewer.cluster, self.group())
+                .any(|one| one.id == id && one.is_connected())
         };
-        let all = viewer.state.members_of(viewer.cluster, self.group());
-        let best = all.filter(|one| one.is_connected() && may_back_up(one)).min_by_key(|one| {
-            let is_last_resort = preference == "SECONDARY" && one.is_primary();
-            (is_last_resort, Reverse(one.number(Key::BackupPriority)), folded(one.server()))
-        });
-        best.is_some_and(|best| best.id == self.id)
+        self.view.backup_replica(is_connected) == Some(self.id)
     }
 
     fn number(self, key: Key) -> Option<i64> {
@@ -117,7 +101,7 @@ pub(super) fn groups(viewer: Viewer<'_>) -> Table {
         automated_backup_preference: code(&*it.option(Key::BackupPreference), &PREFERENCES),
         automated_backup_preference_desc: it.option(Key::BackupPreference).to_lowercase(),
         basic_features: it.flag(Key::BasicGroup),
-        dtc_support: other_option(&it.group_state.options, OptionName::DtcSupport).is_some(),
+        dtc_support: it.option(Key::DtcSupport) == "PER_DB",
         db_failover: it.view.group.db_failover,
         is_distributed: false,
         cluster_type: 0_i64,
@@ -146,9 +130,7 @@ pub(super) fn replicas(viewer: Viewer<'_>) -> Table {
     let rows: Vec<_> =
         if viewer.has_quorum() { viewer.replicas_in_cluster().collect() } else { viewer.locals().collect() };
     let modes = |it: Member<'_>| it.view.world.replica(it.id).modes;
-    let connections = |it: Member<'_>| {
-        other_option(&it.state.options, OptionName::PrimaryConnections).unwrap_or("ALL").to_owned()
-    };
+    let connections = |it: Member<'_>| it.option(Key::PrimaryAllowConnections);
     table!(rows, |it| {
         replica_id: it.replica_id(),
         group_id: it.group_id(),
@@ -164,7 +146,7 @@ pub(super) fn replicas(viewer: Viewer<'_>) -> Table {
         secondary_role_allow_connections: code(&*it.option(Key::AllowConnections), &["NO", "READ_ONLY", "ALL"]),
         secondary_role_allow_connections_desc: it.option(Key::AllowConnections),
         backup_priority: it.number(Key::BackupPriority),
-        read_only_routing_url: other_option(&it.state.options, OptionName::ReadOnlyRoutingUrl),
+        read_only_routing_url: it.stated(Key::RoutingUrl).as_str().filter(|url| !url.is_empty()),
         seeding_mode: code(&*it.option(Key::SeedingMode), &["AUTOMATIC", "MANUAL"]),
         seeding_mode_desc: it.option(Key::SeedingMode),
     })
@@ -173,12 +155,11 @@ pub(super) fn replicas(viewer: Viewer<'_>) -> Table {
 pub(super) fn routing_lists(viewer: Viewer<'_>) -> Table {
     let mut rows = Vec::new();
     for member in viewer.replicas_in_cluster() {
-        let Some(OptionValue::Routes(routes)) = member.state.options.get(&OptionName::ReadOnlyRoutingList)
-        else {
-            continue;
-        };
+        let routes = &member.view.estate.replicas[member.id].routing_list;
         for (priority, servers) in (1_i64..).zip(routes) {
-            rows.extend(servers.iter().map(|server| (member, priority, server)));
+            rows.extend(
+                servers.iter().map(|id| (member, priority, &member.view.estate.replicas[*id].server_name)),
+            );
         }
     }
     table!(rows, |(it, priority, server)| {

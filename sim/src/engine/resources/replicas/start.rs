@@ -73,5 +73,6 @@ fn initial_replica_state(replica: &Replica, primary: &Replica, is_primary: bool)
         is_excluded_from_owners: false,
         stopped_since_last_session: false,
         hung_as_primary: false,
+        has_lost_database: false,
     }
 }

@@ -1,0 +1,42 @@
+//! Words what the steps of a plan cost an availability group besides its outages.
+
+use callboard_sim::impact::SideEffect;
+
+use super::reasons::safety_problem_at_step;
+use crate::json::plan::{SafetyCheckProblemV1, WarningWeight};
+use crate::plan::planner::rehearsal::side_effects::StepSideEffect;
+use crate::text::phrases::to_sentence;
+use crate::text::side_effects::{self, Cure};
+
+pub(super) fn weight(one: &StepSideEffect) -> WarningWeight {
+    match one.effect {
+        SideEffect::NotWorking(_)
+        | SideEffect::JobsDisabled(_)
+        | SideEffect::ClientsLeftBehind { .. }
+        | SideEffect::ReadersRefused
+        | SideEffect::ReadersLoseReplica(_)
+        | SideEffect::BackupsSkipped => WarningWeight::Harm,
+        SideEffect::NoListener(_)
+        | SideEffect::Redo(_)
+        | SideEffect::ReadersOnPrimary
+        | SideEffect::LogHeld(_) => WarningWeight::Caution,
+        SideEffect::OtherDifferences(_) | SideEffect::NotCompared(_) => WarningWeight::Note,
+    }
+}
+
+pub(super) fn describe(one: &StepSideEffect) -> SafetyCheckProblemV1 {
+    let StepSideEffect { group, primary, effect, step, until } = one;
+    let clause = side_effects::describe(effect, group, primary);
+    let mut text = match until {
+        _ if weight(one) == WarningWeight::Note => to_sentence(&clause),
+        None => format!("From step {step} on, {clause}."),
+        Some(until) if until == step => format!("During step {step}, {clause}."),
+        Some(until) => format!("From step {step} to step {until}, {clause}."),
+    };
+    if let SideEffect::NotWorking(gaps) = effect
+        && let Some(first) = gaps.first()
+    {
+        text += &format!(" First {}.", Cure::of(first).step);
+    }
+    safety_problem_at_step(*step, side_effects::keyword(effect), &[group], text)
+}

@@ -1,0 +1,174 @@
+//! Words what a change of state costs an availability group, for answers and plans alike.
+
+use callboard_sim::impact::{Gap, SideEffect};
+use callboard_sim::model::server_object::{Difference, ServerObjectKind};
+
+use super::count_with_noun;
+use super::phrases::{display_duration, display_host, join_list, quoted_name, singular_or_plural};
+use super::powershell::string_literal_for_console;
+use super::tsql::{quote_identifier, quote_literal};
+
+/// How to read what was not compared.
+pub(crate) const HOW_TO_COMPARE: &str = "run the query of `callboard import --query` on each replica";
+
+/// Returns the keyword of a side effect in JSON.
+pub(crate) fn keyword(effect: &SideEffect) -> &'static str {
+    match effect {
+        SideEffect::NotWorking(_) => "not-working",
+        SideEffect::JobsDisabled(_) => "jobs-disabled",
+        SideEffect::ClientsLeftBehind { .. } => "direct-clients",
+        SideEffect::NoListener(_) => "no-listener",
+        SideEffect::Redo(_) => "redo",
+        SideEffect::ReadersRefused => "readers-refused",
+        SideEffect::ReadersOnPrimary => "readers-on-primary",
+        SideEffect::ReadersLoseReplica(_) => "readers-lose-replica",
+        SideEffect::BackupsSkipped => "backups-skipped",
+        SideEffect::LogHeld(_) => "log-held",
+        SideEffect::OtherDifferences(_) => "other-differences",
+        SideEffect::NotCompared(_) => "not-compared",
+    }
+}
+
+/// Describes a side effect as a clause. `groups` names those that have it, and `primary` is their primary.
+pub(crate) fn describe(effect: &SideEffect, groups: &str, primary: &str) -> String {
+    let primary = display_host(primary);
+    match effect {
+        SideEffect::NotWorking(gaps) => {
+            format!("{groups} is Online on {primary}, but not working: {}", describe_gaps_with_harm(gaps))
+        }
+        SideEffect::JobsDisabled(jobs) => format!(
+            "{} {} on {primary}, where {} disabled",
+            name_jobs(jobs),
+            singular_or_plural(jobs.len(), "does not run", "do not run"),
+            singular_or_plural(jobs.len(), "it is", "they are")
+        ),
+        SideEffect::ClientsLeftBehind { hosts, server } => format!(
+            "{} {} {} instead of the listener, and {} not follow {groups}",
+            list_hosts(hosts),
+            singular_or_plural(hosts.len(), "names", "name"),
+            display_host(server),
+            singular_or_plural(hosts.len(), "does", "do")
+        ),
+        SideEffect::NoListener(server) => format!(
+            "no listener follows {groups}: clients that name {} must be pointed at {primary}",
+            display_host(server)
+        ),
+        SideEffect::Redo(time) => format!(
+            "the redo queue of {primary} adds about {} before the databases of {groups} can be used",
+            display_duration(*time)
+        ),
+        SideEffect::ReadersRefused => {
+            format!("read-only sessions are refused: routing of {groups} finds no readable replica")
+        }
+        SideEffect::ReadersOnPrimary => {
+            format!("read-only sessions land on the primary, {primary}: {groups} routes them to no secondary")
+        }
+        SideEffect::ReadersLoseReplica(replicas) => {
+            format!("read-only sessions lose their replica of {groups} on {}", list_hosts(replicas))
+        }
+        SideEffect::BackupsSkipped => {
+            format!("backups are skipped, yet their jobs report success: no replica of {groups} is preferred")
+        }
+        SideEffect::LogHeld(replicas) => format!(
+            "the log can't be truncated, and grows on {primary} until {} {} back in {groups} or removed",
+            list_hosts(replicas),
+            singular_or_plural(replicas.len(), "is", "are")
+        ),
+        SideEffect::OtherDifferences(count) => format!(
+            "{primary} has {} that nothing is known to need; `callboard validate` names {}",
+            count_with_noun(*count, "difference"),
+            singular_or_plural(*count, "it", "them")
+        ),
+        SideEffect::NotCompared(kinds) => describe_not_compared(kinds),
+    }
+}
+
+/// Says in a clause which kinds of object were not compared, and how to read them.
+pub(crate) fn describe_not_compared(kinds: &[ServerObjectKind]) -> String {
+    let kinds = join_list(kinds.iter().map(|kind| kind.info().plural.to_owned()), "and");
+    format!("not compared between the replicas: {kinds}. To read them, {HOW_TO_COMPARE}")
+}
+
+fn list_hosts(hosts: &[String]) -> String {
+    join_list(hosts.iter().map(|host| display_host(host)), "and")
+}
+
+fn name_jobs(jobs: &[Gap]) -> String {
+    let names = join_list(jobs.iter().map(|job| quoted_name(&job.name)), "and");
+    format!("{} {names}", singular_or_plural(jobs.len(), "job", "jobs"))
+}
+
+fn name_object(gap: &Gap) -> String {
+    format!("{} {}", gap.kind.info().noun, quoted_name(&gap.name))
+}
+
+/// Says what is wrong with each object, as one clause.
+pub(crate) fn describe_gaps(gaps: &[Gap]) -> String {
+    join_list(
+        gaps.iter().map(|gap| format!("{} {}", name_object(gap), gap.difference.predicate(gap.kind))),
+        "and",
+    )
+}
+
+/// Like [`describe_gaps`], with the harm if there is only one.
+pub(crate) fn describe_gaps_with_harm(gaps: &[Gap]) -> String {
+    match gaps {
+        [only] => format!("{} there, so {}", describe_gaps(gaps), only.kind.info().harm),
+        _ => describe_gaps(gaps),
+    }
+}
+
+/// What a person does about one [`Gap`].
+pub(crate) struct Cure {
+    /// The step, as an imperative clause.
+    pub(crate) step: String,
+    /// The trap of the step, as a sentence.
+    pub(crate) caution: Option<&'static str>,
+    /// The command, in T-SQL or with dbatools.
+    pub(crate) command: Option<String>,
+}
+
+impl Cure {
+    pub(crate) fn of(gap: &Gap) -> Cure {
+        let info = gap.kind.info();
+        let object = name_object(gap);
+        let replica = display_host(&gap.replica);
+        if gap.difference == Difference::Disabled {
+            let step = format!("enable {object} on {replica}");
+            return Cure { step, caution: None, command: Some(enable_statement(gap.kind, &gap.name)) };
+        }
+        let Some(copy) = info.copy else {
+            let step = format!("add {object} to the group, or keep a copy on {replica}");
+            return Cure { step, caution: Some(info.caution), command: None };
+        };
+        let Some(source) = &gap.source else {
+            let step = format!("create {object} on {replica} as the databases expect it");
+            return Cure { step, caution: None, command: None };
+        };
+        let mut words = vec![copy.name.to_owned()];
+        for (parameter, value) in
+            [("Source", source), ("Destination", &gap.replica), (copy.parameter, &gap.name)]
+        {
+            words.push(format!("-{parameter} {}", string_literal_for_console(value)));
+        }
+        words.extend(copy.switches.iter().map(|switch| format!("-{switch}")));
+        let source = display_host(source);
+        if gap.difference == Difference::Missing {
+            let step = format!("copy {object} from {source} to {replica}");
+            return Cure { step, caution: Some(info.caution), command: Some(words.join(" ")) };
+        }
+        // dbatools skips an object that exists.
+        words.push("-Force".to_owned());
+        let step = format!("drop {object} on {replica}, and copy it from {source}");
+        Cure { step, caution: Some(info.caution_to_replace), command: Some(words.join(" ")) }
+    }
+}
+
+/// Returns the statement that enables a login or a job.
+pub(crate) fn enable_statement(kind: ServerObjectKind, name: &str) -> String {
+    if kind == ServerObjectKind::Job {
+        format!("EXEC msdb.dbo.sp_update_job @job_name = {}, @enabled = 1", quote_literal(name))
+    } else {
+        format!("ALTER LOGIN {} ENABLE", quote_identifier(name))
+    }
+}
