@@ -9,6 +9,7 @@ use callboard_sim::verdict::RunEffects;
 use callboard_sim::world::World;
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
+use callboard_validator::rules::blocks_change_plan;
 
 /// Returns the findings about a role that fails over successfully in the simulation but may not work on a
 /// real cluster.
@@ -16,6 +17,13 @@ pub(crate) fn unsimulated_problems(findings: &[Finding]) -> impl Iterator<Item =
     findings.iter().filter(|finding| {
         finding.severity > Severity::Info && finding.implies(Implication::UnsimulatedFailure)
     })
+}
+
+/// Returns whether a finding is something to fix by itself: all that closes the gate of a plan, and each
+/// warning that a failover will fail.
+pub(crate) fn is_problem(finding: &Finding) -> bool {
+    blocks_change_plan(finding)
+        || finding.severity == Severity::Warning && finding.implies(Implication::BreaksFailover)
 }
 
 /// Returns true if a change that causes this finding must be refused.

@@ -22,7 +22,12 @@ pub(crate) fn describe_action(estate: &Estate, action: &Action) -> String {
             let witness = (site.hosts_witness_share == Some(true)).then(|| "the witness".to_owned());
             let parts: Vec<String> = site.nodes.iter().map(|target| node(&target)).chain(witness).collect();
             let together = if parts.len() > 1 { " together" } else { "" };
-            format!("site {} loses power ({}{together})", quoted_name(&site.name), join_list(parts, "and"))
+            format!(
+                "{} {} loses power ({}{together})",
+                site.noun(),
+                quoted_name(&site.name),
+                join_list(parts, "and")
+            )
         }
         Action::NodeStop { node: target, how: StopKind::ClusterService } => {
             format!("you stop the Cluster service on {}", node(target))

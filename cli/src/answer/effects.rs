@@ -15,6 +15,7 @@ use super::impact::{AssessedRun, MAX_EFFECTS_PER_KIND};
 use super::wording::{self, format_resource, format_resources, format_role};
 use super::{Answer, Urgency, Weight, actions, broken_chains, failure_causes, uncertainty};
 use crate::analysis::recovery::Workaround;
+use crate::json::advice::{AdviceKindV1, AdviceV1};
 use crate::text::phrases::{
     display_duration, display_host, join_list, quote_argument, singular_or_plural, to_sentence,
 };
@@ -185,11 +186,12 @@ impl AssessedRun<'_> {
 
     fn wrong_starts(&self, answer: &mut Answer) -> impl Iterator<Item = String> {
         if self.effects().has_wrong_configuration() {
-            answer.advise(format!(
+            let text = format!(
                 "Correct the configuration first; the cluster will show no error. Start with: callboard \
                  validate {}",
                 quote_argument(self.path)
-            ));
+            );
+            answer.offer(Urgency::Step, [AdviceV1 { kind: AdviceKindV1::Change, ..AdviceV1::other(text) }]);
         }
         self.effects().lasting_consequences.wrong_starts.iter().map(|(service, (on, effective))| {
             wording::describe_misconfigured_start(self.estate(), *service, *on, *effective)

@@ -5,8 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_validator::finding::{Finding, Report, Severity, SkipReason};
 
-use super::Answer;
+use super::{Answer, checkup};
 use crate::json::answer::{AnswerV1, TableV1};
+use crate::json::checkup::ProblemsV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::join_list;
 use crate::text::phrases::singular_or_plural;
@@ -97,7 +98,12 @@ pub(crate) fn severity_label(severity: Severity) -> &'static str {
     if severity == Severity::Info { "note" } else { severity.name() }
 }
 
-pub(crate) fn validation_answer(names: &[String], reports: &[Report]) -> AnswerV1 {
+/// `problems` are those of the only file, if it is an estate that was examined.
+pub(crate) fn validation_answer(
+    names: &[String],
+    reports: &[Report],
+    problems: Option<&ProblemsV1>,
+) -> AnswerV1 {
     let findings = sorted_findings(reports);
     let count = |severity| {
         count_with_noun(reports.iter().map(|report| report.count(severity)).sum(), severity_label(severity))
@@ -117,6 +123,9 @@ pub(crate) fn validation_answer(names: &[String], reports: &[Report]) -> AnswerV
         names.iter().zip(reports).filter_map(|(name, report)| Some((name, report.profile?)))
     {
         answer.note(format!("{name} is checked against the names and keys of profile {profile}."));
+    }
+    if let Some(problems) = problems {
+        checkup::add_problems(&mut answer, &files, problems);
     }
     let rows = findings.iter().map(|(place, finding, _)| {
         vec![

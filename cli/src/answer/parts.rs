@@ -5,6 +5,7 @@ use callboard_sim::verdict::SettingInfluence;
 use crate::json::advice::{AdviceKindV1, AdviceV1};
 use crate::json::answer::{AnswerV1, InterruptedRoleV1, RiskV1, TableV1, Verdict};
 use crate::json::availability::{DataLossV1, ListenerV1};
+use crate::json::checkup::ProblemsV1;
 use crate::json::reasons::VerdictReasonV1;
 
 /// The weight of a sentence, heaviest first. Sentences of one weight keep the order in which they came.
@@ -98,6 +99,7 @@ pub(crate) struct Answer {
     pub(super) listeners: Vec<ListenerV1>,
     pub(super) risks: Vec<RiskV1>,
     pub(super) by_coin_toss: bool,
+    pub(crate) problems: Option<ProblemsV1>,
 }
 
 impl Answer {
@@ -137,6 +139,11 @@ impl Answer {
     /// Adds an edit of the estate that was not simulated, and says so.
     pub(crate) fn suggest_change(&mut self, text: &str) {
         self.offer(Urgency::Step, [AdviceV1::untried(AdviceKindV1::Change, text)]);
+    }
+
+    /// Drops the edits of the estate that were not simulated, for when one is known that was.
+    pub(super) fn drop_untried_changes(&mut self) {
+        self.advice.retain(|(_, advice)| advice.kind != AdviceKindV1::Change || advice.simulated);
     }
 
     pub(crate) fn lacks(&mut self, fact: impl Into<String>) {
@@ -183,6 +190,7 @@ impl Answer {
             listeners: self.listeners,
             risks: self.risks,
             by_coin_toss: self.by_coin_toss,
+            problems: self.problems,
             table: self.table,
             to_do: self.advice.iter().map(|(_, advice)| advice.text.clone()).collect(),
             advice: self.advice.into_iter().map(|(_, advice)| advice).collect(),

@@ -8,6 +8,7 @@ use callboard_validator::change::Setting;
 use super::{Answer, checkup, risks, unknown};
 use crate::json::answer::{AnswerV1, InterruptedRoleV1, TableV1, Verdict};
 use crate::json::availability::DataLossV1;
+use crate::json::checkup::ProblemsV1;
 use crate::json::plan::{PlanV1, SimulatedPlanStepV1, WarningWeight};
 use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
 use crate::plan::planner::Plan;
@@ -19,8 +20,21 @@ use crate::text::phrases::{display_duration, join_list, quote_argument, quoted_n
 const MAX_REASON_LINES: usize = 3;
 const MAX_LISTED_PLAN_STEPS: usize = 50;
 
+/// The problems that a cluster has after a plan that was not made to cure them.
+pub(crate) struct Remaining {
+    pub(crate) problems: ProblemsV1,
+    /// The name of the current estate, for the command that plans the cures.
+    pub(crate) path: String,
+}
+
 /// Builds the answer for a plan. `next` is the advice to show if the plan is ready.
-pub(crate) fn plan_answer(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV1 {
+pub(crate) fn plan_answer(
+    plan: &Plan,
+    document: &PlanV1,
+    remaining: Option<&Remaining>,
+    next: &str,
+) -> AnswerV1 {
+    let verdict = plan_verdict(plan, document);
     let steps = count_with_noun(document.steps.len(), "step");
     let problems = document.origin.problems.as_ref();
     let mut answer = Answer::new(match (document.gate.open, document.steps.len()) {
@@ -37,8 +51,13 @@ pub(crate) fn plan_answer(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV
             .map_or("Nothing to change: the cluster is as desired.", checkup::describe_empty_plan)
             .to_owned(),
         (true, _) => {
+            let state = match verdict {
+                Verdict::Yes | Verdict::YesIf => "Ready",
+                Verdict::Unknown => "Uncertain",
+                Verdict::No => "Harmful",
+            };
             format!(
-                "Ready: {steps}. {}. {}",
+                "{state}: {steps}. {}. {}",
                 truncate_chars(&document.title, 120),
                 describe_interruptions(plan, document)
             )
@@ -50,16 +69,21 @@ pub(crate) fn plan_answer(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV
     if document.gate.open && !document.phases.is_empty() {
         answer.notes(document.other_orders.iter().take(1).cloned());
     }
-    if let Some(problems) = problems {
-        checkup::add_to_plan(&mut answer, problems);
-    } else if document.origin.desired.is_none() {
-        checkup::add_unfit_replicas(&mut answer, plan.initial_cluster.estate());
+    match (problems, remaining) {
+        (Some(problems), _) => checkup::add_to_plan(&mut answer, problems),
+        // Patching changes no setting, so these are the problems of today, and can be cured first.
+        (None, Some(Remaining { problems, path })) if plan.is_patch_night => {
+            checkup::add_problems(&mut answer, path, problems);
+        }
+        (None, Some(Remaining { problems, .. })) => checkup::add_remaining(&mut answer, problems),
+        (None, None) => {}
     }
     add_warnings(&mut answer, plan, document);
     if !document.gate.open {
         let may_be_accepted = document.gate.unread.is_empty() && document.gate.obstacles.is_empty();
+        let first = if plan.is_patch_night { "Remove the cause" } else { "Correct the estates" };
         answer.advise(format!(
-            "Correct the estates and plan again{}",
+            "{first} and plan again{}",
             if may_be_accepted { ", or accept this: --override REASON" } else { "." }
         ));
     } else {
@@ -79,12 +103,7 @@ pub(crate) fn plan_answer(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV
         let reason = VerdictReasonV1::new(VerdictReasonKind::NotSimulated, "step");
         answer.reasons.push(VerdictReasonV1 { object: Some(step.title.clone()), ..reason });
     }
-    let has_manual_steps = document.steps.iter().any(SimulatedPlanStepV1::is_manual);
-    answer.verdict = Some(plan.verdict(document.gate.overridden.is_some(), has_manual_steps).into());
-    // A plan that can do nothing about a problem must not read as "yes".
-    if document.steps.is_empty() && problems.is_some_and(|problems| !problems.is_empty()) {
-        answer.verdict = Some(Verdict::Unknown);
-    }
+    answer.verdict = Some(verdict);
     if document.gate.open && !document.steps.is_empty() {
         answer.note(format!("Time: {}.", document.describe_total_time()));
         answer.note(format!("Hash to approve: {}", document.hash));
@@ -100,6 +119,15 @@ pub(crate) fn plan_answer(plan: &Plan, document: &PlanV1, next: &str) -> AnswerV
         "Simulated: each step{but}, its failures and its undo; your cluster was not touched.{promises}"
     );
     answer.finish()
+}
+
+fn plan_verdict(plan: &Plan, document: &PlanV1) -> Verdict {
+    // A plan that can do nothing about a problem must not read as "yes".
+    if document.steps.is_empty() && document.origin.problems.as_ref().is_some_and(|one| !one.is_empty()) {
+        return Verdict::Unknown;
+    }
+    let has_manual_steps = document.steps.iter().any(SimulatedPlanStepV1::is_manual);
+    plan.verdict(document.gate.overridden.is_some(), has_manual_steps).into()
 }
 
 /// Returns the advice to generate the script and check list from a saved plan that passed its safety checks.
@@ -124,7 +152,7 @@ fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
     let warnings = (document.warnings_by_weight().into_iter())
         .map(|one| format!("Warning{} {}", if one.rule.is_some() { "" } else { ":" }, one.to_line()));
     answer.notes(truncate_to(warnings.collect(), (harms + 1).clamp(MAX_REASON_LINES, 2 * MAX_REASON_LINES)));
-    if !document.older_errors.is_empty() {
+    if !document.older_errors.is_empty() && answer.problems.is_none() {
         let codes: BTreeSet<String> =
             document.older_errors.iter().flat_map(|error| error.rule).map(str::to_owned).collect();
         answer.note(format!("Older errors stay, and do not close the gate: {}.", join_list(codes, "and")));

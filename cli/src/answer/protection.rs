@@ -4,7 +4,7 @@ use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_validator::change::{LiveCluster, Setting};
 
 use crate::plan::planner::Plan;
-use crate::plan::planner::protection::{Protection, unfitness};
+use crate::plan::planner::protection::Protection;
 use crate::text::phrases::join_list;
 
 /// Returns the sentences for the groups that a plan concerns.
@@ -40,7 +40,7 @@ fn describe(group: AvailabilityGroupView<'_>) -> String {
         Protection { lossless, .. } if !lossless.is_empty() => {
             format!("a person can fail over to {}, and no data is lost", any(lossless))
         }
-        _ if group.secondaries().any(|one| unfitness(group, one).is_none()) => {
+        _ if group.secondaries().any(|one| group.unfitness(one).is_none()) => {
             "only a forced failover helps, and it can lose data".to_owned()
         }
         _ => "no replica can take over".to_owned(),

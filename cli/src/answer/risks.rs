@@ -11,9 +11,9 @@ use callboard_sim::model::verb::Action;
 use callboard_validator::written;
 
 use super::actions::describe_connection;
-use super::wording::{format_node, format_nodes, format_resource, format_role, format_roles};
+use super::wording::{format_node, format_nodes, format_resource, format_role, format_roles, format_site};
 use crate::json::answer::RiskV1;
-use crate::text::phrases::{join_list, quoted_name, singular_or_plural};
+use crate::text::phrases::{join_list, singular_or_plural};
 
 /// Describes the further failures that the cluster would not survive, in one sentence per set of unavailable
 /// nodes. `until` is the opening phrase of the sentence about risks that remain although all nodes are up.
@@ -78,10 +78,10 @@ fn failing_component(estate: &Estate, fault: &Action) -> String {
     match fault {
         Action::NodePowerOff(id) => format_node(estate, *id),
         Action::Fail(id) => format_resource(estate, *id),
-        Action::SiteLoss(site) => format!("site {}", quoted_name(&estate.cluster.sites[*site].name)),
+        Action::SiteLoss(site) => format_site(estate, *site),
         Action::NetworkCut(LinkSelection::Between { those, .. }) => {
-            match estate.cluster.sites.iter().find(|site| site.nodes == *those) {
-                Some(site) => format!("the link to site {}", quoted_name(&site.name)),
+            match estate.cluster.stated_sites().find(|(_, site)| site.nodes == *those) {
+                Some((site, _)) => format!("the link to {}", format_site(estate, site)),
                 None => format!("the link to the subnet of {}", format_nodes(estate, *those)),
             }
         }
@@ -131,7 +131,7 @@ pub(super) fn risk_to_json(estate: &Estate, risk: &Risk) -> RiskV1 {
 
 /// Says that no further failure has become more dangerous, and names those that were tried.
 pub(super) fn describe_no_new_risk(estate: &Estate) -> String {
-    let parts = if estate.cluster.sites.len() > 1 { "a node, a site" } else { "a node" };
+    let parts = if estate.cluster.stated_sites().count() > 1 { "a node, a site" } else { "a node" };
     let has_roles = estate.resources.ids().any(|one| is_needed_by_clients(estate, one));
     let cost = if has_roles { "cost no more roles than it does" } else { "be no more dangerous than it is" };
     format!("One more failure of {parts} or the witness would {cost} today.")

@@ -13,10 +13,22 @@ use callboard_validator::words::names::same_name;
 
 use super::impact::AssessedRun;
 use super::wording::format_nodes;
-use super::{Answer, Weight, risks, validation};
+use super::{Answer, Weight, checkup, risks, validation};
+use crate::analysis::checkup::Checkup;
 use crate::analysis::findings::victim_of_finding;
 use crate::analysis::recovery::WaysOut;
+use crate::json::plan::{PlanV1, WarningWeight};
 use crate::text::phrases::{quote_argument, quoted_name};
+
+/// What is known of the estate of a what-if without its run.
+#[derive(Clone, Copy)]
+pub(crate) struct Stated<'a> {
+    pub(crate) report: &'a Report,
+    /// The findings that the steps cause.
+    pub(crate) new_findings: &'a [Finding],
+    /// The problems before the first step. Without them, the answer names the first error.
+    pub(crate) checkup: Option<&'a Checkup>,
+}
 
 pub(crate) fn what_if_answer(
     path: &str,
@@ -24,8 +36,7 @@ pub(crate) fn what_if_answer(
     outcome: &WhatIfSequenceOutcome,
     assessment: &Assessment,
     ways_out: &WaysOut,
-    report: &Report,
-    new_findings: &[Finding],
+    Stated { report, new_findings, checkup }: Stated<'_>,
 ) -> Answer {
     let (scenario, findings) = (&chain.scenario, &report.findings[..]);
     let script = chain.script(&outcome.starts);
@@ -60,16 +71,34 @@ pub(crate) fn what_if_answer(
         findings.iter().filter(|finding| !new_findings.contains(finding)).cloned().collect();
     validation::add_new_findings(&mut answer, new_findings);
     answer.notes(script.iter().find_map(|step| delayed_setting_note(estate, &step.action)));
-    // The error that explains the harm of this run outweighs the others.
-    older.sort_by_key(|finding| victim_of_finding(estate, finding, effects).is_none());
-    validation::add_first_error(&mut answer, estate, &older, &|role| affected_roles.contains(&role));
-    // The advice for a wrong configuration already points to `validate`.
-    if !effects.has_wrong_configuration() {
-        validation::advise_validate(&mut answer, path, &older);
+    if let Some(checkup) = checkup {
+        checkup::add_to_run(&mut answer, path, checkup, estate, assessment);
+    } else {
+        // The error that explains the harm of this run outweighs the others.
+        older.sort_by_key(|finding| victim_of_finding(estate, finding, effects).is_none());
+        validation::add_first_error(&mut answer, estate, &older, &|role| affected_roles.contains(&role));
+        // The advice for a wrong configuration already points to `validate`.
+        if !effects.has_wrong_configuration() {
+            validation::advise_validate(&mut answer, path, &older);
+        }
     }
     answer.notes(script.iter().find_map(|step| ambiguous_name_note(estate, &step.action)));
     answer.notes(shared_volume_caveat(estate, outcome, report));
     answer
+}
+
+/// Adds what the plan of the same patch night knows and the run does not show: why its gate is closed, or why
+/// its verdict is worse.
+pub(crate) fn add_patch_plan(answer: &mut Answer, plan: &PlanV1) {
+    const MAX_REASONS: usize = 3;
+    let reasons: Vec<String> = if plan.gate.open {
+        let doubts = plan.warnings.iter().filter(|one| one.weight == WarningWeight::Doubt);
+        let all = doubts.map(|one| &one.reason.text).chain(&plan.preparations).chain(&plan.not_included);
+        all.map(|text| format!("Its plan adds: {text}")).chain(plan.unsimulated_steps_notice()).collect()
+    } else {
+        plan.gate.reason_texts().map(|text| format!("The gate of its plan is closed: {text}")).collect()
+    };
+    answer.say(Weight::Effect, reasons.into_iter().take(MAX_REASONS));
 }
 
 /// Says that the failure of a resource is over once the cluster has restarted it, if that is how the run ends.

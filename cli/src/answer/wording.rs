@@ -6,7 +6,7 @@ use callboard_sim::clients::RequestVerdict;
 use callboard_sim::model::assumptions::{AllowedValues, Assumption};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::expectation::{ConfigurationPattern, Subject};
-use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
+use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ResourceId, SiteId};
 use callboard_sim::model::promise::{Condition, Promise};
 use callboard_sim::model::verb::StoreName;
 use callboard_sim::run::Run;
@@ -174,4 +174,10 @@ pub(crate) fn describe_assumed_times(estate: &Estate, run: &Run) -> Vec<String> 
     let types: BTreeSet<&str> =
         started.filter(|one| one.times_are_assumed).map(|one| one.type_name.as_str()).collect();
     types.into_iter().map(|kind| format!("start and stop times of {}", quoted_name(kind))).collect()
+}
+
+/// Names a site, or a subnet in its place, with its kind.
+pub(crate) fn format_site(estate: &Estate, site: SiteId) -> String {
+    let site = &estate.cluster.sites[site];
+    format!("{} {}", site.noun(), quoted_name(&site.name))
 }

@@ -7,6 +7,7 @@ use callboard_validator::check;
 use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin};
 use clap::ValueEnum;
 
+use super::change::plan::list_remaining_problems;
 use super::change::stored::LoadedPlan;
 use super::options::files::prepare_output_file;
 use super::options::output_name::save_result;
@@ -189,7 +190,8 @@ fn describe_plan(name: &str, plan: &Plan, document: &PlanV1, io: &mut Io<'_>) ->
             embedded_estate_report(plan.final_cluster.description(), io)?,
         ];
     }
-    Ok(PlanReportV1::new(name, plan, document, estates))
+    let remaining = list_remaining_problems(plan, document, None, io);
+    Ok(PlanReportV1::new(name, plan, document, remaining.as_ref(), estates))
 }
 
 /// Builds the report on the single faults of an estate that is embedded in a plan.

@@ -10,21 +10,26 @@ use callboard_sim::choices::{Nominal, Seeded};
 use callboard_sim::model::verb::{TargetKind, VERBS, VerbInfo};
 use callboard_sim::verdict::{Assessment, AssessmentOptions, CiFailureConditions, MissingEvidence};
 use callboard_validator::asked::{EVERYDAY_WORDS, RequestedAction};
+use callboard_validator::change::ClusterDescription;
+use callboard_validator::check;
 use callboard_validator::finding::Report;
 use callboard_validator::what_if::ValidatedWhatIf;
 use callboard_validator::what_if::{self, EndTimeOption, InvalidArgument, WhatIfError};
+use callboard_validator::words::keywords::same_word;
 use clap::ValueEnum;
 
 use super::options::verbs::ActionArgs;
 use super::{report_cannot_simulate, warn_about_unrecognized_input};
+use crate::analysis::checkup::Checkup;
 use crate::analysis::difference::lasting_changes;
-use crate::answer;
+use crate::answer::what_if::{Stated, add_patch_plan, what_if_answer};
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::formats::lines;
 use crate::inputs;
 use crate::io::Io;
+use crate::json::plan::{PlanInputsV1, PlanV1};
 use crate::json::what_if::{WhatIfV1, requested_actions};
 use crate::progress::ProgressLine;
 use crate::render;
@@ -150,19 +155,24 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     {
         assessment.add_missing_evidence(MissingEvidence::NewValidationError);
     }
+    let is_patch_night =
+        args.horizon.is_none() && matches!(&args.verbs.0[..], [only] if is_patch_of_all_nodes(only));
+    let patch_plan =
+        assessment.as_mut().filter(|_| is_patch_night).and_then(|one| plan_patch(&name, one, io));
+    let is_shown = args.format != WhatIfFormat::Lines;
+    let needs_checkup = assessment.as_ref().is_some_and(|assessment| {
+        patch_plan.is_some()
+            || Checkup::is_warranted(&chain.scenario.estate, &report.findings, assessment.verdict)
+    });
+    let checkup = if is_shown && needs_checkup { check_up(&name, io) } else { None };
     drop(progress);
     let requested = requested_actions(&verbs, &chain, &outcome);
     let build_answer = |assessment| {
         let ways_out = WaysOut::of_what_if(&chain, &outcome, assessment);
-        answer::what_if::what_if_answer(
-            &name,
-            &chain,
-            &outcome,
-            assessment,
-            &ways_out,
-            &report,
-            &new_findings,
-        )
+        let stated = Stated { report: &report, new_findings: &new_findings, checkup: checkup.as_ref() };
+        let mut answer = what_if_answer(&name, &chain, &outcome, assessment, &ways_out, stated);
+        patch_plan.iter().for_each(|plan| add_patch_plan(&mut answer, plan));
+        answer
     };
     if let Some((format, assessment)) = args.format.answer_format().zip(assessment.as_ref()) {
         let answer = build_answer(assessment).finish();
@@ -214,6 +224,32 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     } else {
         Exit::Ok
     })
+}
+
+fn is_patch_of_all_nodes(requested: &RequestedAction) -> bool {
+    requested.at.is_none() && matches!(&requested.words[..], [verb] if same_word(verb, "patch"))
+}
+
+/// Plans the patch night that was simulated, so that both commands give one verdict. Returns the plan if it
+/// has something to add: a closed gate, or a worse verdict, which `assessment` then gets.
+fn plan_patch(name: &str, assessment: &mut Assessment, io: &Io<'_>) -> Option<PlanV1> {
+    let origin = PlanInputsV1::for_patch_night(&ClusterDescription::read(io.files.as_ref(), name)?);
+    let plan = origin.rebuild_plan().ok()?;
+    if plan.safety_gate.allows_plan_to_run(false) {
+        let verdict = plan.verdict(false, true);
+        if verdict <= assessment.verdict {
+            return None;
+        }
+        assessment.verdict = verdict;
+    }
+    Some(PlanV1::from_plan(&plan, origin))
+}
+
+/// Examines the estate as it is stated. The report of a what-if is of the estate after its steps.
+fn check_up(name: &str, io: &Io<'_>) -> Option<Checkup> {
+    let report = check::estate(io.files.as_ref(), name);
+    let describe = || ClusterDescription::read(io.files.as_ref(), name);
+    Checkup::unasked(report.estate.as_deref()?, &report.findings, describe, &io.stop)
 }
 
 /// Assesses the impact of a run. `seed` must be the one that the run was simulated with.

@@ -20,6 +20,7 @@ use crate::disk::repository;
 use crate::error::Error;
 use crate::io::Io;
 use crate::json::answer::WithAnswer;
+use crate::json::checkup::ProblemsV1;
 use crate::json::findings::FindingsV1;
 use crate::json::write_json;
 use crate::render;
@@ -65,9 +66,19 @@ impl<'a> ValidationResults<'a> {
 
 /// Writes the findings in the given format.
 pub fn write(format: FindingsFormat, checked: ValidationResults<'_>, io: &mut Io<'_>) -> Result<(), Error> {
-    let answer = || answer::findings::validation_answer(checked.names, checked.reports);
+    write_with_problems(format, checked, None, io)
+}
+
+/// Writes the findings. The formats that have an answer also show the `problems` of the only file.
+pub(crate) fn write_with_problems(
+    format: FindingsFormat,
+    checked: ValidationResults<'_>,
+    problems: Option<&ProblemsV1>,
+    io: &mut Io<'_>,
+) -> Result<(), Error> {
+    let answer = || answer::findings::validation_answer(checked.names, checked.reports, problems);
     match format {
-        FindingsFormat::Text => render::findings::render(checked.names, checked.reports, io)?,
+        FindingsFormat::Text => render::findings::print_validation(&answer(), checked.reports, io)?,
         FindingsFormat::Json => write_json(
             &WithAnswer { answer: Some(&answer()), result: FindingsV1::of(checked.reports) },
             io.out,

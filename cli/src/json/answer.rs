@@ -6,6 +6,7 @@ use serde::Serialize;
 
 use super::advice::AdviceV1;
 use super::availability::{DataLossV1, ListenerV1};
+use super::checkup::ProblemsV1;
 use super::reasons::VerdictReasonV1;
 
 /// The short answer of a command: verdict, explanation and advice.
@@ -37,6 +38,10 @@ pub struct AnswerV1 {
     /// must happen to pick the right node.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub by_coin_toss: bool,
+    /// The problems of the estate, as `report` lists them; of a plan with a desired estate, those that it
+    /// leaves. Missing if they were not sought.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub problems: Option<ProblemsV1>,
     /// The main table or timeline of the answer.
     pub table: TableV1,
     /// The recommended actions, the most important first.

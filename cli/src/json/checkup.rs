@@ -1,46 +1,111 @@
-//! What is broken in a cluster and its mistakes, as `report/1` and `plan/1` hold them.
+//! The problems of a cluster, as `answer/1`, `report/1` and `plan/1` hold them.
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 /// The things to fix in a cluster.
-#[derive(Clone, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct ProblemsV1 {
+#[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
+pub struct ProblemsV1 {
     /// The things that are wrong before any further failure, the worst first.
-    pub(crate) broken_now: Vec<ProblemV1>,
-    /// The failures that the cluster is built to survive and does not, broken promises, and errors.
-    pub(crate) mistakes: Vec<ProblemV1>,
+    pub broken_now: Vec<ProblemV1>,
+    /// The failures that the cluster is built to survive and does not, nodes and replicas that could not take
+    /// over, broken promises, errors, and warnings that a failover will fail.
+    pub mistakes: Vec<ProblemV1>,
     /// Sentences on what can't be judged, and why.
-    pub(crate) undecided: Vec<String>,
+    pub undecided: Vec<String>,
+    /// The number of warnings of `validate` that belong to no problem.
+    #[serde(default)]
+    pub other_warnings: usize,
+}
+
+/// The worst kind of news about a cluster. A limit of the design is no bad news.
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, JsonSchema)]
+#[serde(rename_all = "kebab-case")]
+#[schemars(rename = "Status")]
+pub(crate) enum StatusV1 {
+    BrokenNow,
+    Mistakes,
+    /// No mistake was found, but a missing fact can hide one.
+    Unknown,
+    NothingToFix,
 }
 
 impl ProblemsV1 {
+    pub(crate) fn status(&self) -> StatusV1 {
+        if !self.broken_now.is_empty() {
+            StatusV1::BrokenNow
+        } else if !self.mistakes.is_empty() {
+            StatusV1::Mistakes
+        } else if !self.undecided.is_empty() {
+            StatusV1::Unknown
+        } else {
+            StatusV1::NothingToFix
+        }
+    }
+
     /// Returns whether it is known that there is nothing to fix.
     pub(crate) fn is_empty(&self) -> bool {
-        self.broken_now.is_empty() && self.mistakes.is_empty() && self.undecided.is_empty()
+        self.status() == StatusV1::NothingToFix
+    }
+
+    /// Returns whether `plan --change fix` has a step to plan.
+    pub(crate) fn has_cure(&self) -> bool {
+        self.mistakes.iter().any(|one| one.remedy == RemedyV1::Change)
     }
 }
 
 /// One thing to fix, with its remedy.
-#[derive(Clone, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct ProblemV1 {
+#[derive(Debug, Clone, Default, Serialize, Deserialize, JsonSchema)]
+pub struct ProblemV1 {
     /// The problem and its cause, as a clause.
-    pub(crate) text: String,
+    pub text: String,
     /// The remedy, with its simulated result and its price.
-    pub(crate) advice: String,
-    pub(crate) remedy: RemedyV1,
+    pub advice: String,
+    /// The kind of the remedy.
+    pub remedy: RemedyV1,
     /// The first fault that shows the problem, as a clause that can follow "if"; null if it takes none.
-    pub(crate) fault: Option<String>,
+    pub fault: Option<String>,
+    /// What is wrong, without its cause, as a clause.
+    #[serde(default)]
+    pub summary: String,
+    /// The cause, as a clause; null if none is known beside `summary`.
+    #[serde(default)]
+    pub cause: Option<String>,
+    /// Whether it breaks a promise, beside what `summary` says.
+    #[serde(default)]
+    pub breaks_promise: bool,
+    /// The things to do, each as a clause in the imperative.
+    #[serde(default)]
+    pub fix: Vec<String>,
+    /// A command that helps with `fix`, to run on a node.
+    #[serde(default)]
+    pub command: Option<String>,
+    /// The simulated result of `fix`, as a clause; null if it was not simulated.
+    #[serde(default)]
+    pub result: Option<String>,
+    /// The drawbacks of `fix`, each as a clause.
+    #[serde(default)]
+    pub price: Vec<String>,
+    /// The codes of the findings that show the problem.
+    #[serde(default)]
+    pub findings: Vec<String>,
+    /// All faults that show the problem, each as a clause that can follow "if".
+    #[serde(default)]
+    pub faults: Vec<String>,
+    /// The role that suffers; null if it is the whole cluster, or no role.
+    #[serde(default)]
+    pub role: Option<String>,
 }
 
 /// The kind of a remedy.
-#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum RemedyV1 {
+pub enum RemedyV1 {
     /// A simulated change, which `plan --change fix` plans.
     Change,
     /// A simulated change that needs a name, a share, hardware or a decision.
     Decision,
     /// Advice that was not simulated, such as to look for a cause.
+    #[default]
     Other,
 }

@@ -6,7 +6,7 @@ pub mod answer;
 pub(crate) mod apply;
 pub mod availability;
 pub mod chains;
-pub(crate) mod checkup;
+pub mod checkup;
 pub mod comparison;
 pub mod diff;
 mod due;

@@ -11,6 +11,7 @@ use clap::builder::styling::{AnsiColor, Style};
 use super::layout::LayoutWriter;
 use crate::answer::findings::{self as short, ListedFinding, severity_label, sorted_findings};
 use crate::io::Io;
+use crate::json::answer::AnswerV1;
 use crate::text::printable;
 use crate::text::{escape_ci_log_commands, is_unprintable};
 
@@ -23,9 +24,12 @@ pub(crate) const SECTION_NAMES: &[&str] = &["sources", "skipped"];
 
 /// Prints the result of validation: the totals, then each finding with its fix, the most severe first.
 pub fn render(names: &[String], reports: &[Report], io: &mut Io<'_>) -> io::Result<()> {
-    let (answer, layout) =
-        (short::validation_answer(names, reports), &mut LayoutWriter::for_standard_output(io));
-    super::answer::print_answer_sentences("", &answer, layout)?;
+    print_validation(&short::validation_answer(names, reports, None), reports, io)
+}
+
+pub(crate) fn print_validation(answer: &AnswerV1, reports: &[Report], io: &mut Io<'_>) -> io::Result<()> {
+    let layout = &mut LayoutWriter::for_standard_output(io);
+    super::answer::print_answer_sentences("", answer, layout)?;
     for (number, ListedFinding { file_location: place, finding, omitted_findings_summary: more }) in
         short::listed_findings(reports).into_iter().enumerate()
     {
@@ -49,8 +53,8 @@ pub fn render(names: &[String], reports: &[Report], io: &mut Io<'_>) -> io::Resu
         }
     }
     writeln!(layout.out)?;
-    super::answer::print_advice(&answer, layout)?;
-    super::answer::print_footer(&answer, &[], layout)
+    super::answer::print_advice(answer, layout)?;
+    super::answer::print_footer(answer, &[], layout)
 }
 
 pub(crate) fn print_section(

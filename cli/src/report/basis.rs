@@ -88,6 +88,7 @@ impl ReportLimitsV1 {
         let checked = answer::findings::validation_answer(
             std::slice::from_ref(&swept.path),
             std::slice::from_ref(report),
+            None,
         );
         let types = report
             .findings

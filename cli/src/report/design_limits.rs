@@ -5,14 +5,14 @@ use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::object::Object;
 use callboard_sim::model::verb::{Action, Fault};
 use callboard_sim::verdict::HarmedObject;
-use callboard_sim::verdict::diagnosis::Loss;
+use callboard_sim::verdict::diagnosis::{Loss, Repaired};
 use callboard_sim::verdict::survival::{ComponentKind, Survives};
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use super::statements::{describe_component_failure, describe_failure_outcome};
+use super::statements::{describe_component_failure, describe_failure_outcome, site_noun};
 use super::survival::{Case, Component, first_recovery_advice};
-use crate::analysis::checkup::Checkup;
+use crate::analysis::checkup::{Checkup, Problem};
 use crate::answer::checkup::name_loss;
 use crate::json::advice::AdviceKindV1;
 use crate::text::phrases::{join_list, quoted_name, to_sentence};
@@ -32,7 +32,17 @@ pub(super) struct DesignLimitV1 {
 
 /// Lists the lasting harm that neither a mistake nor something that is broken explains.
 pub(super) fn list(checkup: &Checkup, estate: &Estate, parts: &[Component<'_>]) -> Vec<DesignLimitV1> {
-    let limits: Vec<&Component<'_>> = parts.iter().filter(|part| is_limit(checkup, estate, part)).collect();
+    let mut limits: Vec<&Component<'_>> =
+        parts.iter().filter(|part| is_limit(checkup, estate, part)).collect();
+    if !checkup.exam.diagnosis.defects.is_empty()
+        && let Some(mut repaired) = Repaired::of(estate)
+    {
+        // Faults that end alike today need not do so after the repair, so each is tried.
+        limits.retain(|part| {
+            let faults = part.interrupting_faults.iter().map(|(fault, _)| *fault);
+            [part.cases[0].fault].into_iter().chain(faults).any(|fault| repaired.is_harmed_by(fault))
+        });
+    }
     let describe = |parts: &[&Component<'_>]| DesignLimitV1 {
         condition: describe_condition(estate, parts),
         effect: match parts.iter().any(|part| !part.damage.is_empty()) {
@@ -70,16 +80,14 @@ fn is_limit(checkup: &Checkup, estate: &Estate, part: &Component<'_>) -> bool {
         return part.kind.is_server_or_site();
     }
     let has_mistake = |name: &str| {
-        checkup.mistakes.iter().any(|mistake| match mistake.symptoms[0].victim(&exam.estate) {
+        let harms = checkup.mistakes().map(Problem::lead).filter(|lead| lead.shows_harm());
+        harms.map(|lead| lead.victim(&exam.estate)).any(|victim| match victim {
             Some(HarmedObject::Role(role)) => exam.estate.groups[role].name == name,
             _ => false,
         })
     };
     let mut harmed = part.damage.iter().filter(|(_, hit)| hit.harm.lasts());
-    let is_explained = |role: &GroupId| {
-        !is_vital(part)
-            && (exam.diagnosis.exposed().next().is_some() || has_mistake(&estate.groups[*role].name))
-    };
+    let is_explained = |role: &GroupId| !is_vital(part) && has_mistake(&estate.groups[*role].name);
     let stops_empty_cluster = part.survives == Survives::No && lost.is_none() && part.damage.is_empty();
     own.is_none_or(|loss| loss.doubt.is_none())
         && !part.is_helper(estate)
@@ -99,7 +107,7 @@ fn describe_condition(estate: &Estate, parts: &[&Component<'_>]) -> String {
     let names: Vec<String> =
         parts.iter().flat_map(|part| &part.names).map(|name| quoted_name(name)).collect();
     match parts[0].kind {
-        ComponentKind::Site => format!("site {} is lost", join_list(names, "or")),
+        ComponentKind::Site => format!("{} {} is lost", site_noun(estate), join_list(names, "or")),
         ComponentKind::Disk if names.len() <= 2 => format!("disk {} is lost", join_list(names, "or")),
         _ => describe_component_failure(estate, parts),
     }

@@ -15,7 +15,7 @@ use crate::answer::Answer;
 use crate::answer::actions::describe_action;
 use crate::answer::checkup::{self, name_loss};
 use crate::answer::unknown;
-use crate::json::checkup::{ProblemsV1, RemedyV1};
+use crate::json::checkup::{ProblemsV1, StatusV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{join_list, rough_duration};
 
@@ -40,18 +40,6 @@ pub(super) struct DiagnosisV1 {
     fix_command: Option<String>,
 }
 
-/// The worst kind of news about a cluster. A limit of the design is no bad news.
-#[derive(Clone, Copy, PartialEq, Eq, Serialize, JsonSchema)]
-#[serde(rename_all = "kebab-case")]
-#[schemars(rename = "Status")]
-enum StatusV1 {
-    BrokenNow,
-    Mistakes,
-    /// No mistake was found, but a missing fact can hide one.
-    Unknown,
-    NothingToFix,
-}
-
 impl DiagnosisV1 {
     /// `estate` is the model of `parts`, whose ids need not be those of the checkup.
     pub(super) fn new(
@@ -62,41 +50,27 @@ impl DiagnosisV1 {
         parts: &[Component<'_>],
     ) -> DiagnosisV1 {
         let (problems, exam) = (checkup::describe_problems(checkup, warnings), &checkup.exam);
-        let mistakes = count_with_noun(problems.mistakes.len(), "mistake");
-        let (status, headline) = match (&problems.broken_now[..], &problems.mistakes[..]) {
-            ([_, ..], []) => (StatusV1::BrokenNow, "Something is broken now".to_owned()),
-            ([_, ..], _) => {
-                (StatusV1::BrokenNow, format!("Something is broken now, and the setup has {mistakes}"))
-            }
-            ([], [_, ..]) => (StatusV1::Mistakes, format!("The setup has {mistakes} to fix")),
-            _ if problems.undecided.is_empty() => (StatusV1::NothingToFix, "Nothing to fix".to_owned()),
-            _ => (StatusV1::Unknown, "No mistake found, but not everything is known".to_owned()),
-        };
         let replay_of = |fault: &String| {
             let mut cases = parts.iter().flat_map(|part| &part.cases);
             Some(cases.find(|case| describe_action(estate, case.fault) == *fault)?.replay.as_ref()?.number)
         };
-        let exposed =
-            join_list(exam.diagnosis.exposed().map(|loss| name_loss(&exam.estate, &loss.fault)), "or");
-        let has_cure = problems.mistakes.iter().any(|one| one.remedy == RemedyV1::Change);
         DiagnosisV1 {
-            status,
-            headline,
+            status: problems.status(),
+            headline: checkup::describe_status(&problems),
             mistake_replays: problems.mistakes.iter().map(|one| replay_of(one.fault.as_ref()?)).collect(),
-            exposure: (!exposed.is_empty())
-                .then(|| format!("Until that is repaired, it does not survive the loss of {exposed}.")),
+            exposure: describe_exposure(exam),
             survival: unknown::describe_reading(estate)
                 .fold(describe_survival(exam, estate, parts), |text, sentence| {
                     format!("{} {sentence}", text.trim_end()).trim_start().to_owned()
                 }),
             limits: design_limits::list(checkup, estate, parts),
-            fix_command: has_cure.then(|| checkup::fix_command(path)),
+            fix_command: problems.has_cure().then(|| checkup::fix_command(path)),
             problems,
         }
     }
 
     /// Adds all but the limits to the short answer. `label` tells this estate from others.
-    pub(super) fn summarize(&self, answer: &mut Answer, label: &str) {
+    pub(super) fn summarize(&self, answer: &mut Answer, label: &str, path: &str) {
         let ProblemsV1 { broken_now, mistakes, .. } = &self.problems;
         checkup::add_defects(answer, broken_now);
         answer.notes(self.exposure.clone());
@@ -106,10 +80,21 @@ impl DiagnosisV1 {
             if is_clean { format!("{}. {}", self.headline, self.survival) } else { self.survival.clone() };
         answer.notes((!line.is_empty()).then(|| line.trim_end().to_owned()));
         answer.notes(design_limits::summarize(&self.limits));
-        checkup::add_advice(answer, label, broken_now);
-        checkup::add_advice(answer, label, mistakes);
-        answer.advise_all(self.fix_command.iter().map(|command| format!("{label}Plan it: {command}")));
+        checkup::add_remedies(answer, label, path, &self.problems);
     }
+}
+
+fn describe_exposure(Exam { estate, diagnosis, .. }: &Exam) -> Option<String> {
+    let list = |losses: &mut dyn Iterator<Item = &Loss>| {
+        join_list(losses.map(|loss| name_loss(estate, &loss.fault)), "or")
+    };
+    let clauses: Vec<String> =
+        [("does not", list(&mut diagnosis.exposed())), ("may not", list(&mut diagnosis.endangered()))]
+            .into_iter()
+            .filter(|(_, names)| !names.is_empty())
+            .map(|(verb, names)| format!("{verb} survive the loss of {names}"))
+            .collect();
+    (!clauses.is_empty()).then(|| format!("Until that is repaired, it {}.", clauses.join(", and ")))
 }
 
 fn describe_survival(exam: &Exam, estate: &Estate, parts: &[Component<'_>]) -> String {

@@ -87,7 +87,7 @@ impl ClusterDrawingV1 {
             name: name.cloned(),
             nodes: nodes.iter().map(|one| draw_node(estate, world, &roles, one)).collect(),
         };
-        let mut sites: Vec<_> = cluster.sites.iter().map(|one| (Some(&one.name), one.nodes)).collect();
+        let mut sites: Vec<_> = cluster.stated_sites().map(|(_, one)| (Some(&one.name), one.nodes)).collect();
         sites
             .push((None, sites.iter().fold(cluster.all_nodes(), |rest, (_, nodes)| rest.difference(*nodes))));
         sites.retain(|(_, nodes)| !nodes.is_empty());

@@ -24,7 +24,7 @@ use super::first_action::MostUrgentActionV1;
 use super::roles::{self, RoleSummaryV1};
 use super::source::SourceV1;
 use super::statements::{self, VerdictStatementV1};
-use super::survival::{self, Component};
+use super::survival::{self, BareComponent, Component};
 use super::table::FailureTableV1;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::sweep::SweepResult;
@@ -91,10 +91,11 @@ impl EstateReportV1 {
         let estate = &swept.vocabulary.estate;
         let world = World::new(&Scenario::without_script(estate.clone()));
         let Survival { components: parts, is_complete, is_uncertain } = survival::judge(swept, report, stop);
+        let checkup = check_up(swept, report, &parts, describe, stop);
+        let parts = survival::describe_replays(swept, report, &checkup, parts);
         let mut verdict = describe_caveats(swept, is_complete, &world);
         let roles = roles::reported_roles(estate);
         verdict.extend(statements::build_survival_verdict(estate, &parts));
-        let checkup = check_up(swept, report, &parts, describe, stop);
         let diagnosis = DiagnosisV1::new(&swept.path, &checkup, import_warnings, estate, &parts);
         let findings = FindingGroupsV1::from_validation(estate, report, &parts);
         let unknown = collect_unknown_facts(answer, &parts);
@@ -135,7 +136,10 @@ impl EstateReportV1 {
     /// this estate from others.
     pub(super) fn summarize(&self, answer: &mut Answer, label: &str) {
         answer.note(format!("{label}Would {} survive?", quoted_name(&self.name)));
-        self.diagnosis.summarize(answer, label);
+        self.diagnosis.summarize(answer, label, &self.path);
+        if label.is_empty() {
+            answer.problems = Some(self.diagnosis.problems.clone());
+        }
         answer.note(format!("Data: {}", self.data.sentences.join(" ")));
         answer.notes(self.diagnosis.problems.undecided.iter().take(MAX_LISTED_DOUBTS).cloned());
         self.unknown.iter().for_each(|fact| answer.lacks(format!("{label}{fact}")));
@@ -146,18 +150,22 @@ impl EstateReportV1 {
 fn check_up(
     sweep: &SweepResult,
     report: &Report,
-    parts: &[Component<'_>],
+    parts: &[BareComponent<'_>],
     describe: impl FnOnce() -> Option<ClusterDescription>,
     stop: &AtomicBool,
 ) -> Checkup {
     let SweepResult { vocabulary: faults, settings, found, evidence, .. } = sweep;
     // A sweep does not see the cluster stop unless a role goes down with it.
-    let is_proven = |part: &&Component<'_>| {
+    let is_proven = |part: &&BareComponent<'_>| {
         part.survives == Survives::Yes && (!part.damage.is_empty() || part.worst_replay().is_some())
     };
     let cases = parts.iter().filter(is_proven).flat_map(|part| &part.cases);
     let survived: Vec<_> = cases.map(|case| case.fault).collect();
-    let known = Known { survived: &survived, swept: Some(Swept { faults, settings, found, evidence }) };
+    let known = Known {
+        survived: &survived,
+        swept: Some(Swept { faults, settings, found, evidence }),
+        is_quick: false,
+    };
     Checkup::new(&faults.estate, &report.findings, known, describe, stop)
 }
 

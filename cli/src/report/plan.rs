@@ -9,6 +9,7 @@ use super::estate::EstateReportV1;
 use super::source::SourceV1;
 use super::statements::VerdictStatementV1;
 use crate::answer;
+use crate::answer::plan::Remaining;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::plan::{
     PlanChangeV1, PlanV1, PlanWarningV1, SimulatedPlanStepV1, SqlActionV1, WarningWeight,
@@ -108,6 +109,7 @@ impl PlanReportV1 {
         path: &str,
         plan: &Plan,
         document: &PlanV1,
+        remaining: Option<&Remaining>,
         estates: [Option<EstateReportV1>; 2],
     ) -> PlanReportV1 {
         let [before, after] = estates.map(|report| report.map(|report| report.verdict).unwrap_or_default());
@@ -127,7 +129,12 @@ impl PlanReportV1 {
                 name => name.clone(),
             },
             source: SourceV1::of(plan.initial_cluster.estate()),
-            answer: answer::plan::plan_answer(plan, document, &answer::plan::apply_command_advice(path)),
+            answer: answer::plan::plan_answer(
+                plan,
+                document,
+                remaining,
+                &answer::plan::apply_command_advice(path),
+            ),
             hash: (is_open && !document.steps.is_empty()).then(|| document.hash.clone()),
             closed_because: document.gate.reason_texts().filter(|_| !is_open).cloned().collect(),
             outage: document.interruption_lines(),

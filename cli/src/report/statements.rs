@@ -3,7 +3,9 @@
 
 use std::collections::BTreeMap;
 
+use callboard_sim::model::cluster::FaultDomain;
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::object::Object;
 use callboard_sim::verdict::Verdict;
 use callboard_sim::verdict::survival::{ComponentKind, Survives, has_lasting_damage, is_power_loss};
 use schemars::JsonSchema;
@@ -92,7 +94,7 @@ fn build_verdict_statement(
     let by_kind: Vec<&[&Component<'_>]> = parts.chunk_by(|a, b| a.kind == b.kind).collect();
     let has_nodes = parts[0].kind.is_server_or_site();
     let (condition, details) = if has_nodes {
-        (describe_node_loss(parts, all_servers), describe_verdict_details(estate, survives, parts))
+        (describe_node_loss(estate, parts, all_servers), describe_verdict_details(estate, survives, parts))
     } else if by_kind.len() == 1 {
         (describe_component_failure(estate, parts), describe_verdict_details(estate, survives, parts))
     } else {
@@ -168,7 +170,7 @@ fn explain_unknown_verdict(
 }
 
 /// Describes the failure of servers or sites as a clause that can follow "if".
-fn describe_node_loss(parts: &[&Component<'_>], all_servers: usize) -> String {
+fn describe_node_loss(estate: &Estate, parts: &[&Component<'_>], all_servers: usize) -> String {
     let names = |kind| parts.iter().filter(move |part| part.kind == kind).map(|part| &part.names[0]);
     let mut servers: Vec<String> = names(ComponentKind::Server).map(|one| display_host(one)).collect();
     servers.sort();
@@ -179,20 +181,49 @@ fn describe_node_loss(parts: &[&Component<'_>], all_servers: usize) -> String {
         _ => Some(format!("server {}", join_list(servers, "or"))),
     };
     let sites = join_list(names(ComponentKind::Site).map(|one| quoted_name(one)), "or");
+    let noun = site_noun(estate);
     match servers {
-        None => format!("the whole site {sites} fails"),
+        None => format!("the whole {noun} {sites} fails"),
         Some(servers) if sites.is_empty() => format!("{servers} fails"),
-        Some(servers) => format!("{servers} fails, or the whole site {sites}"),
+        Some(servers) => format!("{servers} fails, or the whole {noun} {sites}"),
     }
+}
+
+/// Returns the word for the sites of a cluster, which are all stated or all subnets.
+pub(super) fn site_noun(estate: &Estate) -> &'static str {
+    estate.cluster.sites.iter().next().map_or("site", FaultDomain::noun)
 }
 
 /// Describes the failure of components of one kind as a clause that can follow "if".
 pub(super) fn describe_component_failure(estate: &Estate, parts: &[&Component<'_>]) -> String {
+    if parts[0].kind != ComponentKind::Network {
+        return describe_alike(estate, parts, |count| {
+            format!("one of {count} {} fails", plural_noun(parts[0].kind))
+        });
+    }
+    // The adapters of a node, the witness and DNS are in the table of networks, but are none.
+    let (mut networks, mut adapters, mut others) = (Vec::new(), Vec::new(), Vec::new());
+    for part in parts {
+        match part.cases[0].fault.target().0 {
+            Object::Network(_) => networks.push(*part),
+            Object::Node(_) => adapters.push(*part),
+            _ => others.push(actions::describe_action(estate, part.cases[0].fault)),
+        }
+    }
+    let clauses = [
+        describe_alike(estate, &networks, |count| format!("one of {count} networks fails")),
+        describe_alike(estate, &adapters, |count| format!("one of {count} servers loses its network")),
+    ];
+    join_list(clauses.into_iter().filter(|clause| !clause.is_empty()).chain(others), "or")
+}
+
+/// Names the faults of one or two components, and counts more.
+fn describe_alike(estate: &Estate, parts: &[&Component<'_>], counted: impl Fn(usize) -> String) -> String {
     match parts.iter().map(|part| part.names.len()).sum::<usize>() {
         count @ ..=2 if count == parts.len() => {
             join_list(parts.iter().map(|part| actions::describe_action(estate, part.cases[0].fault)), "or")
         }
-        count => format!("one of {count} {} fails", plural_noun(parts[0].kind)),
+        count => counted(count),
     }
 }
 

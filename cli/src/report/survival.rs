@@ -2,17 +2,20 @@
 
 use std::sync::atomic::AtomicBool;
 
+use callboard_sim::chain::{WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::verdict::survival::{self, ComponentKind, Survival, Survives, Swept};
 use callboard_sim::verdict::trial::Harm;
+use callboard_sim::verdict::{Assessment, Verdict};
 use callboard_validator::finding::Report;
 use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::replay::{FailureTimelineV1, WhatIfSimulation};
+use crate::analysis::checkup::Checkup;
 use crate::analysis::findings::roles_with_unsimulated_problems;
 use crate::analysis::recovery::WaysOut;
 use crate::analysis::sweep::SweepResult;
-use crate::answer::what_if::what_if_answer;
+use crate::answer::what_if::{Stated, what_if_answer};
 
 /// Maximum length of the recovery advice in a report's summary, in bytes. Longer advice contains commands,
 /// and is shown only with the failure's timeline.
@@ -22,25 +25,39 @@ pub(super) type Component<'a> = survival::Component<'a, FailureTimelineV1>;
 pub(super) type Case<'a> = survival::Case<'a, FailureTimelineV1>;
 pub(super) type Replay = survival::Replay<FailureTimelineV1>;
 
+/// A component whose replays are not worded yet.
+pub(super) type BareComponent<'a> = survival::Component<'a, (WhatIfSequence, WhatIfSequenceOutcome)>;
+
 pub(super) fn judge<'a>(
     sweep: &'a SweepResult,
     report: &Report,
     stop: &AtomicBool,
-) -> Survival<'a, FailureTimelineV1> {
+) -> Survival<'a, (WhatIfSequence, WhatIfSequenceOutcome)> {
     let SweepResult { vocabulary: faults, settings, found, evidence, .. } = sweep;
     let suspects = roles_with_unsimulated_problems(&faults.estate, &report.findings);
-    Survival::judge(
-        Swept { faults, settings, found, evidence },
-        &suspects,
-        stop,
-        |what_if, outcome, assessment| {
-            let ways_out = WaysOut::of_what_if(what_if, outcome, assessment);
-            FailureTimelineV1::from_run(
-                &WhatIfSimulation { action_sequence: what_if, outcome, assessment, seed: None },
-                what_if_answer(&sweep.path, what_if, outcome, assessment, &ways_out, report, &[]),
-            )
-        },
-    )
+    Survival::judge(Swept { faults, settings, found, evidence }, &suspects, stop, |what_if, outcome, _| {
+        (what_if.clone(), outcome.clone())
+    })
+}
+
+/// Words each replay as `what-if` would. That needs the checkup, which in turn needs the verdicts.
+pub(super) fn describe_replays<'a>(
+    sweep: &SweepResult,
+    report: &Report,
+    checkup: &Checkup,
+    parts: Vec<BareComponent<'a>>,
+) -> Vec<Component<'a>> {
+    let is_evident = Checkup::is_warranted(&sweep.vocabulary.estate, &report.findings, Verdict::Yes);
+    let describe = |(what_if, outcome): (WhatIfSequence, WhatIfSequenceOutcome), assessment: &Assessment| {
+        let checkup = (is_evident || assessment.verdict >= Verdict::Unknown).then_some(checkup);
+        let stated = Stated { report, new_findings: &[], checkup };
+        let ways_out = WaysOut::of_what_if(&what_if, &outcome, assessment);
+        FailureTimelineV1::from_run(
+            &WhatIfSimulation { action_sequence: &what_if, outcome: &outcome, assessment, seed: None },
+            what_if_answer(&sweep.path, &what_if, &outcome, assessment, &ways_out, stated),
+        )
+    };
+    parts.into_iter().map(|part| part.map_replays(describe)).collect()
 }
 
 /// Returns the first advice of the replay, if the failure leaves a role offline and the advice is short.

@@ -118,6 +118,7 @@ impl World {
             // The cluster start that these resources wait for has not happened yet.
             world.resources.ids().for_each(|resource| world.resources[resource].parked = false);
         }
+        world.forced = estate.cluster.starts_forced && !world.view.is_empty();
         world.database = if world.view.is_empty() { estate.cluster.all_nodes() } else { world.view };
         start_automatic_services(estate, &mut world);
         let lost_witness = mark_witness_initially_lost(estate, &mut world);

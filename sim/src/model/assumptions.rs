@@ -169,6 +169,8 @@ assumption_table! {
         "how long a replica without a `catch-up-time` needs to become synchronized again";
     SystemPermissions "system-permissions" [Granted "granted", Missing "missing"], "ag:AG-90",
         "whether the cluster has its permissions on the instance of a replica without `granted-to-system`";
+    TolerableLag "tolerable-lag" (Millis::seconds(900)), "ag:AG-51",
+        "how far a replica may be behind before `report` counts that as broken";
 }
 
 impl Assumption {

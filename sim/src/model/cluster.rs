@@ -80,7 +80,8 @@ pub struct Cluster {
     pub witness: Option<Witness>,
     /// The file share that serves as the quorum witness, if the estate gives its path.
     pub witness_share: Option<WitnessShare>,
-    /// The sites that have nodes, sorted by name.
+    /// The sites that have nodes, sorted by name. Where no node has a site, the subnets with several nodes
+    /// stand in for them.
     pub sites: IdVec<SiteId, FaultDomain>,
     /// Whether the quorum type is "disk only", in which nodes have no votes (`wsfc:W-Q-02`).
     pub disk_only: bool,
@@ -106,6 +107,8 @@ pub struct Cluster {
     pub thresholds_are_assumed: bool,
     /// The place where the nodes run.
     pub platform: Platform,
+    /// `FixQuorum`: whether the cluster runs with forced quorum when the scenario starts (`wsfc:W-Q-21`).
+    pub starts_forced: bool,
 }
 
 /// The heartbeat interval and threshold for one kind of route (`wsfc:W-HB-01`).
@@ -209,6 +212,15 @@ pub struct FaultDomain {
     /// Whether the file server with the witness share is in this site; `None` if the estate doesn't say where
     /// it is.
     pub hosts_witness_share: Option<bool>,
+    /// Whether it is a subnet, whose nodes are lost together in place of a site that is not stated.
+    pub is_subnet: bool,
+}
+
+impl FaultDomain {
+    /// Returns the word for it: `site` or `subnet`.
+    pub fn noun(&self) -> &'static str {
+        if self.is_subnet { "subnet" } else { "site" }
+    }
 }
 
 /// The kind of a quorum witness (`wsfc:W-Q-02`).
@@ -264,6 +276,11 @@ impl Cluster {
     /// Returns the set of all nodes.
     pub fn all_nodes(&self) -> NodeSet {
         self.nodes.ids().collect()
+    }
+
+    /// Returns the sites that the estate states, without the subnets that stand in for them.
+    pub fn stated_sites(&self) -> impl Iterator<Item = (SiteId, &FaultDomain)> {
+        self.sites.pairs().filter(|(_, site)| !site.is_subnet)
     }
 
     /// Returns the node or role of this cluster that serves the witness share, if any.

@@ -215,7 +215,7 @@ impl RunEffects {
     }
 
     /// Returns the objects that the run harms. The set is empty exactly if the run ends well.
-    pub(super) fn harmed_objects(&self, estate: &Estate) -> BTreeSet<HarmedObject> {
+    pub fn harmed_objects(&self, estate: &Estate) -> BTreeSet<HarmedObject> {
         let of_resource = |resource: ResourceId| HarmedObject::Role(estate.resources[resource].group);
         let refusals = self
             .new_client_refusals

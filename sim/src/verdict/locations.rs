@@ -10,7 +10,7 @@ use crate::model::verb::Action;
 /// Lists such failures for a cluster with these `members`, except those that amount to the loss of one node.
 pub(super) fn faults(cluster: &Cluster, members: NodeSet) -> Vec<Action> {
     let count = |nodes: NodeSet| nodes.intersection(members).len();
-    let sites = cluster.sites.pairs().filter(|(_, site)| {
+    let sites = cluster.stated_sites().filter(|(_, site)| {
         site.nodes != cluster.all_nodes()
             && count(site.nodes) + u32::from(site.hosts_witness_share == Some(true)) > 1
     });

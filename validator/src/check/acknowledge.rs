@@ -70,7 +70,7 @@ fn expiry_date(acknowledge: &AcknowledgeDocument) -> Option<Date> {
     acknowledge.until.text()?.trim().parse().ok()
 }
 
-/// Downgrades an acknowledged warning to information. Errors cannot be acknowledged.
+/// Gives an acknowledged finding its reason, and downgrades a warning to information. Errors cannot be acknowledged.
 pub(crate) fn apply_acknowledgment(survey: &Survey, today: Option<Date>, finding: &mut Finding) {
     let applies = |acknowledge: &&Located<AcknowledgeDocument>| {
         let names_rule =
@@ -80,7 +80,7 @@ pub(crate) fn apply_acknowledgment(survey: &Survey, today: Option<Date>, finding
         names_rule && !is_expired
     };
     let Some(acknowledge) = survey.document.acknowledge.iter().find(applies) else { return };
-    if finding.severity != Severity::Warning {
+    if finding.severity == Severity::Error {
         return;
     }
     let reason = acknowledge.value.reason.text().unwrap_or("no reason given");

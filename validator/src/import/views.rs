@@ -9,6 +9,7 @@ use super::keys::parse_number;
 use super::notes::Notes;
 use super::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue, lowercase_alphanumerics};
 use super::replicas::PRIMARY_REPLICA_PROPERTY;
+use crate::document::keys::Key;
 use crate::words::names::{folded, short_computer_name};
 use crate::words::releases::parse_windows_release;
 use crate::words::resource_types::ResourceType;
@@ -150,7 +151,7 @@ pub(super) fn add_views(exports: &[ParsedExport], inventory: &mut Inventory, not
         .collect();
     let of = |wanted| rows.iter().filter(move |(view, _)| *view == wanted).map(|(_, row)| *row);
     of(View::Member).for_each(|row| add_member(row, inventory, notes));
-    of(View::Cluster).for_each(|row| add_cluster(row, inventory, notes));
+    of(View::Cluster).for_each(|row| add_cluster(row, inventory));
     // The members are all nodes and the witness, so one that is not among them does not exist.
     if let Some(row) =
         of(View::Member).find(|row| row.is_from_whole_file() && member_node(row.record).is_some())
@@ -169,7 +170,7 @@ pub(super) fn add_views(exports: &[ParsedExport], inventory: &mut Inventory, not
     }
 }
 
-fn add_cluster(row: Row<'_>, inventory: &mut Inventory, notes: &mut Notes) {
+fn add_cluster(row: Row<'_>, inventory: &mut Inventory) {
     let kind = row.text("quorumtypedesc").unwrap_or_default();
     let witness = witness_type(kind).map(|kind| FactValue::from_text(kind.name()));
     let mut fill = |key, value| row.fill(inventory, ObjectKind::Cluster, &[], key, value);
@@ -182,8 +183,7 @@ fn add_cluster(row: Row<'_>, inventory: &mut Inventory, notes: &mut Notes) {
         row.fill(inventory, ObjectKind::Cluster, &[], "QuorumResource", witness);
     }
     if row.text("quorumstatedesc") == Some("FORCED_QUORUM") {
-        let text = "the cluster runs with forced quorum; the simulation starts as if it had a majority";
-        push_once(notes, &row.at(), text.to_owned());
+        row.fill(inventory, ObjectKind::Cluster, &[], Key::FixQuorum.name(), Some(FactValue::Number(1)));
     }
 }
 

@@ -132,6 +132,7 @@ impl Lowering<'_, '_> {
                 Key::IgnorePersistentStateOnStartup,
                 &document.ignore_persistent_state_on_startup,
             ),
+            starts_forced: self.is_flag_key_enabled(Key::FixQuorum, &document.fix_quorum),
             group_wait_delay: self
                 .duration_or_default(Key::ClusterGroupWaitDelay, &document.cluster_group_wait_delay),
             group_dependency_timeout: self
@@ -275,15 +276,17 @@ impl Lowering<'_, '_> {
         let survey = self.survey;
         let is_on_a_file_server = witness.is_some_and(|witness| witness.kind == WitnessKind::FileShare)
             && self.lower_witness_share().is_none_or(|share| share.host.is_none());
-        let site = |name: &str| FaultDomain {
-            name: name.to_owned(),
-            nodes: survey.nodes_of_site(name).into_iter().map(|node| self.ids.nodes[node]).collect(),
-            hosts_witness_share: match is_on_a_file_server {
-                true => survey.witness_site().map(|site| same_name(site, name)),
-                false => Some(false),
+        let sites = survey.fault_domains().into_iter().map(|site| FaultDomain {
+            name: site.name.to_owned(),
+            nodes: site.nodes.iter().map(|node| self.ids.nodes[*node]).collect(),
+            hosts_witness_share: if is_on_a_file_server && !site.is_subnet {
+                survey.witness_site().map(|own| same_name(own, site.name))
+            } else {
+                Some(false)
             },
-        };
-        survey.site_names().into_iter().map(site).collect()
+            is_subnet: site.is_subnet,
+        });
+        sites.collect()
     }
 
     /// Checks that the quorum type matches the witness (`wsfc:W-Q-02`), and that the release supports that

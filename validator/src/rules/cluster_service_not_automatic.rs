@@ -19,6 +19,7 @@ pub(super) static RULE: Rule = rule! {
         "scenarios/failures-and-recovery/splits/a-disabled-cluster-service.toml",
     ),
     checks: &[Check::Estate(check_cluster_service_startup)],
+    implies: [BreaksFailover],
 };
 
 fn check_cluster_service_startup(survey: &Survey, findings: &mut Findings<'_>) {

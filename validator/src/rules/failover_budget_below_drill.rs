@@ -19,6 +19,7 @@ pub(super) static RULE: Rule = rule! {
         "scenarios/failures-and-recovery/a-spent-budget-refuses-the-next-failover.toml",
     ),
     checks: &[Check::Rehearsal(check_failover_threshold)],
+    implies: [BreaksFailover],
 };
 
 fn check_failover_threshold(rehearsed: &ScenarioWithRun<'_>, findings: &mut Findings<'_>) {

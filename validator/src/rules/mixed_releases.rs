@@ -14,6 +14,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("mixed_releases.md"),
     harm: HarmDemonstration::Scenario("scenarios/availability-groups/ag-101-an-older-secondary.toml"),
     checks: &[Check::Estate(check_windows), Check::Estate(check_replicas), Check::Estate(check_instances)],
+    implies: [BreaksFailover],
 };
 
 const HELP: &str = "finish the upgrade: `callboard plan` gives the remaining steps";

@@ -102,16 +102,21 @@ fn check_single_failures<'a>(
                 name => format!("{} `{name}`", part.kind),
             };
             let fact = format!("the cluster can stop if it loses {lost}{with}");
-            let help = match part.has_witness {
-                // Microsoft advises against votes in a site that is only for recovery.
-                _ if !is_built_to_survive(estate, part.members) => {
-                    "leave the votes as they are, since no role can fail over from there by itself; \
-                     practice forcing quorum, and acknowledge CLU007"
-                }
-                true => "move the witness to a separate site",
-                false => "spread the votes so that the other sites or subnets keep a majority",
+            let losses = part.members.len() as usize;
+            // Microsoft advises against votes in a site that is only for recovery.
+            if !is_built_to_survive(estate, part.members) && !is_promised(rehearsed, losses) {
+                let help = "that is by design, since no role can fail over from there by itself: \
+                            practice forcing quorum";
+                let place = quorum_setting_location(rehearsed);
+                findings.report(&cluster.name, place, fact).severity(Severity::Info).help(help);
+                continue;
+            }
+            let help = if part.has_witness {
+                "move the witness to a separate site"
+            } else {
+                "spread the votes so that the other sites or subnets keep a majority"
             };
-            report_quorum_risk(rehearsed, &fact, help, part.members.len() as usize, findings);
+            report_quorum_risk(rehearsed, &fact, help, losses, findings);
         }
     }
 }
@@ -122,8 +127,14 @@ fn quorum_setting_location(rehearsed: &ScenarioWithRun<'_>) -> Place {
     place.unwrap_or(rehearsed.survey.place)
 }
 
-/// Reports that the cluster can lose quorum. It is an error if a `[[promise]]` (a required outcome) in the
-/// estate covers the loss of this many nodes.
+/// Returns whether a `[[promise]]` of the estate covers the loss of this many nodes.
+fn is_promised(rehearsed: &ScenarioWithRun<'_>, losses: usize) -> bool {
+    let promises = rehearsed.survey.document.promise.iter();
+    let mut covered = promises.filter_map(|promise| CoveredFaults::named(promise.value.after.text()?));
+    covered.any(|after| after.covers(losses, true))
+}
+
+/// Reports that the cluster can lose quorum. It is an error if a promise covers the loss of this many nodes.
 fn report_quorum_risk(
     rehearsed: &ScenarioWithRun<'_>,
     fact: &str,
@@ -131,19 +142,10 @@ fn report_quorum_risk(
     losses: usize,
     findings: &mut Findings<'_>,
 ) {
-    let document = &rehearsed.survey.document;
-    let promised = document.promise.iter().any(|promise| {
-        promise
-            .value
-            .after
-            .text()
-            .and_then(CoveredFaults::named)
-            .is_some_and(|after| after.covers(losses, true))
-    });
     let name = &rehearsed.scenario.estate.cluster.name;
     let finding = findings.report(name, quorum_setting_location(rehearsed), fact.to_owned());
     finding.help(help);
-    if promised {
+    if is_promised(rehearsed, losses) {
         finding.severity(Severity::Error);
     }
 }

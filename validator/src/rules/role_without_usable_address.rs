@@ -19,7 +19,7 @@ pub(super) static RULE: Rule = rule! {
         "scenarios/failures-and-recovery/ordinary-clusters/role-without-usable-address.toml",
     ),
     checks: &[Check::Estate(check_usable_addresses)],
-    implies: [NoFailoverTarget],
+    implies: [NoFailoverTarget, BreaksFailover],
 };
 
 fn check_usable_addresses(survey: &Survey, findings: &mut Findings<'_>) {

@@ -83,6 +83,9 @@ pub enum Implication {
     UnreadableConfiguration,
     /// Part of the file may not have been read as it was meant.
     DoubtfulInput,
+    /// A failover fails, or a node or replica takes no part after its next restart, although the loss of
+    /// one node need not show it.
+    BreaksFailover,
 }
 
 impl Rule {

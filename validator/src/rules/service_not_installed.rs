@@ -14,7 +14,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("service_not_installed.md"),
     harm: HarmDemonstration::Scenario("scenarios/validation/service-not-installed.toml"),
     checks: &[Check::Estate(check_service_installation)],
-    implies: [NoFailoverTarget],
+    implies: [NoFailoverTarget, BreaksFailover],
 };
 
 fn check_service_installation(survey: &Survey, findings: &mut Findings<'_>) {

@@ -17,7 +17,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("system_lacks_permissions.md"),
     harm: HarmDemonstration::Scenario("scenarios/availability-groups/ag-90-system-lacks-permissions.toml"),
     checks: &[Check::Estate(check_system_permissions)],
-    implies: [NoFailoverTarget],
+    implies: [NoFailoverTarget, BreaksFailover],
 };
 
 fn check_system_permissions(survey: &Survey, findings: &mut Findings<'_>) {

@@ -1,5 +1,6 @@
 //! The table of the edits that may cure a symptom. A candidate may hold more edits than it needs.
 
+use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::model::availability_group::{AvailabilityGroup, ReplicaInstance};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::group::Priority;
@@ -8,12 +9,14 @@ use callboard_sim::model::resource::{ResourceKind, RestartAction};
 use callboard_sim::model::service::StartType;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::availability::GroupOutageCause;
-use callboard_sim::verdict::diagnosis::{Consequence, Damage, lost_nodes};
+use callboard_sim::verdict::diagnosis::{Consequence, Damage, Obstacle, UnfitTarget, lost_nodes};
 use callboard_sim::verdict::{HarmedObject, OfflineCause};
 use callboard_validator::finding::{Finding, Severity};
 
 use super::edit::{Edit, are_near};
-use super::exam::{Exam, Symptom};
+use super::symptom::victim_of_finding;
+use super::{Exam, Symptom};
+use crate::analysis::findings::role_of_finding;
 
 /// The most nodes that are tried as the new owner of a role.
 const MAX_TARGETS: usize = 3;
@@ -21,14 +24,20 @@ const MAX_TARGETS: usize = 3;
 /// Lists the candidates for a symptom, the most modest first.
 pub(super) fn candidates(exam: &Exam, symptom: &Symptom) -> Vec<Vec<Edit>> {
     let mut all = match symptom {
-        Symptom::Error(error) => vec![Vec::from_iter(suggestion(error))],
+        Symptom::Finding(finding) => {
+            let role = role_of_finding(&exam.estate, finding);
+            let policy = role.map(|role| for_policy(&exam.estate, role, None));
+            vec![Vec::from_iter(suggestion(finding)), policy.unwrap_or_default()]
+        }
+        Symptom::UnfitTarget(target) => vec![for_unfit_target(&exam.estate, target)],
+        Symptom::Defect(_) | Symptom::Unsupported(..) => Vec::new(),
         Symptom::Harm(fault, consequence) => for_harm(&exam.estate, std::slice::from_ref(fault), consequence),
         Symptom::BrokenPromise(breach) => {
             breach.consequences.iter().flat_map(|one| for_harm(&exam.estate, &breach.faults, one)).collect()
         }
     };
     match symptom.victim(&exam.estate) {
-        Some(HarmedObject::Cluster) if matches!(symptom, Symptom::Error(_)) => {
+        Some(HarmedObject::Cluster) if symptom.finding().is_some() => {
             all.extend(for_quorum(&exam.estate));
         }
         Some(victim) => all.push(suggestions_about(exam, victim)),
@@ -46,8 +55,7 @@ fn suggestion(finding: &Finding) -> Option<Edit> {
 /// Returns the automatic fixes of all errors and warnings about an object.
 fn suggestions_about(exam: &Exam, victim: HarmedObject) -> Vec<Edit> {
     let is_about = |finding: &&Finding| {
-        finding.severity > Severity::Info
-            && Symptom::Error((*finding).clone()).victim(&exam.estate) == Some(victim)
+        finding.severity > Severity::Info && victim_of_finding(&exam.estate, finding) == Some(victim)
     };
     exam.findings.iter().filter(is_about).filter_map(suggestion).collect()
 }
@@ -70,6 +78,25 @@ fn for_harm(estate: &Estate, faults: &[Action], consequence: &Consequence) -> Ve
             [policy.clone()].into_iter().chain(targets).collect()
         }
         _ => Vec::new(),
+    }
+}
+
+fn for_unfit_target(estate: &Estate, target: &UnfitTarget) -> Vec<Edit> {
+    match &target.obstacle {
+        Obstacle::Replica(replica, Unfitness::NoPermissions) => vec![Edit::GrantPermissions(*replica)],
+        Obstacle::Replica(_, Unfitness::NotPossibleOwner(_)) => {
+            let members = estate.groups[target.role].resources.iter().copied();
+            let barred = members.filter(|id| {
+                let resource = &estate.resources[*id];
+                !resource.possible_owners.contains(target.node)
+                    && !resource.is_availability_group()
+                    && !estate.is_alternative(*id)
+            });
+            barred.map(|id| Edit::AllowOwner(id, target.node)).collect()
+        }
+        Obstacle::InstanceDisabled(service) => vec![Edit::StartType(target.node, service.clone(), "Manual")],
+        Obstacle::ResourceFails(_) => for_target(estate, target.role, target.node).unwrap_or_default(),
+        Obstacle::Replica(_, Unfitness::NoListenerAddress) | Obstacle::WrongConfiguration(_) => Vec::new(),
     }
 }
 

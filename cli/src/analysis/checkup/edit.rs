@@ -9,7 +9,7 @@ use callboard_validator::change::{ClusterDescription, Key};
 use callboard_validator::finding::Finding;
 use serde_json::{Value as Json, json};
 
-use super::exam::is_same_finding;
+use super::symptom::is_same_finding;
 
 /// The `RestartAction` that restarts a resource, and then fails its role over.
 const RESTART_AND_FAIL_OVER: u8 = 2;

@@ -1,15 +1,17 @@
 //! Lists the symptoms of the mistakes of one estate.
 
+use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
 
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::verb::Action;
-use callboard_sim::verdict::HarmedObject;
-use callboard_sim::verdict::diagnosis::{Breach, Consequence, Diagnosis, Intent, Known};
+use callboard_sim::verdict::diagnosis::{Diagnosis, Intent, Known, is_meant_for_one_node};
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
-use crate::analysis::findings::{role_of_finding, roles_with_unsimulated_problems};
+use super::symptom::{Symptom, is_same_finding};
+use crate::analysis::findings::{is_problem, role_of_finding, roles_with_unsimulated_problems};
 
 /// An estate with its findings and its diagnosis.
 #[derive(Clone)]
@@ -21,29 +23,23 @@ pub(crate) struct Exam {
     pub(super) symptoms: Vec<Symptom>,
 }
 
-/// One sign of a mistake.
-#[derive(Clone)]
-pub(crate) enum Symptom {
-    Error(Finding),
-    /// The harm of a fault that the cluster is built to survive.
-    Harm(Action, Consequence),
-    BrokenPromise(Breach),
-}
-
 impl Exam {
     pub(super) fn new(estate: Estate, findings: Vec<Finding>, known: Known<'_>, stop: &AtomicBool) -> Exam {
-        let diagnosis = Diagnosis::new(&estate, &read_intent(&estate, &findings), known, stop);
-        // The rule on quorum counts only the votes of today, so it can repeat a defect.
-        let is_error = |finding: &&Finding| {
-            finding.severity == Severity::Error
-                && !(finding.implies(Implication::QuorumLoss) && diagnosis.exposed().next().is_some())
-        };
+        let intent = read_intent(&estate, &findings);
+        let diagnosis = Diagnosis::new(&estate, &intent, known, stop);
+        let serious = findings.iter().filter(|finding| is_symptom(&estate, &diagnosis, finding));
+        let (errors, warnings): (Vec<_>, Vec<_>) =
+            serious.cloned().partition(|finding| finding.severity == Severity::Error);
         let harms = diagnosis.losses.iter().flat_map(|loss| {
             loss.mistakes().map(|consequence| Symptom::Harm(loss.fault.clone(), consequence.clone()))
         });
-        let symptoms = (findings.iter().filter(is_error).cloned().map(Symptom::Error))
+        let unfit = diagnosis.unfit_targets.iter().filter(|one| !is_accepted(&estate, &findings, one.role));
+        let symptoms = (errors.into_iter().map(Symptom::Finding))
             .chain(harms)
             .chain(diagnosis.promises.breaches.iter().cloned().map(Symptom::BrokenPromise))
+            .chain(unfit.cloned().map(Symptom::UnfitTarget))
+            .chain(warnings.into_iter().map(Symptom::Finding))
+            .chain(unsupported_releases(&estate))
             .collect();
         Exam { estate, findings, diagnosis, symptoms }
     }
@@ -56,54 +52,66 @@ impl Exam {
     /// Returns whether any verdict is worse than in an estate with the same objects.
     pub(super) fn is_worse_than(&self, other: &Exam) -> bool {
         let is_serious = |finding: &&Finding| {
-            finding.severity == Severity::Error
-                || finding.severity == Severity::Warning
-                    && (finding.implies(Implication::Unworkable)
-                        || finding.implies(Implication::UnsimulatedFailure))
+            is_problem(finding)
+                || finding.severity == Severity::Warning && finding.implies(Implication::UnsimulatedFailure)
         };
         let is_new = |finding: &Finding| {
             !other.findings.iter().filter(is_serious).any(|old| is_same_finding(&self.estate, old, finding))
         };
+        let is_simulated =
+            |symptom: &&Symptom| matches!(symptom, Symptom::Harm(..) | Symptom::UnfitTarget(_));
         self.diagnosis.is_worse_than(&other.diagnosis)
             || self.findings.iter().filter(is_serious).any(is_new)
-            || self
-                .symptoms
-                .iter()
-                .any(|symptom| matches!(symptom, Symptom::Harm(..)) && !other.shows(symptom))
+            || self.symptoms.iter().filter(is_simulated).any(|symptom| !other.shows(symptom))
     }
 }
 
-impl Symptom {
-    pub(super) fn is_same(&self, other: &Symptom, estate: &Estate) -> bool {
-        match (self, other) {
-            (Symptom::Error(a), Symptom::Error(b)) => is_same_finding(estate, a, b),
-            (Symptom::Harm(a, of_a), Symptom::Harm(b, of_b)) => a == b && of_a.victim == of_b.victim,
-            (Symptom::BrokenPromise(a), Symptom::BrokenPromise(b)) => a.promise == b.promise,
-            _ => false,
-        }
+/// Returns whether a finding is a problem by itself, whatever the simulation shows.
+fn is_symptom(estate: &Estate, diagnosis: &Diagnosis, finding: &Finding) -> bool {
+    // The rule on quorum counts only the votes of today, so it can repeat a defect.
+    if finding.implies(Implication::QuorumLoss) && diagnosis.exposed().next().is_some() {
+        return false;
     }
-
-    /// Returns the object that suffers, if that is known.
-    pub(crate) fn victim(&self, estate: &Estate) -> Option<HarmedObject> {
-        match self {
-            Symptom::Error(error) if error.implies(Implication::QuorumLoss) => Some(HarmedObject::Cluster),
-            Symptom::Error(error) => {
-                // The rules of SSIS name a file or a node.
-                let ssis = estate.intended.first().filter(|_| error.code.starts_with("SSIS"));
-                let role = role_of_finding(estate, error);
-                role.or(ssis.map(|ssis| estate.resources[ssis.resource].group)).map(HarmedObject::Role)
-            }
-            Symptom::Harm(_, consequence) => Some(consequence.victim),
-            Symptom::BrokenPromise(breach) => breach.consequences.first().map(|one| one.victim),
-        }
-    }
+    is_problem(finding) || is_unrefuted(estate, diagnosis, finding)
 }
 
-/// Compares findings by rule and object. The generated name of a file changes with its content, so only roles
-/// and resources count as objects.
-pub(super) fn is_same_finding(estate: &Estate, a: &Finding, b: &Finding) -> bool {
-    a.code == b.code
-        && (a.object == b.object || [a, b].iter().all(|one| role_of_finding(estate, one).is_none()))
+/// Returns whether a warning says that a role has nowhere to go, and an unread fact keeps the simulation from
+/// showing whether that is so. While something is broken, the warning may only repeat that.
+fn is_unrefuted(estate: &Estate, diagnosis: &Diagnosis, finding: &Finding) -> bool {
+    let is_warning = finding.severity == Severity::Warning && finding.implies(Implication::NoFailoverTarget);
+    if !is_warning || !diagnosis.defects.is_empty() {
+        return false;
+    }
+    role_of_finding(estate, finding).is_some_and(|role| {
+        let loss = diagnosis.loss(&Action::NodePowerOff(estate.groups[role].owner_node));
+        !is_meant_for_one_node(estate, role) && loss.is_some_and(|loss| loss.doubt.is_some())
+    })
+}
+
+/// Returns whether the owner has acknowledged that a failover of a role can fail.
+fn is_accepted(estate: &Estate, findings: &[Finding], role: GroupId) -> bool {
+    findings.iter().any(|finding| {
+        finding.acknowledged.is_some()
+            && finding.implies(Implication::NoFailoverTarget)
+            && finding.implies(Implication::BreaksFailover)
+            && role_of_finding(estate, finding) == Some(role)
+    })
+}
+
+fn unsupported_releases(estate: &Estate) -> impl Iterator<Item = Symptom> {
+    let nodes = &estate.cluster.nodes;
+    let mut pairs = BTreeSet::new();
+    for (id, node) in nodes.pairs() {
+        let replicas = estate.replicas.pairs().filter(|(one, _)| estate.replica_nodes(*one).contains(id));
+        let mut releases: Vec<_> = replicas.map(|(_, replica)| replica.release).collect();
+        if releases.is_empty() {
+            releases.push(None);
+        }
+        let releases = releases.into_iter().filter_map(|own| own.or(estate.sql_release_on(id)));
+        pairs.extend(releases.map(|sql| (node.windows, sql)));
+    }
+    pairs.retain(|(windows, sql)| !windows.supports(*sql));
+    pairs.into_iter().map(|(windows, sql)| Symptom::Unsupported(windows, sql))
 }
 
 fn read_intent(estate: &Estate, findings: &[Finding]) -> Intent {

@@ -1,39 +1,42 @@
-//! The diagnosis that `report` and `plan --change fix` share: what is broken, the mistakes, and their cures.
+//! The one list of an estate's problems, which `report`, `validate`, `what-if` and `plan` share.
 //!
-//! `exam` lists the symptoms of one estate, `candidates` is the table of the `edit`s that may cure a symptom,
-//! and `search` keeps those that do in a simulation.
+//! `exam` lists the `symptom`s of one estate, `candidates` is the table of the `edit`s that may cure a
+//! symptom, `search` keeps those that do in a simulation, and `problem` joins the symptoms of one problem.
 
 mod candidates;
 mod edit;
 mod exam;
+mod problem;
 mod search;
+mod symptom;
 
 use std::sync::atomic::AtomicBool;
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
-use callboard_sim::verdict::diagnosis::Known;
+use callboard_sim::verdict::Verdict;
+use callboard_sim::verdict::diagnosis::{Known, find_defects};
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::finding::Finding;
 
 pub(crate) use self::edit::Edit;
-pub(crate) use self::exam::{Exam, Symptom};
+pub(crate) use self::exam::Exam;
+pub(crate) use self::problem::Problem;
 use self::search::Search;
+pub(crate) use self::symptom::Symptom;
+use super::findings::is_problem;
 
-/// The examination of an estate, with a remedy for each mistake.
+/// The largest cluster, in nodes times resources, that is examined when nobody asked for a report.
+const MAX_SIZE_UNASKED: usize = 5_000;
+
+/// The examination of an estate, with a remedy for each problem.
 pub(crate) struct Checkup {
     /// The estate as it is stated. All ids are those of its model.
     pub(crate) exam: Exam,
-    pub(crate) mistakes: Vec<Mistake>,
+    /// What is broken now, and then the mistakes, each kind with the worst first.
+    pub(crate) problems: Vec<Problem>,
     /// The estate with every [`Remedy::Change`]; `None` if there is no such change.
     pub(crate) fixed: Option<ClusterDescription>,
-}
-
-/// Symptoms that have one remedy.
-pub(crate) struct Mistake {
-    /// Never empty. Harm that a simulation shows comes first.
-    pub(crate) symptoms: Vec<Symptom>,
-    pub(crate) remedy: Remedy,
 }
 
 pub(crate) enum Remedy {
@@ -43,7 +46,7 @@ pub(crate) enum Remedy {
     Decision(Cure),
     /// A witness that fails with no node keeps quorum, but somebody must choose it.
     Witness,
-    /// No candidate cures it.
+    /// No candidate cures it. That holds for all that is broken now: somebody must find the cause.
     NotFound,
     /// The search ended before its turn.
     NotSought,
@@ -68,23 +71,58 @@ impl Checkup {
         stop: &AtomicBool,
     ) -> Checkup {
         let exam = Exam::new(estate.clone(), findings.to_vec(), known, stop);
-        if !exam.symptoms.is_empty()
-            && let Some(search) = describe().and_then(|description| Search::new(description, stop))
+        let search = if exam.symptoms.is_empty() { None } else { describe() };
+        let mut checkup = match search.and_then(|description| Search::new(description, known.is_quick, stop))
         {
-            let mut checkup = search.run();
-            // An error in the spelling of a file is gone once callboard has written that file itself.
-            let is_lost = |symptom: &&Symptom| matches!(symptom, Symptom::Error(error) if checkup.exam.findings.iter().all(|one| one.code != error.code));
-            let lost = exam.symptoms.iter().filter(is_lost).map(|one| Mistake::new(one, Remedy::NotFound));
-            checkup.mistakes.extend(lost.collect::<Vec<_>>());
-            return checkup;
-        }
-        let mistakes = exam.symptoms.iter().map(|symptom| Mistake::new(symptom, Remedy::NotFound)).collect();
-        Checkup { exam, mistakes, fixed: None }
+            Some(search) => {
+                let mut checkup = search.run();
+                checkup.add_lost_findings(&exam);
+                checkup
+            }
+            None => {
+                let joined = problem::join(exam.symptoms.iter().map(|one| (vec![one.clone()], ())), estate);
+                let problems =
+                    joined.into_iter().map(|(symptoms, _)| Problem::new(symptoms, Remedy::NotFound));
+                Checkup { problems: problems.collect(), exam, fixed: None }
+            }
+        };
+        let defects = checkup.exam.diagnosis.defects.iter().cloned().map(Symptom::Defect);
+        checkup.problems.extend(defects.map(|defect| Problem::new(vec![defect], Remedy::NotFound)));
+        problem::sort(&mut checkup.problems, &checkup.exam.estate);
+        checkup
     }
-}
 
-impl Mistake {
-    fn new(symptom: &Symptom, remedy: Remedy) -> Mistake {
-        Mistake { symptoms: vec![symptom.clone()], remedy }
+    /// Examines an estate for a command that was asked something else, so with single faults only. `None` if
+    /// the cluster is so large that this would hold the answer up.
+    pub(crate) fn unasked(
+        estate: &Estate,
+        findings: &[Finding],
+        describe: impl FnOnce() -> Option<ClusterDescription>,
+        stop: &AtomicBool,
+    ) -> Option<Checkup> {
+        let size = estate.cluster.nodes.len() * estate.resources.len();
+        if estate.cluster.nodes.is_empty() || size > MAX_SIZE_UNASKED {
+            return None;
+        }
+        Some(Checkup::new(estate, findings, Known { is_quick: true, ..Known::default() }, describe, stop))
+    }
+
+    /// Returns whether the answer to another question needs the list of problems: its verdict is not good, or
+    /// the estate has a problem that shows without any fault. A sound cluster is spared the wait.
+    pub(crate) fn is_warranted(estate: &Estate, findings: &[Finding], verdict: Verdict) -> bool {
+        verdict >= Verdict::Unknown || findings.iter().any(is_problem) || !find_defects(estate).is_empty()
+    }
+
+    pub(crate) fn mistakes(&self) -> impl Iterator<Item = &Problem> {
+        self.problems.iter().filter(|problem| !problem.is_broken_now())
+    }
+
+    /// An error in the spelling of a file is gone once callboard has written that file itself.
+    fn add_lost_findings(&mut self, first: &Exam) {
+        let is_lost = |symptom: &&Symptom| {
+            symptom.finding().is_some_and(|lost| self.exam.findings.iter().all(|one| one.code != lost.code))
+        };
+        let lost = first.symptoms.iter().filter(is_lost).cloned();
+        self.problems.extend(lost.map(|symptom| Problem::new(vec![symptom], Remedy::NotFound)));
     }
 }

@@ -8,7 +8,8 @@ use callboard_validator::change::{ClusterDescription, Key, LiveCluster, Setting,
 use serde_json::Value as Json;
 
 use super::candidates::candidates;
-use super::{Checkup, Cure, Edit, Exam, Mistake, Remedy, Symptom};
+use super::problem::join;
+use super::{Checkup, Cure, Edit, Exam, Problem, Remedy, Symptom};
 
 /// The work budget for all candidates, each of which costs nodes times resources.
 const WORK_BUDGET: usize = 400_000;
@@ -24,15 +25,16 @@ pub(super) struct Search<'a> {
     current: State,
     cured: Vec<(Vec<Symptom>, Vec<Edit>)>,
     exams_left: usize,
+    is_quick: bool,
     stop: &'a AtomicBool,
 }
 
 impl<'a> Search<'a> {
-    pub(super) fn new(description: ClusterDescription, stop: &'a AtomicBool) -> Option<Self> {
-        let stated = examine(description, stop)?;
+    pub(super) fn new(description: ClusterDescription, is_quick: bool, stop: &'a AtomicBool) -> Option<Self> {
+        let stated = examine(description, is_quick, stop)?;
         let size = (stated.1.estate.cluster.nodes.len() * stated.1.estate.resources.len()).max(1);
         let exams_left = (WORK_BUDGET / size).clamp(MIN_EXAMS, MAX_EXAMS);
-        Some(Search { current: stated.clone(), stated, cured: Vec::new(), exams_left, stop })
+        Some(Search { current: stated.clone(), stated, cured: Vec::new(), exams_left, is_quick, stop })
     }
 
     pub(super) fn run(mut self) -> Checkup {
@@ -48,22 +50,19 @@ impl<'a> Search<'a> {
         }
         self.drop_needless_cures();
         let estate = &self.stated.1.estate;
-        let cured = group(std::mem::take(&mut self.cured), |symptom| symptom.victim(estate));
-        let open = self.current.1.symptoms.iter().map(|symptom| (vec![symptom.clone()], Vec::new()));
-        let open = group(open.collect(), |symptom| symptom.victim(estate));
+        let cured = join(std::mem::take(&mut self.cured), estate);
+        let open = join(self.current.1.symptoms.iter().map(|symptom| (vec![symptom.clone()], ())), estate);
         let is_changed = !cured.is_empty();
-        let mut mistakes = Vec::new();
+        let mut problems = Vec::new();
         for (symptoms, edits) in cured {
-            let remedy = Remedy::Change(Cure::new(edits, &symptoms, &self.current.1));
-            mistakes.push(Mistake { symptoms, remedy });
+            let remedy = Remedy::Change(Cure::new(edits.concat(), &symptoms, &self.current.1));
+            problems.push(Problem::new(symptoms, remedy));
         }
         for (symptoms, _) in open {
             let remedy = self.find_decision(&symptoms);
-            mistakes.push(Mistake { symptoms, remedy });
+            problems.push(Problem::new(symptoms, remedy));
         }
-        let estate = &self.stated.1.estate;
-        mistakes.sort_by_key(|one| (rank(&one.symptoms[0]), one.symptoms[0].victim(estate)));
-        Checkup { exam: self.stated.1, mistakes, fixed: is_changed.then_some(self.current.0) }
+        Checkup { exam: self.stated.1, problems, fixed: is_changed.then_some(self.current.0) }
     }
 
     fn cure(&mut self, symptom: &Symptom) {
@@ -131,7 +130,7 @@ impl<'a> Search<'a> {
 
     fn edited(&self, (description, exam): &State, edits: &[Edit]) -> Option<State> {
         let edited = edits.iter().try_fold(description.clone(), |next, edit| edit.apply(&exam.estate, &next));
-        examine(edited?, self.stop)
+        examine(edited?, self.is_quick, self.stop)
     }
 
     /// Drops each cure that a later one for the same object has made needless.
@@ -166,6 +165,7 @@ impl<'a> Search<'a> {
                     cluster.description().with_value("New witness", Key::ResourceState, Json::Null)?;
                 examine(
                     online.with_value("New witness", Key::ResourcePersistentState, Json::Null)?,
+                    self.is_quick,
                     self.stop,
                 )
             };
@@ -180,38 +180,10 @@ impl<'a> Search<'a> {
     }
 }
 
-fn examine(description: ClusterDescription, stop: &AtomicBool) -> Option<State> {
+fn examine(description: ClusterDescription, is_quick: bool, stop: &AtomicBool) -> Option<State> {
     let report = description.report();
-    Some((description, Exam::new(*report.estate?, report.findings, Known::default(), stop)))
-}
-
-/// Merges the entries about one object, which are one mistake to a reader.
-fn group(
-    entries: Vec<(Vec<Symptom>, Vec<Edit>)>,
-    victim: impl Fn(&Symptom) -> Option<HarmedObject>,
-) -> Vec<(Vec<Symptom>, Vec<Edit>)> {
-    let mut groups: Vec<(Vec<Symptom>, Vec<Edit>)> = Vec::new();
-    for (mut symptoms, mut edits) in entries {
-        let own = victim(&symptoms[0]);
-        match groups.iter_mut().find(|(known, _)| own.is_some() && victim(&known[0]) == own) {
-            Some(known) => {
-                known.0.append(&mut symptoms);
-                known.1.append(&mut edits);
-            }
-            None => groups.push((symptoms, edits)),
-        }
-    }
-    groups.iter_mut().for_each(|(symptoms, _)| symptoms.sort_by_key(rank));
-    groups
-}
-
-/// Orders symptoms by how well they show a reader what is at stake.
-fn rank(symptom: &Symptom) -> u8 {
-    match symptom {
-        Symptom::Harm(..) => 0,
-        Symptom::BrokenPromise(_) => 1,
-        Symptom::Error(_) => 2,
-    }
+    let known = Known { is_quick, ..Known::default() };
+    Some((description, Exam::new(*report.estate?, report.findings, known, stop)))
 }
 
 impl Cure {

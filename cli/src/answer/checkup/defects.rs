@@ -1,5 +1,6 @@
 //! Words what is broken now.
 
+use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ReplicaId;
 use callboard_sim::model::time::Millis;
@@ -8,79 +9,116 @@ use callboard_sim::verdict::diagnosis::Defect;
 use crate::answer::wording::{
     describe_wrong_configuration, format_node, format_resource, format_resources, format_role,
 };
-use crate::json::checkup::{ProblemV1, RemedyV1};
+use crate::json::checkup::ProblemV1;
 use crate::text::phrases::{display_duration, display_host, join_list, singular_or_plural};
 
-pub(super) fn describe(estate: &Estate, defect: &Defect) -> ProblemV1 {
-    let (text, advice) = match defect {
-        Defect::NoQuorum => (
-            "the cluster is down, because the nodes that run have no quorum".to_owned(),
-            "Start nodes, or repair the witness, until more than half of the votes are back".to_owned(),
-        ),
-        Defect::Offline(role, resources) => {
-            let (names, verb) =
-                (format_resources(estate, resources), singular_or_plural(resources.len(), "is", "are"));
-            (
-                format!("{names} of role {} {verb} offline", format_role(estate, *role)),
-                format!(
-                    "Find out why {names} {verb} offline: Get-ClusterLog -TimeSpan 60, then `callboard explain` on the log"
-                ),
-            )
-        }
-        Defect::WrongConfiguration(service, effective) => {
-            let (name, why) = (format_resource(estate, *service), describe_wrong_configuration(*effective));
-            (
-                format!("{name} runs with the wrong configuration: {why}"),
-                format!("Correct the configuration of {name}, and restart it"),
-            )
-        }
-        Defect::BrokenChains(count) => (
-            format!("{count} {}", singular_or_plural(*count, "chain of calls fails", "chains of calls fail")),
-            "Choose one of the fixes that `callboard hop` simulates".to_owned(),
-        ),
-        Defect::NodeDown(node) => {
-            let name = format_node(estate, *node);
-            (format!("server {name} is down"), format!("Find out why {name} is down, and start it"))
-        }
-        Defect::NodePaused(node) => {
-            let name = format_node(estate, *node);
-            (
-                format!("server {name} is paused, so it takes over no role"),
-                format!("Resume {name} when the work on it is done: Resume-ClusterNode"),
-            )
-        }
-        Defect::WitnessOffline(witness) => (
-            format!("the witness {} is not online, so it has no vote", format_resource(estate, *witness)),
-            "Check that every node reaches the witness, and bring it online".to_owned(),
-        ),
-        Defect::ReplicaWithoutData(replica) if !estate.replicas[*replica].missing_databases.is_empty() => {
-            let info = &estate.replicas[*replica];
-            let names = join_list(info.missing_databases.iter().map(|name| display_host(name)), "and");
-            (
-                format!("{} has not joined {names}", name_replica(estate, *replica)),
-                format!(
-                    "Seed or restore {names} on {}, and join the group there",
-                    display_host(&info.server_name)
-                ),
-            )
-        }
-        Defect::ReplicaWithoutData(replica) => (
-            format!("{} gets no data{}", name_replica(estate, *replica), describe_lag(estate, *replica)),
-            format!(
-                "Find out why {} gets no data: read connected_state_desc in sys.dm_hadr_availability_replica_states \
-                 and suspend_reason_desc in sys.dm_hadr_database_replica_states",
-                display_host(&estate.replicas[*replica].server_name)
-            ),
-        ),
-        Defect::ReplicaBehind(replica) => (
-            format!("{} has not caught up{}", name_replica(estate, *replica), describe_lag(estate, *replica)),
-            format!(
-                "Find out why {} lags: read log_send_queue_size in sys.dm_hadr_database_replica_states",
-                display_host(&estate.replicas[*replica].server_name)
-            ),
-        ),
+/// Fills in `summary`, `fix` and `command`.
+pub(super) fn describe(estate: &Estate, defect: &Defect, problem: &mut ProblemV1) {
+    problem.summary = summarize(estate, defect);
+    problem.fix = vec![advise(estate, defect)];
+    problem.command = match defect {
+        Defect::Offline(..) => Some("Get-ClusterLog -TimeSpan 60".to_owned()),
+        Defect::NodePaused(_) => Some("Resume-ClusterNode".to_owned()),
+        _ => None,
     };
-    ProblemV1 { text, advice: format!("{advice}. Not simulated."), remedy: RemedyV1::Other, fault: None }
+}
+
+fn summarize(estate: &Estate, defect: &Defect) -> String {
+    match defect {
+        Defect::NoQuorum => "the cluster is down, because the nodes that run have no quorum".to_owned(),
+        Defect::ForcedQuorum => "the cluster runs with forced quorum".to_owned(),
+        Defect::Offline(role, resources) => format!(
+            "{} of role {} {} offline",
+            format_resources(estate, resources),
+            format_role(estate, *role),
+            singular_or_plural(resources.len(), "is", "are")
+        ),
+        Defect::WrongConfiguration(service, effective) => format!(
+            "{} runs with the wrong configuration: {}",
+            format_resource(estate, *service),
+            describe_wrong_configuration(*effective)
+        ),
+        Defect::BrokenChains(count) => {
+            format!("{count} {}", singular_or_plural(*count, "chain of calls fails", "chains of calls fail"))
+        }
+        Defect::NodeDown(node) => format!("server {} is down", format_node(estate, *node)),
+        Defect::NodePaused(node) => {
+            format!("server {} is paused, so it takes over no role", format_node(estate, *node))
+        }
+        Defect::WitnessOffline(witness) => {
+            format!("the witness {} is not online, so it has no vote", format_resource(estate, *witness))
+        }
+        Defect::ReplicaWithoutData(replica) => {
+            let name = name_replica(estate, *replica);
+            match (list_missing_databases(estate, *replica), describe_lag(estate, *replica)) {
+                (Some(databases), _) => format!("{name} has not joined {databases}"),
+                // The lag has grown since it was measured, so it is only a lower bound.
+                (None, Some(lag)) => {
+                    format!("{name} gets no data, is at least {lag} behind, and falls further behind")
+                }
+                (None, None) => format!("{name} gets no data"),
+            }
+        }
+        // One reading shows no trend: the replica may have caught up since.
+        Defect::ReplicaBehind(replica) => match describe_lag(estate, *replica) {
+            Some(lag) => {
+                format!("{} had not caught up, and was {lag} behind", name_replica(estate, *replica))
+            }
+            None => format!("{} has not caught up", name_replica(estate, *replica)),
+        },
+        Defect::ReplicaFarBehind(replica) => format!(
+            "{} was {} behind when that was read (assumed limit: {})",
+            name_replica(estate, *replica),
+            describe_lag(estate, *replica).unwrap_or_default(),
+            display_duration(estate.assumptions.time(Assumption::TolerableLag))
+        ),
+    }
+}
+
+fn advise(estate: &Estate, defect: &Defect) -> String {
+    let server = |replica: &ReplicaId| display_host(&estate.replicas[*replica].server_name);
+    match defect {
+        Defect::NoQuorum => {
+            "start nodes, or repair the witness, until more than half of the votes are back".to_owned()
+        }
+        Defect::ForcedQuorum => {
+            "start the other nodes with -PreventQuorum until most votes are back, so that they form no second \
+             cluster"
+                .to_owned()
+        }
+        Defect::Offline(_, resources) => format!(
+            "find out why {} {} offline, with `callboard explain` on the cluster log",
+            format_resources(estate, resources),
+            singular_or_plural(resources.len(), "is", "are")
+        ),
+        Defect::WrongConfiguration(service, _) => {
+            format!("correct the configuration of {}, and restart it", format_resource(estate, *service))
+        }
+        Defect::BrokenChains(_) => "choose one of the fixes that `callboard hop` simulates".to_owned(),
+        Defect::NodeDown(node) => format!("find out why {} is down, and start it", format_node(estate, *node)),
+        Defect::NodePaused(node) => format!("resume {} when the work on it is done", format_node(estate, *node)),
+        Defect::WitnessOffline(_) => "check that every node reaches the witness, and bring it online".to_owned(),
+        Defect::ReplicaWithoutData(replica) => match list_missing_databases(estate, *replica) {
+            Some(databases) => {
+                format!("seed or restore {databases} on {}, and join the group there", server(replica))
+            }
+            None => format!(
+                "find out why {} gets no data: read connected_state_desc in \
+                 sys.dm_hadr_availability_replica_states and suspend_reason_desc in \
+                 sys.dm_hadr_database_replica_states",
+                server(replica)
+            ),
+        },
+        Defect::ReplicaBehind(replica) => format!(
+            "find out why {} lags: read log_send_queue_size in sys.dm_hadr_database_replica_states",
+            server(replica)
+        ),
+        Defect::ReplicaFarBehind(replica) => format!(
+            "find out why {} lags: read log_send_queue_size and redo_queue_size in \
+             sys.dm_hadr_database_replica_states",
+            server(replica)
+        ),
+    }
 }
 
 pub(super) fn name_replica(estate: &Estate, replica: ReplicaId) -> String {
@@ -89,9 +127,11 @@ pub(super) fn name_replica(estate: &Estate, replica: ReplicaId) -> String {
     format!("replica {} of {}", display_host(&replica.server_name), format_role(estate, role))
 }
 
-/// The lag has grown since it was measured, so it is only a lower bound.
-fn describe_lag(estate: &Estate, replica: ReplicaId) -> String {
-    let lag = estate.replicas[replica].estimated_data_loss.filter(|lag| *lag > Millis::ZERO);
-    lag.map(|lag| format!(", is at least {} behind, and falls further behind", display_duration(lag)))
-        .unwrap_or_default()
+fn list_missing_databases(estate: &Estate, replica: ReplicaId) -> Option<String> {
+    let names = &estate.replicas[replica].missing_databases;
+    (!names.is_empty()).then(|| join_list(names.iter().map(|name| display_host(name)), "and"))
+}
+
+fn describe_lag(estate: &Estate, replica: ReplicaId) -> Option<String> {
+    estate.replicas[replica].estimated_data_loss.filter(|lag| *lag > Millis::ZERO).map(display_duration)
 }

@@ -1,51 +1,100 @@
 //! Words a mistake: what it costs, and why.
 
+use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::availability::{FailoverObstacle, GroupOutageCause, IneligibleReplica};
-use callboard_sim::verdict::diagnosis::{Breach, Consequence, Damage};
+use callboard_sim::verdict::diagnosis::{Breach, Consequence, Damage, Obstacle, UnfitTarget};
 use callboard_sim::verdict::{HarmedObject, OfflineCause};
+use callboard_validator::finding::Severity;
 
 use super::name_loss;
-use crate::analysis::checkup::{Exam, Mistake, Symptom};
+use crate::analysis::checkup::{Exam, Problem, Symptom};
 use crate::answer::actions::describe_action_sequence;
 use crate::answer::broken_chains::describe_chain_change;
+use crate::answer::failure_causes::describe_resource_failure;
 use crate::answer::validation::finding_clause;
 use crate::answer::wording::{describe_promise, format_node, format_nodes, format_resource, format_role};
-use crate::text::phrases::{display_host, join_list};
+use crate::json::checkup::ProblemV1;
+use crate::text::phrases::{display_host, join_list, quoted_name};
 
-pub(super) fn describe(exam: &Exam, mistake: &Mistake) -> String {
+/// Fills in `summary`, `cause` and `breaks_promise`.
+pub(super) fn describe(exam: &Exam, problem: &Problem, described: &mut ProblemV1) {
     let estate = &exam.estate;
-    let (lead, others) = (&mistake.symptoms[0], &mistake.symptoms[1..]);
-    let mut text = match lead {
-        Symptom::Error(error) => finding_clause(error),
-        Symptom::BrokenPromise(breach) => describe_breach(estate, breach),
+    let (lead, others) = (problem.lead(), &problem.symptoms[1..]);
+    let mut errors = others.iter().filter_map(Symptom::finding).filter(|one| one.severity == Severity::Error);
+    let error = errors.next().map(finding_clause);
+    match lead {
+        Symptom::Defect(_) => unreachable!("a defect is no mistake"),
         Symptom::Harm(_, harm) => {
-            let losses = mistake.symptoms.iter().filter_map(|symptom| match symptom {
+            let losses = problem.symptoms.iter().filter_map(|symptom| match symptom {
                 Symptom::Harm(fault, other) if other.victim == harm.victim => Some(name_loss(estate, fault)),
                 _ => None,
             });
-            describe_harm(estate, harm, &join_list(losses, "or"))
+            described.summary = describe_harm(estate, harm, &join_list(losses, "or"));
+            described.cause = describe_cause(estate, harm).or(error);
         }
-    };
-    let error = others.iter().find_map(|symptom| match symptom {
-        Symptom::Error(error) => Some(finding_clause(error)),
+        Symptom::BrokenPromise(breach) => {
+            described.summary = describe_breach(estate, breach);
+            described.cause = error;
+        }
+        Symptom::UnfitTarget(target) => {
+            described.summary = describe_unfit_targets(estate, target, &problem.symptoms);
+            described.cause = Some(describe_unfitness(estate, target));
+        }
+        Symptom::Finding(finding) => {
+            described.summary = finding_clause(finding);
+            let alike =
+                others.iter().filter_map(Symptom::finding).filter(|one| one.code == finding.code).count();
+            if alike > 0 {
+                described.summary += &format!(", and {alike} more like it");
+            }
+        }
+        Symptom::Unsupported(windows, sql) => {
+            described.summary =
+                format!("Microsoft does not support SQL Server {sql} on Windows Server {windows}");
+        }
+    }
+    described.breaks_promise = others.iter().any(|symptom| matches!(symptom, Symptom::BrokenPromise(_)));
+}
+
+/// `first` is the first unfit target among `symptoms`.
+fn describe_unfit_targets(estate: &Estate, first: &UnfitTarget, symptoms: &[Symptom]) -> String {
+    let nodes = symptoms.iter().filter_map(|symptom| match symptom {
+        Symptom::UnfitTarget(target) if target.role == first.role => Some(target.node),
         _ => None,
     });
-    let cause = match lead {
-        Symptom::Harm(_, harm) => describe_cause(estate, harm),
-        _ => None,
-    };
-    match (cause, error) {
-        (Some(cause), _) => text += &format!(", because {cause}"),
-        (None, Some(error)) if !matches!(lead, Symptom::Error(_)) => text += &format!(". Error: {error}"),
-        _ => {}
+    let nodes = format_nodes(estate, nodes.collect());
+    let role = format_role(estate, first.role);
+    match first.obstacle {
+        Obstacle::Replica(..) => format!("{nodes} cannot take over {role}, even by a forced failover"),
+        Obstacle::ResourceFails(_) | Obstacle::InstanceDisabled(_) | Obstacle::WrongConfiguration(_) => {
+            format!("{role} may move to {nodes}, and would not work there")
+        }
     }
-    if others.iter().any(|symptom| matches!(symptom, Symptom::BrokenPromise(_))) {
-        text += ". That breaks a promise";
+}
+
+fn describe_unfitness(estate: &Estate, target: &UnfitTarget) -> String {
+    let node = format_node(estate, target.node);
+    match &target.obstacle {
+        Obstacle::Replica(_, Unfitness::NoListenerAddress) => {
+            format!("its listener has no address in the subnet of {node}")
+        }
+        Obstacle::Replica(_, Unfitness::NoPermissions) => {
+            format!(r"NT AUTHORITY\SYSTEM lacks permissions on {node}")
+        }
+        Obstacle::Replica(_, Unfitness::NotPossibleOwner(resource)) => {
+            format!("{node} is no possible owner of {}", quoted_name(resource))
+        }
+        Obstacle::ResourceFails(failure) => describe_resource_failure(estate, failure),
+        Obstacle::InstanceDisabled(service) => {
+            format!("the service {} is disabled on {node}", quoted_name(service))
+        }
+        Obstacle::WrongConfiguration(service) => {
+            format!("{} loads the wrong configuration on {node}", format_resource(estate, *service))
+        }
     }
-    text
 }
 
 fn describe_breach(estate: &Estate, breach: &Breach) -> String {
@@ -137,12 +186,7 @@ fn describe_offline_cause(estate: &Estate, role: GroupId, cause: &OfflineCause) 
             format!("it has no address in the subnet of {}", format_node(estate, *node))
         }
         OfflineCause::FailoverThresholdReached { limit, .. } => threshold(*limit),
-        OfflineCause::ResourcesFailed { failure, .. } => format!(
-            "{} fails on {} ({})",
-            format_resource(estate, failure.resource),
-            format_node(estate, failure.node),
-            failure.reason
-        ),
+        OfflineCause::ResourcesFailed { failure, .. } => describe_resource_failure(estate, failure),
         OfflineCause::AvailabilityGroupDown(outage) => match &outage.cause {
             GroupOutageCause::FailoverThresholdReached { limit, .. } => threshold(*limit),
             GroupOutageCause::TooFewSynchronizedSecondaries { required, .. } => {

@@ -1,24 +1,28 @@
-//! Words what is broken in a cluster, its mistakes and their remedies, for `report` and `plan --change fix`.
+//! Words the problems of a cluster and their remedies, the same way for every command.
 
 mod defects;
 mod mistakes;
 mod remedies;
+mod run;
 
 use std::collections::BTreeSet;
 
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::verb::Action;
-use callboard_sim::verdict::MissingEvidence;
-use callboard_sim::verdict::diagnosis::{Defect, Doubt, find_defects};
+use callboard_sim::verdict::diagnosis::Doubt;
+use callboard_sim::verdict::{HarmedObject, MissingEvidence};
+use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::import::Note;
+use callboard_validator::rule::Implication;
 
+pub(super) use self::run::add_to_run;
 use super::actions::describe_action;
-use super::wording::{describe_promise, format_node, format_resource, format_role};
+use super::wording::{describe_promise, format_node, format_resource, format_role, format_site};
 use super::{Answer, Urgency, unknown};
-use crate::analysis::checkup::{Checkup, Exam, Remedy, Symptom};
+use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom};
 use crate::json::advice::AdviceV1;
-use crate::json::checkup::{ProblemV1, ProblemsV1, RemedyV1};
-use crate::text::phrases::{join_list, quote_argument, quoted_name, to_sentence};
+use crate::json::checkup::{ProblemV1, ProblemsV1, RemedyV1, StatusV1};
+use crate::text::phrases::{join_list, quote_argument, to_sentence};
 use crate::text::{count_with_noun, printable};
 
 /// The most problems of one kind in a short answer.
@@ -26,19 +30,94 @@ const MAX_LISTED: usize = 3;
 
 /// `warnings` are those of an import. The simulation does not know of them, so they leave its result open.
 pub(crate) fn describe_problems(checkup: &Checkup, warnings: &[Note]) -> ProblemsV1 {
-    let Exam { estate, diagnosis, .. } = &checkup.exam;
-    let mistakes = checkup.mistakes.iter().map(|mistake| {
-        let (remedy, advice) = remedies::describe(estate, mistake);
-        let fault = match &mistake.symptoms[0] {
-            Symptom::Harm(fault, _) => Some(describe_action(estate, fault)),
-            _ => None,
-        };
-        ProblemV1 { text: mistakes::describe(&checkup.exam, mistake), advice, remedy, fault }
-    });
+    let exam = &checkup.exam;
+    let (broken_now, mistakes): (Vec<_>, Vec<_>) =
+        checkup.problems.iter().partition(|one| one.is_broken_now());
+    let shown: Vec<&Finding> = checkup.problems.iter().flat_map(|one| one.findings(exam)).collect();
+    let is_other = |finding: &&Finding| {
+        finding.severity == Severity::Warning
+            && !finding.implies(Implication::SimulationLimit)
+            && !shown.contains(finding)
+    };
     ProblemsV1 {
-        broken_now: diagnosis.defects.iter().map(|defect| defects::describe(estate, defect)).collect(),
-        mistakes: mistakes.collect(),
-        undecided: warnings.iter().map(describe_warning).chain(describe_doubts(&checkup.exam)).collect(),
+        broken_now: broken_now.into_iter().map(|one| describe_problem(exam, one)).collect(),
+        mistakes: mistakes.into_iter().map(|one| describe_problem(exam, one)).collect(),
+        undecided: warnings.iter().map(describe_warning).chain(describe_doubts(exam)).collect(),
+        other_warnings: exam.findings.iter().filter(is_other).count(),
+    }
+}
+
+fn describe_problem(exam: &Exam, problem: &Problem) -> ProblemV1 {
+    let estate = &exam.estate;
+    let mut described = ProblemV1::default();
+    match problem.lead() {
+        Symptom::Defect(defect) => defects::describe(estate, defect, &mut described),
+        _ => {
+            mistakes::describe(exam, problem, &mut described);
+            remedies::describe(estate, problem, &mut described);
+        }
+    }
+    let codes: BTreeSet<&str> = problem.findings(exam).map(|finding| finding.code).collect();
+    described.findings = codes.into_iter().map(str::to_owned).collect();
+    for symptom in &problem.symptoms {
+        if let Symptom::Harm(fault, _) = symptom {
+            described.faults.push(describe_action(estate, fault));
+        }
+    }
+    described.faults.dedup();
+    described.fault = described.faults.first().cloned();
+    if let Some(HarmedObject::Role(role) | HarmedObject::CommittedData(role)) = problem.lead().victim(estate)
+    {
+        described.role = Some(estate.groups[role].name.clone());
+    }
+    described.text = join_problem(&described);
+    described.advice = join_remedy(&described);
+    described
+}
+
+fn join_problem(problem: &ProblemV1) -> String {
+    let mut text = problem.summary.clone();
+    if let Some(cause) = &problem.cause {
+        text += &format!(", because {cause}");
+    }
+    if problem.breaks_promise {
+        text += ". That breaks a promise";
+    }
+    text
+}
+
+fn join_remedy(problem: &ProblemV1) -> String {
+    let mut sentences = Vec::new();
+    if problem.remedy == RemedyV1::Decision {
+        sentences.push("Your decision:".to_owned());
+    }
+    let mut steps = problem.fix.clone();
+    if let Some((last, command)) = steps.last_mut().zip(problem.command.as_ref()) {
+        *last += &format!(": {command}");
+    }
+    sentences.extend(steps.iter().map(|step| to_sentence(step)));
+    sentences.push(match &problem.result {
+        Some(result) => format!("Simulated: {result}."),
+        None => "Not simulated.".to_owned(),
+    });
+    if !problem.price.is_empty() {
+        sentences.push(format!("The price: {}.", problem.price.join("; ")));
+    }
+    sentences.join(" ")
+}
+
+/// Says in a few words how many problems there are, and of which kind.
+pub(crate) fn describe_status(problems: &ProblemsV1) -> String {
+    let mistakes = count_with_noun(problems.mistakes.len(), "mistake");
+    match problems.status() {
+        StatusV1::BrokenNow if problems.mistakes.is_empty() => "Something is broken now".to_owned(),
+        StatusV1::BrokenNow => format!("Something is broken now, and the setup has {mistakes}"),
+        StatusV1::Mistakes => format!("The setup has {mistakes} to fix"),
+        StatusV1::Unknown => "No mistake found, but not everything is known".to_owned(),
+        StatusV1::NothingToFix if problems.other_warnings == 0 => "Nothing to fix".to_owned(),
+        StatusV1::NothingToFix => {
+            format!("Nothing to fix, but {} to read", count_with_noun(problems.other_warnings, "warning"))
+        }
     }
 }
 
@@ -50,13 +129,40 @@ fn describe_warning(warning: &Note) -> String {
 pub(crate) fn name_loss(estate: &Estate, fault: &Action) -> String {
     match fault {
         Action::NodePowerOff(node) => format_node(estate, *node),
-        Action::SiteLoss(site) => format!("site {}", quoted_name(&estate.cluster.sites[*site].name)),
+        Action::SiteLoss(site) => format_site(estate, *site),
         _ => "the witness".to_owned(),
     }
 }
 
 pub(crate) fn fix_command(path: &str) -> String {
     format!("callboard plan {} --change fix", quote_argument(path))
+}
+
+/// Adds the advice on the first problems, and the next step. `label` tells this estate from others.
+pub(crate) fn add_remedies(answer: &mut Answer, label: &str, path: &str, problems: &ProblemsV1) {
+    add_advice(answer, label, &problems.broken_now);
+    add_advice(answer, label, &problems.mistakes);
+    if problems.has_cure() {
+        answer.advise(format!("{label}Plan it: {}", fix_command(path)));
+    }
+}
+
+/// Adds the problems of the estate at `path` to the answer to another question, with their remedies.
+pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &ProblemsV1) {
+    add_defects(answer, &problems.broken_now);
+    let heading = count_with_noun(problems.mistakes.len(), "mistake");
+    add_mistakes(answer, &heading, &Vec::from_iter(&problems.mistakes));
+    add_remedies(answer, "", path, problems);
+    answer.problems = Some(problems.clone());
+}
+
+/// Adds the problems that a cluster has after a plan.
+pub(super) fn add_remaining(answer: &mut Answer, problems: &ProblemsV1) {
+    let lines = problems.broken_now.iter().take(MAX_LISTED);
+    answer.notes(lines.map(|one| format!("Broken afterwards: {}.", one.text)));
+    let heading = format!("Afterwards the setup has {}", count_with_noun(problems.mistakes.len(), "mistake"));
+    add_mistakes(answer, &heading, &Vec::from_iter(&problems.mistakes));
+    answer.problems = Some(problems.clone());
 }
 
 /// Adds a sentence for each of the first things that are broken.
@@ -79,11 +185,7 @@ pub(crate) fn add_mistakes(answer: &mut Answer, heading: &str, mistakes: &[&Prob
 }
 
 /// Adds the advice for the problems that [`add_defects`] or [`add_mistakes`] has listed.
-pub(crate) fn add_advice<'a>(
-    answer: &mut Answer,
-    label: &str,
-    problems: impl IntoIterator<Item = &'a ProblemV1>,
-) {
+fn add_advice<'a>(answer: &mut Answer, label: &str, problems: impl IntoIterator<Item = &'a ProblemV1>) {
     let advice = problems.into_iter().take(MAX_LISTED).map(|problem| {
         let text = format!("{label}{}", problem.advice);
         if problem.remedy == RemedyV1::Other { AdviceV1::other(text) } else { AdviceV1::change(text) }
@@ -105,25 +207,16 @@ pub(super) fn add_to_plan(answer: &mut Answer, problems: &ProblemsV1) {
     if !problems.undecided.is_empty() {
         answer.advise("Get the missing facts: `callboard report` lists them, each with its command.");
     }
-}
-
-/// Adds the replicas that are unfit now, which a patch plan must get around.
-pub(super) fn add_unfit_replicas(answer: &mut Answer, estate: &Estate) {
-    let is_replica = |one: &&Defect| matches!(one, Defect::ReplicaWithoutData(_) | Defect::ReplicaBehind(_));
-    let unfit: Vec<ProblemV1> =
-        find_defects(estate).iter().filter(is_replica).map(|one| defects::describe(estate, one)).collect();
-    add_defects(answer, &unfit);
-    add_advice(answer, "", &unfit);
+    answer.problems = Some(problems.clone());
 }
 
 /// Adds the cure of each broken promise that has one which can be planned.
 pub(crate) fn add_cures_of_promises(answer: &mut Answer, path: &str, checkup: &Checkup) {
-    let cured = checkup.mistakes.iter().filter(|mistake| {
+    let cured = checkup.mistakes().filter(|mistake| {
         matches!(mistake.remedy, Remedy::Change(_))
             && mistake.symptoms.iter().any(|symptom| matches!(symptom, Symptom::BrokenPromise(_)))
     });
-    let cures: Vec<String> =
-        cured.map(|mistake| remedies::describe(&checkup.exam.estate, mistake).1).collect();
+    let cures: Vec<String> = cured.map(|mistake| describe_problem(&checkup.exam, mistake).advice).collect();
     if !cures.is_empty() {
         answer.offer(Urgency::Step, cures.into_iter().take(MAX_LISTED).map(AdviceV1::change));
         answer.advise(format!("Plan it: {}", fix_command(path)));

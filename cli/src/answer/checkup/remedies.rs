@@ -1,52 +1,63 @@
 //! Words the remedy of a mistake, with its simulated result and its price.
 
+use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, ResourceId};
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::availability::{FailoverObstacle, GroupOutageCause};
-use callboard_sim::verdict::diagnosis::Damage;
+use callboard_sim::verdict::diagnosis::{Damage, Obstacle, UnfitTarget};
 use callboard_sim::verdict::{HarmedObject, OfflineCause};
 use callboard_validator::suggestion::{Edit as FileEdit, EstateEdit};
 
 use super::defects::name_replica;
-use crate::analysis::checkup::{Cure, Edit, Mistake, Remedy, Symptom};
+use crate::analysis::checkup::{Cure, Edit, Problem, Remedy, Symptom};
 use crate::answer::validation::help_clause;
 use crate::answer::wording::{format_node, format_resource, format_resources, format_role};
-use crate::json::checkup::RemedyV1;
-use crate::text::phrases::{display_host, quoted_name, rough_duration, to_sentence};
+use crate::json::checkup::{ProblemV1, RemedyV1};
+use crate::text::phrases::{display_host, quoted_name, rough_duration};
 
-pub(super) fn describe(estate: &Estate, mistake: &Mistake) -> (RemedyV1, String) {
-    match &mistake.remedy {
-        Remedy::Change(cure) => (RemedyV1::Change, describe_cure(estate, mistake, cure)),
-        Remedy::Decision(cure) => {
-            (RemedyV1::Decision, format!("Your decision: {}", describe_cure(estate, mistake, cure)))
+/// Fills in `remedy`, `fix`, `result` and `price`.
+pub(super) fn describe(estate: &Estate, problem: &Problem, described: &mut ProblemV1) {
+    described.remedy = match problem.remedy {
+        Remedy::Change(_) => RemedyV1::Change,
+        Remedy::Decision(_) | Remedy::Witness => RemedyV1::Decision,
+        Remedy::NotFound | Remedy::NotSought => RemedyV1::Other,
+    };
+    match &problem.remedy {
+        Remedy::Change(cure) | Remedy::Decision(cure) => {
+            for step in cure.edits.iter().map(|edit| describe_edit(estate, edit, &cure.edits)) {
+                if !described.fix.contains(&step) {
+                    described.fix.push(step);
+                }
+            }
+            described.result = Some(describe_result(estate, problem.lead(), cure));
+            described.price = cure.edits.iter().filter_map(|edit| describe_price(estate, edit)).collect();
+            described.price.dedup();
         }
-        Remedy::Witness => (
-            RemedyV1::Decision,
-            "Your decision: Which witness? Set up a file share or cloud witness that fails with no server or \
-             site of the cluster. Simulated: the cluster then keeps quorum."
-                .to_owned(),
-        ),
-        Remedy::NotFound => {
-            (RemedyV1::Other, format!("{} Not simulated.", to_sentence(&describe_open_question(estate, mistake))))
+        Remedy::Witness => {
+            let step =
+                "set up a file share or cloud witness that fails with no server or site of the cluster";
+            described.fix = vec![step.to_owned()];
+            described.result = Some("the cluster then keeps quorum".to_owned());
         }
+        Remedy::NotFound => described.fix = vec![describe_open_question(estate, problem)],
         Remedy::NotSought => {
-            (RemedyV1::Other, "The search for cures reached its limit. Fix the others, and ask again.".to_owned())
+            described.fix =
+                vec!["fix the others, and ask again: the search for cures reached its limit".to_owned()];
         }
     }
 }
 
-fn describe_cure(estate: &Estate, mistake: &Mistake, cure: &Cure) -> String {
-    let mut steps: Vec<String> = Vec::new();
-    for step in cure.edits.iter().map(|edit| to_sentence(&describe_edit(estate, edit, &cure.edits))) {
-        if !steps.contains(&step) {
-            steps.push(step);
+fn describe_result(estate: &Estate, lead: &Symptom, cure: &Cure) -> String {
+    let result = match lead {
+        Symptom::Finding(finding) => {
+            format!("the {} is gone, and no loss of a server ends worse", finding.severity.name())
         }
-    }
-    let result = match (&mistake.symptoms[0], cure.outage) {
-        (Symptom::Error(_), _) => "the error is gone, and no loss of a server ends worse".to_owned(),
-        (Symptom::BrokenPromise(_), _) => "the promise is then kept".to_owned(),
-        (Symptom::Harm(_, harm), outage) => match (harm.victim, outage) {
+        Symptom::BrokenPromise(_) => "the promise is then kept".to_owned(),
+        Symptom::UnfitTarget(target) => {
+            format!("{} can then run {}", format_node(estate, target.node), format_role(estate, target.role))
+        }
+        Symptom::Harm(_, harm) => match (harm.victim, cure.outage) {
             (HarmedObject::Role(role), Some(outage)) => {
                 format!("{} then works again within {}", format_role(estate, role), rough_duration(outage))
             }
@@ -54,12 +65,9 @@ fn describe_cure(estate: &Estate, mistake: &Mistake, cure: &Cure) -> String {
             (HarmedObject::Cluster, _) => "the cluster then keeps quorum".to_owned(),
             _ => "that harm is then gone".to_owned(),
         },
+        Symptom::Defect(_) | Symptom::Unsupported(..) => "that is then gone".to_owned(),
     };
-    let doubt = if cure.is_in_doubt { ", as far as the facts are known" } else { "" };
-    let mut prices: Vec<String> = cure.edits.iter().filter_map(|edit| describe_price(estate, edit)).collect();
-    prices.dedup();
-    let price = if prices.is_empty() { String::new() } else { format!(" The price: {}.", prices.join("; ")) };
-    format!("{} Simulated: {result}{doubt}.{price}", steps.join(" "))
+    if cure.is_in_doubt { format!("{result}, as far as the facts are known") } else { result }
 }
 
 /// `all` are the edits of the cure, so that those of one node's ownership share a sentence.
@@ -138,12 +146,9 @@ fn describe_price(estate: &Estate, edit: &Edit) -> Option<String> {
 }
 
 /// Says what a person must provide or find out where no candidate works.
-fn describe_open_question(estate: &Estate, mistake: &Mistake) -> String {
-    let help = mistake.symptoms.iter().find_map(|symptom| match symptom {
-        Symptom::Error(error) => help_clause(error),
-        _ => None,
-    });
-    let harm = match &mistake.symptoms[0] {
+fn describe_open_question(estate: &Estate, problem: &Problem) -> String {
+    let help = problem.symptoms.iter().filter_map(Symptom::finding).find_map(help_clause);
+    let harm = match problem.lead() {
         Symptom::Harm(Action::SiteLoss(_), harm) if harm.victim == HarmedObject::Cluster => {
             return "decide whether the other site must take over by itself. If so, give both sites as many \
                     votes, with a witness in a third place; if not, acknowledge CLU007"
@@ -155,7 +160,22 @@ fn describe_open_question(estate: &Estate, mistake: &Mistake) -> String {
                     `callboard sweep` shows how it breaks"
                 .to_owned();
         }
-        Symptom::Error(_) => None,
+        Symptom::UnfitTarget(UnfitTarget { node, obstacle, .. }) => {
+            let node = format_node(estate, *node);
+            return match obstacle {
+                Obstacle::Replica(_, Unfitness::NoListenerAddress) => {
+                    format!("choose an address for the listener in the subnet of {node}")
+                }
+                Obstacle::Replica(..) => help.unwrap_or(format!("allow the role's resources on {node}")),
+                Obstacle::ResourceFails(_)
+                | Obstacle::InstanceDisabled(_)
+                | Obstacle::WrongConfiguration(_) => {
+                    format!("set {node} up like the role's owner node, or remove it from the possible owners")
+                }
+            };
+        }
+        Symptom::Unsupported(..) => return "upgrade SQL Server or Windows to a supported pair".to_owned(),
+        Symptom::Finding(_) | Symptom::Defect(_) => None,
     };
     let of_harm = harm.and_then(|harm| match (harm.victim, &harm.damage) {
         (_, Damage::BrokenChain(_) | Damage::Refusal) => {

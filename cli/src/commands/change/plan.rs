@@ -10,6 +10,7 @@ use jiff::Timestamp;
 
 use super::stored;
 use crate::analysis::checkup::Checkup;
+use crate::answer::plan::Remaining;
 use crate::commands::options::files::prepare_output_file;
 use crate::commands::options::output_name::save_result;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
@@ -24,7 +25,7 @@ use crate::json::plan::PlanV1;
 use crate::json::plan::{EmbeddedEstateV1, PlanInputsV1};
 use crate::json::write_json;
 use crate::plan::checklist::render_checklist;
-use crate::plan::planner::cluster_identity_mismatch;
+use crate::plan::planner::{Plan, cluster_identity_mismatch};
 use crate::plan::stored::PlanFileError;
 use crate::progress::ProgressLine;
 use crate::text::printable;
@@ -161,6 +162,8 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let progress = ProgressLine::start("rehearsing", io);
     let plan = origin.rebuild_plan()?;
     let mut document = PlanV1::from_plan(&plan, origin);
+    let estate_name = args.change.map(|_| portable_file_name(&args.current));
+    let remaining = list_remaining_problems(&plan, &document, estate_name, io);
     drop(progress);
     let next = match args.plan_output_file() {
         Some(path) => answer::plan::apply_command_advice(&portable_file_name(path)),
@@ -168,8 +171,8 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             "Keep the plan with -o plan.json, then: callboard apply plan.json --backend script".to_owned()
         }
     };
-    document.compute_hashes(&answer::plan::plan_answer(&plan, &document, &next));
-    let answer = answer::plan::plan_answer(&plan, &document, &next);
+    document.compute_hashes(&answer::plan::plan_answer(&plan, &document, remaining.as_ref(), &next));
+    let answer = answer::plan::plan_answer(&plan, &document, remaining.as_ref(), &next);
     let show = |format, io: &mut Io<'_>| {
         args.view.write_answer(
             format,
@@ -196,6 +199,32 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         save_result(&file, io)?;
     }
     Ok(if document.gate.open { Exit::Ok } else { Exit::Failed })
+}
+
+/// Examines the cluster that a plan leaves, if there is a sign of a problem. A plan of cures has its own list.
+/// A stored plan holds its estate, but not the `estate_name`.
+pub(in crate::commands) fn list_remaining_problems(
+    plan: &Plan,
+    document: &PlanV1,
+    estate_name: Option<String>,
+    io: &Io<'_>,
+) -> Option<Remaining> {
+    let gate = &plan.safety_gate;
+    // The reasons of a closed gate say what is wrong with a desired estate.
+    if document.origin.problems.is_some() || !plan.is_patch_night && !document.gate.open {
+        return None;
+    }
+    let cluster = if plan.is_patch_night { &plan.initial_cluster } else { &plan.final_cluster };
+    let verdict = plan.verdict(document.gate.overridden.is_some(), false);
+    let has_findings = !gate.preexisting_errors.is_empty() || !gate.non_blocking_findings.is_empty();
+    if !has_findings && !Checkup::is_warranted(cluster.estate(), &[], verdict) {
+        return None;
+    }
+    let report = cluster.description().report();
+    let describe = || plan.is_patch_night.then(|| cluster.description().clone());
+    let checkup = Checkup::unasked(report.estate.as_deref()?, &report.findings, describe, &io.stop)?;
+    let path = estate_name.unwrap_or_else(|| "ESTATE".to_owned());
+    Some(Remaining { problems: answer::checkup::describe_problems(&checkup, &[]), path })
 }
 
 /// Reads the current and desired estates. Prints an error and returns `None` if they describe different
@@ -226,6 +255,7 @@ fn read_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<Option<PlanInputsV1>
         update: args.update.clone(),
         overridden: args.overridden.clone(),
         problems: None,
+        sets_modes_by_node: args.desired.is_none(),
     }))
 }
 
@@ -255,6 +285,7 @@ fn find_cures(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
         since: None,
         overridden: args.overridden.clone(),
         problems: Some(answer::checkup::describe_problems(&checkup, &warnings)),
+        sets_modes_by_node: false,
     })
 }
 

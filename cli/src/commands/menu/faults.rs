@@ -38,8 +38,10 @@ pub(super) fn what_if(name: &str, estate: &Estate) -> Option<WhatIf> {
     });
     let all_patched = choice("we patch all servers, in turn".to_owned(), &["patch"]);
     let witness = cluster.witness.iter().map(|_| choice("the witness is lost".to_owned(), &["witness-loss"]));
-    let sites =
-        cluster.sites.iter().map(|site| loss("site-loss", format!("site {} is lost", site.name), &site.name));
+    let sites = cluster
+        .sites
+        .iter()
+        .map(|site| loss("site-loss", format!("{} {} is lost", site.noun(), site.name), &site.name));
     let networks = (cluster.networks.iter())
         .map(|network| loss("network-cut", format!("network {} fails", network.name), &network.name));
     let disks = (estate.resources.iter().filter(|resource| resource.is_disk()))

@@ -41,6 +41,14 @@ impl Selection {
         if enabled.is_empty() { Err(Error::NothingSelected) } else { Ok(enabled) }
     }
 
+    /// Returns whether no option leaves a rule out.
+    pub(crate) fn has_every_rule(&self) -> bool {
+        self.only.is_empty()
+            && self.ignore.is_empty()
+            && self.per_file_ignore.is_empty()
+            && !self.hide_acknowledged
+    }
+
     /// Removes the deselected findings from the report on the file `name`.
     pub fn apply(&self, name: &str, report: &mut Report) {
         let Report { findings, not_checked, sources, .. } = report;

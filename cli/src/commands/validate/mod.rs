@@ -8,6 +8,7 @@ mod targets;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
+use callboard_validator::change::ClusterDescription;
 use callboard_validator::files::Files;
 use callboard_validator::finding::{Report, Severity};
 use callboard_validator::{check, import};
@@ -15,6 +16,7 @@ use jiff::civil::Date;
 
 use super::options::selection::Selection;
 use super::{FailOn, Format};
+use crate::analysis::checkup::Checkup;
 use crate::commands::options::view::{VerbosityOptions, set_show_values};
 use crate::disk::canonical_path;
 use crate::error::Error;
@@ -22,8 +24,9 @@ use crate::exit::Exit;
 use crate::formats::{self, FindingsFormat, ValidationResults};
 use crate::inputs::{self, FolderScanReader};
 use crate::io::Io;
+use crate::json::checkup::ProblemsV1;
 use crate::progress::ProgressLine;
-use crate::render;
+use crate::{answer, render};
 use targets::ValidationTargets;
 
 /// Check estates, scenarios, SSIS configuration files and registry exports for mistakes
@@ -67,6 +70,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         return show_harm::run(code, args.format.try_into()?, io);
     }
     let rules = args.selection.rules()?;
+    io.cache_standard_input();
     let targets = ValidationTargets::from_paths(&inputs::expand_path_arguments(&args.paths), io)?;
     let progress = ProgressLine::start("checking files", io);
     let (names, mut reports, all_read) = check_targets(&targets, args.today, io.files.as_ref())?;
@@ -90,7 +94,16 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         remove_duplicate_findings(&mut reports);
     }
     let checked = ValidationResults { names: &names, reports: &reports, rules: &rules, fail_on };
-    formats::write(args.format, checked, io)?;
+    let has_answer =
+        matches!(args.format, FindingsFormat::Text | FindingsFormat::Json | FindingsFormat::Brief);
+    // Whoever selects rules does not want to hear of the others.
+    let problems = match (&names[..], &reports[..]) {
+        ([name], [report]) if has_answer && args.selection.has_every_rule() => {
+            list_problems(name, report, io)
+        }
+        _ => None,
+    };
+    formats::write_with_problems(args.format, checked, problems.as_ref(), io)?;
     if args.format == FindingsFormat::Text {
         let colour = io.colour;
         args.view.write_sections(
@@ -100,6 +113,13 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         )?;
     }
     Ok(exit)
+}
+
+/// Returns the problems of an estate, as `report` lists them; `None` for any other file.
+fn list_problems(name: &str, report: &Report, io: &Io<'_>) -> Option<ProblemsV1> {
+    let describe = || ClusterDescription::read(io.files.as_ref(), name);
+    let checkup = Checkup::unasked(report.estate.as_deref()?, &report.findings, describe, &io.stop)?;
+    Some(answer::checkup::describe_problems(&checkup, &[]))
 }
 
 /// Checks each file alone, then cross-checks the files that no estate refers to. Returns the names, the

@@ -234,6 +234,10 @@ pub(crate) struct PlanInputsV1 {
     /// kind `change`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) problems: Option<super::checkup::ProblemsV1>,
+    /// Whether a patch plan sets the failover modes in the order of the nodes. Plans that were approved
+    /// without it keep the order of their estate's replicas.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) sets_modes_by_node: bool,
 }
 
 /// The text of `estate.toml` and of the files that it refers to, by name. The text of a UTF-16 file begins

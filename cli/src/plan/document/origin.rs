@@ -51,6 +51,20 @@ impl EmbeddedEstateV1 {
 }
 
 impl PlanInputsV1 {
+    /// Returns the inputs of a patch night that is only rehearsed, and so needs no update and no time.
+    pub(crate) fn for_patch_night(current: &ClusterDescription) -> PlanInputsV1 {
+        PlanInputsV1 {
+            current: EmbeddedEstateV1::from_cluster_description(current),
+            desired: None,
+            renames: Vec::new(),
+            update: None,
+            since: None,
+            overridden: None,
+            problems: None,
+            sets_modes_by_node: true,
+        }
+    }
+
     /// Builds and simulates the change plan again from the estates that are embedded in the plan file.
     pub(crate) fn rebuild_plan(&self) -> Result<Plan, Refusal> {
         let goal = match &self.desired {
@@ -58,7 +72,10 @@ impl PlanInputsV1 {
                 desired: desired.to_cluster_description()?,
                 renames: self.renames.clone(),
             },
-            None => PlanGoal::PatchNodes { can_be_removed: self.update.is_some() },
+            None => PlanGoal::PatchNodes {
+                can_be_removed: self.update.is_some(),
+                sets_modes_by_node: self.sets_modes_by_node,
+            },
         };
         planner::build_plan(self.current.to_cluster_description()?, &goal)
     }

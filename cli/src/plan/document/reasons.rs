@@ -93,9 +93,10 @@ fn warning_weight(warning: &PlanWarning) -> WarningWeight {
 }
 
 fn finding_weight(finding: &Finding) -> WarningWeight {
-    use Implication::{NoFailoverTarget, QuorumLoss, UnsimulatedFailure};
-    let is_risk =
-        [NoFailoverTarget, QuorumLoss, UnsimulatedFailure].into_iter().any(|one| finding.implies(one));
+    use Implication::{BreaksFailover, NoFailoverTarget, QuorumLoss, UnsimulatedFailure};
+    let is_risk = [BreaksFailover, NoFailoverTarget, QuorumLoss, UnsimulatedFailure]
+        .into_iter()
+        .any(|one| finding.implies(one));
     match finding.severity {
         Severity::Info => WarningWeight::Note,
         _ if is_risk => WarningWeight::LastingRisk,

@@ -48,7 +48,7 @@ pub(crate) enum PlanGoal {
     /// Make the cluster match `desired`. `renames` has the pairs of old and new name from `--rename`.
     ReachDesiredEstate { desired: ClusterDescription, renames: Vec<[String; 2]> },
     /// Update and restart each node. The update can be removed again only if `--update` names it.
-    PatchNodes { can_be_removed: bool },
+    PatchNodes { can_be_removed: bool, sets_modes_by_node: bool },
 }
 
 /// A step of a change plan, together with the results of simulating it.
@@ -75,6 +75,7 @@ pub(crate) struct Plan {
     /// A sentence for each difference between the estates that the plan leaves to the operator.
     pub(crate) manual_follow_ups: Vec<String>,
     pub(crate) safety_gate: SafetyGate,
+    pub(crate) is_patch_night: bool,
 }
 
 /// Finds the steps that take the current estate to the goal, simulates them, and runs the safety checks.
@@ -93,10 +94,16 @@ pub(crate) fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result
         PlanGoal::ReachDesiredEstate { .. } => {
             (tasks::tasks_in_phases(&differences, order::complete_steps)?, true)
         }
-        PlanGoal::PatchNodes { can_be_removed } => (tasks::rolling_patch_tasks(&start), *can_be_removed),
+        PlanGoal::PatchNodes { can_be_removed, sets_modes_by_node } => {
+            (tasks::rolling_patch_tasks(&start, *sets_modes_by_node), *can_be_removed)
+        }
     };
     let order = Order::of(tasks, &differences);
-    let rehearsal = Rehearsal::of(&order, &differences, can_undo_updates)?;
+    let mut rehearsal = Rehearsal::of(&order, &differences, can_undo_updates)?;
+    let is_patch_night = matches!(goal, PlanGoal::PatchNodes { .. });
+    if is_patch_night && order.blocked.is_none() {
+        rehearsal.add_patch_night(&start);
+    }
     let safety_gate = SafetyGate::evaluate(&differences, &order, &rehearsal);
 
     let outages = order.workloads.outages(&order.steps);
@@ -121,6 +128,7 @@ pub(crate) fn build_plan(current: ClusterDescription, goal: &PlanGoal) -> Result
         manual_preparations: differences.manual_preparations,
         manual_follow_ups: differences.manual_follow_ups,
         safety_gate,
+        is_patch_night,
     })
 }
 

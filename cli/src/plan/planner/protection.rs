@@ -3,17 +3,6 @@
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::ids::ReplicaId;
 
-/// A reason why a secondary cannot become the primary, even by a forced failover.
-#[derive(Clone, PartialEq)]
-pub(crate) enum Unfitness {
-    /// The listener has no address in the replica's subnet (`ag:AG-80`).
-    NoListenerAddress,
-    /// `NT AUTHORITY\SYSTEM` lacks permissions on the instance (`ag:AG-90`).
-    NoPermissions,
-    /// This resource of the role may not run on the replica's node.
-    NotPossibleOwner(String),
-}
-
 /// The secondaries of a group that can take over, by name, once all have caught up that do.
 #[derive(PartialEq)]
 pub(crate) struct Protection {
@@ -27,28 +16,11 @@ pub(crate) struct Protection {
     pub(crate) suspended: Vec<String>,
 }
 
-/// Returns the reason why a replica cannot run its group, if there is one.
-pub(crate) fn unfitness(group: AvailabilityGroupView<'_>, replica: ReplicaId) -> Option<Unfitness> {
-    let (estate, node) = (group.estate, group.replica_node(replica));
-    if !group.has_listener_address(replica) {
-        return Some(Unfitness::NoListenerAddress);
-    }
-    if !estate.replicas[replica].grants_cluster_permissions(&estate.assumptions) {
-        return Some(Unfitness::NoPermissions);
-    }
-    // An address is often limited to the nodes of its subnet, which is no obstacle.
-    let members = estate.groups[estate.resources[group.group.resource].group].resources.iter();
-    let mut needed = members.filter(|id| !estate.is_alternative(**id)).map(|id| &estate.resources[*id]);
-    needed
-        .find(|one| !one.possible_owners.contains(node))
-        .map(|one| Unfitness::NotPossibleOwner(one.name.clone()))
-}
-
 impl Protection {
     pub(crate) fn of(group: AvailabilityGroupView<'_>) -> Protection {
         let name = |id: ReplicaId| group.estate.replicas[id].server_name.clone();
         let is_suspended = |id: ReplicaId| group.world.replica(id).is_suspended;
-        let fit = || group.secondaries().filter(|id| unfitness(group, *id).is_none() && !is_suspended(*id));
+        let fit = || group.secondaries().filter(|id| group.unfitness(*id).is_none() && !is_suspended(*id));
         let lossless =
             || fit().filter(|id| group.is_synchronous(*id) && !group.world.replica(*id).never_synchronizes);
         let cluster = &group.estate.cluster;
@@ -72,19 +44,5 @@ impl Protection {
 
     pub(crate) fn lossless_remote(&self) -> impl Iterator<Item = &String> {
         self.remote.iter().filter(|one| self.lossless.contains(one))
-    }
-}
-
-impl std::fmt::Display for Unfitness {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        match self {
-            Unfitness::NoListenerAddress => {
-                f.write_str("the listener has no address in its subnet (error 19456)")
-            }
-            Unfitness::NoPermissions => f.write_str(
-                r"NT AUTHORITY\SYSTEM lacks permissions there, so the cluster cannot bring the group online (`granted-to-system`)",
-            ),
-            Unfitness::NotPossibleOwner(resource) => write!(f, "its node is no possible owner of {resource}"),
-        }
     }
 }

@@ -8,7 +8,6 @@ use callboard_validator::change::{
 };
 
 use super::health;
-use super::protection::unfitness;
 
 /// The assumed duration of one command of the change script.
 pub(crate) const ASSUMED_COMMAND_DURATION: Millis = Millis::seconds(1);
@@ -107,7 +106,7 @@ fn begin_setting_change(cluster: &mut LiveCluster, setting: &Setting, to: &Value
     // SQL Server would accept the statement, and the group would then fail on its target.
     let group =
         cluster.availability_group_in_role(owning_object(setting).1).zip(cluster.node(&to.to_string()).ok());
-    match group.and_then(|(group, node)| unfitness(group, group.replica_on_node(node)?)) {
+    match group.and_then(|(group, node)| group.unfitness(group.replica_on_node(node)?)) {
         Some(why) => Err(Refusal(why.to_string())),
         None => cluster.start_action(&failover),
     }

@@ -6,6 +6,7 @@ use callboard_validator::change::{Key, Kind, Setting};
 
 use super::Plan;
 use super::gate::reasons::PlanWarning;
+use super::rehearsal::moves::worst_verdict;
 use super::step::owning_object;
 
 impl Plan {
@@ -16,32 +17,42 @@ impl Plan {
             return if gate.settings_with_unknown_value.is_empty() { Verdict::No } else { Verdict::Unknown };
         }
         // Every move succeeded in the rehearsal, so a worse assessment means that the result is uncertain.
-        let has_uncertain_move = self
-            .assessed_moves
-            .iter()
-            .any(|assessed_move| assessed_move.assessment.verdict >= Verdict::Unknown);
+        let of_moves = worst_verdict(&self.assessed_moves);
+        let has_uncertain_move = of_moves >= Verdict::Unknown;
         let is_unknown = !self.steps.is_empty()
             && (self.steps.iter().any(|step| !step.step.is_simulated)
                 || !gate.uncertainties.is_empty()
                 || !gate.unproven_promises.is_empty()
                 || !self.relevant_missing_facts().is_empty()
                 || gate.overridable_blockers.is_empty() && has_uncertain_move);
-        let has_conditions = has_manual_steps
-            || !self.manual_preparations.is_empty()
+        let has_conditions = !self.manual_preparations.is_empty()
             || !self.manual_follow_ups.is_empty()
             || self.outages.iter().any(|outage| outage.is_permanent)
-            || !gate.overridable_blockers.is_empty()
-            || gate.warnings.iter().any(PlanWarning::is_condition);
-        match (is_unknown, has_conditions) {
-            (true, _) => Verdict::Unknown,
-            (false, true) => Verdict::YesUnlessAnotherFailure,
-            (false, false) => Verdict::Yes,
+            || !gate.overridable_blockers.is_empty();
+        // A patch night is a question of `what-if` too, for which a person who installs updates is no condition.
+        let has_cautions =
+            !self.is_patch_night && (has_manual_steps || gate.warnings.iter().any(PlanWarning::is_condition));
+        let verdict = if is_unknown {
+            Verdict::Unknown
+        } else if has_conditions || has_cautions {
+            Verdict::YesUnlessAnotherFailure
+        } else {
+            Verdict::Yes
+        };
+        if self.is_patch_night && gate.overridable_blockers.is_empty() {
+            verdict.max(of_moves)
+        } else {
+            verdict
         }
     }
 
     /// Returns the missing facts that affect the verdict: owners and dependencies in the affected roles, and
     /// quorum votes if the plan changes them.
     pub(crate) fn relevant_missing_facts(&self) -> Vec<UnknownSetting> {
+        // The assessments of its moves have tried the other values of each fact.
+        if self.is_patch_night {
+            return Vec::new();
+        }
         let (start, estate) = (&self.initial_cluster, self.initial_cluster.estate());
         let changed =
             self.steps.iter().flat_map(|step| &step.step.changes).filter_map(|change| change.role());

@@ -3,6 +3,7 @@
 pub mod catalog;
 pub mod duties;
 pub mod failover;
+pub mod fitness;
 pub mod listener;
 pub mod owners;
 pub mod recovery;

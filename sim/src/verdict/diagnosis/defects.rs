@@ -4,17 +4,19 @@ use crate::call_chain::count_broken_chains;
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::ssis::EffectiveConfig;
 use crate::impact;
+use crate::model::assumptions::Assumption;
 use crate::model::availability_group::SynchronizationState;
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
 use crate::model::object::Object;
 use crate::model::scenario::Scenario;
+use crate::model::time::Millis;
 use crate::model::unknown::UnknownFact;
 use crate::verdict::availability::SYNCHRONIZATION_STATE_KEY;
 use crate::verdict::lacks_quorum;
 use crate::world::World;
 
-/// Something that is wrong before any further failure, the worst kind first.
+/// Something that is wrong before any further failure.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum Defect {
     /// The nodes that run have no quorum.
@@ -35,6 +37,22 @@ pub enum Defect {
     ReplicaBehind(ReplicaId),
     /// A node takes no roles.
     NodePaused(NodeId),
+    /// The cluster runs without a majority, because somebody has forced quorum.
+    ForcedQuorum,
+    /// A replica was further behind than the assumption `tolerable-lag`.
+    ReplicaFarBehind(ReplicaId),
+}
+
+impl Defect {
+    /// Returns the replica that is broken, if it is one.
+    pub fn replica(&self) -> Option<ReplicaId> {
+        match *self {
+            Defect::ReplicaWithoutData(replica)
+            | Defect::ReplicaBehind(replica)
+            | Defect::ReplicaFarBehind(replica) => Some(replica),
+            _ => None,
+        }
+    }
 }
 
 /// Lists what is broken in the stated state, the worst kind first.
@@ -49,6 +67,9 @@ pub fn find_defects(estate: &Estate) -> Vec<Defect> {
     let wrong = impact::wrong_configurations(estate, &world).into_iter();
     all.extend(wrong.map(|(service, effective)| Defect::WrongConfiguration(service, effective)));
     all.extend(Some(count_broken_chains(estate)).filter(|count| *count > 0).map(Defect::BrokenChains));
+    if estate.cluster.starts_forced {
+        all.push(Defect::ForcedQuorum);
+    }
     all.extend(nodes.ids().filter(|node| !nodes[*node].starts_up).map(Defect::NodeDown));
     let witness = estate.cluster.witness.map(|witness| witness.resource);
     all.extend(witness.filter(|one| !estate.resources[*one].starts_online).map(Defect::WitnessOffline));
@@ -78,11 +99,21 @@ fn offline_resources(estate: &Estate, world: &World, role: GroupId) -> Option<De
 }
 
 fn replica_defect(view: AvailabilityGroupView<'_>, replica: ReplicaId) -> Option<Defect> {
-    match view.estate.replicas[replica].synchronization_state {
+    let stated = &view.estate.replicas[replica];
+    let limit = view.estate.assumptions.time(Assumption::TolerableLag);
+    let is_far_behind = stated.estimated_data_loss.is_some_and(|lag| lag > Millis::ZERO && lag >= limit);
+    match stated.synchronization_state {
         SynchronizationState::NotSynchronizing => Some(Defect::ReplicaWithoutData(replica)),
         SynchronizationState::Synchronizing if view.is_synchronous(replica) => {
             Some(Defect::ReplicaBehind(replica))
         }
+        // A synchronized replica has every commit, however long its redo takes.
+        SynchronizationState::Synchronized
+            if view.is_synchronous(replica) && !stated.synchronization_state_is_unknown =>
+        {
+            None
+        }
+        _ if is_far_behind => Some(Defect::ReplicaFarBehind(replica)),
         _ => None,
     }
 }
@@ -108,7 +139,11 @@ pub(super) fn repair(estate: &Estate, defects: &[Defect]) -> Option<Estate> {
             Defect::ReplicaWithoutData(replica) | Defect::ReplicaBehind(replica) => {
                 synchronize(repaired.get_or_insert_with(|| estate.clone()), replica);
             }
+            Defect::ForcedQuorum => {
+                repaired.get_or_insert_with(|| estate.clone()).cluster.starts_forced = false;
+            }
             Defect::NoQuorum
+            | Defect::ReplicaFarBehind(_)
             | Defect::Offline(..)
             | Defect::WrongConfiguration(..)
             | Defect::BrokenChains(_) => {}

@@ -61,7 +61,8 @@ pub fn is_built_to_survive(estate: &Estate, site: NodeSet) -> bool {
     }
 }
 
-fn is_meant_for_one_node(estate: &Estate, role: GroupId) -> bool {
+/// Returns whether every resource of a role has the same single possible owner.
+pub fn is_meant_for_one_node(estate: &Estate, role: GroupId) -> bool {
     let owner = NodeSet::of(estate.groups[role].owner_node);
     let mut resources = estate.groups[role].resources.iter().map(|one| &estate.resources[*one]);
     resources.all(|resource| resource.possible_owners == owner && !resource.is_availability_group())

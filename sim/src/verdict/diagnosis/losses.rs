@@ -86,13 +86,7 @@ pub(super) fn try_each(estate: &Estate, intent: &Intent, survived: &[&Action]) -
     let faults = (up.iter().map(Action::NodePowerOff))
         .chain(witness.map(|_| Action::WitnessLoss))
         .chain(sites.map(Action::SiteLoss));
-    // A helper does not decide whether a role survives, unless its failure fails the role over.
-    let is_harmless = |one: &ResourceId| {
-        estate.is_helper(*one) && estate.resources[*one].restart_action != RestartAction::RestartNotify
-    };
-    let mut essential = estate.clone();
-    estate.resources.ids().filter(is_harmless).for_each(|one| stop(&mut essential, one));
-    let mut trial = Trial::new(essential);
+    let mut trial = Trial::new(without_helpers(estate));
     let simulate = |fault| {
         let mut loss = Loss { fault, consequences: Vec::new(), doubt: None, outages: Vec::new() };
         if !survived.contains(&&loss.fault) {
@@ -101,6 +95,17 @@ pub(super) fn try_each(estate: &Estate, intent: &Intent, survived: &[&Action]) -
         loss
     };
     faults.map(simulate).collect()
+}
+
+/// Returns the estate with its helpers stopped. A helper does not decide whether a role survives, unless its
+/// failure fails the role over.
+pub(super) fn without_helpers(estate: &Estate) -> Estate {
+    let is_harmless = |one: &ResourceId| {
+        estate.is_helper(*one) && estate.resources[*one].restart_action != RestartAction::RestartNotify
+    };
+    let mut essential = estate.clone();
+    estate.resources.ids().filter(is_harmless).for_each(|one| stop(&mut essential, one));
+    essential
 }
 
 pub(super) fn assess(trial: &mut Trial, faults: &[Action], suspects: &[GroupId]) -> Assessment {

@@ -8,14 +8,17 @@ mod defects;
 mod intent;
 mod losses;
 mod promises;
+mod targets;
 
 use std::sync::atomic::AtomicBool;
 
 pub use self::defects::{Defect, find_defects};
-pub use self::intent::{Intent, is_built_to_survive};
+pub use self::intent::{Intent, is_built_to_survive, is_meant_for_one_node};
 pub use self::losses::{Consequence, Damage, Doubt, Loss, lost_nodes};
 pub use self::promises::{Breach, PromiseResults};
+pub use self::targets::{Obstacle, UnfitTarget};
 use super::survival::Swept;
+use super::trial::Trial;
 use crate::model::estate::Estate;
 use crate::model::unknown::UnknownFact;
 use crate::model::verb::Action;
@@ -33,6 +36,8 @@ pub struct Diagnosis {
     losses_before_repair: Option<Vec<Loss>>,
     /// The results of the promises, once the defects are repaired.
     pub promises: PromiseResults,
+    /// The nodes and replicas that could not take over, once the defects are repaired.
+    pub unfit_targets: Vec<UnfitTarget>,
 }
 
 /// Results about the stated state that need not be simulated again.
@@ -42,6 +47,24 @@ pub struct Known<'a> {
     pub survived: &'a [&'a Action],
     /// A sweep of all faults.
     pub swept: Option<Swept<'a>>,
+    /// Whether promises are tried with single faults only. Pairs can take half a minute.
+    pub is_quick: bool,
+}
+
+/// A cluster as it is once its nodes, witness and replicas are repaired.
+pub struct Repaired(Trial);
+
+impl Repaired {
+    /// Repairs an estate; `None` if it needs no repair.
+    pub fn of(estate: &Estate) -> Option<Repaired> {
+        Some(Repaired(Trial::new(defects::repair(estate, &find_defects(estate))?)))
+    }
+
+    /// Returns whether a fault does lasting harm in any random outcome.
+    pub fn is_harmed_by(&mut self, fault: &Action) -> bool {
+        let assessment = losses::assess(&mut self.0, std::slice::from_ref(fault), &[]);
+        !losses::certain_harm(self.0.estate(), &assessment).is_empty()
+    }
 }
 
 impl Diagnosis {
@@ -54,16 +77,18 @@ impl Diagnosis {
             false => losses::try_each(estate, intent, known.survived),
         };
         let repaired = defects::repair(estate, &defects);
+        let sound = repaired.as_ref().unwrap_or(estate);
         let promises = match (&repaired, known.swept) {
             (None, Some(swept)) => PromiseResults::from_sweep(swept),
-            _ => PromiseResults::test(repaired.as_ref().unwrap_or(estate), &intent.suspects, stop),
+            _ => PromiseResults::test(sound, &intent.suspects, known.is_quick, stop),
         };
+        let unfit_targets = targets::find(sound);
         let (losses, losses_before_repair) = match repaired {
             Some(repaired) => (losses::try_each(&repaired, intent, &[]), Some(stated)),
             None => (stated, None),
         };
         let unread_states = defects::unread_states(estate);
-        Diagnosis { defects, unread_states, losses, losses_before_repair, promises }
+        Diagnosis { defects, unread_states, losses, losses_before_repair, promises, unfit_targets }
     }
 
     /// Returns the losses in the stated state. What is already down is left out.
@@ -82,6 +107,13 @@ impl Diagnosis {
             .iter()
             .flatten()
             .filter(|now| self.loss(&now.fault).is_none_or(|repaired| now.harms_more_than(repaired)))
+    }
+
+    /// Returns the losses that are survived once the defects are repaired, and that an unread fact decides
+    /// until then.
+    pub fn endangered(&self) -> impl Iterator<Item = &Loss> {
+        let open = self.losses_before_repair.iter().flatten().filter(|now| now.consequences.is_empty());
+        open.filter(|now| now.doubt.is_some() && self.loss(&now.fault).is_some_and(Loss::is_survived))
     }
 
     /// Returns whether any loss or promise ends worse than in `other`, whose estate has the same objects.

@@ -44,10 +44,16 @@ impl PromiseResults {
         self.breaches.iter().any(|breach| breach.promise == promise)
     }
 
-    pub(super) fn test(estate: &Estate, suspects: &[GroupId], stop: &AtomicBool) -> PromiseResults {
+    pub(super) fn test(
+        estate: &Estate,
+        suspects: &[GroupId],
+        is_quick: bool,
+        stop: &AtomicBool,
+    ) -> PromiseResults {
         let Some(depth) = estate.promises.iter().map(faults_covered).max() else {
             return PromiseResults::default();
         };
+        let depth = if is_quick { 1 } else { depth };
         let classes: &[FaultClass] = match estate.promises.iter().all(|one| one.after.only_losses) {
             true => &[FaultClass::Nodes],
             false => &FaultClass::ALL_WITH_SITES,

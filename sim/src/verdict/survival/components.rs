@@ -130,6 +130,19 @@ impl<'a, T> Component<'a, T> {
         worst.is_some() && hits.flat_map(|hit| &hit.resources).all(|one| estate.is_helper(*one))
     }
 
+    /// Converts what is kept of each replay.
+    pub fn map_replays<U>(self, mut convert: impl FnMut(T, &Assessment) -> U) -> Component<'a, U> {
+        let Component { kind, survives, names, interrupting_faults, damage, cases } = self;
+        let cases = cases.into_iter().map(|Case { fault, damage, verdict, replay }| {
+            let replay = replay.map(|Replay { number, assessment, kept }| {
+                let kept = convert(kept, &assessment);
+                Replay { number, assessment, kept }
+            });
+            Case { fault, damage, verdict, replay }
+        });
+        Component { kind, survives, names, interrupting_faults, damage, cases: cases.collect() }
+    }
+
     /// Counts the component's faults that interrupt a role.
     pub fn fault_count(&self) -> usize {
         self.interrupting_faults.iter().map(|(_, alike)| alike).sum()
@@ -230,7 +243,7 @@ pub(super) fn group<'a, T>(vocabulary: &'a Scenario, found: &Exploration) -> Vec
     parts
 }
 
-/// Sorts each component's groups of faults, and merges components of one kind that have the same worst
+/// Sorts each component's groups of faults, and merges components that fail alike and have the same worst
 /// effect. Servers and sites are never merged.
 fn merge_equivalent_components<'a, T>(
     separate: impl Iterator<Item = Component<'a, T>>,
@@ -244,7 +257,10 @@ fn merge_equivalent_components<'a, T>(
                 worst_damage_and_outage(&case.damage).1,
             ))
         });
-        let first = *positions.entry((part.kind, part.damage.clone())).or_insert(parts.len());
+        // The first of the merged components speaks for all, so they must fail in the same way.
+        let fault = part.cases[0].fault;
+        let way = (fault.verb().info().name, matches!(fault.target().0, Object::Node(_)));
+        let first = *positions.entry((part.kind, way, part.damage.clone())).or_insert(parts.len());
         match parts.get_mut(first).filter(|_| !part.kind.is_server_or_site()) {
             Some(known) => {
                 known.names.append(&mut part.names);

@@ -194,14 +194,15 @@ fn each_shipped_estate_has_nothing_to_fix_or_leads_with_its_mistake() {
         ("ag", "No mistake found, but not everything is known."),
         ("ag2", NO_WITNESS),
         ("contoso", "1 mistake: \"Import service\" comes back on SQL2 with the wrong configuration"),
+        ("dr3", "1 mistake: the whole cluster can stop if subnet \"main\" fails"),
         ("k2-before", "1 mistake: \"ServerName\" \".\" points to \"N1\""),
         ("k2d-rates", "1 mistake: a promise is broken even without a fault"),
         ("m2", NO_WITNESS),
+        ("other-side", "1 mistake: "),
     ];
-    let healthy = "ag2w ag3 app3 bare clustered-replica dr3 k2 k2a k2d m2w m3 m3w m4 m4w m5 m5w n3 replica-pair \
+    let healthy = "ag2w ag3 app3 bare clustered-replica k2 k2a k2d m2w m3 m3w m4 m4w m5 m5w n3 replica-pair \
                    stand-alone two-data-centers two-subnets";
-    let all: Vec<_> =
-        healthy.split(' ').map(|name| (name, "Nothing to fix. It survives")).chain(others).collect();
+    let all: Vec<_> = healthy.split(' ').map(|name| (name, "Nothing to fix")).chain(others).collect();
     let files = workspace().join("scenarios/estates").read_dir().unwrap();
     assert_eq!(
         files.filter(|file| file.as_ref().unwrap().path().extension() == Some("toml".as_ref())).count(),

@@ -4,6 +4,7 @@
 
 mod agreement;
 mod browser;
+mod diagnosis_laws;
 mod files;
 mod pages;
 mod templates;

@@ -16,7 +16,7 @@ fn the_example_says_what_survives_what_does_not_and_what_comes_first() {
     for expected in [
         "The setup has 1 mistake to fix It survives the loss of SQL2, SQL3, the witness or site \"Branch\".",
         "It does not survive the loss of SQL1.",
-        "Mistake in the setup \"Import service\" comes back on SQL2 with the wrong configuration if SQL1 fails.",
+        "Mistake in the setup \"Import service\" comes back on SQL2 with the wrong configuration if SQL1 fails, because",
         "If site \"Head office\" is lost: All 3 roles stay offline until somebody acts. Replay",
         "Do this first Fix the setup. Give \"Import service\" a registry checkpoint",
         "Would we lose data? Yes, after some failures",
@@ -32,7 +32,8 @@ fn the_correction_in_the_example_makes_it_survive_any_server() {
         edited_example(&[("# [[checkpoint]]\n# resource", "[[checkpoint]]\nresource"), ("# key =", "key =")]);
     let shown = first_screen(&page_on(corrected, &[CONTOSO]));
     assert!(
-        shown.contains("Nothing to fix It survives the loss of any one server") && !shown.contains("wrong"),
+        shown.contains("Nothing to fix, but 1 warning to read It survives the loss of any one server")
+            && !shown.contains("wrong"),
         "{shown}"
     );
 }

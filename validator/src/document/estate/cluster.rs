@@ -115,6 +115,8 @@ pub struct ClusterDocument {
     pub unknown: Vec<Located<String>>,
     /// The Id of the cluster, which distinguishes it from another cluster of the same name. Default: unknown.
     pub id: Field<String>,
+    /// FixQuorum: the cluster runs with forced quorum, until a majority of its votes is back. Default 0.
+    pub fix_quorum: Field<Flag>,
 }
 
 /// The quorum configuration, which decides who votes.

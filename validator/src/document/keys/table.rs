@@ -626,4 +626,6 @@ keys! {
     + DirectClient: DirectClientGroup "availability-group" => changed_with_table(Text(M::Resource)),
     + DirectClient: DirectClientHost "host" => changed_with_table(Text(M::Host)),
     + DirectClient: DirectClientTarget "connects-to" => changed_with_table(Text(M::HostEndpoint)),
+    + Cluster: FixQuorum "fix-quorum" => set_by_cluster(Flag).windows_name("FixQuorum").read_from_export(L::Cluster).default_omitted_on_import(0)
+        .not_settable("force quorum with `node-start NODE how=force-quorum`"),
 }

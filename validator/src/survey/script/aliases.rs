@@ -84,7 +84,7 @@ fn expand_verb_alias(
         .map_or(&[][..], |(_, for_node, other)| if is_node { for_node } else { other.as_slice() });
     let is_site = rest.first().is_some_and(|name| {
         let others = [Survey::node, Survey::group, Survey::resource];
-        survey.find_site(name).is_some() && others.iter().all(|find| find(survey, name).is_none())
+        survey.is_site_name(name) && others.iter().all(|find| find(survey, name).is_none())
     });
     let is_loss = find_keyword(verb, &["crash", "fail", "node-power-off"]).is_some();
     let expanded: &[&str] = if is_site && is_loss { &["site-loss"] } else { expanded };

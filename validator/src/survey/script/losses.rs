@@ -51,7 +51,7 @@ fn lasting_fault(name: &str, survey: &Survey) -> Option<&'static str> {
         Some(_) => "fail",
         None if survey.node(name).is_some() => "node-power-off",
         None if survey.group(name).is_some() => "fail",
-        None if survey.find_site(name).is_some() => "site-loss",
+        None if survey.is_site_name(name) => "site-loss",
         None if survey.network(name).is_some() => "network-cut",
         None if same_word(name, "witness") || share.is_some_and(|path| same_name(path, name)) => WITNESS_LOSS,
         None if survey.databases().any(|(_, database)| same_name(database, name)) => DATABASE_LOSS,

@@ -293,7 +293,12 @@ impl<'a> StepParser<'a, '_> {
     fn resolve_site(&mut self, name: Located<&String>) -> Option<usize> {
         let known = self.survey.find_site(name.value);
         if known.is_none() {
-            report_unknown_name(self.reader, "site", name, self.survey.site_names().into_iter());
+            report_unknown_name(
+                self.reader,
+                "site",
+                name,
+                self.survey.fault_domains().iter().map(|site| site.name),
+            );
         }
         known
     }

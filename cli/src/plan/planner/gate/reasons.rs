@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::impact::{LostCoordinator, SideEffect};
 use callboard_sim::model::version::{SqlVersion, WindowsVersion};
 use callboard_validator::change::{Property, Refusal, Setting, Value};
@@ -10,7 +11,6 @@ use callboard_validator::finding::Finding;
 
 use super::releases::ReleaseWarning;
 use crate::plan::planner::differences::releases::ReleaseObstacle;
-use crate::plan::planner::protection::Unfitness;
 use crate::plan::planner::rehearsal::end_state::BadOwner;
 use crate::plan::planner::rehearsal::failures::FailureEvent;
 use crate::plan::planner::rehearsal::side_effects::StepSideEffect;

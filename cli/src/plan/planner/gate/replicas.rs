@@ -1,5 +1,6 @@
 //! Checks what the steps mean for availability groups: for their data, their clients and their recovery.
 
+use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::decisions::availability::{AvailabilityGroupView, catalog};
 use callboard_sim::impact::SideEffect;
 use callboard_validator::change::{
@@ -11,7 +12,7 @@ use super::SafetyGate;
 use super::reasons::{GroupWarning, HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning};
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::differences::replicas::{availability_group_name, availability_groups};
-use crate::plan::planner::protection::{Protection, Unfitness, unfitness};
+use crate::plan::planner::protection::Protection;
 use crate::plan::planner::rehearsal::side_effects::StepSideEffect;
 use crate::plan::planner::seeding::{endpoint_port, endpoint_url};
 use crate::plan::planner::step::{PlanStep, SettingChange};
@@ -220,7 +221,7 @@ impl SafetyGate {
             (availability_group_name(after), before.map(Protection::of), Protection::of(after));
         let unfit = |view: AvailabilityGroupView<'_>| -> Vec<(String, Unfitness)> {
             let all = view.group.replicas.iter();
-            all.filter_map(|id| Some((view.estate.replicas[*id].server_name.clone(), unfitness(view, *id)?)))
+            all.filter_map(|id| Some((view.estate.replicas[*id].server_name.clone(), view.unfitness(*id)?)))
                 .collect()
         };
         let unfit_today = before.map(unfit).unwrap_or_default();

@@ -107,10 +107,10 @@ pub(super) fn new_weak_sites(
     };
     let (before, after) = (&start.estate().cluster, &end.estate().cluster);
     let sites =
-        after.sites.pairs().filter(|(_, site)| site.nodes.len() > 1 && site.nodes != after.all_nodes());
+        after.stated_sites().filter(|(_, site)| site.nodes.len() > 1 && site.nodes != after.all_nodes());
     let weakness = |(id, site): (SiteId, &FaultDomain)| {
         let mut lost = &offline_without(end, id) - &workloads.offline(end);
-        for (old_id, old) in before.sites.pairs() {
+        for (old_id, old) in before.stated_sites() {
             let is_concerned = |name: &String| {
                 old.name == site.name || runs_in(start, old, name) && runs_in(end, site, name)
             };

@@ -111,6 +111,11 @@ impl Rehearsal {
         }
         Ok(rehearsal)
     }
+
+    /// Adds what only the patching of all nodes in one run shows.
+    pub(super) fn add_patch_night(&mut self, start: &LiveCluster) {
+        self.moves.extend(moves::assess_patch_night(start, &self.moves));
+    }
 }
 
 /// Checks the steps of each period, and assesses its moves. Both are done in one pass, because a period

@@ -5,11 +5,14 @@
 
 use callboard_sim::model::scenario::{Action, ResumeFailback, StopKind};
 use callboard_sim::verdict::trial::{Pace, Trial};
-use callboard_sim::verdict::{Assessment, AssessmentOptions};
-use callboard_validator::change::{LiveCluster, Setting, Software, Value};
+use callboard_sim::verdict::{Assessment, AssessmentOptions, Verdict};
+use callboard_validator::asked::RequestedAction;
+use callboard_validator::change::{ESTATE_FILE, LiveCluster, Setting, Software, Value};
+use callboard_validator::what_if::{self, ValidatedWhatIf};
 use callboard_validator::words::names::same_name;
 
 use super::checks::Checker;
+use crate::analysis::findings::roles_with_unsimulated_problems;
 use crate::plan::planner::step::{Lifecycle, PlanStep, planned_failover};
 
 /// The risk assessment for consecutive plan steps that move roles, or for the period in which one node is
@@ -89,4 +92,33 @@ pub(super) fn assess(
     };
     let (_, assessment) = trial.assess(options);
     Some(RoleMoveAssessment { first_step: step, cluster: before.clone(), assessment })
+}
+
+/// Assesses the patching of all nodes in one run, as `what-if patch` does, and returns that if it ends worse
+/// than every period. A period begins where the typical outcome of the one before has ended, so it does not
+/// see what two unlucky choices do together.
+pub(super) fn assess_patch_night(
+    start: &LiveCluster,
+    periods: &[RoleMoveAssessment],
+) -> Option<RoleMoveAssessment> {
+    let worst = worst_verdict(periods);
+    let patch = RequestedAction { words: vec!["patch".to_owned()], at: None };
+    let ValidatedWhatIf { mut chain, report, .. } =
+        what_if::read_and_validate(&start.description().files(), ESTATE_FILE, &[patch], None).ok()?;
+    let suspects = roles_with_unsimulated_problems(&chain.scenario.estate, &report.findings);
+    let options = AssessmentOptions {
+        roles_with_doubtful_failover: &suspects,
+        skips_further_failures: worst >= Verdict::YesUnlessAnotherFailure,
+    };
+    let (_, assessment) = Assessment::simulate(&mut chain, options).ok()?;
+    (assessment.verdict > worst).then(|| RoleMoveAssessment {
+        first_step: 1,
+        cluster: start.clone(),
+        assessment,
+    })
+}
+
+/// Returns the worst verdict of some assessments.
+pub(crate) fn worst_verdict(moves: &[RoleMoveAssessment]) -> Verdict {
+    moves.iter().map(|one| one.assessment.verdict).max().unwrap_or(Verdict::Yes)
 }

@@ -2,6 +2,7 @@
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::decisions::availability::upgrade::{UpgradeStep, rolling_upgrade};
+use callboard_sim::model::availability_group::ModeChange;
 use callboard_sim::model::ids::ReplicaId;
 use callboard_validator::change::{LiveCluster, Setting, Value};
 
@@ -10,8 +11,22 @@ use super::{Task, order_sequentially};
 use crate::plan::planner::differences::replicas::availability_groups;
 
 /// Builds the tasks that patch one node after the other.
-pub(crate) fn rolling_patch_tasks(cluster: &LiveCluster) -> Vec<Task> {
-    order_sequentially("patch", rolling_upgrade_tasks(cluster))
+pub(crate) fn rolling_patch_tasks(cluster: &LiveCluster, sets_modes_by_node: bool) -> Vec<Task> {
+    let estate = cluster.estate();
+    let mut steps = rolling_upgrade(estate, cluster.simulation().world(), &[]);
+    if sets_modes_by_node {
+        let place = |step: &UpgradeStep| match *step {
+            UpgradeStep::SetReplicaMode(replica, ModeChange::Failover(_)) => Some((
+                estate.replicas[replica].availability_group,
+                estate.replica_nodes(replica).iter().next(),
+            )),
+            _ => None,
+        };
+        for run in steps.chunk_by_mut(|a, b| place(a).is_some() && place(b).is_some()) {
+            run.sort_by_key(place);
+        }
+    }
+    order_sequentially("patch", rolling_upgrade_tasks(cluster, steps))
 }
 
 /// Builds the drain, update and resume tasks for one node; none if the node is down.
@@ -33,15 +48,15 @@ fn replica_node_name(group: AvailabilityGroupView<'_>, replica: ReplicaId) -> &s
 }
 
 /// Builds the tasks of a rolling upgrade, with the same steps as `what-if patch` (`ag:AG-100`).
-fn rolling_upgrade_tasks(cluster: &LiveCluster) -> Vec<Task> {
-    let (estate, world) = (cluster.estate(), cluster.simulation().world());
+fn rolling_upgrade_tasks(cluster: &LiveCluster, steps: Vec<UpgradeStep>) -> Vec<Task> {
+    let estate = cluster.estate();
     let group_of = |replica: ReplicaId| {
         availability_groups(cluster)
             .find(|one| one.group.replicas.contains(&replica))
             .expect("a replica has a group")
     };
     let mut tasks = Vec::new();
-    for step in rolling_upgrade(estate, world, &[]) {
+    for step in steps {
         match step {
             UpgradeStep::SetReplicaMode(replica, to) => {
                 tasks.push(set_mode_task(group_of(replica), replica, to));

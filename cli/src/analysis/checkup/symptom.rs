@@ -1,0 +1,103 @@
+//! The signs of a problem.
+
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::verb::Action;
+use callboard_sim::model::version::{SqlVersion, WindowsVersion};
+use callboard_sim::verdict::HarmedObject;
+use callboard_sim::verdict::diagnosis::{Breach, Consequence, Defect, UnfitTarget};
+use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::rule::Implication;
+
+use crate::analysis::findings::role_of_finding;
+
+/// One sign of a problem.
+#[derive(Clone)]
+pub(crate) enum Symptom {
+    /// Something is broken before any further failure.
+    Defect(Defect),
+    /// The harm of a fault that the cluster is built to survive.
+    Harm(Action, Consequence),
+    BrokenPromise(Breach),
+    UnfitTarget(UnfitTarget),
+    /// An error, or a warning that a failover will fail.
+    Finding(Finding),
+    /// Microsoft does not support this release of SQL Server on this one of Windows.
+    Unsupported(WindowsVersion, SqlVersion),
+}
+
+impl Symptom {
+    pub(super) fn is_same(&self, other: &Symptom, estate: &Estate) -> bool {
+        match (self, other) {
+            (Symptom::Defect(a), Symptom::Defect(b)) => a == b,
+            (Symptom::Harm(a, of_a), Symptom::Harm(b, of_b)) => a == b && of_a.victim == of_b.victim,
+            (Symptom::BrokenPromise(a), Symptom::BrokenPromise(b)) => a.promise == b.promise,
+            (Symptom::UnfitTarget(a), Symptom::UnfitTarget(b)) => a.role == b.role && a.node == b.node,
+            (Symptom::Finding(a), Symptom::Finding(b)) => is_same_finding(estate, a, b),
+            (Symptom::Unsupported(a, of_a), Symptom::Unsupported(b, of_b)) => a == b && of_a == of_b,
+            _ => false,
+        }
+    }
+
+    pub(crate) fn finding(&self) -> Option<&Finding> {
+        if let Symptom::Finding(finding) = self { Some(finding) } else { None }
+    }
+
+    /// Returns whether it can be the reason why a role stays offline after the failure of one of its parts.
+    pub(crate) fn shows_harm(&self) -> bool {
+        !matches!(self, Symptom::UnfitTarget(_) | Symptom::Unsupported(..))
+    }
+
+    /// Returns the object that suffers, if that is known.
+    pub(crate) fn victim(&self, estate: &Estate) -> Option<HarmedObject> {
+        match self {
+            Symptom::Defect(defect) => victim_of_defect(estate, defect),
+            Symptom::Harm(_, consequence) => Some(consequence.victim),
+            Symptom::BrokenPromise(breach) => breach.consequences.first().map(|one| one.victim),
+            Symptom::UnfitTarget(target) => Some(HarmedObject::Role(target.role)),
+            Symptom::Finding(finding) => victim_of_finding(estate, finding),
+            Symptom::Unsupported(..) => None,
+        }
+    }
+
+    /// Orders symptoms by how much they matter, and by how well they show a reader what is at stake.
+    pub(super) fn rank(&self) -> u8 {
+        match self {
+            Symptom::Defect(_) => 0,
+            Symptom::Harm(..) => 1,
+            Symptom::BrokenPromise(_) => 2,
+            Symptom::Finding(finding) if finding.severity == Severity::Error => 3,
+            Symptom::UnfitTarget(_) => 4,
+            Symptom::Finding(_) => 5,
+            Symptom::Unsupported(..) => 6,
+        }
+    }
+}
+
+fn victim_of_defect(estate: &Estate, defect: &Defect) -> Option<HarmedObject> {
+    let resource = match defect {
+        Defect::NoQuorum | Defect::ForcedQuorum | Defect::WitnessOffline(_) => {
+            return Some(HarmedObject::Cluster);
+        }
+        Defect::Offline(role, _) => return Some(HarmedObject::Role(*role)),
+        Defect::WrongConfiguration(service, _) => *service,
+        _ => estate.replicas[defect.replica()?].availability_group,
+    };
+    Some(HarmedObject::Role(estate.resources[resource].group))
+}
+
+pub(super) fn victim_of_finding(estate: &Estate, finding: &Finding) -> Option<HarmedObject> {
+    if finding.implies(Implication::QuorumLoss) {
+        return Some(HarmedObject::Cluster);
+    }
+    // The rules of SSIS name a file or a node.
+    let ssis = estate.intended.first().filter(|_| finding.code.starts_with("SSIS"));
+    let role = role_of_finding(estate, finding);
+    role.or(ssis.map(|ssis| estate.resources[ssis.resource].group)).map(HarmedObject::Role)
+}
+
+/// Compares findings by rule and object. The generated name of a file changes with its content, so only roles
+/// and resources count as objects.
+pub(super) fn is_same_finding(estate: &Estate, a: &Finding, b: &Finding) -> bool {
+    a.code == b.code
+        && (a.object == b.object || [a, b].iter().all(|one| role_of_finding(estate, one).is_none()))
+}

@@ -1,0 +1,49 @@
+//! The conditions without which not even a forced failover brings a group to a replica.
+
+use super::AvailabilityGroupView;
+use crate::model::ids::ReplicaId;
+
+/// A reason why a replica cannot be the primary, even after a forced failover.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum Unfitness {
+    /// The listener has no address in the replica's subnet (`ag:AG-80`).
+    NoListenerAddress,
+    /// `NT AUTHORITY\SYSTEM` lacks permissions on the instance (`ag:AG-90`).
+    NoPermissions,
+    /// The resource with this name may not run on the replica's node.
+    NotPossibleOwner(String),
+}
+
+impl AvailabilityGroupView<'_> {
+    /// Returns the reason why a replica cannot run its group, if there is one.
+    pub fn unfitness(self, replica: ReplicaId) -> Option<Unfitness> {
+        let estate = self.estate;
+        if !self.has_listener_address(replica) {
+            return Some(Unfitness::NoListenerAddress);
+        }
+        if !estate.replicas[replica].grants_cluster_permissions(&estate.assumptions) {
+            return Some(Unfitness::NoPermissions);
+        }
+        let node = self.replica_node(replica);
+        let members = estate.groups[estate.resources[self.group.resource].group].resources.iter();
+        // An address is often limited to the nodes of its subnet, which is no obstacle.
+        let mut needed = members.filter(|id| !estate.is_alternative(**id)).map(|id| &estate.resources[*id]);
+        needed
+            .find(|one| !one.possible_owners.contains(node))
+            .map(|one| Unfitness::NotPossibleOwner(one.name.clone()))
+    }
+}
+
+impl std::fmt::Display for Unfitness {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            Unfitness::NoListenerAddress => {
+                f.write_str("the listener has no address in its subnet (error 19456)")
+            }
+            Unfitness::NoPermissions => f.write_str(
+                r"NT AUTHORITY\SYSTEM lacks permissions there, so the cluster cannot bring the group online (`granted-to-system`)",
+            ),
+            Unfitness::NotPossibleOwner(resource) => write!(f, "its node is no possible owner of {resource}"),
+        }
+    }
+}
