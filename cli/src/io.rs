@@ -33,6 +33,11 @@ pub struct Io<'a> {
     pub windows: Option<WindowsVersion>,
     /// The canonical path of the `--confine-to` folder, outside of which an estate may not refer to files.
     pub confined_to: Option<std::path::PathBuf>,
+    /// Whether answers are printed only in whole sentences, without a verdict word and labelled lines
+    /// (`CALLBOARD_SENTENCES`).
+    pub prefers_sentences: bool,
+    /// Whether `--output` sends the result to a file, so that the verdict must be said on standard error.
+    pub is_redirected: bool,
 }
 
 impl<'a> Io<'a> {
@@ -57,6 +62,8 @@ impl<'a> Io<'a> {
             asked,
             windows: None,
             confined_to: None,
+            prefers_sentences: std::env::var_os("CALLBOARD_SENTENCES").is_some_and(|value| !value.is_empty()),
+            is_redirected: false,
         }
     }
 
@@ -76,6 +83,8 @@ impl<'a> Io<'a> {
             asked: None,
             windows: None,
             confined_to: None,
+            prefers_sentences: false,
+            is_redirected: false,
         }
     }
 

@@ -10,7 +10,7 @@ use callboard_validator::source::text::{Encoding, decode, encode};
 use toml::Value;
 
 use crate::drawn::Genes;
-use crate::{Said, callboard_on};
+use crate::{Said, laid_out};
 
 const ARTEFACTS: [&str; 4] =
     ["k2d/n1.reg", "k2d/n2.reg", "k2d/MsDtsSrvr.ini.xml", "k2/shipped-default.ini.xml"];
@@ -267,7 +267,7 @@ impl<'a> Session<'a> {
             arguments.push(self.renamed(word));
         }
         let said =
-            callboard_on(self.files.clone(), &arguments.iter().map(String::as_str).collect::<Vec<_>>());
+            laid_out(self.files.clone(), &arguments.iter().map(String::as_str).collect::<Vec<_>>(), None);
         if let Some(wrong) = what_is_wrong(&said, format.unwrap_or_default()) {
             panic!("{arguments:?}: {wrong}");
         }

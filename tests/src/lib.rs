@@ -62,7 +62,8 @@ impl Said {
     }
 }
 
-/// Runs the program in this process, from the folder of the workspace.
+/// Runs the program in this process, from the folder of the workspace. Answers are in whole sentences, which
+/// have every fact; [`laid_out`] has their default form.
 pub fn callboard(arguments: &[&str]) -> Said {
     callboard_on(DiskFiles, arguments)
 }
@@ -74,11 +75,21 @@ pub fn callboard_on(files: impl Files, arguments: &[&str]) -> Said {
 
 /// The same from any folder. A process has one working folder: the tests of a suite agree on theirs.
 pub fn callboard_in(folder: &Path, files: impl Files, arguments: &[&str]) -> Said {
+    run_in(folder, files, arguments, |io| io.prefers_sentences = true)
+}
+
+/// Runs the program with its default layout, in a terminal of this width or in a pipe.
+pub fn laid_out(files: impl Files, arguments: &[&str], width: Option<usize>) -> Said {
+    run_in(&workspace(), files, arguments, |io| io.width = width)
+}
+
+fn run_in(folder: &Path, files: impl Files, arguments: &[&str], set_up: impl FnOnce(&mut Io<'_>)) -> Said {
     std::env::set_current_dir(folder).expect("the folder exists");
     let (mut out, mut err) = (Vec::new(), Vec::new());
     let code = {
         let captured = Io::captured(&mut out, &mut err);
         let mut io = Io { files: Box::new(files), ..captured };
+        set_up(&mut io);
         let arguments = std::iter::once("callboard").chain(arguments.iter().copied());
         callboard::run(arguments.map(Into::into), &mut io).code()
     };

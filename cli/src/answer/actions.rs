@@ -144,9 +144,23 @@ pub(super) fn describe_power_loss_timing(steps: &[(SimTime, &Action)]) -> &'stat
     }
 }
 
-/// Describes consecutive actions. The drain, restart and resume of one node are shortened to "you patch
+/// Describes consecutive actions as one clause.
+pub(super) fn describe_action_sequence(estate: &Estate, actions: &[&Action]) -> String {
+    let phrases = action_phrases(estate, actions);
+    if phrases.is_empty() { "nothing happens".to_owned() } else { join_list(phrases, "and") }
+}
+
+/// Returns actions as an order, such as "patch N1", if they are one thing that a person does.
+pub(super) fn describe_order(estate: &Estate, actions: &[&Action]) -> Option<String> {
+    match &action_phrases(estate, actions)[..] {
+        [only] => only.strip_prefix("you ").map(str::to_owned),
+        _ => None,
+    }
+}
+
+/// Returns a clause for each action. The drain, restart and resume of one node are shortened to "you patch
 /// NODE".
-pub(super) fn describe_action_sequence(estate: &Estate, mut actions: &[&Action]) -> String {
+fn action_phrases(estate: &Estate, mut actions: &[&Action]) -> Vec<String> {
     const MAX_DESCRIBED_ACTIONS: usize = 4;
     let mut phrases = Vec::new();
     // "You patch N1 and N2 loses power" would be read as a failure during the patch.
@@ -182,7 +196,7 @@ pub(super) fn describe_action_sequence(estate: &Estate, mut actions: &[&Action])
         let more = phrases.split_off(MAX_DESCRIBED_ACTIONS - 1).len();
         phrases.push(format!("{more} more steps follow"));
     }
-    if phrases.is_empty() { "nothing happens".to_owned() } else { join_list(phrases, "and") }
+    phrases
 }
 
 /// Describes a client request, such as "list packages in msdb".

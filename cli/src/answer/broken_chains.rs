@@ -7,8 +7,9 @@ use callboard_sim::verdict::CallChainSweep;
 use super::actions::describe_action;
 use super::chains::wording::format_chain_path;
 use super::chains::{describe_owner_nodes, result};
-use super::{Answer, Urgency, Weight};
+use super::{Answer, Priority, Urgency, Weight};
 use crate::json::diff::{CallChainDifferenceV1, DiffV1};
+use crate::json::parts::{CommandV1, LabelV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{join_list, quote_argument, quoted_name, singular_or_plural};
 
@@ -30,8 +31,12 @@ fn broken_chain_clause(change: &ChainRegression) -> &'static str {
     }
 }
 
-fn fix_chain_advice(file: &str) -> String {
-    format!("Fix the chain before a failover happens: callboard hop {}", quote_argument(file))
+fn hop_command(file: &str) -> CommandV1 {
+    CommandV1::callboard(format!("hop {}", quote_argument(file)))
+}
+
+fn advise_fixing_chain(answer: &mut Answer, file: &str) {
+    answer.advise_command(Priority::Fix, "Fix the chain before a failover happens", hop_command(file));
 }
 
 /// Returns clauses that describe how a run affects chains of service calls, and adds the advice to `answer`.
@@ -49,7 +54,7 @@ pub(super) fn report_chain_changes(
         let paths = others.iter().map(|change| format_chain_path(change.route.client_and_service_names()));
         clauses.push(format!("the failover also affects {}", join_list(paths, "and")));
     }
-    answer.advise(fix_chain_advice(file));
+    advise_fixing_chain(answer, file);
     clauses
 }
 
@@ -66,16 +71,22 @@ pub(super) fn add_chains_to_sweep(answer: &mut Answer, file: &str, estate: &Esta
                 count_with_noun(others.len(), "other fault")
             ),
         };
-        answer.note(format!(
-            "{condition}, {}: {}.",
-            broken_chain_clause(&found.regression),
-            describe_chain_change(estate, &found.regression)
-        ));
+        answer.say_as(
+            LabelV1::Problem,
+            Weight::Note,
+            [format!(
+                "{condition}, {}: {}.",
+                broken_chain_clause(&found.regression),
+                describe_chain_change(estate, &found.regression)
+            )],
+        );
     }
     if let more @ 1.. = sweep.broken_chains.len().saturating_sub(MAX_LISTED_CHAINS) {
         answer.note(format!("`callboard hop` shows {}.", count_with_noun(more, "more such case")));
     }
-    answer.advise_all((!sweep.broken_chains.is_empty()).then(|| fix_chain_advice(file)));
+    if !sweep.broken_chains.is_empty() {
+        advise_fixing_chain(answer, file);
+    }
     if sweep.has_untried_placements {
         answer.lacks("whether each chain of calls works on every node; there are too many placements to try");
     }
@@ -101,8 +112,10 @@ pub(super) fn add_chains_to_diff(answer: &mut Answer, diff: &DiffV1) {
         .iter()
         .take(MAX_LISTED_DIFFERING_CHAINS)
         .map(|chain| format!("- {}", describe_chain_difference(chain)));
-    answer.say(Weight::Lead, std::iter::once(lead).chain(lines));
-    let advice = format!("See why before you make this change: callboard hop {}", quote_argument(&diff.b));
+    answer.say_as(LabelV1::Change, Weight::Lead, std::iter::once(lead).chain(lines));
+    let command = hop_command(&diff.b);
+    let advice = format!("See why before you make this change: {}", command.text);
+    answer.layout.expect_commands([command]);
     answer.urge(Urgency::Objection, (worse > 0).then_some(advice));
 }
 

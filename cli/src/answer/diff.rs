@@ -5,12 +5,13 @@ use callboard_sim::model::time::Millis;
 
 use super::availability::data_loss;
 use super::wording::{format_access_verdict, simulation_disclaimer, spell_out_states};
-use super::{Answer, Weight, broken_chains, uncertainty, validation};
+use super::{Answer, Headline, Weight, broken_chains, uncertainty, validation};
 use crate::analysis::difference::comparison::UnmatchedItemKind;
 use crate::analysis::difference::summary::{ChangeDirection, ChangeRow, ComparedValue, ComparisonSummary};
 use crate::analysis::findings::FindingChanges;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::diff::{DiffV1, SettingDifferenceV1};
+use crate::json::parts::{LabelV1, ToneV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_duration, join_list, quoted_name, singular_or_plural, truncate_chars};
 
@@ -46,14 +47,19 @@ pub(crate) fn diff_answer(
         }
     };
     let mut answer = open_answer(diff, validation::describe_finding_changes(changes, a, b), &result);
+    let is_worse = summary.worse_case_count > 0
+        || !changes.new_errors.is_empty()
+        || changes.first_new_finding.is_some()
+        || !changes.lost_coordinators.is_empty();
+    let is_better = summary.better_case_count > 0 || changes.first_corrected_finding.is_some();
+    answer.head(headline(diff, is_worse, is_better));
     for (path, estate) in unread {
         uncertainty::add_comparison_caveat(&mut answer, path, estate);
     }
     if !diff.incomplete.is_empty() {
-        answer.note(format!(
-            "INCOMPLETE: not every random outcome was tried for {}.",
-            count_with_noun(diff.incomplete.len(), "fault")
-        ));
+        let faults = count_with_noun(diff.incomplete.len(), "fault");
+        let caution = format!("INCOMPLETE: not every random outcome was tried for {faults}.");
+        answer.say_as(LabelV1::Caution, Weight::Note, [caution]);
     }
     for (file, only) in [a, b].into_iter().zip(&summary.unmatched_items).filter(|(_, only)| !only.is_empty())
     {
@@ -65,7 +71,7 @@ pub(crate) fn diff_answer(
         let faults = (!faults.is_empty()).then(|| count_with_noun(faults.len(), "fault"));
         answer.note(format!("Only in {file}, so not compared: {}.", join_list(named.chain(faults), "and")));
     }
-    answer.notes(describe_changed_settings(&diff.settings));
+    answer.say_as(LabelV1::Change, Weight::Note, describe_changed_settings(&diff.settings));
     if !changes.excluded_resources.is_empty() {
         answer.note(format!(
             "Not compared, because one estate lacks the dependency on the disks: {}.",
@@ -91,8 +97,21 @@ pub(crate) fn unclustered_diff_answer(diff: &DiffV1) -> AnswerV1 {
         false => format!("{b} has other settings than {a}, and the same results in {chains}."),
     };
     let mut answer = open_answer(diff, Vec::new(), &result);
-    answer.notes(describe_changed_settings(&diff.settings));
+    answer.head(headline(diff, false, false));
+    answer.say_as(LabelV1::Change, Weight::Note, describe_changed_settings(&diff.settings));
     answer.finish()
+}
+
+/// Chooses the verdict. `is_worse` and `is_better` are about the cluster, without its chains of calls.
+fn headline(diff: &DiffV1, is_worse: bool, is_better: bool) -> Headline {
+    let is_worse = is_worse || diff.chains.iter().any(|chain| chain.is_worse);
+    let is_same = diff.differences.is_empty() && diff.chains.is_empty() && diff.settings.is_empty();
+    match (is_worse, is_better) {
+        (true, true) => Headline::new(ToneV1::Bad, "PARTLY WORSE"),
+        (true, false) => Headline::new(ToneV1::Bad, "WORSE"),
+        (false, true) => Headline::new(ToneV1::Good, "BETTER"),
+        (false, false) => Headline::new(ToneV1::Neutral, if is_same { "SAME" } else { "DIFFERENT" }),
+    }
 }
 
 /// Begins an answer with what no simulated fault shows, chains of calls and `findings`, and then the `result`.

@@ -13,62 +13,92 @@ use callboard_sim::verdict::{ClusterStop, OfflineCause};
 use super::availability::{data_loss, side_effects};
 use super::impact::{AssessedRun, MAX_EFFECTS_PER_KIND};
 use super::wording::{self, format_resource, format_resources, format_role};
-use super::{Answer, Urgency, Weight, actions, broken_chains, failure_causes, uncertainty};
+use super::{Answer, Priority, Urgency, Weight, actions, broken_chains, failure_causes, uncertainty};
 use crate::analysis::recovery::Workaround;
 use crate::json::advice::{AdviceKindV1, AdviceV1};
+use crate::json::parts::{CommandV1, LabelV1, LineV1};
 use crate::text::phrases::{
     display_duration, display_host, join_list, quote_argument, singular_or_plural, to_sentence,
 };
 
 const NO_EFFECT: &str = "no role is interrupted";
 
+/// The clauses about a run. Each is also shown as a line.
+struct Clauses(Vec<String>);
+
+impl Clauses {
+    fn add(&mut self, answer: &mut Answer, label: LabelV1, clauses: impl IntoIterator<Item = String>) {
+        for clause in clauses {
+            answer.show(LineV1::new(label, &clause));
+            self.0.push(clause);
+        }
+    }
+
+    /// Adds clauses that have shorter lines of their own.
+    fn add_shown(&mut self, clauses: impl IntoIterator<Item = String>) {
+        self.0.extend(clauses);
+    }
+}
+
 impl AssessedRun<'_> {
     /// Adds the headline, which has the worst effect, the other effects, and the advice on each.
     pub(super) fn add_effects(&self, answer: &mut Answer) {
         let (estate, effects) = (self.estate(), self.effects());
-        let mut harms = Vec::from_iter(data_loss::describe_data_losses(estate, &self.run.last, effects));
-        harms.extend(self.offline_roles());
-        harms.extend(self.offline_causes(answer));
-        harms.extend(data_loss::describe_pending_failovers(estate, &self.run.last, effects));
-        harms.extend(side_effects::describe_not_working(estate, effects));
-        harms.extend(self.wrong_starts(answer));
-        harms.extend(self.failed_actions(answer));
-        harms.extend(self.lost_access(answer));
-        harms.extend(broken_chains::report_chain_changes(
+        let mut stop = Clauses(Vec::new());
+        stop.add(answer, LabelV1::Problem, self.temporary_stop());
+        let mut harms = Clauses(Vec::new());
+        harms.add(answer, LabelV1::Data, data_loss::describe_data_losses(estate, &self.run.last, effects));
+        harms.add(answer, LabelV1::Problem, self.offline_roles());
+        harms.add_shown(self.offline_causes(answer));
+        harms.add(
             answer,
-            self.path,
-            estate,
-            &effects.regressed_call_chains,
-        ));
-        harms.extend(uncertainty::add_undetermined_results(self, answer));
-        harms.extend(self.interruptions());
+            LabelV1::Data,
+            data_loss::describe_pending_failovers(estate, &self.run.last, effects),
+        );
+        harms.add(answer, LabelV1::Problem, side_effects::describe_not_working(estate, effects));
+        harms.add_shown(self.wrong_starts(answer));
+        let failed = self.failed_actions(answer);
+        harms.add(answer, LabelV1::Problem, failed);
+        let lost = self.lost_access(answer);
+        harms.add(answer, LabelV1::Problem, lost);
+        let chains =
+            broken_chains::report_chain_changes(answer, self.path, estate, &effects.regressed_call_chains);
+        harms.add(answer, LabelV1::Problem, chains);
+        let undetermined = uncertainty::add_undetermined_results(self, answer);
+        harms.add(answer, LabelV1::Caution, undetermined);
+        harms.add_shown(self.interruptions(answer));
         let replies = effects.client_request_answers.iter().take(MAX_EFFECTS_PER_KIND);
-        if harms.is_empty() && effects.cluster_stop.is_none() && replies.len() == 0 {
-            harms.push(NO_EFFECT.to_owned());
+        if harms.0.is_empty() && effects.cluster_stop.is_none() && replies.len() == 0 {
+            harms.add(answer, LabelV1::Outage, [NO_EFFECT.to_owned()]);
         }
 
-        let caveat = uncertainty::multiple_outcomes_caveat(estate, self.assessment);
-        let mut clauses: Vec<String> = self.temporary_stop().into_iter().chain(caveat).chain(harms).collect();
+        let caveat = uncertainty::multiple_outcomes_caveat(answer, estate, self.assessment);
+        let mut clauses: Vec<String> = stop.0.into_iter().chain(caveat).chain(harms.0).collect();
         if let Some(kept) = data_loss::no_loss_sentence(estate, effects) {
+            answer.show(LineV1::new(LabelV1::Data, &kept));
             // The steps of an upgrade need the room, so this gets no line of its own there.
             let is_upgrade = effects.availability_group_effects.rolling_upgrade.is_some();
             continue_with(&mut clauses, is_upgrade.then_some(". "), kept);
         }
         if let Some(name) = effects.offline_cluster_name.map(|name| format_resource(estate, name)) {
             let clause = format!("the cluster can't be reached by its name: {name} is offline");
+            answer.show(LineV1::new(LabelV1::Problem, &clause));
             continue_with(&mut clauses, effects.interrupted_roles.is_empty().then_some(", but "), clause);
             answer.advise(format!("Connect to a node to manage the cluster, and bring {name} online."));
         }
 
-        let mut clauses = clauses.into_iter().chain(replies.map(|reply| self.describe_reply(reply)));
+        let mut clauses = Clauses(clauses);
+        clauses.add(answer, LabelV1::Result, replies.map(|reply| self.describe_reply(reply)));
+        let mut clauses = clauses.0.into_iter();
         let worst = clauses.next().unwrap_or_else(|| NO_EFFECT.to_owned());
-        answer.say(Weight::Headline, [format!("{}, {worst}.", self.condition())]);
-        answer.say(Weight::Effect, clauses.map(|clause| to_sentence(&clause)));
+        let condition = self.add_question(answer);
+        answer.detail(Weight::Headline, [format!("{condition}, {worst}.")]);
+        answer.detail(Weight::Effect, clauses.map(|clause| to_sentence(&clause)));
     }
 
-    /// Words the question, as in "If N1 loses power". It omits the steps that callboard added for an upgrade,
-    /// and client requests, which change nothing.
-    fn condition(&self) -> String {
+    /// Sets line 1, and returns the question, as in "If N1 loses power". Both omit the steps that callboard added
+    /// for an upgrade, and client requests, which change nothing.
+    fn add_question(&self, answer: &mut Answer) -> String {
         let upgrade = self.effects().availability_group_effects.rolling_upgrade.iter();
         let added = upgrade.flat_map(|upgrade| &upgrade.steps_around_patching);
         let is_asked = |step: &(SimTime, &Action)| added.clone().all(|one| (one.at, &one.action) != *step);
@@ -76,14 +106,16 @@ impl AssessedRun<'_> {
         let steps = actions::merge_faults_with_repairs(&asked);
         let causes: Vec<&Action> =
             steps.iter().filter(|action| !matches!(action, Action::Client { .. })).collect();
-        if causes.is_empty() {
-            "As the cluster is set up".to_owned()
+        let event = if causes.is_empty() {
+            None
         } else if let Some(lost) = self.simultaneous_node_losses() {
-            format!("If {} lose power", wording::format_nodes(self.estate(), lost))
+            Some(format!("{} lose power", wording::format_nodes(self.estate(), lost)))
         } else {
             let timing = actions::describe_power_loss_timing(&self.injected_actions);
-            format!("If {}{timing}", actions::describe_action_sequence(self.estate(), &causes))
-        }
+            Some(format!("{}{timing}", actions::describe_action_sequence(self.estate(), &causes)))
+        };
+        answer.head(self.headline(&causes, event.as_deref()));
+        event.map_or("As the cluster is set up".to_owned(), |event| format!("If {event}"))
     }
 
     /// Returns the lost nodes if the run only powers off several nodes at once, in a cluster with
@@ -174,6 +206,7 @@ impl AssessedRun<'_> {
                 cause,
                 OfflineCause::AvailabilityGroupDown(outage) if outage.cause == GroupOutageCause::NoQuorum
             );
+            answer.show(LineV1::new(LabelV1::Cause, &why));
             reasons.extend((!is_reported).then(|| format!("reason: {why}")));
             answer.offer(
                 Urgency::Step,
@@ -184,18 +217,33 @@ impl AssessedRun<'_> {
         reasons
     }
 
-    fn wrong_starts(&self, answer: &mut Answer) -> impl Iterator<Item = String> {
+    fn wrong_starts(&self, answer: &mut Answer) -> Vec<String> {
         if self.effects().has_wrong_configuration() {
+            let validate = CommandV1::callboard(format!("validate {}", quote_argument(self.path)));
             let text = format!(
-                "Correct the configuration first; the cluster will show no error. Start with: callboard \
-                 validate {}",
-                quote_argument(self.path)
+                "Correct the configuration first, because the cluster shows no error. Start with: {}",
+                validate.text
             );
+            answer.layout.propose(
+                Priority::Advice,
+                LineV1::next("find the wrong setting").with_commands([validate.clone()]),
+            );
+            answer.layout.expect_commands([validate]);
             answer.offer(Urgency::Step, [AdviceV1 { kind: AdviceKindV1::Change, ..AdviceV1::other(text) }]);
         }
-        self.effects().lasting_consequences.wrong_starts.iter().map(|(service, (on, effective))| {
-            wording::describe_misconfigured_start(self.estate(), *service, *on, *effective)
-        })
+        let estate = self.estate();
+        let mut clauses = Vec::new();
+        for (service, (on, effective)) in &self.effects().lasting_consequences.wrong_starts {
+            let problem = format!(
+                "{} starts on {} with the wrong configuration, yet shows Online",
+                format_resource(estate, *service),
+                wording::format_node(estate, *on)
+            );
+            answer.show(LineV1::new(LabelV1::Problem, problem));
+            answer.show(LineV1::new(LabelV1::Cause, wording::describe_wrong_configuration(*effective)));
+            clauses.push(wording::describe_misconfigured_start(estate, *service, *on, *effective));
+        }
+        clauses
     }
 
     fn failed_actions(&self, answer: &mut Answer) -> Vec<String> {
@@ -230,7 +278,7 @@ impl AssessedRun<'_> {
     }
 
     /// Describes the roles that come back, and those that never went.
-    fn interruptions(&self) -> Option<String> {
+    fn interruptions(&self, answer: &mut Answer) -> Option<String> {
         let (estate, hits) = (self.estate(), &self.effects().interrupted_roles);
         let recovered: Vec<&RoleImpact> = hits.iter().filter(|hit| hit.offline.is_some()).collect();
         let longest = display_duration(recovered.first()?.offline?);
@@ -252,6 +300,7 @@ impl AssessedRun<'_> {
         let runs =
             |role: &_| impact::services(estate, *role).iter().any(|one| self.run.last.serving(estate, *one));
         let spared: Vec<_> = estate.groups.ids().filter(|role| !hit.contains(role)).filter(runs).collect();
+        self.show_outages(answer, &recovered, spared.len());
         Some(match spared[..] {
             [] => back,
             [one] => format!("{back}. Role {} stays online", format_role(estate, one)),

@@ -11,8 +11,9 @@ use callboard_sim::verdict::{
 };
 
 use super::wording::{self, simulation_disclaimer, spell_out_states};
-use super::{Answer, failure_causes, uncertainty, unknown};
+use super::{Answer, Headline, Weight, failure_causes, uncertainty, unknown};
 use crate::json::answer::{AnswerV1, TableV1};
+use crate::json::parts::{LabelV1, ToneV1};
 use crate::json::placement::{NodeEvaluationV1, PlacementV1};
 use crate::json::reasons::VerdictReasonV1;
 use crate::json::state::StatesV1;
@@ -69,6 +70,7 @@ pub(crate) fn placement_answer(
         quoted_name(&result.group),
         spell_out_states(&result.state)
     ));
+    answer.head(Headline::new(ToneV1::Neutral, "PLACEMENT"));
     let row = |node: &NodeEvaluationV1| {
         vec![
             display_host(&node.node),
@@ -158,6 +160,7 @@ pub(crate) fn explain_state_answer(
 ) -> AnswerV1 {
     let mut answer = Answer::default();
     answer.basis = simulation_disclaimer(path);
+    answer.head(Headline::new(ToneV1::Neutral, "STATE"));
     let time = |ms| display_duration(Millis(ms));
     for (state, subject) in result.states.iter().zip(subjects) {
         let role = match *subject {
@@ -183,14 +186,26 @@ pub(crate) fn explain_state_answer(
             (None, Some(doubt)) => format!(", but {doubt}"),
             (None, None) => ": no problem found".to_owned(),
         };
-        answer.note(format!(
-            "At {}, {kind} {} would be {}{why}.",
-            time(result.at_ms),
-            quoted_name(&state.name),
-            spell_out_states(&state.state)
-        ));
-        answer.notes(state.because.iter().skip(1).map(|because| format!("Also: {}.", because.text)));
-        answer.notes(state.due.first().map(|due| format!("Next, at {}: {}.", time(due.at_ms), due.text)));
+        answer.say_as(
+            LabelV1::Result,
+            Weight::Note,
+            [format!(
+                "At {}, {kind} {} would be {}{why}.",
+                time(result.at_ms),
+                quoted_name(&state.name),
+                spell_out_states(&state.state)
+            )],
+        );
+        answer.say_as(
+            LabelV1::Result,
+            Weight::Note,
+            state.because.iter().skip(1).map(|because| format!("Also: {}.", because.text)),
+        );
+        answer.say_as(
+            LabelV1::Result,
+            Weight::Note,
+            state.due.first().map(|due| format!("Next, at {}: {}.", time(due.at_ms), due.text)),
+        );
     }
     let facts = result.states.iter().take(1).flat_map(|state| state.facts.iter().zip(&state.told));
     answer.table = TableV1::of(

@@ -8,9 +8,10 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::service::ServiceKind;
 
 use super::wording::{describe_refusal, format_access_verdict, simulation_disclaimer};
-use super::{Answer, Weight};
+use super::{Answer, Headline, Priority, Weight};
 use crate::json::answer::TableV1;
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
+use crate::json::parts::{CommandV1, LabelV1, LineV1, ToneV1};
 use crate::text::phrases::{display_host, join_list, to_sentence, truncate_chars};
 
 const MAX_TABLE_ROWS: usize = 10;
@@ -31,6 +32,8 @@ pub(crate) fn package_store_access_answer(path: &str, estate: &Estate, result: &
             ("has no SSIS service", "If SSIS is installed, add it to each node as [[node.service]].")
         };
         let mut answer = Answer::new(format!("The estate {lack}, so there is no hop to show."));
+        answer.head(Headline::new(ToneV1::Neutral, "NO HOP"));
+        answer.layout.expect_commands([CommandV1::callboard("explain shipped:listener-with-two-accounts")]);
         answer.advise(advice);
         answer.basis = simulation_disclaimer(path);
         return answer;
@@ -65,20 +68,31 @@ pub(crate) fn package_store_access_answer(path: &str, estate: &Estate, result: &
             ),
         })
     };
-    if let Some((_, first)) = blocked.first() {
-        answer.say(Weight::Headline, blocked.iter().take(MAX_LISTED_ITEMS).map(problem));
+    if let Some((works_today, first)) = blocked.first() {
+        answer.head(if first.outcome == RequestVerdict::Unknown {
+            Headline::new(ToneV1::Unknown, "UNKNOWN")
+        } else {
+            Headline::new(ToneV1::Bad, if *works_today { "FAILS AFTER A FAILOVER" } else { "FAILS" })
+        });
+        answer.say_as(LabelV1::Problem, Weight::Headline, blocked.iter().take(MAX_LISTED_ITEMS).map(problem));
         if first.outcome == RequestVerdict::DeniedDoubleHop {
-            answer.note(
-                "SSIS can't pass the user's credentials on, and Microsoft supports no delegation for it. \
-                 Scheduled packages still run.",
-            );
+            let cause = "SSIS can't pass the user's credentials on, and Microsoft supports no delegation for it. \
+                 Scheduled packages still run.";
+            answer.say_as(LabelV1::Cause, Weight::Note, [cause.to_owned()]);
         }
         for (at, remedy) in first.remedies.iter().take(MAX_LISTED_ITEMS).enumerate() {
-            answer.advise(to_sentence(&format!("{}{}", if at == 0 { "" } else { "or " }, remedy.change)));
+            answer.advise_in_detail(to_sentence(&format!(
+                "{}{}",
+                if at == 0 { "" } else { "or " },
+                remedy.change
+            )));
+            answer.show(LineV1::new(if at == 0 { LabelV1::Fix } else { LabelV1::Or }, &remedy.change));
+            answer.layout.propose(Priority::Fix, LineV1::next(&remedy.change));
         }
     } else {
         let all =
             format!("{} can manage the packages in every store listed below", join_list(clients, "and"));
+        answer.head(Headline::new(ToneV1::Good, "WORKS"));
         answer.say(Weight::Headline, [to_sentence(&all)]);
     }
     answer.table = access_table(&pairs, is_node);

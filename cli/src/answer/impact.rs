@@ -24,6 +24,7 @@ use super::{
 };
 use crate::analysis::recovery::WaysOut;
 use crate::json::answer::{InterruptedRoleV1, TableV1};
+use crate::json::parts::{LabelV1, LineV1};
 use crate::json::reasons::VerdictReasonV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_duration, join_list, quoted_name, singular_or_plural};
@@ -51,6 +52,8 @@ impl AssessedRun<'_> {
     pub(super) fn build_answer(&self) -> Answer {
         let (estate, assessment, effects) = (self.estate(), self.assessment, self.effects());
         let mut answer = Answer::default();
+        // The timeline is for `-v`; several outages get a table of their own.
+        answer.layout.tables = Some(Vec::new());
         let unlucky = uncertainty::add_random_outcomes(&mut answer, estate, assessment);
         self.add_effects(&mut answer);
         self.add_recovery(&mut answer);
@@ -67,7 +70,7 @@ impl AssessedRun<'_> {
         {
             answer.say(Weight::Effect, remarks.next());
         }
-        answer.notes(remarks);
+        answer.say_as(LabelV1::Effect, Weight::Note, remarks);
         self.add_risks(&mut answer);
         // The manual steps of an upgrade are of no use if the simulated one failed.
         if let (Some(steps), []) =
@@ -77,17 +80,21 @@ impl AssessedRun<'_> {
         }
         membership::add_split_brain_note(self, &mut answer);
         membership::add_unsimulated_health_checks(self, &mut answer);
-        answer.notes(self.address_change());
+        answer.say_as(LabelV1::Effect, Weight::Note, self.address_change());
         notes::add_failover_side_effects(&mut answer, estate, effects);
         side_effects::add_side_effects(&mut answer, estate, effects);
-        answer.notes(self.failbacks());
-        answer.notes(self.broken_promises());
-        answer.notes(self.aborted_packages());
+        answer.say_as(LabelV1::Effect, Weight::Note, self.failbacks());
+        answer.say_as(LabelV1::Effect, Weight::Note, self.broken_promises());
+        answer.say_as(LabelV1::Effect, Weight::Note, self.aborted_packages());
         answer.notes(self.older_problems());
         if !self.lost_nodes().is_empty() {
-            answer.say(Weight::Effect, super::unknown::describe_stated_vote(estate, self.initial_state));
+            answer.say_as(
+                LabelV1::Note,
+                Weight::Effect,
+                super::unknown::describe_stated_vote(estate, self.initial_state),
+            );
         }
-        answer.say(Weight::Effect, super::unknown::describe_other_roles(estate));
+        answer.say_as(LabelV1::Note, Weight::Effect, super::unknown::describe_other_roles(estate));
         uncertainty::add_missing_facts(&mut answer, estate, assessment);
         self.add_assumptions(&mut answer);
         answer.dedup();
@@ -300,11 +307,11 @@ impl AssessedRun<'_> {
         });
         answer.notes(moved.filter_map(|hit| cloud::unchecked_route(estate, hit.role)).take(1));
         if self.injected_actions.iter().any(|(_, action)| matches!(action, Action::NodeReboot(_))) {
-            answer.lacks_detail(format!(
-                "how long updates{} take; here a restart takes {}",
-                if estate.replicas.is_empty() { "" } else { " and catching up" },
-                display_duration(estate.cluster.node_boot.nominal())
-            ));
+            let more = if estate.replicas.is_empty() { "" } else { " and catching up" };
+            let restart = display_duration(estate.cluster.node_boot.nominal());
+            answer.lacks_detail(format!("how long updates{more} take; here a restart takes {restart}"));
+            let assumed = format!("a restart takes {restart}, without the time of updates{more}");
+            answer.show(LineV1::new(LabelV1::Assumed, assumed));
         }
     }
 }

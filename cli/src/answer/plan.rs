@@ -5,16 +5,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::verdict::{SettingInfluence, UnknownSetting};
 use callboard_validator::change::Setting;
 
-use super::{Answer, checkup, risks, unknown};
+use super::wording::describe_promise;
+use super::{Answer, PlanPlace, Priority, Weight, checkup, plan_lines, risks, unknown};
 use crate::json::answer::{AnswerV1, InterruptedRoleV1, TableV1, Verdict};
 use crate::json::availability::DataLossV1;
 use crate::json::checkup::ProblemsV1;
+use crate::json::parts::{LabelV1, LineV1};
 use crate::json::plan::{PlanV1, SimulatedPlanStepV1, WarningWeight};
 use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
 use crate::plan::planner::Plan;
 use crate::plan::planner::step::{ASSUMED_COMMAND_DURATION, SERVICE_START_STOP_TIME};
 use crate::text::count_with_noun;
-use crate::text::phrases::{display_duration, join_list, quote_argument, quoted_name, truncate_chars};
+use crate::text::phrases::{display_duration, join_list, quoted_name, truncate_chars};
 
 /// Maximum number of lines for a list of reasons or warnings. The rest are only counted.
 const MAX_REASON_LINES: usize = 3;
@@ -27,17 +29,16 @@ pub(crate) struct Remaining {
     pub(crate) path: String,
 }
 
-/// Builds the answer for a plan. `next` is the advice to show if the plan is ready.
 pub(crate) fn plan_answer(
     plan: &Plan,
     document: &PlanV1,
     remaining: Option<&Remaining>,
-    next: &str,
+    place: PlanPlace<'_>,
 ) -> AnswerV1 {
     let verdict = plan_verdict(plan, document);
     let steps = count_with_noun(document.steps.len(), "step");
     let problems = document.origin.problems.as_ref();
-    let mut answer = Answer::new(match (document.gate.open, document.steps.len()) {
+    let headline = match (document.gate.open, document.steps.len()) {
         (false, _) => {
             format!(
                 "Not ready: the gate is closed, for {}.",
@@ -62,10 +63,13 @@ pub(crate) fn plan_answer(
                 describe_interruptions(plan, document)
             )
         }
-    });
+    };
+    let mut answer = Answer::default();
+    answer.detail(Weight::Headline, [headline]);
     answer.data_loss = worst_data_losses(plan);
-    answer.notes(document.safety_override_notice());
-    answer.notes(truncate_lines(document.gate.reason_texts().cloned().collect()));
+    answer.say_as(LabelV1::Caution, Weight::Note, document.safety_override_notice());
+    let reasons = truncate_lines(document.gate.reason_texts().cloned().collect());
+    answer.say_as(LabelV1::Problem, Weight::Note, reasons);
     if document.gate.open && !document.phases.is_empty() {
         answer.notes(document.other_orders.iter().take(1).cloned());
     }
@@ -74,6 +78,14 @@ pub(crate) fn plan_answer(
         // Patching changes no setting, so these are the problems of today, and can be cured first.
         (None, Some(Remaining { problems, path })) if plan.is_patch_night => {
             checkup::add_problems(&mut answer, path, problems);
+            if document.gate.open {
+                checkup::lines::show_problems(&mut answer, problems);
+            } else {
+                checkup::lines::show_as_causes(
+                    &mut answer,
+                    problems.broken_now.iter().chain(&problems.mistakes),
+                );
+            }
         }
         (None, Some(Remaining { problems, .. })) => checkup::add_remaining(&mut answer, problems),
         (None, None) => {}
@@ -82,13 +94,18 @@ pub(crate) fn plan_answer(
     if !document.gate.open {
         let may_be_accepted = document.gate.unread.is_empty() && document.gate.obstacles.is_empty();
         let first = if plan.is_patch_night { "Remove the cause" } else { "Correct the estates" };
-        answer.advise(format!(
+        answer.advise_in_detail(format!(
             "{first} and plan again{}",
             if may_be_accepted { ", or accept this: --override REASON" } else { "." }
         ));
+        let or_accept = if may_be_accepted { ", or accept it with `--override REASON`" } else { "" };
+        let next = LineV1::next(format!("remove the problem and plan again{or_accept}"));
+        answer.layout.propose(Priority::Proceed, next);
     } else {
         answer.advise_all(truncate_lines(document.preparations.clone()));
-        answer.advise_all((!document.steps.is_empty()).then(|| next.to_owned()));
+        if !document.steps.is_empty() {
+            place.advise(&mut answer);
+        }
         answer.advise_all(truncate_lines(document.not_included.clone()));
     }
     answer.table = TableV1::of(
@@ -105,8 +122,15 @@ pub(crate) fn plan_answer(
     }
     answer.verdict = Some(verdict);
     if document.gate.open && !document.steps.is_empty() {
-        answer.note(format!("Time: {}.", document.describe_total_time()));
-        answer.note(format!("Hash to approve: {}", document.hash));
+        let time = format!("Time: {}.", document.describe_total_time());
+        answer.detail(Weight::Note, [time, format!("Hash to approve: {}", document.hash)]);
+    }
+    plan_lines::show(&mut answer, document, verdict);
+    // The gate knows a promise by its text, which has the keywords of the file.
+    for estate in [plan.initial_cluster.estate(), plan.final_cluster.estate()] {
+        for promise in &estate.promises {
+            answer.layout.reword(&promise.text, &describe_promise(estate, promise));
+        }
     }
     let promises = if plan.safety_gate.kept_promise_count > 0 {
         format!(" {} kept.", count_with_noun(plan.safety_gate.kept_promise_count, "promise"))
@@ -130,18 +154,17 @@ fn plan_verdict(plan: &Plan, document: &PlanV1) -> Verdict {
     plan.verdict(document.gate.overridden.is_some(), has_manual_steps).into()
 }
 
-/// Returns the advice to generate the script and check list from a saved plan that passed its safety checks.
-pub(crate) fn apply_command_advice(file: &str) -> String {
-    format!("Write the script and the check list: callboard apply {} --backend script", quote_argument(file))
-}
-
 /// Adds a change plan's caveats to its summary: irreversible steps, temporarily violated promises, warnings,
 /// and remaining validation errors.
 fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
-    answer.notes(document.point_of_no_return_notice());
+    answer.say_as(LabelV1::Undo, Weight::Note, document.point_of_no_return_notice());
     let irreversible = document
         .steps_where(|step| step.no_way_back.is_some() && document.is_before_point_of_no_return(step));
-    answer.notes(irreversible.map(|steps| format!("There is no way back from {steps}.")));
+    answer.say_as(
+        LabelV1::Undo,
+        Weight::Note,
+        irreversible.map(|steps| format!("There is no way back from {steps}.")),
+    );
     let objections = document.gate.objections.concat();
     let breaking = document.steps_where(|step| {
         plan.steps[step.id - 1].checks.broken_promises.iter().any(|promise| !objections.contains(promise))
@@ -151,7 +174,10 @@ fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
     let harms = document.warnings.iter().filter(|one| one.weight == WarningWeight::Harm).count();
     let warnings = (document.warnings_by_weight().into_iter())
         .map(|one| format!("Warning{} {}", if one.rule.is_some() { "" } else { ":" }, one.to_line()));
-    answer.notes(truncate_to(warnings.collect(), (harms + 1).clamp(MAX_REASON_LINES, 2 * MAX_REASON_LINES)));
+    answer.detail(
+        Weight::Note,
+        truncate_to(warnings.collect(), (harms + 1).clamp(MAX_REASON_LINES, 2 * MAX_REASON_LINES)),
+    );
     if !document.older_errors.is_empty() && answer.problems.is_none() {
         let codes: BTreeSet<String> =
             document.older_errors.iter().flat_map(|error| error.rule).map(str::to_owned).collect();
@@ -306,8 +332,6 @@ fn add_role_move_risks(answer: &mut Answer, plan: &Plan) {
             .collect();
         unknown::list_missing_facts(answer, one.cluster.estate(), &deciding);
     }
-    let mut seen = BTreeSet::new();
-    answer.unknown.retain(|line| seen.insert(line.clone()));
 }
 
 /// Returns one failover per availability group: the one with the worst data loss, or the last one on a tie.

@@ -109,7 +109,7 @@ fn describe_consequences(estate: &Estate, risks: &[&Risk]) -> String {
         costs.push(format!("a chain of calls through {} could break", format_roles(estate, chains)));
     }
     let loses_data = risks.iter().any(|risk| !risk.roles_losing_data.is_subset(&risk.offline));
-    costs.extend(loses_data.then(|| "going on could lose data".to_owned()));
+    costs.extend(loses_data.then(|| "a forced failover could lose data".to_owned()));
     join_list(costs, "and")
 }
 

@@ -7,9 +7,10 @@ use callboard_validator::finding::{Report, Severity};
 
 use super::impact::AssessedRun;
 use super::wording::{simulation_disclaimer, spell_out_states};
-use super::{Answer, Urgency, Weight};
+use super::{Answer, Headline, Urgency, Weight};
 use crate::analysis::outcome::{Outcome, ScenarioImpact, SimulatedScenario, SimulationResult};
 use crate::json::answer::TableV1;
+use crate::json::parts::ToneV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::{singular_or_plural, truncate_chars};
 
@@ -33,7 +34,9 @@ pub(crate) fn scenario_answer(outcome: &Outcome, impact: Option<&ScenarioImpact>
         failed => format!("{failed} of {} not met", count_with_noun(total, "expectation")),
     };
     let (verdict, title) = (outcome.verdict().to_uppercase(), truncate_chars(outcome.title(), 160));
-    answer.say(Weight::Lead, [format!("{verdict}  {title}: {count}")]);
+    answer.detail(Weight::Lead, [format!("{verdict}  {title}: {count}")]);
+    let tone = if outcome.passed() { ToneV1::Good } else { ToneV1::Bad };
+    answer.head(Headline { tone, word: verdict, clause: Some(format!("{title}: {count}")) });
     answer.say(Weight::Lead, failures.iter().take(MAX_FAILED_EXPECTATIONS).cloned());
     if let more @ 1.. = failures.len().saturating_sub(MAX_FAILED_EXPECTATIONS) {
         answer.say(Weight::Lead, [format!("{more} more (--show expectations)")]);
@@ -109,12 +112,16 @@ pub(crate) fn scenario_suite_answer(outcomes: &[Outcome], unreadable: &[(String,
     let verdict = if passed.len() == total { "PASS" } else { "FAIL" };
     let errors =
         if unreadable.is_empty() { String::new() } else { format!(", {} not simulated", unreadable.len()) };
-    let mut answer = Answer::new(format!(
-        "{verdict}  {}: {} passed, {} failed{errors}",
+    let counts = format!(
+        "{}: {} passed, {} failed{errors}",
         count_with_noun(total, "scenario"),
         passed.len(),
         failed.len()
-    ));
+    );
+    let mut answer = Answer::default();
+    answer.detail(Weight::Headline, [format!("{verdict}  {counts}")]);
+    let tone = if passed.len() == total { ToneV1::Good } else { ToneV1::Bad };
+    answer.head(Headline::new(tone, verdict).saying(counts));
     let broken =
         unreadable.iter().map(|(path, _)| ("error", format!("{path} has errors and can't be simulated")));
     let wrong = failed.iter().map(|one| {

@@ -2,9 +2,10 @@
 
 use callboard_sim::model::time::Millis;
 
-use super::{Answer, Weight};
+use super::{Answer, Headline, Weight};
 use crate::analysis::sampling::subject::ParsedAvailabilitySubject;
 use crate::json::answer::{AnswerV1, TableV1};
+use crate::json::parts::{LabelV1, ToneV1};
 use crate::json::sample::{CauseV1, IntervalV1, RareOutageEstimateV1, SampleV1, SingleRunV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_duration, join_list, quoted_name};
@@ -16,7 +17,7 @@ pub(crate) fn sample_answer(sample: &SampleV1, caveats: &[String]) -> AnswerV1 {
     let years = sample.runs as f64 * sample.length_ms as f64 / YEAR_MS;
     let mut answer =
         yearly_downtime_answer(&sample.of, &sample.unavailability, sample.complete, &sample.path);
-    answer.note(match &sample.outage_ms {
+    let outages = match &sample.outage_ms {
         Some(outage) => format!(
             "About {} outages a year, half of them {} or less. The longest in {} simulated years took {}.",
             format_number(sample.outages_per_year),
@@ -28,7 +29,8 @@ pub(crate) fn sample_answer(sample: &SampleV1, caveats: &[String]) -> AnswerV1 {
             "There was no outage in {} simulated years. For rarer ones, raise --runs or use --rare.",
             format_number(years)
         ),
-    });
+    };
+    answer.say_as(LabelV1::Outage, Weight::Note, [outages]);
     if sample.looks_well > 0.0 {
         answer.note(format!(
             "For {} a year SSIS is online with the wrong configuration, which counts as downtime.",
@@ -87,6 +89,7 @@ pub(crate) fn rare_outage_answer(rare: &RareOutageEstimateV1, caveats: &[String]
     });
     if rare.given_up > 0 {
         let alarm = format!("Do not use these figures: {} cycles did not finish.", rare.given_up);
+        answer.head(Headline::new(ToneV1::Bad, "UNRELIABLE"));
         answer.say(Weight::Alarm, [alarm]);
         answer.advise("Run it again without --rare, which does not work with these rates.");
     }
@@ -144,7 +147,9 @@ fn yearly_downtime_answer(subject: &str, unavailability: &IntervalV1, complete: 
         downtime_per_year(unavailability.mean),
         (1.0 - unavailability.mean) * 100.0
     ));
+    answer.head(Headline::new(ToneV1::Neutral, "SAMPLED"));
     if !complete {
+        answer.head(Headline::new(ToneV1::Caution, "INCOMPLETE"));
         answer.note("INCOMPLETE: the figures cover only the runs that were finished.");
     }
     answer.basis = failure_rate_disclaimer(path);

@@ -10,10 +10,13 @@ use callboard_validator::written;
 
 use super::actions::{describe_action, describe_action_sequence};
 use super::wording::{self, format_roles};
-use super::{Answer, Weight, availability, chains, existing_problems, shared_volumes, uncertainty};
+use super::{
+    Answer, Headline, Priority, Weight, availability, chains, existing_problems, shared_volumes, uncertainty,
+};
 use crate::analysis::sweep::SweepResult;
 use crate::analysis::sweep_rows::{FaultEffect, FaultTableRow, SingleFaultTable};
 use crate::json::answer::TableV1;
+use crate::json::parts::{CommandV1, LabelV1, LineV1, ToneV1};
 use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
 use crate::json::sweep::SweepV1;
 use crate::text::count_with_noun;
@@ -34,26 +37,30 @@ pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1, report: &Repor
     let estate = &sweep.vocabulary.estate;
     let single_faults = SingleFaultTable::from_sweep(sweep);
     let caveat = uncertainty::sweep_caveat(estate, &sweep.evidence);
-    let mut answer = Answer::new(format!(
-        "{}{}{}",
-        if caveat.is_some() { "With the defaults: " } else { "" },
-        if result.complete { "" } else { "INCOMPLETE: so far, " },
-        single_fault_headline(sweep, &single_faults)
-    ));
-    answer.say(Weight::Lead, caveat);
+    let mut answer = Answer::default();
+    let count = single_fault_headline(sweep, &single_faults);
+    let defaults = if caveat.is_some() { "With the defaults: " } else { "" };
+    let so_far = if result.complete { "" } else { "INCOMPLETE: so far, " };
+    answer.detail(Weight::Headline, [format!("{defaults}{so_far}{count}")]);
+    answer
+        .head(headline(sweep, result, &single_faults, caveat.is_some()).saying(format!("{defaults}{count}")));
+    answer.detail(Weight::Lead, caveat);
     answer.reasons = (sweep.evidence.decisive_unknown_settings())
         .map(|fact| {
             VerdictReasonV1::new(VerdictReasonKind::MissingFact, fact.key).with_object(estate, fact.of)
         })
         .collect();
     if let count @ 1.. = single_faults.count_faults(FaultEffect::WrongConfiguration) {
-        answer.note(format!(
-            "After {} SSIS is online with the wrong configuration.",
-            count_with_noun(count, "fault")
-        ));
+        let faults = count_with_noun(count, "fault");
+        let problem = format!("After {faults} SSIS is online with the wrong configuration.");
+        answer.say_as(LabelV1::Problem, Weight::Note, [problem]);
     }
     if !result.complete {
-        answer.note(format!("Not tried: {}.", result.not_visited.join("; ")));
+        answer.say_as(
+            LabelV1::Caution,
+            Weight::Note,
+            [format!("Not tried: {}.", result.not_visited.join("; "))],
+        );
         if !sweep.found.partly_explored_roles.is_empty() {
             let roles = format_roles(estate, &sweep.found.partly_explored_roles);
             answer.note(format!(
@@ -76,7 +83,7 @@ pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1, report: &Repor
         });
     }
     if sweep.witness_site_risk.worsens_result {
-        answer.lacks(super::unknown::UNKNOWN_WITNESS_SITE);
+        answer.unknown.push(super::unknown::witness_site());
     }
     let all_roles = estate.groups.ids().filter(|group| !impact::services(estate, *group).is_empty()).count();
     answer.table = TableV1::of(
@@ -86,20 +93,51 @@ pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1, report: &Repor
     );
     let promise_command = first_broken_promise_command(sweep);
     if let Some(command) = &promise_command {
-        answer.advise(format!("Start with the first broken promise: {command}"));
+        answer.advise_command(
+            Priority::Proceed,
+            "Start with the first broken promise",
+            CommandV1::whole(command),
+        );
     }
     let repair_command =
         single_faults.first_fault_needing_repair().map(|worst| what_if_command(sweep, worst));
     if let Some(command) = repair_command.filter(|command| Some(command) != promise_command.as_ref()) {
         let verb = if promise_command.is_some() { "Then look at" } else { "Start with" };
-        answer.advise(format!("{verb} the first fault that needs a person: {command}"));
+        let text = format!("{verb} the first fault that needs a person");
+        answer.advise_command(Priority::Proceed, &text, CommandV1::whole(&command));
     }
     let unread = &sweep.evidence.unknown_settings;
     existing_problems::add_problems_and_missing_facts(&mut answer, &sweep.path, estate, report, unread);
     answer.notes(shared_volumes::unsimulated_volume_note(&report.shared_volumes));
     answer.assumed = sweep.found.knobs.iter().map(|one| wording::format_assumption(estate, one)).collect();
     answer.basis = wording::simulation_disclaimer(&sweep.path);
+    let report = CommandV1::callboard(format!("report {}", quote_argument(&sweep.path)));
+    answer.layout.propose(Priority::Look, LineV1::next("see the result as a page").with_commands([report]));
     answer
+}
+
+fn headline(
+    sweep: &SweepResult,
+    result: &SweepV1,
+    faults: &SingleFaultTable<'_>,
+    lacks_facts: bool,
+) -> Headline {
+    let has = |effect| faults.count_faults(effect) > 0;
+    if result.promises.iter().any(|promise| promise.held == Some(false)) {
+        Headline::new(ToneV1::Bad, "PROMISE BROKEN")
+    } else if lacks_facts {
+        Headline::new(ToneV1::Unknown, "UNKNOWN")
+    } else if !result.complete {
+        Headline::new(ToneV1::Caution, "INCOMPLETE")
+    } else if has(FaultEffect::OfflineUntilRepaired)
+        || has(FaultEffect::WrongConfiguration)
+        || !sweep.chains.broken_chains.is_empty()
+    {
+        Headline::new(ToneV1::Caution, "WEAK POINTS")
+    } else {
+        // Whether the cluster survives is the verdict of `report`, which knows more than the roles.
+        Headline::new(ToneV1::Neutral, "SWEPT")
+    }
 }
 
 /// Returns the `callboard what-if` command line that simulates one fault of a sweep.
@@ -189,15 +227,18 @@ fn add_promise_results(answer: &mut Answer, sweep: &SweepResult, result: &SweepV
     if result.promises.is_empty() {
         return answer.advise("To test recovery times and double faults, add [[promise]] to the estate.");
     }
-    answer.note(match count(Some(false)) {
+    let label = if count(Some(false)) > 0 { LabelV1::Problem } else { LabelV1::Result };
+    let totals = match count(Some(false)) {
         0 => format!(
             "{} of {all} in the file kept{open}; each covers only the faults that it names.",
             count(Some(true))
         ),
         broken => format!("{broken} of {all} {} broken{open}:", singular_or_plural(broken, "is", "are")),
-    });
+    };
+    answer.say_as(label, Weight::Note, [totals]);
     for (promise, when) in describe_broken_promises(sweep) {
-        answer.note(format!("- {}: {when}.", wording::describe_promise(estate, &estate.promises[promise])));
+        let promise = wording::describe_promise(estate, &estate.promises[promise]);
+        answer.say_as(label, Weight::Note, [format!("- {promise}: {when}.")]);
     }
 }
 

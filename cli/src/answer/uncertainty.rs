@@ -11,22 +11,29 @@ use callboard_sim::verdict::{
 };
 use callboard_validator::keys::ExportSource;
 
+use super::fetch::Source;
 use super::impact::AssessedRun;
 use super::parts::Topic;
 use super::wording::{self, format_node, format_resource, format_role};
 use super::{Answer, Unknown, Weight, failure_causes, unknown, validation};
 use crate::analysis::findings;
+use crate::json::parts::{LabelV1, LineV1};
 use crate::text::phrases::{display_host, join_list, singular_or_plural, to_sentence};
 use crate::text::powershell::string_literal_for_console;
 
+const ASSUMES_DEFAULTS: &str = "this answer assumes the defaults of Windows for what was not read";
 const MAX_UNSIMULATED_PROBLEMS_SHOWN: usize = 2;
 
 /// Returns the opening clause that warns that the described effects are only one of several possible
-/// outcomes.
-pub(super) fn multiple_outcomes_caveat(estate: &Estate, assessment: &Assessment) -> Option<String> {
+/// outcomes, and shows its line.
+pub(super) fn multiple_outcomes_caveat(
+    answer: &mut Answer,
+    estate: &Estate,
+    assessment: &Assessment,
+) -> Option<String> {
     let effects = &assessment.effects;
     let facts = || unknown::summarize_missing_facts(estate, assessment.decisive_unknown_settings());
-    match &assessment.deciding_random_choice {
+    let caveat = match &assessment.deciding_random_choice {
         _ if assessment.is_harm_uncertain && effects.cluster_stop.is_some() => Some(
             "it is unknown whether the cluster keeps quorum. What follows counts only the votes that the \
              estate states"
@@ -49,8 +56,14 @@ pub(super) fn multiple_outcomes_caveat(estate: &Estate, assessment: &Assessment)
         {
             None
         }
-        _ => facts().map(|facts| format!("the result depends on {facts}. What follows assumes the defaults")),
-    }
+        _ => {
+            let facts = facts()?;
+            answer.show(LineV1::new(LabelV1::Caution, ASSUMES_DEFAULTS));
+            return Some(format!("the result depends on {facts}. What follows assumes the defaults"));
+        }
+    }?;
+    answer.show(LineV1::new(LabelV1::Caution, &caveat));
+    Some(caveat)
 }
 
 /// Describes which result depends on a random choice, as a clause.
@@ -100,10 +113,10 @@ pub(super) fn add_random_outcomes(
     let chance = assessment.deciding_random_choice.as_ref()?;
     if chance.choice_point == ChoicePoint::TieBreakerVote {
         answer.by_coin_toss = true;
-        answer.lacks(
-            "which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0. \
-             Run this on any node: Get-ClusterNode | Format-Table Name, DynamicWeight",
-        );
+        answer.unknown.push(unknown::read_on_any_node(
+            "which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0",
+            "Get-ClusterNode | Format-Table Name, DynamicWeight",
+        ));
         answer.suggest_change(
             "Give the cluster a witness that works, so that quorum does not depend on chance.",
         );
@@ -133,7 +146,7 @@ pub(super) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut 
                 answer.lacks("how it ends; the cluster is still changing when the simulation stops");
             }
             MissingEvidence::UnknownWitnessShareSite => {
-                answer.lacks(unknown::UNKNOWN_WITNESS_SITE);
+                answer.unknown.push(unknown::witness_site());
             }
             MissingEvidence::TooManyRandomOutcomes => answer
                 .lacks("whether every combination of random choices ends well; there are too many to try"),
@@ -143,11 +156,10 @@ pub(super) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut 
             // The sentence about the client's request already says that it is unknown.
             MissingEvidence::UnknownRequestResult(_) => {}
             MissingEvidence::UnknownDcomAccess(on) => {
-                answer.lacks(format!(
-                    "who has DCOM access on {}; state it as `dcom-access`, or {}",
-                    format_node(estate, on),
-                    unknown::how_to_read(estate, ExportSource::SsisSettings, NodeSet::of(on))
-                ));
+                let subject = format!("who has DCOM access on {}", format_node(estate, on));
+                let how = unknown::how_to_read(estate, ExportSource::SsisSettings, NodeSet::of(on));
+                let fact = Unknown::from(format!("{subject}; state it as `dcom-access`, or {how}"));
+                answer.unknown.push(fact.read_by(Source::Collector, subject));
             }
             MissingEvidence::SettingChangeNotSimulated(_) => {
                 let clause = "the effect of the change itself is not simulated".to_owned();
@@ -224,14 +236,16 @@ pub(super) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut 
     }
     if let Some(first) = unregistered.first() {
         let names: Vec<String> = unregistered.iter().map(|name| format_resource(estate, *name)).collect();
-        let text = format!(
+        let subject = format!(
             "whether clients find {}: the new address was not registered, so DNS has it only if \
-             RegisterAllProvidersIP is 1. Run this on any node: Get-ClusterResource -Name {} | \
-             Get-ClusterParameter RegisterAllProvidersIP",
+             RegisterAllProvidersIP is 1",
             join_list(names.clone(), "and"),
+        );
+        let command = format!(
+            "Get-ClusterResource -Name {} | Get-ClusterParameter RegisterAllProvidersIP",
             string_literal_for_console(&estate.resources[*first].name)
         );
-        answer.unknown.push(Unknown::about(Topic::DnsAddress, names, text));
+        answer.unknown.push(unknown::read_on_any_node(&subject, &command).on(Topic::DnsAddress, names));
     }
     clauses
 }
@@ -244,7 +258,10 @@ pub(super) fn add_missing_facts(answer: &mut Answer, estate: &Estate, assessment
         .filter(|missing| missing.influence == SettingInfluence::DecidesFurtherFailureRisk);
     if !assessment.effects.lasting_consequences.risks.is_empty() {
         let facts = unknown::summarize_missing_facts(estate, of_risks.map(|one| one.object_and_key));
-        answer.notes(facts.map(|facts| format!("The cost of one more failure depends on {facts}.")));
+        answer.detail(
+            Weight::Note,
+            facts.map(|facts| format!("The cost of one more failure depends on {facts}.")),
+        );
     }
     unknown::list_missing_facts(answer, estate, &assessment.unknown_settings);
 }
@@ -271,7 +288,9 @@ pub(super) fn add_comparison_caveat(answer: &mut Answer, path: &str, estate: &Es
     if let Some(facts) =
         unknown::summarize_missing_facts(estate, unread.iter().map(|missing| missing.object_and_key))
     {
-        answer.say(Weight::Caveat, [format!("The real result may differ: {path} has {facts}.")]);
+        answer.detail(Weight::Caveat, [format!("The real result may differ: {path} has {facts}.")]);
+        let caution = format!("the real result may differ: {path} has facts that were not read");
+        answer.show(LineV1::new(LabelV1::Caution, caution));
         unknown::list_missing_facts(answer, estate, &unread);
         answer.unknown.sort();
         answer.unknown.dedup();

@@ -13,17 +13,36 @@ use callboard_sim::ssis::MissingInformation;
 use callboard_sim::verdict::UnknownSetting;
 use callboard_sim::verdict::availability::SYNCHRONIZATION_STATE_KEY;
 use callboard_sim::world::World;
+use callboard_validator::change::PROPERTIES;
 use callboard_validator::keys::{ExportSource, source_of_unknown_fact};
 
 use super::availability::QUERY_REPLICA_STATES_ADVICE;
+use super::fetch::{self, Source};
 use super::parts::Topic;
 use super::wording::{format_node, format_nodes, format_resource};
 use super::{Answer, Unknown};
+use crate::json::parts::CommandV1;
 use crate::text::phrases::{join_list, quoted_name};
 
-pub(super) const UNKNOWN_WITNESS_SITE: &str = "where the witness share stands. If it is in the lost site, the cluster \
-     loses its vote too; state `share-path` of the witness, and `site` in a `[[share]]` with that `path`. \
-     For the path, run this on any node: (Get-ClusterQuorum).QuorumResource | Get-ClusterParameter SharePath";
+const MAX_NAMED_PROPERTIES: usize = 3;
+
+pub(super) fn witness_site() -> Unknown {
+    const COMMAND: &str = "(Get-ClusterQuorum).QuorumResource | Get-ClusterParameter SharePath";
+    const SUBJECT: &str =
+        "where the witness share stands. If it is in the lost site, the cluster loses its vote too";
+    let text = format!(
+        "{SUBJECT}; state `share-path` of the witness, and `site` in a `[[share]]` with that `path`. For the \
+         path, run this on any node: {COMMAND}"
+    );
+    let how = "state `share-path` of the witness, and its `site` in a `[[share]]`; any node shows the path";
+    Unknown::from(text).read_by(Source::Command(how, CommandV1::on_server(COMMAND)), SUBJECT)
+}
+
+/// Returns a missing fact that a command shows.
+pub(super) fn read_on_any_node(subject: &str, command: &str) -> Unknown {
+    let source = Source::Command("run this on any node", CommandV1::on_server(command));
+    Unknown::from(format!("{subject}. Run this on any node: {command}")).read_by(source, subject)
+}
 
 pub(super) fn describe_unknown_configuration(
     estate: &Estate,
@@ -49,8 +68,9 @@ pub(super) fn describe_unknown_configuration(
     };
     let to_do = format!("{by_hand}, or {}", how_to_read(estate, source, nodes));
     let service = format_resource(estate, service);
-    let text = format!("which configuration {service} reads; {to_do}");
-    Unknown::about(Topic::Configuration, [service], text)
+    let subject = format!("which configuration {service} reads");
+    Unknown::about(Topic::Configuration, [service], format!("{subject}; {to_do}"))
+        .read_by(Source::Collector, subject)
 }
 
 /// Adds to an answer one line per missing estate key, with the way to find its value. The most influential
@@ -62,6 +82,11 @@ pub(crate) fn list_missing_facts(answer: &mut Answer, estate: &Estate, facts: &[
         let key = (*influence, fact.key, source.map(ExportSource::command));
         by_key.entry(key).or_insert((source, Vec::new())).1.push(fact);
     }
+    // The keys of one export share their subject, so that it is said once.
+    let mut facts_by_source: BTreeMap<_, Vec<&UnknownFact>> = BTreeMap::new();
+    for ((influence, ..), (source, facts)) in &by_key {
+        facts_by_source.entry((*influence, *source)).or_default().extend(facts);
+    }
     answer.unknown.extend(by_key.into_iter().map(|((influence, key, _), (source, facts))| {
         let nodes =
             facts.iter().filter_map(|fact| if let Object::Node(node) = fact.of { Some(node) } else { None });
@@ -71,8 +96,34 @@ pub(crate) fn list_missing_facts(answer: &mut Answer, estate: &Estate, facts: &[
             None => "state it in the estate".to_owned(),
         };
         let objects = join_list(facts.iter().map(|fact| object_label(estate, fact)), "and");
-        Unknown::weighing(influence, format!("`{key}` of {objects}; {to_do}"))
+        let unknown = Unknown::weighing(influence, format!("`{key}` of {objects}; {to_do}"));
+        let export = if key == SYNCHRONIZATION_STATE_KEY { Some(ExportSource::Replicas) } else { source };
+        let Some(export) = export else { return unknown };
+        let subject = describe_export(estate, export, &facts_by_source[&(influence, source)]);
+        unknown.read_by(Source::of_export(export), subject)
     }));
+}
+
+/// Returns the name that Windows has for the property behind a key.
+fn property_name(key: &str) -> Option<String> {
+    PROPERTIES.iter().find(|property| property.key == key).map(|property| property.name.to_owned())
+}
+
+/// Says in the user's words what an export would tell about some objects.
+fn describe_export(estate: &Estate, export: ExportSource, facts: &[&UnknownFact]) -> String {
+    let mut seen = BTreeSet::new();
+    let named = facts.iter().map(|fact| &fact.of).filter(|object| **object != Object::Cluster);
+    let mut names: Vec<String> = named.map(|object| quoted_name(&object_name(estate, *object))).collect();
+    names.retain(|name| seen.insert(name.clone()));
+    let properties: Option<BTreeSet<String>> = facts.iter().map(|fact| property_name(fact.key)).collect();
+    if let Some(properties) = properties.filter(|all| all.len() <= MAX_NAMED_PROPERTIES) {
+        let objects = if names.is_empty() { "the cluster".to_owned() } else { fetch::name_objects(names) };
+        format!("{} of {objects}", join_list(properties, "and"))
+    } else if names.is_empty() {
+        fetch::contents_for_cluster(export).to_owned()
+    } else {
+        format!("{} of {}", fetch::contents(export), fetch::name_objects(names))
+    }
 }
 
 /// Says that the answer covers only availability groups, if the estate was read from SQL Server.

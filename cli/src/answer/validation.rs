@@ -7,9 +7,9 @@ use callboard_sim::model::ids::GroupId;
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
-use super::{Answer, Urgency, Weight};
+use super::{Answer, Priority, Urgency, Weight};
 use crate::analysis::findings::{self, FindingChanges};
-
+use crate::json::parts::CommandV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::quote_argument;
 use crate::text::transactions::describe_lost_coordinator;
@@ -71,11 +71,9 @@ pub(super) fn add_new_findings(answer: &mut Answer, new: &[Finding]) {
 /// Advises running `validate` if the estate has errors.
 pub(super) fn advise_validate(answer: &mut Answer, path: &str, findings: &[Finding]) {
     if let count @ 1.. = error_findings(findings).count() {
-        answer.advise(format!(
-            "The estate has {}: callboard validate {}",
-            count_with_noun(count, "error"),
-            quote_argument(path)
-        ));
+        let text = format!("The estate has {}", count_with_noun(count, "error"));
+        let command = CommandV1::callboard(format!("validate {}", quote_argument(path)));
+        answer.advise_command(Priority::Look, &text, command);
     }
 }
 

@@ -13,10 +13,11 @@ use callboard_validator::words::names::same_name;
 
 use super::impact::AssessedRun;
 use super::wording::format_nodes;
-use super::{Answer, Weight, checkup, risks, validation};
+use super::{Answer, Priority, Weight, checkup, risks, validation};
 use crate::analysis::checkup::Checkup;
 use crate::analysis::findings::victim_of_finding;
 use crate::analysis::recovery::WaysOut;
+use crate::json::parts::{CommandV1, LabelV1, LineV1};
 use crate::json::plan::{PlanV1, WarningWeight};
 use crate::text::phrases::{quote_argument, quoted_name};
 
@@ -58,7 +59,8 @@ pub(crate) fn what_if_answer(
             .say(Weight::Effect, script.iter().find_map(|step| restart_note(estate, outcome, &step.action)));
     }
     if assessment.verdict == Verdict::Yes && effects.cluster_stop.is_none() {
-        answer.note(risks::describe_no_new_risk(estate));
+        answer.detail(Weight::Note, [risks::describe_no_new_risk(estate)]);
+        answer.show(LineV1::new(LabelV1::Risk, "none that the cluster does not have today"));
     }
     if !answer.has_advice() && !lost_nodes.is_empty() {
         let needs_no_help = assessment.verdict < Verdict::Unknown && !simulated.has_manual_recovery();
@@ -84,7 +86,22 @@ pub(crate) fn what_if_answer(
     }
     answer.notes(script.iter().find_map(|step| ambiguous_name_note(estate, &step.action)));
     answer.notes(shared_volume_caveat(estate, outcome, report));
+    let is_patch = script.iter().any(|step| matches!(step.action, Action::NodeReboot(_)))
+        && script.iter().any(|step| matches!(step.action, Action::Resume { .. }));
+    propose_next_step(&mut answer, path, is_patch && assessment.verdict < Verdict::Unknown);
     answer
+}
+
+fn propose_next_step(answer: &mut Answer, path: &str, is_safe_patch: bool) {
+    let path = quote_argument(path);
+    if is_safe_patch {
+        let plan = CommandV1::callboard(format!("plan {path} --change patch"));
+        answer
+            .layout
+            .propose(Priority::Proceed, LineV1::next("plan the patch of all nodes").with_commands([plan]));
+    }
+    let report = CommandV1::callboard(format!("report {path}"));
+    answer.layout.propose(Priority::Look, LineV1::next("try every single failure").with_commands([report]));
 }
 
 /// Adds what the plan of the same patch night knows and the run does not show: why its gate is closed, or why
@@ -98,7 +115,8 @@ pub(crate) fn add_patch_plan(answer: &mut Answer, plan: &PlanV1) {
     } else {
         plan.gate.reason_texts().map(|text| format!("The gate of its plan is closed: {text}")).collect()
     };
-    answer.say(Weight::Effect, reasons.into_iter().take(MAX_REASONS));
+    let label = if plan.gate.open { LabelV1::Caution } else { LabelV1::Warning };
+    answer.say_as(label, Weight::Effect, reasons.into_iter().take(MAX_REASONS));
 }
 
 /// Says that the failure of a resource is over once the cluster has restarted it, if that is how the run ends.

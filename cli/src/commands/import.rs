@@ -120,7 +120,12 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         }
     }
     changed.sort_by_key(|file| !file.path.ends_with(ESTATE_FILE_NAME));
-    super::save_files(&changed, io)?;
+    // The labelled lines name the estate, and nothing may come before their verdict.
+    if args.format == AnswerFormat::Text && !io.prefers_sentences {
+        write::write_atomically(&changed)?;
+    } else {
+        super::save_files(&changed, io)?;
+    }
     let result = ImportV1::from_import(&imported, &|name| portable_file_name(&folder.join(name)));
     args.view.write_answer(
         args.format,

@@ -24,7 +24,7 @@ use crate::json::write_json;
 use crate::plan::planner::Plan;
 use crate::progress::ProgressLine;
 use crate::render;
-use crate::render::layout::LayoutWriter;
+use crate::render::parts::Detail;
 use crate::report::calls::ServiceCallsReportV1;
 use crate::report::estate::EstateReportV1;
 use crate::report::plan::PlanReportV1;
@@ -49,6 +49,9 @@ pub(crate) struct Args {
     /// Output format [default: html; for -o NAME.json, json]
     #[arg(long, value_enum)]
     format: Option<ReportFormat>,
+    /// Show the answer in whole sentences too
+    #[arg(long, short)]
+    verbose: bool,
     #[arg(from_global)]
     output: Option<PathBuf>,
 }
@@ -112,7 +115,13 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         io.out.write_all(&bytes)?;
         return Ok(Exit::Ok);
     };
-    render::answer::print_answer(&answer, &[], &mut LayoutWriter::for_standard_output(io))?;
+    let detail = Detail::of(args.verbose);
+    render::parts::print_answer(
+        &answer.parts,
+        &|layout| render::answer::print_answer(&answer, &[], layout),
+        detail,
+        io,
+    )?;
     save_result(&PendingWrite { bytes, ..file }, io)?;
     Ok(Exit::Ok)
 }

@@ -73,7 +73,7 @@ enum WhatIfFormat {
     Text,
     /// The full result as JSON, for programs.
     Json,
-    /// The answer alone, in at most 30 lines.
+    /// Only the verdict, its reason and the next step.
     Brief,
     /// One line of key=value pairs for each simulated event, for `grep`.
     Lines,
@@ -186,6 +186,9 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             (&render::what_if::section_names(&answer), &section),
             io,
         )?;
+    }
+    if let (WhatIfFormat::Html, Some(assessment), true) = (args.format, &assessment, io.is_redirected) {
+        render::parts::announce_verdict(&build_answer(assessment).finish().parts, io)?;
     }
     // A terminal writer flushes every line, and there may be thousands.
     let mut out = BufWriter::with_capacity(1 << 16, &mut *io.out);

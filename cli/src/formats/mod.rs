@@ -19,11 +19,11 @@ use crate::answer;
 use crate::disk::repository;
 use crate::error::Error;
 use crate::io::Io;
-use crate::json::answer::WithAnswer;
-use crate::json::checkup::ProblemsV1;
+use crate::json::answer::{AnswerV1, WithAnswer};
 use crate::json::findings::FindingsV1;
 use crate::json::write_json;
 use crate::render;
+use crate::render::parts::Detail;
 
 /// The output formats of `validate`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
@@ -41,7 +41,7 @@ pub enum FindingsFormat {
     Github,
     /// For spreadsheets: a row for each finding and each rule that was not checked.
     Csv,
-    /// Only the answer, in at most 30 lines.
+    /// Only the verdict, its reason and the next step.
     Brief,
 }
 
@@ -66,24 +66,27 @@ impl<'a> ValidationResults<'a> {
 
 /// Writes the findings in the given format.
 pub fn write(format: FindingsFormat, checked: ValidationResults<'_>, io: &mut Io<'_>) -> Result<(), Error> {
-    write_with_problems(format, checked, None, io)
+    let answer = answer::findings::validation_answer(checked.names, checked.reports, None);
+    write_with_answer(format, checked, &answer, Detail::Short, io)
 }
 
-/// Writes the findings. The formats that have an answer also show the `problems` of the only file.
-pub(crate) fn write_with_problems(
+pub(crate) fn write_with_answer(
     format: FindingsFormat,
     checked: ValidationResults<'_>,
-    problems: Option<&ProblemsV1>,
+    answer: &AnswerV1,
+    detail: Detail,
     io: &mut Io<'_>,
 ) -> Result<(), Error> {
-    let answer = || answer::findings::validation_answer(checked.names, checked.reports, problems);
+    render::parts::announce_verdict(&answer.parts, io)?;
     match format {
-        FindingsFormat::Text => render::findings::print_validation(&answer(), checked.reports, io)?,
-        FindingsFormat::Json => write_json(
-            &WithAnswer { answer: Some(&answer()), result: FindingsV1::of(checked.reports) },
-            io.out,
-        )?,
-        FindingsFormat::Brief => render::answer::print_in_brief_format(&answer(), io.out)?,
+        FindingsFormat::Text => render::findings::print_findings(answer, checked.reports, detail, io)?,
+        FindingsFormat::Json => {
+            write_json(
+                &WithAnswer { answer: Some(answer), result: FindingsV1::of(checked.reports) },
+                io.out,
+            )?;
+        }
+        FindingsFormat::Brief => render::brief::print_brief(answer, io)?,
         FindingsFormat::Sarif => write_json(&sarif::build_sarif_log(checked), io.out)?,
         FindingsFormat::Junit => junit::write_junit(checked, io.out)?,
         FindingsFormat::Github => github::write_annotations(checked, io.out)?,

@@ -7,6 +7,7 @@ use serde::Serialize;
 use super::advice::AdviceV1;
 use super::availability::{DataLossV1, ListenerV1};
 use super::checkup::ProblemsV1;
+use super::parts::PartsV1;
 use super::reasons::VerdictReasonV1;
 
 /// The short answer of a command: verdict, explanation and advice.
@@ -55,6 +56,9 @@ pub struct AnswerV1 {
     pub assumed: Vec<String>,
     /// The closing line, which says which files the answer is based on.
     pub basis: String,
+    /// The answer as the terminal and the pages show it. The file of `plan -o` does not have it.
+    #[serde(default, skip_serializing_if = "PartsV1::is_empty")]
+    pub parts: PartsV1,
 }
 
 /// Whether the cluster survives a fault or a change.

@@ -6,6 +6,7 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::incident::LogAnalysisV1;
+use super::parts::PartsV1;
 use crate::reference::coverage::Source;
 use crate::reference::messages::{Code, Entry};
 
@@ -32,6 +33,9 @@ pub struct ExplainV1 {
     /// The incidents in the input, if it has log records.
     #[serde(flatten)]
     logs: Option<LogAnalysisV1>,
+    /// The answer about a known message or about logs, as the terminal and the pages show it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) parts: Option<PartsV1>,
 }
 
 /// A statement from documentation or an observation, on which rules are based.
@@ -165,6 +169,7 @@ impl ExplainV1 {
             source: None,
             tickets: None,
             logs: None,
+            parts: None,
         }
     }
 

@@ -59,6 +59,15 @@ pub(crate) struct IncidentV1 {
     /// Whether the incident's cause is known and is not an administrator's action.
     #[serde(skip)]
     pub(crate) is_fault: bool,
+    /// Whether the incident's cause is an administrator's action.
+    #[serde(skip)]
+    pub(crate) is_planned: bool,
+    /// The first sentence of the summary.
+    #[serde(skip)]
+    pub(crate) cause_text: String,
+    /// The other sentences of the summary.
+    #[serde(skip)]
+    pub(crate) effects: Vec<String>,
     /// Whether only error logs show the incident. They would also show if it had touched a primary.
     #[serde(skip)]
     pub(crate) is_in_error_logs_only: bool,
@@ -119,4 +128,14 @@ pub(crate) struct LogPositionV1 {
     /// The record's time of day, which is available even if the log gives no date.
     #[serde(skip)]
     pub(crate) time_of_day: String,
+}
+
+impl LogPositionV1 {
+    pub(crate) fn date(&self) -> Option<&str> {
+        Some(self.time.as_deref()?.split_once('T')?.0)
+    }
+
+    pub(crate) fn date_and_time(&self) -> String {
+        self.date().map_or_else(|| self.time_of_day.clone(), |date| format!("{date} {}", self.time_of_day))
+    }
 }

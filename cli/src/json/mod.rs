@@ -18,6 +18,7 @@ pub(crate) mod import;
 pub(crate) mod incident;
 pub mod lesson;
 pub mod overlaps;
+pub mod parts;
 pub mod placement;
 pub(crate) mod plan;
 pub mod reasons;

@@ -244,13 +244,14 @@ fn hash_plan(mut plan: Json) -> String {
     sha256(plan.to_string().as_bytes())
 }
 
-/// Hashes a plan's summary (`answer`) without the plan hash, which it quotes, and without its advice, which
-/// contains the file name.
+/// Hashes a plan's summary (`answer`) without the plan hash, which it quotes, and without its advice and its
+/// parts, which contain the file name.
 fn hash_plan_summary(answer: &Json, plan_hash: &str) -> String {
     let mut answer = answer.clone();
     if let Some(fields) = answer.as_object_mut() {
         fields.remove("to_do");
         fields.remove("advice");
+        fields.remove("parts");
     }
     answer.sort_all_objects();
     sha256(answer.to_string().replace(plan_hash, "").as_bytes())

@@ -1,6 +1,6 @@
-//! Renders a command's short answer as text, and as `--format brief` for programs and assistants.
+//! Renders a command's short answer in whole sentences, for `-v` and `CALLBOARD_SENTENCES`.
 
-use std::io::{self, Write};
+use std::io;
 use std::mem::take;
 
 use clap::builder::styling::{AnsiColor, Style};
@@ -8,15 +8,12 @@ use clap::builder::styling::{AnsiColor, Style};
 use super::layout::LayoutWriter;
 use crate::json::answer::{AnswerV1, TableV1, Verdict};
 use crate::text::count_with_noun;
-use crate::text::phrases::truncate_chars;
 
 const MAX_LISTED_MISSING_FACTS: usize = 3;
 /// The number of lines that a command's summary should fit into. Rows of its table are dropped to make it
 /// fit.
 const MAX_ANSWER_LINES: usize = 25;
 const MIN_TABLE_ROWS: usize = 6;
-const MAX_BRIEF_FORMAT_LINES: usize = 30;
-const MAX_BRIEF_FORMAT_CHARACTERS: usize = 2_000;
 
 /// Prints a command's short answer: its sentences, advice, table and footer. `sections` are the names to
 /// suggest for `--show`.
@@ -25,7 +22,7 @@ pub(crate) fn print_answer(
     sections: &[&str],
     layout: &mut LayoutWriter<'_>,
 ) -> io::Result<()> {
-    print_answer_sentences("", answer, layout)?;
+    print_answer_sentences(answer, layout)?;
     print_advice(answer, layout)?;
     if !answer.table.rows.is_empty() {
         // The 6 other lines are two empty ones, the headings, the count of further rows, and two closing
@@ -35,27 +32,21 @@ pub(crate) fn print_answer(
             + answer.unknown.len().min(MAX_LISTED_MISSING_FACTS)
             + 6;
         writeln!(layout.out)?;
-        print_table(&answer.table, MAX_ANSWER_LINES.saturating_sub(other_lines).max(MIN_TABLE_ROWS), layout)?;
+        let fitting = MAX_ANSWER_LINES.saturating_sub(other_lines).max(MIN_TABLE_ROWS);
+        print_table(&answer.table, if layout.is_complete { usize::MAX } else { fitting }, layout)?;
     }
     writeln!(layout.out)?;
     print_footer(answer, sections, layout)
 }
 
-/// Prints the sentences of an answer, with `label` in front of the headline.
-pub(super) fn print_answer_sentences(
-    mut label: &str,
-    answer: &AnswerV1,
-    layout: &mut LayoutWriter<'_>,
-) -> io::Result<()> {
+pub(super) fn print_answer_sentences(answer: &AnswerV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
     let color = answer.verdict.map(|verdict| match verdict {
         Verdict::Yes => AnsiColor::Green,
         Verdict::YesIf | Verdict::Unknown => AnsiColor::Yellow,
         Verdict::No => AnsiColor::Red,
     });
     let mut style = Style::new().bold().fg_color(color.map(Into::into));
-    answer.sentences.iter().try_for_each(|sentence| {
-        layout.print_paragraph("", take(&mut style), &[take(&mut label), sentence].concat())
-    })
+    answer.sentences.iter().try_for_each(|sentence| layout.print_paragraph("", take(&mut style), sentence))
 }
 
 /// Prints the "To do" lines of an answer, and the first few facts that the estate lacks.
@@ -66,8 +57,12 @@ pub(super) fn print_advice(answer: &AnswerV1, layout: &mut LayoutWriter<'_>) -> 
     print_unknown(answer, layout)
 }
 
+fn fact_limit(layout: &LayoutWriter<'_>) -> usize {
+    if layout.is_complete { usize::MAX } else { MAX_LISTED_MISSING_FACTS }
+}
+
 pub(super) fn print_unknown(answer: &AnswerV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
-    let mut facts = answer.unknown.iter().take(MAX_LISTED_MISSING_FACTS);
+    let mut facts = answer.unknown.iter().take(fact_limit(layout));
     facts.try_for_each(|fact| layout.print_paragraph("Unknown: ", AnsiColor::Yellow.on_default(), fact))
 }
 
@@ -97,7 +92,7 @@ pub(super) fn print_footer(
 ) -> io::Result<()> {
     let counts = [
         ("Assumed", answer.assumed.len(), "value"),
-        ("Unknown", answer.unknown.len().saturating_sub(MAX_LISTED_MISSING_FACTS), "more fact"),
+        ("Unknown", answer.unknown.len().saturating_sub(fact_limit(layout)), "more fact"),
     ];
     let counts: String = counts
         .into_iter()
@@ -112,36 +107,4 @@ pub(super) fn print_footer(
         )?;
     }
     layout.print_paragraph("", Style::new().dimmed(), &format!("{}{counts}", answer.basis))
-}
-
-/// Prints an answer in `--format brief`, with its verdict in front. To fit the size limits, it drops table
-/// rows and then truncates long lines.
-pub(crate) fn print_in_brief_format(answer: &AnswerV1, out: &mut dyn Write) -> io::Result<()> {
-    let verdict = answer.verdict.map(|verdict| format!("{}: ", verdict.name())).unwrap_or_default();
-    let mut rows = answer.table.rows.len();
-    let mut longest = MAX_BRIEF_FORMAT_CHARACTERS;
-    loop {
-        let mut text = Vec::new();
-        let layout = &mut LayoutWriter::without_wrapping(&mut text);
-        print_answer_sentences(&verdict, answer, layout)?;
-        print_table(&answer.table, rows, layout)?;
-        print_advice(answer, layout)?;
-        print_footer(answer, &[], layout)?;
-        let text = String::from_utf8_lossy(&text);
-        let lines: Vec<&str> = text.lines().collect();
-        let short: String = lines
-            .iter()
-            .take(MAX_BRIEF_FORMAT_LINES)
-            .map(|line| truncate_chars(line, longest) + "\n")
-            .collect();
-        match (
-            lines.len() <= MAX_BRIEF_FORMAT_LINES,
-            short.chars().count() <= MAX_BRIEF_FORMAT_CHARACTERS,
-            rows,
-        ) {
-            (true, true, _) | (false, true, 0) => return out.write_all(short.as_bytes()),
-            (.., 0) => longest -= longest / 4,
-            _ => rows -= 1,
-        }
-    }
 }

@@ -33,7 +33,7 @@ pub(crate) fn print_answer(
     layout: &mut LayoutWriter<'_>,
 ) -> io::Result<()> {
     let ranked = rank_worst_first(chains);
-    super::answer::print_answer_sentences("", answer, layout)?;
+    super::answer::print_answer_sentences(answer, layout)?;
     print_fix_steps("To do: ", &answer.to_do, ranked.first().copied(), layout)?;
     super::answer::print_unknown(answer, layout)?;
     if let Some(worst) = ranked.first() {

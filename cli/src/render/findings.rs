@@ -9,6 +9,7 @@ use callboard_validator::source::{Place, Source};
 use clap::builder::styling::{AnsiColor, Style};
 
 use super::layout::LayoutWriter;
+use super::parts::Detail;
 use crate::answer::findings::{self as short, ListedFinding, severity_label, sorted_findings};
 use crate::io::Io;
 use crate::json::answer::AnswerV1;
@@ -24,12 +25,20 @@ pub(crate) const SECTION_NAMES: &[&str] = &["sources", "skipped"];
 
 /// Prints the result of validation: the totals, then each finding with its fix, the most severe first.
 pub fn render(names: &[String], reports: &[Report], io: &mut Io<'_>) -> io::Result<()> {
-    print_validation(&short::validation_answer(names, reports, None), reports, io)
+    print_findings(&short::validation_answer(names, reports, None), reports, Detail::Short, io)
 }
 
-pub(crate) fn print_validation(answer: &AnswerV1, reports: &[Report], io: &mut Io<'_>) -> io::Result<()> {
-    let layout = &mut LayoutWriter::for_standard_output(io);
-    super::answer::print_answer_sentences("", answer, layout)?;
+pub(crate) fn print_findings(
+    answer: &AnswerV1,
+    reports: &[Report],
+    detail: Detail,
+    io: &mut Io<'_>,
+) -> io::Result<()> {
+    super::parts::print_answer(&answer.parts, &|layout| print_sentences(answer, reports, layout), detail, io)
+}
+
+fn print_sentences(answer: &AnswerV1, reports: &[Report], layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+    super::answer::print_answer_sentences(answer, layout)?;
     for (number, ListedFinding { file_location: place, finding, omitted_findings_summary: more }) in
         short::listed_findings(reports).into_iter().enumerate()
     {
@@ -46,7 +55,9 @@ pub(crate) fn print_validation(answer: &AnswerV1, reports: &[Report], io: &mut I
             color.on_default().bold(),
             &format!("{place}: {}", finding.message),
         )?;
-        for (label, text) in [("fix", &finding.help), ("accepted", &finding.acknowledged), ("also", &more)] {
+        // The help of an acknowledged finding only repeats the reason.
+        let help = if finding.acknowledged.is_some() { &None } else { &finding.help };
+        for (label, text) in [("fix", help), ("accepted", &finding.acknowledged), ("also", &more)] {
             text.iter().try_for_each(|text| {
                 layout.print_paragraph(&format!("{:7} {label:8} ", ""), Style::new(), text)
             })?;

@@ -8,8 +8,8 @@ use unicode_width::UnicodeWidthStr;
 
 use crate::io::Io;
 use crate::json::answer::TableV1;
-use crate::text::printable;
-use crate::text::prose::wrapped;
+use crate::text::prose::{wrapped, wrapped_around_spans};
+use crate::text::{count_with_noun, printable};
 
 /// Minimum column width. A narrower column is harder to read than an overlong line.
 const MIN_COLUMN_WIDTH: usize = 12;
@@ -20,18 +20,26 @@ pub(crate) struct LayoutWriter<'a> {
     pub(crate) out: &'a mut dyn Write,
     terminal_width: Option<usize>,
     use_color: bool,
+    /// Whether lists are printed to their ends.
+    pub(super) is_complete: bool,
 }
 
 impl<'a> LayoutWriter<'a> {
     pub(crate) fn for_standard_output(io: &'a mut Io<'_>) -> Self {
-        LayoutWriter { out: io.out, terminal_width: io.width, use_color: io.colour }
+        LayoutWriter { out: io.out, terminal_width: io.width, use_color: io.colour, is_complete: false }
     }
 
     pub(crate) fn without_wrapping(out: &'a mut dyn Write) -> Self {
-        LayoutWriter { out, terminal_width: None, use_color: false }
+        LayoutWriter { out, terminal_width: None, use_color: false, is_complete: false }
     }
 
-    fn style_if_colored(&self, style: Style) -> Style {
+    /// Creates a writer for `-v`, which cuts no list short. It does not wrap, because sentences have commands
+    /// in them.
+    pub(super) fn in_full(out: &'a mut dyn Write) -> Self {
+        LayoutWriter { is_complete: true, ..LayoutWriter::without_wrapping(out) }
+    }
+
+    pub(super) fn style_if_colored(&self, style: Style) -> Style {
         if self.use_color { style } else { Style::new() }
     }
 
@@ -51,6 +59,41 @@ impl<'a> LayoutWriter<'a> {
             }
         }
         Ok(())
+    }
+
+    /// Prints a margin and a text, each in its style. Further lines hang `indent` columns deeper than the text.
+    pub(super) fn print_hanging(
+        &mut self,
+        (margin, margin_style): (&str, Style),
+        (text, style): (&str, Style),
+        indent: usize,
+    ) -> io::Result<()> {
+        let margin_style = self.style_if_colored(margin_style);
+        let style = self.style_if_colored(style);
+        let text = printable(text);
+        let indents = [margin.width(), margin.width() + indent];
+        let lines = match self.terminal_width {
+            Some(width) if indents[0] + text.width() > width => wrapped_around_spans(
+                &text,
+                indents.map(|one| width.saturating_sub(one).max(MIN_COLUMN_WIDTH)),
+            ),
+            _ => vec![text.into_owned()],
+        };
+        write!(self.out, "{margin_style}{margin}{margin_style:#}")?;
+        for (at, line) in lines.iter().enumerate() {
+            let blanks = if at == 0 { 0 } else { indents[1] };
+            writeln!(self.out, "{:blanks$}{style}{line}{style:#}", "")?;
+        }
+        Ok(())
+    }
+
+    /// Prints a table, and the number of rows that it leaves out.
+    pub(super) fn print_counted_table(&mut self, table: &TableV1) -> io::Result<()> {
+        self.print_table(table)?;
+        match table.more {
+            0 => Ok(()),
+            more => writeln!(self.out, "... and {} (-v)", count_with_noun(more, "more row")),
+        }
     }
 
     /// Prints a table. A table without headings is a timeline, whose first column is right-aligned.
@@ -131,7 +174,8 @@ mod tests {
         );
         let shown = |width, color| {
             let mut out = Vec::new();
-            let mut layout = LayoutWriter { out: &mut out, terminal_width: width, use_color: color };
+            let mut layout =
+                LayoutWriter { out: &mut out, terminal_width: width, use_color: color, is_complete: false };
             layout.print_table(&table).unwrap();
             layout.print_paragraph("To do: ", Style::new().bold(), "make another node an owner").unwrap();
             String::from_utf8(out).unwrap()

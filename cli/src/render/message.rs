@@ -6,8 +6,8 @@ use std::io::{self, Write};
 use callboard_validator::rules::by_code;
 
 use super::layout::LayoutWriter;
+use crate::answer::message::format_title;
 use crate::reference::messages::find::MessageSearchResult;
-use crate::reference::messages::heading::choose_heading;
 use crate::reference::messages::{Code, Entry, SECTIONS};
 use crate::reference::{EXAMPLE_COMMANDS_NOTE, citations};
 use crate::text::phrases::truncate_chars;
@@ -58,17 +58,6 @@ fn print_titles(heading: &str, entries: &[&Entry], layout: &mut LayoutWriter<'_>
         writeln!(layout.out, "{heading}")?;
     }
     entries.iter().try_for_each(|entry| writeln!(layout.out, "{}", format_title(entry, "")))
-}
-
-/// Formats the title of a known message, preceded by its error code or symbolic name. An id that only cites a
-/// source, such as `ssis:D-01`, is left out.
-fn format_title(entry: &Entry, query: &str) -> String {
-    let heading = choose_heading(entry, query);
-    if citations::pages_for_source_id(&heading).is_some() {
-        entry.title.to_owned()
-    } else {
-        format!("{heading} · {}", entry.title)
-    }
 }
 
 fn print_known_messages(query: &str, entries: &[&Entry], layout: &mut LayoutWriter<'_>) -> io::Result<()> {

@@ -2,6 +2,7 @@
 
 pub mod about;
 pub(crate) mod answer;
+pub(crate) mod brief;
 pub(crate) mod chains;
 pub mod comparison;
 pub mod diff;
@@ -13,6 +14,7 @@ pub(crate) mod layout;
 pub mod lesson;
 pub mod message;
 pub mod page;
+pub(crate) mod parts;
 pub mod placement;
 pub(crate) mod plan;
 mod recovery;

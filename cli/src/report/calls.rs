@@ -9,6 +9,8 @@ use super::connections::ConnectionsV1;
 use super::estate_display_name;
 use super::findings::FindingGroupsV1;
 use crate::answer::Answer;
+use crate::answer::{Headline, Weight};
+use crate::json::parts::{LabelV1, ToneV1};
 
 /// The report of an estate without a cluster: its connections and its findings.
 #[derive(Serialize, JsonSchema)]
@@ -38,8 +40,9 @@ impl ServiceCallsReportV1 {
             return answer
                 .note(format!("{label}The estate has no cluster, and no chain of calls from a client."));
         };
+        answer.head(Headline::new(ToneV1::Neutral, "CALLS"));
         answer.note(format!("{label}{}", worst.title));
-        answer.notes(worst.reason.clone());
+        answer.say_as(LabelV1::Cause, Weight::Note, worst.reason.clone());
         answer.advise_all(worst.fixes.first().map(|fix| format!("{label}{}", fix.change)));
         self.connections.unknown.iter().for_each(|fact| answer.lacks(format!("{label}{fact}")));
     }

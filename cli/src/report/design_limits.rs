@@ -21,7 +21,7 @@ use crate::text::phrases::{join_list, quoted_name, to_sentence};
 #[derive(Serialize, JsonSchema)]
 pub(super) struct DesignLimitV1 {
     /// The failures, as a clause that can follow "if".
-    condition: String,
+    pub(super) condition: String,
     /// Their consequence, as a sentence.
     effect: String,
     /// The first thing that a person does after the worst of them.

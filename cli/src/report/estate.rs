@@ -28,7 +28,8 @@ use super::survival::{self, BareComponent, Component};
 use super::table::FailureTableV1;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::sweep::SweepResult;
-use crate::answer::{self, Answer, unknown};
+use crate::answer::{self, Answer, Unknown, Weight, unknown};
+use crate::json::parts::{LabelV1, LineV1};
 use crate::json::sweep::SweepV1;
 use crate::text::phrases::quoted_name;
 
@@ -64,6 +65,9 @@ pub(crate) struct EstateReportV1 {
     first: Option<MostUrgentActionV1>,
     /// Missing facts that affect the result, each with a way to find it out.
     unknown: Vec<String>,
+    /// The same facts, with the ways to read them.
+    #[serde(skip)]
+    missing_facts: Vec<Unknown>,
     drawing: ClusterDrawingV1,
     /// Summaries of the cluster's roles. A long list is truncated.
     roles: Vec<RoleSummaryV1>,
@@ -98,7 +102,8 @@ impl EstateReportV1 {
         verdict.extend(statements::build_survival_verdict(estate, &parts));
         let diagnosis = DiagnosisV1::new(&swept.path, &checkup, import_warnings, estate, &parts);
         let findings = FindingGroupsV1::from_validation(estate, report, &parts);
-        let unknown = collect_unknown_facts(answer, &parts);
+        let missing_facts = collect_unknown_facts(answer, &parts);
+        let unknown: Vec<String> = missing_facts.iter().map(|fact| fact.text.clone()).collect();
         EstateReportV1 {
             name: super::estate_display_name(estate, &swept.path),
             path: swept.path.clone(),
@@ -118,6 +123,7 @@ impl EstateReportV1 {
             diagnosis,
             verdict,
             unknown,
+            missing_facts,
             drawing: ClusterDrawingV1::from_cluster_state(estate, &world),
             roles: roles
                 .iter()
@@ -135,14 +141,19 @@ impl EstateReportV1 {
     /// Adds the diagnosis and the risk of data loss to the short answer. `label` tells
     /// this estate from others.
     pub(super) fn summarize(&self, answer: &mut Answer, label: &str) {
-        answer.note(format!("{label}Would {} survive?", quoted_name(&self.name)));
+        answer.detail(Weight::Note, [format!("{label}Would {} survive?", quoted_name(&self.name))]);
         self.diagnosis.summarize(answer, label, &self.path);
         if label.is_empty() {
             answer.problems = Some(self.diagnosis.problems.clone());
         }
-        answer.note(format!("Data: {}", self.data.sentences.join(" ")));
-        answer.notes(self.diagnosis.problems.undecided.iter().take(MAX_LISTED_DOUBTS).cloned());
-        self.unknown.iter().for_each(|fact| answer.lacks(format!("{label}{fact}")));
+        answer.detail(Weight::Note, [format!("Data: {}", self.data.sentences.join(" "))]);
+        answer
+            .detail(Weight::Note, self.diagnosis.problems.undecided.iter().take(MAX_LISTED_DOUBTS).cloned());
+        answer.unknown.extend(self.missing_facts.iter().map(|fact| fact.labelled(label)));
+        self.diagnosis.show(answer, &quoted_name(&self.name));
+        answer
+            .layout
+            .show_together(self.data.sentences.iter().map(|sentence| LineV1::new(LabelV1::Data, sentence)));
     }
 }
 
@@ -201,7 +212,7 @@ fn describe_caveats(swept: &SweepResult, is_complete: bool, world: &World) -> Ve
 
 /// Lists the facts that are missing from the estate: first those needed to simulate all single faults, then
 /// those without which the detailed simulation of one fault has no verdict.
-fn collect_unknown_facts(sweep_answer: &Answer, parts: &[Component<'_>]) -> Vec<String> {
+fn collect_unknown_facts(sweep_answer: &Answer, parts: &[Component<'_>]) -> Vec<Unknown> {
     let replays = parts.iter().flat_map(|part| &part.cases).filter_map(|case| case.replay.as_ref());
     let open = replays.filter(|replayed| {
         replayed.assessment.verdict == Verdict::Unknown && replayed.assessment.unknown_settings.is_empty()
@@ -212,5 +223,5 @@ fn collect_unknown_facts(sweep_answer: &Answer, parts: &[Component<'_>]) -> Vec<
             facts.push(fact);
         }
     }
-    facts.into_iter().map(|fact| fact.text.clone()).collect()
+    facts.into_iter().cloned().collect()
 }

@@ -45,7 +45,9 @@ use self::plan::PlanReportV1;
 use self::replay::{FailureTimelineV1, WhatIfSimulation};
 use self::source::SourceV1;
 use crate::answer::{Answer, wording};
+use crate::answer::{Headline, Layout, Priority};
 use crate::json::answer::AnswerV1;
+use crate::json::parts::{LabelV1, LineV1};
 use crate::text::phrases::join_list;
 
 const REPORT_PAGE_TEMPLATE: PageTemplate = PageTemplate {
@@ -92,8 +94,40 @@ impl ReportV1 {
         let mut answer = Answer::default();
         self.estates.iter().for_each(|one| one.summarize(&mut answer, &label(&one.path)));
         self.without_cluster.iter().for_each(|one| one.summarize(&mut answer, &label(&one.path)));
+        if has_several {
+            answer.layout = self.compare_estates();
+        }
         answer.basis = wording::simulation_disclaimer(&join_list(paths.cloned(), "and"));
         answer.finish()
+    }
+
+    /// Lays out several estates: the verdict, the problems and the data at risk of each.
+    fn compare_estates(&self) -> Layout {
+        let parts_of = |summarize: &dyn Fn(&mut Answer)| {
+            let mut answer = Answer::default();
+            summarize(&mut answer);
+            answer.finish().parts
+        };
+        let clusters =
+            self.estates.iter().map(|one| (&one.path, parts_of(&|answer| one.summarize(answer, ""))));
+        let others =
+            self.without_cluster.iter().map(|one| (&one.path, parts_of(&|answer| one.summarize(answer, ""))));
+        let mut all: Vec<_> = clusters.chain(others).collect();
+        all.sort_by_key(|(_, parts)| std::cmp::Reverse(parts.tone));
+        let mut layout = Layout::default();
+        for (path, parts) in &all {
+            let verdict =
+                LineV1::verbatim(LabelV1::Result, format!("{path}: {}  {}", parts.word, parts.clause));
+            let worries =
+                parts.lines().filter(|line| [LabelV1::Problem, LabelV1::Data].contains(&line.label));
+            layout.show_together([verdict].into_iter().chain(worries.cloned()));
+        }
+        if let Some((path, worst)) = all.first() {
+            let clause = format!("in {path}, the worst of {} estates", all.len());
+            layout.headline = Some(Headline::new(worst.tone, &worst.word).saying(clause));
+            layout.propose(Priority::Objection, worst.next.clone());
+        }
+        layout
     }
 
     pub(crate) fn to_html(&self) -> String {

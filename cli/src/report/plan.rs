@@ -11,6 +11,7 @@ use super::statements::VerdictStatementV1;
 use crate::answer;
 use crate::answer::plan::Remaining;
 use crate::json::answer::{AnswerV1, TableV1};
+use crate::json::parts::BlockV1;
 use crate::json::plan::{
     PlanChangeV1, PlanV1, PlanWarningV1, SimulatedPlanStepV1, SqlActionV1, WarningWeight,
 };
@@ -129,12 +130,7 @@ impl PlanReportV1 {
                 name => name.clone(),
             },
             source: SourceV1::of(plan.initial_cluster.estate()),
-            answer: answer::plan::plan_answer(
-                plan,
-                document,
-                remaining,
-                &answer::plan::apply_command_advice(path),
-            ),
+            answer: answer::plan::plan_answer(plan, document, remaining, answer::PlanPlace::File(path)),
             hash: (is_open && !document.steps.is_empty()).then(|| document.hash.clone()),
             closed_because: document.gate.reason_texts().filter(|_| !is_open).cloned().collect(),
             outage: document.interruption_lines(),
@@ -170,7 +166,9 @@ impl PlanReportV1 {
 
     /// Returns the short answer of `callboard plan` without its table of steps.
     pub(super) fn short_answer(&self) -> AnswerV1 {
-        AnswerV1 { table: TableV1::default(), ..self.answer.clone() }
+        let mut answer = AnswerV1 { table: TableV1::default(), ..self.answer.clone() };
+        answer.parts.blocks.retain(|block| matches!(block, BlockV1::Lines { .. }));
+        answer
     }
 }
 

@@ -1,5 +1,8 @@
 # What every case of a transcript begins with. It runs in an empty folder of its own.
 
+# Answers in whole sentences have every fact on one line, for `grep`. The cases in `layout/` have the default form.
+export CALLBOARD_SENTENCES=1
+
 # The program, with both of its streams and an exit code other than 0.
 callboard() { "$PROGRAM" "$@" 2>&1 || echo "[exit $?]"; }
 

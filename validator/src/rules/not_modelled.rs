@@ -7,7 +7,7 @@ use crate::survey::{Survey, same_name};
 pub(super) static RULE: Rule = rule! {
     code: "CLU010",
     name: "not-modelled",
-    severity: Severity::Warning,
+    severity: Severity::Info,
     summary: "a resource of a type that callboard does not simulate should have an `online-time`",
     grade: Grade::Assumed,
     sources: &["wsfc:W-DEP-08"],
@@ -40,10 +40,8 @@ fn check_unsimulated_types(survey: &Survey, findings: &mut Findings<'_>) {
                 survey.type_info(resource).online_time.0 as f64 / 1_000.0
             ),
         };
-        let severity = if is_timed { Severity::Info } else { Severity::Warning };
         findings
             .report(&facts.name.value, kind.place, message)
-            .severity(severity)
             .help("set `online-time` and `offline-time` of the resource to measured values");
     }
 }

@@ -10,6 +10,7 @@ use callboard_sim::verdict::RunEffects;
 use callboard_sim::world::World;
 
 use super::{QUERY_REPLICA_STATES_ADVICE, quoted_group_name};
+use crate::answer::fetch::Source;
 use crate::answer::parts::{Topic, Unknown};
 use crate::answer::wording::{format_node, format_nodes};
 use crate::text::phrases::{display_duration, display_host, join_list, singular_or_plural};
@@ -60,16 +61,16 @@ pub(in crate::answer) fn describe_pending_failovers(
         match failover.data_loss {
             DataLoss::Possible { .. } => {
                 format!(
-                    "going on with {to} can lose data of {data}: it {}",
+                    "a failover to {to} can lose data of {data}: it {}",
                     describe_lag(estate, world, failover)
                 )
             }
             _ if failover.missing_fact.is_some() => {
                 format!(
-                    "going on with {to} loses no data of {data} if it is synchronized, which was not read"
+                    "a failover to {to} loses no data of {data} if it is synchronized, which was not read"
                 )
             }
-            _ => format!("going on with {to} loses no committed data of {data}"),
+            _ => format!("a failover to {to} loses no committed data of {data}"),
         }
     };
     waiting.into_iter().take(MAX_LISTED_GROUPS).map(sentence).collect()
@@ -101,9 +102,9 @@ pub(in crate::answer) fn describe_missing_facts(estate: &Estate, effects: &RunEf
         let failovers = effects.failovers.iter().filter(|failover| wanted(failover));
         let names: BTreeSet<String> =
             failovers.map(|failover| quoted_group_name(estate, failover.availability_group)).collect();
-        let text =
-            format!("{before} {} {after}; {QUERY_REPLICA_STATES_ADVICE}", join_list(names.clone(), "and"));
-        (!names.is_empty()).then(|| Unknown::about(topic, names, text))
+        let subject = format!("{before} {} {after}", join_list(names.clone(), "and"));
+        let text = format!("{subject}; {QUERY_REPLICA_STATES_ADVICE}");
+        (!names.is_empty()).then(|| Unknown::about(topic, names, text).read_by(Source::Query, subject))
     };
     let (topic, words) = match effects.groups_moved_without_known_replicas.is_empty() {
         true => (Topic::DataLoss, ["whether the failover of", "loses data, as no replicas are stated"]),

@@ -10,8 +10,9 @@ use callboard_sim::verdict::{MissingEvidence, RunEffects};
 
 use super::{data_loss, quoted_group_name, recovery};
 use crate::answer::wording::{format_nodes, format_resource};
-use crate::answer::{Answer, Urgency};
+use crate::answer::{Answer, Urgency, Weight};
 use crate::json::availability::{DataLossV1, ListenerV1};
+use crate::json::parts::{LabelV1, LineV1};
 use crate::text::phrases::{display_duration, join_list};
 
 /// Adds the side effects of the failovers to the answer, as sentences and as JSON fields.
@@ -23,6 +24,7 @@ pub(in crate::answer) fn add_failover_side_effects(
     let availability = &effects.availability_group_effects;
     answer.data_loss =
         availability.failovers.iter().map(|failover| DataLossV1::from_failover(estate, failover)).collect();
+    answer.layout.expect_commands(super::statements_in_advice(estate));
     answer.unknown.extend(data_loss::describe_missing_facts(estate, effects));
     let is_back =
         |one: &&_| effects.roles_left_offline.iter().all(|lost| !lost.impact.resources.contains(*one));
@@ -46,12 +48,16 @@ pub(in crate::answer) fn add_failover_side_effects(
         .collect();
     answer.advise_all(restarts.into_iter().map(|remedy| format!("{remedy}: the cluster does not do that.")));
     for one in &availability.suspended_replicas {
-        answer.note(format!(
-            "Data movement of {} to {} is suspended, so no replica can take over, and the log of the \
+        answer.say_as(
+            LabelV1::Data,
+            Weight::Note,
+            [format!(
+                "Data movement of {} to {} is suspended, so no replica can take over, and the log of the \
              primary grows.",
-            quoted_group_name(estate, one.availability_group),
-            format_nodes(estate, one.nodes)
-        ));
+                quoted_group_name(estate, one.availability_group),
+                format_nodes(estate, one.nodes)
+            )],
+        );
         answer.advise(recovery::resume_replicas_advice(
             estate,
             one.availability_group,
@@ -88,22 +94,43 @@ fn add_listener_delays(answer: &mut Answer, estate: &Estate, listeners: &[&Liste
             alike.map(|change| format_resource(estate, change.latest_registration.listener.resource)),
             "and",
         );
-        answer.note(match delay {
-            ListenerConnectionDelay::None => format!("All clients of {names} connect at once."),
-            ListenerConnectionDelay::TriesOfflineAddress => format!(
-                "Clients of {names} with MultiSubnetFailover=True connect at once. Others also try the \
+        answer
+            .layout
+            .show_together(describe_delay(&names, delay).map(|text| LineV1::new(LabelV1::Effect, text)));
+        answer.detail(
+            Weight::Note,
+            [match delay {
+                ListenerConnectionDelay::None => format!("All clients of {names} connect at once."),
+                ListenerConnectionDelay::TriesOfflineAddress => format!(
+                    "Clients of {names} with MultiSubnetFailover=True connect at once. Others also try the \
                  address that is offline, before a failover as after it: about every second connection \
                  waits {} or times out. For those, set RegisterAllProvidersIP to 0 and a short \
                  HostRecordTTL.",
-                display_duration(OFFLINE_ADDRESS_TIMEOUT)
-            ),
-            ListenerConnectionDelay::CachesOldAddress { max_cache_time: up_to } => format!(
-                "Clients of {names}, with MultiSubnetFailover=True or without, can keep the old address \
+                    display_duration(OFFLINE_ADDRESS_TIMEOUT)
+                ),
+                ListenerConnectionDelay::CachesOldAddress { max_cache_time: up_to } => format!(
+                    "Clients of {names}, with MultiSubnetFailover=True or without, can keep the old address \
                  for up to {} (HostRecordTTL) plus the time of DNS replication, because \
                  RegisterAllProvidersIP is 0.",
-                display_duration(up_to)
-            ),
-        });
+                    display_duration(up_to)
+                ),
+            }],
+        );
+    }
+}
+
+/// Says in a few words what the clients of some listeners notice; `None` if they notice nothing.
+fn describe_delay(listeners: &str, delay: ListenerConnectionDelay) -> Option<String> {
+    match delay {
+        ListenerConnectionDelay::None => None,
+        ListenerConnectionDelay::TriesOfflineAddress => Some(format!(
+            "clients of {listeners} without MultiSubnetFailover=True can wait {} or time out",
+            display_duration(OFFLINE_ADDRESS_TIMEOUT)
+        )),
+        ListenerConnectionDelay::CachesOldAddress { max_cache_time } => Some(format!(
+            "clients of {listeners} can keep the old address for {} or more (HostRecordTTL)",
+            display_duration(max_cache_time)
+        )),
     }
 }
 

@@ -9,13 +9,16 @@ use callboard_sim::verdict::recovery::Recovery;
 use super::{QUERY_REPLICA_STATES_ADVICE, quoted_group_name};
 use crate::analysis::recovery::MIN_SEARCHED_DOWNTIMES;
 use crate::analysis::sweep::SweepResult;
+use crate::answer::Weight;
 use crate::answer::actions::describe_action;
 use crate::answer::failure_causes;
+use crate::answer::fetch::Source;
 use crate::answer::parts::Topic;
 use crate::answer::wording::format_node;
 use crate::answer::{Answer, Unknown, recovery};
 use crate::json::advice::AdviceV1;
 use crate::json::availability::AvailabilityGroupDowntimeV1;
+use crate::json::parts::{LabelV1, LineV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_duration, join_list, singular_or_plural, to_sentence};
 
@@ -37,7 +40,10 @@ pub(in crate::answer) fn add_downtime_summary(answer: &mut Answer, sweep: &Sweep
              failover. To find out, {QUERY_REPLICA_STATES_ADVICE}",
             join_list(unplaced.clone(), "and")
         );
-        answer.unknown.push(Unknown::about(Topic::FailoverTargets, unplaced, text));
+        let subject = format!("where {} may fail over to", join_list(unplaced.clone(), "and"));
+        answer
+            .unknown
+            .push(Unknown::about(Topic::FailoverTargets, unplaced, text).read_by(Source::Query, subject));
     }
     if found.skipped_sequence_count > 0 {
         answer.note(format!(
@@ -66,32 +72,38 @@ pub(in crate::answer) fn add_downtime_summary(answer: &mut Answer, sweep: &Sweep
         return;
     }
     let has_several = estate.availability_groups.len() > 1;
-    answer.note(format!(
-        "{} stays down after {}; {} (--show groups):",
-        if has_several {
-            "An availability group".to_owned()
-        } else {
-            quoted_group_name(estate, found.downtimes[0].availability_group)
-        },
-        join_list(counts, "and"),
-        match count(&|one, _| one.data_loss != DataLoss::None) {
-            0 => "none of them puts data at risk".to_owned(),
-            risky => format!("{risky} of them {} data at risk", singular_or_plural(risky, "puts", "put")),
-        }
-    ));
+    answer.say_as(
+        LabelV1::Data,
+        Weight::Note,
+        [format!(
+            "{} stays down after {}; {} (--show groups):",
+            if has_several {
+                "An availability group".to_owned()
+            } else {
+                quoted_group_name(estate, found.downtimes[0].availability_group)
+            },
+            join_list(counts, "and"),
+            match count(&|one, _| one.data_loss != DataLoss::None) {
+                0 => "none of them puts data at risk".to_owned(),
+                risky => format!("{risky} of them {} data at risk", singular_or_plural(risky, "puts", "put")),
+            }
+        )],
+    );
     for (downtime, recovery) in with_recoveries(sweep).take(MAX_LISTED_DOWNTIMES) {
         let subject = if has_several {
             format!("{} is ", quoted_group_name(estate, downtime.availability_group))
         } else {
             String::new()
         };
-        answer.note(format!(
-            "- If {}: {subject}{}; {}. {}",
+        let case = format!(
+            "If {}: {subject}{}; {}",
             describe_faults(estate, downtime),
             describe_duration(downtime),
             describe_data_loss(estate, downtime),
-            recovery.map_or(NO_SEARCH.to_owned(), |recovery| recovery::summary(estate, recovery))
-        ));
+        );
+        answer.show(LineV1::new(LabelV1::Data, &case));
+        let recovery = recovery.map_or(NO_SEARCH.to_owned(), |recovery| recovery::summary(estate, recovery));
+        answer.detail(Weight::Note, [format!("- {case}. {recovery}")]);
     }
 }
 
@@ -183,8 +195,8 @@ pub(crate) fn describe_data_loss(estate: &Estate, downtime: &AvailabilityGroupDo
         DataLoss::None => "no data is at risk".to_owned(),
         DataLoss::Unknown => format!("it is unknown whether {with} has all data"),
         DataLoss::Possible { estimate: Some(lag) } if lag.0 > 0 => {
-            format!("going on with {with} can lose about {} of data", display_duration(lag))
+            format!("a failover to {with} can lose about {} of data", display_duration(lag))
         }
-        DataLoss::Possible { .. } => format!("going on with {with} can lose data"),
+        DataLoss::Possible { .. } => format!("a failover to {with} can lose data"),
     }
 }

@@ -8,8 +8,9 @@ use callboard_sim::model::ids::{NodeId, NodeSet, ResourceId};
 use callboard_sim::verdict::availability::RollingUpgrade;
 
 use super::quoted_group_name;
-use crate::answer::Answer;
 use crate::answer::wording::{format_node, format_nodes};
+use crate::answer::{Answer, Weight};
+use crate::json::parts::{CommandV1, LabelV1, LineV1, StepV1};
 use crate::text::phrases::{join_list, singular_or_plural};
 use crate::text::{count_with_noun, tsql};
 
@@ -40,42 +41,56 @@ pub(in crate::answer) fn add_upgrade_steps(answer: &mut Answer, estate: &Estate,
         |replicas: &[(ResourceId, NodeId)]| -> NodeSet { replicas.iter().map(|(_, node)| *node).collect() };
     let (manual, synchronous) =
         (on(&upgrade.replicas_set_to_manual_failover), on(&upgrade.replicas_made_synchronous));
+    let mut steps = Vec::new();
+    let mut afterwards = Vec::new();
     if !manual.is_empty() {
         let groups: BTreeSet<String> = upgrade
             .replicas_set_to_manual_failover
             .iter()
             .map(|(one, _)| quoted_group_name(estate, *one))
             .collect();
-        answer.note(format!(
+        let risk = format!(
             "Automatic failover is off meanwhile: if the primary fails, {} {} offline until somebody acts.",
             join_list(groups.iter().cloned(), "and"),
             singular_or_plural(groups.len(), "stays", "stay")
+        );
+        answer.say_as(LabelV1::Risk, Weight::Note, [risk]);
+        let nodes = format_nodes(estate, manual);
+        answer.advise_in_detail(format!(
+            "First set FAILOVER_MODE = MANUAL for {nodes}, and at the end AUTOMATIC again."
         ));
-        answer.advise(format!(
-            "First set FAILOVER_MODE = MANUAL for {}, and at the end AUTOMATIC again.",
-            format_nodes(estate, manual)
-        ));
+        steps.push(StepV1::new(format!("before you patch, set {nodes} to MANUAL failover"), []));
+        afterwards.push(format!("set {nodes} to AUTOMATIC again"));
     }
     if !synchronous.is_empty() {
-        answer.advise(format!(
-            "Make {} synchronous for the failover, and at the end asynchronous again.",
-            format_nodes(estate, synchronous)
+        let nodes = format_nodes(estate, synchronous);
+        answer.advise_in_detail(format!(
+            "Make {nodes} synchronous for the failover, and at the end asynchronous again."
         ));
+        steps.push(StepV1::new(format!("make {nodes} synchronous for the failover"), []));
+        afterwards.push(format!("make {nodes} asynchronous again"));
     }
     for failover in upgrade.failovers.iter().take(MAX_LISTED_FAILOVERS) {
-        answer.advise(format!(
-            "{}, wait until {} is synchronized and run there: {}",
-            failover
-                .next_patched_node
-                .map_or("Afterwards".to_owned(), |next| format!("Before {}", format_node(estate, next))),
-            format_node(estate, failover.target_node),
-            tsql::failover_statement(&estate.resources[failover.availability_group].name)
-        ));
+        let when = (failover.next_patched_node).map_or("Afterwards".to_owned(), |next| {
+            format!("Before you patch {}", format_node(estate, next))
+        });
+        let text = format!(
+            "{when}, wait until {} is synchronized and run there",
+            format_node(estate, failover.target_node)
+        );
+        let statement = tsql::failover_statement(&estate.resources[failover.availability_group].name);
+        answer.advise_in_detail(format!("{text}: {statement}"));
+        steps.push(StepV1::new(text, [CommandV1::on_server(statement)]));
     }
     if let more @ 1.. = upgrade.failovers.len().saturating_sub(MAX_LISTED_FAILOVERS) {
-        answer.advise(format!(
-            "`callboard plan --change patch` lists all steps, with {}.",
-            count_with_noun(more, "more failover")
-        ));
+        let more = count_with_noun(more, "more failover");
+        answer.advise_in_detail(format!("`callboard plan --change patch` lists all steps, with {more}."));
+        steps.push(StepV1::new(format!("{more}, which the plan lists"), []));
+    }
+    if !afterwards.is_empty() {
+        steps.push(StepV1::new(format!("at the end, {}", join_list(afterwards, "and")), []));
+    }
+    if !steps.is_empty() {
+        answer.show(LineV1::new(LabelV1::Steps, "").with_steps(steps));
     }
 }

@@ -11,6 +11,7 @@ use callboard_sim::second_hop::placement::RolePlacement;
 
 use super::wording::{format_chain_path, is_computer_account};
 use crate::json::chains::{ChainFixV1, FixStepV1, edits};
+use crate::json::parts::{CommandV1, StepV1};
 use crate::text::phrases::{display_host, join_list, quoted_name};
 
 /// The start of each caution about a fix that is marked as weakening security.
@@ -24,6 +25,8 @@ pub(super) fn fix_to_json(answer: &ChainAnswer, fix: &CallChainFix) -> ChainFixV
     for step in &steps {
         who.extend((!who.contains(&step.who)).then(|| step.who.clone()));
     }
+    let refreshes = target.list_restarts_and_purges(&fix.changes);
+    let clauses = join_list(refreshes.iter().map(Refresh::to_clause), "and");
     ChainFixV1 {
         change: steps.iter().map(|step| step.change.as_str()).collect::<Vec<_>>().join(" "),
         powershell: (!commands.is_empty()).then(|| commands.join("\n")),
@@ -35,7 +38,8 @@ pub(super) fn fix_to_json(answer: &ChainAnswer, fix: &CallChainFix) -> ChainFixV
             .into_iter()
             .chain(describe_risks(fix))
             .collect(),
-        afterwards: target.describe_restarts_and_purges(&fix.changes),
+        afterwards: (!refreshes.is_empty()).then(|| format!("Then {clauses}.")),
+        refresh_steps: refreshes.iter().map(Refresh::to_step).collect(),
         breaks: fix.newly_broken_chains.clone(),
         edits: edits::estate_edits(fix),
         who,
@@ -86,14 +90,40 @@ fn phase(change: &RouteChange) -> Phase {
     }
 }
 
+/// Something that makes a change of accounts or services count.
+#[derive(PartialEq)]
+pub(super) enum Refresh {
+    Run { commands: &'static [&'static str], on: String },
+    Restart(String),
+}
+
+impl Refresh {
+    pub(super) fn to_clause(&self) -> String {
+        match self {
+            Refresh::Run { commands, on } => format!("run {} on {on}", commands.join(" and ")),
+            Refresh::Restart(part) => format!("restart {part}"),
+        }
+    }
+
+    fn to_step(&self) -> StepV1 {
+        match self {
+            Refresh::Run { commands, on } => StepV1::new(
+                format!("renew the tickets on {on}"),
+                commands.iter().copied().map(CommandV1::on_server),
+            ),
+            Refresh::Restart(_) => StepV1::new(self.to_clause(), []),
+        }
+    }
+}
+
 /// Says how a client gets new tickets, with the commands of its system.
-pub(super) fn renew_tickets(client: &Caller) -> String {
-    let commands = match (client.runs_linux(), client.credentials.asks_forwardable) {
-        (false, _) => "klist purge",
-        (true, true) => "kdestroy and kinit -f",
-        (true, false) => "kdestroy and kinit",
+pub(super) fn renew_tickets(client: &Caller) -> Refresh {
+    let commands: &[&str] = match (client.runs_linux(), client.credentials.asks_forwardable) {
+        (false, _) => &["klist purge"],
+        (true, true) => &["kdestroy", "kinit -f"],
+        (true, false) => &["kdestroy", "kinit"],
     };
-    format!("run {commands} on {}", display_host(&client.computer))
+    Refresh::Run { commands, on: display_host(&client.computer) }
 }
 
 /// Returns true if two changes make the same kind of SPN change to one account, so that all spellings of an
@@ -176,7 +206,7 @@ impl<'a> CallChainWithFix<'a> {
 
     /// Describes the restarts and ticket purges that a fix needs, because tickets and refusals are cached
     /// (`chains:C-08`).
-    fn describe_restarts_and_purges(self, changes: &[RouteChange]) -> Option<String> {
+    fn list_restarts_and_purges(self, changes: &[RouteChange]) -> Vec<Refresh> {
         let in_directory =
             changes.iter().any(|change| matches!(change, RouteChange::Account(..) | RouteChange::Trust(..)));
         let is_changed = |account: &str| {
@@ -192,12 +222,12 @@ impl<'a> CallChainWithFix<'a> {
             let computer = endpoint.computer_account();
             if !is_last && is_changed(&computer) && is_computer_account(self.call_route, &computer) {
                 let host = display_host(short_host_name(endpoint.computer));
-                let sessions = if may_run_as_network_service(endpoint) {
-                    "0x3e7 and klist purge -li 0x3e4"
+                let commands: &[&str] = if may_run_as_network_service(endpoint) {
+                    &["klist purge -li 0x3e7", "klist purge -li 0x3e4"]
                 } else {
-                    "0x3e7"
+                    &["klist purge -li 0x3e7"]
                 };
-                purged.push(format!("run klist purge -li {sessions} on {host}"));
+                purged.push(Refresh::Run { commands, on: host });
             }
             let needs_restart = changes.iter().any(|change| match change {
                 RouteChange::Service(name, _) => *name == leg.service.name,
@@ -215,9 +245,9 @@ impl<'a> CallChainWithFix<'a> {
         }
         purged.dedup();
         let mut actions = purged;
-        actions.extend(restarted.iter().map(|part| format!("restart {part}")));
+        actions.extend(restarted.into_iter().map(Refresh::Restart));
         actions.extend(in_directory.then(|| renew_tickets(&self.call_route.client)));
-        (!actions.is_empty()).then(|| format!("Then {}.", join_list(actions, "and")))
+        actions
     }
 
     pub(super) fn hop_endpoint(self, hop: usize) -> ServiceEndpoint<'a> {

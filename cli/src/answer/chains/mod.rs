@@ -4,6 +4,7 @@ mod causes;
 mod cmdlets;
 mod defaults;
 mod fixes;
+mod lines;
 mod program_steps;
 pub(crate) mod result;
 mod steps;
@@ -13,13 +14,13 @@ pub(crate) mod wording;
 use std::collections::BTreeSet;
 
 use callboard_sim::call_chain::{ChainVerdict, HopProtocol, MAX_FIX_SEARCHES};
-use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 
 use self::fixes::WEAKENS_SECURITY;
 use self::wording::{format_chain_path, truncate_identifier};
-use super::{Answer, Weight};
+use super::{Answer, Headline, Weight};
 use crate::json::answer::TableV1;
 use crate::json::chains::{ChainFixV1, ChainHopV1, ChainV1};
+use crate::json::parts::{LabelV1, ToneV1};
 use crate::text::phrases::{display_host, join_list, quote_argument, quoted_name, singular_or_plural};
 
 const MAX_TABLE_ROWS: usize = 10;
@@ -58,8 +59,8 @@ pub(crate) fn chains_answer(
     let mut answer = Answer::default();
     answer.say(Weight::Headline, lead);
     answer.basis = format!("Simulated from {file}; nothing was changed.");
-    if let Some(name) = file.strip_prefix(BUILT_IN_FILE_PREFIX) {
-        let short = name.rsplit('/').next().unwrap_or(name).trim_end_matches(".toml");
+    answer.layout.closing = Some(answer.basis.clone());
+    if let Some(short) = lines::example_name(file) {
         answer.basis = format!(
             "This is an example. To put in your own names: callboard example {} -o my.toml",
             quote_argument(short)
@@ -67,15 +68,36 @@ pub(crate) fn chains_answer(
     }
     let disputed: BTreeSet<&String> = chains.iter().filter_map(|chain| chain.disputed.as_ref()).collect();
     answer.unknown.extend(disputed.into_iter().cloned().map(Into::into));
-    let Some(worst) = ranked.first() else { return answer };
+    let Some(worst) = ranked.first() else {
+        let is_any_broken = chains.iter().any(|chain| !chain.arrival.is_success());
+        answer.head(Headline::new(if is_any_broken { ToneV1::Caution } else { ToneV1::Good }, "NO CHANGE"));
+        return answer;
+    };
+    answer.head(lines::headline(worst));
     if !worst.causes.is_empty() || ranked.len() == 1 {
-        answer.say(Weight::Headline, [chain_summary(worst)]);
-        answer.notes(worst.causes.iter().take(MAX_LISTED_FAILURE_CAUSES).cloned());
+        let label = if worst.arrival.is_broken() { LabelV1::Problem } else { LabelV1::Result };
+        answer.say_as(label, Weight::Headline, [chain_summary(worst)]);
+        answer.say_as(
+            LabelV1::Cause,
+            Weight::Note,
+            worst.causes.iter().take(MAX_LISTED_FAILURE_CAUSES).cloned(),
+        );
+        lines::show_path(&mut answer, worst);
     }
     answer.notes(ntlm_note(&ranked).filter(|_| change.is_none()));
-    answer.advise_all(fix_advice(worst, lists_fixes));
+    match worst.fixes.first() {
+        Some(best) => {
+            lines::show_fix(&mut answer, worst, best);
+            fix_advice(worst, lists_fixes).into_iter().for_each(|line| answer.advise_in_detail(line));
+        }
+        None => answer.advise_all(fix_advice(worst, lists_fixes)),
+    }
     answer.advise_all(suspect_advice(worst).filter(|_| change.is_none()));
+    lines::show_defaults(&mut answer, file, worst);
     answer.table = if ranked.len() == 1 { hop_table(worst) } else { chain_table(&ranked) };
+    if ranked.len() == 1 {
+        answer.layout.tables = Some(Vec::new());
+    }
     let mut seen = BTreeSet::new();
     answer.assumed =
         ranked.iter().flat_map(|chain| &chain.assumed).filter(|one| seen.insert(*one)).cloned().collect();
@@ -194,21 +216,28 @@ fn fix_advice(chain: &ChainV1, lists_fixes: bool) -> Vec<String> {
         return Vec::from_iter(chain.arrival.is_broken().then(|| advice.to_owned()));
     };
     let mut lines = describe_fix(chain, first);
-    // A switch in the client is often the quickest cure, so it is offered wherever it ranks.
-    let is_switch = |fix: &ChainFixV1| fix.edits.iter().all(|edit| edit.table == "client");
-    let offered = others.iter().enumerate().filter(|(at, fix)| *at < MAX_ALTERNATIVE_FIXES || is_switch(fix));
-    lines.extend(offered.map(|(_, fix)| describe_alternative_fix(chain, first, fix)));
+    let is_offered =
+        |(at, fix): &(usize, &ChainFixV1)| *at < MAX_ALTERNATIVE_FIXES || is_switch_in_client(fix);
+    for (_, fix) in others.iter().enumerate().filter(is_offered) {
+        let (remarks, text) = describe_alternative_fix(chain, first, fix);
+        lines.push(format!("Or{remarks}: {text}"));
+    }
     lines
 }
 
-/// Describes in one line another way to fix a broken chain of service calls. If it differs from the
-/// recommended fix only in the last step, the shared steps are omitted.
-fn describe_alternative_fix(chain: &ChainV1, first: &ChainFixV1, fix: &ChainFixV1) -> String {
+/// A switch in the client is often the quickest cure, so it is offered wherever it ranks.
+fn is_switch_in_client(fix: &ChainFixV1) -> bool {
+    fix.edits.iter().all(|edit| edit.table == "client")
+}
+
+/// Describes another way to fix a broken chain of service calls: the remarks that follow "Or", and its
+/// sentences. If it differs from the recommended fix only in the last step, the shared steps are omitted.
+fn describe_alternative_fix(chain: &ChainV1, first: &ChainFixV1, fix: &ChainFixV1) -> (String, String) {
     let shared =
         first.steps.iter().zip(&fix.steps).take_while(|(one, other)| one.change == other.change).count();
     let replaces_last = shared > 0 && shared + 1 == first.steps.len() && shared < fix.steps.len();
-    let mut line = format!(
-        "Or{}{}:",
+    let remarks = format!(
+        "{}{}",
         if replaces_last { ", as the last step" } else { "" },
         if fix.weakens_security { " (weakens security)" } else { "" }
     );
@@ -217,10 +246,7 @@ fn describe_alternative_fix(chain: &ChainV1, first: &ChainFixV1, fix: &ChainFixV
     // The label already says that a fix weakens security.
     let cautions =
         fix.cautions.iter().filter(|one| !one.starts_with(WEAKENS_SECURITY) && !first.cautions.contains(one));
-    for sentence in steps.chain(arrival).chain(cautions.cloned()) {
-        line.extend([" ", &sentence]);
-    }
-    line
+    (remarks, Vec::from_iter(steps.chain(arrival).chain(cautions.cloned())).join(" "))
 }
 
 /// Returns the lines that describe a fix: each step with its commands, then the simulated result and the
@@ -239,11 +265,15 @@ pub(crate) fn describe_fix(chain: &ChainV1, fix: &ChainFixV1) -> Vec<String> {
 }
 
 fn describe_identity_after_fix(chain: &ChainV1, fix: &ChainFixV1) -> String {
+    format!("Simulated: {}.", describe_arrival(chain, fix, "then "))
+}
+
+fn describe_arrival(chain: &ChainV1, fix: &ChainFixV1, adverb: &str) -> String {
     let account = match fix.verdict == ChainVerdict::AsStoredLogin.name() {
         true => "the stored login".to_owned(),
         false => truncate_identifier(fix.arrives_as.as_deref().unwrap_or_default()),
     };
-    format!("Simulated: {} then arrives as {account}.", display_host(&chain.path[0]))
+    format!("{} {adverb}arrives as {account}", display_host(&chain.path[0]))
 }
 
 pub(crate) fn hop_table(chain: &ChainV1) -> TableV1 {

@@ -19,8 +19,10 @@ impl CallChainDescriber<'_> {
         let mut suspects = Vec::new();
         if with_tickets().next().is_some() {
             let restart = if hops.len() > 1 { ", and restart the services in the middle" } else { "" };
-            suspects
-                .push(format!("tickets from before a change ({}{restart})", renew_tickets(&route.client)));
+            suspects.push(format!(
+                "tickets from before a change ({}{restart})",
+                renew_tickets(&route.client).to_clause()
+            ));
         }
         let to_sql = with_tickets().filter(|(_, leg)| leg.service.service_type.properties().has_sql_logins);
         let mut callers: Vec<String> =

@@ -1,6 +1,8 @@
-//! Words the problems of a cluster and their remedies, the same way for every command.
+//! Words the problems of a cluster and their remedies, the same way for every command. The sentences are here,
+//! and their labelled lines in [`lines`].
 
 mod defects;
+pub(crate) mod lines;
 mod mistakes;
 mod remedies;
 mod run;
@@ -18,10 +20,11 @@ use callboard_validator::rule::Implication;
 pub(super) use self::run::add_to_run;
 use super::actions::describe_action;
 use super::wording::{describe_promise, format_node, format_resource, format_role, format_site};
-use super::{Answer, Urgency, unknown};
+use super::{Answer, Priority, Urgency, Weight, unknown};
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom};
 use crate::json::advice::AdviceV1;
 use crate::json::checkup::{ProblemV1, ProblemsV1, RemedyV1, StatusV1};
+use crate::json::parts::{CommandV1, LineV1};
 use crate::text::phrases::{join_list, quote_argument, to_sentence};
 use crate::text::{count_with_noun, printable};
 
@@ -134,8 +137,15 @@ pub(crate) fn name_loss(estate: &Estate, fault: &Action) -> String {
     }
 }
 
-pub(crate) fn fix_command(path: &str) -> String {
-    format!("callboard plan {} --change fix", quote_argument(path))
+pub(crate) fn fix_command(path: &str) -> CommandV1 {
+    CommandV1::callboard(format!("plan {} --change fix", quote_argument(path)))
+}
+
+/// Advises to plan the cures, after the words `lead`.
+fn advise_fix_plan(answer: &mut Answer, priority: Priority, lead: &str, path: &str) {
+    let command = fix_command(path);
+    answer.advise_in_detail(format!("{lead}: {}", command.text));
+    answer.layout.propose(priority, LineV1::next("plan the fix").with_commands([command]));
 }
 
 /// Adds the advice on the first problems, and the next step. `label` tells this estate from others.
@@ -143,7 +153,9 @@ pub(crate) fn add_remedies(answer: &mut Answer, label: &str, path: &str, problem
     add_advice(answer, label, &problems.broken_now);
     add_advice(answer, label, &problems.mistakes);
     if problems.has_cure() {
-        answer.advise(format!("{label}Plan it: {}", fix_command(path)));
+        // What is broken now comes first, and has a next step of its own.
+        let priority = if problems.broken_now.is_empty() { Priority::Fix } else { Priority::Look };
+        advise_fix_plan(answer, priority, &format!("{label}Plan it"), path);
     }
 }
 
@@ -158,8 +170,10 @@ pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &ProblemsV
 
 /// Adds the problems that a cluster has after a plan.
 pub(super) fn add_remaining(answer: &mut Answer, problems: &ProblemsV1) {
+    lines::show_in_short(answer, "broken afterwards: ", &problems.broken_now);
+    lines::show_in_short(answer, "a mistake afterwards: ", &problems.mistakes);
     let lines = problems.broken_now.iter().take(MAX_LISTED);
-    answer.notes(lines.map(|one| format!("Broken afterwards: {}.", one.text)));
+    answer.detail(Weight::Note, lines.map(|one| format!("Broken afterwards: {}.", one.text)));
     let heading = format!("Afterwards the setup has {}", count_with_noun(problems.mistakes.len(), "mistake"));
     add_mistakes(answer, &heading, &Vec::from_iter(&problems.mistakes));
     answer.problems = Some(problems.clone());
@@ -168,18 +182,18 @@ pub(super) fn add_remaining(answer: &mut Answer, problems: &ProblemsV1) {
 /// Adds a sentence for each of the first things that are broken.
 pub(crate) fn add_defects(answer: &mut Answer, defects: &[ProblemV1]) {
     let lines = defects.iter().take(MAX_LISTED).map(|one| format!("Broken now: {}.", one.text));
-    answer.notes(lines.chain(count_rest(defects.len())));
+    answer.detail(Weight::Note, lines.chain(count_rest(defects.len())));
 }
 
 /// Adds the first mistakes below a heading such as "2 mistakes remain".
 pub(crate) fn add_mistakes(answer: &mut Answer, heading: &str, mistakes: &[&ProblemV1]) {
     match mistakes {
         [] => {}
-        [only] => answer.note(format!("{heading}: {}.", only.text)),
+        [only] => answer.detail(Weight::Note, [format!("{heading}: {}.", only.text)]),
         _ => {
-            answer.note(format!("{heading}:"));
+            answer.detail(Weight::Note, [format!("{heading}:")]);
             let lines = mistakes.iter().take(MAX_LISTED).map(|one| format!("- {}", to_sentence(&one.text)));
-            answer.notes(lines.chain(count_rest(mistakes.len())));
+            answer.detail(Weight::Note, lines.chain(count_rest(mistakes.len())));
         }
     }
 }
@@ -190,7 +204,7 @@ fn add_advice<'a>(answer: &mut Answer, label: &str, problems: impl IntoIterator<
         let text = format!("{label}{}", problem.advice);
         if problem.remedy == RemedyV1::Other { AdviceV1::other(text) } else { AdviceV1::change(text) }
     });
-    answer.offer(Urgency::Step, advice);
+    answer.offer_in_detail(Urgency::Step, advice);
 }
 
 /// Adds to the answer of a plan what it cures, and what it leaves to a person.
@@ -198,12 +212,14 @@ pub(super) fn add_to_plan(answer: &mut Answer, problems: &ProblemsV1) {
     let (cured, open): (Vec<_>, Vec<_>) =
         problems.mistakes.iter().partition(|one| one.remedy == RemedyV1::Change);
     add_mistakes(answer, &format!("It cures {}", count_with_noun(cured.len(), "mistake")), &cured);
-    answer.notes(cured.iter().take(MAX_LISTED).map(|one| format!("Cure: {}", one.advice)));
+    answer.detail(Weight::Note, cured.iter().take(MAX_LISTED).map(|one| format!("Cure: {}", one.advice)));
     add_mistakes(answer, &format!("It leaves {}", count_with_noun(open.len(), "mistake")), &open);
     add_defects(answer, &problems.broken_now);
-    answer.notes(problems.undecided.iter().take(MAX_LISTED).cloned());
+    answer.detail(Weight::Note, problems.undecided.iter().take(MAX_LISTED).cloned());
     add_advice(answer, "", &problems.broken_now);
     add_advice(answer, "", open);
+    lines::show_cures(answer, problems);
+    lines::show_doubts(answer, &problems.undecided);
     if !problems.undecided.is_empty() {
         answer.advise("Get the missing facts: `callboard report` lists them, each with its command.");
     }
@@ -219,7 +235,7 @@ pub(crate) fn add_cures_of_promises(answer: &mut Answer, path: &str, checkup: &C
     let cures: Vec<String> = cured.map(|mistake| describe_problem(&checkup.exam, mistake).advice).collect();
     if !cures.is_empty() {
         answer.offer(Urgency::Step, cures.into_iter().take(MAX_LISTED).map(AdviceV1::change));
-        answer.advise(format!("Plan it: {}", fix_command(path)));
+        advise_fix_plan(answer, Priority::Fix, "Plan it", path);
     }
 }
 

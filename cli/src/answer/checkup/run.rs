@@ -6,10 +6,11 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::diagnosis::Defect;
 use callboard_sim::verdict::{Assessment, HarmedObject};
 
-use super::{add_advice, add_defects, add_mistakes, describe_problems, fix_command};
+use super::{add_advice, add_defects, add_mistakes, advise_fix_plan, describe_problems, lines};
 use crate::analysis::checkup::{Checkup, Problem, Symptom};
-use crate::answer::Answer;
+use crate::answer::{Answer, Priority};
 use crate::json::checkup::ProblemV1;
+use crate::json::parts::{CommandV1, LabelV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{quote_argument, singular_or_plural};
 
@@ -52,6 +53,12 @@ pub(in crate::answer) fn add_to_run(
         answer.drop_untried_changes();
     }
     add_advice(answer, "", shown.iter().copied());
+    lines::show_in_short(answer, "broken now: ", &defects);
+    // A mistake is the deeper cause, so it replaces that of the run, unless a harm would be left without one.
+    if shown.iter().filter(|one| one.cause.is_some()).count() >= harmed.roles.len().max(1) {
+        answer.layout.hide(|line| line.label == LabelV1::Cause);
+    }
+    lines::show_as_causes(answer, shown.iter().copied());
     let others = problems.mistakes.len() - shown.len();
     if others > 0 {
         answer.note(format!(
@@ -62,9 +69,11 @@ pub(in crate::answer) fn add_to_run(
     }
     if problems.has_cure() {
         let purpose = if shown.is_empty() { "Plan the cure" } else { "Plan it" };
-        answer.advise(format!("{purpose}: {}", fix_command(path)));
+        let priority = if shown.is_empty() { Priority::Look } else { Priority::Fix };
+        advise_fix_plan(answer, priority, purpose, path);
     } else if others > 0 {
-        answer.advise(format!("See what is wrong: callboard report {}", quote_argument(path)));
+        let report = CommandV1::callboard(format!("report {}", quote_argument(path)));
+        answer.advise_command(Priority::Look, "See what is wrong", report);
     }
     answer.problems = Some(problems);
 }

@@ -8,10 +8,11 @@ use callboard_sim::trade_off::TradeOffMeasurements;
 
 use self::table::Column;
 use super::wording::{format_access_verdict, simulation_disclaimer};
-use super::{Answer, Urgency, Weight};
+use super::{Answer, Headline, Urgency, Weight};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::comparison::{CellV1, ComparisonV1, ValuePerEstateV1, ValueV1};
-use crate::text::phrases::{display_duration, join_list, quoted_name};
+use crate::json::parts::{CommandV1, ToneV1};
+use crate::text::phrases::{display_duration, join_list, quote_argument, quoted_name};
 
 /// The labels for each row of the `compare` table: its heading, and a phrase that states the advantage of the
 /// best way of hosting SSIS in that row. The last row is not in the JSON result.
@@ -43,6 +44,7 @@ pub(crate) fn comparison_answer(
         .collect();
     rows.push(columns.named().map(|(_, column)| sql_outage_cell(&column.measured)).collect());
     let mut answer = Answer::default();
+    answer.head(Headline::new(ToneV1::Neutral, "TRADE-OFF").saying("what each place for SSIS is good for"));
     let line = |(cells, (heading, _)): (&Vec<TableCellWithScore>, (&str, _))| {
         [heading.to_owned()].into_iter().chain(cells.iter().map(|(text, _)| text.clone())).collect()
     };
@@ -66,6 +68,9 @@ pub(crate) fn comparison_answer(
     }
     answer.notes(result.notes.iter().map(|note| format!("Note: {note}")));
     let AnswerV1 { mut sentences, to_do, .. } = problems.finish();
+    let validations =
+        result.estates.named().map(|(_, estate)| format!("validate {}", quote_argument(&estate.path)));
+    answer.layout.expect_commands(validations.map(CommandV1::callboard));
     // The estates are variants of one cluster, so they tend to share a problem.
     sentences.dedup();
     answer.notes(sentences);

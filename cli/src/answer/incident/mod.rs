@@ -2,8 +2,10 @@
 
 mod advice;
 mod history;
+pub(crate) mod lines;
 mod rehearsal;
 mod resource_error;
+pub(crate) mod tables;
 
 use std::collections::BTreeSet;
 
@@ -40,6 +42,7 @@ pub(crate) fn describe_diagnosis(diagnosis: &LogDiagnosis, files: &LogFiles) -> 
 
 fn describe_incident(incident: &Incident, files: &LogFiles) -> IncidentV1 {
     let error = ResourceError::find_in_incident(incident);
+    let mut sentences = summary(incident, error.as_ref(), files);
     IncidentV1 {
         cause: incident.cause.name(),
         certain: incident.is_cause_certain,
@@ -53,7 +56,10 @@ fn describe_incident(incident: &Incident, files: &LogFiles) -> IncidentV1 {
         node: incident.node.clone(),
         role: incident.role.clone(),
         changes: incident.changes.iter().map(|one| history::describe_change(one, incident, files)).collect(),
-        summary: summary(incident, error.as_ref(), files),
+        summary: sentences.join(" "),
+        effects: sentences.split_off(1),
+        cause_text: sentences.concat(),
+        is_planned: incident.cause.is_planned(),
         timeline: incident.timeline.iter().map(|entry| describe_observation(entry, files)).collect(),
         cannot_tell: open_questions(incident, error.is_some(), files),
         to_do: error.as_ref().map_or_else(|| next_step(incident), ResourceError::repair_advice),
@@ -70,7 +76,7 @@ fn is_in_error_logs_only(incident: &Incident) -> bool {
 }
 
 /// Returns the cause of an incident, and what it did to the roles.
-fn summary(incident: &Incident, error: Option<&ResourceError<'_>>, files: &LogFiles) -> String {
+fn summary(incident: &Incident, error: Option<&ResourceError<'_>>, files: &LogFiles) -> Vec<String> {
     let on_secondary = || incident.is_on_secondary.then(|| history::secondary_sentence(incident, files));
     let change = history::change_sentence(&incident.changes, files);
     let error = error.map(ResourceError::summary_sentence);
@@ -82,7 +88,7 @@ fn summary(incident: &Incident, error: Option<&ResourceError<'_>>, files: &LogFi
         (Cause::Unknown, None) => [Some(cause_sentence(incident)), None, None],
         (_, change) => [Some(cause_sentence(incident)), error, change.or_else(on_secondary)],
     };
-    Vec::from_iter(sentences.into_iter().flatten()).join(" ")
+    sentences.into_iter().flatten().collect()
 }
 
 /// Describes a cause of an incident as a clause.

@@ -14,9 +14,10 @@ use callboard_sim::verdict::recovery::{Path, Recovery, Way};
 use super::failure_causes::availability_group_of_role;
 use super::impact::AssessedRun;
 use super::wording::{format_resources, format_roles};
-use super::{Answer, Urgency};
+use super::{Answer, Priority, Urgency};
 use crate::analysis::recovery::Workaround;
 use crate::json::advice::{AdviceKindV1, AdviceV1, WayBackV1};
+use crate::json::parts::{LabelV1, LineV1, StepV1};
 use crate::text::phrases::{singular_or_plural, to_sentence};
 use crate::text::{count_with_noun, printable};
 
@@ -27,7 +28,9 @@ impl AssessedRun<'_> {
     /// Adds the ways to bring back the roles that stay offline.
     pub(super) fn add_recovery(&self, answer: &mut Answer) {
         if let Some(recovery) = &self.ways_out.recovery {
-            answer.offer(Urgency::Recovery, advice(self.estate(), recovery));
+            let advice = advice(self.estate(), recovery);
+            show(answer, self.estate(), recovery, &advice);
+            answer.offer_in_detail(Urgency::Recovery, advice);
         }
     }
 
@@ -73,6 +76,42 @@ pub(super) fn advice(estate: &Estate, recovery: &Recovery) -> Vec<AdviceV1> {
     ways.chain(dead_end(estate, &recovery.unrestored).map(AdviceV1::other)).collect()
 }
 
+/// Shows each way with its numbered steps, and proposes the first.
+fn show(answer: &mut Answer, estate: &Estate, recovery: &Recovery, advice: &[AdviceV1]) {
+    const MAX_SHOWN_STEPS: usize = 6;
+    let mut lines = Vec::new();
+    for (at, (way, advice)) in recovery.ways.iter().zip(advice).enumerate() {
+        let mut steps: Vec<StepV1> = advice.commands.iter().map(StepV1::of_advice).collect();
+        let has_commands = steps.iter().any(|step| !step.commands.is_empty());
+        let rest = describe_rest(estate, recovery, way).map(|rest| format!(" {rest}")).unwrap_or_default();
+        let result = format!("{}{rest}", describe_outcome(estate, way));
+        let order = describe_steps(estate, &way.path);
+        let label = if at == 0 { LabelV1::Recover } else { LabelV1::Or };
+        if steps.len() > MAX_SHOWN_STEPS {
+            let more = steps.split_off(MAX_SHOWN_STEPS - 1).len();
+            steps.push(StepV1::new(format!("{more} more steps (--show recovery)"), []));
+        }
+        let lead = if is_last_resort(recovery, at) { "if you can't, " } else { "" };
+        lines.push(if has_commands {
+            LineV1::new(label, format!("{lead}after these steps {result}")).with_steps(steps)
+        } else {
+            LineV1::new(label, format!("{lead}{order}; then {result}"))
+        });
+        let more = if advice.way_back.is_some() { "; --show recovery has the way back" } else { "" };
+        answer.layout.propose(Priority::Recover, LineV1::next(format!("if it happens, {order}{more}")));
+    }
+    if let Some(text) = dead_end(estate, &recovery.unrestored) {
+        answer.layout.propose(Priority::Recover, LineV1::next(&text));
+        answer.show(LineV1::new(LabelV1::ToDo, text));
+    }
+    answer.layout.show_ranked(0, lines);
+}
+
+/// Returns true for a way without a repair that follows one with a repair.
+fn is_last_resort(recovery: &Recovery, at: usize) -> bool {
+    recovery.ways[0].path.needs_repair() && !recovery.ways[at].path.needs_repair()
+}
+
 /// Returns what to do in a few words, without results and commands.
 pub(super) fn summary(estate: &Estate, recovery: &Recovery) -> String {
     let ways = (0..recovery.ways.len()).map(|at| instruction(estate, recovery, at));
@@ -80,13 +119,12 @@ pub(super) fn summary(estate: &Estate, recovery: &Recovery) -> String {
 }
 
 fn instruction(estate: &Estate, recovery: &Recovery, at: usize) -> String {
-    let (earlier, way) = (&recovery.ways[..at], &recovery.ways[at]);
-    let lead = match earlier.first() {
-        None => "",
-        Some(first) if first.path.needs_repair() && !way.path.needs_repair() => "if you can't, ",
-        Some(_) => "or ",
+    let lead = match at {
+        0 => "",
+        _ if is_last_resort(recovery, at) => "if you can't, ",
+        _ => "or ",
     };
-    to_sentence(&format!("{lead}{}", describe_steps(estate, &way.path)))
+    to_sentence(&format!("{lead}{}", describe_steps(estate, &recovery.ways[at].path)))
 }
 
 fn describe_steps(estate: &Estate, path: &Path) -> String {
@@ -100,9 +138,30 @@ fn describe_steps(estate: &Estate, path: &Path) -> String {
 }
 
 fn describe_result(estate: &Estate, way: &Way) -> String {
-    let (roles, count) = (format_roles(estate, &way.restores), way.restores.len());
+    let roles = format_roles(estate, &way.restores);
+    let data = describe_data(estate, way);
+    format!(
+        "Simulated: {roles} {} then online{data}.{}",
+        restored_verb(way),
+        describe_misconfigured(estate, way)
+    )
+}
+
+/// Says what a way leads to, for its line.
+fn describe_outcome(estate: &Estate, way: &Way) -> String {
+    let roles = format_roles(estate, &way.restores);
+    let data = describe_data(estate, way);
+    format!("{roles} {} online{data} (simulated).{}", restored_verb(way), describe_misconfigured(estate, way))
+}
+
+fn restored_verb(way: &Way) -> &'static str {
+    singular_or_plural(way.restores.len(), "is", "are")
+}
+
+/// Returns the words about data that follow "online".
+fn describe_data(estate: &Estate, way: &Way) -> &'static str {
     let does = |wanted: fn(&Action) -> bool| way.path.actions().any(wanted);
-    let data = if way.loses_data {
+    if way.loses_data {
         ", but committed data can be lost"
     } else if does(|action| matches!(action, Action::Set(_))) {
         ", but a commit no longer waits for a second copy"
@@ -116,12 +175,14 @@ fn describe_result(estate: &Estate, way: &Way) -> String {
         ", if that replica is synchronized"
     } else {
         ""
-    };
-    let wrong = match &way.misconfigured[..] {
+    }
+}
+
+fn describe_misconfigured(estate: &Estate, way: &Way) -> String {
+    match &way.misconfigured[..] {
         [] => String::new(),
         services => format!(" {} would have a wrong configuration.", format_resources(estate, services)),
-    };
-    format!("Simulated: {roles} {} then online{data}.{wrong}", singular_or_plural(count, "is", "are"))
+    }
 }
 
 /// Names the roles that only another way brings back.

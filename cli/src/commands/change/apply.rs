@@ -6,6 +6,7 @@ use clap::ValueEnum;
 
 use super::powershell;
 use super::stored::LoadedPlan;
+use crate::answer::apply::{Applied, apply_parts};
 use crate::commands::{Format, write_files_to_folder};
 use crate::disk::{portable_file_name, write};
 use crate::error::Error;
@@ -16,6 +17,9 @@ use crate::json::apply::ApplyResultV1;
 use crate::json::write_json;
 use crate::plan::checklist::render_checklist;
 use crate::plan::script::{render_ansible_task, render_script};
+use crate::render;
+use crate::render::layout::LayoutWriter;
+use crate::render::parts::Detail;
 use crate::text::phrases::quote_argument;
 use crate::text::{count_with_noun, printable, printable_lines};
 
@@ -72,13 +76,29 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         });
     }
     let stored = LoadedPlan::load(&args.plan, io)?;
-    let result = match stored.check_runnable(args.current.as_deref(), io)? {
-        Ok(done) => run_backend(args, &stored, done, io)?,
-        Err(refusal) => refusal,
+    let (result, applied) = match stored.check_runnable(args.current.as_deref(), io)? {
+        Ok(done) => {
+            let applied = match args.backend {
+                _ if stored.regenerated_json.steps.is_empty() => Some(Applied::Empty),
+                ApplyBackend::Rehearse => Some(Applied::Rehearsed),
+                ApplyBackend::Script => Some(Applied::ScriptWritten),
+                ApplyBackend::Powershell => None,
+            };
+            (run_backend(args, &stored, done, io)?, applied)
+        }
+        Err(refusal) if refusal.exit == u32::from(Exit::Stale.code()) => (refusal, Some(Applied::Stale)),
+        Err(refusal) => (refusal, Some(Applied::GateClosed)),
     };
-    match args.format {
-        Format::Json => write_json(&result, io.out)?,
-        Format::Text => {
+    match (args.format, applied) {
+        (Format::Json, _) => write_json(&result, io.out)?,
+        (Format::Text, Some(applied)) => {
+            let parts = apply_parts(applied, &stored.file_name, result.message.lines());
+            render::parts::announce_verdict(&parts, io)?;
+            let sentences =
+                |layout: &mut LayoutWriter<'_>| writeln!(layout.out, "{}", printable_lines(&result.message));
+            render::parts::print_answer(&parts, &sentences, Detail::Only, io)?;
+        }
+        (Format::Text, None) => {
             let mut lines = vec![result.message.clone()];
             for (step, applied) in stored
                 .regenerated_json

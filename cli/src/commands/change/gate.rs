@@ -3,9 +3,13 @@
 use std::path::PathBuf;
 
 use super::stored::LoadedPlan;
+use crate::answer::apply::{Applied, apply_parts};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
+use crate::render;
+use crate::render::layout::LayoutWriter;
+use crate::render::parts::Detail;
 use crate::text::{printable, printable_lines};
 
 /// Tell a pipeline whether an approved plan may run
@@ -32,13 +36,15 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     };
     match verdict {
         Ok(done) => {
-            for line in [format!("Go. {}", stored.describe_progress(done))]
-                .into_iter()
-                .chain(stored.describe_new_risks())
-                .chain(stored.regenerated_json.safety_override_notice())
-            {
-                writeln!(io.out, "{}", printable(&line))?;
-            }
+            let mut lines = vec![stored.describe_progress(done)];
+            lines.extend(stored.describe_new_risks());
+            lines.extend(stored.regenerated_json.safety_override_notice());
+            let parts = apply_parts(Applied::Allowed, &stored.file_name, lines.iter().map(String::as_str));
+            let sentences = |layout: &mut LayoutWriter<'_>| {
+                write!(layout.out, "Go. ")?;
+                lines.iter().try_for_each(|line| writeln!(layout.out, "{}", printable(line)))
+            };
+            render::parts::print_answer(&parts, &sentences, Detail::Only, io)?;
             Ok(Exit::Ok)
         }
         Err(why) => {

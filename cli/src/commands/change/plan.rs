@@ -10,6 +10,7 @@ use jiff::Timestamp;
 
 use super::stored;
 use crate::analysis::checkup::Checkup;
+use crate::answer::PlanPlace;
 use crate::answer::plan::Remaining;
 use crate::commands::options::files::prepare_output_file;
 use crate::commands::options::output_name::save_result;
@@ -20,7 +21,8 @@ use crate::disk::write::PendingWrite;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
-use crate::json::answer::WithAnswer;
+use crate::json::answer::{AnswerV1, WithAnswer};
+use crate::json::parts::PartsV1;
 use crate::json::plan::PlanV1;
 use crate::json::plan::{EmbeddedEstateV1, PlanInputsV1};
 use crate::json::write_json;
@@ -28,6 +30,7 @@ use crate::plan::checklist::render_checklist;
 use crate::plan::planner::{Plan, cluster_identity_mismatch};
 use crate::plan::stored::PlanFileError;
 use crate::progress::ProgressLine;
+use crate::text::phrases::quote_argument;
 use crate::text::printable;
 use crate::{answer, inputs, render};
 
@@ -129,6 +132,24 @@ impl Args {
         }
     }
 
+    /// Returns the arguments that make the plan again, without those that choose its output.
+    fn to_arguments(&self) -> String {
+        let mut words = vec!["plan".to_owned(), portable_file_name(&self.current)];
+        words.extend(self.desired.as_deref().map(portable_file_name));
+        let change = self.change.and_then(|change| change.to_possible_value());
+        let mut options = vec![
+            ("--change", change.map(|change| change.get_name().to_owned())),
+            ("--update", self.update.clone()),
+            ("--since", self.since.map(|time| format!("{time:.0}"))),
+            ("--override", self.overridden.clone()),
+        ];
+        options.extend(self.renames.iter().map(|[old, new]| ("--rename", Some(format!("{old}={new}")))));
+        for (option, value) in options {
+            words.extend(value.into_iter().flat_map(|value| [option.to_owned(), value]));
+        }
+        Vec::from_iter(words.iter().map(|word| quote_argument(word))).join(" ")
+    }
+
     /// Returns the `--output` path if it is a `.json` file that receives the change plan, while the text
     /// summary goes to the screen.
     pub(crate) fn plan_output_file(&self) -> Option<&PathBuf> {
@@ -165,14 +186,11 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let estate_name = args.change.map(|_| portable_file_name(&args.current));
     let remaining = list_remaining_problems(&plan, &document, estate_name, io);
     drop(progress);
-    let next = match args.plan_output_file() {
-        Some(path) => answer::plan::apply_command_advice(&portable_file_name(path)),
-        None => {
-            "Keep the plan with -o plan.json, then: callboard apply plan.json --backend script".to_owned()
-        }
-    };
-    document.compute_hashes(&answer::plan::plan_answer(&plan, &document, remaining.as_ref(), &next));
-    let answer = answer::plan::plan_answer(&plan, &document, remaining.as_ref(), &next);
+    let stored_as = args.plan_output_file().map(|path| portable_file_name(path));
+    let arguments = args.to_arguments();
+    let place = stored_as.as_deref().map_or(PlanPlace::Screen(&arguments), PlanPlace::File);
+    document.compute_hashes(&answer::plan::plan_answer(&plan, &document, remaining.as_ref(), place));
+    let answer = answer::plan::plan_answer(&plan, &document, remaining.as_ref(), place);
     let show = |format, io: &mut Io<'_>| {
         args.view.write_answer(
             format,
@@ -184,6 +202,9 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             io,
         )
     };
+    if let Some(PlanFormat::Checklist | PlanFormat::Html) = args.format {
+        render::parts::announce_verdict(&answer.parts, io)?;
+    }
     match args.format.unwrap_or(PlanFormat::Text) {
         PlanFormat::Text => show(AnswerFormat::Text, io)?,
         PlanFormat::Json => show(AnswerFormat::Json, io)?,
@@ -195,6 +216,8 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         }
     }
     if let Some(mut file) = file {
+        // No hash covers the parts, so the file that people approve must not have them.
+        let answer = AnswerV1 { parts: PartsV1::default(), ..answer };
         write_json(&WithAnswer { answer: Some(&answer), result: &document }, &mut file.bytes)?;
         save_result(&file, io)?;
     }

@@ -10,6 +10,8 @@ use callboard_validator::syntax::nearest::nearest;
 
 use super::input::{self, ExplainInput};
 use crate::answer;
+use crate::answer::incident::lines::log_parts;
+use crate::answer::incident::tables::LogTables;
 use crate::commands::Format;
 use crate::error::Error;
 use crate::exit::Exit;
@@ -18,11 +20,12 @@ use crate::json::explain::ExplainV1;
 use crate::json::write_json;
 use crate::library;
 use crate::reference::coverage::Source;
-use crate::reference::messages::entries;
 use crate::reference::messages::find::{MessageSearchResult, find, search_messages};
+use crate::reference::messages::{Entry, entries};
 use crate::render;
 use crate::render::incident::IncidentPrinter;
 use crate::render::layout::LayoutWriter;
+use crate::render::parts::Detail;
 
 /// The arguments of `explain` without a subcommand.
 #[derive(Debug, clap::Args)]
@@ -35,7 +38,7 @@ pub struct Args {
     /// Print every message and code that is known, a line each
     #[arg(long, conflicts_with = "words")]
     list: bool,
-    /// Show the ids of sources; for logs, show every incident and its whole timeline
+    /// Show every match in full, with its sources; for logs, show every incident and its whole timeline
     #[arg(short, long)]
     verbose: bool,
     /// Output format
@@ -137,31 +140,42 @@ fn print_messages_and_incidents(input: ExplainInput, args: &Args, io: &mut Io<'_
     logs.notes.extend(input::describe_skipped(&skipped));
     let has_incidents = !logs.incidents.is_empty();
     let shows_logs = is_log || found.matches.is_empty() && has_incidents;
-    match args.format {
-        Format::Json => {
+    let tables =
+        LogTables { has_several_log_files: files.len() > 1, common_folder_len: common_folder_len(&files) };
+    let has_no_cause = logs.incidents.iter().all(|incident| incident.cause == Cause::Unknown.name());
+    let in_log: &[&Entry] = if has_no_cause { &found.matches } else { &[] };
+    let parts = if shows_logs {
+        Some(log_parts(&logs, tables, in_log.first().map(|entry| (*entry, text.as_str()))))
+    } else {
+        answer::message::message_parts(&text, &found)
+    };
+    if let Some(parts) = &parts {
+        render::parts::announce_verdict(parts, io)?;
+    }
+    let sentences = |layout: &mut LayoutWriter<'_>| {
+        if shows_logs {
+            IncidentPrinter { is_verbose: args.verbose, tables }.print_log_analysis(&logs, layout)?;
+            return render::message::print_messages_in_log(&text, in_log, layout);
+        }
+        render::message::print_search_result(&text, &found, layout)?;
+        if args.verbose {
+            render::message::print_source_ids(&found.matches, layout.out)?;
+        }
+        Ok(())
+    };
+    match (args.format, parts) {
+        (Format::Text, Some(parts)) => {
+            render::parts::print_answer(&parts, &sentences, Detail::of(args.verbose), io)?
+        }
+        (Format::Text, None) => sentences(&mut LayoutWriter::for_standard_output(io))?,
+        (Format::Json, parts) => {
             let query = if is_log { &args.words.join(" ") } else { &text };
             let has_records = has_incidents || files.iter().any(|(_, summary)| summary.is_log());
-            let result = ExplainV1::matches(query, found.matches.iter().copied())
-                .with_similar_messages(&found.similar_messages);
-            write_json(&result.with_logs(has_records.then_some(logs)), io.out)?;
-        }
-        Format::Text if shows_logs => {
-            let layout = &mut LayoutWriter::for_standard_output(io);
-            IncidentPrinter {
-                is_verbose: args.verbose,
-                has_several_log_files: files.len() > 1,
-                common_folder_len: common_folder_len(&files),
-            }
-            .print_log_analysis(&logs, layout)?;
-            if logs.incidents.iter().all(|incident| incident.cause == Cause::Unknown.name()) {
-                render::message::print_messages_in_log(&text, &found.matches, layout)?;
-            }
-        }
-        Format::Text => {
-            render::message::print_search_result(&text, &found, &mut LayoutWriter::for_standard_output(io))?;
-            if args.verbose {
-                render::message::print_source_ids(&found.matches, io.out)?;
-            }
+            let mut result = ExplainV1::matches(query, found.matches.iter().copied())
+                .with_similar_messages(&found.similar_messages)
+                .with_logs(has_records.then_some(logs));
+            result.parts = parts;
+            write_json(&result, io.out)?;
         }
     }
     if shows_logs || !found.matches.is_empty() {

@@ -25,6 +25,7 @@ use crate::inputs;
 use crate::io::Io;
 use crate::json::chains::ChainV1;
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
+use crate::json::parts::LabelV1;
 use crate::render;
 use crate::render::hops::{CALL_CHAIN_SECTIONS, SECTION_NAMES, SSIS_SECTIONS};
 use crate::render::layout::LayoutWriter;
@@ -98,7 +99,7 @@ enum HopsFormat {
     Text,
     /// JSON for programs.
     Json,
-    /// The answer alone, in at most 30 lines.
+    /// Only the verdict, its reason and the next step.
     Brief,
     /// A Mermaid sequence diagram for one chain of calls, or for one client and one SSIS package store.
     Mermaid,
@@ -143,7 +144,11 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         earlier.domain.clear_directory_cache();
         let before =
             HopsV1::of(&earlier, args.mode.0, &simulate_store_access(&earlier, &filter, args, &name)?);
-        answer.say(Weight::Lead, [answer::hops::describe_lost_access(&change, &before, &hops)]);
+        answer.say_as(
+            LabelV1::Result,
+            Weight::Lead,
+            [answer::hops::describe_lost_access(&change, &before, &hops)],
+        );
     }
     let mut chains_answer =
         (!hops.chains.is_empty()).then(|| build_chain_answer(&name, &estate, &hops, args, baseline));
@@ -247,19 +252,24 @@ fn write_hop_results(
         HopsFormat::Mermaid => return write_sequence_diagram(hops, name, io),
     };
     match answers {
-        (Some(chains), stores) if format == AnswerFormat::Text => {
-            let offered =
-                if stores.is_some() { &[] } else { args.view.sections_to_suggest(CALL_CHAIN_SECTIONS) };
-            render::chains::print_answer(
-                name,
-                &chains.finish(),
-                &hops.chains,
-                offered,
-                &mut LayoutWriter::for_standard_output(io),
-            )?;
-            let Some(stores) = stores else { return args.view.write_sections(SECTION_NAMES, section, io) };
-            writeln!(io.out)?;
-            args.view.write_answer(format, &stores.finish(), || hops, (SECTION_NAMES, section), io)
+        (Some(mut chains), stores) if format == AnswerFormat::Text => {
+            // In sentences the two answers stand apart. The labelled lines have one verdict for both.
+            let of_chains = chains.clone().finish();
+            let of_stores = stores.clone().map(Answer::finish);
+            stores.into_iter().for_each(|stores| chains.append(stores));
+            let answer = chains.finish();
+            let sentences = |layout: &mut LayoutWriter<'_>| {
+                let Some(of_stores) = &of_stores else {
+                    let offered = args.view.sections_to_suggest(CALL_CHAIN_SECTIONS);
+                    return render::chains::print_answer(name, &of_chains, &hops.chains, offered, layout);
+                };
+                render::chains::print_answer(name, &of_chains, &hops.chains, &[], layout)?;
+                writeln!(layout.out)?;
+                render::answer::print_answer(of_stores, args.view.sections_to_suggest(SECTION_NAMES), layout)
+            };
+            render::parts::announce_verdict(&answer.parts, io)?;
+            args.view.print(&answer, &sentences, io)?;
+            args.view.write_sections(SECTION_NAMES, section, io)
         }
         (Some(mut chains), stores) => {
             if let Some(stores) = stores {

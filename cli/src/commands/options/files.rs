@@ -75,6 +75,8 @@ impl FileOptions {
             stop: Arc::clone(&io.stop),
             interruptible: io.interruptible,
             confined_to: folder,
+            prefers_sentences: io.prefers_sentences,
+            is_redirected: file.is_some(),
             windows: self.windows_server.or(io.windows),
             asked: io.asked.as_mut().filter(|_| file.is_none()).map(|input| Box::new(input) as _),
         };

@@ -8,7 +8,7 @@ use crate::error::Error;
 use crate::io::Io;
 use crate::json::answer::{AnswerV1, WithAnswer};
 use crate::json::write_json;
-use crate::render::layout::LayoutWriter;
+use crate::render::parts::{self, Detail, SentencePrinter};
 use crate::render::{self, SectionPrinter};
 
 /// The output formats of a command that gives a short answer.
@@ -19,7 +19,7 @@ pub(crate) enum AnswerFormat {
     Text,
     /// The full result as JSON.
     Json,
-    /// Only the answer, in at most 30 lines.
+    /// Only the verdict, its reason and the next step.
     Brief,
 }
 
@@ -31,7 +31,7 @@ pub(crate) enum AnswerOrLinesFormat {
     Text,
     /// The full result as JSON.
     Json,
-    /// Only the answer, in at most 30 lines.
+    /// Only the verdict, its reason and the next step.
     Brief,
     /// One line of key=value pairs for each simulated event or result, for `grep`.
     Lines,
@@ -79,18 +79,26 @@ impl VerbosityOptions {
         (names, section): (&[&str], SectionPrinter<'_>),
         io: &mut Io<'_>,
     ) -> Result<(), Error> {
+        parts::announce_verdict(&answer.parts, io)?;
         match format {
             AnswerFormat::Json => write_json(&WithAnswer { answer: Some(answer), result: result() }, io.out),
-            AnswerFormat::Brief => Ok(render::answer::print_in_brief_format(answer, io.out)?),
+            AnswerFormat::Brief => Ok(render::brief::print_brief(answer, io)?),
             AnswerFormat::Text => {
-                render::answer::print_answer(
-                    answer,
-                    self.sections_to_suggest(names),
-                    &mut LayoutWriter::for_standard_output(io),
-                )?;
+                let suggested = self.sections_to_suggest(names);
+                self.print(answer, &|layout| render::answer::print_answer(answer, suggested, layout), io)?;
                 self.write_sections(names, section, io)
             }
         }
+    }
+
+    /// Prints an answer as text, without its sections.
+    pub(crate) fn print(
+        &self,
+        answer: &AnswerV1,
+        sentences: SentencePrinter<'_>,
+        io: &mut Io<'_>,
+    ) -> Result<(), Error> {
+        Ok(parts::print_answer(&answer.parts, sentences, Detail::of(self.verbose), io)?)
     }
 
     /// Returns the names of the output sections to suggest for `--show` below an answer; none if `-v` or

@@ -16,6 +16,9 @@ use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
 use crate::json::redact::RedactionSummaryV1;
+use crate::render;
+use crate::render::layout::LayoutWriter;
+use crate::render::parts::Detail;
 use destination::RedactionPaths;
 
 /// Copy an estate without your names, to show it to others
@@ -74,12 +77,18 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     );
     destination.write_redaction(redaction)?;
     super::options::output_name::note_written(&[destination.copy_folder, destination.name_mapping_file], io)?;
-    VerbosityOptions::default().write_answer(
-        args.format,
-        &answer::redact::redaction_answer(&result),
-        || &result,
-        (&[], &|_, _| Ok(())),
-        io,
-    )?;
+    let answer = answer::redact::redaction_answer(&result);
+    if args.format == AnswerFormat::Text {
+        let sentences = |layout: &mut LayoutWriter<'_>| render::answer::print_answer(&answer, &[], layout);
+        render::parts::print_answer(&answer.parts, &sentences, Detail::Only, io)?;
+    } else {
+        VerbosityOptions::default().write_answer(
+            args.format,
+            &answer,
+            || &result,
+            (&[], &|_, _| Ok(())),
+            io,
+        )?;
+    }
     Ok(Exit::Ok)
 }

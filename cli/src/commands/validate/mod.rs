@@ -26,6 +26,7 @@ use crate::inputs::{self, FolderScanReader};
 use crate::io::Io;
 use crate::json::checkup::ProblemsV1;
 use crate::progress::ProgressLine;
+use crate::render::parts::Detail;
 use crate::{answer, render};
 use targets::ValidationTargets;
 
@@ -103,7 +104,8 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         }
         _ => None,
     };
-    formats::write_with_problems(args.format, checked, problems.as_ref(), io)?;
+    let answer = answer::findings::validation_answer(&names, &reports, problems.as_ref());
+    formats::write_with_answer(args.format, checked, &answer, Detail::of(args.view.verbose), io)?;
     if args.format == FindingsFormat::Text {
         let colour = io.colour;
         args.view.write_sections(

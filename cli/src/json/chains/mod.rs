@@ -12,6 +12,7 @@ use serde::Serialize;
 pub use edits::EstateEditV1;
 
 use super::hops::ProtocolExchangeV1;
+use super::parts::StepV1;
 
 /// The result of one chain of calls from a client through services, for one placement of its roles.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
@@ -176,6 +177,9 @@ pub struct ChainFixV1 {
     pub steps: Vec<FixStepV1>,
     /// The restarts and ticket purges that make the changes take effect.
     pub afterwards: Option<String>,
+    /// The same as steps, for the answer.
+    #[serde(skip)]
+    pub refresh_steps: Vec<StepV1>,
     /// The other chains that work now and would fail after the fix, each as the names of its client and
     /// services.
     pub breaks: Vec<Vec<String>>,

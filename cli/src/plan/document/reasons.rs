@@ -426,7 +426,7 @@ fn describe_plan_warning(caution: &PlanWarning) -> SafetyCheckProblemV1 {
                 list_single_points_of_failure(nodes, *witness, sites, *needs_link),
             );
             let cost = describe_failure_impact(*stops_cluster, roles);
-            let loss = if *can_lose_data { ", and going on could lose data" } else { "" };
+            let loss = if *can_lose_data { ", and a forced failover could lose data" } else { "" };
             safety_problem_at_step(
                 *step,
                 "must-not-fail",

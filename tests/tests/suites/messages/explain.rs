@@ -418,6 +418,7 @@ fn explain_input(input: &[u8]) -> Said {
     files.0.insert("-".to_owned(), input.to_vec());
     let mut io = Io::captured(&mut out, &mut err);
     io.files = Box::new(files);
+    io.prefers_sentences = true;
     let code = callboard::run(["callboard", "explain", "-"].map(Into::into), &mut io).code();
     drop(io);
     Said { out: String::from_utf8(out).unwrap(), err: String::from_utf8(err).unwrap(), code }

@@ -1,6 +1,7 @@
 //! Output formats, schemas and wording.
 
 mod formats;
+mod layout;
 mod outcomes;
 mod outputs;
 mod plain_english;

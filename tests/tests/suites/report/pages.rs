@@ -129,7 +129,9 @@ fn the_page_of_a_plan_has_what_a_board_decides_on_in_order() {
     let folder = tempfile::tempdir().unwrap();
     let path = plan(&folder, &["shipped:k2-before", "shipped:k2"]);
     let stored: serde_json::Value = serde_json::from_slice(&std::fs::read(&path).unwrap()).unwrap();
-    assert_eq!(json(&["report", &path])["plan"]["answer"], stored["answer"]);
+    let mut answer = json(&["report", &path])["plan"]["answer"].take();
+    assert_eq!(answer.as_object_mut().unwrap().remove("parts").unwrap()["word"], "READY");
+    assert_eq!(answer, stored["answer"]);
     let shown = text(between(&page(&[&path]), "<main>", "</main>"));
     let parts = [
         "What changes",

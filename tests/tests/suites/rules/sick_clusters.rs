@@ -87,7 +87,9 @@ fn the_text_groups_the_findings_of_a_rule_and_json_keeps_each() {
     );
     let text = on_folder("validate", &[("estate.toml", &estate)], &[]).out;
     assert!(text.matches("CLU010").count() == 1 && text.contains("49 more"), "{text}");
-    assert_eq!(alarms(&[("estate.toml", &estate)]).1.iter().filter(|rule| *rule == "CLU010").count(), 50);
+    let json = on_folder("validate", &[("estate.toml", &estate)], &["--format", "json"]).out;
+    let json: Value = serde_json::from_str(&json).unwrap();
+    assert_eq!(json["findings"].as_array().unwrap().iter().filter(|one| one["rule"] == "CLU010").count(), 50);
 }
 
 #[test]

@@ -89,7 +89,7 @@ fn the_four_usual_questions_get_their_answers() {
     assert_eq!(
         patch["to_do"],
         json!([
-            "Before N1, wait until N2 is synchronized and run there: ALTER AVAILABILITY GROUP [Orders AG] FAILOVER"
+            "Before you patch N1, wait until N2 is synchronized and run there: ALTER AVAILABILITY GROUP [Orders AG] FAILOVER"
         ])
     );
 

@@ -1,8 +1,8 @@
 # The advice after a failure is simulated before it is shown.
 
 ## A replica whose network is down is not the one to go on with
-callboard what-if shipped:contoso network-cut "Head office LAN" | grep -i '^going on'
-#> Going on with SQL3 can lose data of Orders: it is asynchronous, and is about 24.6 s behind, with the time in which the primary worked without it.
+callboard what-if shipped:contoso network-cut "Head office LAN" | grep -i '^a failover to'
+#> A failover to SQL3 can lose data of Orders: it is asynchronous, and is about 24.6 s behind, with the time in which the primary worked without it.
 
 ## After the loss of a site with the witness, two votes must come back; the forced way goes on to the way back
 two_sites
@@ -77,7 +77,7 @@ two_sites
 callboard sweep sites.toml --show groups | grep -A 4 '^  If site'
 #>   If site "Main" loses power (A1, A2 and the witness together):
 #>     "AG1" is down until somebody acts: the cluster has no quorum.
-#>     Going on with DR1 can lose data.
+#>     A failover to DR1 can lose data.
 #>     To do: Bring A1 and A2 back. Simulated: "AG1" is then online, and no committed data is lost.
 #>            If you can't, force quorum on DR1, then force a failover of "AG1" to DR1. Simulated: "AG1" is then online, but committed data can be lost. To fail over, run on DR1: ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS
 

@@ -166,7 +166,7 @@ callboard plan now.toml new.toml --override 'SSIS is configured later' --show or
 #> 2 Create the resource App in the role Other, offline  script  -           remove it
 #> 3 Create the resource SSIS in the role ETL, offline   script  -           remove it
 #> 4 Bring SSIS online                                   script  -           stop it
-#> 5 Save the registry key with the resource App         script  -           remove it
+#> 5 Add a registry checkpoint to App                    script  -           remove it
 #> 6 Bring App online                                    script  -           stop it
 #> 7 Create the folder T:\In, with its rights            script  -           delete it if it is empty
 #> 8 Write T:\a.xml                                      script  -           remove it

@@ -272,7 +272,6 @@ END
 #> note    SYN012   s.toml:7: the acknowledgment of CLU009 matches no finding
 #>         fix      remove it if you no longer need it
 #> note    CLU003   shipped:bare: only `N1` can own role `G`: if that node fails, the role cannot fail over
-#>         fix      acknowledged: a test system
 #>         accepted a test system
 
 ## An address without a network fails a scenario only with a stricter --fail-on, because the run shows it

@@ -53,7 +53,7 @@ callboard what-if estate.toml reboot N2 | without_basis
 callboard validate estate.toml | grep -A 1 CLU048
 #> If you restart N2, no role is interrupted.
 #> Replica N2 gets no data: its SQL Server is not running, and does not start at boot (startup type Manual).
-#> Afterwards, N1 and site "Main" must not fail: "Orders" could stay offline and going on could lose data.
+#> Afterwards, N1 and site "Main" must not fail: "Orders" could stay offline and a forced failover could lose data.
 #> Until N2 is back, N1 must not fail: "Orders" would stay offline.
 #> The log can't be truncated, and grows on N1 until N2 is back in "Orders" or removed.
 #> To do: Start SQL Server on N2: the cluster does not do that.

@@ -518,7 +518,7 @@ pub(super) fn checkpoint_tasks(differences: &Differences, stopped: &[String]) ->
     let setting =
         |name: &str, key: &str| Setting::Checkpoint { resource: name.to_owned(), key: key.to_owned() };
     let add = |name: &str, key: &str| {
-        Task::new(format!("Save the registry key with the resource {name}"))
+        Task::new(format!("Add a registry checkpoint to {name}"))
             .with_write(setting(name, key), Value::PRESENT)
             .requires(ResourceCreated, name)
             .requires(CheckpointRemoved, name)

@@ -1,0 +1,85 @@
+//! `--format brief`, for programs and assistants: the verdict, its reason, and the next step.
+
+use std::io;
+
+use super::answer::{print_advice, print_answer_sentences, print_footer, print_table};
+use super::layout::LayoutWriter;
+use super::parts::{SentencePrinter, print_lines};
+use crate::io::Io;
+use crate::json::answer::AnswerV1;
+use crate::json::parts::{LabelV1, LineV1, PartsV1, ToneV1};
+use crate::text::phrases::truncate_chars;
+use crate::text::printable;
+
+const MAX_LINES: usize = 30;
+const MAX_CHARACTERS: usize = 2_000;
+const MAX_REASONS: usize = 2;
+
+/// Prints an answer in `--format brief`.
+pub(crate) fn print_brief(answer: &AnswerV1, io: &mut Io<'_>) -> io::Result<()> {
+    let text = if io.prefers_sentences { in_sentences(answer)? } else { in_lines(answer)? };
+    let mut longest = MAX_CHARACTERS;
+    loop {
+        let lines = text.lines().take(MAX_LINES);
+        let short: String = lines.map(|line| truncate_chars(line, longest) + "\n").collect();
+        if fits(&short) {
+            return io.out.write_all(short.as_bytes());
+        }
+        longest -= longest / 4;
+    }
+}
+
+fn fits(text: &str) -> bool {
+    text.lines().count() <= MAX_LINES && text.chars().count() <= MAX_CHARACTERS
+}
+
+/// Returns the verdict of an answer, if it has one, and then what `print` prints.
+fn after_verdict(answer: &AnswerV1, print: SentencePrinter<'_>) -> io::Result<String> {
+    let mut text =
+        answer.verdict.map(|verdict| format!("{}: ", verdict.name())).unwrap_or_default().into_bytes();
+    print(&mut LayoutWriter::without_wrapping(&mut text))?;
+    Ok(String::from_utf8_lossy(&text).into_owned())
+}
+
+fn in_lines(answer: &AnswerV1) -> io::Result<String> {
+    let headline = answer.headline().map_or("", String::as_str);
+    after_verdict(answer, &|layout| {
+        writeln!(layout.out, "{}", printable(headline))?;
+        print_lines(reasons(&answer.parts, headline).into_iter().chain([&answer.parts.next]), layout)
+    })
+}
+
+/// Returns all sentences, with as many rows of the table as fit.
+fn in_sentences(answer: &AnswerV1) -> io::Result<String> {
+    let mut rows = answer.table.rows.len();
+    loop {
+        let text = after_verdict(answer, &|layout| {
+            print_answer_sentences(answer, layout)?;
+            print_table(&answer.table, rows, layout)?;
+            print_advice(answer, layout)?;
+            print_footer(answer, &[], layout)
+        })?;
+        if rows == 0 || fits(&text) {
+            return Ok(text);
+        }
+        rows -= 1;
+    }
+}
+
+/// Returns the lines that explain the verdict, and those about data, unless the first sentence has them.
+fn reasons<'a>(parts: &'a PartsV1, headline: &str) -> Vec<&'a LineV1> {
+    use LabelV1::*;
+    let labels: &[LabelV1] = match parts.tone {
+        ToneV1::Bad => &[Problem, Error, Cause],
+        ToneV1::Unknown => &[Unknown, Caution, Problem, Warning],
+        ToneV1::Caution => &[Risk, Warning, Problem, Cause],
+        ToneV1::Neutral => &[Cause, Caution],
+        ToneV1::Good => &[],
+    };
+    let comparable = |text: &str| text.replace('"', "").to_lowercase();
+    let said = comparable(headline);
+    let lines = || parts.lines().filter(|line| !said.contains(&comparable(&line.text)));
+    let reasons = lines().filter(|line| labels.contains(&line.label) && line.commands.is_empty());
+    let data = lines().filter(|line| line.label == Data);
+    reasons.take(MAX_REASONS).chain(data).collect()
+}

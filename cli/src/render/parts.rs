@@ -1,0 +1,155 @@
+//! Draws the parts of an answer in a terminal. Text is wrapped to its width; a command never is.
+
+use std::io;
+
+use clap::builder::styling::{AnsiColor, Style};
+use unicode_width::UnicodeWidthStr;
+
+use super::layout::LayoutWriter;
+use crate::io::Io;
+use crate::json::parts::{BlockV1, CommandV1, LabelV1, LineV1, PartsV1, ToneV1};
+use crate::text::printable;
+
+/// The width of the column of labels, with the gap after it.
+const LABEL_WIDTH: usize = 9;
+/// The further indent of a command, and of the rest of a wrapped line.
+const INDENT: usize = 2;
+
+/// A function that prints an answer in whole sentences.
+pub(crate) type SentencePrinter<'a> = &'a dyn Fn(&mut LayoutWriter<'_>) -> io::Result<()>;
+
+/// How much of an answer was asked for.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Detail {
+    /// The parts, of a command that has no `-v`.
+    Only,
+    Short,
+    /// The parts, and then the sentences.
+    Verbose,
+}
+
+impl Detail {
+    pub(crate) fn of(is_verbose: bool) -> Detail {
+        if is_verbose { Detail::Verbose } else { Detail::Short }
+    }
+}
+
+/// Prints an answer to standard output: its parts, its sentences, or both.
+pub(crate) fn print_answer(
+    parts: &PartsV1,
+    sentences: SentencePrinter<'_>,
+    detail: Detail,
+    io: &mut Io<'_>,
+) -> io::Result<()> {
+    if io.prefers_sentences {
+        return sentences(&mut LayoutWriter::for_standard_output(io));
+    }
+    let layout = &mut LayoutWriter::for_standard_output(io);
+    print_headline(parts, layout)?;
+    for block in &parts.blocks {
+        writeln!(layout.out)?;
+        match block {
+            BlockV1::Lines { lines } => print_lines(lines, layout)?,
+            BlockV1::Table { table } => layout.print_counted_table(table)?,
+        }
+    }
+    writeln!(layout.out)?;
+    print_lines([&parts.next], layout)?;
+    let hint = if detail == Detail::Short { " More: -v" } else { "" };
+    let dim = Style::new().dimmed();
+    layout.print_hanging(("", dim), (&format!("{}{hint}", parts.closing), dim), 0)?;
+    if detail == Detail::Verbose {
+        writeln!(layout.out, "\nin whole sentences")?;
+        sentences(&mut LayoutWriter::in_full(layout.out))?;
+    }
+    Ok(())
+}
+
+/// Says the verdict on standard error, if the result goes to a file.
+pub(crate) fn announce_verdict(parts: &PartsV1, io: &mut Io<'_>) -> io::Result<()> {
+    if io.is_redirected && !io.prefers_sentences {
+        print_headline(parts, &mut LayoutWriter::without_wrapping(io.err))
+    } else {
+        Ok(())
+    }
+}
+
+fn print_headline(parts: &PartsV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+    let color = match parts.tone {
+        ToneV1::Good => Some(AnsiColor::Green),
+        ToneV1::Neutral => None,
+        ToneV1::Caution | ToneV1::Unknown => Some(AnsiColor::Yellow),
+        ToneV1::Bad => Some(AnsiColor::Red),
+    };
+    let bold = Style::new().bold();
+    let word = format!("{}  ", printable(&parts.word));
+    layout.print_hanging((&word, bold.fg_color(color.map(Into::into))), (&parts.clause, bold), 0)
+}
+
+pub(super) fn print_lines<'a>(
+    lines: impl IntoIterator<Item = &'a LineV1>,
+    layout: &mut LayoutWriter<'_>,
+) -> io::Result<()> {
+    let mut previous = None;
+    for line in lines {
+        let title =
+            if previous.replace(line.label) == Some(line.label) { String::new() } else { line.label.title() };
+        print_line(&format!("{title:LABEL_WIDTH$}"), line, layout)?;
+    }
+    Ok(())
+}
+
+fn print_line(label: &str, line: &LineV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+    let (style, blank) = (label_style(line.label), " ".repeat(LABEL_WIDTH));
+    // The label goes in front of whatever comes first.
+    let mut margins = std::iter::once(label).chain(std::iter::repeat(blank.as_str()));
+    let mut margin = || margins.next().unwrap_or_default();
+    let mut indent = 0;
+    if !line.text.is_empty() {
+        let has_more = !line.commands.is_empty() || !line.steps.is_empty();
+        layout.print_hanging(
+            (margin(), style),
+            (&introducing(&line.text, has_more), Style::new()),
+            INDENT,
+        )?;
+        indent = INDENT;
+    }
+    for command in &line.commands {
+        print_command((margin(), style), indent, command, layout)?;
+    }
+    for (number, step) in (1..).zip(&line.steps) {
+        let start = format!("{}{number} ", margin());
+        let text = introducing(&step.text, !step.commands.is_empty());
+        layout.print_hanging((&start, style), (&text, Style::new()), 0)?;
+        for command in &step.commands {
+            print_command((&blank, style), start.width() - LABEL_WIDTH + INDENT, command, layout)?;
+        }
+    }
+    Ok(())
+}
+
+fn introducing(text: &str, has_more: bool) -> String {
+    format!("{text}{}", if has_more { ":" } else { "" })
+}
+
+fn print_command(
+    (margin, style): (&str, Style),
+    indent: usize,
+    command: &CommandV1,
+    layout: &mut LayoutWriter<'_>,
+) -> io::Result<()> {
+    let style = layout.style_if_colored(style);
+    let color = layout.style_if_colored(AnsiColor::Cyan.on_default());
+    writeln!(layout.out, "{style}{margin}{style:#}{:indent$}{color}{}{color:#}", "", printable(&command.text))
+}
+
+fn label_style(label: LabelV1) -> Style {
+    use LabelV1::*;
+    let color = match label {
+        Problem | Error => Some(AnsiColor::Red),
+        Warning | Caution | Risk | Unknown => Some(AnsiColor::Yellow),
+        Fix | Recover | Cures | Next => Some(AnsiColor::Green),
+        _ => None,
+    };
+    Style::new().bold().fg_color(color.map(Into::into))
+}

@@ -1,0 +1,209 @@
+//! Laws of the default form of an answer: a verdict word, whole commands, one next step, and nothing lost.
+
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use callboard::disk::{DiskFiles, files_below, portable_file_name};
+use callboard_tests::{laid_out, workspace};
+use serde_json::Value;
+
+const COLUMNS: usize = 120;
+const ROWS: usize = 30;
+
+/// Questions of every kind that are quick to answer. `OUT` is an empty folder.
+const QUESTIONS: &[&str] = &[
+    "what-if shipped:m5 patch N2",
+    "what-if shipped:k2d lose N2",
+    "what-if shipped:k2d lose N1 N2",
+    "what-if shipped:k2d client-list C1 store=msdb",
+    "what-if shipped:m2 lose N1",
+    "what-if shipped:ag2w lose N1",
+    "what-if shipped:replica-pair drain N1",
+    "what-if shipped:two-data-centers lose Main",
+    "what-if shipped:two-data-centers patch",
+    "what-if shipped:two-data-centers failover Orders to N3 allow-data-loss=true",
+    "what-if shipped:listener-with-two-accounts lose N1",
+    "what-if tests/tests/exports/alma.collected.json lose ALMA1",
+    "what-if tests/tests/replicas/all-results.txt lose N1",
+    "plan shipped:m3 --change patch --update KB1",
+    "plan shipped:k2 shipped:k2",
+    "report shipped:m2 -o OUT/m2.html",
+    "validate shipped:contoso",
+    "validate tests/tests/exports/alma.collected.json",
+    "import tests/tests/exports/alma.collected.json -o OUT/alma",
+    "hop shipped:iis-to-sql-server",
+    "hop shipped:listener-with-two-accounts",
+    "hop shipped:k2d",
+    "diff shipped:m2 shipped:m2w",
+    "run shipped:s02-different-group-failover",
+    "explain placement shipped:k2d ISG",
+];
+
+/// A question with its answer as JSON and as text.
+struct Case {
+    question: String,
+    answer: Value,
+    text: String,
+}
+
+fn ask(question: &str, more: &[&str], width: Option<usize>) -> String {
+    let folder = tempfile::tempdir().unwrap();
+    let folder_name = portable_file_name(folder.path());
+    let words: Vec<String> = question.split(' ').map(|word| word.replace("OUT", &folder_name)).collect();
+    let words: Vec<&str> = words.iter().map(String::as_str).chain(more.iter().copied()).collect();
+    laid_out(DiskFiles, &words, width).out.replace(&folder_name, "OUT")
+}
+
+impl Case {
+    /// Asks a question; `None` if the command refuses it.
+    fn new(question: &str) -> Option<Case> {
+        let for_json = question.split(" -o OUT").next().filter(|start| start.starts_with("report"));
+        let json = ask(for_json.unwrap_or(question), &["--format", "json"], None);
+        let answer = serde_json::from_str::<Value>(&json).ok()?["answer"].take();
+        Some(Case { question: question.to_owned(), answer, text: ask(question, &[], Some(COLUMNS)) })
+    }
+
+    fn strings(&self, field: &str) -> impl Iterator<Item = &str> {
+        self.answer[field].as_array().unwrap().iter().map(|text| text.as_str().unwrap())
+    }
+
+    fn assert_laws(&self) {
+        self.begins_with_its_verdict();
+        self.has_one_next_step();
+        self.has_commands_only_as_commands();
+        self.shows_data_at_risk();
+        self.fits_a_console();
+    }
+
+    fn begins_with_its_verdict(&self) {
+        let Case { question, answer, text } = self;
+        let word = answer["parts"]["word"].as_str().unwrap();
+        assert!(text.starts_with(&format!("{word}  ")) && word == word.to_uppercase(), "{question}\n{text}");
+        let fitting: &[&str] = match answer["verdict"].as_str() {
+            Some("yes") => &["YES", "READY", "NOTHING TO DO"],
+            Some("yes-if") => &["YES, IF", "READY", "OVERRIDDEN", "NO STEPS"],
+            Some("unknown") => &["UNKNOWN", "NOT READY", "NO STEPS"],
+            Some(_) => &["NO", "NOT READY", "NO STEPS"],
+            None => return,
+        };
+        assert!(fitting.contains(&word), "{question}: {}\n{text}", answer["verdict"]);
+    }
+
+    fn has_one_next_step(&self) {
+        let Case { question, answer, text } = self;
+        assert_eq!(text.lines().filter(|line| line.starts_with("Next ")).count(), 1, "{question}\n{text}");
+        let is_bad = ["bad", "unknown"].contains(&answer["parts"]["tone"].as_str().unwrap());
+        assert!(!is_bad || answer["parts"]["next"]["text"] != "nothing to do", "{question}\n{text}");
+    }
+
+    /// A command in running text could be wrapped, and a page could not offer it.
+    fn has_commands_only_as_commands(&self) {
+        let mut prose = Vec::new();
+        collect(&self.answer["parts"], &mut prose, &mut Vec::new());
+        for text in prose {
+            let has_command = [": callboard ", "ALTER AVAILABILITY", "ALTER DATABASE", "GRANT ", ": Get-"]
+                .iter()
+                .any(|start| text.split('`').step_by(2).any(|outside| outside.contains(start)));
+            assert!(!has_command, "{}: {text}", self.question);
+        }
+    }
+
+    fn shows_data_at_risk(&self) {
+        let warns = |text: &str| {
+            ["lose data", "of data", "be lost", "data at risk", "loses data"]
+                .iter()
+                .any(|words| text.contains(words))
+        };
+        let flowed = self.text.split_whitespace().collect::<Vec<_>>().join(" ");
+        let mut all = self.strings("sentences").chain(self.strings("to_do")).chain(self.strings("unknown"));
+        if let Some(warning) = all.find(|text| warns(text)) {
+            assert!(
+                warns(&flowed) || flowed.contains("DATA AT RISK"),
+                "{}: {warning}\n{}",
+                self.question,
+                self.text
+            );
+        }
+    }
+
+    fn fits_a_console(&self) {
+        let Case { question, answer, text } = self;
+        let steps =
+            if question.starts_with("plan") { answer["table"]["rows"].as_array().unwrap().len() } else { 0 };
+        let rows: usize = text.lines().map(|line| line.chars().count().div_ceil(COLUMNS).max(1)).sum();
+        assert!(rows <= ROWS + 2 * steps, "{question}: {rows} rows\n{text}");
+    }
+
+    fn keeps_commands_whole(&self, width: usize) {
+        let mut commands = Vec::new();
+        collect(&self.answer["parts"], &mut Vec::new(), &mut commands);
+        let text = ask(&self.question, &[], Some(width));
+        for command in commands {
+            let stands_alone =
+                |line: &str| line.get("Unknown  ".len()..).is_some_and(|rest| rest.trim() == command);
+            assert!(text.lines().any(stands_alone), "{}: {command}\n{text}", self.question);
+        }
+    }
+
+    fn has_every_sentence_when_verbose(&self) {
+        let verbose = ask(&self.question, &["-v"], Some(COLUMNS));
+        // `hop -v` has each other fix in full instead of its short form.
+        let advice = self.strings("to_do").filter(|text| !text.starts_with("Or: "));
+        for sentence in self.strings("sentences").chain(advice).chain(self.strings("unknown")) {
+            assert!(verbose.contains(sentence), "{}: {sentence}\n{verbose}", self.question);
+        }
+    }
+}
+
+/// Collects the texts and the commands of the parts of an answer.
+fn collect<'a>(part: &'a Value, prose: &mut Vec<&'a str>, commands: &mut Vec<&'a str>) {
+    match part {
+        Value::Object(fields) if fields.contains_key("is_callboard") => {
+            commands.extend(part["text"].as_str())
+        }
+        Value::Object(fields) => fields.values().for_each(|value| collect(value, prose, commands)),
+        Value::Array(items) => items.iter().for_each(|item| collect(item, prose, commands)),
+        other => prose.extend(other.as_str()),
+    }
+}
+
+#[test]
+fn an_answer_has_a_verdict_whole_commands_and_one_next_step_and_loses_nothing() {
+    for question in QUESTIONS {
+        let case = Case::new(question).expect(question);
+        case.assert_laws();
+        case.keeps_commands_whole(20);
+        case.has_every_sentence_when_verbose();
+    }
+}
+
+#[test]
+fn the_answer_about_logs_or_a_message_has_the_same_form() {
+    for question in ["explain docs/examples/logs", "explain docs/examples/cluster.log", "explain event 1069"]
+    {
+        let mut json: Value = serde_json::from_str(&ask(question, &["--format", "json"], None)).unwrap();
+        let answer =
+            serde_json::json!({ "parts": json["parts"].take(), "sentences": [], "to_do": [], "unknown": [] });
+        let case = Case { question: question.to_owned(), answer, text: ask(question, &[], Some(COLUMNS)) };
+        case.assert_laws();
+        case.keeps_commands_whole(20);
+    }
+}
+
+#[test]
+#[ignore = "asks each shipped estate several questions"]
+fn every_shipped_estate_gets_answers_that_fit_a_console() {
+    let root = workspace();
+    for path in files_below(&root.join("scenarios/estates"), &["toml"]) {
+        let estate = portable_file_name(path.strip_prefix(&root).unwrap());
+        let questions = [
+            format!("validate {estate}"),
+            format!("hop {estate}"),
+            format!("what-if {estate} patch"),
+            format!("what-if {estate} lose N1"),
+            format!("plan {estate} --change patch --update KB1"),
+            format!("plan {estate} --change fix"),
+            format!("report {estate} -o OUT/report.html"),
+        ];
+        questions.iter().filter_map(|question| Case::new(question)).for_each(|case| case.assert_laws());
+    }
+}

@@ -1,0 +1,260 @@
+## A fault that the cluster survives has its outage, the risk that stays, and one next step
+callboard what-if shipped:k2d lose N2
+#> YES, IF  nothing else fails: the cluster survives when N2 loses power
+#>
+#> Outage   ISG is offline for about 30 s, N2 -> N1; 1 role stays online
+#> Risk     until N2 is back, N1 and the witness must not fail: the whole cluster would stop
+#>
+#> Next     bring N2 back; the roles need no help
+#> Simulated from shipped:estates/k2d.toml; your cluster was not touched. Assumed: 1 value. More: -v
+
+## A patch has the steps around it, and the statement of its failover on a line of its own
+callboard what-if shipped:two-data-centers patch
+#> YES, IF  nothing else fails: you can patch N3, N2 and N1 in turn
+#>
+#> Data     no committed data is lost
+#> Outage   Orders is offline for about 10 s, N1 -> N2
+#> Risk     until N2 is back, N1 must not fail: a forced failover could lose data
+#>          until N1 is back, N2 must not fail: a forced failover could lose data
+#>          automatic failover is off meanwhile: if the primary fails, Orders stays offline until somebody acts
+#> Steps    1 before you patch, set N1 and N2 to MANUAL failover
+#>          2 before you patch N1, wait until N2 is synchronized and run there:
+#>              ALTER AVAILABILITY GROUP [Orders AG] FAILOVER
+#>          3 at the end, set N1 and N2 to AUTOMATIC again
+#> Assumed  a restart takes 60 s, without the time of updates and catching up
+#> Note     not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group; to read them, run the query of `callboard import --query` on each replica
+#>
+#> Next     plan the patch of all nodes:
+#>            callboard plan shipped:estates/two-data-centers.toml --change patch
+#> Simulated from shipped:estates/two-data-centers.toml; your cluster was not touched. Assumed: 11 values. More: -v
+
+## A forced failover has its warning about data, and its steps in order
+callboard what-if shipped:two-data-centers lose Main
+#> NO  the cluster does not survive if site Main loses power (N1 and N2 together)
+#>
+#> Problem  the whole cluster stops: role Orders stays offline until somebody acts
+#> Cause    the cluster has no quorum
+#> Data     a failover to N3 can lose data of Billing and Orders: it is asynchronous, and was about 4 s behind when measured
+#> Recover  bring N1 back; then Orders is online, and no committed data is lost (simulated)
+#> Or       if you can't, after these steps Orders is online, but committed data can be lost (simulated):
+#>          1 make sure that no other node still runs these roles, and keep clients away from those that are lost (not simulated)
+#>          2 force quorum on N3; run there:
+#>              Stop-Service ClusSvc; Start-ClusterNode -Name 'N3' -FixQuorum
+#>          3 force a failover of Orders to N3; run there:
+#>              ALTER AVAILABILITY GROUP [Orders AG] FORCE_FAILOVER_ALLOW_DATA_LOSS
+#>          4 take the vote from N1 and N2 (not simulated); run on N3:
+#>              (Get-ClusterNode -Name 'N1').NodeWeight = 0; (Get-ClusterNode -Name 'N2').NodeWeight = 0
+#>
+#> Next     if it happens, bring N1 back
+#> Simulated from shipped:estates/two-data-centers.toml; your cluster was not touched. Assumed: 3 values. More: -v
+
+## A service that comes back wrong is the problem, although it shows Online
+callboard what-if shipped:contoso patch SQL1
+#> NO  do not patch SQL1 yet
+#>
+#> Problem  "Import service" starts on SQL2 with the wrong configuration, yet shows Online
+#> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
+#> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
+#>          Finance then works again within about 50 s (simulated)
+#> Outage   Finance is offline for about 30 s, SQL1 -> SQL2; 2 roles stay online
+#> Risk     until SQL1 is back, SQL2 must not fail: Documents and Finance would stay offline and a forced failover could lose data
+#>          automatic failover is off meanwhile: if the primary fails, Orders stays offline until somebody acts
+#> Steps    1 before you patch, set SQL1 and SQL2 to MANUAL failover
+#>          2 at the end, set SQL1 and SQL2 to AUTOMATIC again
+#> Assumed  a restart takes 60 s, without the time of updates and catching up
+#>
+#> Next     plan the fix:
+#>            callboard plan shipped:estates/contoso.toml --change fix
+#> Simulated from shipped:estates/contoso.toml; your cluster was not touched. Assumed: 14 values. More: -v
+
+## A report has each problem once with its cause and its fix, the data at risk, and what else was tried
+callboard report shipped:contoso
+#> FIX NEEDED  Contoso does not survive the loss of SQL1
+#>
+#> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; that breaks a promise of the estate
+#> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
+#> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
+#>          Finance then works again within about 50 s (simulated)
+#> Data     if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
+#>          if network "Head office LAN" fails: a failover to SQL3 can lose about 24.6 s of data in Orders
+#>
+#> IF                                              RESULT
+#> SQL2, SQL3, the witness or site Branch is lost  back within about 35 s
+#> site "Head office" is lost                      needs a person, by design
+#> network "Head office LAN" fails                 needs a person, by design
+#> one of 4 disks fails                            needs a person, by design
+#> "Import service" hangs                          needs a person, by design
+#>
+#> Next     plan the fix:
+#>            callboard plan shipped:estates/contoso.toml --change fix
+#> Simulated from shipped:estates/contoso.toml; your cluster was not touched. More: -v
+#> Wrote contoso.html; open it in a browser.
+
+## A healthy cluster has nothing to fix
+callboard report shipped:replica-pair
+#> NOTHING TO FIX  "Replica pair" survives the loss of any one server or the witness
+#>
+#> Data     no failover after a single failure loses committed data
+#>
+#> IF                                     RESULT
+#> any one server or the witness is lost  back within about 30 s
+#> network "Cluster Network 1" fails      needs a person, by design
+#>
+#> Next     open the page; it has the steps for when a person must act
+#> Simulated from shipped:estates/replica-pair.toml; your cluster was not touched. More: -v
+#> Wrote replica-pair.html; open it in a browser.
+
+## A closed gate has its reason as the problem, apart from the warnings
+callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
+#> NOT READY  the gate is closed: do not run this plan
+#>
+#> Problem  in step 6, Import service comes online on SQL2 with a wrong configuration
+#> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
+#> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
+#>          Finance then works again within about 50 s (simulated)
+#> Outage   "Import service" is offline 2 times, for about 60 s in all
+#>          "Finance SQL Server" is offline 2 times, for about 50 s in all
+#>          3 more are interrupted (--show steps)
+#> Risk     while SQL1 is paused or down, SQL2 must not fail: Documents, Finance and Orders could stop working, and a forced failover could lose data
+#>          while SQL2 is paused or down, SQL1 must not fail: Documents, Finance and Orders could stop working, and a forced failover could lose data
+#> Warning  from step 1 to step 14, Orders availability group does not fail over by itself
+#>          a promise is not kept, before or after: DBA can list packages in msdb within 180s after losing a node
+#>          not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group; to read them, run the query of `callboard import --query` on each replica
+#> Note     after steps 1 to 13 a promise is not kept for a while
+#> Undo     there is no way back from steps 4, 6, 7 and 11
+#>
+#> Next     plan the fix:
+#>            callboard plan shipped:contoso --change fix
+#> Simulated: each step, its failures and its undo; your cluster was not touched. 2 promises kept. Assumed: 5 values. More: -v
+#> [exit 1]
+
+## An import names its gaps in the user's words, and the facts of one collector are one thing to fetch
+callboard import "$PROJECT/tests/tests/exports/alma.collected.json" -o prod
+#> IMPORTED, WITH GAPS  cluster ALMA: 3 nodes, 5 roles, 28 resources and 3 accounts
+#>
+#> Unknown  the possible owners, the services and the SSIS settings, at least in part
+#>          to read it, write the collector, run it on a node, and import its file:
+#>            callboard import --collector -o collect.ps1
+#>            .\collect.ps1 -All
+#> Note     the replicas of the availability group `Orders` are not known, and its owners are left out because SQL Server sets them at each failover; add the result of `callboard import --query`
+#> Skipped  2 items in the files are not in the estate (--show not-understood)
+#> Wrote    prod/estate.toml and 3 more files
+#>
+#> Next     see whether it would survive a failure:
+#>            callboard report prod/estate.toml
+#> Only files were read; your cluster was not touched. More: -v
+callboard what-if prod lose ALMA1
+#> UNKNOWN  whether the cluster survives if ALMA1 loses power
+#>
+#> Unknown  where Orders may fail over to, and whether that loses data; the state of the replicas of Orders
+#> Caution  it is unknown whether role Orders can go to another node: the estate states no replicas; what follows assumes that every node has a synchronized replica with automatic failover
+#>          this answer assumes the defaults of Windows for what was not read
+#> Outage   3 roles are back by themselves within about 45 s; 2 roles stay online
+#> Risk     until ALMA1 is back, ALMA2 and the witness must not fail: the whole cluster would stop
+#> To do    bring ALMA1 back
+#>
+#> ROLE                        OFFLINE     WHERE
+#> "SQL Server (MSSQLSERVER)"  about 45 s  ALMA1 -> ALMA2
+#> ALMADTC                     about 35 s  ALMA1 -> ALMA2
+#> Orders                      about 30 s  ALMA1 -> ALMA2
+#>
+#> Next     to read what is unknown, write the query, run it on the primary, and import its result:
+#>            callboard import --query -o replicas.sql
+#> Simulated from prod/estate.toml; your cluster was not touched. Assumed: 13 values. More: -v
+
+## Notes are only counted beside errors, and the reason of an accepted finding is said once
+callboard validate shipped:contoso | cut -c 1-100
+#> 2 ERRORS  in shipped:estates/contoso.toml, and 6 notes
+#>
+#> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; that breaks
+#> Error    SSIS010 shipped:estates/contoso.toml:155: `Import service` has no registry checkpoint for i
+#> Fix      set the path on every node, then add a checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Ser
+#> Error    SSIS018 shipped:estates/contoso/default.reg:6: the configuration path on `SQL2` is `C:\Prog
+#> Fix      set the same path on every node, and add a registry checkpoint
+#> Note     CLU007, CLU010, SSIS001, SSIS027, SSIS028 and SSIS033 (-v)
+#>
+#> Next     plan the fix:
+#>            callboard plan shipped:estates/contoso.toml --change fix
+#> Only files were checked, not your cluster. More: -v
+#> [exit 1]
+callboard validate shipped:contoso --ignore SSIS | grep -A 1 CLU007
+#> Note     CLU007 shipped:estates/contoso.toml:14: the cluster can stop if it loses site `Head office`
+#> Fix      that is by design, since no role can fail over from there by itself: practice forcing quorum
+
+## A chain that fails has its path, its cause, and its fix as numbered steps
+callboard example iis-to-sql-server -o my.toml > /dev/null
+callboard hop my.toml
+#> FAILS AT HOP 2  Anna reaches Orders as NT AUTHORITY\ANONYMOUS LOGON: Shop cannot pass the user's credentials on (double hop)
+#>
+#> Path     Anna (WS1) --Kerberos--> Shop (WEB1) --NTLM, anonymous--> Orders (DB1)
+#> Cause    the computer account WEB1$ is not allowed to delegate, as far as the file says
+#> Message  Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'.
+#> Fix      after these steps Anna arrives as CONTOSO\anna (simulated):
+#>          1 allow WEB1$ to delegate to MSSQLSvc/DB1.contoso.example:1433 (constrained delegation):
+#>              Set-ADComputer -Identity 'WEB1' -Add @{ 'msDS-AllowedToDelegateTo' = 'MSSQLSvc/DB1.contoso.example:1433' }
+#>          2 renew the tickets on WEB1:
+#>              klist purge -li 0x3e7
+#>          3 restart the application pool of Shop
+#>          4 renew the tickets on WS1:
+#>              klist purge
+#> Or       4 other fixes (--show fixes)
+#> Assumed  WEB1$ has no list for constrained delegation; check:
+#>            (Get-ADComputer -Identity 'WEB1' -Properties msDS-AllowedToDelegateTo).'msDS-AllowedToDelegateTo'
+#>
+#> Next     check what is assumed first; this writes a script that reads the facts:
+#>            callboard hop my.toml --collector -o collect-chain.ps1
+#> Simulated from my.toml; nothing was changed. Assumed: 16 values. More: -v
+
+## Logs have every change in a table, and then one incident
+callboard explain "$PROJECT/docs/examples/logs"
+#> 3 FAILOVERS  1 fault among them; at 2026-03-10 14:02:19: the lease between SQL Server and the cluster expired on N1
+#>
+#> WHEN                 ROLE   FROM  TO  AWAY          WHY
+#> 2026-03-10 02:10:04  Sales  N1    N2  4 s           node-stopped
+#> 2026-03-10 02:30:02  Sales  N2    N1  2 s           admin-move
+#> 2026-03-10 14:02:19  Sales  N1    N2  at least 9 s  lease-expired
+#>
+#> Effect   at 14:02:19, role Sales moved from N1 to N2, and was away for at least 9 s
+#> Unknown  why SQL Server, the Cluster service or the whole node stood still
+#> Note     to rehearse it on an example:
+#>            callboard what-if shipped:replica-pair service-hang "Sales AG"
+#> Time     2026-03-10, as the log has it (local time)
+#>
+#> TIME      PROOF                WHAT THE LOG SHOWS
+#> 14:02:10  N2/ERRORLOG line 10  N2 stops being a secondary of role Sales
+#> 14:02:19  N2/ERRORLOG line 11  N2 is the primary of role Sales
+#> 14:08:30  N1/ERRORLOG line 8   N1 stops being the primary of role Sales: its lease has expired
+#> 14:08:33  N1/ERRORLOG line 9   N1 is a secondary of role Sales
+#>
+#> Next     check that node for full CPU, paging, a memory dump or a snapshot. cluster.log lists its counters after "Lease timeout detected"
+#> Read 28 lines; your cluster was not touched. More: -v
+
+## The brief format has the verdict, the reason, the warning about data and the next step
+callboard what-if shipped:two-data-centers lose Main --format brief
+#> no: If site "Main" loses power (N1 and N2 together), the whole cluster stops: role "Orders" stays offline until somebody acts.
+#> Cause    the cluster has no quorum
+#> Data     a failover to N3 can lose data of Billing and Orders: it is asynchronous, and was about 4 s behind when measured
+#> Next     if it happens, bring N1 back
+callboard what-if shipped:k2d lose N2 --format brief
+#> yes-if: If N2 loses power, role "ISG" ("SSIS") is offline for 26.6 s and then runs on N1. Role "SQLG" stays online.
+#> Risk     until N2 is back, N1 and the witness must not fail: the whole cluster would stop
+#> Next     bring N2 back; the roles need no help
+
+## A command that writes its result to a file says the verdict on standard error
+"$PROGRAM" validate shipped:contoso --format junit -o findings.xml 2>&1 > /dev/null
+#> 2 ERRORS  in shipped:estates/contoso.toml, and 6 notes
+#> Wrote findings.xml.
+"$PROGRAM" plan shipped:contoso --change patch -o plan.html 2>&1 > /dev/null
+#> NOT READY  the gate is closed: do not run this plan
+#> Wrote plan.html; open it in a browser.
+"$PROGRAM" what-if shipped:k2d lose N2 -o lose.html 2>&1 > /dev/null
+#> YES, IF  nothing else fails: the cluster survives when N2 loses power
+#> Wrote lose.html; open it in a browser.
+
+## The commands of the next step of a plan lead to its script, and the stored plan has no unhashed lines
+callboard plan shipped:k2-before shipped:k2 | sed -n '/^Next/,$s/^ *callboard /callboard /p' > next.sh
+. ./next.sh | grep -e '^READY' -e '^WRITTEN'
+#> READY  9 steps, with an outage, about 35 s, can be undone
+#> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
+grep -c '"parts"' plan.json
+#> 0
