@@ -281,7 +281,8 @@ impl AssessedRun<'_> {
     fn interruptions(&self, answer: &mut Answer) -> Option<String> {
         let (estate, hits) = (self.estate(), &self.effects().interrupted_roles);
         let recovered: Vec<&RoleImpact> = hits.iter().filter(|hit| hit.offline.is_some()).collect();
-        let longest = display_duration(recovered.first()?.offline?);
+        let longest = self.outage_length(recovered.first()?)?;
+        let is_open_ended = recovered.iter().any(|hit| self.upgrades_databases(hit));
         let back = match (recovered.as_slice(), self.subject(&recovered)) {
             ([one], (subject, count)) => format!(
                 "{subject} {} offline for {longest} and then {} on {}",
@@ -290,9 +291,10 @@ impl AssessedRun<'_> {
                 self.owner_name(one)
             ),
             _ => format!(
-                "{}{} roles are offline for up to {longest} and come back{}",
+                "{}{} roles are offline for {} and come back{}",
                 recovered.len(),
                 if recovered.len() < hits.len() { " other" } else { "" },
+                if is_open_ended { "no fixed time".to_owned() } else { format!("up to {longest}") },
                 if self.has_manual_recovery() { "" } else { " by themselves" }
             ),
         };

@@ -150,6 +150,14 @@ pub(super) fn describe_offline_cause(estate: &Estate, id: GroupId, cause: &Offli
         ),
         OfflineCause::AvailabilityGroupDown(outage) => recovery::describe_outage_cause(estate, outage),
         OfflineCause::ResourcesFailed { failure, .. } => describe_resource_failure(estate, failure),
+        OfflineCause::KeepsFailing { failure, fails_over: false } => format!(
+            "{}, and the cluster restarts it there without end: it never reaches its restart threshold",
+            describe_resource_failure(estate, failure)
+        ),
+        OfflineCause::KeepsFailing { failure, fails_over: true } => format!(
+            "{}, and {name} goes from node to node without end: it never reaches its failover threshold",
+            describe_resource_failure(estate, failure)
+        ),
         OfflineCause::StoppedByPropertyChange(one, property) => format!(
             "a change of `{property}` stops {}, on whichever node you make it",
             format_resource(estate, *one)
@@ -190,6 +198,10 @@ pub(super) fn advice_on_cause(estate: &Estate, id: GroupId, cause: &OfflineCause
             format!("For a failover drill, raise the FailoverThreshold of {name} first.")
         }
         OfflineCause::AvailabilityGroupDown(outage) => recovery::prevention(estate, outage)?,
+        OfflineCause::KeepsFailing { failure, fails_over: false } => format!(
+            "To let {name} fail over instead, give {} the default RestartThreshold and RestartPeriod.",
+            format_resource(estate, failure.resource)
+        ),
         OfflineCause::ResourceHung(hung) => {
             let hung = format_resource(estate, *hung);
             return Some(AdviceV1::other(format!(

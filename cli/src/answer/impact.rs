@@ -145,6 +145,17 @@ impl AssessedRun<'_> {
         lost.recovers_at.map(|at| Millis(at.0))
     }
 
+    /// Words how long a role is offline; `None` if it stays so.
+    pub(super) fn outage_length(&self, hit: &RoleImpact) -> Option<String> {
+        let time = display_duration(hit.offline?);
+        Some(if self.upgrades_databases(hit) { format!("at least {time}") } else { time })
+    }
+
+    pub(super) fn upgrades_databases(&self, hit: &RoleImpact) -> bool {
+        let mut upgrades = self.effects().availability_group_effects.upgraded_databases.iter();
+        upgrades.any(|one| hit.resources.contains(&one.availability_group))
+    }
+
     pub(super) fn owner_name(&self, hit: &RoleImpact) -> String {
         format_node(self.estate(), self.run.last.groups[hit.role].owner)
     }
@@ -281,7 +292,7 @@ impl AssessedRun<'_> {
             return TableV1::of(&[], rows, MAX_TABLE_ROWS);
         }
         let row = |hit: &RoleImpact| {
-            let offline = match (hit.offline.map(display_duration), self.recovery_time(hit)) {
+            let offline = match (self.outage_length(hit), self.recovery_time(hit)) {
                 (Some(time), _) if hit.outages > 1 => {
                     format!("{time} in {}", count_with_noun(hit.outages, "outage"))
                 }

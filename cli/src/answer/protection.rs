@@ -50,5 +50,12 @@ fn describe(group: AvailabilityGroupView<'_>) -> String {
         _ if protection.is_lossless_remotely() => "Another site has all the data".to_owned(),
         all => format!("At the other site, {} can take over, but may lack the latest data", any(all)),
     };
-    format!("if {primary} fails, {local}. {remote}.")
+    let unread = group.secondaries().filter(|one| group.world.replica(*one).sync_state_is_unknown);
+    let unread: Vec<String> = unread.map(|one| group.estate.replicas[one].server_name.clone()).collect();
+    let doubt = if unread.is_empty() {
+        String::new()
+    } else {
+        format!(" The state of {} was not read, and is taken to be synchronized.", join_list(unread, "and"))
+    };
+    format!("if {primary} fails, {local}. {remote}.{doubt}")
 }

@@ -77,6 +77,8 @@ pub enum VerdictReasonKind {
     /// An availability group is Online, but not working. `detail` is `missing`, `differs` or `disabled` for an
     /// object of its new primary, and `database-lost` for one of its databases. `object` names that.
     NotWorking,
+    /// A failover to a newer release of SQL Server upgrades the databases for good. That takes no fixed time.
+    DatabasesUpgraded,
 }
 
 impl VerdictReasonV1 {
@@ -163,6 +165,9 @@ impl VerdictReasonV1 {
                 &Vec::from_iter([role_id_to_object(change.moved_roles[0])].into_iter().chain(owner)),
             );
         }
+        for upgrade in &effects.availability_group_effects.upgraded_databases {
+            add(DatabasesUpgraded, None, &[resource_id_to_object(upgrade.availability_group)]);
+        }
         if let Some(name) = effects.offline_cluster_name {
             add(ClusterNameOffline, None, &[resource_id_to_object(name)]);
         }
@@ -248,6 +253,7 @@ pub(super) fn offline_cause_keyword(cause: &OfflineCause) -> &'static str {
         OfflineCause::StoppedByPropertyChange(..) => "stopped-by-setting",
         OfflineCause::AvailabilityGroupDown(outage) => outage.cause_name(),
         OfflineCause::OutOfReach(_) => "out-of-reach",
+        OfflineCause::KeepsFailing { .. } => "keeps-failing",
         OfflineCause::DerivedFromFinalState(_) => "other",
     }
 }

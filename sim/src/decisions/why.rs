@@ -293,14 +293,14 @@ impl StateReasonCollector<'_> {
         let (estate, world) = (self.estate, self.world);
         let info = &estate.resources[resource];
         let owner = world.owner_of(estate, resource);
-        if let ResourceKind::IpAddress { network: Some(network) } = info.kind
-            && !estate.cluster.networks[network].nodes.contains(owner)
+        if let ResourceKind::IpAddress { network } = info.kind
+            && estate.is_outside_subnet(resource, owner)
         {
-            let outside = format!(
-                "{} is not in the network {}",
-                self.node_name(owner),
-                estate.cluster.networks[network].name
-            );
+            let network = network.map(|one| &estate.cluster.networks[one]);
+            let outside = match network.filter(|network| !network.nodes.contains(owner)) {
+                Some(network) => format!("{} is not in the network {}", self.node_name(owner), network.name),
+                None => format!("{} is in another subnet", self.node_name(owner)),
+            };
             let is_standby = estate.is_alternative(resource)
                 && world.resources[resource].state == ResourceState::Offline
                 && info.dependents.iter().all(|name| world.are_dependencies_online(estate, *name));
@@ -393,7 +393,12 @@ impl StateReasonCollector<'_> {
             self.add_reason_if(state.held, text, &["wsfc:W-START-06"]);
         }
         let text = "it waits for a retry, a move to another node or an administrator";
-        self.add_reason_if(state.parked, text, &["wsfc:W-RST-05", "wsfc:W-FO-06"]);
+        self.add_reason_if(
+            state.is_looping,
+            "it keeps failing, and no threshold ends that",
+            &["wsfc:W-RST-03", "wsfc:W-FO-04"],
+        );
+        self.add_reason_if(state.parked && !state.is_looping, text, &["wsfc:W-RST-05", "wsfc:W-FO-06"]);
         self.add_reason_if(state.stalled, "its resource DLL is not reporting progress", &["wsfc:W-RES-04"]);
         for part in &info.depends_on.parts {
             let is_online =

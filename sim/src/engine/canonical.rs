@@ -37,6 +37,7 @@ pub fn canonical(estate: &Estate, world: &World) -> World {
     normalized.witness_lost_at = normalized_witness_loss_time(estate, world);
     normalized.running.iter_mut().flatten().for_each(|run| run.since = rebase_time(now, run.since));
     normalized.clock = if depends_on_time_of_day(estate) { world.time_of_day() } else { Millis::ZERO };
+    normalized.loops.forget_streaks();
     normalized.now = NOW;
     normalized.queue = normalized_event_queue(world, &mut normalized);
     normalized

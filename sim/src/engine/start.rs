@@ -18,6 +18,7 @@ use crate::model::time::{Millis, SimTime};
 use crate::world::diagnostics::{Diagnostics, ServerDiagnosticsResult};
 use crate::world::event::Event;
 use crate::world::links::{Links, NetworkState};
+use crate::world::loops::LoopWatch;
 use crate::world::queue::Queue;
 use crate::world::*;
 
@@ -82,6 +83,7 @@ impl World {
             alive: NodeSet::EMPTY,
             forced: false,
             before_force: None,
+            loops: LoopWatch::default(),
             forming: false,
             others: Vec::new(),
             missed: SparseIdMap::default(),
@@ -209,6 +211,7 @@ fn initial_resource_state(info: &Resource) -> ResourceWorld {
         held: false,
         seized: false,
         retried: false,
+        is_looping: false,
         timer: None,
     }
 }
@@ -305,11 +308,9 @@ fn start_resource_and_queue_dependents(
 /// Returns whether a resource is an IP address that can't be online on a node, because the node is not in its
 /// network or the network is not for clients (`wsfc:W-IP-01`).
 pub(crate) fn is_unusable_address(estate: &Estate, resource: ResourceId, node: NodeId) -> bool {
-    let ResourceKind::IpAddress { network: Some(network) } = estate.resources[resource].kind else {
-        return false;
-    };
-    let network = &estate.cluster.networks[network];
-    network.role != NetworkRole::ClusterAndClient || !network.nodes.contains(node)
+    let ResourceKind::IpAddress { network } = estate.resources[resource].kind else { return false };
+    estate.is_outside_subnet(resource, node)
+        || network.is_some_and(|one| estate.cluster.networks[one].role != NetworkRole::ClusterAndClient)
 }
 
 /// Sets the initial state of a resource that is online according to the estate. Returns `false` if it must

@@ -10,7 +10,7 @@ use crate::engine::membership::{
 use crate::engine::operator::{orders, script, settings};
 use crate::engine::resources::replicas::sessions;
 use crate::engine::resources::{
-    checkpoints, health, lease, monitors, offline, online, packages, pending, restart, services,
+    checkpoints, health, lease, loops, monitors, offline, online, packages, pending, restart, services,
 };
 pub use crate::history::record::StepOutput;
 use crate::model::scenario::Scenario;
@@ -65,6 +65,9 @@ fn simulate_event(
 ) {
     output.clear();
     let mut cx = StepContext::new(scenario, world, choices, output);
+    if matches!(event, Event::ScriptStepDue(_) | Event::InterruptionEnded(_) | Event::QuarantineEnded(_)) {
+        loops::resume(&mut cx);
+    }
     dispatch_event(&mut cx, event);
     apply_immediate_consequences(&mut cx);
 }

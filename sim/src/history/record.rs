@@ -551,6 +551,11 @@ pub enum RecordKind {
         /// Whether commits are blocked now.
         blocked: bool,
     },
+    /// A resource fails again and again, and no threshold ends that. The further rounds are not simulated.
+    LoopCutOff {
+        /// The resource that keeps failing.
+        resource: ResourceId,
+    },
 }
 
 renamed! { Detail => TraceDetailLevel, Step => StepOutput, What => RecordKind }

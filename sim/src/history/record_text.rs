@@ -382,6 +382,9 @@ fn record_template(estate: &Estate, record: &Record) -> RecordTemplate {
             retry_at.map(|at| format!(" (next try at {})", at.human_readable())).unwrap_or_default(),
         )
         .with_new_value(retry_at.map_or("left as it is".to_owned(), |at| format!("next try at {at}"))),
+        RecordKind::LoopCutOff { resource } => {
+            plain("keeps-failing", Object::Resource(*resource), "{object} keeps failing: {reason}")
+        }
         RecordKind::CallDeadlocked { resource } => plain(
             "call-deadlocked",
             Object::Resource(*resource),

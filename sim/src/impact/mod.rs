@@ -6,6 +6,7 @@ mod overload;
 mod risk;
 mod roles;
 mod side_effects;
+mod upgrades;
 
 pub use aftermath::RunConsequences;
 pub use coordinators::{LostCoordinator, lost_coordinators};
@@ -16,5 +17,7 @@ pub use roles::{
     wrong_configurations,
 };
 pub use side_effects::{Gap, GroupSideEffect, SideEffect, side_effects};
+pub(crate) use upgrades::upgraded_databases;
+pub use upgrades::{UpgradedDatabases, release_of_databases};
 
 renamed! { Aftermath => RunConsequences, is_used => is_needed_by_clients, roles => downtime_per_role }

@@ -84,6 +84,7 @@ pub(super) fn migrate_world(before: &Estate, old: &World, after: &mut Scenario) 
     for (service, running) in services {
         new.services[service] = running;
     }
+    new.loops.has_found_loop = old.loops.has_found_loop;
     map.migrate_membership(old, &mut new);
     map.migrate_groups(old, &mut new);
     // A new witness, or another share, does not inherit the failure of the old one.

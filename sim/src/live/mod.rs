@@ -13,6 +13,7 @@ use crate::decisions::quiescence::{self, Quiescence};
 use crate::engine::context::StepContext;
 use crate::engine::membership::votes;
 use crate::engine::operator::{script, settings};
+use crate::engine::resources::loops;
 use crate::engine::resources::replicas::sessions;
 use crate::engine::resources::{health, services};
 use crate::engine::step::{apply_immediate_consequences, step_into};
@@ -272,6 +273,7 @@ impl Simulation {
         let (mut step, mut choices, was_running) =
             (StepOutput::default(), Nominal, !self.world.view.is_empty());
         let mut cx = StepContext::new(&self.scenario, &mut self.world, &mut choices, &mut step);
+        loops::resume(&mut cx);
         act(&mut cx);
         apply_immediate_consequences(&mut cx);
         self.record_step(&step, was_running);

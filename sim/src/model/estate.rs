@@ -151,13 +151,20 @@ impl Estate {
         }
     }
 
+    /// Returns whether a resource is an IP address of a subnet in which a node has no adapter.
+    pub fn is_outside_subnet(&self, resource: ResourceId, node: NodeId) -> bool {
+        let address = &self.resources[resource];
+        let ResourceKind::IpAddress { network } = address.kind else { return false };
+        address.nodes_in_other_subnets.contains(node)
+            || network.is_some_and(|network| !self.cluster.networks[network].nodes.contains(node))
+    }
+
     /// Returns whether an IP address is the standby address of an online network name: it is in another
     /// subnet than the role's owner node. Windows shows it as Offline, and starts it when the role moves to
     /// that subnet.
     pub fn is_standby_address(&self, resource: ResourceId) -> bool {
         let address = &self.resources[resource];
-        let ResourceKind::IpAddress { network: Some(network) } = address.kind else { return false };
-        !self.cluster.networks[network].nodes.contains(self.groups[address.group].owner_node)
+        self.is_outside_subnet(resource, self.groups[address.group].owner_node)
             && self.is_alternative(resource)
             && address.dependents.iter().any(|name| self.resources[*name].starts_online)
     }

@@ -98,6 +98,8 @@ pub struct Resource {
     /// The nodes on which the resource is Online, but out of reach of its clients, because a cloud network does
     /// not follow its address there (`cloud:SC-60`).
     pub unreachable_on: NodeSet,
+    /// The nodes whose own subnet does not have this IP address (`ag:AG-80`).
+    pub nodes_in_other_subnets: NodeSet,
 }
 
 /// A configuration error with which a resource cannot come online on any node.

@@ -72,7 +72,7 @@ impl<'a> RareOutageSimulator<'a> {
         if let Some(number) = failures.iter().position(|failure| is_not_exponential(failure.mttf)) {
             return Err(CannotSample::NotMemoryless(number));
         }
-        let start = World::unscripted(&sampled.scenario);
+        let start = sampled.initial_world();
         let output = StepOutput::with_detail(TraceDetailLevel::Nothing);
         Ok(RareOutageSimulator {
             sampled_estate: sampled,

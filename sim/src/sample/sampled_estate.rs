@@ -5,6 +5,7 @@ use crate::model::rates::Failure;
 use crate::model::scenario::{Action, Scenario, ScriptStep};
 use crate::model::time::{Millis, SimTime};
 use crate::sample::watch::Availability;
+use crate::world::World;
 use crate::world::queue;
 
 /// An estate that is prepared for sampling.
@@ -54,6 +55,13 @@ pub enum CannotSample {
 }
 
 impl SampledEstate {
+    /// Returns the state in which each run begins.
+    pub(super) fn initial_world(&self) -> World {
+        let mut world = World::unscripted(&self.scenario);
+        world.loops.is_off = true;
+        world
+    }
+
     /// Prepares an estate for runs of the given length.
     pub fn of(estate: &Estate, watch: Availability, length: Millis) -> Result<SampledEstate, CannotSample> {
         if estate.rates.failures.is_empty() {

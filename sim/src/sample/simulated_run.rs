@@ -61,7 +61,7 @@ impl<'a> RunSimulator<'a> {
 
     /// Creates a simulator without the cache. Tests check that [`RunSimulator::of`] gives the same results.
     pub fn uncached(sampled: &'a SampledEstate) -> RunSimulator<'a> {
-        let start = World::unscripted(&sampled.scenario);
+        let start = sampled.initial_world();
         RunSimulator {
             sampled_estate: sampled,
             initial_world: start,

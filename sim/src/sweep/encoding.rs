@@ -142,6 +142,8 @@ impl<'a> StateEncoder<'a> {
             queue: _,
             before_force,
             replication,
+            // The next fault forgets the streaks.
+            loops: _,
         } = world;
         (estate, view, forced, forming, others, missed, drains).hash(parts);
         (blocked, failbacks, leaving, waited_for, database, votes, before_force).hash(parts);
@@ -332,11 +334,13 @@ impl StateChunkWriter {
             seized,
             retried,
             timer,
+            is_looping,
         } = *resource;
         let (has_uniform_times, has_no_faults) =
             (diagnostics.all_times_equal(since), faults == Faults::default());
         let has_results = diagnostics != diagnostics.without_results();
         let flags = [
+            is_looping,
             wanted,
             broken,
             stalled,

@@ -473,6 +473,11 @@ impl<'a> FaultInjection<'a, '_> {
         {
             state.add(&roles);
         }
+        // A run in a loop comes to its own states again, and must go on until the loop is found.
+        let rounds = run.world.loops.endless_rounds();
+        if !rounds.is_empty() {
+            state.add(&rounds);
+        }
         *work += state.memory_bytes() as u64;
         // A single run that never settles could fill the memory.
         seen.bytes() <= self.sweep.limits.max_state_bytes_per_fault && !seen.insert(&state, 0)

@@ -5,13 +5,14 @@ use super::completed_run::CompletedRun;
 use super::failures::{ResourceFailure, exceeded_failover_threshold, last_resource_failure};
 use crate::decisions::placement::{self, possible_owners};
 use crate::decisions::why::{self, StateReason};
+use crate::history::record::RecordKind;
 use crate::impact::RoleImpact;
 use crate::model::effect::SettingEffect;
 use crate::model::expectation::Subject;
 use crate::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
-use crate::model::resource::ResourceKind;
 use crate::model::time::Millis;
 use crate::model::verb::{Action, SettingTarget};
+use crate::world::reason::Reason;
 use crate::world::{MoveCause, ResourceState, World};
 
 /// The reason why a role stays offline.
@@ -54,6 +55,13 @@ pub enum OfflineCause {
     DerivedFromFinalState(Option<StateReason>),
     /// The role is Online on this node, but a cloud network does not follow its address there.
     OutOfReach(NodeId),
+    /// A resource fails again and again, and no threshold ends that.
+    KeepsFailing {
+        /// The latest failure of the resource.
+        failure: ResourceFailure,
+        /// Whether the role fails over each time. If not, the resource restarts on its node.
+        fails_over: bool,
+    },
 }
 
 pub(super) fn find_offline_cause(run: &CompletedRun<'_>, impact: &RoleImpact) -> OfflineCause {
@@ -80,6 +88,7 @@ pub(super) fn find_offline_cause(run: &CompletedRun<'_>, impact: &RoleImpact) ->
     };
     no_eligible_node_cause(run, role)
         .or_else(hung)
+        .or_else(|| endless_loop_cause(run, role))
         .or_else(|| failed_resources_cause(run, role))
         .or_else(|| property_change_cause(run, impact))
         .unwrap_or_else(state)
@@ -106,6 +115,21 @@ fn no_eligible_node_cause(run: &CompletedRun<'_>, role: GroupId) -> Option<Offli
     is_kept_apart.then_some(OfflineCause::BlockedByAntiAffinity)
 }
 
+fn endless_loop_cause(run: &CompletedRun<'_>, role: GroupId) -> Option<OfflineCause> {
+    let (resource, reason) = run.trace().iter().rev().find_map(|record| match record.what {
+        RecordKind::LoopCutOff { resource } if run.estate().resources[resource].group == role => {
+            Some((resource, record.reason))
+        }
+        _ => None,
+    })?;
+    if !run.final_world().resources[resource].is_looping {
+        return None;
+    }
+    let mut failures = run.trace().iter().rev().filter_map(ResourceFailure::from_record);
+    let failure = failures.find(|failure| failure.resource == resource)?;
+    Some(OfflineCause::KeepsFailing { failure, fails_over: reason == Reason::FailsOverWithoutEnd })
+}
+
 fn failed_resources_cause(run: &CompletedRun<'_>, role: GroupId) -> Option<OfflineCause> {
     let (estate, world) = (run.estate(), run.final_world());
     let members = estate.groups[role].resources.iter().copied();
@@ -113,13 +137,7 @@ fn failed_resources_cause(run: &CompletedRun<'_>, role: GroupId) -> Option<Offli
         members.filter(|one| world.resources[*one].state == ResourceState::Failed).collect();
     let failure = last_resource_failure(run, role, None).filter(|_| !resources.is_empty())?;
     let owner = world.groups[role].owner;
-    let is_of_another_subnet = |one: &ResourceId| match estate.resources[*one].kind {
-        ResourceKind::IpAddress { network: Some(network) } => {
-            !estate.cluster.networks[network].nodes.contains(owner)
-        }
-        _ => false,
-    };
-    if !run.lost_nodes().is_empty() && resources.iter().any(is_of_another_subnet) {
+    if !run.lost_nodes().is_empty() && resources.iter().any(|one| estate.is_outside_subnet(*one, owner)) {
         return Some(OfflineCause::NoAddressInSubnet(owner));
     }
     // A resource that can't start reaches the threshold too, but a higher one would not help it.

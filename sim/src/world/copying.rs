@@ -21,5 +21,5 @@ impl_clone! {
     now, estate, nodes, groups, resources, services, alive, view, forced, forming, others, missed, drains,
     waiting, blocked, failbacks, failovers, restarts, links, networks, leaving, waited_for, database, votes,
     witness_lost_at, witness_reachable, dns_lost, ad_lost, files, checkpoints, packages, running, polls,
-    group_sets, clock, queue, before_force, replication,
+    group_sets, clock, queue, before_force, replication, loops,
 }

@@ -9,6 +9,7 @@ pub mod event;
 pub mod failovers;
 pub mod faults;
 pub mod links;
+pub(crate) mod loops;
 pub mod partition;
 pub mod queue;
 pub mod reason;
@@ -137,6 +138,7 @@ pub struct World {
     pub before_force: Option<(NodeSet, Votes)>,
     /// The state of the availability groups and their replicas.
     pub replication: replicas::Replication,
+    pub(crate) loops: loops::LoopWatch,
 }
 
 /// The runtime state of a node.
@@ -300,6 +302,9 @@ pub struct ResourceWorld {
     pub retried: bool,
     /// The timer for the resource's next event, such as a health check or a restart. It has at most one.
     pub timer: Option<Timer>,
+    /// Whether the cluster restarts the resource, or fails its role over, without end. The simulation has cut
+    /// that off, and counts the resource as not working.
+    pub is_looping: bool,
 }
 
 impl ResourceWorld {

@@ -364,6 +364,11 @@ reasons! {
     ReplicaIsOlder ("the replica has an older release of SQL Server, and cannot read the upgraded databases (41142)")
         &["ag:AG-101"], &[(SqlServerMessage, &[41142])];
     DatabaseNotOnline ("one of its databases is not online, and DB_FAILOVER is ON (41653)") &["ag:AG-17"];
+    RestartsWithoutEnd ("the cluster restarts it there without end, because it never reaches its restart threshold")
+        &["wsfc:W-RST-03"];
+    FailsOverWithoutEnd ("its role fails over without end, because it never reaches its failover threshold")
+        &["wsfc:W-FO-04"];
+    InstanceEnded ("SQL Server has ended") &["ag:AG-20", "observed:O-048"];
 }
 
 /// Describes how long a resource took to come online, including any disk arbitration.

@@ -10,6 +10,7 @@ mod databases;
 mod estate;
 mod failovers;
 mod folder;
+mod group_kinds;
 mod health;
 mod hosts;
 mod implied;

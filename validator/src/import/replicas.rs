@@ -9,12 +9,13 @@ use callboard_sim::model::availability_group::{AvailabilityMode, FailoverMode, S
 use jiff::civil::DateTime;
 
 use super::databases::{ReplicaHealth, ReplicaRows};
+use super::group_kinds::{GroupKind, ListedKinds, rejection};
 use super::inventory::{Fact, FactValue, Inventory};
 use super::keys::parse_number;
 use super::listed_databases::ListedDatabases;
 use super::notes::Notes;
 use super::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue, lowercase_alphanumerics};
-use super::views::{ADDED_BY_SCRIPT, CREATOR_COLUMN, SCRIPT_MARKER};
+use super::views::{ADDED_BY_SCRIPT, CREATOR_COLUMN, SCRIPT_MARKER, View};
 use crate::document::keys::{TableKind, ValueType};
 use crate::words::keywords::canonical_keyword;
 use crate::words::names::folded;
@@ -138,7 +139,7 @@ impl<'a> InstanceQueryResult<'a> {
 
     /// Returns the reason why a query result can't be imported as the replicas of an availability group, if
     /// any.
-    fn rejection_reason(&self) -> Option<&'static str> {
+    fn rejection_reason(&self, listed: &ListedKinds) -> Option<&'static str> {
         let first = self.first_row().record;
         let has_roles = ["roledesc", "role"].iter().any(|column| first.get(column).is_some());
         let has_known_modes = |row: &ReplicaRow<'_>| {
@@ -146,13 +147,8 @@ impl<'a> InstanceQueryResult<'a> {
             availability.and_then(|mode| parse_keyword(mode, AvailabilityMode::NAMED)).is_some()
                 && failover.and_then(|mode| parse_keyword(mode, FailoverMode::NAMED)).is_some()
         };
-        if self.is_distributed() {
-            Some("it is a distributed availability group, which callboard does not simulate")
-        } else if first
-            .sql_value(&["clustertypedesc"])
-            .is_some_and(|kind| lowercase_alphanumerics(kind) != "wsfc")
-        {
-            Some("it is not managed by a Windows failover cluster")
+        if let Some(reason) = self.kind(listed).and_then(GroupKind::rejection_reason) {
+            Some(reason)
         } else if self.rows_by_replica.len() > MAX_REPLICAS {
             Some("they are more than SQL Server allows")
         } else if has_roles && self.rows_by_replica.len() == 1 && self.primary_rows().is_none() {
@@ -166,12 +162,23 @@ impl<'a> InstanceQueryResult<'a> {
         }
     }
 
-    fn is_distributed(&self) -> bool {
-        self.first_row().record.sql_value(&["isdistributed"]).and_then(parse_number) == Some(1)
+    fn kind(&self, listed: &ListedKinds) -> Option<GroupKind> {
+        self.rows().filter_map(|row| GroupKind::of(row.record)).max().max(listed.get(self.availability_group))
     }
 
     fn is_scripted(&self) -> bool {
         self.first_row().record.get(SCRIPT_MARKER).is_some()
+    }
+
+    /// Returns whether this result says anything about the state of the replica with these rows. An instance
+    /// that is not the primary has the role and states of no replica but its own. Of the others it has at most
+    /// their failover readiness, from the cluster.
+    fn knows_state_of(&self, rows: &[ReplicaRow<'_>]) -> bool {
+        let lacks_role = |row: &ReplicaRow<'_>| {
+            row.record.get("roledesc").is_some() && row.record.sql_value(&["roledesc"]).is_none()
+        };
+        self.primary_rows().is_some()
+            || rows.iter().any(|row| !lacks_role(row) || row.record.sql_value(&["isfailoverready"]).is_some())
     }
 
     /// Returns the databases of the group by their lowercase names.
@@ -221,6 +228,11 @@ pub(super) fn add_availability_groups(
     notes: &mut Notes,
 ) {
     let (databases, mut distributed) = (ListedDatabases::new(exports), Vec::new());
+    let kinds = ListedKinds::new(exports);
+    let mut records = exports.iter().flat_map(|export| &export.records);
+    let has_cluster = !inventory.objects_of_kind(ObjectKind::Group).is_empty()
+        || !inventory.objects_of_kind(ObjectKind::Resource).is_empty()
+        || records.any(|record| View::of(record) == Some(View::Member));
     for mut views in results_by_availability_group(exports, notes).into_values() {
         inventory.has_query_result |= !views.iter().all(InstanceQueryResult::is_scripted);
         if views.iter().all(|view| view.first_row().record.get_text(SCRIPT_MARKER) == Some(ADDED_BY_SCRIPT)) {
@@ -231,17 +243,19 @@ pub(super) fn add_availability_groups(
             notes.push_finding(&views[0].first_row().file_and_line, text);
             continue;
         }
-        for view in views.iter().filter(|view| view.is_distributed()) {
+        for view in views.iter().filter(|view| view.kind(&kinds) == Some(GroupKind::Distributed)) {
             let members = view.rows_by_replica.values().map(|rows| &rows[0]);
             distributed
                 .extend(members.map(|row| (view.availability_group, row.replica, row.file_and_line.clone())));
         }
         views.retain(|view| {
-            let finding = |why: &str| {
-                format!("the replicas of `{}` are not imported from here: {why}", view.availability_group)
-            };
-            view.rejection_reason()
-                .inspect(|why| notes.push_finding(&view.first_row().file_and_line, finding(why)))
+            view.rejection_reason(&kinds)
+                .inspect(|why| {
+                    notes.push_finding(
+                        &view.first_row().file_and_line,
+                        rejection(view.availability_group, why),
+                    )
+                })
                 .is_none()
         });
         // A script says how the group was made, and a result how it is.
@@ -250,6 +264,12 @@ pub(super) fn add_availability_groups(
         }
         views.sort_by_key(|view| view.primary_rows().is_none());
         if !views.is_empty() {
+            let name = views[0].availability_group;
+            if !has_cluster && views.iter().all(|view| !view.is_scripted() && view.kind(&kinds).is_none()) {
+                notes.push_assumption(format!(
+                    "a Windows failover cluster manages `{name}`; the result of `callboard import --query` tells"
+                ));
+            }
             add_availability_group(&views, inventory);
             add_states(&views, &databases, inventory, notes);
             report_conflicting_results(&views, notes);
@@ -389,6 +409,7 @@ fn add_states(
         let first = &results[0].1[0];
         // A secondary can't judge the primary.
         results.truncate(if first.is_primary() { 1 } else { usize::MAX });
+        results.retain(|(view, rows)| view.knows_state_of(rows));
         let mut health = ReplicaHealth::default();
         results.iter().for_each(|(view, rows)| health.add(&view.rows_of(rows)));
         if let Some(rows) = listed.rows_of(group, first.replica, primary.map(|row| row.replica)) {

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::{IpAddr, Ipv4Addr};
 
+use super::group_kinds::{GroupKind, ListedKinds, rejection};
 use super::inventory::{Fact, FactValue, Inventory};
 use super::keys::parse_number;
 use super::notes::Notes;
@@ -162,7 +163,8 @@ pub(super) fn add_views(exports: &[ParsedExport], inventory: &mut Inventory, not
     add_subnets(of(View::Subnet), inventory);
     add_instances(of(View::Instance), inventory);
     of(View::Server).for_each(|row| add_server(row, inventory));
-    of(View::DbaGroup).for_each(|row| add_dba_group(row, inventory));
+    let kinds = ListedKinds::new(exports);
+    of(View::DbaGroup).for_each(|row| add_dba_group(row, &kinds, inventory, notes));
     let (scripted, read): (Vec<_>, Vec<_>) =
         of(View::Listener).partition(|row| row.text(SCRIPT_MARKER).is_some());
     for row in read.into_iter().chain(of(View::DbaListener)).chain(scripted) {
@@ -343,9 +345,15 @@ fn add_server(row: Row<'_>, inventory: &mut Inventory) {
     }
 }
 
-fn add_dba_group(row: Row<'_>, inventory: &mut Inventory) {
-    let is_clustered = row.text("clustertype").is_none_or(|kind| kind.eq_ignore_ascii_case("wsfc"));
-    let Some(group) = row.text("availabilitygroup").filter(|_| is_clustered) else { return };
+fn add_dba_group(row: Row<'_>, kinds: &ListedKinds, inventory: &mut Inventory, notes: &mut Notes) {
+    let Some(group) = row.text("availabilitygroup") else { return };
+    if let Some(why) = kinds.get(group).and_then(GroupKind::rejection_reason) {
+        let text = rejection(group, why);
+        if notes.findings.iter().all(|finding| finding.text != text) {
+            notes.push_finding(&row.at(), text);
+        }
+        return;
+    }
     let list = |column| row.record.get(column).and_then(PropertyValue::to_list);
     let mut fill = |key, value| row.fill(inventory, ObjectKind::AvailabilityGroup, &[group], key, value);
     fill("Servers", Some(FactValue::List(list("availabilityreplicas").unwrap_or_default())));

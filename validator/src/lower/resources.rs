@@ -122,6 +122,7 @@ impl Lowering<'_, '_> {
             primary_replica_health_check: None,
             probe_port: document.probe_port.value().copied().unwrap_or_default(),
             unreachable_on: NodeSet::EMPTY,
+            nodes_in_other_subnets: self.nodes_in_other_subnets(index),
             is_transaction_coordinator: facts.kind == ResourceType::DistributedTransactionCoordinator,
         }
     }
@@ -158,6 +159,16 @@ impl Lowering<'_, '_> {
         DependencyExpression { parts }
     }
 
+    fn nodes_in_other_subnets(&self, resource: usize) -> NodeSet {
+        let survey = self.survey;
+        if survey.resources[resource].kind != ResourceType::IpAddress {
+            return NodeSet::EMPTY;
+        }
+        let nodes =
+            (0..survey.nodes.len()).filter(|node| survey.subnet_without_address(resource, *node).is_some());
+        nodes.map(|node| self.ids.nodes[node]).collect()
+    }
+
     /// Returns the network of an IP Address resource: the stated one, or the only client network.
     fn resolve_address_network(&mut self, document: &ResourceDocument) -> Option<NetworkId> {
         if let Some(written) = document.network.located() {
@@ -168,12 +179,7 @@ impl Lowering<'_, '_> {
             }
             return known.map(|network| self.ids.networks[network]);
         }
-        let for_clients = |network: &usize| {
-            let stated = self.survey.document.network.get(*network);
-            let role = stated.and_then(|network| network.value.role.value());
-            role.is_none_or(|role| *role == Quantity::Number(3))
-        };
-        let mut networks = (0..self.survey.networks.len()).filter(for_clients);
+        let mut networks = (0..self.survey.networks.len()).filter(|one| self.survey.is_client_network(*one));
         let first = networks.next()?;
         networks.next().is_none().then(|| self.ids.networks[first])
     }

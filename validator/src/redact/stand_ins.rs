@@ -37,15 +37,19 @@ impl Pseudonyms {
         stand_ins
     }
 
-    /// Registers the estate's networks. A replacement IP address then lies in a network exactly if its
+    /// Registers the estate's networks and subnets. A replacement IP address then lies in a network exactly if its
     /// original does, so that the copy has the same findings.
     pub(super) fn preserve_network_membership(&mut self, estate: &Tree) {
-        let Some(Node::Array(networks)) = estate.get("network").map(|networks| &networks.node) else {
-            return;
+        let tables = |name: &str| match estate.get(name).map(|all| &all.node) {
+            Some(Node::Array(tables)) => &tables[..],
+            _ => &[],
         };
-        self.address_allocator.estate_networks.extend(networks.iter().filter_map(|network| {
+        let of_networks = tables("network").iter().filter_map(|network| {
             Subnet::parse(network.get("address")?.text()?, network.get("address-mask").and_then(Tree::text))
-        }));
+        });
+        let of_nodes =
+            tables("node").iter().filter_map(|node| Subnet::parse(node.get("subnet")?.text()?, None));
+        self.address_allocator.estate_networks.extend(of_networks.chain(of_nodes));
     }
 
     /// Keeps the name of each distributed listener that is a port, because SQL Server reads the port from it.

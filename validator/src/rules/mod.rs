@@ -21,6 +21,8 @@ mod double_hop;
 mod duplicate_address;
 mod duplicate_dns_name;
 mod duplicate_drive_letter;
+mod duplicate_netbios_name;
+mod duplicate_probe_port;
 mod duplicate_spn;
 mod failback_without_sense;
 mod failed_expectation;
@@ -39,6 +41,7 @@ mod lapsed_acknowledgement;
 mod later_release;
 mod lease_outlasts_heartbeats;
 mod local_account;
+mod long_computer_name;
 mod missing_key;
 mod misspelt_checkpoint_key;
 mod mixed_releases;
@@ -216,6 +219,9 @@ pub static RULES: &[&Rule] = &[
     &unreachable_in_the_cloud::RULE,
     &unfit_distributed_name::RULE,
     &probe_port_not_read::RULE,
+    &duplicate_netbios_name::RULE,
+    &long_computer_name::RULE,
+    &duplicate_probe_port::RULE,
     &needed_object_differs::RULE,
     &needed_job_disabled::RULE,
     &other_objects_differ::RULE,

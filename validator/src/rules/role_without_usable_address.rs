@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use crate::document::values::Quantity;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey, same_name};
@@ -23,9 +22,6 @@ pub(super) static RULE: Rule = rule! {
 };
 
 fn check_usable_addresses(survey: &Survey, findings: &mut Findings<'_>) {
-    if survey.document.network.is_empty() {
-        return;
-    }
     for (role, facts) in survey.groups.iter().enumerate() {
         let hosts = survey.failover_target_nodes(role);
         let barred: Vec<(usize, usize)> =
@@ -36,10 +32,12 @@ fn check_usable_addresses(survey: &Survey, findings: &mut Findings<'_>) {
             barred.iter().map(|(node, _)| survey.nodes[*node].name.value.as_str()).collect();
         let on = if is_nowhere { "any node".to_owned() } else { names.join(", ") };
         let name = &survey.resources[address].name;
-        let message = format!(
-            "role `{}` cannot come online on {on}, because `{}` has no client network for `{}`",
-            facts.name.value, survey.nodes[first].name.value, name.value
-        );
+        let node = &survey.nodes[first].name.value;
+        let why = match survey.subnet_without_address(address, first) {
+            Some(subnet) => format!("`{}` is not in {subnet}, the subnet of `{node}`", name.value),
+            None => format!("`{node}` has no client network for `{}`", name.value),
+        };
+        let message = format!("role `{}` cannot come online on {on}, because {why}", facts.name.value);
         let place = survey.document.resource[address].value.network.place().unwrap_or(name.place);
         // The core group is only a warning, because other roles keep running without the cluster's name.
         let severity = if is_nowhere && !facts.is_core() { Severity::Error } else { Severity::Warning };
@@ -56,7 +54,7 @@ fn check_usable_addresses(survey: &Survey, findings: &mut Findings<'_>) {
 /// Finds an IP address that a role needs, but that cannot come online on a node.
 fn unusable_address(survey: &Survey, role: usize, node: usize) -> Option<usize> {
     let is_barred = |one: &usize| {
-        survey.resources[*one].kind == ResourceType::IpAddress && !has_client_network(survey, *one, node)
+        survey.resources[*one].kind == ResourceType::IpAddress && !survey.address_fits_node(*one, node)
     };
     let mut barred: BTreeSet<usize> = survey.resources_in(role).filter(is_barred).collect();
     let is_wanted = |one: &usize| {
@@ -78,21 +76,4 @@ fn unusable_address(survey: &Survey, role: usize, node: usize) -> Option<usize> 
         barred.remove(&provider);
     }
     barred.into_iter().find(is_wanted)
-}
-
-fn has_client_network(survey: &Survey, address: usize, node: usize) -> bool {
-    const NETWORK_ROLE_CLUSTER_AND_CLIENT: Quantity = Quantity::Number(3);
-    let serves = |network: usize| {
-        survey.networks[network].nodes.contains(&node)
-            && survey.document.network[network]
-                .value
-                .role
-                .value()
-                .is_none_or(|role| *role == NETWORK_ROLE_CLUSTER_AND_CLIENT)
-    };
-    match survey.document.resource[address].value.network.text() {
-        // SYN006 reports an unknown network name.
-        Some(name) => survey.network(name).is_none_or(serves),
-        None => (0..survey.networks.len()).any(serves),
-    }
 }

@@ -76,10 +76,7 @@ impl Survey {
     /// Lists the addresses of a name that can be online on a node.
     fn addresses_on(&self, name: usize, node: usize) -> Vec<usize> {
         let fits = |address: &usize| {
-            let network =
-                self.document.resource[*address].value.network.text().and_then(|name| self.network(name));
-            self.resources[*address].kind == ResourceType::IpAddress
-                && network.is_none_or(|network| self.networks[network].nodes.contains(&node))
+            self.resources[*address].kind == ResourceType::IpAddress && self.address_fits_node(*address, node)
         };
         self.resources[name]
             .depends_on

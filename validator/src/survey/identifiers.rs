@@ -6,7 +6,6 @@ use std::net::{IpAddr, Ipv4Addr};
 
 use super::unknown::EstateTableRef;
 use super::{ResourceType, Survey, folded, paths};
-use crate::document::values::Quantity;
 use crate::source::{Located, Place};
 use crate::words::names::short_computer_name;
 use crate::words::subnets::{Subnet, parse_prefix_length};
@@ -104,7 +103,11 @@ impl Survey {
     }
 
     /// Returns the trimmed text of a resource's key, unless it is empty or listed as unknown.
-    fn resource_key_text_if_known(&self, resource: usize, key: &'static str) -> Option<Located<&str>> {
+    pub(super) fn resource_key_text_if_known(
+        &self,
+        resource: usize,
+        key: &'static str,
+    ) -> Option<Located<&str>> {
         let document = &self.document.resource[resource].value;
         let field = match key {
             "address" => &document.address,
@@ -137,14 +140,11 @@ impl Survey {
         if prefix == Some(None) {
             return Some(AddressError::MalformedMask);
         }
-        // Cloud clusters set OverrideAddressMatch for /32, probed and link-local addresses, which may then
-        // lie outside the subnet.
-        let document = &self.document.resource[resource].value;
-        let is_probed = document.probe_port.value().is_some_and(|port| *port != 0);
-        let is_unread = |key| self.is_unknown(EstateTableRef::Resource(resource), key);
-        if prefix == Some(Some(32)) || is_probed || address.is_link_local() || is_unread("subnet-mask") {
+        if self.may_lie_outside_subnet(resource, address) {
             return None;
         }
+        let document = &self.document.resource[resource].value;
+        let is_unread = |key| self.is_unknown(EstateTableRef::Resource(resource), key);
         let excludes = |&(network, subnet): &(usize, Subnet)| {
             (!subnet.is_host_address(address)).then_some(AddressError::NotAHostInSubnet { network, subnet })
         };
@@ -162,7 +162,17 @@ impl Survey {
         }
     }
 
-    fn network_subnet(&self, network: usize) -> Option<Subnet> {
+    /// Cloud clusters set OverrideAddressMatch for /32, probed and link-local addresses, which may then lie
+    /// outside the subnet.
+    pub(super) fn may_lie_outside_subnet(&self, resource: usize, address: Ipv4Addr) -> bool {
+        let mask = self.resource_key_text_if_known(resource, "subnet-mask");
+        mask.and_then(|mask| parse_prefix_length(mask.value)) == Some(32)
+            || self.document.resource[resource].value.probe_port.value().is_some_and(|port| *port != 0)
+            || address.is_link_local()
+            || self.is_unknown(EstateTableRef::Resource(resource), "subnet-mask")
+    }
+
+    pub(super) fn network_subnet(&self, network: usize) -> Option<Subnet> {
         let document = &self.document.network.get(network)?.value;
         let is_read = |key| !self.is_unknown(EstateTableRef::Network(network), key);
         Subnet::parse(document.address.text()?, document.address_mask.text())
@@ -171,16 +181,12 @@ impl Survey {
 
     /// Returns the subnets of the client networks, if all of them are known.
     fn client_subnets(&self) -> Option<Vec<(usize, Subnet)>> {
-        const CLUSTER_AND_CLIENT_ROLE: Quantity = Quantity::Number(3);
         if self.is_unknown(EstateTableRef::TopLevel, "network") {
             return None;
         }
-        let networks = self.document.network.iter().enumerate();
-        networks
-            .filter(|(_, network)| {
-                network.value.role.value().is_none_or(|role| *role == CLUSTER_AND_CLIENT_ROLE)
-            })
-            .map(|(network, _)| Some((network, self.network_subnet(network)?)))
+        (0..self.document.network.len())
+            .filter(|network| self.is_client_network(*network))
+            .map(|network| Some((network, self.network_subnet(network)?)))
             .collect()
     }
 

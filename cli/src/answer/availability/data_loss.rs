@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use callboard_sim::model::availability_group::{DataLoss, FailoverKind};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::NodeSet;
-use callboard_sim::run::Failover;
+use callboard_sim::run::{Failover, MissingFailoverInput};
 use callboard_sim::verdict::RunEffects;
 use callboard_sim::world::World;
 
@@ -76,13 +76,28 @@ pub(in crate::answer) fn describe_pending_failovers(
     waiting.into_iter().take(MAX_LISTED_GROUPS).map(sentence).collect()
 }
 
-/// Returns the "no data is lost" sentence, if every failover has completed without loss.
+/// Returns the "no data is lost" sentence, if every failover has completed without loss, or would if its target
+/// is synchronized.
 pub(in crate::answer) fn no_loss_sentence(estate: &Estate, effects: &RunEffects) -> Option<String> {
     let failovers = &effects.availability_group_effects.failovers;
+    let is_unread = |failover: &&Failover| {
+        failover.data_loss == DataLoss::Unknown
+            && failover.missing_fact == Some(MissingFailoverInput::SynchronizationState)
+    };
+    let loses_nothing = |failover| is_unread(&failover) || failover.data_loss == DataLoss::None;
     if failovers.is_empty()
-        || failovers.iter().any(|failover| failover.at.is_none() || failover.data_loss != DataLoss::None)
+        || !failovers.iter().all(|failover| failover.at.is_some() && loses_nothing(failover))
     {
         return None;
+    }
+    let unread: NodeSet =
+        failovers.iter().filter(is_unread).map(|failover| failover.new_primary_node).collect();
+    if !unread.is_empty() {
+        let is = singular_or_plural(unread.len() as usize, "is", "are");
+        let nodes = format_nodes(estate, unread);
+        return Some(format!(
+            "That works without a loss of data only if {nodes} {is} synchronized, which was not read"
+        ));
     }
     if effects.availability_group_effects.rolling_upgrade.is_some() {
         return Some("No committed data is lost".to_owned());

@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 
 use callboard_sim::decisions::availability::catalog::SsisdbTask;
 use callboard_sim::decisions::availability::listener::{ListenerConnectionDelay, OFFLINE_ADDRESS_TIMEOUT};
+use callboard_sim::impact::UpgradedDatabases;
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::NodeSet;
 use callboard_sim::run::ListenerChange;
 use callboard_sim::verdict::{MissingEvidence, RunEffects};
 
@@ -78,6 +80,30 @@ pub(in crate::answer) fn add_failover_side_effects(
         answer.note("Connections that were open to the old subnet can hang for minutes.");
     }
     add_ssisdb_notes(answer, estate, effects);
+    add_database_upgrades(answer, estate, effects);
+}
+
+fn add_database_upgrades(answer: &mut Answer, estate: &Estate, effects: &RunEffects) {
+    let upgrades = &effects.availability_group_effects.upgraded_databases;
+    let Some(UpgradedDatabases { from, to, .. }) = upgrades.first() else { return };
+    let groups =
+        join_list(upgrades.iter().map(|one| quoted_group_name(estate, one.availability_group)), "and");
+    let outdated = upgrades.iter().fold(NodeSet::EMPTY, |all, one| all.union(one.outdated_nodes));
+    let outdated = format_nodes(estate, outdated);
+    let effect = format!(
+        "The failover upgrades the databases of {groups} from SQL Server {from} to {to} for good, which takes no \
+         fixed time. {outdated} cannot take them back."
+    );
+    answer.say(Weight::Effect, [effect]);
+    if effects.availability_group_effects.rolling_upgrade.is_some() {
+        let backup = format!(
+            "Back up the databases before the failover: nothing else leads back to SQL Server {from}."
+        );
+        answer.urge(Urgency::Preparation, [backup]);
+    }
+    answer.advise(format!(
+        "Upgrade SQL Server on {outdated} to {to}: until then no data arrives there, even if it is up."
+    ));
 }
 
 /// Adds one sentence for each set of listeners whose clients see the same delay.

@@ -186,7 +186,9 @@ fn describe_offline_cause(estate: &Estate, role: GroupId, cause: &OfflineCause) 
             format!("it has no address in the subnet of {}", format_node(estate, *node))
         }
         OfflineCause::FailoverThresholdReached { limit, .. } => threshold(*limit),
-        OfflineCause::ResourcesFailed { failure, .. } => describe_resource_failure(estate, failure),
+        OfflineCause::ResourcesFailed { failure, .. } | OfflineCause::KeepsFailing { failure, .. } => {
+            describe_resource_failure(estate, failure)
+        }
         OfflineCause::AvailabilityGroupDown(outage) => match &outage.cause {
             GroupOutageCause::FailoverThresholdReached { limit, .. } => threshold(*limit),
             GroupOutageCause::TooFewSynchronizedSecondaries { required, .. } => {

@@ -9,7 +9,7 @@ use std::collections::BTreeSet;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::verb::{Action, Fault};
-use callboard_sim::verdict::recovery::{Path, Recovery, Way};
+use callboard_sim::verdict::recovery::{Path, Recovery, Step, Way};
 
 use super::failure_causes::availability_group_of_role;
 use super::impact::AssessedRun;
@@ -167,6 +167,8 @@ fn describe_data(estate: &Estate, way: &Way) -> &'static str {
         ", but a commit no longer waits for a second copy"
     } else if does(|action| matches!(action, Action::FaultEnds(Fault::DiskCorrupt(_)))) {
         "; what the damage has destroyed is unknown"
+    } else if way.path.steps.iter().any(|step| fails_over_to_unread_replica(estate, step)) {
+        ", if that replica is synchronized"
     } else if way.restores.iter().any(|role| estate.availability_group_in_role(*role).is_some()) {
         ", and no committed data is lost"
     } else if does(|action| matches!(action, Action::Move { .. }))
@@ -183,6 +185,16 @@ fn describe_misconfigured(estate: &Estate, way: &Way) -> String {
         [] => String::new(),
         services => format!(" {} would have a wrong configuration.", format_resources(estate, services)),
     }
+}
+
+fn fails_over_to_unread_replica(estate: &Estate, step: &Step) -> bool {
+    step.actions.iter().any(|action| {
+        let Action::Failover { availability_group, to: Some(node), .. } = *action else { return false };
+        let replica = estate
+            .availability_group(availability_group)
+            .and_then(|group| estate.replica_able_to_run_on(group, node));
+        replica.is_some_and(|one| step.before.replica(one).sync_state_is_unknown)
+    })
 }
 
 /// Names the roles that only another way brings back.

@@ -133,7 +133,8 @@ pub(super) fn preparations(plan: &Plan) -> Vec<String> {
                 GroupOperation::AddListener(spec) => all.push(format!(
                     "Before you start, let the computer account of the cluster create the computer object {}, \
                      or prestage it.",
-                    spec.name
+                    // Its name is that in NetBIOS.
+                    spec.name.chars().take(15).collect::<String>()
                 )),
                 _ => {}
             },

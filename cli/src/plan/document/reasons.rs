@@ -83,6 +83,7 @@ fn warning_weight(warning: &PlanWarning) -> WarningWeight {
         | PossibleNodeOverload { .. }
         | ResourceStartFails { .. }
         | AddressInNewSubnet(_)
+        | TemporaryDuplicate { .. }
         | PendingFailback(_)
         | NoCheckpointCmdlets(_) => WarningWeight::Caution,
         Release(warning) => releases::weight(warning),
@@ -447,6 +448,12 @@ fn describe_plan_warning(caution: &PlanWarning) -> SafetyCheckProblemV1 {
             format!(
                 "In step {step}, {resource} fails on {node} before its role comes online on another node."
             ),
+        ),
+        PlanWarning::TemporaryDuplicate { step, finding } => safety_problem_at_step(
+            *step,
+            "collision",
+            &[&finding.object],
+            format!("For a while after step {step}, {} ({}).", finding.message, finding.code),
         ),
         PlanWarning::AddressInNewSubnet(name) => plan_wide_safety_problem(
             "new-address",

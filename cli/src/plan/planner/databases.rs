@@ -1,10 +1,10 @@
 //! Finds the steps in which a newer release of SQL Server opens databases, and so upgrades them.
 
+use callboard_sim::impact;
 use callboard_sim::model::ids::ResourceId;
 use callboard_sim::model::version::SqlVersion;
 use callboard_validator::change::LiveCluster;
 
-use super::services::is_sql_instance;
 use super::step::PlanStep;
 
 /// The upgrade of the databases of an availability group or a failover cluster instance.
@@ -17,14 +17,7 @@ pub(crate) struct DatabaseUpgrade {
 
 /// Returns the release that has the databases of a resource open.
 fn release_of_databases(cluster: &LiveCluster, resource: ResourceId) -> Option<SqlVersion> {
-    let (estate, world) = (cluster.estate(), cluster.simulation().world());
-    match cluster.availability_group(&estate.resources[resource].name) {
-        Some(group) => group.release(group.primary()),
-        None if is_sql_instance(&estate.resources[resource]) => {
-            estate.sql_release_on(world.owner_of(estate, resource))
-        }
-        None => None,
-    }
+    impact::release_of_databases(cluster.estate(), cluster.simulation().world(), resource)
 }
 
 impl PlanStep {

@@ -54,7 +54,7 @@ rows! {
     "AG-30" Observed Simulated []
         "The first failure within RestartPeriod is restarted on the same node, and the second fails over.";
     "AG-31" Observed Simulated []
-        "When the service has ended, the restart in place fails at once and the group goes to its partner.";
+        "When the service has ended, the resource and its restart in place fail at once, and the group goes to its partner.";
     "AG-32" Documented Simulated []
         "With two nodes, the second failover within six hours is refused (1254).";
     "AG-33" Observed Simulated []

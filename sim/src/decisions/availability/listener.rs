@@ -28,12 +28,7 @@ fn online_addresses(estate: &Estate, world: &World, listener: ResourceId) -> Vec
 /// Returns whether each listener of an availability group has an address for the subnet of a node
 /// (`ag:AG-80`).
 pub(crate) fn has_listener_address_on(estate: &Estate, availability_group: ResourceId, node: NodeId) -> bool {
-    let fits = |resource: ResourceId| match estate.resources[resource].kind {
-        ResourceKind::IpAddress { network: Some(network) } => {
-            estate.cluster.networks[network].nodes.contains(node)
-        }
-        _ => true,
-    };
+    let fits = |resource: ResourceId| !estate.is_outside_subnet(resource, node);
     let mut listeners =
         estate.listeners.iter().filter(|listener| listener.availability_group == availability_group);
     listeners.all(|listener| estate.resources[listener.resource].depends_on.satisfied(fits))

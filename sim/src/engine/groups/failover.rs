@@ -3,7 +3,7 @@
 use super::{anti_affinity, moves, ownership, start_order};
 use crate::decisions::placement;
 use crate::engine::context::StepContext;
-use crate::engine::resources::{offline, restart};
+use crate::engine::resources::{loops, offline, restart};
 use crate::history::record::RecordKind;
 use crate::model::assumptions::{AssumedValue, Assumption, assumed};
 use crate::model::group::Priority;
@@ -119,7 +119,11 @@ pub(crate) fn fail_over_group(cx: &mut StepContext<'_>, resource: ResourceId) {
         return keep_or_stop_healthy_resources(cx, group, resource);
     }
     match ownership::choose_next_owner(cx, group, MoveCause::ResourceFailure) {
-        Some(to) => moves::begin_move(cx, group, to, MoveCause::ResourceFailure, Reason::ResourceGaveUp),
+        Some(to) => {
+            if !loops::cut_off_failovers(cx, resource, limit) {
+                moves::begin_move(cx, group, to, MoveCause::ResourceFailure, Reason::ResourceGaveUp);
+            }
+        }
         None if ownership::is_blocked_by_anti_affinity(cx, group, MoveCause::ResourceFailure) => {
             anti_affinity::block_and_take_offline(cx, group);
         }

@@ -115,6 +115,7 @@ fn clear_failure_state_after_move(cx: &mut StepContext<'_>, resource: ResourceId
     if state.parked || state.retried {
         let state = &mut cx.world.resources[resource];
         (state.parked, state.retried) = (false, false);
+        state.is_looping = false;
     }
     if failed {
         cx.set_resource_state(resource, ResourceState::Offline, Reason::OfflineWithGroup);

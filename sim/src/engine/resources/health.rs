@@ -76,16 +76,25 @@ pub(crate) fn begin_health_checks(cx: &mut StepContext<'_>, resource: ResourceId
 /// waiting for a health check (`wsfc:W-HP-03`).
 pub(crate) fn mark_crashed(cx: &mut StepContext<'_>, resource: ResourceId) {
     cx.world.resources[resource].broken = true;
+    // An availability group is connected to its instance, and need not ask whether that runs (`observed:O-048`).
+    if cx.estate.resources[resource].is_availability_group() && is_monitored(cx, resource) {
+        return failure::fail_resource(cx, resource, Reason::InstanceEnded);
+    }
     report_failure(cx, resource, Reason::ToldAtOnce);
+}
+
+fn is_monitored(cx: &StepContext<'_>, resource: ResourceId) -> bool {
+    let state = &cx.world.resources[resource];
+    state.state == ResourceState::Online
+        && state.maintenance == MaintenanceMode::Off
+        && cx.world.is_alive(cx.world.owner_of(cx.estate, resource))
 }
 
 /// Reports a problem with a resource. A resource without a periodic LooksAlive health check fails at once,
 /// any other at its next health check.
 pub(crate) fn report_failure(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     let detects_by_itself = cx.estate.resources[resource].looks_alive_poll_interval.is_none();
-    let online = cx.world.resources[resource].state == ResourceState::Online;
-    let watched = cx.world.resources[resource].maintenance == MaintenanceMode::Off;
-    if detects_by_itself && online && watched && cx.world.is_alive(cx.world.owner_of(cx.estate, resource)) {
+    if detects_by_itself && is_monitored(cx, resource) {
         return failure::fail_resource(cx, resource, reason);
     }
     schedule_next_check(cx.estate, cx.world, resource);

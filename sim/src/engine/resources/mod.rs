@@ -5,6 +5,7 @@ pub(crate) mod checkpoints;
 pub(crate) mod failure;
 pub(crate) mod health;
 pub(crate) mod lease;
+pub(crate) mod loops;
 pub(crate) mod monitors;
 pub(crate) mod offline;
 pub(crate) mod online;

@@ -135,6 +135,11 @@ fn check_online_call(cx: &mut StepContext<'_>, resource: ResourceId, owner: Node
     match cx.estate.resources[resource].kind {
         ResourceKind::GenericService { .. } => services::start_service_for_resource(cx, resource, owner),
         ResourceKind::PhysicalDisk if cx.world.lacks_path(cx.estate, resource) => Err(Reason::DiskMissing),
+        ResourceKind::IpAddress { .. }
+            if cx.estate.resources[resource].nodes_in_other_subnets.contains(owner) =>
+        {
+            Err(Reason::NoInterface)
+        }
         ResourceKind::IpAddress { network: Some(network) } => check_address_network(cx, network, owner),
         ResourceKind::IpAddress { network: None } => {
             let tries =
@@ -177,10 +182,11 @@ fn is_regrouping_without_network(cx: &StepContext<'_>, node: NodeId) -> bool {
 /// Leaves an IP address offline if its owner node is not in its network, and each of its dependents has
 /// another resource in an OR dependency. Returns whether it did (`wsfc:W-DEP-06`).
 fn skip_other_subnet_address(cx: &mut StepContext<'_>, resource: ResourceId, owner: NodeId) -> bool {
-    let ResourceKind::IpAddress { network: Some(network) } = cx.estate.resources[resource].kind else {
-        return false;
-    };
-    let no_interface = check_address_network(cx, network, owner) == Err(Reason::NoInterface);
+    let address = &cx.estate.resources[resource];
+    let ResourceKind::IpAddress { network } = address.kind else { return false };
+    let no_interface = address.nodes_in_other_subnets.contains(owner)
+        || network
+            .is_some_and(|network| check_address_network(cx, network, owner) == Err(Reason::NoInterface));
     let stays = no_interface && cx.estate.is_alternative(resource);
     if stays {
         cx.world.resources[resource].parked = true;

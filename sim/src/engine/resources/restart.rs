@@ -1,6 +1,6 @@
 //! The restart policy of failed resources (`wsfc:W-RST-01` to `W-RST-12`).
 
-use super::online;
+use super::{loops, online};
 use crate::decisions::quorum;
 use crate::engine::context::{LayerNotification, StepContext};
 use crate::history::record::RecordKind;
@@ -30,6 +30,9 @@ pub(crate) fn apply_restart_policy(cx: &mut StepContext<'_>, resource: ResourceI
         return leave_resource_failed(cx, resource, Reason::RetryUsedUp);
     }
     if has_restarts_left(cx, resource) && !is_blocked_by_pause(cx, resource) {
+        if loops::cut_off_restarts(cx, resource) {
+            return;
+        }
         let now = cx.world.now;
         cx.world.restarts.entry(resource).record(now, info.restart_period);
         return cx.set_resource_timer(resource, info.restart_delay, Event::RestartDue(resource));
@@ -45,6 +48,7 @@ fn has_used_its_only_retry(cx: &mut StepContext<'_>, resource: ResourceId) -> bo
 /// dependents all have another online resource in their OR dependency causes no failover (`wsfc:W-DEP-06`).
 pub(super) fn fail_over_or_leave_failed(cx: &mut StepContext<'_>, resource: ResourceId) {
     let info = &cx.estate.resources[resource];
+    cx.world.loops.restarts.take(resource);
     match info.restart_action {
         RestartAction::RestartNotify if is_unneeded_by_dependents(cx, resource) => {
             leave_resource_failed(cx, resource, Reason::AlternativeNotNeeded);
@@ -134,6 +138,7 @@ fn is_restart_window_sliding(cx: &StepContext<'_>) -> bool {
 pub(crate) fn leave_resource_failed(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reason) {
     let owner = cx.world.owner_of(cx.estate, resource);
     cx.world.resources[resource].parked = true;
+    loops::end_streaks(cx, resource);
     let period = retry_period(cx, resource).filter(|_| !has_used_its_only_retry(cx, resource));
     let retry_at = period.map(|period| cx.world.now + period);
     cx.record(Some(owner), RecordKind::RestartsExhausted { resource, retry_at }, reason);

@@ -147,8 +147,11 @@ impl OutcomeComparison<'_> {
                 self.deciding_random_choice.as_ref().is_some_and(|one| one.affected_roles.contains(role))
             };
             let mut roles: BTreeSet<GroupId> = roles_harmed_in_one_outcome(reported, other).collect();
-            let is_new =
-                roles.iter().any(|role| !is_possible_anyway(role)) || self.deciding_random_choice.is_none();
+            // The first outcome has the typical choices, so chance does not explain what differs in it. That
+            // does not hold for a variant of the votes, which changes what is typical.
+            let is_new = roles.iter().any(|role| !is_possible_anyway(role))
+                || self.deciding_random_choice.is_none()
+                || number == 0 && variant.varied_settings().all(|fact| fact.key == SYNCHRONIZATION_STATE_KEY);
             let mut is_worse = is_new
                 && (!other.harmed_objects.is_subset(&reported.harmed_objects)
                     || other.stops_cluster() && !reported.stops_cluster());

@@ -9,7 +9,7 @@ use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::availability::catalog::{self, SsisdbTask};
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::history::record::RecordKind;
-use crate::impact::{Gap, GroupSideEffect, SideEffect, side_effects};
+use crate::impact::{self, Gap, GroupSideEffect, SideEffect, UpgradedDatabases, side_effects};
 use crate::model::availability_group::{DataLoss, ReplicaInstance};
 use crate::model::estate::Estate;
 use crate::model::ids::{NodeSet, ResourceId};
@@ -45,6 +45,8 @@ pub struct AvailabilityGroupEffects {
     pub passing_side_effects: Vec<GroupSideEffect>,
     /// The databases that can't be used at the end, although their group is online.
     pub lost_databases: Vec<LostDatabases>,
+    /// The availability groups that fail over to a newer release of SQL Server.
+    pub upgraded_databases: Vec<UpgradedDatabases>,
 }
 
 /// The replicas of one availability group to which data movement is suspended at the end of a run, and was
@@ -83,7 +85,11 @@ impl AvailabilityGroupEffects {
             side_effects: lasting,
             passing_side_effects: passing,
             lost_databases: LostDatabases::find(run),
-            failovers: worst_failovers(&run.simulation_result.run),
+            failovers: worst_failovers(&run.simulation_result.run)
+                .into_iter()
+                .map(doubt_unread_state)
+                .collect(),
+            upgraded_databases: impact::upgraded_databases(estate, run.initial_world(), world),
             groups_moved_without_known_replicas: unplaced
                 .map(|failover| failover.availability_group)
                 .collect(),
@@ -147,6 +153,15 @@ fn passing_side_effects(
         }
     }
     passing
+}
+
+/// A failover loses nothing only if its target is synchronized, so without that fact nothing is promised.
+fn doubt_unread_state(failover: Failover) -> Failover {
+    if failover.missing_fact == Some(MissingFailoverInput::SynchronizationState) {
+        Failover { data_loss: failover.data_loss.max(DataLoss::Unknown), ..failover }
+    } else {
+        failover
+    }
 }
 
 fn has_lost_data(failover: &Failover) -> bool {

@@ -4,7 +4,6 @@ use crate::decisions::placement::possible_owners;
 use crate::impact;
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
-use crate::model::resource::ResourceKind;
 use crate::model::verb::Action;
 use crate::verdict::HarmedObject;
 
@@ -85,11 +84,6 @@ fn can_run_outside(estate: &Estate, role: GroupId, site: NodeSet) -> bool {
 }
 
 fn has_address_on(estate: &Estate, role: GroupId, node: NodeId) -> bool {
-    let fits = |resource: ResourceId| match estate.resources[resource].kind {
-        ResourceKind::IpAddress { network: Some(network) } => {
-            estate.cluster.networks[network].nodes.contains(node)
-        }
-        _ => true,
-    };
+    let fits = |resource: ResourceId| !estate.is_outside_subnet(resource, node);
     estate.required_resources(role).all(|one| fits(one) && estate.resources[one].depends_on.satisfied(fits))
 }

@@ -150,8 +150,9 @@ pub(in crate::verdict) fn can_placement_matter(estate: &Estate) -> bool {
                 .map(|node| installed[node].map(|one| estate.services[one].start_type));
             start_types.next().is_some_and(|first| start_types.any(|other| other != first))
         }
-        ResourceKind::IpAddress { network: Some(network) } => {
-            estate.cluster.networks[*network].nodes != nodes
+        ResourceKind::IpAddress { network } => {
+            !resource.nodes_in_other_subnets.is_empty()
+                || network.is_some_and(|network| estate.cluster.networks[network].nodes != nodes)
         }
         _ => false,
     };

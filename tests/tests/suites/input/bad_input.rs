@@ -169,16 +169,16 @@ fn a_horizon_of_ten_thousand_years_is_refused() {
 }
 
 #[test]
-fn a_run_that_never_settles_is_given_up_and_says_so() {
+fn a_resource_that_restarts_without_end_counts_as_failed() {
     let folder = Folder::new("endless");
     let estate = "windows-server = \"2016\"\n[[node]]\nname = \"N1\"\n[[group]]\nname = \"G\"\n[[resource]]\nname = \"S\"\n\
                   type = \"Generic Service\"\ngroup = \"G\"\nservice-name = \"nothing\"\nrestart-delay = 0\nrestart-threshold = 4294967295\n\
                   state = \"Offline\"\n";
     folder.file("e.toml", estate);
-    let scenario = "title = \"endless\"\nestate = \"e.toml\"\n[[script]]\nat = \"0s\"\ndo = \"online\"\ntarget = \"S\"\n";
-    let said = callboard(&["run", &folder.file("s.toml", scenario)]);
-    assert_eq!(said.code, 1);
-    assert!(said.out.starts_with("UNKNOWN"), "{}", said.out);
+    let scenario = "title = \"endless\"\nestate = \"e.toml\"\n[[script]]\nat = \"0s\"\ndo = \"online\"\ntarget = \"S\"\n\
+                    [expect]\nvalidate = [\"CLU021\"]\nfinal = { S = \"Failed\" }\n";
+    let said = callboard(&["run", &folder.file("s.toml", scenario), "--format", "json"]);
+    assert!(said.out.contains("keeps-failing") && said.out.contains(r#""verdict": "pass""#), "{}", said.out);
 }
 
 #[test]
@@ -201,19 +201,17 @@ fn usage_errors_name_what_would_have_done() {
     says(&callboard(&["run", "scenarios/estates/k2.toml"]), 2, "is not a scenario");
 }
 
-/// The same limit as above ends it; what differs is that the group never stays.
 #[test]
-#[ignore = "long: .ci/full"]
-fn a_group_that_is_thrown_to_and_fro_without_end_is_given_up_too() {
+fn a_group_that_is_thrown_to_and_fro_without_end_counts_as_failed() {
     let folder = Folder::new("to-and-fro");
     let estate = "windows-server = \"2016\"\n[[node]]\nname = \"N1\"\n[[node]]\nname = \"N2\"\n[[group]]\nname = \"G\"\n\
                   failover-threshold = 4000000000\n[[resource]]\nname = \"S\"\ntype = \"Generic Service\"\ngroup = \"G\"\n\
                   service-name = \"nothing\"\nrestart-threshold = 0\nstate = \"Offline\"\n";
     folder.file("e.toml", estate);
-    let scenario = "title = \"endless\"\nestate = \"e.toml\"\n[[script]]\nat = \"0s\"\ndo = \"online\"\ntarget = \"S\"\n";
-    let said = callboard(&["run", &folder.file("s.toml", scenario)]);
-    assert_eq!(said.code, 1);
-    assert!(said.out.starts_with("UNKNOWN"), "{}", said.out);
+    let scenario = "title = \"endless\"\nestate = \"e.toml\"\n[[script]]\nat = \"0s\"\ndo = \"online\"\ntarget = \"S\"\n\
+                    [expect]\nvalidate = [\"CLU021\"]\nfinal = { S = \"Failed\" }\n";
+    let said = callboard(&["run", &folder.file("s.toml", scenario), "--format", "json"]);
+    assert!(said.out.contains("keeps-failing") && said.out.contains(r#""verdict": "pass""#), "{}", said.out);
 }
 
 #[test]

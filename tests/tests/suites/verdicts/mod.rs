@@ -6,6 +6,7 @@ mod compare;
 mod diff;
 mod diff_settings;
 mod explain_estate;
+mod implied_facts;
 mod other_side;
 mod recovery_laws;
 mod verdict_laws;

@@ -187,11 +187,11 @@ printf "windows-server = '2019'\nnode = [{ name = 'N1' }, { name = 'N2' }]\n" > 
 callboard validate estate.toml --only CLU001,CLU002,EXP --ignore CLU002 --format junit | grep -o 'testcase name="[^"]*"'
 #> testcase name="CLU001 impossible-dependency"
 
-## A scenario that never becomes stable is an error in JUnit
+## A scenario that takes too many steps is an error in JUnit
 cat > estate.toml <<'END'
 windows-server = '2019'
-node = [{ name = 'N1' }]
-group = [{ name = 'Shop' }]
+node = [{ name = 'N1' }, { name = 'N2' }]
+group = [{ name = 'Shop', failover-threshold = 100 }]
 [[resource]]
 name = 'Till'
 type = 'Generic Service'
@@ -199,7 +199,7 @@ group = 'Shop'
 service-name = 'NotInstalled'
 state = 'Offline'
 restart-delay = 0
-restart-threshold = 4294967295
+restart-threshold = 10000
 END
 printf "title = 'Endless'\nestate = 'estate.toml'\nscript = [{ at = '0s', do = 'online', target = 'Till' }]\n" > endless.toml
 callboard run endless.toml --format junit | grep -A1 'the rehearsal ends'

@@ -283,7 +283,7 @@ callboard what-if estate.toml restart Data --show limits | sed -n '/^assumed/,/^
 #>   start and stop times of "Physical Disk": state yours in [timings]
 #>
 
-## A cluster that never becomes stable is given up, and the answer is unknown
+## A resource that restarts without end does not come online
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -298,9 +298,7 @@ restart-delay = 0
 restart-threshold = 4294967295
 END
 callboard what-if estate.toml online Till --show after | grep -e '^If' -e '^Unknown' -e '^stopped'
-#> If you bring "Till" online, the cluster keeps changing state and never becomes stable.
-#> Unknown: how it ends; the cluster is still changing when the simulation stops
-#> stopped at 0 s: the cluster keeps changing state
+#> If you bring "Till" online, "Till" does not come online, because it keeps failing, and no threshold ends that.
 
 ## A failure after a patch does not read like one during it
 callboard what-if shipped:k2 patch N1 --then lose N2 | grep -o '^If [^,]*'

@@ -99,15 +99,15 @@ callboard compare shipped:k2 shipped:k2d estate.toml --show measurements | sed -
 #>     - stays the same after the loss of any one node
 #>
 
-## A cluster that keeps changing state after the loss of a node is noted
+## A run that takes too many steps after the loss of a node is noted
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1', service = [{ name = 'MsDtsServer130' }, { name = 'Backup' }] }, { name = 'N2' }, { name = 'N3' }]
-group = [{ name = 'Data' }]
-# Only N1 has the service of the agent, and its restarts are forgotten faster than it fails.
+group = [{ name = 'Data', failover-threshold = 100 }]
+# Only N1 has the service of the agent, and each other node restarts it very often.
 resource = [
   { name = 'SQL', type = 'SQL Server', group = 'Data' },
-  { name = 'Agent', type = 'Generic Service', group = 'Data', service-name = 'Backup', online-time = 1, restart-delay = 1, restart-period = 1 },
+  { name = 'Agent', type = 'Generic Service', group = 'Data', service-name = 'Backup', online-time = 1, restart-delay = 1, restart-threshold = 10000 },
 ]
 END
 callboard compare shipped:k2 shipped:k2d estate.toml --show measurements | grep '^note.*stopped'

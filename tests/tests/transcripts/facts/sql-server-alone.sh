@@ -195,3 +195,32 @@ for kind in 'Cloud Witness' 'File Share Witness'; do
 done
 #> cloud witness denied · the cloud witness is denied access to its storage account
 #> share witness setup · the file share witness could not be set up
+
+## Replicas of which a secondary knows nothing have an unknown state, and only the primary can say that one has not joined
+rows() {
+    echo 'replica_server_name,availability_mode_desc,failover_mode_desc,role_desc,database_name,is_failover_ready,synchronization_state_desc,is_database_joined,name'
+    echo 'N1,SYNCHRONOUS_COMMIT,AUTOMATIC,NULL,Orders,NULL,NULL,0,Sales'
+    echo "N2,SYNCHRONOUS_COMMIT,AUTOMATIC,$1,Orders,1,SYNCHRONIZED,1,Sales"
+}
+for role in SECONDARY RESOLVING PRIMARY; do
+    rows $role > $role.csv
+    callboard import $role.csv --windows-server 2022 -o $role > /dev/null 2>&1
+    echo "$role: $(grep -m 1 synchronization-state $role/estate.toml)"
+done
+#> SECONDARY: unknown = ["synchronization-state"]
+#> RESOLVING: unknown = ["synchronization-state"]
+#> PRIMARY: synchronization-state = "NOT SYNCHRONIZING"
+
+## A group that dbatools lists without a Windows cluster gets no replicas
+listing() {
+    printf 'SqlInstance       : N1\nAvailabilityGroup : Sales\nPrimaryReplica    : N1\nClusterType       : %s\n\n' "$1"
+    printf 'SqlInstance       : N1\nAvailabilityGroup : Sales\nName              : %s\nRole              : %s\nAvailabilityMode  : SynchronousCommit\nFailoverMode      : %s\n\n' \
+        N1 Primary "$2" N2 Secondary "$2"
+}
+for kind in 'None Manual' 'External External' 'Wsfc Manual'; do
+    listing $kind > listing.txt
+    echo "$kind: $(callboard import listing.txt --windows-server 2022 -o "$kind" --format json 2>&1 | grep -c -m 1 'not managed by a Windows')"
+done
+#> None Manual: 1
+#> External External: 1
+#> Wsfc Manual: 0

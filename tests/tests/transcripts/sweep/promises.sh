@@ -94,7 +94,7 @@ callboard sweep estate.toml --only directory --show search | grep '^  tried\|^  
 callboard sweep estate.toml --only directory --max-states 2 --show search | grep '^  tried'
 #>   tried     8 sequences, 8 runs
 
-## A fault after which the cluster never becomes stable makes the result incomplete
+## A fault after which a resource restarts without end leaves its role offline
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -103,10 +103,10 @@ group = [{ name = 'Files' }]
 resource = [{ name = 'Disk F', type = 'Physical Disk', group = 'Files', restart-period = '1s' }]
 END
 callboard sweep estate.toml --only disks --textbook | head -2
-#> INCOMPLETE: so far, 2 of 5 single faults would leave a role offline. Other outages end by themselves within 6.5 s.
-#> Not tried: 1 runs that were stopped because the cluster never became stable.
+#> 3 of 5 single faults would leave a role offline. Other outages end by themselves within 6.5 s.
+#> To do: To test recovery times and double faults, add [[promise]] to the estate.
 
-## A cluster that never becomes stable even without a fault is not swept
+## A resource that restarts without end even without a fault does not stop the sweep
 cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
@@ -114,8 +114,8 @@ group = [{ name = 'Data' }]
 resource = [{ name = 'SQL', type = 'SQL Server', group = 'Data', system-state = 'error', restart-period = '1s' }]
 END
 callboard sweep estate.toml --only directory --textbook | head -2
-#> INCOMPLETE: so far, 0 of 4 single faults would interrupt a role.
-#> Not tried: 1 runs that were stopped because the cluster never became stable.
+#> 4 of 4 single faults would leave a role offline.
+#> To do: To test recovery times and double faults, add [[promise]] to the estate.
 
 ## --max-states also limits the random outcomes of one fault, and the result says so
 cat > estate.toml <<'END'

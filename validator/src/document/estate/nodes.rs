@@ -42,7 +42,8 @@ pub struct NodeDocument {
     /// DynamicWeight: 0 if dynamic quorum has taken the vote of this node, to make the total odd. It settles
     /// only that choice, and only at the start. `import` writes it, and `diff` ignores it. Default: chance.
     pub dynamic_weight: Field<Flag>,
-    /// The subnet of the node's cluster network address. Nodes of different subnets use the CrossSubnet
+    /// The subnet of the node's cluster network address. In the form `192.0.2.0/24`, it limits the IP
+    /// addresses that can be online on the node. Nodes of different subnets use the CrossSubnet
     /// heartbeat settings.
     pub subnet: Field<String>,
     /// The site of the node, 2016 and later. Nodes of different sites use the CrossSite settings, and roles

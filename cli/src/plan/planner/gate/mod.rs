@@ -112,19 +112,26 @@ impl SafetyGate {
             && (self.overridable_blockers.is_empty() || is_overridden)
     }
 
-    /// Blocks the plan if two resources share an address, drive letter or name between steps. Other temporary
-    /// errors are harmless.
+    /// Blocks the plan if two resources share an address, drive letter or name between steps, and warns if they
+    /// share a probe port. Other temporary findings are harmless.
     fn check_duplicate_identifiers(&mut self, steps: &[PlanStep], checks: &[Checks], end: &Checks) {
         let mut known: BTreeSet<&str> = end.findings.iter().map(|finding| finding.message.as_str()).collect();
         for ((step, one), checks) in (1..).zip(steps).zip(checks) {
             if one.changes.iter().any(|change| change.to == Value::ONLINE) {
-                let collisions = checks.findings.iter().filter(|finding| {
-                    finding.implies(Implication::Duplicate) && is_unacknowledged_error(finding)
-                });
-                let new = collisions.filter(|finding| known.insert(&finding.message));
-                self.overridable_blockers.extend(new.map(|finding| {
-                    OverridableBlocker::DuplicateIdentifier { step, finding: finding.clone() }
-                }));
+                for finding in checks.findings.iter().filter(|one| one.implies(Implication::Duplicate)) {
+                    if is_unacknowledged_error(finding) && known.insert(&finding.message) {
+                        let finding = finding.clone();
+                        self.overridable_blockers
+                            .push(OverridableBlocker::DuplicateIdentifier { step, finding });
+                    } else if finding.severity == Severity::Warning
+                        && !known.contains(finding.message.as_str())
+                        && known.insert(finding.code)
+                    {
+                        // Each of the two objects has the finding, and one warning covers both.
+                        self.warnings
+                            .push(PlanWarning::TemporaryDuplicate { step, finding: finding.clone() });
+                    }
+                }
             }
         }
     }

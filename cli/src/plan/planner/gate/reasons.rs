@@ -193,6 +193,11 @@ pub(crate) enum PlanWarning {
     },
     /// A network name gets an address in another subnet.
     AddressInNewSubnet(String),
+    /// From this step until a later one removes one of them, two resources share what should be their own.
+    TemporaryDuplicate {
+        step: usize,
+        finding: Finding,
+    },
     /// A role moves again in its next failback window.
     PendingFailback(String),
     ClientAccessLost {

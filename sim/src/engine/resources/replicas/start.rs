@@ -3,6 +3,7 @@
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::model::availability_group::{AvailabilityGroup, Replica, ReplicaInstance, SynchronizationState};
 use crate::model::estate::Estate;
+use crate::model::object::Object;
 use crate::model::service::StartType;
 use crate::world::replicas::{AvailabilityGroupWorld, ReplicaSessionState, ReplicaWorld};
 use crate::world::{Machine, RunningService, World};
@@ -17,6 +18,14 @@ pub(crate) fn initialize_replicas(estate: &Estate, world: &mut World) {
             let state =
                 initial_replica_state(&estate.replicas[*replica], primary, *replica == group.initial_primary);
             world.replication.replicas.set(*replica, state);
+        }
+        // Where the owner was not read, the primary is a guess, and may be a secondary that is behind.
+        let role = Object::Group(estate.resources[group.resource].group);
+        if group.replicas.len() > 1
+            && primary.synchronization_state_is_unknown
+            && estate.is_unknown(role, "owner-node")
+        {
+            world.replica_mut(group.initial_primary).sync_state_is_unknown = true;
         }
         let view = AvailabilityGroupView { estate, world, group };
         let is_disconnected = |replica: &_| view.has_active_primary() && !view.reaches_primary(*replica);

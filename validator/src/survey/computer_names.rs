@@ -1,0 +1,78 @@
+//! The computer names of a cluster, of which NetBIOS knows only the first 15 characters (`ag:AG-89`).
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::unknown::EstateTableRef;
+use super::{ResourceType, Survey, folded};
+use crate::source::Place;
+use crate::words::names::short_computer_name;
+
+/// The length of a NetBIOS name.
+pub(crate) const NETBIOS_LENGTH: usize = 15;
+
+/// The name of the cluster, of a node or of a network name, without its domain.
+pub(crate) struct ComputerName<'a> {
+    pub(crate) name: &'a str,
+    pub(crate) place: Place,
+    pub(crate) bearer: NameBearer,
+}
+
+/// What has a [`ComputerName`].
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum NameBearer {
+    Node,
+    Cluster,
+    Resource(usize),
+}
+
+impl ComputerName<'_> {
+    pub(crate) fn netbios_name(&self) -> String {
+        self.name.chars().take(NETBIOS_LENGTH).flat_map(char::to_uppercase).collect()
+    }
+}
+
+impl Survey {
+    pub(crate) fn computer_names_by_netbios_name(&self) -> BTreeMap<String, Vec<ComputerName<'_>>> {
+        let mut namesakes: BTreeMap<String, Vec<_>> = BTreeMap::new();
+        for one in self.computer_names() {
+            namesakes.entry(one.netbios_name()).or_default().push(one);
+        }
+        namesakes
+    }
+
+    /// Lists each computer name once: those of the nodes, of the cluster, and of the other network names.
+    fn computer_names(&self) -> Vec<ComputerName<'_>> {
+        let nodes =
+            self.nodes.iter().map(|node| (node.name.value.as_str(), node.name.place, NameBearer::Node));
+        let cluster = self.document.cluster.name.located();
+        let cluster = cluster.map(|name| (name.value.as_str(), name.place, NameBearer::Cluster));
+        let resources = (0..self.resources.len()).filter_map(|resource| {
+            let (name, place) = self.dns_name_with_place(resource)?;
+            Some((name, place, NameBearer::Resource(resource)))
+        });
+        let mut seen = BTreeSet::new();
+        let all = nodes.chain(cluster).chain(resources);
+        all.map(|(name, place, bearer)| ComputerName {
+            name: short_computer_name(name.trim()),
+            place,
+            bearer,
+        })
+        // What has a blank is a label, such as `SQL Network Name (SALES)`.
+        .filter(|one| !one.name.contains(' ') && seen.insert(folded(one.name)))
+        .collect()
+    }
+
+    fn dns_name_with_place(&self, resource: usize) -> Option<(&str, Place)> {
+        let facts = &self.resources[resource];
+        let is_name = matches!(facts.kind, ResourceType::NetworkName | ResourceType::DistributedNetworkName);
+        if !is_name || self.is_unknown(EstateTableRef::Resource(resource), "dns-name") {
+            return None;
+        }
+        match self.document.resource[resource].value.dns_name.located() {
+            Some(stated) => Some((stated.value.as_str(), stated.place)),
+            // SQL Server calls the resource of a listener GROUP_LISTENER, which is not its name in DNS.
+            None if facts.name.value.contains('_') => None,
+            None => Some((facts.name.value.as_str(), facts.name.place)),
+        }
+    }
+}
