@@ -23,6 +23,7 @@ pub mod readers;
 pub mod rounds;
 pub mod schemas;
 pub mod small_clusters;
+pub mod sql_estates;
 pub mod traces;
 pub mod tsql;
 pub mod twin;

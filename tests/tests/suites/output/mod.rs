@@ -1,6 +1,7 @@
 //! Output formats, schemas and wording.
 
 mod formats;
+mod generated;
 mod layout;
 mod outcomes;
 mod outputs;
