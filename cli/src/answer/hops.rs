@@ -89,6 +89,9 @@ pub(crate) fn package_store_access_answer(path: &str, estate: &Estate, result: &
             answer.show(LineV1::new(if at == 0 { LabelV1::Fix } else { LabelV1::Or }, &remedy.change));
             answer.layout.propose(Priority::Fix, LineV1::next(&remedy.change));
         }
+        answer
+            .layout
+            .propose(Priority::Look, LineV1::next("see where it is refused, with `--show exchanges`"));
     } else {
         let all =
             format!("{} can manage the packages in every store listed below", join_list(clients, "and"));

@@ -148,7 +148,7 @@ impl Layout {
         for line in self.groups.iter_mut().flat_map(|group| &mut group.lines).chain(proposed) {
             detach_command(line, &self.known_commands);
         }
-        let next = self.take_next_step();
+        let next = self.take_next_step(headline.tone);
         let mut groups: Vec<Vec<LineV1>> = self.groups.into_iter().map(|group| group.lines).collect();
         // Two roles with one cause say the same.
         let mut seen = BTreeSet::new();
@@ -183,13 +183,15 @@ impl Layout {
     }
 
     /// Chooses the next step, and removes the advice that only repeats it.
-    fn take_next_step(&mut self) -> LineV1 {
+    fn take_next_step(&mut self, tone: ToneV1) -> LineV1 {
         let advice = self.groups.iter().find_map(Group::advice).cloned();
         if let Some(advice) = advice {
             self.propose(Priority::Advice, advice);
         }
         let best = self.proposals.iter().min_by_key(|(priority, _)| *priority);
-        let next = best.map_or_else(|| LineV1::next("nothing to do"), |(_, step)| step.clone());
+        // That callboard knows no step must not read as if all were well.
+        let otherwise = if tone >= ToneV1::Unknown { "read the details, with -v" } else { "nothing to do" };
+        let next = best.map_or_else(|| LineV1::next(otherwise), |(_, step)| step.clone());
         let repeats = |advice: &LineV1| {
             if advice.commands.is_empty() {
                 advice.text == next.text

@@ -69,14 +69,23 @@ impl AssessedRun<'_> {
     pub(super) fn show_outages(&self, answer: &mut Answer, recovered: &[&RoleImpact], spared: usize) {
         let Some(longest) = recovered.iter().filter_map(|hit| hit.offline).max() else { return };
         let mut text = if let [only] = recovered {
-            format!("{} is offline for {}, {}", self.role_label(only), time_offline(only), self.way(only))
+            format!(
+                "{} is offline for {}, {}",
+                self.role_label(only),
+                self.time_offline(only),
+                self.way(only)
+            )
         } else {
-            let row = |hit: &&RoleImpact| vec![self.role_label(hit), time_offline(hit), self.way(hit)];
+            let row = |hit: &&RoleImpact| vec![self.role_label(hit), self.time_offline(hit), self.way(hit)];
             let rows = recovered.iter().map(row).collect();
             answer.layout.tables =
                 Some(vec![TableV1::of(&["ROLE", "OFFLINE", "WHERE"], rows, MAX_LISTED_ROLES)]);
             let by = if self.has_manual_recovery() { "" } else { " by themselves" };
-            format!("{} roles are back{by} within {}", recovered.len(), rough_duration(longest))
+            if recovered.iter().any(|hit| self.upgrades_databases(hit)) {
+                format!("{} roles are back{by}, after no fixed time", recovered.len())
+            } else {
+                format!("{} roles are back{by} within {}", recovered.len(), rough_duration(longest))
+            }
         };
         if spared > 0 {
             let stay = singular_or_plural(spared, "stays", "stay");
@@ -90,9 +99,15 @@ impl AssessedRun<'_> {
         let after = self.owner_name(hit);
         if before == after { format!("back on {after}") } else { format!("{before} -> {after}") }
     }
-}
 
-fn time_offline(hit: &RoleImpact) -> String {
-    let time = hit.offline.map(rough_duration).unwrap_or_default();
-    if hit.outages > 1 { format!("{time} in {} outages", hit.outages) } else { time }
+    fn time_offline(&self, hit: &RoleImpact) -> String {
+        // An upgrade of databases has only a lower bound, which must not be rounded up.
+        let time = if self.upgrades_databases(hit) {
+            self.outage_length(hit)
+        } else {
+            hit.offline.map(rough_duration)
+        };
+        let time = time.unwrap_or_default();
+        if hit.outages > 1 { format!("{time} in {} outages", hit.outages) } else { time }
+    }
 }

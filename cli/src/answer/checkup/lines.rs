@@ -40,7 +40,9 @@ pub(in crate::answer) fn show_as_causes<'a>(
     answer: &mut Answer,
     problems: impl IntoIterator<Item = &'a ProblemV1>,
 ) {
-    let problems = Vec::from_iter(problems);
+    // A problem that only repeats the harm explains nothing.
+    let explains = |one: &&ProblemV1| one.faults.is_empty() || one.cause.is_some() || one.result.is_some();
+    let problems = Vec::from_iter(problems.into_iter().filter(explains));
     show_each(answer, problems.iter().copied(), |one| {
         let cause = match &one.cause {
             Some(cause) if !one.faults.is_empty() => cause,

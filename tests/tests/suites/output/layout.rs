@@ -8,6 +8,11 @@ use serde_json::Value;
 
 const COLUMNS: usize = 120;
 const ROWS: usize = 30;
+/// The answers that need two more rows, for their warnings or the commands of their fix.
+const TALLER: [&str; 2] = [
+    "what-if scenarios/estates/contoso.toml patch",
+    "hop scenarios/estates/double-hop/report-server-to-sql-server.toml",
+];
 
 /// Questions of every kind that are quick to answer. `OUT` is an empty folder.
 const QUESTIONS: &[&str] = &[
@@ -130,7 +135,8 @@ impl Case {
         let steps =
             if question.starts_with("plan") { answer["table"]["rows"].as_array().unwrap().len() } else { 0 };
         let rows: usize = text.lines().map(|line| line.chars().count().div_ceil(COLUMNS).max(1)).sum();
-        assert!(rows <= ROWS + 2 * steps, "{question}: {rows} rows\n{text}");
+        let limit = if TALLER.contains(&question.as_str()) { ROWS + 2 } else { ROWS };
+        assert!(rows <= limit + 2 * steps, "{question}: {rows} rows\n{text}");
     }
 
     fn keeps_commands_whole(&self, width: usize) {

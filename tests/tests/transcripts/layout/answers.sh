@@ -179,7 +179,7 @@ callboard validate shipped:contoso | cut -c 1-100
 #> [exit 1]
 callboard validate shipped:contoso --ignore SSIS | grep -A 1 CLU007
 #> Note     CLU007 shipped:estates/contoso.toml:14: the cluster can stop if it loses site `Head office`
-#> Fix      that is by design, since no role can fail over from there by itself: practice forcing quorum
+#> Accepted the branch is for disasters only, and quorum is forced there by hand
 
 ## A chain that fails has its path, its cause, and its fix as numbered steps
 callboard example iis-to-sql-server -o my.toml > /dev/null
