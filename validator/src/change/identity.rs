@@ -3,6 +3,8 @@
 //! A plan's commands contain a hash of them, so a changed text voids every approved plan that has such a
 //! setting. They only look like English. To reword a setting for people, change its `Display`.
 
+use callboard_sim::model::server_object::Difference;
+
 use super::description::Kind;
 use super::groups::{GroupOperation, GroupTask};
 use super::options::SqlOption;
@@ -95,6 +97,14 @@ fn of_replica_task(ReplicaTask { availability_group: group, replica, operation }
         }
         ReplicaOperation::Add(_) => format!("addition of the replica {replica} to {group}"),
         ReplicaOperation::Remove(_) => format!("removal of the replica {replica} from {group}"),
+        ReplicaOperation::Supply(gap) => {
+            let action = if gap.difference == Difference::Disabled { "enabling" } else { "copy" };
+            format!(
+                "{action} of the {} {} on the replica {replica} of {group}",
+                gap.kind.info().name,
+                gap.name
+            )
+        }
     }
 }
 

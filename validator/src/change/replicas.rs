@@ -3,12 +3,14 @@
 use std::fmt;
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
+use callboard_sim::impact::Gap;
 use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::availability_group::{
     AvailabilityMode, ModeChange, ReplicaInstance, ReplicaLimits, SynchronizationState,
 };
 use callboard_sim::model::ids::{ReplicaId, ServiceId};
 use callboard_sim::model::scenario::Action;
+use callboard_sim::model::server_object::Difference;
 use callboard_sim::model::time::Millis;
 use serde_json::{Value as Json, json};
 
@@ -53,15 +55,17 @@ pub enum ReplicaOperation {
     Add(Json),
     /// Removes the replica that this estate table describes (`REMOVE REPLICA`).
     Remove(Json),
+    /// Copies or enables an object that the replica does not have as the others do. A job is copied disabled.
+    Supply(Gap),
 }
 
 impl ReplicaOperation {
-    /// Returns the replica operation that undoes this one. `None` for waiting until a replica is
-    /// synchronized.
+    /// Returns the replica operation that undoes this one. `None` for a wait, and for an object that was
+    /// supplied: it does no harm, and what it replaced is gone.
     pub fn inverse(&self) -> Option<ReplicaOperation> {
         Some(match self.clone() {
             Self::SetMode { from, to } => Self::SetMode { from: to, to: from },
-            Self::Synchronize(_) => return None,
+            Self::Synchronize(_) | Self::Supply(_) => return None,
             Self::SetEstateKey { key, from, to } => Self::SetEstateKey { key, from: to, to: from },
             Self::Add(table) => Self::Remove(table),
             Self::Remove(table) => Self::Add(table),
@@ -84,6 +88,10 @@ impl fmt::Display for ReplicaTask {
             }
             ReplicaOperation::Add(_) => write!(f, "Addition of the replica {replica} to {group}"),
             ReplicaOperation::Remove(_) => write!(f, "Removal of the replica {replica} from {group}"),
+            ReplicaOperation::Supply(gap) => {
+                let action = if gap.difference == Difference::Disabled { "Enabling" } else { "Copy" };
+                write!(f, "{action} of the {} {} on {replica}", gap.kind.info().noun, gap.name)
+            }
         }
     }
 }
@@ -159,6 +167,11 @@ impl LiveCluster {
                         .map_err(|error| Refusal(error.message))?;
                 }
                 self.set_replica_key(work, key, to)?
+            }
+            Some(ReplicaOperation::Supply(gap)) => {
+                let mut next = self.snapshot();
+                next.supply(&work.availability_group, &gap);
+                next
             }
             Some(ReplicaOperation::Add(table)) => {
                 return self

@@ -1,9 +1,11 @@
 //! Edits of the tables that name replicas: `[[server-object]]`, `[[direct-client]]` and routing lists.
 
+use callboard_sim::impact::Gap;
+use callboard_sim::model::server_object::{Difference, ServerObjectKind};
 use serde_json::Value as Json;
 
 use super::description::{ClusterDescription, Kind};
-use super::object::text_or_empty;
+use super::object::{list_items, list_items_mut, text_or_empty};
 use super::routing::RoutingList;
 use crate::document::keys::Key;
 use crate::words::names::same_name;
@@ -24,7 +26,37 @@ fn clear_differences(object: &mut Json, replica: &str) {
     }
 }
 
+fn is_table_of(object: &Json, group: &str, gap: &Gap) -> bool {
+    has_name(object, Key::ServerObjectName, &gap.name)
+        && has_name(object, Key::ServerObjectKind, gap.kind.info().name)
+        && has_name(object, Key::ServerObjectGroup, group)
+}
+
 impl ClusterDescription {
+    /// Returns whether the object of a gap has a table, whatever that says.
+    pub fn lists_server_object(&self, group: &str, gap: &Gap) -> bool {
+        list_items(self.value("", Key::ServerObjects)).iter().any(|object| is_table_of(object, group, gap))
+    }
+
+    /// Returns a copy in which these gaps are closed as [`super::ReplicaOperation::Supply`] closes them.
+    pub fn with_supplied(&self, group: &str, gaps: &[Gap]) -> ClusterDescription {
+        let mut next = self.clone();
+        gaps.iter().for_each(|gap| next.supply(group, gap));
+        next
+    }
+
+    pub(super) fn supply(&mut self, group: &str, gap: &Gap) {
+        self.retain_tables(Key::ServerObjects, |object| {
+            if is_table_of(object, group, gap) {
+                clear_differences(object, &gap.replica);
+                if gap.kind == ServerObjectKind::Job && gap.difference != Difference::Disabled {
+                    list_items_mut(&mut object[Key::DisabledOn]).push(gap.replica.as_str().into());
+                }
+            }
+            true
+        });
+    }
+
     /// Edits the tables under a top-level key, and drops those for which `edit` returns false.
     fn retain_tables(&mut self, key: Key, edit: impl FnMut(&mut Json) -> bool) {
         if let Some(Json::Array(tables)) = self.table_mut(Kind::Estate, "").get_mut(key.name()) {

@@ -21,6 +21,9 @@ pub(super) enum FactValue {
     Times(u64, u64),
     /// A value that is known to be the default, so that the estate omits its key.
     LeftOut,
+    Flag(bool),
+    /// A routing list, in which the replicas of one item share the load.
+    Routes(Vec<Vec<String>>),
 }
 
 impl FactValue {
@@ -57,6 +60,14 @@ impl fmt::Display for FactValue {
                 write!(f, "{{ uniform = [\"{shortest}ms\", \"{longest}ms\"] }}")
             }
             FactValue::LeftOut => f.write_str("not set"),
+            FactValue::Flag(flag) => write!(f, "{flag}"),
+            FactValue::Routes(list) => {
+                let item = |balanced: &Vec<String>| match &balanced[..] {
+                    [only] => to_toml_string(only),
+                    _ => FactValue::List(balanced.clone()).to_string(),
+                };
+                write!(f, "[{}]", list.iter().map(item).collect::<Vec<_>>().join(", "))
+            }
         }
     }
 }
@@ -164,6 +175,20 @@ impl Inventory {
     /// Stores a value of an object, unless it has one.
     pub(super) fn fill(&mut self, kind: ObjectKind, names: &[&str], key: &str, fact: Fact) {
         self.get_or_insert(kind, names, &fact.at).facts.entry(key.to_owned()).or_insert(fact);
+    }
+
+    /// Stores a value in place of any that an export or an earlier import has stated.
+    pub(super) fn set(&mut self, kind: ObjectKind, names: &[&str], key: &str, fact: Fact) {
+        self.get_or_insert(kind, names, &fact.at).facts.insert(key.to_owned(), fact);
+    }
+
+    /// Removes and returns the objects whose names begin with these.
+    pub(super) fn take_children(&mut self, kind: ObjectKind, names: &[&str]) -> Vec<InventoryObject> {
+        let first = object_key(kind, names);
+        let keys = self.objects.range(first.clone()..).map(|(key, _)| key);
+        let keys: Vec<_> =
+            keys.take_while(|key| key.0 == kind && key.1.starts_with(&first.1)).cloned().collect();
+        keys.iter().filter_map(|key| self.objects.remove(key)).collect()
     }
 
     pub(super) fn get(&self, kind: ObjectKind, names: &[&str]) -> Option<&InventoryObject> {

@@ -158,7 +158,7 @@ fn lines_to_remove(lines: &[String], at: usize) -> Option<Range<usize>> {
     })?;
     let key = lines[start].split('=').next().unwrap_or_default().trim();
     if parse_table_header(&lines[start]).is_none()
-        && !["group", "resource", "availability-group"].contains(&key)
+        && !["group", "resource", "availability-group", "connects-to"].contains(&key)
     {
         let ends = start + 1..=lines.len().min(start + MAX_LINES_PER_VALUE);
         return ends

@@ -14,6 +14,7 @@ mod group_kinds;
 mod health;
 mod hosts;
 mod implied;
+mod instances;
 mod inventory;
 mod keys;
 mod leftovers;
@@ -245,6 +246,7 @@ fn import_cluster(
     }
     last.require_same_cluster(&inventory, read_output_file).map_err(ImportError::Refused)?;
     last.add_previous_facts(&mut inventory, &mut notes);
+    instances::add_instances(&exports, &mut inventory, &mut notes);
     let cluster = inventory.cluster_name().map(str::to_owned);
     check_counts(&inventory)?;
     failovers::add_measured_times(history, &mut inventory, &mut notes);

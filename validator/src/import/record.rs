@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
+use super::instances::fact::InstanceFact;
 use super::states::is_state_name;
 
 /// The limit on the unreadable lines and values that are listed for each export file; further ones are only
@@ -52,6 +53,10 @@ pub(super) enum ObjectKind {
     /// A listener, as SQL Server describes it.
     Listener,
     ListenerAddress,
+    /// The comparison of one kind of server object between the replicas of a group.
+    Comparison,
+    ServerObject,
+    DirectClient,
 }
 
 impl ObjectKind {
@@ -255,7 +260,7 @@ pub(super) fn normalize_property_name(name: &str) -> String {
 
 /// Whether cells are the heading of a table that a cmdlet prints.
 pub(super) fn is_table_heading(cells: &[&str]) -> bool {
-    const KNOWN_COLUMN_HEADINGS: [&str; 29] = [
+    const KNOWN_COLUMN_HEADINGS: [&str; 35] = [
         "name",
         "id",
         "state",
@@ -285,6 +290,12 @@ pub(super) fn is_table_heading(cells: &[&str]) -> bool {
         "availabilitymode",
         "samesubnetdelay",
         "samesubnetthreshold",
+        "loginname",
+        "jobname",
+        "credentialname",
+        "objecttype",
+        "logintype",
+        "ownerloginname",
     ];
     let known: BTreeSet<String> = cells
         .iter()
@@ -308,6 +319,8 @@ pub(super) struct ParsedExport {
     pub(super) format: &'static str,
     pub(super) has_known_format: bool,
     pub(super) records: Vec<ExportRecord>,
+    /// The rows about single instances of SQL Server, which are too many to be kept as records.
+    pub(super) instance_facts: Vec<InstanceFact>,
     /// The content of a file about a chain of calls, which has no records.
     pub(super) chain: Option<super::chain::ChainPart>,
     /// The kinds of object for which the file lists every one in the cluster.
@@ -343,6 +356,7 @@ impl ParsedExport {
     pub(super) fn append(&mut self, other: ParsedExport) {
         let is_mixed = !self.records.is_empty() && !other.records.is_empty();
         self.records.extend(other.records);
+        self.instance_facts.extend(other.instance_facts);
         if is_mixed {
             self.records.sort_by_key(|record| record.line);
         }

@@ -25,6 +25,8 @@ use crate::words::names::folded;
 pub(super) const REPLICA_MODE_PROPERTIES: [&str; 2] = ["Availability", "Failover"];
 /// The name of the imported property that holds the primary replica of an availability group.
 pub(super) const PRIMARY_REPLICA_PROPERTY: &str = "Primary";
+/// The name of the imported property that holds the `group_id` of an availability group.
+pub(super) const GROUP_ID_PROPERTY: &str = "GroupId";
 /// The name of the imported property that holds the replica on which a script creates an availability group.
 pub(super) const CREATOR_PROPERTY: &str = "Creator";
 
@@ -355,6 +357,9 @@ fn add_availability_group(views: &[InstanceQueryResult<'_>], inventory: &mut Inv
                 "databases",
                 FactValue::List(view.databases().into_values().map(str::to_owned).collect()),
             );
+        }
+        if let Some(id) = record.sql_value(&["groupid"]) {
+            set_group_fact(GROUP_ID_PROPERTY, FactValue::from_text(id));
         }
         if let Some(creator) = record.sql_value(&[CREATOR_COLUMN]) {
             set_group_fact(CREATOR_PROPERTY, FactValue::from_text(creator));

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::delegation::trust::Trusts;
 use toml_edit::{ArrayOfTables, DocumentMut, Item, Table, Value};
 
+use super::instances::DIFFERENCE_KEYS;
 use crate::survey::directory::account_name;
 use crate::survey::trusts;
 use crate::words::names::folded;
@@ -13,6 +14,9 @@ use crate::words::names::folded;
 /// The estate keys that identify one TOML table among those of an array, such as `[[node]]`.
 const IDENTIFYING_KEYS: [&str; 7] =
     ["name", "path", "resource", "key", "to", "availability-group", "replica-server-name"];
+
+const SERVER_OBJECT: &str = "server-object";
+const NEEDED: &str = "needed";
 
 /// A conflict between a user's edit and the new exports.
 pub(super) struct MergeConflict {
@@ -90,6 +94,12 @@ fn merge_tables(
         } else if key == "name" && table_label.starts_with("account ") && !item.is_none() {
             // The tables were matched by it, so both spellings mean one account.
             continue;
+        } else if key == NEEDED && table_label.starts_with(SERVER_OBJECT) {
+            // An import can find evidence that an object is needed, but none that it is not.
+            if new_item.is_some() || format_value(Some(&item)) != format_value(old_item) {
+                continue;
+            }
+            item = Item::None;
         } else if key == "unknown" {
             // A key that the user removed from `unknown` stays known, and so does everything in a
             // hand-written table.
@@ -159,6 +169,8 @@ fn merge_table_arrays(
         match kind {
             "account" => exported_account_name(&name, &exported, domains),
             "call" => format!("{} to {name}", text("from")),
+            SERVER_OBJECT => format!("{} {name}", text("kind")),
+            "direct-client" => format!("{} {name}", text("host")),
             "trust" => format!("{} {}", text("trusted"), text("trusting")),
             _ => name,
         }
@@ -187,6 +199,10 @@ fn merge_table_arrays(
                 );
             }
             (Some(old_table), None) if table_values(old_table) == table_values(&table) => continue,
+            // The difference is gone, but the person's word on `needed` holds for the next one.
+            (Some(_), None) if kind == SERVER_OBJECT => {
+                table.retain(|key, _| !DIFFERENCE_KEYS.contains(&key))
+            }
             (Some(_), None) => disagreements.push(MergeConflict::new(
                 &table,
                 "",

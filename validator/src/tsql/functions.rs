@@ -111,7 +111,7 @@ impl Function {
             }
             (Function::DateAdd, [Value::Number(unit), count, Value::Time(from)]) => {
                 let to = count.to_number()?.checked_mul(*unit).and_then(|span| from.checked_add(span));
-                to.filter(|to| (0..1 << 47).contains(to)).map(Value::Time).ok_or_else(overflow)
+                to.filter(|to| (-(1 << 41)..1 << 47).contains(to)).map(Value::Time).ok_or_else(overflow)
             }
             (Function::DateDiff | Function::DateAdd, _) => Err(ServerError::not_simulated("dates in texts")),
             _ => {

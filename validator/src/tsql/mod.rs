@@ -24,8 +24,8 @@ use std::fmt;
 
 pub use query::{Catalog, Query, ServerError, Table};
 pub use statement::{
-    GroupAction, GroupDefinition, HadrAction, ListenerAddress, ListenerDefinition, OptionName, OptionValue,
-    ReplicaDefinition, Setting, Statement,
+    Control, GroupAction, GroupDefinition, HadrAction, ListenerAddress, ListenerDefinition, OptionName,
+    OptionValue, ReplicaDefinition, Setting, Statement,
 };
 pub use value::Value;
 

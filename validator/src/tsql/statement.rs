@@ -47,6 +47,27 @@ pub enum Statement {
     Select(Box<Query>),
     /// Any other statement, by its first words in capitals, such as `ALTER EVENT` or `IF`.
     Other(String),
+    /// A statement that steers a batch. In a saved script it counts as [`Statement::Other`].
+    Control(Control),
+}
+
+/// A statement that steers a batch. Variables are named in capitals, with their `@`.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Control {
+    /// `BEGIN TRY`.
+    BeginTry,
+    /// `END TRY`.
+    EndTry,
+    /// `BEGIN CATCH`.
+    BeginCatch,
+    /// `END CATCH`.
+    EndCatch,
+    /// `DECLARE @name type = value`.
+    Declare(String, Box<Query>),
+    /// `SELECT @name += value FROM ...`, which appends the text of each row.
+    Append(String, Box<Query>),
+    /// `EXEC sp_executesql text`.
+    Execute(Box<Query>),
 }
 
 /// The content of `CREATE AVAILABILITY GROUP`.

@@ -7,6 +7,7 @@ mod manual;
 mod reads;
 mod releases;
 mod replicas;
+mod server_objects;
 pub(super) mod sql;
 mod statements;
 mod subnets;

@@ -30,6 +30,10 @@ pub(super) fn replica_work(task: &ReplicaTask, transition: &SettingTransition<'_
     let ReplicaTask { availability_group: group, replica, operation } = task;
     let mut change = GroupWork::new(group, transition);
     match if transition.is_undo { operation.inverse() } else { Some(operation.clone()) } {
+        None if matches!(operation, ReplicaOperation::Supply(_)) => {
+            change.work.note(format!("It stays on {replica}, where it does no harm."));
+        }
+        Some(ReplicaOperation::Supply(gap)) => super::server_objects::supply(&mut change.work, &gap),
         None => change.work.note("A wait leaves nothing to take back.".to_owned()),
         Some(ReplicaOperation::Synchronize(_)) => {
             change.work.note(format!("Wait until every database of {group} is SYNCHRONIZED on {replica}."));

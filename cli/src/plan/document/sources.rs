@@ -54,6 +54,10 @@ const PLANNED_FAILOVER_PAGE: (&str, &str) = (
     "Perform a planned manual failover",
     "sql/database-engine/availability-groups/windows/perform-a-planned-manual-failover-of-an-availability-group-sql-server",
 );
+const LOGINS_AND_JOBS_PAGE: (&str, &str) = (
+    "Manage logins and jobs for availability group databases",
+    "sql/database-engine/availability-groups/windows/logins-and-jobs-for-availability-group-databases",
+);
 const ROLLING_UPGRADE_PAGE: (&str, &str) = (
     "Upgrade availability group replicas",
     "sql/database-engine/availability-groups/windows/upgrading-always-on-availability-group-replica-instances",
@@ -85,6 +89,7 @@ pub(super) fn documentation_links(change: &SettingChange) -> Vec<DocumentationLi
             ReplicaOperation::SetMode { to: ModeChange::Availability(_), .. } => &[AVAILABILITY_MODE_PAGE],
             ReplicaOperation::SetMode { .. } => &[FAILOVER_MODE_PAGE],
             ReplicaOperation::Synchronize(_) => &[PLANNED_FAILOVER_PAGE],
+            ReplicaOperation::Supply(_) => &[LOGINS_AND_JOBS_PAGE],
             _ => &[ALTER_AVAILABILITY_GROUP_PAGE],
         },
         (Setting::Owner(role), _) if change.cluster_before.availability_group_in_role(role).is_some() => {

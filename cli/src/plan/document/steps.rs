@@ -275,6 +275,7 @@ fn undo_summary(change: &SettingChange, count: usize) -> String {
             ReplicaOperation::SetEstateKey { key, from, .. } => return back_to_option(*key, from),
             ReplicaOperation::Add(_) => "remove it",
             ReplicaOperation::Remove(_) => "add it again",
+            ReplicaOperation::Supply(_) => "it stays",
         },
         (Setting::GroupTaskDone(work), ..) => match &work.operation {
             GroupOperation::Create(_) => "drop it",

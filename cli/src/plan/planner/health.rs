@@ -101,8 +101,11 @@ impl HealthyReplica {
             }
             (Setting::Owner(moved), InstanceHost::Resource { role, .. }) => same_name(moved, role),
             (Setting::ReplicaTaskDone(work), _) if !self.is_restarted_by(setting) => {
-                !matches!(work.operation, ReplicaOperation::SetMode { to: ModeChange::Failover(_), .. })
-                    && same_name(&work.availability_group, &self.group)
+                !matches!(
+                    work.operation,
+                    ReplicaOperation::SetMode { to: ModeChange::Failover(_), .. }
+                        | ReplicaOperation::Supply(_)
+                ) && same_name(&work.availability_group, &self.group)
                     && same_name(&work.replica, &self.name)
             }
             _ => self.is_restarted_by(setting),

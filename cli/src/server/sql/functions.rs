@@ -6,8 +6,10 @@ use callboard_validator::tsql::{ServerError, Value};
 use callboard_validator::words::names::{DEFAULT_INSTANCE, same_name};
 
 use super::views::Viewer;
+use super::views::objects::{ADMINISTRATOR, OWN_SESSION_ID};
 use super::{Answer, refuse};
 use crate::server::objects::windows_build;
+use crate::text::tsql::quote_identifier;
 
 const EDITION: &str = "Enterprise Edition (64-bit)";
 
@@ -49,7 +51,14 @@ impl Viewer<'_> {
                 format!("{}\\administrator", self.request.str_field("on")).into()
             }
             ("HOST_NAME", []) => self.request.str_field("on").into(),
-            ("IS_SRVROLEMEMBER", [_]) | ("HAS_PERMS_BY_NAME", [_, _, _]) => number(self.has_rights),
+            ("@@SPID", []) => OWN_SESSION_ID.into(),
+            ("IS_SRVROLEMEMBER", [_]) => number(self.has_rights),
+            ("IS_SRVROLEMEMBER", [_, login]) => number(login.as_text() == Some(ADMINISTRATOR)),
+            ("HAS_PERMS_BY_NAME", [_, _, permission]) => number(self.has_permission(&permission.to_string())),
+            ("HAS_DBACCESS", [name]) => {
+                name.as_text().and_then(|name| self.can_open(name)).map(number).into()
+            }
+            ("QUOTENAME", [name]) => name.as_text().map(quote_identifier).into(),
             ("DB_NAME", []) => self.database.into(),
             ("DB_ID", []) => id_of(self.database).into(),
             ("DB_NAME", [id]) => databases().find(|it| Value::from(it.1) == *id).map(|it| it.0.name).into(),
@@ -68,6 +77,9 @@ impl Viewer<'_> {
     }
 
     fn parameter(self, name: &str) -> Answer<Value> {
+        if let Some(value) = self.variables.get(name) {
+            return Ok(value.clone());
+        }
         let mut all = self.request.0["parameters"].as_object().into_iter().flatten();
         match all.find(|(key, _)| same_name(key.trim_start_matches('@'), &name[1..])) {
             Some((_, value)) => Ok((value.as_str().map(Value::from))

@@ -4,12 +4,14 @@
 //! A statement changes the cluster through the operations that a plan rehearses. What no estate key holds is
 //! kept in [`SqlState`].
 
+mod control;
 mod databases;
 mod functions;
 mod groups;
 mod instance;
 mod listeners;
 mod options;
+mod rights;
 mod security;
 mod settings;
 mod state;
@@ -21,6 +23,7 @@ use callboard_validator::tsql::{self, Origin, ServerError, Statement, Table, Val
 use callboard_validator::words::names::same_name;
 use serde_json::{Value as Json, json};
 
+use self::control::{Flow, Variables};
 use self::instance::Instance;
 use self::settings::Fault;
 pub(super) use self::settings::Settings;
@@ -48,13 +51,17 @@ pub(super) struct Batch(Answer<Vec<tsql::Item>>);
 impl Batch {
     pub(super) fn read(request: CmdletRequest<'_>) -> Batch {
         let origin = if request.str_field("how") == "sqlcmd" { Origin::Sqlcmd } else { Origin::Batch };
+        Batch::parse(request.str_field("text"), origin)
+    }
+
+    fn parse(text: &str, origin: Origin) -> Batch {
         let refusal = |error: &tsql::Error| {
             ServerError::new(
                 if error.is_unsupported { ServerError::NOT_SIMULATED } else { 102 },
                 error.to_string(),
             )
         };
-        let items = tsql::read_from(request.str_field("text"), origin).map_err(|error| refusal(&error));
+        let items = tsql::read_from(text, origin).map_err(|error| refusal(&error));
         Batch(items.and_then(|items| {
             items.iter().try_for_each(|item| match &item.statement {
                 Ok(Statement::Other(name)) => {
@@ -73,7 +80,10 @@ impl Batch {
 }
 
 fn only_reads(statement: &Statement) -> bool {
-    matches!(statement, Statement::Select(_) | Statement::Use(_) | Statement::SetSessionOption)
+    matches!(
+        statement,
+        Statement::Select(_) | Statement::Use(_) | Statement::SetSessionOption | Statement::Control(_)
+    )
 }
 
 /// A connection to an instance, for the time of one request.
@@ -84,9 +94,10 @@ struct Session<'a> {
     request: CmdletRequest<'a>,
     instance: Instance,
     database: String,
+    variables: Variables,
 }
 
-/// Runs a batch. The result has the tables up to the first error, and that error.
+/// Runs a batch. The result has its tables, and its first error. A missing right ends only its statement.
 pub(super) fn execute(
     cluster: &mut LiveCluster,
     state: &mut SqlState,
@@ -97,8 +108,15 @@ pub(super) fn execute(
     let address = request.str_field("name");
     let connected = instance::connect(cluster, state, settings, address, request.str_field("on"));
     let database = connected.and_then(|instance| {
-        let mut session =
-            Session { cluster, state, settings, request, instance, database: MASTER.to_owned() };
+        let mut session = Session {
+            cluster,
+            state,
+            settings,
+            request,
+            instance,
+            database: MASTER.to_owned(),
+            variables: Variables::new(),
+        };
         session.run(batch, &mut tables).map(|()| session.database)
     });
     let mut result = json!({ "tables": tables.iter().map(table_to_json).collect::<Json>() });
@@ -131,20 +149,30 @@ impl Session<'_> {
             name => self.use_database(name, 4060)?,
         }
         let mut server = None;
+        let mut flow = Flow::default();
         for item in batch.0.as_ref().map_err(Clone::clone)? {
             if let Some(address) = item.server.as_deref().filter(|address| server != Some(*address)) {
                 let from = self.request.str_field("on");
                 self.instance = instance::connect(self.cluster, self.state, self.settings, address, from)?;
                 (self.database, server) = (MASTER.to_owned(), Some(address));
             }
-            match &item.statement {
-                Ok(Statement::Select(query)) => tables.push(query.run(&self.viewer())?),
-                Ok(Statement::Use(name)) => self.use_database(name, 911)?,
-                Ok(statement) if !only_reads(statement) => self.change(statement)?,
-                _ => {}
+            if let Ok(statement) = &item.statement
+                && flow.runs(statement)?
+            {
+                flow.note(self.run_statement(statement, tables))?;
             }
         }
-        Ok(())
+        flow.finish()
+    }
+
+    fn run_statement(&mut self, statement: &Statement, tables: &mut Vec<Table>) -> Answer {
+        match statement {
+            Statement::Select(query) => query.run(&self.viewer()).map(|table| tables.push(table)),
+            Statement::Use(name) => self.use_database(name, 911),
+            Statement::Control(control) => self.control(control, tables),
+            _ if only_reads(statement) => Ok(()),
+            _ => self.change(statement),
+        }
     }
 
     fn viewer(&self) -> Viewer<'_> {
@@ -155,6 +183,8 @@ impl Session<'_> {
             database: &self.database,
             has_rights: !self.settings.has(&self.instance.name, Fault::NoRights),
             request: self.request,
+            settings: self.settings,
+            variables: &self.variables,
         }
     }
 

@@ -7,6 +7,7 @@ use callboard_validator::change::{LiveCluster, Refusal};
 use callboard_validator::words::names::same_name;
 
 use super::instance::stand_alone_instances;
+use super::rights::Right;
 use crate::server::requests::CmdletRequest;
 
 /// The time that a replica needs if nothing states one. It is long enough to trip a script that does not wait.
@@ -18,13 +19,20 @@ pub(super) enum Fault {
     Unreachable,
     NoLogin,
     NoRights,
+    Lacks(Right),
 }
 
-const FAULTS: [(&str, Fault); 4] = [
+const FAULTS: [(&str, Fault); 10] = [
     ("stays-stopped", Fault::StaysStopped),
     ("unreachable", Fault::Unreachable),
     ("no-login", Fault::NoLogin),
     ("no-rights", Fault::NoRights),
+    ("no-view-any-definition", Fault::Lacks(Right::ViewAnyDefinition)),
+    ("no-view-server-state", Fault::Lacks(Right::ViewServerState)),
+    ("no-view-any-database", Fault::Lacks(Right::ViewAnyDatabase)),
+    ("no-alter-any-linked-server", Fault::Lacks(Right::AlterAnyLinkedServer)),
+    ("no-msdb", Fault::Lacks(Right::ReadMsdb)),
+    ("no-database-access", Fault::Lacks(Right::OpenDatabases)),
 ];
 
 pub(in crate::server) struct Settings {

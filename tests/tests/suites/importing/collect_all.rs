@@ -104,10 +104,10 @@ fn draw_estate(seed: u64) -> (String, usize) {
 }
 
 /// The results of the query on an instance, as `sqlcmd -W` prints them.
-fn query(change: &Change, server: &str) -> String {
-    let request = json!({ "do": "sql", "name": server, "text": REPLICA_QUERY, "how": "batch", "on": server });
+pub(super) fn query(change: &Change, server: &str, faults: &str) -> String {
+    let request = json!({ "do": "sql", "name": server, "text": REPLICA_QUERY, "how": "batch", "on": server, "faults": faults });
     let said = answers(&change.path("current.toml"), &[request]).remove(0);
-    assert!(said["error"].is_null() && said["result"]["error"].is_null(), "{said}");
+    assert!(said["error"].is_null() && (!faults.is_empty() || said["result"]["error"].is_null()), "{said}");
     let cell = |value: &Value| match value.get("id").unwrap_or(value) {
         Value::Null => "NULL".to_owned(),
         Value::Bool(flag) => u8::from(*flag).to_string(),
@@ -141,7 +141,7 @@ fn assert_query_suffices(seeds: std::ops::Range<u64>) {
     for seed in seeds {
         let (text, running) = draw_estate(seed);
         let change = Change::between(&text, "");
-        let result = query(&change, "N1");
+        let result = query(&change, "N1", "");
         if result.contains("RESOLVING") || !result.contains("NORMAL_QUORUM") {
             continue;
         }
@@ -169,7 +169,7 @@ fn the_query_alone_suffices_for_many_clusters() {
 
 #[test]
 fn the_collector_runs_the_query_that_is_printed() {
-    let statements = &REPLICA_QUERY[REPLICA_QUERY.find("SELECT").unwrap()..];
+    let statements = &REPLICA_QUERY[REPLICA_QUERY.find("\nSELECT").unwrap() + 1..];
     assert!(EXPORT_SCRIPT_TEXT.contains(&format!("$Query = @'\n{statements}'@")));
 }
 

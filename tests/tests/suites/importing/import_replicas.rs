@@ -221,5 +221,12 @@ fn the_query_is_printed_and_only_reads() {
     let said = callboard(&["import", "--query"]);
     assert_eq!((said.code, said.out.as_str()), (0, REPLICA_QUERY));
     let text = REPLICA_QUERY.lines().filter(|line| !line.trim().starts_with("--")).collect::<String>();
-    assert!(text.split_terminator(';').all(|one| one.starts_with("SELECT ") && !one.contains("INTO")));
+    let words: Vec<&str> = text.split(|c: char| !c.is_alphanumeric() && c != '_').collect();
+    let writes = ["INTO", "INSERT", "UPDATE", "DELETE", "MERGE", "CREATE", "DROP", "GRANT", "DBCC", "KILL"];
+    let secrets =
+        ["password", "password_hash", "sql_logins", "command", "dm_exec_sql_text", "provider_string"];
+    for word in writes.into_iter().chain(secrets) {
+        assert!(!words.iter().any(|own| own.eq_ignore_ascii_case(word)), "{word}");
+    }
+    assert!(words.windows(2).all(|pair| pair[0] != "EXEC" || ["sp_executesql", "sys"].contains(&pair[1])));
 }

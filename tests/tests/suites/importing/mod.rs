@@ -6,3 +6,4 @@ mod import_laws;
 mod import_replicas;
 mod redact;
 mod redact_laws;
+mod server_objects;

@@ -159,3 +159,40 @@ fn a_replica_can_be_removed_although_other_tables_name_it() {
     assert!(plan["steps"][0].to_string().contains("READ_ONLY_ROUTING_LIST = NONE"), "{plan:#}");
     assert!(kinds(&plan["warnings"]).contains(&"readers-on-primary"), "{plan:#}");
 }
+
+#[test]
+fn a_gap_is_a_mistake_where_the_group_counts_on_the_replica() {
+    for (kind, keys, expected) in [
+        ("login", "differs-on = ['N2']", 1),
+        ("linked-server", "missing-on = ['N3']", 1),
+        ("job", "missing-on = ['N2', 'N3']", 2),
+        ("job", "disabled-on = ['N2']", 0),
+        ("login", "missing-on = ['N2'], needed = 0", 0),
+    ] {
+        let said = estate(&[&object(kind, keys)]).run("report @current.toml --format json");
+        let diagnosis = serde_json::from_str::<Value>(&said.out).unwrap()["estates"][0]["diagnosis"].take();
+        let mistakes = diagnosis["mistakes"].as_array().unwrap();
+        assert_eq!(mistakes.len(), expected, "{kind}, {keys}: {diagnosis:#}");
+        assert!(
+            mistakes
+                .iter()
+                .all(|one| one["remedy"] == "change" && one["cause"].to_string().contains("thing"))
+        );
+        assert_eq!(diagnosis["other_side"].to_string().contains("thing"), expected == 0, "{diagnosis:#}");
+    }
+}
+
+#[test]
+fn a_plan_closes_a_gap_before_it_fails_over() {
+    let compared = with_keys([COMPARED; 3]);
+    let (_, plan) =
+        between(&[&compared, &object("job", "missing-on = ['N2']")], &[&compared, &primary("N2")]).plan("");
+    assert_eq!(plan["gate"]["open"], true, "{plan:#}");
+    for (step, words) in ["-DisableOnDestination", "sp_update_job"].into_iter().enumerate() {
+        let step = plan["steps"][step].to_string();
+        assert!(step.contains(words) && step.contains("FROM msdb.dbo.sysjobs"), "{plan:#}");
+    }
+    // An estate that has compared nothing does not say that the gap is closed.
+    let (_, plan) = between(&[&object("job", "missing-on = ['N2']")], &[]).plan("");
+    assert!(plan["steps"].as_array().unwrap().is_empty(), "{plan:#}");
+}

@@ -7,6 +7,7 @@ mod replicas;
 mod rights;
 mod roles;
 mod section;
+mod server_objects;
 mod shared_volumes;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -30,8 +31,18 @@ const HEADER_COMMENT: &str = "# Written by `callboard import`. Correct it and ad
 const MAX_VALIDATION_ROUNDS: usize = 12;
 
 /// The keys that identify a TOML table, and so are never removed as invalid.
-const IDENTIFYING_KEYS: [&str; 8] =
-    ["", "name", "group", "resource", "path", "unknown", "availability-group", "replica-server-name"];
+const IDENTIFYING_KEYS: [&str; 10] = [
+    "",
+    "host",
+    "connects-to",
+    "name",
+    "group",
+    "resource",
+    "path",
+    "unknown",
+    "availability-group",
+    "replica-server-name",
+];
 
 /// Collects the TOML tables and files of the estate that an import generates.
 struct EstateBuilder<'a> {

@@ -8,6 +8,7 @@ use callboard_sim::model::version::SqlVersion;
 use super::EstateBuilder;
 use super::roles::resource_type_of;
 use super::section::EstateSection;
+use super::server_objects::GroupWriter;
 use crate::import::hosts::{host_of_server_name, stand_alone_node};
 use crate::import::inventory::{FactValue, Inventory, InventoryObject};
 use crate::import::notes::Notes;
@@ -199,6 +200,19 @@ impl ResolvedAvailabilityGroup<'_> {
         self.replicas.iter().map(|replica| differing(replica).filter(|_| can_state)).collect()
     }
 
+    fn writer<'a>(&'a self, inventory: &'a Inventory) -> GroupWriter<'a> {
+        let names = self.replicas.iter().map(|replica| {
+            let name = replica.imported_replica.name();
+            (name, replica.name_after_node().unwrap_or_else(|| name.to_owned()))
+        });
+        GroupWriter {
+            inventory,
+            name_in_sql: self.replicas.first().map_or("", |replica| replica.imported_replica.parent_name()),
+            resource: self.resource.name(),
+            replicas: names.collect(),
+        }
+    }
+
     fn primary_replica(&self) -> Option<&ResolvedReplica<'_>> {
         let name = self.group_settings?.text_fact(PRIMARY_REPLICA_PROPERTY)?;
         self.replicas.iter().find(|replica| same_name(replica.imported_replica.name(), name))
@@ -268,6 +282,7 @@ impl EstateBuilder<'_> {
     }
 
     pub(super) fn add_replicas(&mut self) {
+        let mut differences = Vec::new();
         for group in &self.availability_groups {
             let name = group.resource.name();
             if let Some(primary) = group.assumed_primary {
@@ -275,6 +290,8 @@ impl EstateBuilder<'_> {
                     "the primary of `{name}` is still `{primary}`, on which the script creates it"
                 ));
             }
+            let writer = group.writer(self.inventory);
+            differences.extend(writer.sections());
             let releases = group.releases(self.inventory, self.sql_server);
             for (replica, release) in group.replicas.iter().zip(releases) {
                 let mut section = EstateSection::from_object("[[replica]]", replica.imported_replica);
@@ -291,9 +308,11 @@ impl EstateBuilder<'_> {
                 section.set_text("failover-mode", Some(replica.availability_and_failover_mode[1]));
                 section.set_text("sql-server", release.map(|release| release.ssis_names().name));
                 section.mark_unknown_if_missing(&["synchronization-state"]);
+                writer.complete_replica(stated, &mut section);
                 self.toml_sections.push(section);
             }
         }
+        self.toml_sections.extend(differences);
     }
 }
 

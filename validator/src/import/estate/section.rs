@@ -5,7 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::import::inventory::{Fact, FactValue, InventoryObject};
 
 /// The keys that are written first in a TOML table, in this order. The others follow alphabetically.
-const KEYS_WRITTEN_FIRST: [&str; 13] = [
+const KEYS_WRITTEN_FIRST: [&str; 15] = [
+    "kind",
     "name",
     "windows-server",
     "resource",
@@ -17,6 +18,7 @@ const KEYS_WRITTEN_FIRST: [&str; 13] = [
     "depends-on",
     "availability-group",
     "replica-server-name",
+    "host",
     "availability-mode",
     "failover-mode",
 ];

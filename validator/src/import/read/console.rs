@@ -36,7 +36,8 @@ impl ConsoleParseContext<'_> {
 }
 
 pub(super) fn read_console_text(text: &str, export: &mut ParsedExport) {
-    let text = paste::strip_markup(text);
+    let rest = super::fact_rows::take_rows(text, export);
+    let text = paste::strip_markup(rest.as_deref().unwrap_or(text));
     let lines = paste::split_clean_lines(&text);
     let last_line = lines.last().map_or(0, |line| line.number);
     let unterminated = (!text.ends_with('\n')).then_some(last_line);

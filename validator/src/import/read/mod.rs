@@ -9,6 +9,7 @@ mod console;
 mod cut;
 mod delimited;
 pub(super) mod directory;
+mod fact_rows;
 pub(super) mod formats;
 mod grid;
 mod json;
@@ -119,7 +120,15 @@ pub(super) fn read_export(
         return Ok(export);
     }
     directory::normalize_accounts(&mut export);
-    if export.findings.is_empty() && !export.records.iter().any(|record| record.infer_kind().is_some()) {
+    super::instances::take_facts(&mut export);
+    if export.records.is_empty() && !export.instance_facts.is_empty() {
+        export.format = "listings of logins and jobs";
+    }
+    let has_facts = !export.instance_facts.is_empty();
+    if export.findings.is_empty()
+        && !has_facts
+        && !export.records.iter().any(|record| record.infer_kind().is_some())
+    {
         export.has_known_format = false;
         let other = NON_EXPORT_MARKERS.iter().find(|(words, _)| start.contains(words)).map(|(_, what)| *what);
         export.format =
@@ -129,7 +138,7 @@ pub(super) fn read_export(
             let what = what.unwrap_or_else(|| format!("it is {}", export.format));
             export.findings.push((1, format!("nothing was taken from it: {what}")));
         }
-    } else if export.has_failed_query && export.records.is_empty() {
+    } else if export.has_failed_query && export.records.is_empty() && !has_facts {
         export.has_known_format = false;
     } else if !is_unicode {
         let text = if export.format == query::FORMAT_NAME {

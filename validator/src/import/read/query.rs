@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use super::columns::{Column, Form, LAYOUTS};
+use super::columns::{Column, Form, INSTANCE_COLUMNS, LAYOUTS};
 use super::console::ConsoleLine;
 use super::grid::{self, ScreenLine};
 use super::prose::is_sentence;
@@ -75,9 +75,24 @@ impl Table {
         let text = Some(lines.first()?.text).filter(|text| text.contains('_') && !looks_like_row(text))?;
         let is_name = |name: &String| name.trim().chars().all(|c| c.is_ascii_alphanumeric() || c == '_');
         let mut tables = SEPARATORS.into_iter().filter_map(|separator| {
-            let names = split_cells(text, separator).filter(|names| names.iter().all(is_name))?;
-            let columns = names.iter().map(|name| Column::named(name.trim())).collect();
-            Some(Table { columns, required: names.len(), has_heading: true, separator, borders: Vec::new() })
+            let names = split_cells(text, separator)?;
+            let (added, names) = names.split_at(count_added_headings(&names));
+            if !names.iter().all(is_name) {
+                return None;
+            }
+            // Between blanks, the words of the added headings cannot be told from each other.
+            let added_columns = if separator == b' ' { added.len().min(1) } else { added.len() };
+            let columns: Vec<Column> = (0..added_columns)
+                .map(|_| Column { name: String::new(), form: Form::Name })
+                .chain(names.iter().map(|name| Column::named(name.trim())))
+                .collect();
+            Some(Table {
+                required: columns.len(),
+                columns,
+                has_heading: true,
+                separator,
+                borders: Vec::new(),
+            })
         });
         tables.find(|table| table.lists_replicas() || table.view().is_some())
     }
@@ -100,7 +115,9 @@ impl Table {
         if start == 2 && self.separator == b' ' {
             let rows = (start..lines.len()).take_while(|at| !ends_result(&lines[*at..]));
             let rows = rows.map(|at| ScreenLine::new(lines[at].text));
-            self.borders = grid::find_column_borders(&ScreenLine::new(lines[0].text).word_spans(), rows);
+            let mut headings = ScreenLine::new(lines[0].text).word_spans();
+            headings.drain(..headings.len().saturating_sub(self.columns.len()));
+            self.borders = grid::find_column_borders(&headings, rows);
         }
         let (mut rows, mut damaged, mut length) = (Vec::new(), Vec::new(), start);
         while let Some(gap) = lines[length..].iter().position(|line| !is_empty_row(line.text)) {
@@ -205,6 +222,23 @@ impl Splitter<'_> {
             Some(spans)
         })
     }
+}
+
+/// Counts the headings that Management Studio puts before those of the query when it merges the results of
+/// several servers: the registered name and perhaps the login, in the language of the user.
+fn count_added_headings(names: &[String]) -> usize {
+    let first = names.iter().position(|name| name.contains('_')).unwrap_or_default();
+    let (added, own) = names.split_at(first);
+    let begins_with = |columns: &str| {
+        columns
+            .split(' ')
+            .take(5)
+            .enumerate()
+            .all(|(at, name)| own.get(at).is_some_and(|own| own.trim() == name))
+    };
+    let is_of_query = LAYOUTS.iter().map(|layout| layout.columns).chain([INSTANCE_COLUMNS]).any(begins_with);
+    // People's own queries begin with the name of the group.
+    if is_of_query && added.iter().all(|name| name.trim() != "name") { first } else { 0 }
 }
 
 fn split_cells(text: &str, separator: u8) -> Option<Vec<String>> {

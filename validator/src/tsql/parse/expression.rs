@@ -130,6 +130,8 @@ impl Parser<'_> {
 
     fn factor(&mut self) -> Parsed<Expr> {
         let found = self.primary()?;
+        // All simulated databases have one collation.
+        self.eat("COLLATE DATABASE_DEFAULT");
         match ["OVER", "COLLATE", "WITHIN GROUP", "ESCAPE"].iter().find(|clause| self.sees(clause)) {
             Some(clause) => Err(self.unsupported(clause)),
             None => Ok(found),
@@ -241,7 +243,7 @@ impl Parser<'_> {
         }
     }
 
-    fn data_type(&mut self) -> Parsed<Type> {
+    pub(super) fn data_type(&mut self) -> Parsed<Type> {
         let name = self.identifier()?.to_uppercase();
         let unknown = self.unsupported(&format!("the type {name}"));
         let mut length = || match self.sees("(") {

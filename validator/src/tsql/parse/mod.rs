@@ -1,5 +1,6 @@
 //! The grammar. This file finds the statements of a batch; the others read one kind each.
 
+mod control;
 mod expression;
 mod groups;
 mod options;
@@ -70,6 +71,11 @@ fn has_placeholder(name: &str) -> bool {
 impl<'a> Parser<'a> {
     /// Reads a statement; `None` if it is of a kind that callboard does not read.
     fn statement(&mut self) -> Parsed<Option<Statement>> {
+        if self.origin != Origin::File
+            && let Some(control) = self.control_statement()?
+        {
+            return Ok(Some(Statement::Control(control)));
+        }
         if self.sees("SELECT") {
             return Ok(Some(Statement::Select(Box::new(self.query()?))));
         }

@@ -112,7 +112,7 @@ impl Parser<'_> {
         if self.sees_text() { self.quoted_name() } else { self.identifier() }
     }
 
-    fn sources(&mut self) -> Parsed<Vec<Source>> {
+    pub(super) fn sources(&mut self) -> Parsed<Vec<Source>> {
         let mut sources = vec![self.source()?];
         while sources.len() <= MAX_SOURCES {
             let is_left_join = self.eat("LEFT JOIN") || self.eat("LEFT OUTER JOIN");

@@ -14,6 +14,7 @@ mod releases;
 mod replicas;
 mod resources;
 mod routing;
+mod server_objects;
 mod subnets;
 
 use std::collections::BTreeMap;

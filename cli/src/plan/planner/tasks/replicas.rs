@@ -15,11 +15,14 @@ use serde_json::json;
 use super::Milestone::*;
 use super::Task;
 use super::routing::RoutingTasks;
+use super::server_objects::supply_tasks;
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::differences::replicas::{
     availability_group_name, availability_groups, group_role_name, is_data_movement_suspended,
     matching_replica, replica_key_changes,
 };
+use crate::text::phrases::to_sentence;
+use crate::text::side_effects::Cure;
 
 const TO_SYNCHRONOUS_COMMIT: ModeChange = ModeChange::Availability(AvailabilityMode::SynchronousCommit);
 const TO_ASYNCHRONOUS_COMMIT: ModeChange = ModeChange::Availability(AvailabilityMode::AsynchronousCommit);
@@ -56,6 +59,7 @@ pub(super) fn replica_task(
         }
         ReplicaOperation::Add(_) => format!("Add the replica {replica} to {group}"),
         ReplicaOperation::Remove(_) => format!("Remove the replica {replica} from {group}"),
+        ReplicaOperation::Supply(gap) => to_sentence(&Cure::of(gap).step).trim_end_matches('.').to_owned(),
     };
     Task::new(title).with_write(
         Setting::ReplicaTaskDone(Box::new(ReplicaTask { availability_group: group, replica, operation })),
@@ -273,6 +277,8 @@ impl<'a> AvailabilityGroupChange<'a> {
             .iter()
             .flat_map(|id| self.replica_setting_tasks(*id))
             .partition(|(is_last, _)| *is_last);
+        let supplies = supply_tasks(self.differences, self.current_group);
+        preparations.extend(supplies.into_iter().map(|task| (false, task)));
         let routing = RoutingTasks::of(self.differences, self.current_group);
         preparations.extend(routing.before_removals.into_iter().map(|task| (false, task)));
         let dead = self.replicas.iter().filter(|one| is_dead(one));

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use callboard_sim::model::availability_group::SynchronizationState;
+use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::model::time::Millis;
 use callboard_sim::world::replicas::ReplicaSessionState;
 use callboard_validator::tsql::{Table, Value};
@@ -36,9 +37,12 @@ impl<'a> Viewer<'a> {
         let system = SYSTEM_DATABASES.map(|name| listed(name, None, false, name == "model"));
         let joined = copies(self.locals()).filter(|(local, name)| local.copy(name).is_joined());
         let loose = self.state.instance(self.instance).into_iter().flat_map(|state| state.databases.values());
+        let stated = self.objects(ServerObjectKind::Database).into_iter();
+        let stated = stated.filter(|one| self.state.database(self.instance, one.name).is_none());
         (system.into_iter())
             .chain(joined.map(|(local, name)| listed(name, Some(local), false, true)))
             .chain(loose.map(|one| listed(&one.name, None, one.is_restoring, one.has_full_recovery)))
+            .chain(stated.map(|one| listed(one.name, None, false, true)))
             .collect()
     }
 }
@@ -66,6 +70,16 @@ fn lag(member: Member<'_>, database: &str) -> Option<i64> {
         _ => member.view.estate.replicas[member.id].estimated_data_loss,
     };
     lag?.0.try_into().ok()
+}
+
+/// The redo rate in KB/s. With it, the size of a queue in KB is its time in milliseconds.
+const REDO_RATE: i64 = 1000;
+
+fn redo_queue(member: Member<'_>) -> Option<i64> {
+    if member.is_primary() {
+        return None;
+    }
+    member.view.estate.replicas[member.id].redo_time?.0.try_into().ok()
 }
 
 pub(super) fn of_instance(viewer: Viewer<'_>) -> Table {
@@ -130,7 +144,8 @@ pub(super) fn states(viewer: Viewer<'_>) -> Table {
         suspend_reason_desc: is_suspended.then_some("SUSPEND_FROM_USER"),
         // No log is simulated, so a queue is known only when it is empty.
         log_send_queue_size: lag.filter(|lag| *lag == 0 && !it.is_primary()),
-        redo_queue_size: lag.filter(|lag| *lag == 0 && !it.is_primary()),
+        redo_queue_size: redo_queue(it).or(lag.filter(|lag| *lag == 0 && !it.is_primary())),
+        redo_rate: redo_queue(it).map(|_| REDO_RATE),
         last_commit_time: lag.map(|lag| Value::Time(viewer.now() - lag)),
         secondary_lag_seconds: lag.filter(|_| !it.is_primary()).map(|lag| lag / 1000),
     })

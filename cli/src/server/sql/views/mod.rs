@@ -15,6 +15,7 @@ macro_rules! table {
 mod cluster;
 mod databases;
 mod groups;
+pub(super) mod objects;
 mod server;
 
 use callboard_sim::model::version::SqlVersion;
@@ -22,7 +23,10 @@ use callboard_validator::change::LiveCluster;
 use callboard_validator::tsql::{Catalog, ServerError, Table, Value};
 use callboard_validator::words::names::folded;
 
+use super::control::{OBJECT_DENIED, STATE_DENIED, Variables};
 use super::instance::Instance;
+use super::rights::Right;
+use super::settings::Settings;
 use super::state::{Member, SqlState};
 use super::{Answer, refuse};
 use crate::server::objects::guid_from_text;
@@ -37,6 +41,8 @@ pub(super) struct Viewer<'a> {
     pub(super) database: &'a str,
     pub(super) has_rights: bool,
     pub(super) request: CmdletRequest<'a>,
+    pub(super) settings: &'a Settings,
+    pub(super) variables: &'a Variables,
 }
 
 type View = fn(Viewer<'_>) -> Table;
@@ -70,8 +76,22 @@ const VIEWS: &[(&str, View, SqlVersion)] = {
         ("endpoints", server::endpoints, Sql2005),
         ("server_principals", server::principals, Sql2005),
         ("server_permissions", server::permissions, Sql2005),
+        ("servers", objects::linked_servers, Sql2005),
+        ("credentials", objects::credentials, Sql2005),
+        ("dm_exec_sessions", objects::sessions, Sql2005),
+        ("dm_exec_connections", objects::connections, Sql2005),
+        ("dm_server_services", objects::services, Sql2012),
     ]
 };
+
+/// The tables of msdb.
+const MSDB_TABLES: [(&str, View); 3] = [
+    ("msdb.dbo.sysjobs", objects::jobs),
+    ("msdb.dbo.sysjobsteps", objects::job_steps),
+    ("msdb.dbo.backupset", objects::backups),
+];
+
+const DATABASE_DENIED: i32 = 916;
 
 /// The columns that came later than their views.
 const LATER_COLUMNS: [(SqlVersion, &[&str]); 4] = [
@@ -92,7 +112,7 @@ const LATER_COLUMNS: [(SqlVersion, &[&str]); 4] = [
         SqlVersion::Sql2017,
         &["cluster_type", "cluster_type_desc", "required_synchronized_secondaries_to_commit"],
     ),
-    (SqlVersion::Sql2022, &["is_contained"]),
+    (SqlVersion::Sql2022, &["is_contained", "contained_availability_group_id"]),
 ];
 
 /// The columns that the simulation has no value for, by view. They are NULL, so that common queries run.
@@ -105,7 +125,7 @@ const EMPTY_COLUMNS: [(&str, &str); 6] = [
     (
         "sys.dm_hadr_database_replica_states",
         "recovery_lsn truncation_lsn last_sent_lsn last_sent_time last_received_lsn last_received_time \
-         last_hardened_lsn last_hardened_time last_redone_lsn last_redone_time log_send_rate redo_rate \
+         last_hardened_lsn last_hardened_time last_redone_lsn last_redone_time log_send_rate \
          filestream_send_rate end_of_log_lsn last_commit_lsn low_water_mark_for_ghosts",
     ),
     ("sys.dm_hadr_database_replica_cluster_states", "recovery_lsn truncation_lsn"),
@@ -118,6 +138,9 @@ const EMPTY_COLUMNS: [(&str, &str); 6] = [
 
 impl Catalog for Viewer<'_> {
     fn view(&self, name: &str) -> Answer<Table> {
+        if let Some(table) = self.view_outside_master(name) {
+            return table;
+        }
         let Some((_, view, since)) = VIEWS.iter().find(|row| name.strip_prefix("sys.") == Some(row.0)) else {
             return Err(ServerError::not_simulated(&format!("the table or view {name}")));
         };
@@ -125,15 +148,16 @@ impl Catalog for Viewer<'_> {
         if release < *since {
             return refuse(208, format!("SQL Server {release} has no {name}, which came with {since}"));
         }
-        if !self.has_rights && name.starts_with("sys.dm_") {
-            return refuse(300, format!("{name} needs the permission VIEW SERVER STATE"));
+        if !self.has(Right::ViewServerState) && name.starts_with("sys.dm_") && name != "sys.dm_exec_sessions"
+        {
+            return refuse(STATE_DENIED, format!("{name} needs the permission VIEW SERVER STATE"));
         }
         let mut table = view(*self);
         for (_, columns) in EMPTY_COLUMNS.iter().filter(|(of, _)| *of == name) {
             table.columns.extend(columns.split(' ').map(str::to_owned));
             table.rows.iter_mut().for_each(|row| row.resize(table.columns.len(), Value::Null));
         }
-        table.rows.retain(|_| self.has_rights || name == "sys.databases");
+        table.rows.truncate(self.visible_rows(name));
         for column in LATER_COLUMNS.iter().filter(|(since, _)| release < *since).flat_map(|(_, names)| *names)
         {
             if let Some(at) = table.columns.iter().position(|known| known == column) {
@@ -150,6 +174,38 @@ impl Catalog for Viewer<'_> {
 }
 
 impl<'a> Viewer<'a> {
+    fn view_outside_master(self, name: &str) -> Option<Answer<Table>> {
+        if let Some((_, view)) = MSDB_TABLES.iter().find(|(known, _)| *known == name) {
+            if !self.has(Right::ReadMsdb) {
+                return Some(refuse(OBJECT_DENIED, format!("{name} needs the permission SELECT")));
+            }
+            return Some(Ok(view(self)));
+        }
+        let database = name.strip_suffix(".sys.database_principals")?;
+        if self.can_open(database) != Some(true) {
+            return Some(refuse(DATABASE_DENIED, format!("the login cannot open the database {database}")));
+        }
+        let listed = self.databases().into_iter().find(|one| folded(&one.name) == folded(database))?;
+        let mut users = objects::users(listed.replica);
+        if !self.has(Right::ViewAnyDefinition) {
+            users.rows.truncate(1);
+        }
+        Some(Ok(users))
+    }
+
+    /// Returns how many of the first rows of a view the login sees.
+    fn visible_rows(self, view: &str) -> usize {
+        let (right, without_it) = match view {
+            // These are master and tempdb.
+            "sys.databases" => (Right::ViewAnyDatabase, 2),
+            "sys.dm_exec_sessions" => (Right::ViewServerState, 1),
+            "sys.servers" => (Right::AlterAnyLinkedServer, 0),
+            _ if view.starts_with("sys.dm_") => (Right::ViewServerState, 0),
+            _ => (Right::ViewAnyDefinition, 0),
+        };
+        if self.has(right) { usize::MAX } else { without_it }
+    }
+
     pub(super) fn has_quorum(self) -> bool {
         self.instance.has_quorum(self.cluster)
     }

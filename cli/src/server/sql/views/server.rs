@@ -1,8 +1,11 @@
 //! The views of endpoints, logins and permissions.
 
+use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_validator::tsql::Table;
+use callboard_validator::words::names::same_name;
 
 use super::Viewer;
+use super::objects::sid;
 
 /// The ids of the first login and the first endpoint that are not built in.
 const FIRST_LOGIN_ID: i64 = 259;
@@ -23,12 +26,22 @@ pub(super) fn endpoints(viewer: Viewer<'_>) -> Table {
 }
 
 pub(super) fn principals(viewer: Viewer<'_>) -> Table {
-    table!(viewer.logins().into_iter().zip(FIRST_LOGIN_ID..), |(it, id)| {
-        name: it.name,
+    let made = viewer.logins();
+    let stated = viewer.objects(ServerObjectKind::Login);
+    let stated = stated.iter().filter(|login| made.iter().all(|known| !same_name(&known.name, login.name)));
+    let logins = (made.iter().map(|login| (login.name.as_str(), sid(&login.name), false)))
+        .chain(stated.map(|login| (login.name, sid(&login.identity(viewer)), login.is_disabled())));
+    // A statement can create only Windows logins, and they come first.
+    let is_windows = |name: &str, id: i64| {
+        name.contains('\\') || usize::try_from(id - FIRST_LOGIN_ID).is_ok_and(|at| at < made.len())
+    };
+    table!(logins.zip(FIRST_LOGIN_ID..), |((name, sid, is_disabled), id)| {
+        name: name,
         principal_id: id,
-        r#type: "U",
-        type_desc: "WINDOWS_LOGIN",
-        is_disabled: false,
+        sid: sid,
+        r#type: if is_windows(name, id) { "U" } else { "S" },
+        type_desc: if is_windows(name, id) { "WINDOWS_LOGIN" } else { "SQL_LOGIN" },
+        is_disabled: is_disabled,
     })
 }
 

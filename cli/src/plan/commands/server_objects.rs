@@ -1,0 +1,48 @@
+//! The work of a person who gives a replica a login, a job or another object that it lacks.
+
+use callboard_sim::impact::Gap;
+use callboard_sim::model::server_object::{Difference, ServerObjectKind};
+
+use super::work::SqlWork;
+use crate::json::plan::SqlFactV1;
+use crate::text::phrases::to_sentence;
+use crate::text::side_effects::Cure;
+use crate::text::tsql::quote_literal;
+
+pub(super) fn supply(work: &mut SqlWork, gap: &Gap) {
+    let cure = Cure::of(gap);
+    let mut sentences = vec![to_sentence(&cure.step)];
+    sentences.extend(cure.caution.map(str::to_owned));
+    if let Some(command) = cure.command {
+        let tool = if gap.difference == Difference::Disabled { "In T-SQL" } else { "With dbatools" };
+        sentences.push(format!("{tool}: {command}"));
+    }
+    match effect(gap) {
+        Some(effect) => work.ask(&gap.replica, sentences.join(" "), effect),
+        None => work.note(sentences.join(" ")),
+    }
+}
+
+/// Returns what shows that a gap is closed. `None` for an object that differs, because an estate holds neither
+/// a SID nor a target to compare it with.
+fn effect(gap: &Gap) -> Option<SqlFactV1> {
+    let view = match gap.kind {
+        ServerObjectKind::Login => "sys.server_principals",
+        ServerObjectKind::Job => "msdb.dbo.sysjobs",
+        ServerObjectKind::LinkedServer => "sys.servers",
+        ServerObjectKind::Credential => "sys.credentials",
+        ServerObjectKind::Database => "sys.databases",
+    };
+    let (what, column, value) = match (gap.difference, gap.kind) {
+        (Difference::Differs, _) => return None,
+        (Difference::Missing, _) => ("The", "name", gap.name.as_str()),
+        (Difference::Disabled, ServerObjectKind::Job) => ("enabled of the", "enabled", "1"),
+        (Difference::Disabled, _) => ("is_disabled of the", "is_disabled", "0"),
+    };
+    Some(SqlFactV1::new(
+        format!("{what} {} {} on {}", gap.kind.info().noun, gap.name, gap.replica),
+        vec![gap.replica.clone()],
+        format!("SELECT {column} FROM {view} WHERE name = {}", quote_literal(&gap.name)),
+        value,
+    ))
+}

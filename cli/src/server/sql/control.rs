@@ -1,0 +1,114 @@
+//! The flow of a batch: TRY and CATCH, variables, dynamic SQL, and which errors end it.
+
+use std::collections::BTreeMap;
+
+use callboard_validator::tsql::{self, Control, Origin, Query, ServerError, Statement, Table, Value};
+
+use super::{Answer, Batch, Session, refuse};
+
+pub(super) const OBJECT_DENIED: i32 = 229;
+pub(super) const STATE_DENIED: i32 = 300;
+const UNDECLARED_VARIABLE: i32 = 137;
+
+/// The variables of a batch, by their names in capitals.
+pub(super) type Variables = BTreeMap<String, Value>;
+
+/// The place of a batch among its TRY and CATCH blocks, which may not be nested.
+#[derive(Default)]
+pub(super) struct Flow {
+    block: Block,
+    /// The first error that ended only its statement.
+    refusal: Option<ServerError>,
+}
+
+#[derive(Default, Clone, Copy, PartialEq)]
+enum Block {
+    #[default]
+    None,
+    Try,
+    /// The rest of a TRY block after an error.
+    FailedTry,
+    Catch,
+    /// A CATCH block after a TRY block without an error.
+    UnusedCatch,
+}
+
+impl Flow {
+    /// Follows the borders of blocks, and returns whether a statement is to be run.
+    pub(super) fn runs(&mut self, statement: &Statement) -> Answer<bool> {
+        self.block = match (statement, self.block) {
+            (Statement::Control(Control::BeginTry), Block::None) => Block::Try,
+            (Statement::Control(Control::EndTry), Block::Try | Block::FailedTry) => self.block,
+            (Statement::Control(Control::BeginCatch), Block::Try) => Block::UnusedCatch,
+            (Statement::Control(Control::BeginCatch), Block::FailedTry) => Block::Catch,
+            (Statement::Control(Control::EndCatch), Block::Catch | Block::UnusedCatch) => Block::None,
+            (
+                Statement::Control(
+                    Control::BeginTry | Control::EndTry | Control::BeginCatch | Control::EndCatch,
+                ),
+                _,
+            ) => {
+                return Err(ServerError::not_simulated(
+                    "TRY and CATCH blocks that are nested or not in pairs",
+                ));
+            }
+            (_, block) => return Ok(matches!(block, Block::None | Block::Try | Block::Catch)),
+        };
+        Ok(false)
+    }
+
+    /// Takes the result of a statement. An error is passed on if it ends the batch.
+    pub(super) fn note(&mut self, result: Answer) -> Answer {
+        let Err(error) = result else { return Ok(()) };
+        match (error.number, self.block) {
+            (ServerError::NOT_SIMULATED, _) => return Err(error),
+            (_, Block::Try) => self.block = Block::FailedTry,
+            (OBJECT_DENIED | STATE_DENIED, _) => drop(self.refusal.get_or_insert(error)),
+            _ => return Err(self.refusal.take().unwrap_or(error)),
+        }
+        Ok(())
+    }
+
+    pub(super) fn finish(self) -> Answer {
+        self.refusal.map_or(Ok(()), Err)
+    }
+}
+
+impl Session<'_> {
+    pub(super) fn control(&mut self, control: &Control, tables: &mut Vec<Table>) -> Answer {
+        match control {
+            Control::Declare(name, value) => {
+                let value = self.values(value)?.pop().unwrap_or(Value::Null);
+                self.variables.insert(name.clone(), value);
+            }
+            Control::Append(name, rows) => {
+                let rows = self.values(rows)?;
+                let Some(value) = self.variables.get_mut(name) else {
+                    return refuse(UNDECLARED_VARIABLE, format!("the variable {name:.60} is not declared"));
+                };
+                let parts: Option<Vec<&str>> =
+                    [&*value].into_iter().chain(&rows).map(Value::as_text).collect();
+                let text = parts.map(|parts| parts.concat());
+                if text.as_ref().is_some_and(|text| text.len() > tsql::MAX_SCRIPT_BYTES) {
+                    return Err(ServerError::not_simulated("a text of this length"));
+                }
+                *value = text.into();
+            }
+            Control::Execute(text) => {
+                let text = self.values(text)?.pop().unwrap_or(Value::Null);
+                for item in Batch::parse(text.as_text().unwrap_or_default(), Origin::Batch).0? {
+                    let Ok(Statement::Select(query)) = item.statement else {
+                        return Err(ServerError::not_simulated("dynamic SQL other than SELECT"));
+                    };
+                    tables.push(query.run(&self.viewer())?);
+                }
+            }
+            Control::BeginTry | Control::EndTry | Control::BeginCatch | Control::EndCatch => {}
+        }
+        Ok(())
+    }
+
+    fn values(&self, query: &Query) -> Answer<Vec<Value>> {
+        Ok(query.run(&self.viewer())?.rows.into_iter().flatten().collect())
+    }
+}

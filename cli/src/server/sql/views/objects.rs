@@ -1,0 +1,210 @@
+//! The views of what belongs to an instance: logins, jobs, linked servers, credentials and sessions.
+//!
+//! An estate lists only the objects that differ. Each exists on every instance on which it is not missing,
+//! and one that is needed has the evidence that the query looks for.
+
+use std::collections::BTreeMap;
+
+use callboard_sim::model::server_object::{Difference, ServerObject, ServerObjectKind};
+use callboard_validator::tsql::{Table, Value};
+use callboard_validator::words::names::{folded, same_name};
+
+use super::{Viewer, id};
+use crate::server::sql::state::Member;
+
+/// The session that runs the query.
+pub(in crate::server::sql) const OWN_SESSION_ID: i64 = 51;
+/// The login of the direct clients, which the estate does not name.
+pub(in crate::server::sql) const ADMINISTRATOR: &str = "sa";
+const LAST_BACKUP_AGE_MS: i64 = 15 * 60_000;
+
+/// An object as this instance has it.
+#[derive(Clone, Copy)]
+pub(in crate::server::sql) struct Object<'a> {
+    pub(in crate::server::sql) name: &'a str,
+    difference: Option<Difference>,
+}
+
+impl Object<'_> {
+    pub(super) fn is_disabled(self) -> bool {
+        self.difference == Some(Difference::Disabled)
+    }
+
+    /// Returns the text from which its SID or its target is made.
+    pub(super) fn identity(self, viewer: Viewer<'_>) -> String {
+        if self.difference == Some(Difference::Differs) {
+            format!("{}-on-{}", self.name, viewer.instance.name)
+        } else {
+            self.name.to_owned()
+        }
+    }
+}
+
+/// Returns a made-up SID, as text.
+pub(super) fn sid(identity: &str) -> String {
+    format!("0x{}", id(&["login", identity]).to_string().replace('-', ""))
+}
+
+fn needed<'a>(member: Member<'a>, kind: ServerObjectKind) -> impl Iterator<Item = &'a ServerObject> {
+    member.view.group.server_objects.iter().filter(move |object| object.kind == kind && object.is_needed)
+}
+
+impl<'a> Viewer<'a> {
+    pub(in crate::server::sql) fn objects(self, kind: ServerObjectKind) -> Vec<Object<'a>> {
+        let mut all: BTreeMap<String, Object<'a>> = BTreeMap::new();
+        for member in self.state.members(self.cluster) {
+            let is_local = member.is_on(self.instance);
+            for object in member.view.group.server_objects.iter().filter(|object| object.kind == kind) {
+                let known = all
+                    .entry(folded(&object.name))
+                    .or_insert(Object { name: &object.name, difference: None });
+                if is_local {
+                    known.difference =
+                        known.difference.into_iter().chain(object.difference_on(member.id)).min();
+                }
+            }
+        }
+        all.into_values().filter(|object| object.difference != Some(Difference::Missing)).collect()
+    }
+
+    /// Returns the id of the first database of a group.
+    fn database_id_of(self, member: Member<'_>) -> Option<i64> {
+        let first = *member.databases().first()?;
+        self.databases().iter().zip(1..).find(|(one, _)| same_name(&one.name, first)).map(|(_, id)| id)
+    }
+
+    fn sessions(self) -> Vec<(Connection<'a>, i64)> {
+        let own =
+            Connection { login: ADMINISTRATOR, host: self.instance.host(), database_id: 1, address: None };
+        let mut all = vec![own];
+        for local in self.locals() {
+            let Some(database_id) = self.database_id_of(local) else { continue };
+            let listeners = self.cluster.listeners(local.group());
+            let address = listeners.iter().find_map(|one| Some(one.spec.addresses.first()?.address.clone()));
+            let logins = needed(local, ServerObjectKind::Login)
+                .filter(|login| login.difference_on(local.id).is_none());
+            if local.is_primary() {
+                all.extend(logins.map(|login| Connection {
+                    login: &login.name,
+                    host: "CLIENT",
+                    database_id,
+                    address: address.clone(),
+                }));
+            }
+            let direct =
+                local.view.group.direct_clients.iter().filter(|client| client.connects_to == local.id);
+            all.extend(direct.map(|client| Connection {
+                login: ADMINISTRATOR,
+                host: &client.host,
+                database_id,
+                address: Some(NODE_ADDRESS.to_owned()),
+            }));
+        }
+        all.into_iter().zip(OWN_SESSION_ID..).collect()
+    }
+}
+
+/// Addresses from a range for benchmarks, so that no listener has them.
+const NODE_ADDRESS: &str = "198.18.0.1";
+const CLIENT_ADDRESS: &str = "198.18.0.2";
+
+struct Connection<'a> {
+    login: &'a str,
+    host: &'a str,
+    database_id: i64,
+    /// The address at which the client aimed; `None` for shared memory.
+    address: Option<String>,
+}
+
+pub(super) fn sessions(viewer: Viewer<'_>) -> Table {
+    table!(viewer.sessions(), |(it, id)| {
+        session_id: id,
+        host_name: it.host,
+        program_name: ".Net SqlClient Data Provider",
+        original_security_id: sid(it.login),
+        original_login_name: it.login,
+        is_user_process: true,
+        database_id: it.database_id,
+        authenticating_database_id: 1_i64,
+        contained_availability_group_id: Value::Null,
+    })
+}
+
+pub(super) fn connections(viewer: Viewer<'_>) -> Table {
+    table!(viewer.sessions(), |(it, id)| {
+        session_id: id,
+        net_transport: if it.address.is_some() { "TCP" } else { "Shared memory" },
+        client_net_address: if it.address.is_some() { CLIENT_ADDRESS } else { "<local machine>" },
+        // No listener has the port 0, so a direct client is never taken for one of a distributed name.
+        local_tcp_port: it.address.as_ref().map(|_| 0_i64),
+        local_net_address: it.address,
+    })
+}
+
+pub(super) fn services(viewer: Viewer<'_>) -> Table {
+    let account = viewer.locals().find_map(|local| local.view.estate.replicas[local.id].account.as_deref());
+    table!([account.unwrap_or(r"NT Service\MSSQLSERVER")], |account| {
+        servicename: "SQL Server",
+        service_account: account,
+    })
+}
+
+pub(super) fn linked_servers(viewer: Viewer<'_>) -> Table {
+    table!(viewer.objects(ServerObjectKind::LinkedServer), |it| {
+        name: it.name,
+        data_source: it.identity(viewer),
+        catalog: Value::Null,
+        is_linked: true,
+    })
+}
+
+pub(super) fn credentials(viewer: Viewer<'_>) -> Table {
+    table!(viewer.objects(ServerObjectKind::Credential), |it| {
+        name: it.name,
+        credential_identity: it.identity(viewer),
+    })
+}
+
+pub(super) fn jobs(viewer: Viewer<'_>) -> Table {
+    table!(viewer.objects(ServerObjectKind::Job), |it| {
+        job_id: id(&["job", it.name]),
+        name: it.name,
+        enabled: i64::from(!it.is_disabled()),
+    })
+}
+
+pub(super) fn job_steps(viewer: Viewer<'_>) -> Table {
+    let steps = viewer.locals().flat_map(|local| {
+        let jobs = needed(local, ServerObjectKind::Job)
+            .filter(move |job| job.difference_on(local.id) != Some(Difference::Missing));
+        let database = local.databases().first().copied();
+        jobs.map(move |job| (job, database))
+    });
+    table!(steps, |(job, database)| {
+        job_id: id(&["job", &job.name]),
+        subsystem: "TSQL",
+        database_name: database,
+    })
+}
+
+/// Each replica has a backup job that honors the preference.
+pub(super) fn backups(viewer: Viewer<'_>) -> Table {
+    let preferred = viewer.locals().filter(|local| local.is_preferred_for_backups(viewer));
+    table!(preferred.flat_map(Member::databases), |database| {
+        database_name: database,
+        r#type: "L",
+        is_copy_only: false,
+        backup_finish_date: Value::Time(viewer.now() - LAST_BACKUP_AGE_MS),
+    })
+}
+
+/// Returns the users of a database: its owner, and one for each login that its group needs.
+pub(super) fn users(group: Option<Member<'_>>) -> Table {
+    let logins = group.into_iter().flat_map(|member| needed(member, ServerObjectKind::Login));
+    let users = logins.map(|login| (login.name.as_str(), sid(&login.name)));
+    table!([("dbo", sid(ADMINISTRATOR))].into_iter().chain(users), |(name, sid)| {
+        name: name,
+        sid: sid,
+        authentication_type: 1_i64,
+    })
+}

@@ -1,0 +1,128 @@
+//! What differs between the instances of a simulated group comes back through the query and `import`.
+
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use std::collections::BTreeSet;
+
+use callboard_tests::changes::Change;
+use callboard_tests::drawn;
+use callboard_tests::groups::{between, with_keys};
+use serde_json::Value;
+
+use super::collect_all::query;
+
+const SERVERS: [&str; 3] = ["N1", "N2", "N3"];
+const FILES: &str = "@N1.txt @N2.txt @N3.txt";
+/// Each kind, with the differences that it can have.
+const KINDS: [(&str, &[&str]); 5] = [
+    ("login", &["missing-on", "differs-on", "disabled-on"]),
+    ("job", &["missing-on", "disabled-on"]),
+    ("linked-server", &["missing-on", "differs-on"]),
+    ("credential", &["missing-on"]),
+    ("database", &["missing-on"]),
+];
+
+/// A group whose secondaries differ from its primary in objects that a seed draws.
+fn draw(seed: u64) -> Change {
+    let mut genes = drawn::bytes(seed, 100).into_iter();
+    let mut below = |limit: usize| usize::from(genes.next().unwrap()) % limit;
+    let objects: Vec<String> = (0..=below(5))
+        .map(|number| {
+            let (kind, differences) = KINDS[below(KINDS.len())];
+            format!(
+                "{{ kind = '{kind}', name = 'thing{number}', availability-group = 'Orders', needed = {}, {} = {} }}",
+                // No view shows who uses the other kinds.
+                u8::from(below(3) > 0 && ["login", "job"].contains(&kind)),
+                differences[below(differences.len())],
+                ["['N2']", "['N3']", "['N2', 'N3']"][below(3)]
+            )
+        })
+        .collect();
+    let compared = "compared = ['login', 'job', 'linked-server', 'credential', 'database']";
+    between(&[&with_keys([compared; 3]), &format!("server-object = [{}]", objects.join(", "))], &[])
+}
+
+/// Runs the query on each instance, and returns the estate that `import` makes of the results.
+fn read_back(change: &Change, faults: &str) -> String {
+    for server in SERVERS {
+        change.write(&format!("{server}.txt"), &query(change, server, faults));
+    }
+    let _ = std::fs::remove_dir_all(change.path("read"));
+    let said = change.run(&format!("import {FILES} -o @read"));
+    assert_eq!(said.code, 0, "{said:?}");
+    change.read("read/estate.toml")
+}
+
+/// The kind, name, difference and replica of each difference in an estate.
+fn differences(estate: &str) -> BTreeSet<[String; 4]> {
+    let estate: Value = toml::from_str(estate).unwrap();
+    let text = |value: &Value| value.as_str().unwrap().to_owned();
+    let mut all = BTreeSet::new();
+    for object in estate["server-object"].as_array().into_iter().flatten() {
+        for key in ["missing-on", "differs-on", "disabled-on"] {
+            let replicas = object[key].as_array().into_iter().flatten();
+            all.extend(
+                replicas.map(|on| [text(&object["kind"]), text(&object["name"]), key.to_owned(), text(on)]),
+            );
+        }
+    }
+    all
+}
+
+fn answer(change: &Change, file: &str, question: &str) -> Value {
+    let said = change.run(&format!("what-if @{file} {question} --format json"));
+    serde_json::from_str::<Value>(&said.out).unwrap_or_else(|_| panic!("{said:?}"))["answer"].take()
+}
+
+fn assert_differences_come_back(seeds: std::ops::Range<u64>) {
+    for seed in seeds {
+        let change = draw(seed);
+        let (stated, read) = (change.read("current.toml"), read_back(&change, ""));
+        assert_eq!(differences(&read), differences(&stated), "seed {seed}:\n{read}");
+        for question in ["lose N1", "failover N1"] {
+            let [whole, imported] = ["current.toml", "read/estate.toml"].map(|file| {
+                let answer = answer(&change, file, question);
+                (answer["verdict"] == "no", answer["reasons"].to_string().contains("not-working"))
+            });
+            assert_eq!(imported, whole, "seed {seed}, {question}:\n{stated}\n{read}");
+        }
+    }
+}
+
+fn assert_missing_rights_invent_nothing(seeds: std::ops::Range<u64>) {
+    let rights = [
+        "view-any-definition",
+        "view-server-state",
+        "view-any-database",
+        "alter-any-linked-server",
+        "msdb",
+        "database-access",
+    ];
+    for (seed, right) in seeds.flat_map(|seed| rights.map(|right| (seed, right))) {
+        let change = draw(seed);
+        let stated = differences(&change.read("current.toml"));
+        let read = read_back(&change, &format!("N2=no-{right}"));
+        let found = differences(&read);
+        assert!(found.is_subset(&stated), "seed {seed}, {right}:\n{read}");
+        let is_lost = stated.difference(&found).any(|[.., replica]| replica == "N2");
+        let answer = answer(&change, "read/estate.toml", "lose N1").to_string();
+        assert!(!is_lost || answer.contains("ot compared"), "seed {seed}, {right}:\n{read}\n{answer}");
+    }
+}
+
+#[test]
+fn differences_come_back_with_the_same_verdicts() {
+    assert_differences_come_back(0..6);
+}
+
+#[test]
+fn a_missing_right_invents_no_difference() {
+    assert_missing_rights_invent_nothing(0..1);
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn both_laws_hold_for_many_groups() {
+    assert_differences_come_back(6..100);
+    assert_missing_rights_invent_nothing(1..15);
+}

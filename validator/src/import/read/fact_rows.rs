@@ -1,0 +1,108 @@
+//! Reads the rows of the query that are about one instance, wherever they stand in a text.
+//!
+//! Each row has a keyword, and only its last cell is free text. So it needs no heading, and no guess at the
+//! columns that Management Studio puts before it. There can be tens of thousands, so they are taken out before
+//! the slower readers see the text.
+
+use crate::import::instances::fact::{InstanceFact, Subject};
+use crate::import::record::ParsedExport;
+
+const SEPARATORS: [char; 4] = ['\t', ',', ';', '|'];
+
+/// Adds the rows to `export`. Returns the text with empty lines in their place; `None` if it has none.
+pub(super) fn take_rows(text: &str, export: &mut ParsedExport) -> Option<String> {
+    if !["WAS_READ", "NOT_READ", "fact_detail", "HAS_LOGIN"].iter().any(|mark| text.contains(mark)) {
+        return None;
+    }
+    let mut rest = String::new();
+    // Whether the lines since the last heading or row of these results were only dashes and counts.
+    let mut is_in_result = false;
+    for (number, line) in (1..).zip(text.split_inclusive('\n')) {
+        let fact = parse_row(number, line.trim_end());
+        let is_own = fact.is_some()
+            || line.contains("read_on") && line.contains("fact_detail")
+            || is_in_result && is_frame(line);
+        is_in_result = is_own;
+        export.instance_facts.extend(fact);
+        rest.push_str(if is_own { "\n" } else { line });
+    }
+    Some(rest)
+}
+
+/// Returns whether a line is one that the tools print around rows: dashes, a count, or nothing.
+fn is_frame(line: &str) -> bool {
+    let line = line.trim();
+    line.trim_matches(|c: char| "-: ".contains(c) || SEPARATORS.contains(&c)).is_empty()
+        || line.starts_with('(') && line.ends_with(')')
+        || line.starts_with("Completion time:")
+}
+
+fn is_border(c: char) -> bool {
+    c == ' ' || c == '"' || SEPARATORS.contains(&c)
+}
+
+fn parse_row(number: usize, line: &str) -> Option<InstanceFact> {
+    // The comments of the query name the keywords.
+    if line.trim_start().starts_with("-- ") {
+        return None;
+    }
+    let mut start = 0;
+    let (subject, end) = line.split(is_border).find_map(|word| {
+        let end = start + word.len();
+        start = end + 1;
+        Some((Subject::named(word)?, end - word.len()..end))
+    })?;
+    let server = line[..end.start].rsplit(is_border).find(|word| !word.is_empty())?;
+    // A list has `fact : HAS_LOGIN` on a line of its own, and is read as a record.
+    if server == ":" {
+        return None;
+    }
+    let rest = line[end.end..].trim_start_matches(['"', ' ']);
+    let separator = rest.chars().next().filter(|c| SEPARATORS.contains(c)).unwrap_or(' ');
+    let mut rest = rest.strip_prefix(separator).unwrap_or(rest);
+    let mut word = || {
+        let (cell, after) = rest.trim_start_matches(' ').split_once(separator)?;
+        rest = after;
+        Some(cell.trim().trim_matches('"'))
+    };
+    let cells = [word(), word()];
+    let name = unquote(rest.trim_end_matches(separator).trim());
+    Some(InstanceFact::new(number, server, subject, [cells[0], cells[1], Some(&name)]))
+}
+
+fn unquote(cell: &str) -> String {
+    let inner = cell.strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
+    inner.map_or_else(|| cell.to_owned(), |inner| inner.replace("\"\"", "\""))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_row_is_the_same_in_every_layout() {
+        for line in [
+            r"N1\A HAS_JOB enabled - Load, then save",
+            r"N1\A      HAS_JOB    enabled    -       Load, then save",
+            r"N1\A,HAS_JOB,enabled,-,Load, then save",
+            r"N1\A   ;HAS_JOB  ;enabled ;-    ;Load, then save;;",
+            r#""N1\A","HAS_JOB","enabled","-","Load, then save""#,
+            "Main site 1\tCORP\\dba\tN1\\A\tHAS_JOB\tenabled\t-\tLoad, then save",
+            r"| N1\A | HAS_JOB | enabled | - | Load, then save |",
+        ] {
+            let fact = parse_row(1, line).expect(line);
+            assert_eq!(
+                [&*fact.server, &fact.state, &fact.detail, &fact.name],
+                [r"N1\A", "enabled", "-", "Load, then save"]
+            );
+        }
+    }
+
+    #[test]
+    fn a_row_that_is_cut_spoils_its_part() {
+        for line in ["N1 HAS_LOGIN enabled 0x01", "N1 HAS_LOGIN enabled 0x01A2... shop", "N1,HAS_LOGIN"] {
+            let fact = parse_row(1, line).expect(line);
+            assert_eq!((fact.subject, &*fact.name), (Subject::NotRead, "login"));
+        }
+    }
+}

@@ -1,0 +1,61 @@
+//! The statements with which a batch steers itself: TRY and CATCH, variables, and dynamic SQL.
+
+use super::{Parsed, Parser};
+use crate::tsql::query::{Output, Query, Select};
+use crate::tsql::statement::Control;
+use crate::tsql::tokens::Kind;
+
+const BLOCKS: [(&str, Control); 4] = [
+    ("BEGIN TRY", Control::BeginTry),
+    ("END TRY", Control::EndTry),
+    ("BEGIN CATCH", Control::BeginCatch),
+    ("END CATCH", Control::EndCatch),
+];
+
+impl Parser<'_> {
+    pub(super) fn control_statement(&mut self) -> Parsed<Option<Control>> {
+        if let Some((_, block)) = BLOCKS.into_iter().find(|(words, _)| self.eat(words)) {
+            return Ok(Some(block));
+        }
+        if self.eat("EXEC sp_executesql") || self.eat("EXECUTE sp_executesql") {
+            let text = self.rest_of_select(false)?;
+            if self.sees(",") {
+                return Err(self.unsupported("parameters of sp_executesql"));
+            }
+            return Ok(Some(Control::Execute(text)));
+        }
+        match self.rest {
+            [first, variable, ..] if first.is("DECLARE") && variable.kind == Kind::Variable => {
+                self.rest = &self.rest[2..];
+                self.data_type()?;
+                if !self.eat("=") {
+                    return Err(self.unsupported("variables without a value"));
+                }
+                Ok(Some(Control::Declare(variable.text.to_uppercase(), self.rest_of_select(false)?)))
+            }
+            [first, variable, plus, equals, ..]
+                if first.is("SELECT")
+                    && variable.kind == Kind::Variable
+                    && plus.is("+")
+                    && equals.is("=") =>
+            {
+                self.rest = &self.rest[4..];
+                Ok(Some(Control::Append(variable.text.to_uppercase(), self.rest_of_select(true)?)))
+            }
+            _ => Ok(None),
+        }
+    }
+
+    /// Reads one value as a query, with FROM and WHERE if it `may_have_rows`.
+    fn rest_of_select(&mut self, may_have_rows: bool) -> Parsed<Box<Query>> {
+        let outputs = vec![Output { name: String::new(), value: self.value()? }];
+        let mut select = Select { outputs, ..Select::default() };
+        if may_have_rows && self.eat("FROM") {
+            select.sources = self.sources()?;
+            if self.eat("WHERE") {
+                select.filter = Some(self.condition()?);
+            }
+        }
+        Ok(Box::new(Query { selects: vec![select], order: Vec::new() }))
+    }
+}
