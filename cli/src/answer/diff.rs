@@ -18,11 +18,13 @@ use crate::text::phrases::{display_duration, join_list, quoted_name, singular_or
 const MAX_TABLE_ROWS: usize = 14;
 const MAX_LISTED_CHANGED_SETTINGS: usize = 5;
 
-/// Builds the answer for two clusters or two sets of runs. `unread` has the estates that lack facts.
+/// Builds the answer for two clusters or two sets of runs. The gaps are sentences on what a replica lacks in only
+/// one of them. `unread` has the estates that lack facts.
 pub(crate) fn diff_answer(
     diff: &DiffV1,
     summary: &ComparisonSummary,
     changes: &FindingChanges,
+    [old_gaps, new_gaps]: [Vec<String>; 2],
     unread: &[(String, Box<Estate>)],
 ) -> AnswerV1 {
     let compared =
@@ -46,12 +48,15 @@ pub(crate) fn diff_answer(
             )
         }
     };
-    let mut answer = open_answer(diff, validation::describe_finding_changes(changes, a, b), &result);
+    let findings = validation::describe_finding_changes(changes, a, b);
+    let mut answer = open_answer(diff, [&new_gaps[..], &old_gaps[..], &findings[..]].concat(), &result);
     let is_worse = summary.worse_case_count > 0
+        || !new_gaps.is_empty()
         || !changes.new_errors.is_empty()
         || changes.first_new_finding.is_some()
         || !changes.lost_coordinators.is_empty();
-    let is_better = summary.better_case_count > 0 || changes.first_corrected_finding.is_some();
+    let is_better =
+        summary.better_case_count > 0 || changes.first_corrected_finding.is_some() || !old_gaps.is_empty();
     answer.head(headline(diff, is_worse, is_better));
     for (path, estate) in unread {
         uncertainty::add_comparison_caveat(&mut answer, path, estate);

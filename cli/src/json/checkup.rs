@@ -16,6 +16,12 @@ pub struct ProblemsV1 {
     /// The number of warnings of `validate` that belong to no problem.
     #[serde(default)]
     pub other_warnings: usize,
+    /// Sentences on what does not move with an availability group and is no mistake.
+    #[serde(default)]
+    pub other_side: Vec<String>,
+    /// A sentence on what was not compared between replicas; null if all was. It doesn't change the status.
+    #[serde(default)]
+    pub not_compared: Option<String>,
 }
 
 /// The worst kind of news about a cluster. A limit of the design is no bad news.

@@ -99,6 +99,10 @@ impl DiagnosisV1 {
         let line =
             if is_clean { format!("{}. {}", self.headline, self.survival) } else { self.survival.clone() };
         answer.detail(Weight::Note, (!line.is_empty()).then(|| line.trim_end().to_owned()));
+        answer.detail(
+            Weight::Note,
+            self.problems.other_side.iter().chain(&self.problems.not_compared).cloned(),
+        );
         answer.detail(Weight::Note, design_limits::summarize(&self.limits));
         checkup::add_remedies(answer, label, path, &self.problems);
     }
@@ -109,6 +113,12 @@ impl DiagnosisV1 {
         answer.head(self.headline_of(name));
         checkup::lines::show_problems(answer, &self.problems);
         checkup::lines::show_doubts(answer, &self.problems.undecided);
+        answer
+            .layout
+            .show_together(self.problems.other_side.iter().map(|one| LineV1::new(LabelV1::Warning, one)));
+        answer
+            .layout
+            .show_together(self.problems.not_compared.iter().map(|one| LineV1::new(LabelV1::Note, one)));
         answer.layout.show_together(self.reading.iter().map(|sentence| LineV1::new(LabelV1::Note, sentence)));
         if self.status == StatusV1::BrokenNow && !fatal.is_empty() {
             let names = join_list(fatal.iter().cloned(), "or");

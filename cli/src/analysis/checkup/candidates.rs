@@ -1,11 +1,13 @@
 //! The table of the edits that may cure a symptom. A candidate may hold more edits than it needs.
 
 use callboard_sim::decisions::availability::fitness::Unfitness;
+use callboard_sim::impact::Gap;
 use callboard_sim::model::availability_group::{AvailabilityGroup, ReplicaInstance};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::group::Priority;
-use callboard_sim::model::ids::{GroupId, NodeId, NodeSet};
+use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ReplicaId};
 use callboard_sim::model::resource::{ResourceKind, RestartAction};
+use callboard_sim::model::server_object::Cost;
 use callboard_sim::model::service::StartType;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::availability::GroupOutageCause;
@@ -30,6 +32,7 @@ pub(super) fn candidates(exam: &Exam, symptom: &Symptom) -> Vec<Vec<Edit>> {
             vec![Vec::from_iter(suggestion(finding)), policy.unwrap_or_default()]
         }
         Symptom::UnfitTarget(target) => vec![for_unfit_target(&exam.estate, target)],
+        Symptom::Incomplete(incomplete) => vec![vec![Edit::Supply(incomplete.replica)]],
         Symptom::Defect(_) | Symptom::Unsupported(..) => Vec::new(),
         Symptom::Harm(fault, consequence) => for_harm(&exam.estate, std::slice::from_ref(fault), consequence),
         Symptom::BrokenPromise(breach) => {
@@ -63,6 +66,13 @@ fn suggestions_about(exam: &Exam, victim: HarmedObject) -> Vec<Edit> {
 fn for_harm(estate: &Estate, faults: &[Action], consequence: &Consequence) -> Vec<Vec<Edit>> {
     match (consequence.victim, &consequence.damage) {
         (HarmedObject::Cluster, _) => for_quorum(estate),
+        (HarmedObject::Role(role), Damage::NotWorking(gaps)) => {
+            let replicas =
+                estate.availability_group_in_role(role).into_iter().flat_map(|group| &group.replicas);
+            let has_gap =
+                |id: &&ReplicaId| gaps.iter().any(|gap| gap.replica == estate.replicas[**id].server_name);
+            vec![replicas.filter(has_gap).copied().map(Edit::Supply).collect()]
+        }
         (HarmedObject::Role(role), Damage::Outage(cause)) => {
             let lost =
                 faults.iter().fold(NodeSet::EMPTY, |lost, fault| lost.union(lost_nodes(estate, fault)));
@@ -184,6 +194,9 @@ fn for_replica(estate: &Estate, group: &AvailabilityGroup, node: NodeId) -> Opti
         let lacks_permissions =
             replica.missing_permissions.as_ref().is_some_and(|missing| !missing.is_empty());
         edits.extend(lacks_permissions.then_some(Edit::GrantPermissions(id)));
+    }
+    if !Gap::find(estate, partner, Cost::NotWorking).is_empty() {
+        edits.push(Edit::Supply(partner));
     }
     let instance = &estate.services[instance];
     if instance.start_type != StartType::Automatic {

@@ -1,10 +1,12 @@
 //! The changes of an estate that cures are made of.
 
+use callboard_sim::impact::Gap;
 use callboard_sim::model::availability_group::{
     AvailabilityMode, FailoverMode, SynchronizationState, SystemPermission,
 };
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
+use callboard_sim::model::server_object::Cost;
 use callboard_validator::change::{ClusterDescription, Key};
 use callboard_validator::finding::Finding;
 use serde_json::{Value as Json, json};
@@ -38,6 +40,8 @@ pub(crate) enum Edit {
     DynamicQuorum,
     /// Lets the nodes vote beside the witness disk.
     NodeAndDiskMajority,
+    /// Gives a replica the objects that its group needs.
+    Supply(ReplicaId),
 }
 
 impl Edit {
@@ -92,6 +96,10 @@ impl Edit {
             }
             Edit::AutoStart(id) => to.with_value(role(id), Key::Priority, json!(MEDIUM_PRIORITY)),
             Edit::RelaxAntiAffinity => to.with_value("", Key::EnforcedAntiAffinity, json!(0)),
+            Edit::Supply(id) => {
+                let group = resource(&estate.replicas[*id].availability_group);
+                Some(to.with_supplied(group, &Gap::find(estate, *id, Cost::NotWorking)))
+            }
             Edit::Vote(id) => to.with_value(node(id), Key::NodeWeight, json!(1)),
             Edit::DynamicQuorum => to.with_value("", Key::DynamicQuorum, json!(1)),
             Edit::NodeAndDiskMajority => to.with_value("", Key::QuorumType, json!("NodeAndDiskMajority")),

@@ -6,11 +6,11 @@ use std::sync::atomic::AtomicBool;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::GroupId;
 use callboard_sim::model::verb::Action;
-use callboard_sim::verdict::diagnosis::{Diagnosis, Intent, Known, is_meant_for_one_node};
+use callboard_sim::verdict::diagnosis::{Diagnosis, IncompleteReplica, Intent, Known, is_meant_for_one_node};
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
-use super::symptom::{Symptom, is_same_finding};
+use super::symptom::{Symptom, is_about_gap, is_same_finding};
 use crate::analysis::findings::{is_problem, role_of_finding, roles_with_unsimulated_problems};
 
 /// An estate with its findings and its diagnosis.
@@ -38,6 +38,7 @@ impl Exam {
             .chain(harms)
             .chain(diagnosis.promises.breaches.iter().cloned().map(Symptom::BrokenPromise))
             .chain(unfit.cloned().map(Symptom::UnfitTarget))
+            .chain(incomplete_replicas(&estate, &findings))
             .chain(warnings.into_iter().map(Symptom::Finding))
             .chain(unsupported_releases(&estate))
             .collect();
@@ -96,6 +97,14 @@ fn is_accepted(estate: &Estate, findings: &[Finding], role: GroupId) -> bool {
             && finding.implies(Implication::BreaksFailover)
             && role_of_finding(estate, finding) == Some(role)
     })
+}
+
+fn incomplete_replicas(estate: &Estate, findings: &[Finding]) -> impl Iterator<Item = Symptom> {
+    let accepted: Vec<&Finding> = findings.iter().filter(|finding| finding.acknowledged.is_some()).collect();
+    let mut replicas = IncompleteReplica::find(estate);
+    replicas
+        .retain(|one| !one.gaps.iter().all(|gap| accepted.iter().any(|finding| is_about_gap(finding, gap))));
+    replicas.into_iter().map(Symptom::Incomplete)
 }
 
 fn unsupported_releases(estate: &Estate) -> impl Iterator<Item = Symptom> {

@@ -8,7 +8,7 @@ use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 use callboard_validator::rules::is_runtime_state_rule;
 
-use super::symptom::{is_same_finding, victim_of_finding};
+use super::symptom::{is_about_gap, is_same_finding, victim_of_finding};
 use super::{Exam, Remedy, Symptom};
 
 /// Symptoms that have one remedy.
@@ -44,6 +44,9 @@ impl Problem {
 
 /// Returns whether a warning, which is no problem by itself, says what a symptom shows.
 fn is_evidence(estate: &Estate, warning: &Finding, symptom: &Symptom) -> bool {
+    if !symptom.gaps().is_empty() {
+        return symptom.gaps().iter().any(|gap| is_about_gap(warning, gap));
+    }
     let is_about_failover =
         warning.implies(Implication::NoFailoverTarget) || warning.implies(Implication::QuorumLoss);
     let victim = victim_of_finding(estate, warning);
@@ -56,7 +59,10 @@ fn is_evidence(estate: &Estate, warning: &Finding, symptom: &Symptom) -> bool {
         Symptom::Defect(_) | Symptom::Harm(..) | Symptom::UnfitTarget(_) => {
             is_about_failover && has_same_victim
         }
-        Symptom::BrokenPromise(_) | Symptom::Finding(_) | Symptom::Unsupported(..) => false,
+        Symptom::BrokenPromise(_)
+        | Symptom::Finding(_)
+        | Symptom::Unsupported(..)
+        | Symptom::Incomplete(_) => false,
     }
 }
 
@@ -86,6 +92,11 @@ pub(super) fn join<T>(
 fn belongs_to(estate: &Estate, symptom: &Symptom, lead: &Symptom) -> bool {
     let victim = symptom.victim(estate);
     let has_same_victim = victim.is_some() && victim == lead.victim(estate);
+    // What one replica lacks is a problem of its own, with a cure of its own.
+    let [own, of_lead] = [symptom, lead].map(|one| one.gaps().first().map(|gap| &gap.replica));
+    if own != of_lead && !matches!(symptom, Symptom::BrokenPromise(_)) {
+        return false;
+    }
     match (symptom, lead) {
         (Symptom::Finding(one), Symptom::Finding(other)) if is_same_finding(estate, one, other) => {
             one.severity == Severity::Warning || has_same_victim

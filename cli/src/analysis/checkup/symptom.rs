@@ -1,10 +1,13 @@
 //! The signs of a problem.
 
+use callboard_sim::impact::Gap;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::verb::Action;
 use callboard_sim::model::version::{SqlVersion, WindowsVersion};
 use callboard_sim::verdict::HarmedObject;
-use callboard_sim::verdict::diagnosis::{Breach, Consequence, Defect, UnfitTarget};
+use callboard_sim::verdict::diagnosis::{
+    Breach, Consequence, Damage, Defect, IncompleteReplica, UnfitTarget,
+};
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
@@ -23,6 +26,7 @@ pub(crate) enum Symptom {
     Finding(Finding),
     /// Microsoft does not support this release of SQL Server on this one of Windows.
     Unsupported(WindowsVersion, SqlVersion),
+    Incomplete(IncompleteReplica),
 }
 
 impl Symptom {
@@ -34,6 +38,7 @@ impl Symptom {
             (Symptom::UnfitTarget(a), Symptom::UnfitTarget(b)) => a.role == b.role && a.node == b.node,
             (Symptom::Finding(a), Symptom::Finding(b)) => is_same_finding(estate, a, b),
             (Symptom::Unsupported(a, of_a), Symptom::Unsupported(b, of_b)) => a == b && of_a == of_b,
+            (Symptom::Incomplete(a), Symptom::Incomplete(b)) => a.replica == b.replica,
             _ => false,
         }
     }
@@ -42,9 +47,18 @@ impl Symptom {
         if let Symptom::Finding(finding) = self { Some(finding) } else { None }
     }
 
+    /// Returns what a replica lacks, if that is the symptom. All gaps are on one replica.
+    pub(crate) fn gaps(&self) -> &[Gap] {
+        match self {
+            Symptom::Harm(_, Consequence { damage: Damage::NotWorking(gaps), .. })
+            | Symptom::Incomplete(IncompleteReplica { gaps, .. }) => gaps,
+            _ => &[],
+        }
+    }
+
     /// Returns whether it can be the reason why a role stays offline after the failure of one of its parts.
     pub(crate) fn shows_harm(&self) -> bool {
-        !matches!(self, Symptom::UnfitTarget(_) | Symptom::Unsupported(..))
+        !matches!(self, Symptom::UnfitTarget(_) | Symptom::Unsupported(..) | Symptom::Incomplete(_))
     }
 
     /// Returns the object that suffers, if that is known.
@@ -56,6 +70,7 @@ impl Symptom {
             Symptom::UnfitTarget(target) => Some(HarmedObject::Role(target.role)),
             Symptom::Finding(finding) => victim_of_finding(estate, finding),
             Symptom::Unsupported(..) => None,
+            Symptom::Incomplete(replica) => Some(HarmedObject::Role(replica.role)),
         }
     }
 
@@ -66,7 +81,7 @@ impl Symptom {
             Symptom::Harm(..) => 1,
             Symptom::BrokenPromise(_) => 2,
             Symptom::Finding(finding) if finding.severity == Severity::Error => 3,
-            Symptom::UnfitTarget(_) => 4,
+            Symptom::UnfitTarget(_) | Symptom::Incomplete(_) => 4,
             Symptom::Finding(_) => 5,
             Symptom::Unsupported(..) => 6,
         }
@@ -93,6 +108,10 @@ pub(super) fn victim_of_finding(estate: &Estate, finding: &Finding) -> Option<Ha
     let ssis = estate.intended.first().filter(|_| finding.code.starts_with("SSIS"));
     let role = role_of_finding(estate, finding);
     role.or(ssis.map(|ssis| estate.resources[ssis.resource].group)).map(HarmedObject::Role)
+}
+
+pub(super) fn is_about_gap(finding: &Finding, gap: &Gap) -> bool {
+    finding.code == "CLU058" && finding.object == gap.name
 }
 
 /// Compares findings by rule and object. The generated name of a file changes with its content, so only roles

@@ -9,7 +9,7 @@ use callboard_sim::verdict::diagnosis::{Breach, Consequence, Damage, Obstacle, U
 use callboard_sim::verdict::{HarmedObject, OfflineCause};
 use callboard_validator::finding::Severity;
 
-use super::name_loss;
+use super::{name_loss, other_side};
 use crate::analysis::checkup::{Exam, Problem, Symptom};
 use crate::answer::actions::describe_action_sequence;
 use crate::answer::broken_chains::describe_chain_change;
@@ -18,6 +18,7 @@ use crate::answer::validation::finding_clause;
 use crate::answer::wording::{describe_promise, format_node, format_nodes, format_resource, format_role};
 use crate::json::checkup::ProblemV1;
 use crate::text::phrases::{display_host, join_list, quoted_name};
+use crate::text::side_effects::describe_gaps;
 
 /// Fills in `summary`, `cause` and `breaks_promise`.
 pub(super) fn describe(exam: &Exam, problem: &Problem, described: &mut ProblemV1) {
@@ -50,6 +51,10 @@ pub(super) fn describe(exam: &Exam, problem: &Problem, described: &mut ProblemV1
             if alike > 0 {
                 described.summary += &format!(", and {alike} more like it");
             }
+        }
+        Symptom::Incomplete(incomplete) => {
+            described.summary = other_side::describe_unfit(estate, incomplete.role, &incomplete.gaps);
+            described.cause = Some(describe_gaps(&incomplete.gaps));
         }
         Symptom::Unsupported(windows, sql) => {
             described.summary =
@@ -122,6 +127,12 @@ fn describe_harm(estate: &Estate, harm: &Consequence, lost: &str) -> String {
                 verb("is", "can be")
             )
         }
+        (HarmedObject::Role(role), Damage::NotWorking(gaps)) => format!(
+            "{} {} Online on {}, but not working, if {lost} fails",
+            format_role(estate, role),
+            verb("is", "can be"),
+            other_side::name_replica(gaps)
+        ),
         (_, Damage::BrokenChain(chain)) => {
             format!("a chain of calls breaks if {lost} fails: {}", describe_chain_change(estate, chain))
         }
@@ -144,6 +155,7 @@ fn describe_harm(estate: &Estate, harm: &Consequence, lost: &str) -> String {
 fn describe_cause(estate: &Estate, harm: &Consequence) -> Option<String> {
     match (harm.victim, &harm.damage) {
         (HarmedObject::Cluster, _) => Some(describe_votes(estate)),
+        (_, Damage::NotWorking(gaps)) => Some(describe_gaps(gaps)),
         (HarmedObject::Role(role), Damage::Outage(Some(cause))) => {
             describe_offline_cause(estate, role, cause)
         }

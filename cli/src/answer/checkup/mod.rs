@@ -4,6 +4,7 @@
 mod defects;
 pub(crate) mod lines;
 mod mistakes;
+mod other_side;
 mod remedies;
 mod run;
 
@@ -42,11 +43,14 @@ pub(crate) fn describe_problems(checkup: &Checkup, warnings: &[Note]) -> Problem
             && !finding.implies(Implication::SimulationLimit)
             && !shown.contains(finding)
     };
+    let others: Vec<&Finding> = exam.findings.iter().filter(is_other).collect();
     ProblemsV1 {
         broken_now: broken_now.into_iter().map(|one| describe_problem(exam, one)).collect(),
         mistakes: mistakes.into_iter().map(|one| describe_problem(exam, one)).collect(),
         undecided: warnings.iter().map(describe_warning).chain(describe_doubts(exam)).collect(),
-        other_warnings: exam.findings.iter().filter(is_other).count(),
+        other_warnings: others.len(),
+        other_side: other_side::describe_warnings(&others),
+        not_compared: other_side::describe_unread(&exam.estate),
     }
 }
 

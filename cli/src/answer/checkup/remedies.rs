@@ -10,6 +10,7 @@ use callboard_sim::verdict::{HarmedObject, OfflineCause};
 use callboard_validator::suggestion::{Edit as FileEdit, EstateEdit};
 
 use super::defects::name_replica;
+use super::other_side;
 use crate::analysis::checkup::{Cure, Edit, Problem, Remedy, Symptom};
 use crate::answer::validation::help_clause;
 use crate::answer::wording::{format_node, format_resource, format_resources, format_role};
@@ -33,6 +34,7 @@ pub(super) fn describe(estate: &Estate, problem: &Problem, described: &mut Probl
             described.result = Some(describe_result(estate, problem.lead(), cure));
             described.price = cure.edits.iter().filter_map(|edit| describe_price(estate, edit)).collect();
             described.price.dedup();
+            other_side::add_command_and_price(estate, &cure.edits, described);
         }
         Remedy::Witness => {
             let step =
@@ -65,6 +67,9 @@ fn describe_result(estate: &Estate, lead: &Symptom, cure: &Cure) -> String {
             (HarmedObject::Cluster, _) => "the cluster then keeps quorum".to_owned(),
             _ => "that harm is then gone".to_owned(),
         },
+        Symptom::Incomplete(incomplete) => {
+            format!("{} then works there", format_role(estate, incomplete.role))
+        }
         Symptom::Defect(_) | Symptom::Unsupported(..) => "that is then gone".to_owned(),
     };
     if cure.is_in_doubt { format!("{result}, as far as the facts are known") } else { result }
@@ -123,6 +128,7 @@ fn describe_edit(estate: &Estate, edit: &Edit, all: &[Edit]) -> String {
         }
         Edit::RelaxAntiAffinity => "stop enforcing anti-affinity".to_owned(),
         Edit::Vote(voter) => format!("give {} a vote", node(voter)),
+        Edit::Supply(replica) => other_side::describe_supply(estate, *replica),
         Edit::DynamicQuorum => "turn dynamic quorum on".to_owned(),
         Edit::NodeAndDiskMajority => "let the nodes vote beside the witness disk".to_owned(),
     }
@@ -174,6 +180,7 @@ fn describe_open_question(estate: &Estate, problem: &Problem) -> String {
                 }
             };
         }
+        Symptom::Incomplete(incomplete) => return other_side::describe_supply(estate, incomplete.replica),
         Symptom::Unsupported(..) => return "upgrade SQL Server or Windows to a supported pair".to_owned(),
         Symptom::Finding(_) | Symptom::Defect(_) => None,
     };

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::Intent;
 use crate::call_chain::ChainRegression;
 use crate::decisions::ssis::EffectiveConfig;
-use crate::impact::RoleImpact;
+use crate::impact::{Gap, RoleImpact};
 use crate::model::estate::Estate;
 use crate::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
 use crate::model::resource::RestartAction;
@@ -58,6 +58,8 @@ pub enum Damage {
     Refusal,
     /// Committed data can be lost.
     DataLoss,
+    /// A group is Online on a replica that has these gaps.
+    NotWorking(Vec<Gap>),
 }
 
 /// The reasons why a result is unknown.
@@ -174,7 +176,7 @@ impl Loss {
                 one.is_by_design = match one.damage {
                     Damage::Outage(_) => intent.allows_outage(stated.estate(), &self.fault, one.victim),
                     Damage::BrokenChain(_) | Damage::Refusal => intent.accepts_refusals,
-                    Damage::WrongConfiguration(..) | Damage::DataLoss => false,
+                    Damage::WrongConfiguration(..) | Damage::DataLoss | Damage::NotWorking(_) => false,
                 };
             }
             let is_final = found.iter().any(|one| one.victim == HarmedObject::Cluster && one.is_by_design)
@@ -232,6 +234,8 @@ impl Damage {
             own.lasting_consequences.wrong_starts.first_key_value()
         {
             Damage::WrongConfiguration(*service, *node, *config)
+        } else if let Some((_, gaps)) = own.availability_group_effects.gaps().next() {
+            Damage::NotWorking(gaps.to_vec())
         } else {
             let chain = own.broken_call_chains().next();
             chain.map_or(Damage::Outage(None), |chain| Damage::BrokenChain(Box::new(chain.clone())))

@@ -5,6 +5,7 @@
 //! everything that is broken has been repaired, so that a node in maintenance does not pass for a mistake.
 
 mod defects;
+mod gaps;
 mod intent;
 mod losses;
 mod promises;
@@ -13,6 +14,7 @@ mod targets;
 use std::sync::atomic::AtomicBool;
 
 pub use self::defects::{Defect, find_defects};
+pub use self::gaps::IncompleteReplica;
 pub use self::intent::{Intent, is_built_to_survive, is_meant_for_one_node};
 pub use self::losses::{Consequence, Damage, Doubt, Loss, lost_nodes};
 pub use self::promises::{Breach, PromiseResults};

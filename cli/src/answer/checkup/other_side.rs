@@ -1,0 +1,90 @@
+//! Words what does not move with an availability group: as a mistake with its cure, or as a note.
+
+use callboard_sim::impact::Gap;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::{GroupId, ReplicaId};
+use callboard_sim::model::server_object::{Cost, Difference, ServerObjectKind};
+use callboard_validator::finding::Finding;
+
+use crate::analysis::checkup::Edit;
+use crate::answer::validation::finding_clause;
+use crate::answer::wording::format_role;
+use crate::json::checkup::ProblemV1;
+use crate::text::count_with_noun;
+use crate::text::phrases::{display_host, to_sentence};
+use crate::text::side_effects::{Cure, describe_not_compared};
+
+/// The rules on what a failover leaves behind, the most serious first.
+const RULES: [&str; 6] = ["CLU058", "CLU059", "CLU061", "CLU060", "CLU062", "CLU063"];
+/// The most findings of one rule that get a sentence.
+const MAX_OF_RULE: usize = 3;
+/// The most objects of one replica that get a step of their own.
+const MAX_STEPS: usize = 3;
+
+/// Says that a role would not work on the replica of these gaps.
+pub(super) fn describe_unfit(estate: &Estate, role: GroupId, gaps: &[Gap]) -> String {
+    format!("{} would be Online on {}, but not working", format_role(estate, role), name_replica(gaps))
+}
+
+pub(super) fn name_replica(gaps: &[Gap]) -> String {
+    gaps.first().map(|gap| display_host(&gap.replica)).unwrap_or_default()
+}
+
+pub(super) fn describe_supply(estate: &Estate, replica: ReplicaId) -> String {
+    let gaps = Gap::find(estate, replica, Cost::NotWorking);
+    if gaps.len() > MAX_STEPS {
+        return format!(
+            "give {} those {} one by one",
+            name_replica(&gaps),
+            count_with_noun(gaps.len(), "object")
+        );
+    }
+    gaps.iter().map(|gap| Cure::of(gap).step).collect::<Vec<_>>().join("; ")
+}
+
+/// Adds the command of a cure that is one copy, and the traps of all copies. A plan has a command for each.
+pub(super) fn add_command_and_price(estate: &Estate, edits: &[Edit], described: &mut ProblemV1) {
+    let mut gaps = Vec::new();
+    for edit in edits {
+        if let Edit::Supply(replica) = edit {
+            gaps.extend(Gap::find(estate, *replica, Cost::NotWorking));
+        }
+    }
+    if let ([only], [_]) = (&gaps[..], edits) {
+        described.command = Cure::of(only).command;
+    }
+    let has = |kind, difference| gaps.iter().any(|gap| gap.kind == kind && gap.difference == difference);
+    if has(ServerObjectKind::Login, Difference::Differs) {
+        described.price.push("to drop a login orphans its users in that instance's own databases".to_owned());
+    }
+    if has(ServerObjectKind::Job, Difference::Missing) {
+        described.price.push("a job is copied disabled, and must be enabled after a failover".to_owned());
+    }
+}
+
+/// Returns a sentence for each of the first warnings on what a failover leaves behind.
+pub(super) fn describe_warnings(warnings: &[&Finding]) -> Vec<String> {
+    let mut notes = Vec::new();
+    for code in RULES {
+        let own: Vec<&Finding> = warnings.iter().copied().filter(|finding| finding.code == code).collect();
+        let mut clauses: Vec<String> = own.iter().copied().take(MAX_OF_RULE).map(finding_clause).collect();
+        if let (Some(last), more @ 1..) = (clauses.last_mut(), own.len().saturating_sub(MAX_OF_RULE)) {
+            *last += &format!(", and {more} more like it");
+        }
+        notes.extend(clauses.iter().map(|clause| to_sentence(clause)));
+    }
+    notes
+}
+
+/// Says which kinds of object were not read on every replica.
+pub(super) fn describe_unread(estate: &Estate) -> Option<String> {
+    let is_unread = |kind: &ServerObjectKind| {
+        estate.availability_groups.iter().any(|group| {
+            group.replicas.len() > 1
+                && group.kinds_left_behind().any(|own| own == *kind)
+                && group.replicas.iter().any(|id| !estate.replicas[*id].compared.contains(kind))
+        })
+    };
+    let unread: Vec<ServerObjectKind> = ServerObjectKind::all().filter(is_unread).collect();
+    if unread.is_empty() { None } else { Some(to_sentence(&describe_not_compared(&unread))) }
+}
