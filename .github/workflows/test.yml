@@ -16,11 +16,12 @@ jobs:
   windows:
     runs-on: windows-latest
     steps:
-      # The tests compare bytes.
-      - run: git config --global core.autocrlf false
       - uses: actions/checkout@v4
       - run: cargo build --locked
       - name: Parse the scripts with Windows PowerShell 5.1
         shell: powershell
         run: .\.ci\parse-scripts.ps1 -Program .\target\debug\callboard.exe
+      - name: Run the collectors in Windows PowerShell 5.1
+        shell: powershell
+        run: .\.ci\run-collectors.ps1 -Program .\target\debug\callboard.exe
       - run: cargo test --locked --workspace

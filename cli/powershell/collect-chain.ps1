@@ -221,6 +221,8 @@ function Search-Directory($DnsName, $Base, $Filter, $Attributes, $Scope = 'Subtr
             # PowerShell on Linux refuses these two, and Kerberos encrypts there without them.
             if ($env:OS) { $connection.SessionOptions.Signing = $true; $connection.SessionOptions.Sealing = $true }
             $connection.Bind()
+            # The search for nested groups takes longer than the usual 30 s in a large directory.
+            $connection.Timeout = [timespan]'00:10:00'
             $Connections[$address] = $connection
         } catch { $Connections[$address] = "no logon at ${address}: $($_.Exception.GetBaseException().Message)" }
     }
@@ -343,7 +345,8 @@ function Get-Account($Path) {
     $entry = Search-Directory $owner $Path '(objectClass=*)' $names Base
     if (-not (Get-Text $entry userAccountControl)) { throw 'you may not read its attributes' }
     $base, $domainSid = (Format-Base $owner), ((Format-Sid (Get-Binary $entry objectSid)) -replace '-\d+$')
-    $groups = @(Find-Group $owner $Path)
+    $groups = @(); $groupError = $null
+    try { $groups = @(Find-Group $owner $Path) } catch { $groupError = $_ }
     $primary = "$domainSid-$(Get-Text $entry primaryGroupID)"
     # The group of read-only domain controllers came with Windows Server 2008, as AES did.
     $aesSince = Search-Directory $owner $base "(objectSid=$domainSid-521)" whenCreated | ForEach-Object { Get-Text $_ whenCreated }
@@ -360,8 +363,10 @@ function Get-Account($Path) {
     }
     $sids = @(@($groups) + $entry | ForEach-Object { Format-Sid (Get-Binary $_ objectSid) }) + $primary
     $ReadAccounts[$Path] = @{ Account = $account; Domain = $owner; Sids = $sids; Paths = @($groups | ForEach-Object { $_.DistinguishedName }) + $Path }
-    # The account is kept even if one of the two lists below cannot be read.
+    # The account is kept even if its groups, or one of the two lists below, cannot be read.
+    if ($groupError) { $account.Groups = $null }
     $account
+    if ($groupError) { $groupError }
     $account.AcceptsDelegationFrom = [string[]]@(Get-Trustee (Get-Binary $entry msDS-AllowedToActOnBehalfOfOtherIdentity))
     if ($Found.trusts | Where-Object { $_.Attributes -band 0x10 }) {
         $descriptor = Get-Binary (Search-Directory $owner $Path '(objectClass=*)' nTSecurityDescriptor Base) nTSecurityDescriptor
@@ -404,7 +409,7 @@ if ($Domain -and $Opened[$Domain]) {
         }
     }
     # A group of another domain has an account by its name within one forest, and by its SID from another.
-    foreach ($read in @($ReadAccounts.Values)) {
+    foreach ($read in @($ReadAccounts.Values | Where-Object { $_.Account.Groups })) {
         foreach ($other in @($Opened.Keys | Where-Object { $Opened[$_] -and $_ -ne $read.Domain })) {
             Read-Part groups "$($read.Account.Name) in $other" {
                 $members = $read.Paths + @($read.Sids | ForEach-Object { "CN=$_,CN=ForeignSecurityPrincipals,$(Format-Base $other)" })

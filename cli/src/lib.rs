@@ -55,6 +55,7 @@ mod inputs;
 pub mod io;
 pub mod library;
 mod progress;
+mod quotes;
 mod text;
 
 // The public paths of modules inside private folders.
@@ -190,6 +191,7 @@ pub fn files() -> impl Files {
 /// Runs the program with these command-line arguments, the first of which is the program name.
 pub fn run(arguments: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Exit {
     let program = make_values_case_insensitive(Cli::command());
+    let arguments = quotes::split_after_folder(arguments.into_iter().collect());
     let mut arguments: Vec<OsString> =
         arguments.into_iter().map(|argument| dashes::repair_dashes(argument, &program)).collect();
     hints::translate_requests(&mut arguments);

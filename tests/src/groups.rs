@@ -20,6 +20,13 @@ pub const NO_LISTENER: &str =
 /// The cluster without the group. It follows [`NO_LISTENER`].
 pub const NO_GROUP: &str = "replica = false\ngroup = [{ name = 'Orders', remove = true }]\nresource = [{ name = 'Orders AG', remove = true }]";
 
+/// A whole estate: a group in Azure behind a load balancer.
+pub const BALANCED: &str = include_str!("../tests/fixtures/azure-load-balancer.toml");
+/// A whole estate: a group in AWS with a subnet for each node.
+pub const SUBNET_EACH: &str = include_str!("../tests/fixtures/aws-subnet-each.toml");
+/// A whole estate: a basic group on S1 and S2, with S3 and S4 to spare.
+pub const BASIC: &str = include_str!("../tests/fixtures/basic-group.toml");
+
 const FOURTH_NODE: &str = "node = [{ name = 'N4', site = 'Recovery', subnet = '198.51.100.0/24' }]
     network = [{ name = 'Recovery network', nodes = ['N3', 'N4'] }]";
 

@@ -2,7 +2,7 @@
 param(
     # Run only the next step, then stop. With -Undo: take back only the last one.
     [switch]$Step,
-    # Take back what was changed, from any point.
+    # Take back what was changed, as far as there is a way back.
     [switch]$Undo,
     # You have done what the last run asked for and cannot check.
     [switch]$Done,
@@ -20,19 +20,21 @@ function Text([string]$Escaped) {
 }
 
 #==============================================================================
-# THE PLAN. Each later part of this file is the same for every plan, byte for byte.
-# Each change has a command that reads the setting, one that makes the change,
-# and one that takes it back. Without From, the step has just made the object.
-# Without To, the step removes it. Also: what else changes with it.
+# THE PLAN. No later part of this file depends on it, though unused ones are left out.
+# Each change has a command that reads the setting, one that makes the change (Do),
+# and one that takes it back (Undo). Work and UndoWork are T-SQL, or your tasks.
+# Without From, the step has just made the object. Without To, the step removes it.
+# Also and Effects: what else changes with it, in Windows and in SQL Server.
 # Requires must be true right before a step, and Results after it.
 #==============================================================================
 #PLAN#
 
-#WORK#
+#OPTIONAL#
 #==============================================================================
-# THE RUNNER (version 3). It knows nothing of any plan.
-# It reads a setting, changes it, and reads it again. It keeps no log: each time
-# it starts, it asks the cluster how far the plan has come.
+# THE RUNNER (version 4). It knows nothing of any plan. Start with Invoke-Plan.
+# It reads a setting, changes it, and reads it again. It relies on no log: each time
+# it starts, it asks the cluster how far the plan has come. So after a kill, even
+# within a step, the same command goes on with the first change that is not made.
 #==============================================================================
 $ErrorActionPreference = 'Stop'
 Set-StrictMode -Off      # whatever your own session uses
@@ -42,16 +44,17 @@ $Preview = $WhatIfPreference; $WhatIfPreference = $false
 $Confirmation = $ConfirmPreference; $ConfirmPreference = 'None'
 $File = ".\$($MyInvocation.MyCommand.Name)"
 $Folder = $PSScriptRoot
-$Began = $false          # true as soon as a command may have changed something
-$Current = $Steps[-1]    # the step that runs now, or ran last
-$Standing = 0            # so many steps are done, counted from the first
-$Silent = @()            # nodes that do not answer
-$Details = @()           # lines that follow the reason in the last message
-$Notes = @()             # lines at its end
-$Final = $false          # true in the last comparison, where nothing may be half done
-
 $Changes = @($Steps | ForEach-Object { $_.Changes })
-$Settings = $null        # each setting once, with the changes that it goes through
+
+# A run changes only this, $Result, and the readings and marks of the changes.
+$Run = @{
+    Began       = $false        # true as soon as a command may have changed something
+    Current     = $Steps[-1]    # the step that runs now, or ran last
+    Standing    = 0             # so many steps are done, counted from the first
+    SilentNodes = @()           # nodes that do not answer
+    Details     = @()           # lines that follow the reason in the last message
+    Notes       = @()           # lines at its end
+}
 
 $Result = [ordered]@{
     schema = 'apply/1'; plan = $Plan.Id; lineage = [ordered]@{ cluster = $Plan.Cluster; id = $Plan.ClusterId }
@@ -68,59 +71,62 @@ foreach ($s in $Steps) {
 
 function Invoke-Plan {
     Assert-Place
-    Initialize-Setting
-    if ($Plan.HasWork) { Read-Mark }
-    $made = Find-Position
-    if ($made -lt 0) { Stop-Run 3 'The cluster is not as this plan expects it.' }
-    if ($Plan.HasWork) { $made = Update-Position $made }
-    $script:Standing = @($Steps | Where-Object { $_.Changes[-1].Number -le $made }).Count
-    $script:Current = $Steps[[Math]::Min($Standing, $Steps.Count - 1)]
-    if ($Undo) { Assert-WayBack $made } else { Assert-Ready $made }
+    $settings = @((New-SettingTable $Changes).Values)
+    if ($Plan.HasWork) { Read-Mark $Changes }
+    $made = Find-Position $settings
+    $Run.Standing = @($Steps | Where-Object { $_.Changes[-1].Number -le $made }).Count
+    $Run.Current = $Steps[[Math]::Min($Run.Standing, $Steps.Count - 1)]
+    if ($Undo) { Assert-WayBack $made } else { Assert-Ready $settings $made }
     Say $Plan.Title
-    Say "Checked: this is the cluster $((Get-Cluster).Name), as the plan expects it. $made of $($Changes.Count) changes are made."
+    $checked = if ($Plan.Cluster) { 'as the plan expects it' } else { 'whose objects fit the plan. The plan names no cluster' }
+    Say "Checked: this is the cluster $((Get-Cluster).Name), $checked. $made of $($Changes.Count) changes are made."
 
     $order = $Steps
-    $script:Standing = $Steps.Count
+    $Run.Standing = $Steps.Count
     if ($Undo) {
         $order = $Steps | Sort-Object -Property { $_.Id } -Descending
-        $script:Standing = 0
+        $Run.Standing = 0
     }
     foreach ($s in $order) {
-        # Forwards: the changes that are not made yet. Backwards: those that are.
-        $part = @($s.Changes | Where-Object { ($_.Number -le $made) -eq [bool]$Undo })
-        if ($part.Count -gt 0) {
-            Invoke-Step $s $part
+        if ($Undo) { $due = @($s.Changes | Where-Object { $_.Number -le $made } | Sort-Object -Property { $_.Number } -Descending) }
+        else { $due = @($s.Changes | Where-Object { $_.Number -gt $made }) }
+        if ($due.Count -gt 0) {
+            Invoke-Step $s $due
             if ($Step) { break }
         }
         elseif (-not $Undo) { $Result.steps[$s.Id - 1].outcome = 'already' }
     }
-    if ($Preview) { Write-End 'This was a preview. Nothing was changed.' } else { Complete-Plan }
+    if ($Preview) { Write-End 'This was a preview. Nothing was changed.' } else { Complete-Plan $settings }
 }
 
-function Assert-Ready([int]$Made) {
-    $unknown = @($Settings.Values | Where-Object { $_.Problem -and -not $_.IsSql -and $_.Course[-1].Number -gt $Made })
+function Assert-Ready($Settings, [int]$Made) {
+    $unknown = @($Settings | Where-Object { $_.Problem -and -not $_.IsSql -and $_.Course[-1].Number -gt $Made })
     if ($unknown.Count -gt 0) { Stop-Run 2 $unknown[0].Problem }
-    if ($Plan.HasWork) { if ($Made -eq 0) { Assert-Connection } else { Assert-Confirmed $Made } }
-    $isNew = $Made -eq 0 -and -not ($Plan.HasWork -and (Test-Partly $Changes[0]))
-    $needs = @($Plan.Needs | Where-Object { $isNew -or -not $_.OnlyAtStart })
-    if ($Made -lt $Changes.Count) { Assert-Fact $needs 3 'The cluster is not ready for this plan.' 'start' }
+    if ($Plan.HasWork -and $Made -lt $Changes.Count) { Assert-SqlAccess -IsStart:($Made -eq 0) }
+    if ($Plan.HasWork) { Assert-Confirmed $Changes $Made }
+    $isWithinChange = Test-Partly $Changes[$Made]
+    $needs = @($Plan.Needs | Where-Object { -not $_.OnlyAtStart -or ($Made -eq 0 -and -not $isWithinChange) })
+    if ($Made -lt $Changes.Count) { Assert-Fact $needs 3 'The cluster is not ready for this plan.' 'start' -IsStart }
     if ($Made -gt 0) { Resume-Change $Changes[$Made - 1] }
+    # The last run may have been killed between the last change of a step and the check of its results.
     $last = $Steps | Where-Object { $_.Changes[-1].Number -eq $Made }
-    if (-not $last -or ($Plan.HasWork -and (Test-Partly $Changes[$Made]))) { return }
-    $script:Current = $last
-    Assert-Fact $last.Results 3 "Step $($last.Id) does not have the result that was rehearsed." "after step $($last.Id)"
+    if (-not $last -or $isWithinChange) { return }
+    $Run.Current = $last
+    Assert-Fact $last.Results 3 "Step $($last.Id) does not have the result that was rehearsed." "after step $($last.Id)" -IsResult
 }
 
 function Assert-WayBack([int]$Made) {
     $passed = $Steps | Where-Object { $_.NoReturn -and $_.Changes[0].Number -le $Made } | Select-Object -Last 1
-    if (-not $passed) { return }
-    $script:Current = $passed
-    Stop-Run 1 "This step was the point of no return, so nothing is taken back: $($passed.NoWayBack)."
+    if ($passed) {
+        $Run.Current = $passed
+        Stop-Run 1 "This step was the point of no return, so nothing is taken back: $($passed.NoWayBack)."
+    }
+    if ($Plan.HasWork -and $Made -gt 0) { Assert-SqlAccess }
 }
 
-function Invoke-Step($s, $Part) {
-    $script:Current = $s
-    $script:Standing = if ($Undo) { $s.Id } else { $s.Id - 1 }
+function Invoke-Step($s, $Due) {
+    $Run.Current = $s
+    $Run.Standing = if ($Undo) { $s.Id } else { $s.Id - 1 }
     $report = $Result.steps[$s.Id - 1]
     $start = Get-Date
     $about = if ($Undo -or $s.ByPerson) { '' } else { " (about $($s.Seconds) s)" }
@@ -128,69 +134,71 @@ function Invoke-Step($s, $Part) {
 
     if ($Undo -and $s.NoWayBack) { Stop-Run 1 "There is no way back from this step: $($s.NoWayBack)." }
     if ($s.NoReturn) { Say "          This step is the point of no return: $($s.NoWayBack)." }
-    $isBegun = $Part.Count -lt $s.Changes.Count -or ($Plan.HasWork -and (Test-Doubtful $Part[-[int][bool]$Undo]))
-    # A preview can check only its first step: the others rely on changes that it does not make.
+    # A step that has begun no longer meets its conditions. A preview makes none of the changes that later ones rely on.
+    $isBegun = $Due.Count -lt $s.Changes.Count -or (Test-Doubtful $Due[0])
     if (-not $isBegun -and -not ($Preview -and $Result.changed)) {
         $facts = if ($Undo) { $s.UndoRequires } else { $s.Requires }
         Assert-Fact $facts 3 "The cluster is not as it was rehearsed for step $($s.Id)." "for step $($s.Id)"
     }
     if (-not $Preview) { $report.outcome = 'failed' }      # until all of it is done
-    if ($Undo) { $Part = $Part | Sort-Object -Property { $_.Number } -Descending }
-    foreach ($c in $Part) {
-        # A change without Do or Undo goes away together with the object that it belongs to.
-        if ($Undo -and $c.Undo) { Invoke-Change $c $c.Undo $c.To $c.From $report }
-        if (-not $Undo -and $c.Do) { Invoke-Change $c $c.Do $c.From $c.To $report }
+    foreach ($change in $Due) {
+        if ($Undo) { $way = @{ Command = $change.Undo; Work = $change.UndoWork; From = $change.To; To = $change.From } }
+        else { $way = @{ Command = $change.Do; Work = $change.Work; From = $change.From; To = $change.To } }
+        # A change with neither goes away together with the object that it belongs to.
+        if ($way.Command -or $way.Work) { Invoke-Change $change $way $report }
     }
-    if (-not $Preview -and -not $Undo) { Assert-Fact $s.Results 1 'The commands worked, but the result is not as planned.' "after step $($s.Id)" }
+    if (-not $Preview -and -not $Undo) { Assert-Fact $s.Results 1 'The commands worked, but the result is not as planned.' "after step $($s.Id)" -IsResult }
     if (-not $Preview) { $report.outcome = if ($Undo) { 'undone' } else { 'done' } }
     $report.seconds = [int]((Get-Date) - $start).TotalSeconds
-    $script:Standing = if ($Undo) { $s.Id - 1 } else { $s.Id }
+    $Run.Standing = if ($Undo) { $s.Id - 1 } else { $s.Id }
 }
 
-function Invoke-Change($Change, [scriptblock]$Command, [string]$From, [string]$To, $Report) {
-    $text = Format-Plain $(if ($From) { "$($Change.What): $From -> $To" } else { "$($Change.What): $To" })
-    $ConfirmPreference = $Confirmation
+function Invoke-Change($Change, $Way, $Report) {
+    $text = Format-Plain $(if ($Way.From) { "$($Change.What): $($Way.From) -> $($Way.To)" } else { "$($Change.What): $($Way.To)" })
+    $how = if ($Way.Command) { $Way.Command } else { $Way.Work.Task }
     if ($Preview) {
         Say "  What if: $text"
-        Say "          $Command"
+        Say "          $how"
     }
-    elseif ($PSCmdlet.ShouldProcess($text, "$text`n$Command", 'Make this change?')) { Set-Setting $Change $Command $From $To }
-    else { throw "You answered No to this change: $text" }
+    elseif (-not (Confirm-Change $text $how 'Make this change?')) { throw "You answered No to this change: $text" }
+    elseif ($Way.Work) { Invoke-Work $Change $Way }
+    else { Set-Setting $Change $Way }
     $Result.changed = $true         # with -WhatIf: would change
-    $Report.before += "$($Change.What): $From"
-    $Report.after += "$($Change.What): $To"
+    $Report.before += "$($Change.What): $($Way.From)"
+    $Report.after += "$($Change.What): $($Way.To)"
+}
+
+function Confirm-Change([string]$What, [string]$How, [string]$Question) {
+    $ConfirmPreference = $Confirmation
+    $PSCmdlet.ShouldProcess($What, "$What`n$How", $Question)
 }
 
 function Resume-Change($Change) {
     # A run can be killed between the commands of one change. If it is Resumable, its Do skips what is done.
     if ($Preview -or -not $Change.Resumable) { return }
     $s = $Steps | Where-Object { $_.Changes[-1].Number -ge $Change.Number } | Select-Object -First 1
-    if (-not (Compare-Fact $s.Results)) { return }
-    $ConfirmPreference = $Confirmation
-    if (-not $PSCmdlet.ShouldProcess($Change.What, "$($Change.What)`n$($Change.Do)", 'Finish this change?')) { return }
-    $ConfirmPreference = 'None'
-    if (& $Change.Do) { $script:Began = $true; $script:Current = $s; $Result.changed = $true }
+    if (-not (Compare-Fact $s.Results) -or -not (Confirm-Change $Change.What $Change.Do 'Finish this change?')) { return }
+    if (& $Change.Do) { $Run.Began = $true; $Run.Current = $s; $Result.changed = $true }
 }
 
-function Set-Setting($Change, [scriptblock]$Command, [string]$From, [string]$To) {
-    $ConfirmPreference = 'None'     # The question was asked above.
-    if ("$Command" -match '^ Invoke-Work ') { $script:Began = $true; return & $Command }      # It reads for itself.
+function Set-Setting($Change, $Way) {
     $now = Read-Setting $Change
-    if (Test-Same $now $To) { return }
-    if ($From -and -not (Test-Same $now $From) -and -not (Test-DrainFailed $now)) { throw "$($Change.What) was $From. Somebody has just made it $now." }
-
-    $script:Began = $true
+    if (Test-Same $now $Way.To) { return }
+    if ($Way.From -and -not (Test-Same $now $Way.From) -and -not (Test-DrainFailed $now)) {
+        throw "$($Change.What) was $($Way.From). Somebody has just made it $now."
+    }
+    $Run.Began = $true
     $answer = 'The command reported no error.'
-    try { & $Command | Out-Null }
+    try { & $Way.Command | Out-Null }
     catch {
         if ($Result.exit) { throw } # The command itself ended the run.
         $answer = "The command answered: $($_.Exception.Message)"
     }
     # The cluster decides whether it worked: an answer can get lost after the change was made.
     $now = Read-Setting $Change
-    if (-not (Test-Same $now $To)) { throw "$($Change.What) should be $To, but it is $now. $answer" }
+    if (-not (Test-Same $now $Way.To)) { throw "$($Change.What) should be $($Way.To), but it is $now. $answer" }
     foreach ($also in $Change.Also | Where-Object { $_ -and -not $Undo }) {
-        $now = Read-Setting $Settings[$also.What]
+        $now = Read-Setting $also.Setting
         if (-not (Test-Same $now $also.To)) { throw "$($also.What) should be $($also.To), but it is $now. $answer" }
     }
 }
@@ -223,120 +231,79 @@ function Assert-Place {
     }
 }
 
-function Initialize-Setting {
-    $script:Settings = New-Object System.Collections.Specialized.OrderedDictionary ([StringComparer]::Ordinal)
-    foreach ($change in $Changes) {
-        foreach ($c in @($change) + @($change.Effects) | Where-Object { $_.Read }) {
-            $Settings[$c.What] = @{ What = $c.What; Read = $c.Read; IsSql = $c -ne $change; Course = @(); Texts = @() }
-        }
-    }
-    for ($i = 0; $i -lt $Changes.Count; $i++) {
-        foreach ($c in @($Changes[$i]) + @($Changes[$i].Also) + @($Changes[$i].Effects) | Where-Object { $_ }) {
-            $c.Number = $i + 1
-            if (-not $Settings[$c.What]) { continue }
-            $Settings[$c.What].Course += $c
-            $Settings[$c.What].Texts += $c.From, $c.To
-        }
+function Read-All($Settings) {
+    # On a node that is down, a setting stays unknown.
+    foreach ($setting in $Settings) {
+        $setting.Now = $null; $setting.Problem = $null
+        try { $setting.Now = Read-Setting $setting } catch { if ($Result.exit) { throw }; $setting.Problem = $_.Exception.Message }
     }
 }
 
-function Read-All {
-    # Reads every setting of the plan. On a node that is down, a setting stays unknown.
-    foreach ($c in $Settings.Values) {
-        $c.Now = $null; $c.Problem = $null
-        try { $c.Now = Read-Setting $c } catch { if ($Result.exit) { throw }; $c.Problem = $_.Exception.Message }
-    }
-}
-
-function Find-Position {
-    # Returns how many changes are made, or -1 if the cluster fits no point of the plan.
-    Read-All
-    $fits = @()
+function Find-Position($Settings) {
+    # Returns how many changes are made. Ends the run if the cluster fits no point of the plan.
+    Read-All $Settings
+    $fitting = @()
     $nearest = $null
-    for ($made = 0; $made -le $Changes.Count; $made++) {
-        $wrong = @(Compare-Point $made)
-        if ($wrong.Count -eq 0) { $fits += $made }
+    foreach ($point in 0..$Changes.Count) {
+        $wrong = @(Compare-Point $Changes $Settings $point -AllowHalfDone -AllowFailedDrain)
+        if ($wrong.Count -eq 0) { $fitting += $point }
         elseif ($null -eq $nearest -or $wrong.Count -lt $nearest.Count) { $nearest = $wrong }
     }
-    if ($Plan.HasWork) { $fits = @(Select-Position $fits) }
-    if ($fits.Count -eq 1) { return $fits[0] }
-    if ($fits.Count -gt 1) {
-        # Too much is unknown, or a drain has failed: then it is tried again, or taken back.
-        $unknown = @($Settings.Values | Where-Object { $_.Problem -and -not $_.IsSql })
-        if ($unknown.Count -eq 0) { return $fits[-[int][bool]$Undo] }
-        Stop-Run 2 $unknown[0].Problem
+    if ($fitting.Count -eq 0) {
+        $Result.differences = $nearest
+        $Run.Details = 'An earlier run may have made some of the changes. If a node is restarting, wait until it is back.'
+        Stop-Run 3 'The cluster is not as this plan expects it.'
     }
-    $Result.differences = $nearest
-    return -1
-}
-
-function Compare-Point([int]$Made) {
-    # What differs from the rehearsal after this many changes?
-    # For each setting the last change that is made decides. If none is made, the first one to come.
-    foreach ($setting in $Settings.Values) {
-        if ($null -eq $setting.Now) { continue }
-        $last = $next = $null
-        foreach ($c in $setting.Course) { if ($c.Number -le $Made) { $last = $c } elseif (-not $next) { $next = $c } }
-        if ($last -and ($setting.IsSql -or -not ($next -and -not $next.From))) { $should = $last.To; $not = $last.From }
-        else { $should = $next.From; $not = $next.To }
-        # Around the birth and the end of its object any value is good, except the planned one.
-        $good = if ($should) { [string]::Equals($setting.Now, $should, 'OrdinalIgnoreCase') } else { -not (Test-Same $setting.Now $not) }
-        if ($good -or ($Plan.HasWork -and (Test-Tolerated $setting $last $next $Made))) { continue }
-        if (-not $Began -and (($last.Number -eq $Made -and $last.To -eq 'Paused') -or ($next.Number -eq $Made + 1 -and $next.To -eq 'Paused'))) {
-            if (Test-DrainFailed $setting.Now) { continue }
-        }
-        if (-not $should) { $should = "anything but $not" }
-        [ordered]@{ setting = $setting.What; expected = $should; found = $setting.Now }
-    }
-}
-
-function Test-DrainFailed([string]$Now) {
-    # Half-way between Up and Paused. The script can go on from there, and back.
-    $Now -ceq 'Paused, drain Failed'
+    $best = @(Select-Position $Changes $fitting)
+    $unknown = @($Settings | Where-Object { $_.Problem -and -not $_.IsSql })
+    if ($best.Count -gt 1 -and $unknown.Count -gt 0) { Stop-Run 2 $unknown[0].Problem }
+    # If several still fit, as after a failed drain, the changes in doubt are made again, or taken back.
+    $made = if ($Undo) { $best[-1] } else { $best[0] }
+    if ($Plan.HasWork) { Update-Position $Changes $made $fitting } else { $made }
 }
 
 function Compare-Fact($Facts) {
     foreach ($fact in $Facts | Where-Object { $_ -and -not $_.Ask }) {
         $now = Read-Setting $fact
-        if ($fact.Is -eq 'Up' -and $Settings[$fact.What] -and (Test-DrainFailed $now)) { continue }
+        if ($fact.Is -eq 'Up' -and (Test-DrainFailed $now) -and $Changes.What -ccontains $fact.What) { continue }
         if (-not (Test-Same $now $fact.Is)) { [ordered]@{ setting = $fact.What; expected = $fact.Is; found = $now } }
     }
 }
 
-function Assert-Fact($Facts, [int]$Exit, [string]$Why, [string]$When) {
+function Assert-Fact($Facts, [int]$Exit, [string]$Why, [string]$When, [switch]$IsStart, [switch]$IsResult) {
     $Result.differences = @(Compare-Fact $Facts)
     if ($Result.differences.Count -gt 0) { Stop-Run $Exit $Why }
     $inSql = @($Facts | Where-Object { $_.Ask })
-    if ($inSql) { Assert-SqlFact $inSql $When }
+    if ($inSql) { Assert-SqlFact $inSql $When -IsStart:$IsStart -IsResult:$IsResult }
 }
 
 function Read-Setting($Setting) {
-    # Windows has several spellings for some values. A reader answers with the one in $Planned.
-    $Planned = @($Settings[$Setting.What].Texts) + $Setting.Is | Where-Object { $_ }
     try { $text = [string](& $Setting.Read) }
     catch { if ($Result.exit) { throw }; throw "Cannot read: $($Setting.What). $($_.Exception.Message)" }
     if ($text) { $text } else { 'none' }
 }
 
+#POSITION#
 # ---- The end -----------------------------------------------------------------
 
-function Complete-Plan {
+function Complete-Plan($Settings) {
     # Reads everything once more: a later command can spoil an earlier setting.
-    Read-All
-    $script:Final = $true
-    $made = @($Steps | Where-Object { $_.Id -le $Standing } | ForEach-Object { $_.Changes }).Count
-    $Result.differences = @(Compare-Point $made)
+    Read-All $Settings
+    $standing = $Run.Standing
+    $made = @($Steps | Where-Object { $_.Id -le $standing } | ForEach-Object { $_.Changes }).Count
+    $Result.differences = @(Compare-Point $Changes $Settings $made -AllowFailedDrain:(-not $Run.Began))
     if ($Result.differences.Count -gt 0) { Stop-Run 1 'All commands worked, but the cluster is not as planned.' }
 
-    if ($Plan.HasWork) { Add-Unverified }
-    $unchecked = @($Settings.Values | Where-Object { $_.Problem -and -not $_.IsSql } | ForEach-Object { "Not checked. $($_.Problem)" })
-    if ($Standing -eq 0) {
+    if ($Plan.HasWork) { Add-Unverified $Changes }
+    $unchecked = @($Settings | Where-Object { $_.Problem -and -not $_.IsSql } | ForEach-Object { "Not checked. $($_.Problem)" })
+    if ($standing -eq 0) {
         Assert-Fact $Plan.UndoProofs 1 'All steps are taken back, but the cluster is not as it was.' 'at the end'
-        return Write-End (@('UNDONE. The cluster is as it was before step 1.') + $unchecked)
+        $lost = @($Steps | ForEach-Object { $_.NotRestored } | Where-Object { $_ } | ForEach-Object { "Not restored, if its step was made: $_." })
+        return Write-End (@('UNDONE. Every setting of the plan is as it was before step 1.') + $lost + $unchecked)
     }
-    if ($Standing -lt $Steps.Count) {
-        $next = if ($Undo) { $Steps[$Standing - 1] } else { $Steps[$Standing] }
-        return Write-End "Done up to step $Standing of $($Steps.Count). $(Get-Standing)", "The same command goes on with step $($next.Id): $($next.Title)"
+    if ($standing -lt $Steps.Count) {
+        $next = if ($Undo) { $Steps[$standing - 1] } else { $Steps[$standing] }
+        return Write-End "Done up to step $standing of $($Steps.Count). $(Get-Standing)", "The same command goes on with step $($next.Id): $($next.Title)"
     }
     Assert-Fact $Plan.Proofs 1 'All steps are done, but the result is not as planned.' 'at the end'
     $lines = @("DONE. $(Get-Standing)")
@@ -353,26 +320,26 @@ function Stop-Run([int]$Exit, [string]$Why) {
 function Request-Person([string]$Task) {
     # For what this script cannot do, such as restarting the node that it runs on.
     $Result.restart_required = $true
-    $Result.steps[$Current.Id - 1].outcome = 'waiting'
+    $Result.steps[$Run.Current.Id - 1].outcome = 'waiting'
     Stop-Run 3010 $Task
 }
 
 function Write-Stop([string]$Why) {
-    $lines = @($Why) + @($Details | Where-Object { $_ })
+    $lines = @($Why) + @($Run.Details | Where-Object { $_ })
     foreach ($d in $Result.differences) { $lines += "  $($d.setting): should be '$($d.expected)', is '$($d.found)'" }
     if ($Result.exit -in 2, 3) {
         if ($Result.differences.Count -gt 0) { $lines += 'Put this back and run the same command again, or make a new plan.' }
-        $head = if ($Began -or $Standing) { "STOPPED. $(Get-Title)", "Now:              $(Get-Standing)" } else { 'NOT STARTED. Nothing was changed.' }
+        $head = if ($Run.Began -or $Run.Standing) { "STOPPED. $(Get-Title)", "Now:              $(Get-Standing)" } else { 'NOT STARTED. Nothing was changed in this run.' }
         return Write-End (@($head) + $lines + 'checklist.md has the same steps by hand.')
     }
-    if ($Undo -and $Current.NoWayBack) {
+    if ($Undo -and $Run.Current.NoWayBack) {
         return Write-End (@("STOPPED. $(Get-Title)") + $lines + "Now:              $(Get-Standing)" + "To go forward:    $File")
     }
-    if ($Current.NoReturn -and $Standing -lt $Current.Id) { $lines += "This step is the point of no return: $($Current.NoWayBack)." }
+    if ($Run.Current.NoReturn -and $Run.Standing -lt $Run.Current.Id) { $lines += "This step is the point of no return: $($Run.Current.NoWayBack)." }
     if ($Result.exit -eq 3010) { $head = 'YOUR TURN'; $first = 'do this' }
     else {
         $head = 'STOPPED'; $first = 'remove the cause'
-        $lines += "Often the cause:  $($Current.Risk)"
+        $lines += "Often the cause:  $($Run.Current.Risk)"
     }
     $other = if ($Undo) { "To go forward:    $File" } else { Get-WayBack }
     Write-End (@("$head. $(Get-Title)") + $lines + @(
@@ -383,14 +350,14 @@ function Write-Stop([string]$Why) {
 }
 
 function Get-WayBack {
-    $passed = $Steps | Where-Object { $_.NoReturn -and $_.Id -le $Standing } | Select-Object -Last 1
+    $passed = $Steps | Where-Object { $_.NoReturn -and $_.Id -le $Run.Standing } | Select-Object -Last 1
     if ($passed) { return "No way back:      step $($passed.Id) was the point of no return." }
-    $last = $Steps | Where-Object { $_.NoWayBack -and $_.Id -le $Standing } | Select-Object -Last 1
+    $last = $Steps | Where-Object { $_.NoWayBack -and $_.Id -le $Run.Standing } | Select-Object -Last 1
     "To go back:       $File -Undo$(if ($last) { ". It stops at step $($last.Id), which has no way back." })"
 }
 
 function Write-End([string[]]$Lines) {
-    $Lines += @($Notes | Select-Object -Unique)
+    $Lines += @($Run.Notes | Select-Object -Unique)
     if ($Plan.HasWork) { $Lines += @(Get-SqlNote) }
     if ($Plan.Override) { $Lines += "The gate is overridden: $($Plan.Override)" }
     Say ''
@@ -400,24 +367,21 @@ function Write-End([string[]]$Lines) {
 
 function Get-Title {
     $word = if ($Undo) { 'Take back step' } else { 'Step' }
-    "$word $($Current.Id) of $($Steps.Count): $($Current.Title)"
+    "$word $($Run.Current.Id) of $($Steps.Count): $($Run.Current.Title)"
 }
 
 function Get-Standing {
     # Whatever stopped the step may have done more, so this must not pass for a reading.
-    $rehearsed = if ($Standing) { $Steps[$Standing - 1].Now } else { $Plan.Now }
+    $rehearsed = if ($Run.Standing) { $Steps[$Run.Standing - 1].Now } else { $Plan.Now }
     "$rehearsed (As rehearsed. Get-ClusterResource shows the real state.)"
 }
 
 # ---- Names -------------------------------------------------------------------
 
-function Test-Same([string]$One, [string]$Other) {
-    # Not -eq: it ignores invisible characters, so another name could pass for this one.
-    [string]::Equals($One, $Other, 'OrdinalIgnoreCase')
-}
-
-function Select-Planned([string[]]$Spellings) {
-    @($Spellings | Where-Object { $one = $_; $Planned | Where-Object { Test-Same $_ $one } }) + $Spellings | Select-Object -First 1
+function Select-Planned([string[]]$Planned, [string[]]$Spellings) {
+    # Windows has several spellings for some values. A reader answers with the plan's, or else with the first.
+    foreach ($spelling in $Spellings) { if ($Planned | Where-Object { Test-Same $_ $spelling }) { return $spelling } }
+    $Spellings | Select-Object -First 1
 }
 
 function Format-Plain([string]$Line) {
@@ -430,7 +394,7 @@ function Say([string]$Line) { if (-not $Json) { Write-Host (Format-Plain $Line) 
 #SETTINGS#
 try { Invoke-Plan }
 catch {
-    if ($Result.exit -eq 0) { $Result.exit = if ($Began) { 1 } else { 2 } }
+    if ($Result.exit -eq 0) { $Result.exit = if ($Run.Began) { 1 } else { 2 } }
     Write-Stop $_.Exception.Message
 }
 if ($Json) {

@@ -1,10 +1,15 @@
 # ---- SQL Server --------------------------------------------------------------
 # With the client that Windows has on board, as the account that runs this script.
+# Queries are sent in every run, also with -WhatIf. They change nothing.
 
-$SqlRights = @{}         # for each instance that has answered, what the account may do there
-$SqlProblems = @{}       # for each other one, why not
-$SqlSilent = @()         # instances that are not tried again until time has passed
-$SqlHints = @()          # queries for you, where the script could not run them
+$Sql = @{
+    IsSysadmin = @{}       # for each instance that has answered, whether the account is
+    Problems   = @{}       # for each other one, its error
+    Silent     = @()       # instances that are not tried again until time has passed
+    Hints      = @()       # queries for you, where the script could not run them
+}
+$QuerySeconds = 600        # the views of replicas are slow where there are many databases
+$StuckMinutes = [Math]::Min(5, $WaitMinutes)      # the longest wait for something that makes no progress
 
 function Invoke-Sql([string]$Server, [string]$Text, [switch]$IsStatement) {
     $builder = New-Object System.Data.SqlClient.SqlConnectionStringBuilder
@@ -23,6 +28,7 @@ function Invoke-Sql([string]$Server, [string]$Text, [switch]$IsStatement) {
         $command = $connection.CreateCommand()
         $command.CommandText = $Text
         if ($IsStatement) { $command.CommandTimeout = 0; $null = $command.ExecuteNonQuery(); return }
+        $command.CommandTimeout = $QuerySeconds
         $table = New-Object System.Data.DataTable
         $null = (New-Object System.Data.SqlClient.SqlDataAdapter $command).Fill($table)
         $table.Rows
@@ -30,46 +36,41 @@ function Invoke-Sql([string]$Server, [string]$Text, [switch]$IsStatement) {
     finally { $connection.Dispose() }
 }
 
+function Get-SqlError([Exception]$Exception) {
+    # PowerShell wraps the SqlException, and that may wrap an error of Windows which says little.
+    for ($inner = $Exception; $inner; $inner = $inner.InnerException) {
+        if ($inner.GetType().Name -eq 'SqlException') { return @{ Number = $inner.Number; Text = "error $($inner.Number): $($inner.Message)" } }
+    }
+    @{ Text = $Exception.GetBaseException().Message }
+}
+
 function Test-Instance([string]$Server) {
     # Without the right to view definitions, SQL Server answers with no rows and no error. So that is asked first.
-    if ($SqlRights[$Server]) { return $true }
-    if ($SqlSilent -contains $Server) { return $false }
+    if ($Sql.IsSysadmin.ContainsKey($Server)) { return $true }
+    if ($Sql.Silent -contains $Server) { return $false }
     try {
-        $rights = Invoke-Sql $Server "SELECT HAS_PERMS_BY_NAME(NULL, NULL, 'VIEW ANY DEFINITION') AS definitions, HAS_PERMS_BY_NAME(NULL, NULL, 'VIEW SERVER STATE') AS states, HAS_PERMS_BY_NAME(NULL, NULL, 'ALTER ANY AVAILABILITY GROUP') AS alters, IS_SRVROLEMEMBER('sysadmin') AS administers"
-        if ("$($rights.definitions)$($rights.states)" -ne '11') { throw 'This account needs VIEW ANY DEFINITION and VIEW SERVER STATE.' }
-        $SqlRights[$Server] = $rights
-        $SqlProblems.Remove($Server)
+        $has = Invoke-Sql $Server "SELECT HAS_PERMS_BY_NAME(NULL, NULL, 'VIEW ANY DEFINITION') AS definitions, HAS_PERMS_BY_NAME(NULL, NULL, 'VIEW SERVER STATE') AS states, IS_SRVROLEMEMBER('sysadmin') AS administers"
+        if ("$($has.definitions)$($has.states)" -eq '11') {
+            $Sql.IsSysadmin[$Server] = "$($has.administers)" -eq '1'
+            $Sql.Problems.Remove($Server)
+            return $true
+        }
+        $problem = @{ IsRefusal = $true; Text = 'This account needs VIEW ANY DEFINITION and VIEW SERVER STATE.' }
     }
-    catch { $script:SqlSilent += $Server; $SqlProblems[$Server] = $_.Exception.GetBaseException().Message }
-    [bool]$SqlRights[$Server]
+    catch {
+        $problem = Get-SqlError $_.Exception
+        $problem.IsRefusal = $problem.Number -eq 18456      # Login failed.
+    }
+    $Sql.Problems[$Server] = $problem
+    $Sql.Silent += $Server
+    $false
 }
 
 function Get-SqlRow([string]$Server, [string]$Query) {
     # Nothing if the instance does not answer, else a list, which may be empty.
     if (-not (Test-Instance $Server)) { return }
     try { , @(Invoke-Sql $Server $Query) }
-    catch { $SqlRights.Remove($Server); $SqlProblems[$Server] = $_.Exception.GetBaseException().Message }
-}
-
-function Find-MissingRight($Action) {
-    $rights = $SqlRights[$Action.Server]
-    if ("$($rights.administers)" -eq '1') { return }
-    if ($Action.Statement -match '^(CREATE|GRANT|REVOKE) |\] ADD LISTENER ') { 'the role sysadmin' }
-    elseif ("$($rights.alters)" -ne '1') { 'ALTER ANY AVAILABILITY GROUP' }
-}
-
-function Assert-Connection {
-    # Before the first change. Without -RunSql, the last message names the instances that do not answer.
-    $expected = @($Plan.Instances | Where-Object { $_.RunsAtStart } | ForEach-Object { $_.Name })
-    $answering = @($Plan.Instances | ForEach-Object { $_.Name } | Where-Object { Test-Instance $_ })
-    if (-not $RunSql) { return }
-    $advice = 'Correct that, or run this file without -RunSql: then it asks you for what it cannot do.'
-    $silent = @($expected | Where-Object { $answering -notcontains $_ })
-    if ($silent) { Stop-Run 2 "-RunSql needs a connection to $($silent -join ', '). $advice" }
-    foreach ($action in $Changes | ForEach-Object { $_.Sql; $_.UndoSql } | Where-Object { $_.Statement -and $answering -contains $_.Server }) {
-        $right = Find-MissingRight $action
-        if ($right) { Stop-Run 2 "For -RunSql, this account needs $right on $($action.Server). $advice" }
-    }
+    catch { $Sql.IsSysadmin.Remove($Server); $Sql.Problems[$Server] = Get-SqlError $_.Exception }
 }
 
 function Read-Sql([string[]]$Servers, [string]$Query) {
@@ -85,40 +86,96 @@ function Read-Sql([string[]]$Servers, [string]$Query) {
     if (-not $hasAnswer) { throw 'SQL Server does not answer.' }
 }
 
-function Invoke-Statement($Action) {
-    # True once the statement has had its effect. False if it is left to you.
-    $holds = if ($Action.What) { Test-Effect $Action } else { $false }
-    if ($holds -ne $false) { return [bool]$holds }
+function Assert-SqlAccess([switch]$IsStart) {
+    # Before the first change of a run, -RunSql checks the rights for all steps and for their undo.
+    # Without -RunSql, the last message only names the instances that do not answer.
+    if (-not $RunSql -and -not $IsStart) { return }
+    $answering = @($Plan.Instances | Where-Object { $_ -and (Test-Instance $_.Name) })
+    if (-not $RunSql) { return }
+    $advice = 'Correct that, or run this file without -RunSql: then it asks you for what it cannot do.'
+    # An instance may be down later in the plan, or until the plan starts it. One that refuses the account stays so.
+    $missing = @($Plan.Instances | Where-Object { $_ -and $answering -notcontains $_ -and ($_.RunsAtStart -or $Sql.Problems[$_.Name].IsRefusal) })
+    if ($IsStart -and $missing) { Stop-Run 2 "-RunSql needs a connection to $($missing.Name -join ', '). $advice" }
+    $lacks = foreach ($instance in $answering | Where-Object { -not $Sql.IsSysadmin[$_.Name] }) {
+        $needed = $instance.Rights | Where-Object { $_ -and ($_.ForUndo -or -not $Undo) }
+        $names = @($needed | Where-Object { (Read-Sql $instance.Name $_.Query) -ne '1' } | ForEach-Object { $_.Name })
+        if ($names) { "$($names -join ' and ') on $($instance.Name)" }
+    }
+    if ($lacks) { Stop-Run 2 "For -RunSql and its undo, this account needs $($lacks -join '; '). $advice" }
+}
+
+# ---- Statements --------------------------------------------------------------
+
+function Get-Statement($Action) {
+    # A plan names a built-in login in English. The instance knows it in the language of its Windows.
+    $name = if ($Action.Login) { Read-IfPossible $Action.Login }
+    if (-not $name -or $name -eq 'none') { return $Action.Statement }
+    $Action.Statement.Replace("[$($Action.Login.Is)]", "[$($name.Replace(']', ']]'))]")
+}
+
+function Invoke-Statement($Change, $Way, $Action) {
+    # True once the action has had its effect. False if it is left to you: it has no statement, or cannot be checked.
+    if ($Action.What) {
+        $hasEffect = Test-Effect $Change $Action
+        if ($null -eq $hasEffect) { return $false }
+        if ($hasEffect) { return $true }
+    }
     if (-not $Action.Statement -or -not (Test-Instance $Action.Server)) { return $false }
-    Say "          On $($Action.Server): $($Action.Statement)"
+    Wait-Prerequisite $Action
+    $statement = Get-Statement $Action
+    Say "          On $($Action.Server): $statement"
+    # The node is not in the cluster yet, the primary is not connected, another action runs, or the replica is not ready.
+    $passingErrors = 35220, 35250, 41138, 41165, 41142
     for ($waited = 0; ; $waited += Wait-Moment $waited "$($Action.Server) is not ready") {
         $failure = $null
-        try { Invoke-Sql $Action.Server $Action.Statement -IsStatement } catch { $failure = $_.Exception.GetBaseException() }
-        # Another action is running, or a replica or its node is not ready yet.
-        if ($failure.Number -notin 35220, 41138, 41142, 41165 -or $waited -ge 120) { break }
+        try { Invoke-Sql $Action.Server $statement -IsStatement } catch { $failure = Get-SqlError $_.Exception }
+        if ($failure.Number -notin $passingErrors -or $waited -ge 120) { break }
     }
     if ($failure) {
         # SQL Server decides whether it worked: an answer can get lost after the change was made.
-        $worked = if ($Action.What) { Test-Effect $Action } else { $Change.Read -and (Test-Same (Read-Setting $Change) $To) }
-        if ($worked) { return $true }
-        Stop-Run 1 "$($Action.Server) refuses the statement with error $($failure.Number): $($failure.Message) The statement: $($Action.Statement);"
+        $hasWorked = if ($Action.What) { Test-Effect $Change $Action } else { Test-Shown $Change $Way }
+        if ($hasWorked) { return $true }
+        Stop-Run 1 "$($Action.Server) refuses the statement with $($failure.Text) The statement: $statement;"
     }
-    for ($waited = 0; $Action.What -and -not (Test-Effect $Action); $waited += Wait-Moment $waited $Action.What) {
-        if ($waited -ge 60 * $WaitMinutes) { Stop-Run 1 "The statement ran, but $($Action.What) is not $($Action.Is) after $WaitMinutes min." }
+    if ($Action.What -and -not (Wait-Effect $Change $Action (60 * $WaitMinutes))) {
+        Stop-Run 1 "The statement ran, but $($Action.What) is not $($Action.Is) after $WaitMinutes min."
+    }
+    $true
+}
+
+function Wait-Prerequisite($Action) {
+    $fact = $Action.Awaits
+    if (-not $fact) { return }
+    for ($waited = 0; ; $waited += Wait-Moment $waited $fact.What) {
+        $now = Read-IfPossible $fact
+        if (-not $now -or $now -eq $fact.Is) { return }
+        if ($waited -ge 60 * $StuckMinutes) {
+            Stop-Run 1 "$($fact.What) is not $($fact.Is) after $StuckMinutes min. Check the endpoints, CONNECT on them, and the firewall."
+        }
+    }
+}
+
+function Wait-Effect($Change, $Action, [int]$Seconds) {
+    # False if the time is up. Seeding is tried again by itself at first, so only a failure that lasts ends the run.
+    for ($waited = 0; -not (Test-Effect $Change $Action); $waited += Wait-Moment $waited $Action.What) {
+        $failure = if ($Action.StartsSeeding -and $waited -ge 60 * $StuckMinutes) { Read-SeedingFailure $Action.StartsSeeding $Action.Server }
+        if ($failure) { Stop-Run 1 "$($Action.Server) does not get its copies: $failure." }
+        if ($waited -ge $Seconds) { return $false }
     }
     $true
 }
 
 function Wait-Moment([int]$Waited, [string]$Subject) {
-    # Sleeps the longer the longer it has waited, and returns the seconds.
+    # Sleeps the longer the longer it has waited, and returns the seconds. It speaks every 5 minutes.
     $seconds = [Math]::Min(60, [Math]::Max(2, $Waited))
     if ($Waited -eq 0 -or $Waited % 300 + $seconds -ge 300) { Say "          $(Get-Date -Format 'HH:mm:ss')  Waiting: $Subject. Ctrl-C is safe." }
     Start-Sleep -Seconds $seconds
-    $script:SqlSilent = @()
+    $Sql.Silent = @()
     $seconds
 }
 
 # ---- The health of replicas --------------------------------------------------
+# These readers answer with a State in words, and with IsMoving if time alone will change it.
 
 function Get-ReplicaRow([string]$Name) {
     # Only the primary knows the state of the others. No rows: every instance answers, and none is the primary.
@@ -130,76 +187,107 @@ function Get-ReplicaRow([string]$Name) {
         elseif ($rows | Where-Object { "$($_.is_local) $($_.role_desc)" -eq 'True PRIMARY' }) { $group.Primary = $server; return $rows }
     }
     if (-not $isSilent) { return }
-    $script:SqlHints += "  On the primary of $($group.Name), every row must be joined and not suspended:  $($group.Query);"
+    $Sql.Hints += "  On the primary of $($group.Name), every row must be joined and not suspended:  $($group.Query);"
     throw 'The primary does not answer.'
 }
 
-function Read-Replica([string]$Group, [string]$Replica, [string]$Node, [string]$Service, [string]$Resource) {
+function Read-Replica([string]$Group, [string]$Replica, [string]$Expected, [string]$Node, [string]$Service, [string]$Resource) {
     # Windows is asked first: it needs no login, and the primary notices a stopped instance only after a timeout.
     $isStopped = if ($Resource) { (Read-State $Resource) -ne 'Online' } else { try { (Find-Service $Node $Service).State -eq 'Stopped' } catch { $false } }
-    if ($isStopped) { return "stopped: SQL Server does not run ($Resource$Service)" }
+    if ($isStopped) { return @{ State = "stopped: SQL Server does not run ($Resource$Service)" } }
     $all = @(Get-ReplicaRow $Group)
-    if (-not $all) { return 'without a primary' }
+    if (-not $all) { return @{ State = 'without a primary' } }
     $rows = @($all | Where-Object { Test-Same $_.replica_server_name $Replica })
-    if (-not $rows) { return }
-    if ("$($rows[0].role_desc)" -eq 'PRIMARY') { return 'PRIMARY' }
-    if ("$($rows[0].connected_state_desc)" -ne 'CONNECTED') { return 'DISCONNECTED' }
-    if ($Planned -contains 'PRIMARY') { return 'a secondary' }
-    $suspended = @($rows | Where-Object { "$($_.is_suspended)" -eq 'True' })
-    if ($suspended) { return "suspended in $($suspended[0].database_name)" }
-    $behind = @(foreach ($row in $rows | Where-Object { "$($_.database_name)" }) {
-            $state = "$($row.synchronization_state_desc)" -replace '^$', 'NOT SYNCHRONIZING'
-            if ($state -eq 'SYNCHRONIZED' -and "$($row.is_failover_ready)" -ne 'True') { $state = 'SYNCHRONIZING' }
-            if ("$($row.is_database_joined)" -ne 'True') { "not joined in $($row.database_name)" }
-            elseif ($state -ne 'SYNCHRONIZED' -and $Planned -notcontains $state) { "$state in $($row.database_name)" }
-        })
-    if ($behind) { $behind[0] } else { $Planned }
+    if (-not $rows) { return @{ State = 'none' } }
+    $copies = @($rows | Where-Object { "$($_.database_name)" })
+    if ("$($rows[0].role_desc)" -eq 'PRIMARY') { return Get-PrimaryState $copies }
+    if ("$($rows[0].connected_state_desc)" -ne 'CONNECTED') { return @{ State = 'DISCONNECTED' } }
+    if ($Expected -eq 'PRIMARY') { return @{ State = 'a secondary' } }
+    $unjoined = @($copies | Where-Object { "$($_.is_database_joined)" -ne 'True' })
+    $failure = if ($unjoined) { Read-SeedingFailure $Group $Replica }
+    if ($failure) { return @{ State = $failure } }
+    Get-SecondaryState $copies $Expected
 }
 
-function Read-Fact($Fact) { try { Read-Setting $Fact } catch { if ($Result.exit) { throw } } }
+function Get-PrimaryState($Copies) {
+    # A failover ends before the databases have recovered. A newer release also upgrades them only then.
+    foreach ($copy in $Copies) {
+        $state = "$($copy.database_state_desc)" -replace '^$', 'RECOVERING'
+        if ($state -ne 'ONLINE') { return @{ State = "PRIMARY, but $($copy.database_name) is $state"; IsMoving = $state -eq 'RECOVERING' } }
+    }
+    if ($Copies | Where-Object { "$($_.recovery_health_desc)" -eq 'ONLINE_IN_PROGRESS' }) { return @{ State = 'PRIMARY, but still recovering'; IsMoving = $true } }
+    @{ State = 'PRIMARY' }
+}
 
-function Assert-SqlFact($Facts, [string]$When) {
+function Get-SecondaryState($Copies, [string]$Expected) {
+    foreach ($copy in $Copies) { if ("$($copy.is_suspended)" -eq 'True') { return @{ State = "suspended in $($copy.database_name)" } } }
+    foreach ($copy in $Copies) {
+        $state = "$($copy.synchronization_state_desc)" -replace '^$', 'NOT SYNCHRONIZING'
+        if ($state -eq 'SYNCHRONIZED' -and "$($copy.is_failover_ready)" -ne 'True') { $state = 'SYNCHRONIZING' }
+        if ("$($copy.is_database_joined)" -ne 'True') { $state = 'not joined' }
+        if ($state -notin 'SYNCHRONIZED', $Expected) { return @{ State = "$state in $($copy.database_name)"; IsMoving = $true } }
+    }
+    @{ State = $Expected }
+}
+
+function Read-SeedingFailure([string]$Name, [string]$Replica) {
+    $group = $Plan.Groups | Where-Object { Test-Same $_.Name $Name }
+    if (-not $group.SeedingQuery) { return }
+    foreach ($server in @($group.Primary) + $group.Servers | Where-Object { $_ } | Select-Object -Unique) {
+        foreach ($row in Get-SqlRow $server $group.SeedingQuery | ForEach-Object { $_ } | Where-Object { Test-Same $_.replica_server_name $Replica }) {
+            return "seeding of $($row.database_name) has failed ($($row.failure_state_desc)); see the error log of $Replica, and set its SEEDING_MODE = AUTOMATIC to try again"
+        }
+    }
+}
+
+function Read-RedoQueue([string]$Group, [string]$Replica, [long]$MaxSeconds) {
+    foreach ($row in Get-ReplicaRow $Group | Where-Object { Test-Same $_.replica_server_name $Replica }) {
+        # Both are in kilobytes, and may be NULL. The rate is 0 until something has been redone.
+        $seconds = [long]"0$($row.redo_queue_size)" / [Math]::Max(1024, [long]"0$($row.redo_rate)")
+        if ($seconds -gt $MaxSeconds) { return @{ State = "more than $MaxSeconds s in $($row.database_name)"; IsMoving = $true } }
+    }
+    @{ State = 'short' }
+}
+
+function Read-Health($Fact) { try { & $Fact.Read } catch { if ($Result.exit) { throw } } }
+
+function Assert-SqlFact($Facts, [string]$When, [switch]$IsStart, [switch]$IsResult) {
     # Waits for conditions in SQL Server, and asks for those that it cannot read.
     $waited = 0
-    do {
-        $unread = @(); $wrong = @(); $awaited = $null
-        foreach ($fact in $Facts) {
-            $now = Read-Fact $fact
-            if (-not $now) { $unread += $fact }
-            elseif (-not (Test-Same $now $fact.Is)) { $wrong += [ordered]@{ setting = $fact.What; expected = $fact.Is; found = $now }; $awaited = $fact; $was = $now }
-        }
+    while ($true) {
+        $readings = @($Facts | ForEach-Object { @{ Fact = $_; Now = Read-Health $_ } })
+        $wrong = @($readings | Where-Object { $_.Now -and -not (Test-Same $_.Now.State $_.Fact.Is) })
         # A replica that is catching up gets time. An instance that does not start needs a person.
-        $isStuck = $wrong | Where-Object { $_.found -cnotmatch '^(not joined|[A-Z ]+) in ' }
-        $minutes = if ($isStuck) { [Math]::Min(5, $WaitMinutes) } else { $WaitMinutes }
-        $goesOn = $wrong -and -not $Preview -and $waited -lt 60 * $minutes
-        # One is watched until it changes, and then all are read again.
-        while ($goesOn -and $waited -lt 60 * $minutes) {
-            $waited += Wait-Moment $waited "$($awaited.What) is $was"
-            if ((Read-Fact $awaited) -ne $was) { break }
-        }
-    } while ($goesOn)
-    $Result.differences = $wrong
-    if ($wrong -and ($Preview -or $When -eq 'start')) { Stop-Run 3 'SQL Server is not as it was rehearsed.' }
+        $minutes = if ($wrong | Where-Object { -not $_.Now.IsMoving }) { $StuckMinutes } else { $WaitMinutes }
+        if (-not $wrong -or $Preview -or $waited -ge 60 * $minutes) { break }
+        # The queries are costly, so one condition is watched. All are read again when it changes, or after 5 minutes.
+        $watched = $wrong[-1]
+        $until = [Math]::Min(60 * $minutes, $waited + 300)
+        do { $waited += Wait-Moment $waited "$($watched.Fact.What) is $($watched.Now.State)" }
+        while ($waited -lt $until -and (Read-Health $watched.Fact).State -eq $watched.Now.State)
+    }
+    $Result.differences = @($wrong | ForEach-Object { [ordered]@{ setting = $_.Fact.What; expected = $_.Fact.Is; found = $_.Now.State } })
+    if ($wrong -and ($Preview -or $IsStart)) { Stop-Run 3 'SQL Server is not as it was rehearsed.' }
     if ($wrong) { Stop-Run 1 "SQL Server is not as it was rehearsed $When, and $minutes min of waiting did not change that." }
-    if ($unread -and $When -ne 'start') { Confirm-Fact $unread $When }
+    $unread = @($readings | Where-Object { -not $_.Now } | ForEach-Object { $_.Fact })
+    if ($unread -and -not $IsStart) { Confirm-Fact $unread $When -AskAgain:($Undo -or $IsResult) }
 }
 
-function Confirm-Fact($Facts, [string]$When) {
+function Confirm-Fact($Facts, [string]$When, [switch]$AskAgain) {
     $Result.unverified += $Facts | ForEach-Object { $_.What }
     # Your word holds until a step disturbs the replicas again.
-    $new = @($Facts | Where-Object { $Undo -or $When -like 'after *' -or $Confirmed -notcontains $_.Ask })
-    if ($new -and -not $Preview -and -not $Marks["check $When"]) {
-        $script:Details = $SqlHints | Select-Object -Unique
-        Request-Confirmation "check $When" (@($new | ForEach-Object { $_.Ask }) -join ' ')
-        $script:Confirmed += $new | ForEach-Object { $_.Ask }
+    $asks = @($Facts | ForEach-Object { $_.Ask } | Where-Object { $AskAgain -or $Progress.Confirmed -notcontains $_ })
+    if ($asks -and -not $Preview -and -not $Progress.Marks["check $When"]) {
+        $Run.Details = $Sql.Hints | Select-Object -Unique
+        Request-Confirmation "check $When" ($asks -join ' ')
+        $Progress.Confirmed += $asks
     }
-    $Marks["check $When"] = 'done'
+    $Progress.Marks["check $When"] = 'done'
     Save-Mark
 }
 
 function Get-SqlNote {
     $Result.unverified = @($Result.unverified | Select-Object -Unique)
     if ($Result.unverified -and $Result.exit -eq 0) { "Not verified by the script: $($Result.unverified -join '; ')." }
-    $SqlProblems.Keys | Sort-Object | ForEach-Object { "Cannot read SQL Server on ${_}: $($SqlProblems[$_])" }
+    $Sql.Problems.Keys | Sort-Object | ForEach-Object { "Cannot read SQL Server on ${_}: $($Sql.Problems[$_].Text)" }
 }
-

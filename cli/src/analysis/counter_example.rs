@@ -125,8 +125,11 @@ mod tests {
         assert_eq!(from("", "scenarios/estates/k2.toml"), "scenarios/estates/k2.toml");
         assert_eq!(from("scenarios", "scenarios/estates/k2.toml"), "estates/k2.toml");
         assert_eq!(from("out/found", "./scenarios/k2.toml"), "../../scenarios/k2.toml");
-        assert_eq!(from("/tmp/found", "/srv/k2.toml"), "../../srv/k2.toml");
-        assert!(from("/tmp", "k2.toml").starts_with('/'), "{}", from("/tmp", "k2.toml"));
+        // On Windows, a path is absolute only with its drive.
+        let root = if cfg!(windows) { "C:/" } else { "/" };
+        assert_eq!(from(&format!("{root}tmp/found"), &format!("{root}srv/k2.toml")), "../../srv/k2.toml");
+        let mixed = from(&format!("{root}tmp"), "k2.toml");
+        assert!(Path::new(&mixed).is_absolute(), "{mixed}");
     }
 
     #[test]

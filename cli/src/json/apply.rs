@@ -42,6 +42,9 @@ struct OpenStatementV1 {
     /// The instance to run it on, in master.
     server: String,
     statement: String,
+    /// What to wait for before running it, if the script could not see that.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    awaits: Option<String>,
 }
 
 /// A setting whose actual value differs from the one that the plan expects.

@@ -6,7 +6,6 @@ use crate::json::plan::{
     ManualInstructionsV1, PlanChangeV1, PlanV1, PlanWarningV1, ScriptConditionV1, SimulatedPlanStepV1,
     SqlActionV1, SqlFactV1,
 };
-use crate::plan::commands::sql::instruction;
 use crate::text::phrases::to_sentence;
 use crate::text::printable;
 
@@ -114,10 +113,18 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
     );
     let health = plan.sql.iter().flat_map(|sql| &sql.groups).map(|group| {
         let text = format!(
-            "On the primary of {}, this query has a row for each replica and database. NULL is not healthy.",
+            "On the primary of {}, this query has a row for each replica and database. NULL is not healthy, \
+             except in the last four columns, which only some rows have. On the primary, database_state_desc \
+             must be ONLINE.",
             group.name
         );
-        format!("{}\n\n{}", escape_markdown(&text), sql_block(&group.query))
+        let seeding = group.seeding_query.iter().map(|query| {
+            format!(
+                "\n\nIf a copy does not arrive, this query shows seeding that has failed:\n\n{}",
+                sql_block(query)
+            )
+        });
+        format!("{}\n\n{}{}", escape_markdown(&text), sql_block(&group.query), String::from_iter(seeding))
     });
     section("The state of a replica", Vec::from_iter(health).join("\n\n"));
     section("Steps", plan.steps.iter().flat_map(step_section).collect::<Vec<_>>().join("\n\n"));
@@ -157,7 +164,11 @@ fn risk_lines(plan: &PlanV1) -> Vec<String> {
 }
 
 fn condition_lines(label: &str, facts: &[ScriptConditionV1]) -> Vec<String> {
-    facts.iter().map(|fact| format!("{label}{}: {}", fact.what, fact.is)).collect()
+    let line = |fact: &ScriptConditionV1| match &fact.ask {
+        Some(instruction) => format!("{label}{instruction}"),
+        None => format!("{label}{}: {}", fact.what, fact.is),
+    };
+    facts.iter().map(line).collect()
 }
 
 fn step_section(step: &SimulatedPlanStepV1) -> Vec<String> {
@@ -223,11 +234,15 @@ fn manual_instructions<'a>(
     let (mut paragraphs, mut commands) = (Vec::new(), Vec::new());
     for (by_hand, actions) in changes {
         // The task has the statements in a sentence, from which they could not be pasted.
-        let task = by_hand.task.iter().map(|task| task.replace(&instruction(&by_hand.statements), ""));
-        let prose = task.chain(by_hand.menu.clone()).filter(|text| !text.trim().is_empty());
+        let task = if by_hand.statements.is_empty() { &by_hand.task } else { &by_hand.notes };
+        let prose = task.iter().chain(&by_hand.menu).filter(|text| !text.trim().is_empty());
         paragraphs.extend(prose.map(|text| escape_markdown(text.trim())));
         paragraphs.dedup();
-        for on_server in by_hand.statements.chunk_by(|one, next| one.server == next.server) {
+        for on_server in by_hand.statements.chunk_by(SqlActionV1::is_run_with) {
+            if let Some(fact) = &on_server[0].awaits {
+                let wait = format!("Wait until this query on {} gives {}:", on_server[0].server, fact.is);
+                paragraphs.extend([escape_markdown(&wait), sql_block(&fact.query)]);
+            }
             paragraphs.push(format!("On {}, in master:", escape_markdown(&on_server[0].server)));
             paragraphs.extend(on_server.iter().flat_map(|one| &one.statement).map(|one| sql_block(one)));
         }

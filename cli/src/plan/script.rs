@@ -5,35 +5,49 @@ use std::collections::BTreeSet;
 use super::commands::SET_SHARE_WITNESS_COMMAND;
 use super::commands::sql::read_call;
 use crate::json::plan::{
-    PlanChangeV1, PlanSqlV1, PlanV1, PowerShellCall, ScriptConditionV1, SimulatedPlanStepV1, SqlActionV1,
-    SqlFactV1,
+    ManualInstructionsV1, PlanChangeV1, PlanSqlV1, PlanV1, PowerShellCall, ScriptConditionV1,
+    SimulatedPlanStepV1, SqlActionV1, SqlFactV1,
 };
 use crate::text::powershell::{escape_comment, string_literal_for_script};
 
-const APPLY_SCRIPT_TEMPLATE: &str = include_str!("../../powershell/apply/runner.ps1");
-const POWERSHELL_SETTING_FUNCTIONS: &str = include_str!("../../powershell/apply/settings.ps1");
-const POWERSHELL_RELEASE_FUNCTIONS: &str = include_str!("../../powershell/apply/releases.ps1");
-/// The functions for work that no cmdlet does or shows. Only a plan with such work has them, because
-/// Configuration Manager limits the size of a script.
+const RUNNER: &str = include_str!("../../powershell/apply/runner.ps1");
+const POSITION_FUNCTIONS: &str = include_str!("../../powershell/apply/position.ps1");
+const SETTING_FUNCTIONS: &str = include_str!("../../powershell/apply/settings.ps1");
+// Configuration Manager limits the size of a script, so it has the following only if its plan needs them.
+/// The functions for work that no cmdlet does or shows.
 const WORK_FUNCTIONS: [&str; 2] =
     [include_str!("../../powershell/apply/work.ps1"), include_str!("../../powershell/apply/sql.ps1")];
+/// Groups of functions that only a plan calls.
+const OPTIONAL_FUNCTIONS: [&str; 2] =
+    [include_str!("../../powershell/apply/files.ps1"), include_str!("../../powershell/apply/releases.ps1")];
 const ANSIBLE_TASK: &str = include_str!("../../powershell/apply/ansible.yml");
 
 pub(crate) fn render_script(plan: &PlanV1) -> String {
     let mut lines = script_help_header(plan);
-    for line in APPLY_SCRIPT_TEMPLATE.lines() {
+    let data = plan_to_powershell(plan).join("\n");
+    for line in RUNNER.lines() {
         match line {
-            "#PLAN#" => lines.extend(plan_to_powershell(plan)),
-            "#WORK#" if has_work(plan) => lines.extend(WORK_FUNCTIONS.map(str::to_owned)),
-            "#WORK#" => {}
-            "#SETTINGS#" => {
-                lines.extend([POWERSHELL_SETTING_FUNCTIONS, POWERSHELL_RELEASE_FUNCTIONS].map(str::to_owned));
+            "#PLAN#" => lines.push(data.clone()),
+            "#OPTIONAL#" => {
+                if has_work(plan) {
+                    lines.extend(WORK_FUNCTIONS.map(str::to_owned));
+                }
+                let called = OPTIONAL_FUNCTIONS.into_iter().filter(|part| is_called(part, &data));
+                lines.extend(called.map(str::to_owned));
             }
+            "#POSITION#" => lines.push(POSITION_FUNCTIONS.to_owned()),
+            "#SETTINGS#" => lines.push(SETTING_FUNCTIONS.to_owned()),
             _ => lines.push(line.to_owned()),
         }
     }
     // Notepad on Windows Server 2016 needs CRLF line endings.
     lines.join("\n").lines().flat_map(|line| [line, "\r\n"]).collect()
+}
+
+/// Returns true if a plan names one of the functions that a part of the script defines.
+fn is_called(part: &str, plan: &str) -> bool {
+    let mut names = part.lines().filter_map(|line| line.strip_prefix("function ")?.split(['(', ' ']).next());
+    names.any(|name| plan.contains(name))
 }
 
 fn has_work(plan: &PlanV1) -> bool {
@@ -77,7 +91,13 @@ fn script_help_header(plan: &PlanV1) -> Vec<String> {
             "On a node of the cluster, in Windows PowerShell, as administrator:",
             r"  .\apply.ps1 -WhatIf    shows every change and makes none. Start with this.",
             r"  .\apply.ps1            makes all changes. -Step: one step. -Confirm: asks each time.",
-            r"  .\apply.ps1 -Undo      takes everything back, from any point.",
+            if plan.steps.iter().any(|step| step.no_way_back.is_some()) {
+                r"  .\apply.ps1 -Undo      takes back the last steps, until it meets one that has no way back."
+            } else {
+                r"  .\apply.ps1 -Undo      takes everything back, from any point."
+            },
+            r"  .\apply.ps1 -Done      confirms your work, if the script has asked for that. Such answers are",
+            "                         kept in progress-*.txt, beside this file.",
             r"If Windows blocks this file because it was downloaded: Unblock-File .\apply.ps1",
             "If a step fails, the script stops and says where the cluster stands. Run it again to go on.",
         ]
@@ -102,6 +122,8 @@ fn script_help_header(plan: &PlanV1) -> Vec<String> {
             .filter_map(|step| Some(format!("Step {}: {}.", step.id, step.no_way_back.as_ref()?)))
             .collect(),
     );
+    section("NOT RESTORED BY -Undo", plan.steps.iter().flat_map(|step| step.not_restored.clone()).collect());
+    section("BEFORE YOU START", plan.preparations.clone());
     section("NOT INCLUDED", plan.not_included.clone());
     section("WARNINGS", plan.warnings.iter().map(|warning| warning.to_line()).collect());
     lines.extend(["#>", "", "#Requires -Version 4.0"].map(str::to_owned));
@@ -160,13 +182,23 @@ fn sql_to_powershell(sql: &PlanSqlV1) -> Vec<String> {
     let flag = |is_set: bool, key: &str| if is_set { format!("; {key} = $true") } else { String::new() };
     let mut lines = Vec::from_iter(sql.is_unapproved.then(|| "    NoRunSql  = $true".to_owned()));
     lines.push("    Instances = @(".to_owned());
-    lines.extend(sql.instances.iter().map(|one| {
+    for one in &sql.instances {
         let flags = flag(one.clustered, "Clustered") + &flag(one.runs_at_start, "RunsAtStart");
-        format!("        @{{ Name = {}{flags} }}", string_literal_for_script(&one.name))
-    }));
+        let rights = one.rights.iter().map(|right| {
+            text_entries([("Name", Some(&right.name)), ("Query", Some(&right.query))])
+                + &flag(right.for_undo, "ForUndo")
+        });
+        let rights =
+            table_list("Rights", rights).map(|list| format!("\n              {list}")).unwrap_or_default();
+        lines.push(format!("        @{{ Name = {}{flags}{rights} }}", string_literal_for_script(&one.name)));
+    }
     lines.push("    )\n    Groups    = @(".to_owned());
     lines.extend(sql.groups.iter().map(|one| {
-        let texts = text_entries([("Name", Some(&one.name)), ("Query", Some(&one.query))]);
+        let texts = text_entries([
+            ("Name", Some(&one.name)),
+            ("Query", Some(&one.query)),
+            ("SeedingQuery", one.seeding_query.as_ref()),
+        ]);
         format!("        @{{ Servers = {}; {texts} }}", list_literal(&one.servers))
     }));
     lines.push("    )".to_owned());
@@ -193,6 +225,9 @@ fn step_to_powershell(step: &SimulatedPlanStepV1) -> Vec<String> {
             .chain(step.undo_obstacle().map(|why| ("NoWayBack", why)))
             .map(|(key, text)| format!("        {key} = {}", string_literal_for_script(text))),
     );
+    if !step.not_restored.is_empty() {
+        lines.push(format!("        NotRestored = {}", list_literal(&step.not_restored)));
+    }
     for (key, facts) in
         [("Requires", &step.requires), ("UndoRequires", &step.undo_requires), ("Results", &step.results)]
     {
@@ -214,12 +249,16 @@ fn change_to_powershell(change: &PlanChangeV1) -> String {
         text_entries([("From", change.from.as_ref()), ("To", change.to.as_ref())]),
     ];
     lines.extend((!change.read.is_confirmation()).then(|| format!("Read = {{ {} }}", change.read)));
-    for (key, call, actions) in [("Do", &change.make, &change.sql), ("Undo", &change.undo, &change.undo_sql)]
-    {
-        lines.extend(
-            call.as_ref().map(|call| format!("{key:4} = {{ {} }}", write_command(change, call, actions))),
-        );
-    }
+    let ways = [
+        Way { keys: ["Do  ", "Work"], call: &change.make, by_hand: &change.by_hand, actions: &change.sql },
+        Way {
+            keys: ["Undo", "UndoWork"],
+            call: &change.undo,
+            by_hand: &change.undo_by_hand,
+            actions: &change.undo_sql,
+        },
+    ];
+    lines.extend(ways.iter().flat_map(|way| way.entries(change.read.is_confirmation())));
     if change.make.as_ref().is_some_and(|call| call.command == SET_SHARE_WITNESS_COMMAND) {
         lines.push("Resumable = $true".to_owned());
     }
@@ -228,30 +267,60 @@ fn change_to_powershell(change: &PlanChangeV1) -> String {
     });
     lines.extend(table_list("Also", also));
     lines.extend(is_work(change).then(|| "IsWork = $true".to_owned()));
-    for (key, actions) in [("Sql", &change.sql), ("UndoSql", &change.undo_sql)] {
-        lines.extend(table_list(key, actions.iter().map(action_entries)));
-    }
     lines.extend(table_list("Effects", effect_entries(change).into_iter()));
     format!("            @{{  {}\n            }}", lines.join("\n                "))
 }
 
-/// Renders a `do` or `undo`. It goes through the script's function Invoke-Work unless the cluster alone shows its result.
-fn write_command(change: &PlanChangeV1, call: &PowerShellCall, actions: &[SqlActionV1]) -> String {
-    match call.manual_instruction() {
-        _ if !change.read.is_confirmation() && actions.is_empty() => call.to_string(),
-        Some(task) => format!("Invoke-Work -Task {}", string_literal_for_script(task)),
-        None => format!("Invoke-Work -Cmdlet {{ {call} }}"),
+/// A change, or its undo.
+struct Way<'a> {
+    /// The keys of its command and of its work.
+    keys: [&'static str; 2],
+    call: &'a Option<PowerShellCall>,
+    by_hand: &'a Option<ManualInstructionsV1>,
+    actions: &'a [SqlActionV1],
+}
+
+impl Way<'_> {
+    /// Renders the command, and the work unless the cluster alone shows the result.
+    fn entries(&self, needs_confirmation: bool) -> Vec<String> {
+        let Some(call) = self.call else { return Vec::new() };
+        let [command_key, work_key] = self.keys;
+        let command = format!("{command_key} = {{ {call} }}");
+        if !needs_confirmation && self.actions.is_empty() {
+            return vec![command];
+        }
+        let task = call.manual_instruction().map(str::to_owned);
+        let notes = self.by_hand.as_ref().and_then(|one| one.notes.as_ref());
+        let mut parts = vec![text_entries([("Task", task.as_ref())]), text_entries([("Notes", notes)])];
+        parts.extend(table_list("Sql", self.actions.iter().map(action_entries)));
+        parts.retain(|part| !part.is_empty());
+        let work = format!(
+            "{work_key} = @{{\n                    {}\n                }}",
+            parts.join("\n                    ")
+        );
+        if task.is_some() { vec![work] } else { vec![command, work] }
     }
 }
 
 fn action_entries(action: &SqlActionV1) -> String {
     let effect = action.effect.as_ref();
-    text_entries([
+    let mut entries = text_entries([
         ("Server", Some(&action.server)),
         ("Statement", action.statement.as_ref()),
         ("What", effect.map(|fact| &fact.what)),
         ("Is", effect.map(|fact| &fact.is)),
-    ])
+        ("StartsSeeding", action.starts_seeding.as_ref()),
+    ]);
+    for (key, fact) in [("Awaits", &action.awaits), ("Login", &action.login)] {
+        if let Some(fact) = fact {
+            let texts = text_entries([("What", Some(&fact.what)), ("Is", Some(&fact.is))]);
+            entries += &format!(
+                "\n                          {key} = @{{ {texts}; Read = {{ {} }} }}",
+                read_call(fact)
+            );
+        }
+    }
+    entries
 }
 
 /// Renders each setting of SQL Server that a change touches, with the values that it and its undo leave.

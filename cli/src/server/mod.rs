@@ -116,9 +116,8 @@ impl CmdletServer {
         let (request, before) = (CmdletRequest(&request), self.cluster.simulation().transitions());
         let settings = Settings::read(request)?;
         settings.apply(&mut self.cluster, false);
-        self.cluster
-            .simulate(|simulation| simulation.wait(request.millis_field("elapsed").unwrap_or(Millis::ZERO)));
-        self.sql.reconcile(&mut self.cluster);
+        self.sql.note_faults(&self.cluster, &settings);
+        self.sql.wait(&mut self.cluster, request.millis_field("elapsed").unwrap_or(Millis::ZERO));
         let only_reads =
             matches!(request.str_field("do"), "sync" | "sleep" | "events" | "accounts" | "downtime");
         let done = match request.str_field("do") {

@@ -2,6 +2,8 @@
 
 use callboard_sim::model::availability_group::SystemPermission;
 
+pub(crate) use callboard_validator::tsql::{LOCAL_SYSTEM_LOGIN, LOCAL_SYSTEM_SID};
+
 use super::printable;
 
 /// Quotes a name as a bracket-delimited identifier.
@@ -44,7 +46,12 @@ pub(crate) fn resume_data_movement_statement(database: &str) -> String {
 /// Returns the statement that grants permissions to `NT AUTHORITY\SYSTEM`, the account of the cluster.
 pub(crate) fn grant_to_local_system_statement(permissions: impl Iterator<Item = SystemPermission>) -> String {
     let names: Vec<&str> = permissions.map(SystemPermission::name).collect();
-    format!("GRANT {} TO [NT AUTHORITY\\SYSTEM]", names.join(", "))
+    format!("GRANT {} TO [{LOCAL_SYSTEM_LOGIN}]", names.join(", "))
+}
+
+/// Returns the sentence that goes with a statement about that account.
+pub(crate) fn local_system_name_notice() -> String {
+    format!("If Windows is not English, use the name that SUSER_SNAME({LOCAL_SYSTEM_SID}) gives.")
 }
 
 /// Quotes text as a Unicode string literal.
@@ -84,13 +91,28 @@ pub(crate) fn replica_column_query(group: &str, replica: &str, column: &str) -> 
 pub(crate) fn replica_health_query(group: &str) -> String {
     format!(
         "SELECT r.replica_server_name, s.is_local, s.role_desc, s.connected_state_desc, a.database_name, \
-         c.is_database_joined, c.is_failover_ready, d.synchronization_state_desc, d.is_suspended FROM \
+         c.is_database_joined, c.is_failover_ready, d.synchronization_state_desc, d.is_suspended, \
+         s.recovery_health_desc, d.database_state_desc, d.redo_queue_size, d.redo_rate FROM \
          sys.availability_groups g JOIN sys.availability_replicas r ON r.group_id = g.group_id LEFT JOIN \
          sys.availability_databases_cluster a ON a.group_id = g.group_id LEFT JOIN \
          sys.dm_hadr_availability_replica_states s ON s.replica_id = r.replica_id LEFT JOIN \
          sys.dm_hadr_database_replica_cluster_states c ON c.replica_id = r.replica_id AND \
          c.group_database_id = a.group_database_id LEFT JOIN sys.dm_hadr_database_replica_states d ON \
          d.replica_id = r.replica_id AND d.group_database_id = a.group_database_id WHERE g.name = {}",
+        quote_literal(group)
+    )
+}
+
+/// Returns a query for the copies whose last automatic seeding has failed, to be run on the primary. The view
+/// keeps earlier attempts too.
+pub(crate) fn failed_seeding_query(group: &str) -> String {
+    format!(
+        "SELECT r.replica_server_name, a.database_name, s.failure_state_desc FROM sys.availability_groups g \
+         JOIN sys.dm_hadr_automatic_seeding s ON s.ag_id = g.group_id JOIN sys.availability_replicas r ON \
+         r.replica_id = s.ag_remote_replica_id JOIN sys.availability_databases_cluster a ON \
+         a.group_database_id = s.ag_db_id WHERE g.name = {} AND s.current_state = N'FAILED' AND NOT EXISTS \
+         (SELECT 1 FROM sys.dm_hadr_automatic_seeding later WHERE later.ag_db_id = s.ag_db_id AND \
+         later.ag_remote_replica_id = s.ag_remote_replica_id AND later.start_time > s.start_time)",
         quote_literal(group)
     )
 }

@@ -4,7 +4,10 @@
 $null = New-Object System.Data.SqlClient.SqlConnection
 Open-Cluster 'sql.state'
 
-function Get-Number([scriptblock] $Command) { try { $null = & $Command } catch { $_.Exception.GetBaseException().Number } }
+function Get-Number([scriptblock] $Command) {
+    try { $null = & $Command }
+    catch { for ($one = $_.Exception; $one; $one = $one.InnerException) { if ($one -is [System.Data.SqlClient.SqlException]) { return $one.Number } } }
+}
 
 $builder = New-Object System.Data.SqlClient.SqlConnectionStringBuilder
 $builder['Data Source'] = 'N2'; $builder['Initial Catalog'] = 'master'; $builder['Integrated Security'] = 'SSPI'
@@ -32,6 +35,8 @@ Assert-Same (Get-Number { $sql.ExecuteNonQuery() }) 35251
 $sql.CommandText = "SELECT 1;`nGO"
 Assert-Refused { $sql.ExecuteNonQuery() } 'does not support GO'
 Assert-Same (Get-Number { (New-Object Data.SqlClient.SqlConnection 'Server=N9').Open() }) 53
+Assert-Same $(try { (New-Object Data.SqlClient.SqlConnection 'Server=N9').Open() } catch { $_.Exception.GetBaseException().GetType().Name }) Win32Exception
+Assert-Same (Invoke-Command N2 { Get-Service MSSQLSERVER }).PSObject.TypeNames[0].StartsWith('Deserialized.') True
 
 Assert-Same (Invoke-Sqlcmd 'SELECT @@SERVERNAME, DB_NAME() AS db' -ServerInstance ORDLSN -Database Orders).ItemArray 'N1 Orders'
 Assert-Same (Invoke-Command N3 { (Invoke-Sqlcmd 'SELECT @@SERVERNAME').Column1 }) N3

@@ -10,13 +10,14 @@ $People = @{
     '^On (\w+), run the Setup of SQL Server (\d+)' = { param($Node, $To) Install-SqlServer $Node $To }
     '^Put SQL Server (\d+) back on (\w+)' = { param($To, $Node) Install-SqlServer $Node $To }
     '^At the console of (\w+), give its adapter in (.*)' = { param($Node, $Task) Move-Adapter $Node $Task }
-    '^(Wait until \S+ is CONNECTED|Check that \S+ is the primary)' = { Start-Sleep 3600 }
+    '^(Wait until \S+ is CONNECTED|Wait until redo_queue_size|Check that \S+ is the primary)' = { Start-Sleep 3600 }
     '^Pause the log backup jobs.*?(Connect to .*)' = {
         param($Work)
         foreach ($one in [regex]::Matches($Work, 'Connect to (\S+), and run in master: ((BACKUP|RESTORE) [^;]+; [^;]+;)')) {
             Invoke-Sqlcmd -ServerInstance $one.Groups[1].Value -Query $one.Groups[2].Value
         }
     }
+    'load balancer|security groups|secondary private address' = { }
     '^The cluster shows that the plan has come further' = { }
 }
 
@@ -37,7 +38,10 @@ function Open-Trip([string] $State) {
 }
 
 function Invoke-Person($Result) {
-    foreach ($one in $Result.statements) { Invoke-Sqlcmd -ServerInstance $one.server -Database master -Query $one.statement }
+    foreach ($one in $Result.statements) {
+        if ($one.awaits) { Start-Sleep 60 }
+        Invoke-Sqlcmd -ServerInstance $one.server -Database master -Query $one.statement
+    }
     if ($Result.statements) { return }
     $task = $Result.message.Split("`n")[1]
     $patterns = @($People.Keys | Where-Object { $task -match $_ })

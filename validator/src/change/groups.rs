@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use callboard_sim::model::availability_group::ReplicaLimits;
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::version::SqlVersion;
 use serde_json::{Value as Json, json};
@@ -15,6 +16,8 @@ use crate::document::keys::Key;
 use crate::tsql::OptionName;
 use crate::words::names::{folded, same_name};
 use crate::words::resource_types::ResourceType;
+
+const MAX_BASIC_REPLICAS: usize = 2;
 
 /// A task in SQL Server on an availability group. Only its completion is tracked, as for a
 /// [`ReplicaTask`](super::ReplicaTask).
@@ -141,6 +144,36 @@ impl LiveCluster {
         self.availability_group(group).map_or(self.estate().sql_server, |view| view.oldest_release())
     }
 
+    /// Returns true for a basic group, the only kind that Standard Edition has.
+    pub fn is_basic_group(&self, group: &str) -> bool {
+        Key::BasicGroup.to_windows_number(self.description.value(group, Key::BasicGroup)) == Some(1)
+    }
+
+    /// Iterates over the groups that have a replica on an instance.
+    pub fn groups_on(&self, server: &str) -> impl Iterator<Item = &str> {
+        let estate = self.estate();
+        let replicas = estate.replicas.iter().filter(move |one| same_name(&one.server_name, server));
+        replicas.map(|one| estate.resources[one.availability_group].name.as_str())
+    }
+
+    /// Returns a group that shows that an instance has Standard Edition: it is basic, like all others there.
+    pub fn basic_group_of_standard_edition(&self, server: &str) -> Option<&str> {
+        if self.groups_on(server).all(|group| self.is_basic_group(group)) {
+            self.groups_on(server).next()
+        } else {
+            None
+        }
+    }
+
+    /// Returns how many replicas the release and the kind of a group allow (`ag:AG-02`, `AG-120`).
+    pub fn replica_limits(&self, group: &str) -> ReplicaLimits {
+        let mut limits = ReplicaLimits::for_release(self.group_release(group));
+        if self.is_basic_group(group) {
+            limits.max_replicas = MAX_BASIC_REPLICAS;
+        }
+        limits
+    }
+
     /// Performs an operation on an availability group, or refuses it as SQL Server would. The exception is
     /// [`GroupOperation::RemoveAddress`], which the cluster's tools can do in every release.
     pub fn change_group(&mut self, group: &str, operation: &GroupOperation) -> Result<(), Refusal> {
@@ -191,8 +224,13 @@ impl LiveCluster {
         }
     }
 
-    /// Refuses a value of an option that the group's release lacks.
+    /// Refuses a value of an option that the group's release or edition lacks.
     pub(super) fn check_option(&self, group: &str, key: Key, value: &Json) -> Result<(), Refusal> {
+        let is_readable = SqlOption::of(key)
+            .is_some_and(|one| key == Key::AllowConnections && !one.is_same(value, &Json::Null));
+        if is_readable && self.is_basic_group(group) {
+            return Err(Refusal(format!("{group} is a basic group, which has no readable secondary")));
+        }
         let release = self.group_release(group);
         match (GROUP_KINDS.iter().find(|(kind, ..)| *kind == key), release) {
             (Some((_, kind)), Some(release))
@@ -229,7 +267,15 @@ impl LiveCluster {
         self.commit_description(next)?;
         spec.options.iter().try_for_each(|(key, value)| self.check_option(group, *key, value))?;
         spec.replicas.iter().try_for_each(|table| self.admit_replica(group, table))?;
+        self.require_room_for_databases(group, spec.databases.as_ref().map_or(0, Vec::len))?;
         spec.databases.iter().flatten().try_for_each(|name| self.require_in_no_other_group(group, name))
+    }
+
+    fn require_room_for_databases(&self, group: &str, count: usize) -> Result<(), Refusal> {
+        if count > 1 && self.is_basic_group(group) {
+            return Err(Refusal(format!("{group} is a basic group, which has only one database")));
+        }
+        Ok(())
     }
 
     /// Returns the node on which an instance runs.
@@ -271,6 +317,7 @@ impl LiveCluster {
         }
         self.require_in_no_other_group(group, name)?;
         all.push(name.to_owned());
+        self.require_room_for_databases(group, all.len())?;
         self.set_key(group, Key::Databases, json!(all))
     }
 

@@ -35,6 +35,7 @@ fn of_setting(setting: &Setting) -> String {
         Setting::PossibleOwners(resource) => format!("possible owners of {resource}"),
         Setting::Dependencies(resource) => format!("dependencies of {resource}"),
         Setting::Witness => "witness".to_owned(),
+        Setting::CloudTaskDone(task) => task.to_string(),
         Setting::Checkpoint { resource, key } => format!("registry checkpoint {key} of {resource}"),
         Setting::StartType { node, service } => format!("start type of {service} on {node}"),
         Setting::ServiceAccount { node, service } => format!("account of {service} on {node}"),

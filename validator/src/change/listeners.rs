@@ -1,6 +1,6 @@
 //! The listener of an availability group, as SQL Server makes, changes and removes it in the cluster.
 
-use std::net::Ipv4Addr;
+use std::net::{Ipv4Addr, Ipv6Addr};
 
 use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::scenario::Action;
@@ -14,7 +14,7 @@ use super::structure::remove_resource;
 use super::write::value_to_json;
 use crate::document::keys::Key;
 use crate::words::names::same_name;
-use crate::words::resource_types::ResourceType;
+use crate::words::resource_types::{IPV6_ADDRESS_TYPE, ResourceType};
 use crate::words::subnets::Subnet;
 
 /// A listener, as `ADD LISTENER` states it.
@@ -28,15 +28,22 @@ pub struct ListenerSpec {
     pub addresses: Vec<AddressSpec>,
 }
 
-/// An IPv4 address of a listener.
+/// An address of a listener.
 #[derive(Debug, Clone, PartialEq)]
 pub struct AddressSpec {
     /// The address. Empty if the estate does not state it.
     pub address: String,
-    /// The subnet mask, if the estate shows it.
+    /// The subnet mask, if the estate shows it. An IPv6 address has none.
     pub mask: Option<String>,
     /// The cluster network. `None` stands for the one whose subnet contains the address.
     pub network: Option<String>,
+}
+
+impl AddressSpec {
+    /// Returns true for an IPv6 address.
+    pub fn is_ipv6(&self) -> bool {
+        self.address.parse::<Ipv6Addr>().is_ok()
+    }
 }
 
 /// A listener with its cluster resources.
@@ -88,7 +95,11 @@ impl LiveCluster {
         let of_network = || self.description.text_value(network.as_ref()?, Key::NetworkMask);
         let derived = || Some(self.subnet_containing(&address)?.1.mask().to_string());
         let mask = text(Key::SubnetMask).or_else(of_network).map(str::to_owned).or_else(derived);
-        AddressSpec { address, mask, network }
+        let mut spec = AddressSpec { address, mask: None, network };
+        if !spec.is_ipv6() {
+            spec.mask = mask;
+        }
+        spec
     }
 
     /// Returns the network or node whose stated subnet contains an address, with that subnet.
@@ -157,7 +168,7 @@ impl LiveCluster {
         let mut next = self.snapshot();
         let addresses = spec.addresses.iter().map(|one| self.insert_address(&mut next, group, one));
         let addresses = addresses.collect::<Result<Vec<_>, _>>()?;
-        let name = insert_resource(&mut next, group, &spec.name, ResourceType::NetworkName)?;
+        let name = insert_resource(&mut next, group, &spec.name, ResourceType::NetworkName.name())?;
         next.set_value(&name, Key::DnsName, json!(spec.name));
         next.set_value(&name, Key::DependsOn, json!([addresses]));
         next.set_value(&name, Key::ListenerPort, stated_port(Some(spec.port)));
@@ -183,7 +194,8 @@ impl LiveCluster {
         if let Some(why) = Key::Address.row().value_type.address_syntax_error(&spec.address) {
             return Err(Refusal(why));
         }
-        let name = insert_resource(next, group, &spec.address, ResourceType::IpAddress)?;
+        let kind = if spec.is_ipv6() { IPV6_ADDRESS_TYPE } else { ResourceType::IpAddress.name() };
+        let name = insert_resource(next, group, &spec.address, kind)?;
         let network = spec.network.clone().or_else(|| self.network_for(&spec.address));
         next.set_value(&name, Key::Address, json!(spec.address));
         next.set_value(&name, Key::SubnetMask, json!(spec.mask));
@@ -253,7 +265,7 @@ fn insert_resource(
     next: &mut ClusterDescription,
     group: &str,
     name_or_address: &str,
-    kind: ResourceType,
+    kind: &str,
 ) -> Result<String, Refusal> {
     let name = listener_resource_name(group, name_or_address);
     if next.has(Kind::Resource, &name) {
@@ -261,7 +273,7 @@ fn insert_resource(
     }
     let table = json_table([
         (Key::ResourceName, json!(name)),
-        (Key::Type, json!(kind.name())),
+        (Key::Type, json!(kind)),
         (Key::OwnerGroup, json!(next.role_of(group))),
     ]);
     next.insert_object(Kind::Resource, ClusterObject::new(table));

@@ -10,7 +10,8 @@ use crate::words::names::same_name;
 
 /// The status of tasks that a person does by hand, such as running SQL Server Setup or moving database files.
 /// Holds the values of [`Setting::InstanceSetupOnNode`], [`Setting::DiskFilesMoved`],
-/// [`Setting::SqlFilePathsUpdated`], [`Setting::ReplicaTaskDone`] and [`Setting::GroupTaskDone`].
+/// [`Setting::SqlFilePathsUpdated`], [`Setting::ReplicaTaskDone`], [`Setting::GroupTaskDone`] and
+/// [`Setting::CloudTaskDone`].
 #[derive(Debug, Clone)]
 pub(super) struct ManualTaskStatuses {
     /// The nodes that the cluster started with. SQL Server Setup is assumed to have run on these, but not on

@@ -6,6 +6,7 @@
 //! the commands `plan` and `serve` work on the same cluster.
 
 mod adapters;
+mod cloud;
 mod cluster;
 mod description;
 mod drive_letter;
@@ -34,6 +35,7 @@ mod write;
 
 pub use crate::document::keys::{Key, SettingEffect};
 pub use adapters::{Adapter, AdapterSubnet};
+pub use cloud::{CloudNeed, CloudTask};
 pub use cluster::{LiveCluster, Refusal};
 pub use description::{AVAILABLE_STORAGE, CORE_ROLE, ClusterDescription, Kind};
 pub use estate_files::ESTATE_FILE;

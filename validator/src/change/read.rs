@@ -163,6 +163,7 @@ impl LiveCluster {
             Setting::InstanceSetupOnNode { .. }
             | Setting::DiskFilesMoved { .. }
             | Setting::SqlFilePathsUpdated(_)
+            | Setting::CloudTaskDone(_)
             | Setting::GroupTaskDone(_)
             | Setting::ReplicaTaskDone(_) => self.manual_work.task_status(setting),
             Setting::Adapter(adapter) => self.read_adapter(adapter)?,
@@ -310,6 +311,7 @@ impl LiveCluster {
             }
             Setting::Rights { volume, path, .. } => description.are_folder_rights_known(volume, path),
             Setting::Update(_)
+            | Setting::CloudTaskDone(_)
             | Setting::GroupTaskDone(_)
             | Setting::ReplicaTaskDone(_)
             | Setting::InstanceSetupOnNode { .. }

@@ -6,7 +6,7 @@ use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::impact::Gap;
 use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::availability_group::{
-    AvailabilityMode, ModeChange, ReplicaInstance, ReplicaLimits, SynchronizationState,
+    AvailabilityMode, ModeChange, ReplicaInstance, SynchronizationState,
 };
 use callboard_sim::model::ids::{ReplicaId, ServiceId};
 use callboard_sim::model::scenario::Action;
@@ -108,6 +108,11 @@ impl ClusterDescription {
         all.find(|table| is_table_of_replica(table, group, replica)).unwrap_or(&Json::Null)
     }
 
+    /// Returns true if the estate has only what SQL Server shows of the cluster.
+    pub fn is_from_sql_server(&self) -> bool {
+        Key::OnlyAvailabilityGroups.to_windows_number(self.value("", Key::OnlyAvailabilityGroups)) == Some(1)
+    }
+
     pub(super) fn replicas_mut(&mut self) -> &mut Vec<Json> {
         list_items_mut(&mut self.table_mut(Kind::Estate, "")[Key::Replicas])
     }
@@ -203,13 +208,13 @@ impl LiveCluster {
         self.admit_replica(group, table)
     }
 
-    /// Checks a replica that has just been added against what its release allows (`ag:AG-02`), and lets it
+    /// Checks a replica that has just been added against what its release and edition allow, and lets it
     /// catch up.
     pub(super) fn admit_replica(&mut self, group: &str, table: &Json) -> Result<(), Refusal> {
         SqlOption::of_replica()
             .try_for_each(|option| self.check_option(group, option.key, &table[option.key]))?;
         let (view, replica) = self.find_replica(group, text_or_empty(&table[Key::ReplicaServerName]))?;
-        let limits = ReplicaLimits::for_release(self.group_release(group));
+        let limits = self.replica_limits(group);
         let modes = || view.group.replicas.iter().map(|id| view.world.replica(*id).modes);
         let counts = [
             ("replicas", modes().count(), limits.max_replicas),
@@ -225,7 +230,11 @@ impl LiveCluster {
             ),
         ];
         if let Some((what, _, limit)) = counts.into_iter().find(|(_, count, limit)| count > limit) {
-            return Err(Refusal(format!("this release of SQL Server allows {limit} {what} in a group")));
+            return Err(Refusal(if self.is_basic_group(group) {
+                format!("{group} is a basic group, which has at most {limit} {what}")
+            } else {
+                format!("this release of SQL Server allows {limit} {what} in a group")
+            }));
         }
         if replica != view.primary() {
             self.simulate(|simulation| simulation.resynchronize_replica(replica));

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use super::adapters::Adapter;
+use super::cloud::CloudTask;
 use super::description::Kind;
 use super::groups::GroupTask;
 use super::properties::Property;
@@ -84,6 +85,8 @@ pub enum Setting {
     GroupTaskDone(Box<GroupTask>),
     /// The subnet in which a node has an adapter, such as `192.0.2.0/24`.
     Adapter(Box<Adapter>),
+    /// Whether a person has completed a task at a load balancer or in a cloud network.
+    CloudTaskDone(Box<CloudTask>),
 }
 
 impl Setting {
@@ -168,6 +171,7 @@ impl fmt::Display for Setting {
             Setting::Adapter(adapter) => write!(f, "{adapter}"),
             Setting::Release(software) => write!(f, "{software}"),
             Setting::GroupTaskDone(work) => write!(f, "{work}"),
+            Setting::CloudTaskDone(work) => write!(f, "{work}"),
             Setting::Update(node) => write!(f, "Update of {node}"),
             Setting::Other { kind, name, key: "" } => write!(f, "The {} {name}", kind.display_name()),
             Setting::Other { name, key, .. } if name.is_empty() => write!(f, "The setting {key}"),

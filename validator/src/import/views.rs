@@ -20,6 +20,8 @@ use crate::words::subnets::Subnet;
 pub(super) const MEMBER_STATE_PROPERTY: &str = "MemberState";
 /// The imported properties of a node with its subnets: those for clients, and those only for the cluster.
 pub(super) const SUBNET_PROPERTIES: [&str; 2] = ["ClientSubnets", "PrivateSubnets"];
+/// The imported property with the IPv6 subnets of a node that also has others, whose networks they share.
+pub(super) const IPV6_SUBNETS_PROPERTY: &str = "Ipv6Subnets";
 /// The imported property of the cluster with the resource type of its witness.
 pub(super) const WITNESS_TYPE_PROPERTY: &str = "WitnessType";
 /// The imported property that marks an availability group whose listeners are all known.
@@ -269,6 +271,17 @@ fn add_subnets<'a>(rows: impl Iterator<Item = Row<'a>>, inventory: &mut Inventor
     for subnets in by_node.values() {
         let has_ipv4 = subnets.iter().any(|(_, _, is_ipv4, _)| *is_ipv4);
         let (first, node, ..) = subnets[0];
+        let ipv6: Vec<String> =
+            subnets.iter().filter(|(_, _, is_ipv4, _)| !is_ipv4).map(|(.., subnet)| subnet.clone()).collect();
+        if has_ipv4 && !ipv6.is_empty() {
+            first.fill(
+                inventory,
+                ObjectKind::Node,
+                &[node],
+                IPV6_SUBNETS_PROPERTY,
+                Some(FactValue::List(ipv6)),
+            );
+        }
         for (key, is_private) in SUBNET_PROPERTIES.into_iter().zip([false, true]) {
             let names: BTreeSet<String> = (subnets.iter())
                 .filter(|(row, _, is_ipv4, _)| {

@@ -96,6 +96,7 @@ fn check_basic_group(survey: &Survey, replicas: &[ReplicaFacts], findings: &mut 
         (replicas.len() > 2, "more than two replicas"),
         (stated.databases.value().is_some_and(|all| all.len() > 1), "more than one database"),
         (replicas.iter().any(is_readable), "a readable secondary"),
+        (stated.automated_backup_preference.text() == Some("SECONDARY_ONLY"), "its backups on a secondary"),
     ];
     for (_, what) in limits.into_iter().filter(|(is_broken, _)| *is_broken && is_set(&stated.basic)) {
         findings

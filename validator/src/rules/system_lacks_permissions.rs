@@ -6,6 +6,7 @@ use callboard_sim::model::availability_group::SystemPermission;
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::Survey;
+use crate::tsql::{LOCAL_SYSTEM_LOGIN, LOCAL_SYSTEM_SID};
 
 pub(super) static RULE: Rule = rule! {
     code: "CLU043",
@@ -37,6 +38,9 @@ fn check_system_permissions(survey: &Survey, findings: &mut Findings<'_>) {
                 survey.document.replica[replica.document_index].value.granted_to_system.place(),
                 message,
             )
-            .help(format!(r"run this on that instance: GRANT {permissions} TO [NT AUTHORITY\SYSTEM]"));
+            .help(format!(
+                "run this on that instance, with the name from SUSER_SNAME({LOCAL_SYSTEM_SID}) if Windows is \
+                 not English: GRANT {permissions} TO [{LOCAL_SYSTEM_LOGIN}]"
+            ));
     }
 }

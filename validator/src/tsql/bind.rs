@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::errors;
 use super::query::{Catalog, Expr, Operator, Output, Query, Rows, Select, ServerError, Table, Usage};
 use super::value::Value;
 use crate::words::names::same_name;
@@ -47,9 +48,15 @@ fn check_grouping(select: &Select) -> Bound<()> {
         select.sources.iter().flat_map(|source| &source.on).chain(&select.filter).chain(&select.group_by);
     let mut per_group = select.outputs.iter().map(|output| &output.value).chain(&select.having);
     if per_row.any(Expr::has_aggregate) {
-        Err(ServerError::new(147, "an aggregate cannot stand in WHERE, ON or GROUP BY"))
+        Err(ServerError::new(
+            errors::MISPLACED_AGGREGATE,
+            "an aggregate cannot stand in WHERE, ON or GROUP BY",
+        ))
     } else if select.is_grouped() && !per_group.all(|value| is_constant_in_group(value, &select.group_by)) {
-        Err(ServerError::new(8120, "a column is neither in an aggregate nor in GROUP BY"))
+        Err(ServerError::new(
+            errors::COLUMN_NOT_GROUPED,
+            "a column is neither in an aggregate nor in GROUP BY",
+        ))
     } else {
         Ok(())
     }
@@ -71,7 +78,10 @@ impl Binder<'_> {
         let first = &query.selects[0];
         match query.selects.iter().all(|select| select.outputs.len() == first.outputs.len()) {
             true => Ok(visible_names(first)),
-            false => Err(ServerError::new(205, "the queries of a UNION need the same number of columns")),
+            false => Err(ServerError::new(
+                errors::UNION_COLUMNS_DIFFER,
+                "the queries of a UNION need the same number of columns",
+            )),
         }
     }
 
@@ -80,7 +90,10 @@ impl Binder<'_> {
             let columns = self.rows(&mut source.rows)?;
             let scope = self.scopes.last_mut().expect("each SELECT has a scope");
             if scope.iter().any(|(alias, _)| same_name(alias, &source.alias)) {
-                return Err(ServerError::new(1013, format!("two tables are named {}", source.alias)));
+                return Err(ServerError::new(
+                    errors::DUPLICATE_ALIAS,
+                    format!("two tables are named {}", source.alias),
+                ));
             }
             scope.push((source.alias.clone(), columns));
             source.on.iter_mut().try_for_each(|on| self.expression(on))?;
@@ -134,7 +147,7 @@ impl Binder<'_> {
             .collect();
         self.expanded_columns += outputs.len();
         if outputs.is_empty() {
-            Err(ServerError::new(107, format!("the query has no table for {table}.*")))
+            Err(ServerError::new(errors::UNKNOWN_PREFIX, format!("the query has no table for {table}.*")))
         } else if self.expanded_columns > MAX_EXPANDED_COLUMNS {
             Err(ServerError::not_simulated(&format!("more than {MAX_EXPANDED_COLUMNS} columns")))
         } else {
@@ -147,8 +160,12 @@ impl Binder<'_> {
         if let Expr::Literal(Value::Number(number)) = key {
             let position =
                 usize::try_from(*number - 1).ok().filter(|at| at + select.hidden < select.outputs.len());
-            return position
-                .ok_or_else(|| ServerError::new(108, format!("the result has no column {number}")));
+            return position.ok_or_else(|| {
+                ServerError::new(
+                    errors::ORDER_POSITION_OUT_OF_RANGE,
+                    format!("the result has no column {number}"),
+                )
+            });
         }
         if let Expr::Column { table, name } = key
             && table.is_empty()
@@ -162,7 +179,7 @@ impl Binder<'_> {
         }
         if is_union || select.is_distinct {
             return Err(ServerError::new(
-                145,
+                errors::ORDER_NOT_SELECTED,
                 "with UNION or DISTINCT, ORDER BY takes only selected columns",
             ));
         }
@@ -183,7 +200,10 @@ impl Binder<'_> {
             Expr::Subquery(usage, query, operands) => {
                 operands.iter_mut().try_for_each(|operand| self.expression(operand))?;
                 if self.query(query)?.len() > 1 && *usage != Usage::Exists {
-                    return Err(ServerError::new(116, "without EXISTS, a subquery selects one column"));
+                    return Err(ServerError::new(
+                        errors::SUBQUERY_HAS_SEVERAL_COLUMNS,
+                        "without EXISTS, a subquery selects one column",
+                    ));
                 }
             }
             Expr::Literal(_) | Expr::Wildcard(_) | Expr::Slot { .. } => {}
@@ -204,14 +224,22 @@ impl Binder<'_> {
             }
             match found.pop() {
                 Some(slot) if found.is_empty() => return Ok(slot),
-                Some(_) => return Err(ServerError::new(209, format!("several tables have a column {name}"))),
+                Some(_) => {
+                    return Err(ServerError::new(
+                        errors::AMBIGUOUS_COLUMN,
+                        format!("several tables have a column {name}"),
+                    ));
+                }
                 None if has_table && !table.is_empty() => break,
                 None => {}
             }
         }
         Err(match has_table {
-            true => ServerError::new(207, format!("the simulated views of this query have no column {name}")),
-            false => ServerError::new(4104, format!("the query has no table {table}")),
+            true => ServerError::new(
+                errors::INVALID_COLUMN,
+                format!("the simulated views of this query have no column {name}"),
+            ),
+            false => ServerError::new(errors::UNBOUND_IDENTIFIER, format!("the query has no table {table}")),
         })
     }
 }

@@ -5,6 +5,7 @@ use std::cell::Cell;
 use std::cmp::Ordering;
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::errors;
 use super::functions::{aggregate, arithmetic, matches_pattern};
 use super::query::{Catalog, Expr, Operator, Query, Rows, Select, ServerError, Source, Usage};
 use super::value::{SortValue, Value};
@@ -238,9 +239,10 @@ impl Evaluator<'_> {
     ) -> Evaluated<Value> {
         match usage {
             Usage::Exists => Ok(Value::Bit(!rows.is_empty())),
-            Usage::Scalar if rows.len() > 1 => {
-                Err(ServerError::new(512, "a subquery gave more than one value"))
-            }
+            Usage::Scalar if rows.len() > 1 => Err(ServerError::new(
+                errors::SUBQUERY_HAS_SEVERAL_ROWS,
+                "a subquery gave more than one value",
+            )),
             Usage::Scalar => Ok(rows.into_iter().flatten().next().unwrap_or(Value::Null)),
             Usage::In => {
                 let subject = self.value(&operands[0], scope)?;

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
+use super::errors;
 use super::query::{Aggregate, ServerError};
 use super::value::Value;
 
@@ -57,7 +58,7 @@ const FUNCTIONS: [(&str, Function, RangeInclusive<usize>); 16] = [
 ];
 
 fn overflow() -> ServerError {
-    ServerError::new(8115, "a number is too large")
+    ServerError::new(errors::ARITHMETIC_OVERFLOW, "a number is too large")
 }
 
 fn limited(text: String) -> Result<Value, ServerError> {
@@ -68,7 +69,10 @@ fn limited(text: String) -> Result<Value, ServerError> {
 }
 
 fn length(value: &Value) -> Result<usize, ServerError> {
-    value.to_number()?.try_into().map_err(|_| ServerError::new(537, "a length is negative"))
+    value
+        .to_number()?
+        .try_into()
+        .map_err(|_| ServerError::new(errors::INVALID_LENGTH, "a length is negative"))
 }
 
 /// Returns the characters of a text as the default collation compares them.
@@ -157,7 +161,7 @@ pub(super) fn arithmetic(left: &Value, sign: char, right: &Value) -> Result<Valu
         '+' => left.checked_add(right),
         '-' => left.checked_sub(right),
         '*' => left.checked_mul(right),
-        _ if right == 0 => return Err(ServerError::new(8134, "division by zero")),
+        _ if right == 0 => return Err(ServerError::new(errors::DIVISION_BY_ZERO, "division by zero")),
         '/' => left.checked_div(right),
         _ => left.checked_rem(right),
     };
@@ -176,7 +180,7 @@ pub(super) fn aggregate(
         Aggregate::Count => Ok(values.len().into()),
         _ if values.is_empty() => Ok(Value::Null),
         _ if values.iter().all(|value| matches!(value, Value::Bit(_))) => {
-            Err(ServerError::new(8117, "an aggregate does not take a bit: CAST it AS int"))
+            Err(ServerError::new(errors::INVALID_OPERAND, "an aggregate does not take a bit: CAST it AS int"))
         }
         Aggregate::Sum => sum(),
         Aggregate::Avg => arithmetic(&sum()?, '/', &values.len().into()),

@@ -12,6 +12,7 @@
 //! ```
 
 mod bind;
+pub mod errors;
 mod evaluate;
 mod functions;
 mod parse;
@@ -28,6 +29,11 @@ pub use statement::{
     OptionValue, ReplicaDefinition, Setting, Statement,
 };
 pub use value::Value;
+
+/// The login of the cluster in English. Each language of Windows has its own name for it.
+pub const LOCAL_SYSTEM_LOGIN: &str = r"NT AUTHORITY\SYSTEM";
+/// The SID of that login as a literal, which is the same in every language.
+pub const LOCAL_SYSTEM_SID: &str = "0x010100000000000512000000";
 
 /// The size of the largest script that is read.
 pub const MAX_SCRIPT_BYTES: usize = 4 << 20;

@@ -5,6 +5,7 @@ use std::fmt;
 
 use jiff::Timestamp;
 
+use super::errors;
 use super::query::ServerError;
 use crate::words::names::folded;
 
@@ -64,9 +65,9 @@ impl Value {
             Value::Text(text) if text.trim().is_empty() => Ok(0),
             _ => {
                 let text = self.to_string();
-                text.trim()
-                    .parse()
-                    .map_err(|_| ServerError::new(245, format!("'{text:.60}' is not a number")))
+                text.trim().parse().map_err(|_| {
+                    ServerError::new(errors::CONVERSION_FAILED, format!("'{text:.60}' is not a number"))
+                })
             }
         }
     }

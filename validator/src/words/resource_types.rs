@@ -58,6 +58,8 @@ pub struct ResourceTypeInfo {
     pub blank_properties: &'static [&'static str],
 }
 
+pub(crate) const IPV6_ADDRESS_TYPE: &str = "IPv6 Address";
+
 /// A type that only comes online and goes offline.
 const PLAIN: ResourceTypeInfo = ResourceTypeInfo {
     kind: Other,
@@ -91,7 +93,7 @@ pub const RESOURCE_TYPES: &[ResourceTypeInfo] = { use ResourceTypeInfo as Row; &
         synonyms: &["IPv4 Address", "IP-Adresse", "Adresse IP", "Dirección IP"],
         start_failure: Some("another computer has the address, or the node is not in its network."),
         ..ADDRESS },
-    Row { name: "IPv6 Address", ..ADDRESS },
+    Row { name: IPV6_ADDRESS_TYPE, ..ADDRESS },
     Row { name: "IPv6 Tunnel Address", ..ADDRESS },
     Row { name: "Disjoint IPv4 Address", ..ADDRESS },
     Row { name: "Disjoint IPv6 Address", ..ADDRESS },

@@ -22,9 +22,9 @@ public class InvokeSqlcmdCommand : SimulatedCmdlet
     [Parameter] public SwitchParameter DisableVariables { get; set; }
     [Parameter, ValidateSet("ReadWrite", "ReadOnly")] public string ApplicationIntent { get; set; } = "ReadWrite";
     [Parameter, Alias("As"), ValidateSet("DataRows", "DataTables", "DataSet")] public string OutputAs { get; set; } = "DataRows";
+    [Parameter] public int QueryTimeout { get; set; }
 
     // These change nothing in a simulation.
-    [Parameter] public int QueryTimeout { get; set; }
     [Parameter] public int ConnectionTimeout { get; set; }
     [Parameter] public int MaxCharLength { get; set; }
     [Parameter] public string Encrypt { get; set; }
@@ -43,7 +43,7 @@ public class InvokeSqlcmdCommand : SimulatedCmdlet
         var parts = new DbConnectionStringBuilder { ["Data Source"] = ServerInstance, ["Database"] = Database, ["ApplicationIntent"] = ApplicationIntent };
         var tables = new List<DataTable>();
         SqlException failure = null;
-        try { new SqlConnection(ConnectionString ?? parts.ConnectionString).Send(Script(), how: "sqlcmd", tables: tables); }
+        try { new SqlConnection(ConnectionString ?? parts.ConnectionString).Send(Script(), how: "sqlcmd", tables: tables, timeout: QueryTimeout); }
         catch (SqlException error) { failure = error; }
         Write(tables);
         if (failure != null) WriteError(new ErrorRecord(new Exception(failure.Message, failure), "SqlError", ErrorCategory.InvalidOperation, null));

@@ -27,11 +27,22 @@ function Invoke-Command {
             continue
         }
         # The rest of the caller's pipeline runs on the caller's node, so all is collected first.
-        $results = try { $Session::Node = $node; & $block @ArgumentList 2>&1 } finally { $Session::Node = $here }
+        $arguments = @($ArgumentList | ForEach-Object { , (Copy-Serialized $_) })
+        $results = try {
+            $Session::Node = $node
+            & $block @arguments 2>&1 | ForEach-Object { if ($_ -is [Management.Automation.ErrorRecord]) { $_ } else { , (Copy-Serialized $_) } }
+        }
+        finally { $Session::Node = $here }
         foreach ($result in $results) {
             if ($result -is [Management.Automation.ErrorRecord]) { $PSCmdlet.WriteError($result) } else { $PSCmdlet.WriteObject($result) }
         }
     }
+}
+
+function Copy-Serialized($Value) {
+    # What crosses to another computer keeps its properties, but loses its methods and its link to the original.
+    if ($null -eq $Value -or $Value -is [string] -or $Value.GetType().IsPrimitive) { return $Value }
+    , [Management.Automation.PSSerializer]::Deserialize([Management.Automation.PSSerializer]::Serialize($Value, 1))
 }
 
 function Get-RemoteBlock([scriptblock] $Block, $Caller) {
@@ -43,7 +54,7 @@ function Get-RemoteBlock([scriptblock] $Block, $Caller) {
     [array]::Reverse($usings)
     foreach ($using in $usings) {
         $name = [Management.Automation.Language.UsingExpressionAst]::ExtractUsingVariable($using).VariablePath.UserPath
-        $scope.SessionState.PSVariable.Set($name, $Caller.GetVariableValue($name))
+        $scope.SessionState.PSVariable.Set($name, (Copy-Serialized $Caller.GetVariableValue($name)))
         $text = ([regex]'(?i)using:').Replace($text, '', 1, $using.Extent.StartOffset - $Block.Ast.Extent.StartOffset)
     }
     if (-not $usings) { $text = "$Block" } elseif ($Block.Ast.Parent) { $text = $text.Substring(1, $text.Length - 2) }

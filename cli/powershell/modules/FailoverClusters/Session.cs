@@ -71,6 +71,7 @@ public static class Session
             var request = JsonSerializer.SerializeToNode(details ?? new { });
             (request["do"], request["on"], request["elapsed"]) = (verb, Node, sinceAnswer.ElapsedMilliseconds + slept);
             request["catch_up"] = Environment.GetEnvironmentVariable("CALLBOARD_CATCH_UP") ?? "";
+            request["delay"] = Environment.GetEnvironmentVariable("CALLBOARD_SQL_DELAY") ?? "";
             if (Environment.GetEnvironmentVariable("CALLBOARD_SQL_FAULTS") is string faults) request["faults"] = faults;
             using var document = JsonDocument.Parse(Exchange(request.ToJsonString()));
             var answer = (Fields)Read(document.RootElement);

@@ -1,14 +1,25 @@
 // The classes of System.Data.SqlClient. Scripts get these under the same names, so no connection leaves the process.
 using System;
 using System.Collections.Generic;
+using System.ComponentModel;
 using System.Data;
 using System.Data.Common;
 using System.Linq;
 
 namespace Microsoft.FailoverClusters.PowerShell;
 
-public class SqlException(int number, string message, string server) : DbException(message)
+public class SqlException(int number, string message, string server) : DbException(message, CauseOf(number))
 {
+    /// As in the real client, an error of the connection wraps one of Windows, which has no number of SQL Server.
+    private static Exception CauseOf(int number) => number switch
+    {
+        2 => new Win32Exception(2, "The system cannot find the file specified"),
+        53 => new Win32Exception(53, "The network path was not found"),
+        10061 => new Win32Exception(10061, "No connection could be made because the target machine actively refused it"),
+        -2 => new Win32Exception(258, "The wait operation timed out"),
+        _ => null,
+    };
+
     public int Number => number;
     public string Server => server;
 }
@@ -43,11 +54,11 @@ public class SqlConnection(string connectionString) : IDisposable
     public SqlCommand CreateCommand() => new("", this);
 
     /// Runs a batch, or with `how` "sqlcmd" a script. The results before an error go to `tables` too.
-    internal List<DataTable> Send(string text, object parameters = null, string how = "batch", List<DataTable> tables = null)
+    internal List<DataTable> Send(string text, object parameters = null, string how = "batch", List<DataTable> tables = null, int timeout = 0)
     {
         var result = (Fields)Session.Ask("sql", new
         {
-            name = DataSource, database = Database, text, how, parameters,
+            name = DataSource, database = Database, text, how, parameters, timeout,
             read_only = Paths.Same(Setting("ApplicationIntent", "Application Intent"), "ReadOnly"),
             began = (long)(Session.DateOf(0) - DateTime.UnixEpoch).TotalMilliseconds,
         })["result"];
@@ -110,7 +121,7 @@ public class SqlCommand(string text, SqlConnection connection) : IDisposable
     public SqlParameterCollection Parameters { get; } = new();
 
     internal List<DataTable> Run() => Connection?.State == ConnectionState.Open
-        ? Connection.Send(CommandType == CommandType.Text ? CommandText : $"EXEC {CommandText}", Parameters.Values)
+        ? Connection.Send(CommandType == CommandType.Text ? CommandText : $"EXEC {CommandText}", Parameters.Values, timeout: CommandTimeout)
         : throw new InvalidOperationException("The command needs an open connection.");
 
     public int ExecuteNonQuery() { Run(); return -1; }

@@ -117,6 +117,16 @@ fn lowercase_first(sentence: &str) -> String {
     first.to_lowercase() + rest
 }
 
+/// Returns true if no replica of the group is synchronous, so that the primary is not, whichever that is.
+fn has_asynchronous_partners_only(estate: &Estate, unfit: &IneligibleReplica) -> bool {
+    let group = estate.replicas[unfit.replica].availability_group;
+    estate
+        .replicas
+        .iter()
+        .filter(|one| one.availability_group == group)
+        .all(|one| !one.modes.is_synchronous())
+}
+
 /// Returns the advice for making a replica able to take over, without a final period.
 pub(super) fn replica_repair_advice(estate: &Estate, unfit: &IneligibleReplica) -> String {
     let (on, replica) = (format_node(estate, unfit.node), &estate.replicas[unfit.replica]);
@@ -124,7 +134,11 @@ pub(super) fn replica_repair_advice(estate: &Estate, unfit: &IneligibleReplica) 
         FailoverObstacle::SystemAccountLacksPermissions => {
             let all = || SystemPermission::NAMED.iter().map(|(_, permission)| *permission).collect();
             let missing: Vec<SystemPermission> = replica.missing_permissions.clone().unwrap_or_else(all);
-            format!("Run on {on}: {}", tsql::grant_to_local_system_statement(missing.into_iter()))
+            format!(
+                "Run on {on}, with the name from SUSER_SNAME({}) if Windows is not English: {}",
+                tsql::LOCAL_SYSTEM_SID,
+                tsql::grant_to_local_system_statement(missing.into_iter())
+            )
         }
         FailoverObstacle::NoListenerAddress => format!("Give the listener an address in the subnet of {on}"),
         FailoverObstacle::NodePaused => format!("Resume {on}"),
@@ -152,6 +166,10 @@ pub(super) fn replica_repair_advice(estate: &Estate, unfit: &IneligibleReplica) 
         }
         FailoverObstacle::AsynchronousCommitOnPrimary => {
             format!("Make the primary synchronous, and wait until {on} is synchronized")
+        }
+        // A pair commits synchronously only if both replicas are set so (`ag:AG-03`).
+        FailoverObstacle::AsynchronousCommit if has_asynchronous_partners_only(estate, unfit) => {
+            format!("Make both {on} and the primary synchronous, and wait until {on} is synchronized")
         }
         FailoverObstacle::AsynchronousCommit => {
             format!("Make {on} synchronous, and wait until it is synchronized")

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use callboard_validator::change::{ClusterDescription, LiveCluster, Setting, Value};
+use callboard_validator::change::{ClusterDescription, Key, LiveCluster, ReplicaOperation, Setting, Value};
 use callboard_validator::files::FileNameOrigin;
 
 use crate::commands::read_editable_estate;
@@ -88,11 +88,8 @@ impl LoadedPlan {
             return Ok(());
         }
         let sentences = ["this version of callboard plans the change differently.".to_owned()].into_iter();
-        let why = sentences
-            .chain(self.unsafe_cmdlets_reason())
-            .chain([self.replan_advice()])
-            .collect::<Vec<_>>()
-            .join(" ");
+        let why =
+            sentences.chain(self.known_harms()).chain([self.replan_advice()]).collect::<Vec<_>>().join(" ");
         Err(Error::Refused { why })
     }
 
@@ -183,6 +180,32 @@ impl LoadedPlan {
         ApplyResultV1::without_changes(&self.regenerated_json, 0, exit.code().into(), lines)
     }
 
+    /// Says what is now known to be wrong with the commands of a plan that this version would not run.
+    fn known_harms(&self) -> Vec<String> {
+        let mut harms = Vec::from_iter(self.unsafe_cmdlets_reason());
+        let Some(mismatch) = self.stored_plan.first_mismatch(&self.regenerated_json) else { return harms };
+        let Some(command) = mismatch.replanned_command else { return harms };
+        let step = &self.rehearsed_plan.steps[command.step_number - 1].step;
+        match &step.last_change().setting {
+            Setting::CloudTaskDone(task) => harms.push(format!(
+                "The plan leaves out what clients and nodes need at the load balancer or in the cloud network. {task} is missing."
+            )),
+            Setting::ReplicaTaskDone(task) if step.cluster_before().is_basic_group(&task.availability_group)
+                && matches!(task.operation, ReplicaOperation::Remove(_)) => harms.push(format!(
+                "The plan gives the basic group {} a third replica, which SQL Server refuses.",
+                task.availability_group
+            )),
+            Setting::ReplicaTaskDone(task) if matches!(task.operation, ReplicaOperation::SetEstateKey { key: Key::ReplicaAccount, .. }) => {
+                harms.push(format!(
+                    "The plan restarts another instance before {}. An account that does not work must show on a secondary first.",
+                    task.replica
+                ));
+            }
+            _ => {}
+        }
+        harms
+    }
+
     /// Explains the refusal of a plan that makes or drops an availability group or a listener in the cluster.
     fn unsafe_cmdlets_reason(&self) -> Option<String> {
         let clusters = [&self.rehearsed_plan.initial_cluster, &self.rehearsed_plan.final_cluster];
@@ -236,7 +259,7 @@ impl LoadedPlan {
             format!("  The plan:     {expected}"),
             format!("  This version: {found}"),
         ];
-        lines.splice(..0, self.unsafe_cmdlets_reason());
+        lines.splice(..0, self.known_harms());
         lines.extend(self.regenerated_json.gate.reason_texts().cloned());
         lines.push(self.replan_advice());
         lines.push(

@@ -10,7 +10,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 pub(crate) use self::call::{PowerShellArgument, PowerShellCall};
-pub(crate) use self::sql::{PlanSqlV1, SqlActionV1, SqlFactV1, SqlGroupV1, SqlInstanceV1};
+pub(crate) use self::sql::{PlanSqlV1, SqlActionV1, SqlFactV1, SqlGroupV1, SqlInstanceV1, SqlRightV1};
 pub(crate) use self::step::{
     DocumentationLinkV1, ManualInstructionsV1, PlanChangeV1, SideEffectV1, SimulatedPlanStepV1,
 };

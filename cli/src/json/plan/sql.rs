@@ -23,6 +23,19 @@ pub(crate) struct SqlInstanceV1 {
     pub(crate) clustered: bool,
     /// Whether it is expected to answer before the first step. If not, the plan may first have to start it.
     pub(crate) runs_at_start: bool,
+    /// What the statements of all steps and of their undo need there. `-RunSql` checks it before any change.
+    #[schemars(default)]
+    pub(crate) rights: Vec<SqlRightV1>,
+}
+
+/// A permission or a role that a statement needs. A member of sysadmin has all of them.
+#[derive(Serialize, JsonSchema)]
+pub(crate) struct SqlRightV1 {
+    pub(crate) name: String,
+    /// Gives 1 if the login has it.
+    pub(crate) query: String,
+    /// Whether an undo needs it too.
+    pub(crate) for_undo: bool,
 }
 
 /// An availability group, with the query that shows the health of its replicas.
@@ -33,10 +46,13 @@ pub(crate) struct SqlGroupV1 {
     pub(crate) servers: Vec<String>,
     /// Gives a row for each replica and database, if it is run on the primary.
     pub(crate) query: String,
+    /// Gives a row for each copy whose last automatic seeding has failed. Missing if the plan seeds none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) seeding_query: Option<String>,
 }
 
 /// One piece of work on an instance of SQL Server.
-#[derive(Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
 pub(crate) struct SqlActionV1 {
     /// The instance to connect to, as `replica_server_name` has it.
     pub(crate) server: String,
@@ -48,6 +64,15 @@ pub(crate) struct SqlActionV1 {
     /// statement is harmless to repeat.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) effect: Option<SqlFactV1>,
+    /// What must be true before the statement is run. It comes about by itself, soon after the one before.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) awaits: Option<SqlFactV1>,
+    /// The group whose automatic seeding to `server` the statement allows.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) starts_seeding: Option<String>,
+    /// The built-in login that the statement names in English (`is`), with the query for its name on `server`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) login: Option<SqlFactV1>,
 }
 
 /// A value that the script reads from SQL Server.
@@ -65,12 +90,17 @@ pub(crate) struct SqlFactV1 {
 
 impl SqlActionV1 {
     pub(crate) fn run(server: &str, statement: String) -> SqlActionV1 {
-        SqlActionV1 { server: server.to_owned(), statement: Some(statement), effect: None }
+        SqlActionV1 { server: server.to_owned(), statement: Some(statement), ..SqlActionV1::default() }
+    }
+
+    /// Returns true if `next` follows on the same connection, with no further wait.
+    pub(crate) fn is_run_with(&self, next: &SqlActionV1) -> bool {
+        self.server == next.server && self.awaits == next.awaits
     }
 
     /// Returns work without a statement, whose effect the script can still read.
     pub(crate) fn by_person(server: &str, effect: SqlFactV1) -> SqlActionV1 {
-        SqlActionV1 { server: server.to_owned(), statement: None, effect: Some(effect) }
+        SqlActionV1 { server: server.to_owned(), effect: Some(effect), ..SqlActionV1::default() }
     }
 }
 

@@ -40,6 +40,9 @@ pub(crate) struct SimulatedPlanStepV1 {
     pub(crate) undo: String,
     /// The reason why the step cannot be undone, if it cannot.
     pub(crate) no_way_back: Option<String>,
+    /// What the step removes and its undo does not bring back, because the estate does not have it.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) not_restored: Vec<String>,
     /// Whether the step is the point of no return: once it is made, the script takes nothing back.
     #[schemars(default)]
     pub(crate) point_of_no_return: bool,
@@ -123,6 +126,9 @@ pub(crate) struct ManualInstructionsV1 {
     pub(crate) menu: Option<String>,
     /// The instruction, if only a person can make the change.
     pub(crate) task: Option<String>,
+    /// The part of `task` that is not about running `statements`. Missing if there are none, or no such part.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) notes: Option<String>,
     /// The Windows PowerShell command, if the change can be scripted.
     pub(crate) command: Option<String>,
     /// The T-SQL of the task, in order, including statements in which a person must fill in a path.

@@ -1,22 +1,17 @@
-//! Instructions for making changes without the script: menu paths, commands to paste, and common causes of
-//! failure.
+//! The commands that a person can paste to make a change without the script.
 
 use callboard_validator::change::{
-    AVAILABLE_STORAGE, GroupOperation, Key, Kind, LiveCluster, Property, RegistryData, Setting, Value,
-    Volume, Witness, parent_of,
+    Key, Kind, LiveCluster, Property, RegistryData, Setting, Value, Witness, parent_of,
 };
 use callboard_validator::words::accounts::built_in_sid;
-use callboard_validator::words::resource_types::{ResourceType, ResourceTypeInfo};
 
-use super::{SettingTransition, releases};
+use super::SettingTransition;
 use crate::json::plan::PowerShellCall;
 use crate::plan::planner::addresses;
 use crate::plan::planner::step::owning_object;
 use crate::text::powershell::string_literal_for_console as literal;
 
-const REPLICA_QUERY: &str = "the query of `callboard import --query`";
-
-fn object_lookup_command(kind: Kind, name: &str) -> String {
+pub(super) fn object_lookup_command(kind: Kind, name: &str) -> String {
     let noun = match kind {
         Kind::Estate | Kind::Cluster | Kind::Quorum => return "Get-Cluster".to_owned(),
         Kind::Network => "Network",
@@ -40,7 +35,7 @@ fn join_powershell_strings(texts: &[String], separator: &str) -> String {
 }
 
 /// Wraps a command in `Invoke-Command`, to run it on the node that has the setting.
-fn invoke_on_owning_node(setting: &Setting, command: &str) -> String {
+pub(super) fn invoke_on_owning_node(setting: &Setting, command: &str) -> String {
     let node = match owning_object(setting) {
         (Kind::Node, node) => literal(node),
         (kind, disk) => format!("({}).OwnerNode.Name", object_lookup_command(kind, disk)),
@@ -60,65 +55,8 @@ fn icacls_account(account: &str) -> String {
     built_in_sid(account).map_or_else(|| account.to_owned(), |sid| format!("*{sid}"))
 }
 
-fn registry_path(key: &str) -> String {
+pub(super) fn registry_path(key: &str) -> String {
     literal(&format!("HKLM:\\{key}"))
-}
-
-/// Returns the command that displays a setting's current value.
-pub(in crate::plan) fn console_read_command(setting: &Setting) -> String {
-    let (kind, name) = owning_object(setting);
-    let piped = |command: &str| format!("{} | {command} | Format-List *", object_lookup_command(kind, name));
-    match setting {
-        Setting::Property(_, property) if property.is_private() => {
-            piped(&format!("Get-ClusterParameter -Name {}", property.name))
-        }
-        Setting::PreferredOwners(_) | Setting::PossibleOwners(_) => piped("Get-ClusterOwnerNode"),
-        Setting::Dependencies(_) => piped("Get-ClusterResourceDependency"),
-        Setting::Checkpoint { .. } => piped("Get-ClusterCheckpoint"),
-        Setting::Witness => {
-            "Get-ClusterQuorum | Format-List *; (Get-ClusterQuorum).QuorumResource | Get-ClusterParameter"
-                .to_owned()
-        }
-        Setting::StartType { service, .. }
-        | Setting::ServiceAccount { service, .. }
-        | Setting::Service { service, .. } => {
-            invoke_on_owning_node(setting, &format!("sc.exe qc {}", literal(service)))
-        }
-        Setting::RegistryValue { key, .. } => {
-            invoke_on_owning_node(setting, &format!("Get-ItemProperty -LiteralPath {}", registry_path(key)))
-        }
-        Setting::Folder(_, path) => {
-            invoke_on_owning_node(setting, &format!("Test-Path -LiteralPath {}", literal(path)))
-        }
-        Setting::File(_, path) => {
-            invoke_on_owning_node(setting, &format!("Get-Content -LiteralPath {}", literal(path)))
-        }
-        Setting::Rights { path, .. } => {
-            invoke_on_owning_node(setting, &format!("icacls.exe {}", literal(path)))
-        }
-        Setting::Adapter(_) => "Get-ClusterNetworkInterface | Format-Table Node, Network, Address".to_owned(),
-        Setting::Release(software) => releases::console_read_command(software).to_owned(),
-        Setting::Update(_) => invoke_on_owning_node(setting, "Get-HotFix"),
-        Setting::ReplicaTaskDone(_) | Setting::GroupTaskDone(_) => REPLICA_QUERY.to_owned(),
-        Setting::Other { .. }
-            if setting
-                .key()
-                .is_some_and(|key| key.row().export_source == Key::Replicas.row().export_source) =>
-        {
-            REPLICA_QUERY.to_owned()
-        }
-        Setting::Other { .. }
-        | Setting::InstanceSetupOnNode { .. }
-        | Setting::DiskFilesMoved { .. }
-        | Setting::SqlFilePathsUpdated(_) => "the script of `callboard import --collector`".to_owned(),
-        Setting::Node(_)
-        | Setting::Role(_)
-        | Setting::Resource(_)
-        | Setting::ObjectName { .. }
-        | Setting::Owner(_)
-        | Setting::State(_)
-        | Setting::Property(..) => format!("{} | Format-List *", object_lookup_command(kind, name)),
-    }
 }
 
 /// Returns the command that a person can paste into PowerShell to make the change that the plan's script
@@ -321,156 +259,4 @@ fn registry_command(key: &str, name: &str, from: &Value, to: &Value) -> String {
         "{create}Set-ItemProperty -LiteralPath {path} -Name {shown} -Type {} -Value {value}",
         data.type_name()
     )
-}
-
-/// Returns the menu path for a change in Failover Cluster Manager or another Windows tool, if there is one.
-pub(in crate::plan) fn gui_menu_path(
-    &SettingTransition { setting, from, to, cluster_after: after, .. }: &SettingTransition<'_>,
-) -> Option<String> {
-    let (kind, name) = owning_object(setting);
-    let place = match kind {
-        Kind::Node => "Nodes, ",
-        Kind::Network => "Networks, ",
-        Kind::Role => "Roles, ",
-        Kind::Resource => "Roles, Resources, ",
-        _ => "the cluster",
-    };
-    let action = match (setting, to) {
-        (Setting::Node(_), _) if *from == Value::None => {
-            return Some("Failover Cluster Manager: Nodes, Add Node.".to_owned());
-        }
-        (Setting::Node(_), Value::None) => "More Actions, Evict",
-        (Setting::Node(_), _) if *to == Value::PAUSED => "Pause, Drain Roles",
-        (Setting::Node(_), _) if *from == Value::PAUSED => "Resume, Do Not Fail Roles Back",
-        (Setting::Node(_), _) => "More Actions, Start or Stop Cluster Service",
-        (Setting::Role(_) | Setting::Resource(_), Value::None) => "Remove",
-        (Setting::Role(_), _) => {
-            return Some("Failover Cluster Manager: Roles, Create Empty Role.".to_owned());
-        }
-        (Setting::Resource(_), Value::Resource { kind, role }) if *from == Value::None => {
-            return Some(match ResourceTypeInfo::named(kind).kind {
-                ResourceType::PhysicalDisk => format!(
-                    "Failover Cluster Manager: Storage, Disks, Add Disk. It appears in {AVAILABLE_STORAGE}."
-                ),
-                _ => format!(
-                    "Failover Cluster Manager: Roles, {role}, Add Resource, {kind}. In its Properties, \
-                     name it {name}."
-                ),
-            });
-        }
-        (Setting::Resource(_), _) => "More Actions, Assign to Another Role",
-        (Setting::Owner(role), _) if !super::has_availability_group(after, role) => "Move, Select Node",
-        (Setting::State(_), _) => {
-            if *to == Value::ONLINE {
-                "Bring Online"
-            } else {
-                "Take Offline"
-            }
-        }
-        (Setting::ObjectName { .. }, _) => {
-            return Some(format!("Failover Cluster Manager: {place}{from}, Properties, General, Name."));
-        }
-        (Setting::Property(_, of), _) if of.name == "Address" => "Properties, General",
-        (Setting::Property(_, of), _) if of.name.starts_with("Restart") || of.name == "PendingTimeout" => {
-            "Properties, Policies"
-        }
-        (Setting::Property(_, of), _) if kind == Kind::Role && of.name.contains("Fail") => {
-            "Properties, Failover"
-        }
-        (Setting::PreferredOwners(_), _) => "Properties, General",
-        (Setting::PossibleOwners(_), _) => "Properties, Advanced Policies",
-        (Setting::Dependencies(_), _) => "Properties, Dependencies",
-        (Setting::Checkpoint { .. }, _) => "Properties, Registry Replication",
-        (Setting::Witness, _) => "More Actions, Configure Cluster Quorum Settings",
-        (
-            Setting::StartType { service, .. }
-            | Setting::Service { service, .. }
-            | Setting::ServiceAccount { service, .. },
-            _,
-        ) => return Some(format!("On {name}, services.msc: {service}, Properties.")),
-        (Setting::RegistryValue { .. }, _) => {
-            return Some(format!(
-                "On {name}, regedit. Change the value only: a key that is deleted and made again is no \
-                 longer saved."
-            ));
-        }
-        (Setting::File(Volume::Disk(_), _) | Setting::Folder(Volume::Disk(_), _), _) => {
-            return Some(format!("File Explorer, on the node that owns {name}."));
-        }
-        (Setting::Rights { path, .. }, _) => {
-            return Some(format!("File Explorer: {path}, Properties, Security."));
-        }
-        _ => return None,
-    };
-    Some(format!("Failover Cluster Manager: {place}{name}, {action}."))
-}
-
-/// Returns the usual cause if this kind of change fails.
-pub(in crate::plan) fn usual_failure_cause(
-    &SettingTransition { setting, from, to, cluster_after: after, .. }: &SettingTransition<'_>,
-) -> &'static str {
-    match setting {
-        Setting::Node(_) if *from == Value::None => {
-            "the node fails validation, or one was evicted less than a minute ago."
-        }
-        Setting::Node(_) => "a role has no other node that may own it.",
-        Setting::Owner(role) if after.availability_group_in_role(role).is_some() => {
-            "the replica is not synchronized (error 41142), or the statement was not run on it."
-        }
-        Setting::GroupTaskDone(task) => match task.operation {
-            GroupOperation::Create(_) | GroupOperation::AddDatabase(_) => {
-                "a database has no full backup, or a secondary lacks its folders or already has one of that name."
-            }
-            GroupOperation::AddListener(_) | GroupOperation::AddAddress { .. } => {
-                "the name or an address is in use, or the cluster may not create the computer object."
-            }
-            _ => "the statement was not run on the primary.",
-        },
-        Setting::ReplicaTaskDone(_) => {
-            "the statement was not run on the primary, or a replica is disconnected."
-        }
-        Setting::Owner(_) => "the node is paused, or is no possible owner of one of the resources.",
-        Setting::State(name) if *to == Value::ONLINE => {
-            ResourceTypeInfo::named(after.description().type_of(name)).start_failure.unwrap_or(
-                "the service account cannot log on, or the start takes too long. See events 7000 and 7009 \
-                 in the System log.",
-            )
-        }
-        Setting::State(_) => "running work delays the stop.",
-        Setting::Witness => {
-            "a node cannot reach the witness, or the computer account of the cluster may not write to it."
-        }
-        Setting::StartType { .. } | Setting::Service { .. } | Setting::RegistryValue { .. } => {
-            "PowerShell remoting to the node is blocked, or a policy protects the setting."
-        }
-        Setting::Folder(..) | Setting::File(..) => "the disk is full, write-protected or offline.",
-        Setting::Rights { .. } | Setting::ServiceAccount { .. } => {
-            "the account does not exist in this domain."
-        }
-        Setting::Adapter(_) => "the two subnets are not routed, or a firewall between them blocks port 3343.",
-        Setting::Release(software) => releases::usual_failure_cause(software),
-        Setting::Update(_) => "the restart takes longer than expected.",
-        Setting::InstanceSetupOnNode { .. } => {
-            "the node waits for a restart, or the cluster has no current validation report."
-        }
-        Setting::DiskFilesMoved { .. } => "a file is still open, or the new disk is too small.",
-        Setting::SqlFilePathsUpdated(_) => {
-            "the new folder does not exist, or the service account may not write to it."
-        }
-        Setting::Other { .. } if setting.key() == Some(Key::SqlServiceAccount) => {
-            "the password is wrong, or a node is down."
-        }
-        Setting::Other { .. } if setting.key() == Some(Key::Volumes) => {
-            "another disk of the node still has the letter."
-        }
-        Setting::Other { .. } => "nobody checks this change but you.",
-        Setting::Role(_)
-        | Setting::ObjectName { .. }
-        | Setting::Resource(_)
-        | Setting::Property(..)
-        | Setting::PreferredOwners(_)
-        | Setting::PossibleOwners(_)
-        | Setting::Dependencies(_)
-        | Setting::Checkpoint { .. } => "your account may read this cluster but not change it.",
-    }
 }

@@ -3,7 +3,7 @@
 
 use callboard_validator::change::{Key, Kind, LiveCluster, Setting, Value};
 
-use super::{SettingTransition, windows_service_call};
+use super::{SettingTransition, windows_service_call, with_planned_values};
 use crate::json::plan::PowerShellCall;
 use crate::plan::planner::Plan;
 use crate::plan::planner::services::{engine_service_name, sql_instance_name};
@@ -27,11 +27,8 @@ pub(super) fn verification_call(setting: &Setting, plan: &Plan) -> Option<PowerS
                 .iter()
                 .find(is_up)
                 .filter(|_| !plan.initial_cluster.read(setting).is_equivalent_to(&Value::None))?;
-            Some(windows_service_call(
-                "Read-Account",
-                node,
-                &engine_service_name(&sql_instance_name(&plan.final_cluster, name)?),
-            ))
+            let service = engine_service_name(&sql_instance_name(&plan.final_cluster, name)?);
+            Some(with_planned_values(windows_service_call("Read-Account", node, &service), setting, plan))
         }
         _ => None,
     }

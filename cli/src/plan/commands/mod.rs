@@ -2,16 +2,21 @@
 
 pub(super) mod by_hand;
 mod call;
+mod cloud;
 mod groups;
+pub(super) mod guide;
 mod manual;
 mod reads;
 mod releases;
 mod replicas;
+pub(super) mod rights;
 mod server_objects;
 pub(super) mod sql;
 mod statements;
 mod subnets;
 mod work;
+
+use std::mem::discriminant;
 
 use callboard_sim::model::resource::ResourceKind;
 use callboard_validator::change::{
@@ -24,6 +29,7 @@ use callboard_validator::words::resource_types::{ResourceType, ResourceTypeInfo}
 
 use crate::json::plan::{PlanInputsV1, PowerShellArgument, PowerShellCall};
 use crate::plan::planner::rehearsal::conditions::roles_owned_by;
+use crate::plan::planner::step::Lifecycle;
 use crate::plan::planner::{Plan, addresses};
 use crate::text::sha256;
 
@@ -95,13 +101,38 @@ fn may_host_primary(cluster: &LiveCluster, node: &str) -> bool {
         || roles_owned_by(cluster, node).iter().any(|role| has_availability_group(cluster, role))
 }
 
+/// Tells a reader the values that its setting goes through. Windows has several spellings for some, and the
+/// reader answers with the plan's.
+fn with_planned_values(call: PowerShellCall, setting: &Setting, plan: &Plan) -> PowerShellCall {
+    let identity = setting.identity();
+    let is_same =
+        |other: &Setting| discriminant(other) == discriminant(setting) && other.identity() == identity;
+    let mut values = Vec::new();
+    for change in plan.steps.iter().flat_map(|one| &one.step.changes) {
+        if is_same(&change.setting) {
+            if change.lifecycle != Lifecycle::Created {
+                values.push(change.from.to_string());
+            }
+            if change.lifecycle != Lifecycle::Removed {
+                values.push(change.to.to_string());
+            }
+        }
+        for (_, from, to) in change.side_effects.iter().filter(|(other, ..)| is_same(other)) {
+            values.extend([from.to_string(), to.to_string()]);
+        }
+    }
+    values.dedup();
+    call.with_argument("Planned", PowerShellArgument::from_texts(values))
+}
+
 /// Returns the call with which the change script reads a setting's current value.
 pub(super) fn read_setting_call(setting: &Setting, plan: &Plan, origin: &PlanInputsV1) -> PowerShellCall {
     let named = |command, name: &str| PowerShellCall::new(command).with_text("Name", name);
+    let with_planned = |call| with_planned_values(call, setting, plan);
     match setting {
         Setting::Node(name) => named("Read-Node", name),
         Setting::Role(name) => named("Read-Role", name),
-        Setting::Resource(name) => named("Read-Resource", name),
+        Setting::Resource(name) => with_planned(named("Read-Resource", name)),
         Setting::State(name) => named("Read-State", name),
         Setting::Owner(role) => named("Read-Owner", role),
         Setting::Property(name, property) => object_lookup_call(property.of, name)
@@ -113,7 +144,9 @@ pub(super) fn read_setting_call(setting: &Setting, plan: &Plan, origin: &PlanInp
         Setting::Witness => PowerShellCall::new("Read-Witness"),
         Setting::Checkpoint { resource, key } => named("Read-Checkpoint", resource).with_text("Key", key),
         Setting::StartType { node, service } => windows_service_call("Read-StartType", node, service),
-        Setting::ServiceAccount { node, service } => windows_service_call("Read-Account", node, service),
+        Setting::ServiceAccount { node, service } => {
+            with_planned(windows_service_call("Read-Account", node, service))
+        }
         Setting::Service { node, service } => {
             let all = plan
                 .initial_cluster
@@ -133,11 +166,13 @@ pub(super) fn read_setting_call(setting: &Setting, plan: &Plan, origin: &PlanInp
                 PowerShellArgument::from_texts(running.map(|one| one.name.clone()).collect()),
             )
         }
-        Setting::RegistryValue { node, key, name } => registry_call("Read-Registry", node, key, name),
+        Setting::RegistryValue { node, key, name } => {
+            with_planned(registry_call("Read-Registry", node, key, name))
+        }
         Setting::Folder(volume, path) => file_system_call("Read-Folder", volume, path),
         Setting::File(volume, path) => file_system_call("Read-TextFile", volume, path),
         Setting::Rights { volume, path, account } => {
-            file_system_call("Read-Right", volume, path).with_text("Account", account)
+            with_planned(file_system_call("Read-Right", volume, path).with_text("Account", account))
         }
         Setting::Adapter(adapter) => subnets::read_call(adapter),
         Setting::Release(software) => releases::read_call(software, &plan.initial_cluster),
@@ -149,7 +184,7 @@ pub(super) fn read_setting_call(setting: &Setting, plan: &Plan, origin: &PlanInp
                 .with_text("Node", node)
                 .with_text("Since", origin.since.as_deref().unwrap_or_default()),
         },
-        Setting::ReplicaTaskDone(_) | Setting::GroupTaskDone(_) => {
+        Setting::ReplicaTaskDone(_) | Setting::GroupTaskDone(_) | Setting::CloudTaskDone(_) => {
             operator_confirmation_call("Read-Confirmation", setting)
         }
         Setting::ObjectName { kind, old, new } => {
@@ -180,6 +215,7 @@ pub(super) fn needs_confirmation(setting: &Setting, plan: &Plan) -> bool {
             | Setting::SqlFilePathsUpdated(_)
             | Setting::ReplicaTaskDone(_)
             | Setting::GroupTaskDone(_)
+            | Setting::CloudTaskDone(_)
     ) && manual::verification_call(setting, plan).is_none()
 }
 
@@ -241,6 +277,8 @@ pub(super) fn write_setting_call(
                     .with_text("Task", &sql::work_of(transition).unwrap_or_default().task()),
             }
         }
+        Setting::CloudTaskDone(task) => operator_confirmation_call("Request-Confirmation", setting)
+            .with_text("Task", &cloud::instruction(task, is_undo)),
         Setting::Owner(role) => {
             object_lookup_call(Kind::Role, role).pipe_to("Move-ClusterGroup").with_text("Node", &text)
         }

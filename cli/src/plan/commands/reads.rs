@@ -7,7 +7,7 @@ use serde_json::Value as Json;
 use super::SettingTransition;
 use super::sql::replica_servers;
 use crate::json::plan::SqlFactV1;
-use crate::text::tsql::{self, quote_literal};
+use crate::text::tsql::{self, LOCAL_SYSTEM_LOGIN, LOCAL_SYSTEM_SID, quote_literal};
 
 /// The facts about one group, around one change.
 pub(super) struct Reads<'a> {
@@ -43,10 +43,19 @@ pub(super) fn instance_is_prepared(server: &str) -> SqlFactV1 {
     )
 }
 
-/// Returns that an instance has a database, in any state.
+/// Returns that an instance has a copy of a database that can join a group, or has joined one.
 pub(super) fn has_copy(server: &str, database: &str) -> SqlFactV1 {
-    let query = format!("SELECT name FROM sys.databases WHERE name = {}", quote_literal(database));
+    let query = format!(
+        "SELECT name FROM sys.databases WHERE name = {} AND (state_desc = N'RESTORING' OR replica_id IS NOT NULL)",
+        quote_literal(database)
+    );
     SqlFactV1::new(format!("Copy of {database} on {server}"), vec![server.to_owned()], query, database)
+}
+
+/// Returns the name of the cluster's login, which is in the language of Windows.
+pub(super) fn system_login(server: &str) -> SqlFactV1 {
+    let query = format!("SELECT name FROM sys.server_principals WHERE sid = {LOCAL_SYSTEM_SID}");
+    SqlFactV1::new(format!("Login of SYSTEM on {server}"), vec![server.to_owned()], query, LOCAL_SYSTEM_LOGIN)
 }
 
 /// Returns whether `NT AUTHORITY\SYSTEM` has a permission on an instance.
@@ -54,7 +63,7 @@ pub(super) fn system_permission(server: &str, permission: SystemPermission, is_g
     let name = permission.name();
     let query = format!(
         "SELECT p.state_desc FROM sys.server_permissions p JOIN sys.server_principals l ON l.principal_id = \
-         p.grantee_principal_id WHERE l.name = N'NT AUTHORITY\\SYSTEM' AND p.permission_name = N'{name}'"
+         p.grantee_principal_id WHERE l.sid = {LOCAL_SYSTEM_SID} AND p.permission_name = N'{name}'"
     );
     let what = format!("{name} for NT AUTHORITY\\SYSTEM on {server}");
     SqlFactV1::new(what, vec![server.to_owned()], query, name_if(is_granted, "GRANT"))
@@ -176,6 +185,14 @@ impl<'a> Reads<'a> {
         let states = " JOIN sys.dm_hadr_availability_replica_cluster_states s ON s.replica_id = r.replica_id";
         let what = format!("Joining of {replica} to {}", self.group);
         self.replica_fact(replica, what, "N'joined'", [states, " AND s.join_state > 0"], "joined")
+    }
+
+    /// Returns that a secondary has a session with the primary, as it sees that itself.
+    pub(super) fn is_connected(&self, replica: &str) -> SqlFactV1 {
+        let states = " JOIN sys.dm_hadr_availability_replica_states s ON s.replica_id = r.replica_id";
+        let what = format!("Connection of {replica} to the primary of {}", self.group);
+        let fact = self.replica_fact(replica, what, "s.connected_state_desc", [states, ""], "CONNECTED");
+        SqlFactV1 { servers: vec![replica.to_owned()], ..fact }
     }
 
     /// Returns that a replica has joined one database, or else all of them.

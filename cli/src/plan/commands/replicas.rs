@@ -7,6 +7,7 @@ use serde_json::{Value as Json, json};
 
 use super::work::{GroupWork, SqlWork};
 use super::{SettingTransition, reads, statements};
+use crate::json::plan::SqlActionV1;
 use crate::text::tsql;
 
 /// Returns the work for a planned failover; `None` if the estate does not list the role's replicas.
@@ -123,11 +124,16 @@ impl GroupWork<'_> {
         for &(name, permission) in SystemPermission::NAMED {
             let statement = match [self.before, self.after].map(|cluster| is_granted(cluster, permission)) {
                 [false, true] => tsql::grant_to_local_system_statement([permission].into_iter()),
-                [true, false] => format!("REVOKE {name} FROM [NT AUTHORITY\\SYSTEM]"),
+                [true, false] => format!("REVOKE {name} FROM [{}]", tsql::LOCAL_SYSTEM_LOGIN),
                 _ => continue,
             };
             let effect = reads::system_permission(replica, permission, is_granted(self.after, permission));
-            self.work.run(replica, statement, Some(effect));
+            self.work.note(tsql::local_system_name_notice());
+            self.work.push(SqlActionV1 {
+                effect: Some(effect),
+                login: Some(reads::system_login(replica)),
+                ..SqlActionV1::run(replica, statement)
+            });
         }
     }
 }

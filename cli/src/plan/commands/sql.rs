@@ -28,12 +28,18 @@ pub(in crate::plan) fn read_call(fact: &SqlFactV1) -> PowerShellCall {
         .with_text("Query", &fact.query)
 }
 
+fn wait_sentence(fact: &SqlFactV1) -> String {
+    format!("Wait for this: {} is {}.", fact.what, fact.is)
+}
+
 /// Words the statements as a task for a person.
 pub(in crate::plan) fn instruction(actions: &[SqlActionV1]) -> String {
-    let sentences = actions.chunk_by(|one, next| one.server == next.server).filter_map(|on_server| {
-        let statements: Vec<&str> = on_server.iter().filter_map(|one| one.statement.as_deref()).collect();
+    let runs = actions.chunk_by(SqlActionV1::is_run_with);
+    let sentences = runs.filter_map(|run| {
+        let statements: Vec<&str> = run.iter().filter_map(|one| one.statement.as_deref()).collect();
+        let wait = run[0].awaits.as_ref().map(|fact| format!("{} ", wait_sentence(fact))).unwrap_or_default();
         (!statements.is_empty()).then(|| {
-            format!("Connect to {}, and run in master: {};", on_server[0].server, statements.join("; "))
+            format!("{wait}Connect to {}, and run in master: {};", run[0].server, statements.join("; "))
         })
     });
     sentences.collect::<Vec<_>>().join(" ")

@@ -99,6 +99,9 @@ pub(super) fn create_group(group: &str, spec: &GroupSpec) -> String {
 }
 
 pub(super) fn address_and_mask(spec: &AddressSpec) -> String {
+    if spec.is_ipv6() {
+        return format!("({})", quote_literal(&spec.address));
+    }
     format!("({}, {})", quote_literal(&spec.address), quote_literal(spec.mask.as_deref().unwrap_or_default()))
 }
 

@@ -1,5 +1,6 @@
 //! The instruction for moving a node to another subnet, and the command that reads where it is.
 
+use callboard_sim::model::platform::Platform;
 use callboard_validator::change::{Adapter, Kind};
 
 use super::{SettingTransition, manual_task_call};
@@ -27,9 +28,22 @@ pub(super) fn write_call(
         true => String::new(),
         false => format!(" In Failover Cluster Manager, name the network that appears {}.", to.network),
     };
+    let prefix = &to.prefix;
+    // A cloud hands out the address. One that is set only in Windows cuts the machine off.
+    let change = match transition.cluster_before.estate().cluster.platform {
+        Platform::OnPremises => format!(
+            "At the console of {node}, give its adapter in {from} an address in {prefix}, with gateway and DNS servers."
+        ),
+        Platform::Azure => format!(
+            "In Azure, move the network interface of {node} from {from} to {prefix}, with a static private \
+             address. That restarts the machine. Do not set the address in Windows."
+        ),
+        Platform::Aws => format!(
+            "In AWS, give {node} a network interface in {prefix} in place of the one in {from}. A primary \
+             interface cannot change its subnet: then replace the node instead. Do not set the address only in Windows."
+        ),
+    };
     manual_task_call(&format!(
-        "At the console of {node}, give its adapter in {from} an address in {}, with gateway and DNS servers. \
-         Run ipconfig /registerdns, and wait until the cluster shows it as Up.{naming}",
-        to.prefix
+        "{change} Run ipconfig /registerdns, and wait until the cluster shows it as Up.{naming}"
     ))
 }

@@ -25,9 +25,17 @@ pub(in crate::plan) struct SqlWork {
 
 impl SqlWork {
     pub(super) fn run(&mut self, server: &str, statement: String, effect: Option<SqlFactV1>) {
-        let action = SqlActionV1::run(server, statement);
-        self.statements.push(action.clone());
-        self.actions.push(SqlActionV1 { effect, ..action });
+        self.push(SqlActionV1 { effect, ..SqlActionV1::run(server, statement) });
+    }
+
+    pub(super) fn push(&mut self, action: SqlActionV1) {
+        self.statements.push(SqlActionV1 { effect: None, ..action.clone() });
+        self.actions.push(action);
+    }
+
+    /// Returns the sentences that go with the statements; `None` without either.
+    pub(in crate::plan) fn notes(&self) -> Option<String> {
+        (!self.notes.is_empty() && !self.statements.is_empty()).then(|| self.notes.join(" "))
     }
 
     pub(super) fn note(&mut self, sentence: String) {
@@ -108,7 +116,8 @@ impl<'a> GroupWork<'a> {
     }
 
     pub(super) fn allow_seeding(&mut self, replica: &str, effect: Option<SqlFactV1>) {
-        self.work.run(replica, alter_group(self.group, "GRANT CREATE ANY DATABASE"), effect);
+        let grant = SqlActionV1::run(replica, alter_group(self.group, "GRANT CREATE ANY DATABASE"));
+        self.work.push(SqlActionV1 { effect, starts_seeding: Some(self.group.to_owned()), ..grant });
     }
 
     /// Joins a secondary to the group, and gives it every database.
@@ -130,8 +139,8 @@ impl<'a> GroupWork<'a> {
             None if self.is_seeded(replica) => self.allow_seeding(replica, Some(all_joined)),
             None => {
                 let sentence = format!(
-                    "Afterwards give {replica} a copy of each database of {}, restored WITH NORECOVERY, and \
-                     join it there with SET HADR AVAILABILITY GROUP.",
+                    "Afterwards give {replica} a copy of each database of {}, restored WITH NORECOVERY. When \
+                     the replica is CONNECTED, join it there with SET HADR AVAILABILITY GROUP.",
                     self.group
                 );
                 self.work.ask(replica, sentence, all_joined);
@@ -168,6 +177,11 @@ impl<'a> GroupWork<'a> {
 
     pub(super) fn join_database(&mut self, replica: &str, database: &str) {
         let statement = set_hadr(database, &format!("AVAILABILITY GROUP = {}", quote_identifier(self.group)));
-        self.work.run(replica, statement, Some(self.reads.databases_have_joined(replica, Some(database))));
+        self.work.push(SqlActionV1 {
+            effect: Some(self.reads.databases_have_joined(replica, Some(database))),
+            // JOIN returns before the replica is connected, and until then this gets error 35250.
+            awaits: Some(self.reads.is_connected(replica)),
+            ..SqlActionV1::run(replica, statement)
+        });
     }
 }

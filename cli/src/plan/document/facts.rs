@@ -42,6 +42,9 @@ pub(super) fn condition_to_json(
             PowerShellCall::new("Read-DriveLetter").with_text("Name", disk),
         ),
         StepCondition::ReplicaHealthy(replica) => return sql::health_condition(replica),
+        StepCondition::RedoQueueShort { group, replica, limit } => {
+            return sql::redo_condition(group, replica, *limit);
+        }
         StepCondition::UnlistedReplicasHealthy { group, node } => {
             return sql::unlisted_health_condition(group, node);
         }

@@ -86,6 +86,13 @@ pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static
                 "{name} is removed and added again, because no statement of this release changes its addresses so. Clients may keep an old address for its HostRecordTTL."
             ),
         ),
+        GroupWarning::NoSecondary { step, until } => (
+            "no-secondary",
+            GraveRisk,
+            format!(
+                "From step {step} until the copy of step {until} is made, {group} has no secondary. If its primary is lost meanwhile, only backups remain."
+            ),
+        ),
         GroupWarning::Seeding { database, .. } => (
             "seeding",
             GraveRisk,

@@ -2,6 +2,7 @@
 
 mod facts;
 mod groups;
+mod losses;
 mod origin;
 mod procedure;
 mod reasons;
@@ -58,7 +59,12 @@ impl PlanV1 {
             interruptions: interruptions_to_json(plan, &steps),
             warnings: reasons::warnings_to_json(gate),
             older_errors: gate.preexisting_errors.iter().map(reasons::finding_to_warning).collect(),
-            preparations: [plan.manual_preparations.clone(), groups::preparations(plan)].concat(),
+            preparations: [
+                plan.manual_preparations.clone(),
+                Vec::from_iter(losses::preparation(&steps)),
+                groups::preparations(plan),
+            ]
+            .concat(),
             other_orders: plan
                 .overwritten_registry_edits
                 .iter()
@@ -220,7 +226,9 @@ fn plan_title(plan: &Plan, origin: &PlanInputsV1) -> String {
                 }
             })
             .collect();
-    roles.extend(setting_changes(plan).filter(|change| change.role().is_none()).map(|change| {
+    let in_cluster =
+        setting_changes(plan).filter(|change| !matches!(change.setting, Setting::CloudTaskDone(_)));
+    roles.extend(in_cluster.filter(|change| change.role().is_none()).map(|change| {
         match owning_object(&change.setting) {
             (Kind::Node, node) => format!("the node {node}"),
             (Kind::Quorum, _) => "the witness".to_owned(),

@@ -1,13 +1,14 @@
 //! Turns the results of a plan's safety checks (the gate) into sentences.
 
 use callboard_sim::model::version::WindowsVersion;
-use callboard_validator::change::Setting;
+use callboard_validator::change::{CloudNeed, Setting};
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
 use super::{groups, join_with_and, releases};
+use crate::plan::planner::cloud::PortUse;
 use crate::json::plan::{PlanSafetyGateV1, PlanWarningV1, SafetyCheckProblemV1, WarningWeight};
-use crate::plan::commands::by_hand;
+use crate::plan::commands::guide::Guide;
 use crate::plan::planner::gate::SafetyGate;
 use crate::plan::planner::gate::reasons::{
     GroupWarning, HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning, WhyNotReady,
@@ -43,12 +44,25 @@ pub(super) fn warnings_to_json(gate: &SafetyGate) -> Vec<PlanWarningV1> {
     doubts.chain(cautions).chain(gate.non_blocking_findings.iter().map(finding_to_warning)).collect()
 }
 
+fn describe_port_use(port_use: PortUse) -> &'static str {
+    match port_use {
+        PortUse::Listener => "a listener",
+        PortUse::DistributedName => "a distributed network name",
+        PortUse::Probe => "the probe of a load balancer",
+        PortUse::Endpoint => "the endpoint of a replica",
+        PortUse::DefaultInstance => "SQL Server, unless it has another port,",
+    }
+}
+
 fn lasts(warning: &PlanWarning) -> bool {
     use PlanWarning::*;
     match warning {
-        Group { warning, .. } => {
-            !matches!(warning, GroupWarning::Seeding { .. } | GroupWarning::ListenerMadeAnew(_))
-        }
+        Group { warning, .. } => !matches!(
+            warning,
+            GroupWarning::Seeding { .. }
+                | GroupWarning::NoSecondary { .. }
+                | GroupWarning::ListenerMadeAnew(_)
+        ),
         Release(_) => warning_weight(warning) == WarningWeight::LastingRisk,
         SideEffect(one) => one.until.is_none(),
         NodeOverload { is_permanent, .. } => *is_permanent,
@@ -57,8 +71,22 @@ fn lasts(warning: &PlanWarning) -> bool {
         | NewSinglePointOfFailure { .. }
         | NewWeakSite { .. }
         | CoordinatorLost(_)
+        | InstanceRenamed { .. }
+        | NewDistributedName(_)
         | PendingFailback(_) => true,
-        _ => false,
+        PossiblyRenamedDisk { .. }
+        | CommitsWait { .. }
+        | FailoverDetour { .. }
+        | NoCheckpointCmdlets(_)
+        | SsisdbInAvailabilityGroup(_)
+        | NoAutomaticFailover { .. }
+        | ReducedRedundancy { .. }
+        | PossibleNodeOverload { .. }
+        | ResourceStartFails { .. }
+        | AddressInNewSubnet(_)
+        | AddressUnreachable { .. }
+        | TemporaryDuplicate { .. }
+        | ClientAccessLost { .. } => false,
     }
 }
 
@@ -67,6 +95,9 @@ fn warning_weight(warning: &PlanWarning) -> WarningWeight {
     match warning {
         ClientRequestRefused(_)
         | ClientAccessLost { .. }
+        | InstanceRenamed { .. }
+        | NewDistributedName(_)
+        | AddressUnreachable { .. }
         | CoordinatorLost(_)
         | CommitsWait { .. }
         | FailoverDetour { .. }
@@ -151,7 +182,7 @@ fn windows_release_name(version: WindowsVersion) -> &'static str {
 fn describe_unread_setting(setting: &Setting) -> SafetyCheckProblemV1 {
     let text = format!(
         "{setting}: not read. Put the value into the current estate; this reads it: {}",
-        by_hand::console_read_command(setting)
+        Guide::of_unread(setting).read
     );
     plan_wide_safety_problem("unread", &[&setting.to_string()], text)
 }
@@ -293,6 +324,22 @@ fn describe_overridable_blocker(objection: &OverridableBlocker) -> SafetyCheckPr
             "cannot-take-over",
             &[group, replica],
             format!("Afterwards {replica} cannot take over {group}, even by a forced failover: {why}."),
+        ),
+        OverridableBlocker::PortInUse { port, uses } => {
+            let [one, other] = uses.map(describe_port_use);
+            plan_wide_safety_problem(
+                "port-in-use",
+                &[&port.to_string()],
+                format!("Afterwards {one} and {other} both need port {port}, and only one can have it. Choose a free port."),
+            )
+        }
+        OverridableBlocker::StandardEdition { group, replica, basic_group } => plan_wide_safety_problem(
+            "standard-edition",
+            &[group, replica],
+            format!(
+                "{replica} has the basic group {basic_group}, so it has Standard Edition, which refuses {group}. \
+                 Give {group} `basic = true`, unless the edition has been upgraded."
+            ),
         ),
         OverridableBlocker::EndpointNotMoved { replica, port } => plan_wide_safety_problem(
             "endpoint-not-moved",
@@ -463,6 +510,28 @@ fn describe_plan_warning(caution: &PlanWarning) -> SafetyCheckProblemV1 {
                  and MultiSubnetFailover=True."
             ),
         ),
+        PlanWarning::AddressUnreachable { step, address } => safety_problem_at_step(
+            *step,
+            "unreachable",
+            &[address],
+            format!(
+                "From step {step} until the cluster has followed in the next steps, no client reaches {address}."
+            ),
+        ),
+        PlanWarning::InstanceRenamed { old, new } => plan_wide_safety_problem(
+            "instance-renamed",
+            &[old, new],
+            format!(
+                "Afterwards no client reaches {old}. Change connection strings, linked servers and SPNs to {new}."
+            ),
+        ),
+        PlanWarning::NewDistributedName(name) => plan_wide_safety_problem(
+            "needs-restart",
+            &[name],
+            format!(
+                "{name} may answer only after its group has been restarted or has failed over. This plan does neither for it."
+            ),
+        ),
         PlanWarning::PendingFailback(role) => plan_wide_safety_problem(
             "failback",
             &[role],
@@ -598,6 +667,18 @@ fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheckProblemV1 {
                  prints the query that tells."
             ),
         ),
+        PlanUncertainty::CloudStep { step, needs } => {
+            let of = if needs.iter().any(CloudNeed::is_of_load_balancer) {
+                "load balancer"
+            } else {
+                "cloud network"
+            };
+            let text = format!(
+                "Clients depend on step {step}, which callboard cannot check. The {of} must get {}.",
+                join_with_and(needs)
+            );
+            safety_problem_at_step(*step, "outside-the-cluster", &[], text)
+        }
         PlanUncertainty::IncompleteSimulation { step } => safety_problem_at_step(
             *step,
             "not-simulated",

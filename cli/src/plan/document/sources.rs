@@ -1,7 +1,7 @@
 //! Links to Microsoft's documentation for each kind of change.
 
 use callboard_sim::model::availability_group::ModeChange;
-use callboard_validator::change::{Key, Kind, ReplicaOperation, Setting, Software, Value};
+use callboard_validator::change::{CloudNeed, Key, Kind, ReplicaOperation, Setting, Software, Value};
 
 use crate::json::plan::DocumentationLinkV1;
 use crate::plan::planner::step::SettingChange;
@@ -76,6 +76,10 @@ const INSTANCE_UPGRADE_PAGE: (&str, &str) = (
 );
 const ALTER_AVAILABILITY_GROUP_PAGE: (&str, &str) =
     ("ALTER AVAILABILITY GROUP", "sql/t-sql/statements/alter-availability-group-transact-sql");
+const LOAD_BALANCER_PAGE: (&str, &str) = (
+    "Configure an Azure load balancer for a listener",
+    "azure/azure-sql/virtual-machines/windows/availability-group-vnn-azure-load-balancer-configure",
+);
 
 /// Returns the pages of Microsoft's documentation that describe how to make a change.
 pub(super) fn documentation_links(change: &SettingChange) -> Vec<DocumentationLinkV1> {
@@ -84,6 +88,9 @@ pub(super) fn documentation_links(change: &SettingChange) -> Vec<DocumentationLi
         (Setting::Node(_), _) if change.from == Value::None => &[ADD_NODE_PAGE],
         (Setting::Node(_), _) if change.to == Value::None => &[EVICT_NODE_PAGE],
         (Setting::Node(_), _) if change.to == Value::PAUSED => &[DRAIN_NODE_PAGE],
+        (Setting::CloudTaskDone(task), _) if task.added.iter().any(CloudNeed::is_of_load_balancer) => {
+            &[LOAD_BALANCER_PAGE]
+        }
         (Setting::GroupTaskDone(_), _) => &[ALTER_AVAILABILITY_GROUP_PAGE],
         (Setting::ReplicaTaskDone(work), _) => match work.operation {
             ReplicaOperation::SetMode { to: ModeChange::Availability(_), .. } => &[AVAILABILITY_MODE_PAGE],

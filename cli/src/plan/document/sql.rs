@@ -1,15 +1,19 @@
 //! What the script of a plan reads in SQL Server: the instances, and the conditions on replicas.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::availability_group::ReplicaInstance;
+use callboard_sim::model::time::Millis;
 use callboard_validator::change::LiveCluster;
 use callboard_validator::words::names::{folded, same_name};
 
+use super::seconds_rounded_up;
 use crate::json::plan::{
-    PlanSqlV1, PowerShellCall, ScriptConditionV1, SimulatedPlanStepV1, SqlFactV1, SqlGroupV1, SqlInstanceV1,
+    PlanChangeV1, PlanSqlV1, PowerShellArgument, PowerShellCall, ScriptConditionV1, SimulatedPlanStepV1,
+    SqlFactV1, SqlGroupV1, SqlInstanceV1, SqlRightV1,
 };
+use crate::plan::commands::rights::SqlRight;
 use crate::plan::planner::Plan;
 use crate::plan::planner::health::{HealthyReplica, HealthyState, InstanceHost, healthy_replicas};
 use crate::plan::planner::rehearsal::conditions::StepCondition;
@@ -17,21 +21,52 @@ use crate::text::tsql;
 
 /// Returns the instances and groups of a plan; `None` if it neither reads nor changes SQL Server.
 pub(super) fn sql_to_json(plan: &Plan, steps: &[SimulatedPlanStepV1]) -> Option<PlanSqlV1> {
+    let changes = || steps.iter().flat_map(|step| &step.changes);
+    let actions = || changes().flat_map(|change| change.sql.iter().chain(&change.undo_sql));
+    let seeded: BTreeSet<&str> = actions().filter_map(|one| one.starts_seeding.as_deref()).collect();
+    let mut rights = rights_by_instance(changes());
     let groups: Vec<SqlGroupV1> = (watched_groups(plan).into_iter())
         .map(|name| SqlGroupV1 {
             servers: distinct(clusters(plan).flat_map(|cluster| replica_names(cluster, name))),
             query: tsql::replica_health_query(name),
+            seeding_query: seeded.contains(name).then(|| tsql::failed_seeding_query(name)),
             name: name.to_owned(),
         })
         .collect();
-    let changes = steps.iter().flat_map(|step| &step.changes);
-    let actions = changes.flat_map(|change| change.sql.iter().chain(&change.undo_sql));
     let names =
-        distinct(groups.iter().flat_map(|group| &group.servers).chain(actions.map(|one| &one.server)));
+        distinct(groups.iter().flat_map(|group| &group.servers).chain(actions().map(|one| &one.server)));
     let asks = steps.iter().flat_map(|step| [&step.requires, &step.undo_requires, &step.results]).flatten();
     let is_needed = !names.is_empty() || asks.into_iter().any(|fact| fact.ask.is_some());
-    let instances = names.into_iter().map(|name| instance_to_json(plan, name)).collect();
+    let instances = names
+        .into_iter()
+        .map(|name| {
+            let needed = rights.remove(&folded(&name)).unwrap_or_default().into_iter();
+            let needed = needed.map(|(right, for_undo)| SqlRightV1 {
+                name: right.name(),
+                query: right.query(),
+                for_undo,
+            });
+            instance_to_json(plan, name, needed.collect())
+        })
+        .collect();
     is_needed.then_some(PlanSqlV1 { instances, groups, is_unapproved: false })
+}
+
+/// Returns the rights that the statements need, by folded instance name, each with whether an undo needs it.
+fn rights_by_instance<'a>(
+    changes: impl Iterator<Item = &'a PlanChangeV1>,
+) -> BTreeMap<String, BTreeMap<SqlRight, bool>> {
+    let mut all: BTreeMap<String, BTreeMap<SqlRight, bool>> = BTreeMap::new();
+    for change in changes {
+        for (actions, is_undo) in [(&change.sql, false), (&change.undo_sql, true)] {
+            for action in actions {
+                for right in action.statement.iter().flat_map(|text| SqlRight::needed_for(text)) {
+                    *all.entry(folded(&action.server)).or_default().entry(right).or_default() |= is_undo;
+                }
+            }
+        }
+    }
+    all
 }
 
 fn clusters(plan: &Plan) -> impl Iterator<Item = &LiveCluster> {
@@ -52,7 +87,7 @@ fn replica_names<'a>(cluster: &'a LiveCluster, group: &str) -> Vec<&'a String> {
         .collect()
 }
 
-fn instance_to_json(plan: &Plan, name: String) -> SqlInstanceV1 {
+fn instance_to_json(plan: &Plan, name: String, rights: Vec<SqlRightV1>) -> SqlInstanceV1 {
     let is_clustered = |cluster: &LiveCluster| {
         (cluster.estate().replicas.iter()).any(|one| {
             same_name(&one.server_name, &name) && matches!(one.instance, ReplicaInstance::Clustered(_))
@@ -63,7 +98,7 @@ fn instance_to_json(plan: &Plan, name: String) -> SqlInstanceV1 {
         let mut replicas = view.group.replicas.iter().copied();
         replicas.any(|id| same_name(&estate.replicas[id].server_name, &name) && view.is_replica_up(id))
     });
-    SqlInstanceV1 { clustered: clusters(plan).any(is_clustered), runs_at_start, name }
+    SqlInstanceV1 { clustered: clusters(plan).any(is_clustered), runs_at_start, rights, name }
 }
 
 /// Returns the groups for whose replicas some step waits.
@@ -90,9 +125,14 @@ pub(super) fn health_conditions(plan: &Plan, cluster: &LiveCluster) -> Vec<Scrip
 
 pub(super) fn health_condition(replica: &HealthyReplica) -> ScriptConditionV1 {
     let HealthyReplica { group, name, state, node, host } = replica;
-    let read = PowerShellCall::new("Read-Replica").with_text("Group", group).with_text("Replica", name);
+    let read = PowerShellCall::new("Read-Replica")
+        .with_text("Group", group)
+        .with_text("Replica", name)
+        .with_text("Expected", state.name());
     let ask = match state {
-        HealthyState::Primary => format!("Check that {name} is the primary of {group}."),
+        HealthyState::Primary => format!(
+            "Check that {name} is the primary of {group}, and wait until every database is ONLINE there."
+        ),
         _ => format!("Wait until {name} is CONNECTED, and has every database of {group} {}.", state.name()),
     };
     ScriptConditionV1 {
@@ -104,6 +144,22 @@ pub(super) fn health_condition(replica: &HealthyReplica) -> ScriptConditionV1 {
         },
         only_at_start: false,
         ask: Some(ask),
+    }
+}
+
+/// Returns the condition that the target of a failover has little log left to redo. Clients wait for that.
+pub(super) fn redo_condition(group: &str, replica: &str, limit: Millis) -> ScriptConditionV1 {
+    let seconds = seconds_rounded_up(limit);
+    ScriptConditionV1 {
+        what: format!("Redo queue of the replica {replica} of {group}"),
+        is: "short".to_owned(),
+        read: (PowerShellCall::new("Read-RedoQueue").with_text("Group", group).with_text("Replica", replica))
+            .with_argument("MaxSeconds", PowerShellArgument::Number(seconds.try_into().unwrap_or(i64::MAX))),
+        only_at_start: false,
+        ask: Some(format!(
+            "Wait until redo_queue_size / redo_rate on {replica} is at most {seconds} s for each database of {group}: \
+             after the failover, clients wait that long."
+        )),
     }
 }
 

@@ -6,10 +6,11 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{GroupOperation, Key, Kind, ReplicaOperation, Setting, SqlOption, Value};
 use callboard_validator::finding::Severity;
 
-use super::{facts, join_with_and, reasons, seconds_rounded_up, sources};
+use super::{facts, join_with_and, losses, reasons, seconds_rounded_up, sources};
 use crate::json::plan::{
     ManualInstructionsV1, PlanChangeV1, PlanInputsV1, PowerShellCall, SideEffectV1, SimulatedPlanStepV1,
 };
+use crate::plan::commands::guide::Guide;
 use crate::plan::commands::{self, SettingTransition, by_hand, sql};
 use crate::plan::planner::rehearsal::checks::Checks;
 use crate::plan::planner::rehearsal::conditions::StepCondition;
@@ -122,18 +123,20 @@ fn step_to_json(
             )
         },
         now: describe_state_after_step(id, plan),
-        risk: by_hand::usual_failure_cause(&to_setting_transition(
+        risk: Guide::of_change(&to_setting_transition(
             step.changes
                 .iter()
                 .rfind(|change| matches!(change.setting, Setting::Rights { .. }))
                 .unwrap_or(main),
-        )),
+        ))
+        .risk,
         checks: describe_problems_after_step(checks),
         failures: match step.is_simulated {
             true => failures.results.iter().map(describe_failure).chain(undone).collect(),
             false => vec!["The step, its failures and its undo are not simulated.".to_owned()],
         },
         no_way_back,
+        not_restored: step.changes.iter().flat_map(|change| losses::not_restored(change, plan)).collect(),
         stays_done: failures.is_undo_useless,
         point_of_no_return: step.point_of_no_return.is_some(),
         open_ended: step.is_open_ended(),
@@ -291,6 +294,7 @@ fn undo_summary(change: &SettingChange, count: usize) -> String {
             | GroupOperation::RemoveAddress { .. } => "add it again",
         },
         (Setting::SqlFilePathsUpdated(_), ..) => "the old paths",
+        (Setting::CloudTaskDone(_), ..) => "change it back",
         (Setting::Folder(..), Value::None, _) => "delete it if it is empty",
         (_, Value::None, _) => "remove it",
         (.., Value::None) => "add it again",
@@ -329,8 +333,9 @@ fn change_to_json(
             ));
         }
         let task = call.manual_instruction().map(str::to_owned);
-        let statements = sql::work_of(&transition).unwrap_or_default().statements;
-        (call, ManualInstructionsV1 { menu: by_hand::gui_menu_path(&transition), command, task, statements })
+        let work = sql::work_of(&transition).unwrap_or_default();
+        let menu = Guide::of_change(&transition).menu;
+        (call, ManualInstructionsV1 { menu, command, task, notes: work.notes(), statements: work.statements })
     };
     let undo_transition = SettingTransition {
         setting,

@@ -76,6 +76,13 @@ impl PlanV1 {
             }
             .to_owned()
         }));
+        for step in self.steps.iter().filter(|step| is_undone(step) && !step.not_restored.is_empty()) {
+            lines.push(format!(
+                "The undo of step {} does not restore {}.",
+                step.id,
+                step.not_restored.join("; ")
+            ));
+        }
         let asks = |step: &SimulatedPlanStepV1, only_sql: bool| {
             let tasks = step
                 .changes

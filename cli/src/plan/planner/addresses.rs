@@ -2,6 +2,9 @@
 
 use callboard_validator::change::{Key, Kind, LiveCluster, Property, Setting, Value};
 
+/// The subnet mask of a load balancer's address, which is valid in any network.
+pub(crate) const LOAD_BALANCER_SUBNET_MASK: &str = "255.255.255.255";
+
 /// Returns the setting for the resource property with this key.
 pub(crate) fn property_setting(resource: &str, key: Key) -> Setting {
     let found = Property::from_key(key).expect("the key is that of a property");

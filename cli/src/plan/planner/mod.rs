@@ -9,10 +9,11 @@
 //! | `rehearsal` | [`Rehearsal`]: what failures, undos and moves would do |
 //! | `gate` | [`SafetyGate`]: the reasons against running the plan |
 //!
-//! All stages share `workloads`, `step`, `health`, `databases`, `services`, `addresses`, `seeding` and
-//! `protection`. `verdict` and `position` read the finished [`Plan`].
+//! All stages share `workloads`, `step`, `health`, `databases`, `services`, `addresses`, `seeding`,
+//! `cloud` and `protection`. `verdict` and `position` read the finished [`Plan`].
 
 pub(crate) mod addresses;
+pub(crate) mod cloud;
 pub(crate) mod databases;
 pub(crate) mod differences;
 pub(crate) mod gate;

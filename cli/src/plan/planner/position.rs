@@ -40,6 +40,7 @@ pub(crate) fn completed_step_count(plan: &Plan, export: &LiveCluster) -> Result<
                     | Setting::SqlFilePathsUpdated(_)
                     | Setting::ReplicaTaskDone(_)
                     | Setting::GroupTaskDone(_)
+                    | Setting::CloudTaskDone(_)
             )
         })
         .collect();

@@ -81,6 +81,7 @@ pub(crate) fn owning_object(setting: &Setting) -> (Kind, &str) {
         Setting::Adapter(adapter) => (Kind::Node, &adapter.node),
         Setting::Release(software) => software.node().map_or((Kind::Cluster, ""), |node| (Kind::Node, node)),
         Setting::Witness => (Kind::Quorum, ""),
+        Setting::CloudTaskDone(_) => (Kind::Estate, ""),
         Setting::Other { kind, name, .. } | Setting::ObjectName { kind, new: name, .. } => (*kind, name),
     }
 }

@@ -5,7 +5,7 @@
 
 use callboard_sim::model::availability_group::ReplicaRole;
 use callboard_validator::change::{GroupOperation, Key};
-use callboard_validator::tsql::{HadrAction, ServerError};
+use callboard_validator::tsql::{HadrAction, ServerError, errors};
 use callboard_validator::words::names::{folded, same_name};
 
 use super::state::{CopyState, Database, Member};
@@ -46,7 +46,7 @@ impl Session<'_> {
     fn require_not_restoring(&self, database: &str) -> Answer {
         match self.loose(database) {
             Some(known) if known.is_restoring => {
-                refuse(927, format!("the database {database} is being restored"))
+                refuse(errors::DATABASE_RESTORING, format!("the database {database} is being restored"))
             }
             _ => Ok(()),
         }
@@ -67,17 +67,23 @@ impl Session<'_> {
                 mode => mode.is_some_and(|mode| same_name(mode, "ALL")),
             };
             match local.view.replica_role(local.id) {
+                Some(ReplicaRole::Primary) if local.is_recovering(self.settings.delay) => {
+                    return refuse(
+                        errors::DATABASE_RECOVERING,
+                        format!("the database {database} is being recovered"),
+                    );
+                }
                 Some(ReplicaRole::Primary) => {}
                 Some(ReplicaRole::Secondary) if is_readable && local.copy(database) == CopyState::Joined => {}
                 Some(ReplicaRole::Secondary) => {
                     return refuse(
-                        976,
+                        errors::SECONDARY_NOT_READABLE,
                         format!("the secondary {} does not allow reading {database}", local.server()),
                     );
                 }
                 _ => {
                     return refuse(
-                        983,
+                        errors::REPLICA_RESOLVING,
                         format!("the replica of {database} is neither primary nor secondary"),
                     );
                 }
@@ -91,14 +97,18 @@ impl Session<'_> {
 
     /// Checks that a database of this instance is fit for a group, which then has it.
     pub(super) fn take_for_group(&mut self, database: &str) -> Answer {
-        self.require_in_no_group(database, 35280)?;
+        self.require_in_no_group(database, errors::DATABASE_ALREADY_IN_GROUP)?;
         self.require_not_restoring(database)?;
         match self.loose(database) {
-            _ if is_system(database) => refuse(35234, format!("{database} is a system database")),
-            Some(known) if !known.has_full_recovery => {
-                refuse(1465, format!("{database} needs FULL recovery"))
+            _ if is_system(database) => {
+                refuse(errors::SYSTEM_DATABASE, format!("{database} is a system database"))
             }
-            Some(known) if !known.has_backup => refuse(1475, format!("{database} needs a full backup first")),
+            Some(known) if !known.has_full_recovery => {
+                refuse(errors::NEEDS_FULL_RECOVERY, format!("{database} needs FULL recovery"))
+            }
+            Some(known) if !known.has_backup => {
+                refuse(errors::NEEDS_FULL_BACKUP, format!("{database} needs a full backup first"))
+            }
             _ => Ok(()),
         }?;
         self.forget(database);
@@ -107,7 +117,11 @@ impl Session<'_> {
 
     pub(super) fn add_database(&mut self, group: &str, database: &str) -> Answer {
         self.take_for_group(database)?;
-        self.change_group(group, &GroupOperation::AddDatabase(database.to_owned()), 35280)?;
+        self.change_group(
+            group,
+            &GroupOperation::AddDatabase(database.to_owned()),
+            errors::DATABASE_ALREADY_IN_GROUP,
+        )?;
         let servers: Vec<String> =
             self.state.members_of(self.cluster, group).map(|it| it.server().to_owned()).collect();
         servers
@@ -120,7 +134,11 @@ impl Session<'_> {
         self.release_copies(group, |member, name| same_name(name, database).then_some(!member.is_primary()));
         self.state.group_mut(group).suspended.remove(&folded(database));
         self.state.group_mut(group).is_empty = true;
-        self.change_group(group, &GroupOperation::RemoveDatabase(database.to_owned()), 35281)
+        self.change_group(
+            group,
+            &GroupOperation::RemoveDatabase(database.to_owned()),
+            errors::DATABASE_NOT_IN_GROUP,
+        )
     }
 
     /// Leaves copies on their instances, outside the group. `is_restoring` is `None` for those that stay in it.
@@ -148,20 +166,22 @@ impl Session<'_> {
         };
         let Some(local) = local else {
             return refuse(
-                35242,
+                errors::DATABASE_NOT_JOINED,
                 format!("{database} has not joined an availability group on {}", self.instance.name),
             );
         };
         let (group, server, is_primary) =
             (local.group().to_owned(), local.server().to_owned(), local.is_primary());
         match action {
-            HadrAction::Off if is_primary => return refuse(35240, "SET HADR OFF runs only on a secondary"),
+            HadrAction::Off if is_primary => {
+                return refuse(errors::ONLY_ON_SECONDARY, "SET HADR OFF runs only on a secondary");
+            }
             HadrAction::Off => {
                 self.state.replica_mut(&group, &server).set_copy(database, CopyState::Left);
                 self.loose_mut(database).is_restoring = true;
             }
             _ if !self.instance.has_quorum(self.cluster) => {
-                return refuse(41005, format!("the node of {server} has no quorum"));
+                return refuse(errors::NO_QUORUM, format!("the node of {server} has no quorum"));
             }
             HadrAction::Suspend if is_primary => {
                 self.state.group_mut(&group).suspended.insert(folded(database));
@@ -180,23 +200,28 @@ impl Session<'_> {
     fn join_database(&mut self, group: &str, database: &str) -> Answer {
         let (local, name) = (self.local(group)?, &self.instance.name);
         match (local.copy(database), self.loose(database)) {
-            _ if local.is_primary() => refuse(35240, "a database joins only on a secondary"),
+            _ if local.is_primary() => {
+                refuse(errors::ONLY_ON_SECONDARY, "a database joins only on a secondary")
+            }
             _ if !local.has_database(database) => refuse(
-                35281,
+                errors::DATABASE_NOT_IN_GROUP,
                 format!("{group} has no database {database}: run ADD DATABASE on the primary first"),
             ),
-            (copy, _) if copy.is_joined() => {
-                refuse(41145, format!("{database} has already joined {group} on {name}"))
-            }
-            _ if !local.is_connected() => {
-                refuse(35250, format!("{name} is not connected to the primary of {group}"))
-            }
+            (copy, _) if copy.is_joined() => refuse(
+                errors::DATABASE_ALREADY_JOINED,
+                format!("{database} has already joined {group} on {name}"),
+            ),
+            _ if !local.is_connected() => refuse(
+                errors::NOT_CONNECTED_TO_PRIMARY,
+                format!("{name} is not connected to the primary of {group}"),
+            ),
             (CopyState::Seeding, _) => Ok(()),
-            (_, None) => {
-                refuse(911, format!("{name} has no database {database}: restore it WITH NORECOVERY first"))
-            }
+            (_, None) => refuse(
+                errors::NO_SUCH_DATABASE,
+                format!("{name} has no database {database}: restore it WITH NORECOVERY first"),
+            ),
             (_, Some(copy)) if !copy.is_restoring => {
-                refuse(1416, format!("{database} was not restored WITH NORECOVERY"))
+                refuse(errors::COPY_IS_RECOVERED, format!("{database} was not restored WITH NORECOVERY"))
             }
             (_, Some(_)) => {
                 let server = local.server().to_owned();
@@ -212,7 +237,7 @@ impl Session<'_> {
         if is_full && self.holder(database).is_some() {
             return Ok(());
         }
-        self.require_in_no_group(database, 1468)?;
+        self.require_in_no_group(database, errors::NOT_WHILE_IN_GROUP)?;
         let known = self.loose_mut(database);
         // The log chain begins anew with the next full backup.
         (known.has_full_recovery, known.has_backup) = (is_full, known.has_backup && is_full);
@@ -221,16 +246,19 @@ impl Session<'_> {
 
     pub(super) fn create_database(&mut self, database: &str) -> Answer {
         if is_system(database) || self.holder(database).is_some() || self.loose(database).is_some() {
-            return refuse(1801, format!("the database {database} already exists"));
+            return refuse(errors::DATABASE_EXISTS, format!("the database {database} already exists"));
         }
         self.loose_mut(database).has_backup = false;
         Ok(())
     }
 
     pub(super) fn drop_database(&mut self, database: &str, if_exists: bool) -> Answer {
-        self.require_in_no_group(database, 3752)?;
+        self.require_in_no_group(database, errors::CANNOT_DROP_IN_GROUP)?;
         if is_system(database) || !if_exists && self.loose(database).is_none() {
-            return refuse(3701, format!("{} has no user database {database}", self.instance.name));
+            return refuse(
+                errors::CANNOT_DROP,
+                format!("{} has no user database {database}", self.instance.name),
+            );
         }
         self.forget(database);
         Ok(())
@@ -244,19 +272,28 @@ impl Session<'_> {
         let known = self.loose_mut(database);
         known.has_backup |= !is_log && known.has_full_recovery;
         match is_log && !known.has_backup {
-            true if known.has_full_recovery => refuse(4214, format!("{database} needs a full backup first")),
-            true => refuse(4208, format!("{database} needs FULL recovery for a log backup")),
+            true if known.has_full_recovery => refuse(
+                errors::LOG_BACKUP_WITHOUT_FULL_BACKUP,
+                format!("{database} needs a full backup first"),
+            ),
+            true => refuse(
+                errors::LOG_BACKUP_IN_SIMPLE_RECOVERY,
+                format!("{database} needs FULL recovery for a log backup"),
+            ),
             false => Ok(()),
         }
     }
 
     pub(super) fn restore(&mut self, database: &str, is_log: bool, recovers: bool) -> Answer {
-        self.require_in_no_group(database, 3104)?;
+        self.require_in_no_group(database, errors::CANNOT_RESTORE_IN_GROUP)?;
         if is_system(database) {
             return Err(ServerError::not_simulated("the restore of a system database"));
         }
         if is_log && !self.loose(database).is_some_and(|known| known.is_restoring) {
-            return refuse(3117, format!("restore the database {database} WITH NORECOVERY before its log"));
+            return refuse(
+                errors::NOTHING_TO_ROLL_FORWARD,
+                format!("restore the database {database} WITH NORECOVERY before its log"),
+            );
         }
         *self.loose_mut(database) = Database::new(database, !recovers);
         Ok(())

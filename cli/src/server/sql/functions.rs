@@ -2,16 +2,15 @@
 
 use callboard_sim::model::availability_group::{ReplicaInstance, ReplicaRole};
 use callboard_sim::model::version::SqlVersion;
-use callboard_validator::tsql::{ServerError, Value};
+use callboard_validator::tsql::{LOCAL_SYSTEM_SID, ServerError, Value, errors};
 use callboard_validator::words::names::{DEFAULT_INSTANCE, same_name};
 
+use super::privileges::Privilege;
 use super::views::Viewer;
 use super::views::objects::{ADMINISTRATOR, OWN_SESSION_ID};
 use super::{Answer, refuse};
 use crate::server::objects::windows_build;
 use crate::text::tsql::quote_identifier;
-
-const EDITION: &str = "Enterprise Edition (64-bit)";
 
 /// Returns the major version, the minor version and the build with which a release came out.
 fn version(release: SqlVersion) -> [u32; 3] {
@@ -52,13 +51,26 @@ impl Viewer<'_> {
             }
             ("HOST_NAME", []) => self.request.str_field("on").into(),
             ("@@SPID", []) => OWN_SESSION_ID.into(),
-            ("IS_SRVROLEMEMBER", [_]) => number(self.has_rights),
             ("IS_SRVROLEMEMBER", [_, login]) => number(login.as_text() == Some(ADMINISTRATOR)),
-            ("HAS_PERMS_BY_NAME", [_, _, permission]) => number(self.has_permission(&permission.to_string())),
             ("HAS_DBACCESS", [name]) => {
                 name.as_text().and_then(|name| self.can_open(name)).map(number).into()
             }
             ("QUOTENAME", [name]) => name.as_text().map(quote_identifier).into(),
+            ("SUSER_SNAME", [sid]) => {
+                if sid.as_text() == Some(LOCAL_SYSTEM_SID) {
+                    self.system_login().into()
+                } else {
+                    Value::Null
+                }
+            }
+            ("IS_SRVROLEMEMBER", [_]) => number(self.settings.grants(&self.instance.name, Privilege::Sysadmin)),
+            ("HAS_PERMS_BY_NAME", [_, class, permission]) => {
+                let right = Privilege::of_permission(&class.to_string(), &permission.to_string());
+                number(
+                    self.has_permission(&permission.to_string())
+                        && right.is_none_or(|right| self.settings.grants(&self.instance.name, right)),
+                )
+            }
             ("DB_NAME", []) => self.database.into(),
             ("DB_ID", []) => id_of(self.database).into(),
             ("DB_NAME", [id]) => databases().find(|it| Value::from(it.1) == *id).map(|it| it.0.name).into(),
@@ -85,13 +97,22 @@ impl Viewer<'_> {
             Some((_, value)) => Ok((value.as_str().map(Value::from))
                 .or(value.as_i64().map(Value::from))
                 .unwrap_or_else(|| value.as_bool().into())),
-            None => refuse(137, format!("the variable {name:.60} is not declared")),
+            None => refuse(errors::UNDECLARED_VARIABLE, format!("the variable {name:.60} is not declared")),
         }
     }
 
     /// Returns the name under which its replicas list this instance.
     fn server_name(self) -> String {
         self.locals().next().map_or(&*self.instance.name, |local| local.server()).to_owned()
+    }
+
+    /// Returns the name and the number of its edition.
+    fn edition(self) -> (&'static str, i64) {
+        if self.state.is_standard_edition(self.instance) {
+            ("Standard Edition (64-bit)", 2)
+        } else {
+            ("Enterprise Edition (64-bit)", 3)
+        }
     }
 
     fn product_version(self) -> String {
@@ -106,9 +127,10 @@ impl Viewer<'_> {
         let ([major, minor, build, _], release) =
             (windows_build(windows), self.instance.release(self.cluster));
         format!(
-            "Microsoft SQL Server {release} (RTM) - {} (X64)\n\tSimulated by callboard\n\t{EDITION} on Windows \
+            "Microsoft SQL Server {release} (RTM) - {} (X64)\n\tSimulated by callboard\n\t{} on Windows \
              Server {} Standard {major}.{minor} <X64> (Build {build}: )",
             self.product_version(),
+            self.edition().0,
             windows.name()
         )
     }
@@ -126,8 +148,8 @@ impl Viewer<'_> {
             "productbuild" => version(release)[2].to_string().into(),
             "productlevel" => "RTM".into(),
             "productupdatelevel" => Value::Null,
-            "edition" => EDITION.into(),
-            "engineedition" => Value::Number(3),
+            "edition" => self.edition().0.into(),
+            "engineedition" => Value::Number(self.edition().1),
             "isclustered" => {
                 number(matches!(self.instance.stated(estate), Some(ReplicaInstance::Clustered(_))))
             }

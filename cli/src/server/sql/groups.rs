@@ -7,7 +7,7 @@ use callboard_sim::model::version::SqlVersion;
 use callboard_sim::world::reason::Reason;
 use callboard_validator::change::{GroupOperation, GroupSpec, Key, ReplicaOperation};
 use callboard_validator::tsql::{
-    GroupAction, GroupDefinition, OptionName, ReplicaDefinition, ServerError, Setting,
+    GroupAction, GroupDefinition, OptionName, ReplicaDefinition, ServerError, Setting, errors,
 };
 use callboard_validator::words::names::same_name;
 use serde_json::{Value as Json, json};
@@ -27,18 +27,15 @@ const SETTABLE: [OptionName; 7] = [
     OptionName::ClusterConnectionOptions,
 ];
 
-/// The error for a combination or a number of modes that SQL Server does not allow.
-const INVALID_MODES: i32 = 35215;
-
 fn failover_error(reason: Reason) -> ServerError {
     let number = match reason {
-        Reason::AlreadyPrimary => 41122,
-        Reason::QuorumWasForced => 41125,
-        Reason::AlreadyMoving => 41165,
-        Reason::ReplicaLacksQuorum => 41005,
-        Reason::NodeIsPaused | Reason::TargetNotEligible => 41018,
-        Reason::NoListenerAddress => 41066,
-        _ => 41142,
+        Reason::AlreadyPrimary => errors::ALREADY_PRIMARY,
+        Reason::QuorumWasForced => errors::QUORUM_WAS_FORCED,
+        Reason::AlreadyMoving => errors::FAILOVER_IN_PROGRESS,
+        Reason::ReplicaLacksQuorum => errors::NO_QUORUM,
+        Reason::NodeIsPaused | Reason::TargetNotEligible => errors::CANNOT_MOVE_ROLE,
+        Reason::NoListenerAddress => errors::CANNOT_BRING_ONLINE,
+        _ => errors::NOT_READY_FOR_FAILOVER,
     };
     ServerError::new(number, format!("the failover is refused: {reason}"))
 }
@@ -51,8 +48,12 @@ impl Session<'_> {
 
     /// Returns this instance's replica of a group.
     pub(super) fn local<'a>(&'a self, group: &'a str) -> Answer<Member<'a>> {
-        let missing =
-            || ServerError::new(15151, format!("{} has no availability group {group}", self.instance.name));
+        let missing = || {
+            ServerError::new(
+                errors::NOT_FOUND_OR_DENIED,
+                format!("{} has no availability group {group}", self.instance.name),
+            )
+        };
         self.replica_here(group).filter(|member| !member.state.awaits_join).ok_or_else(missing)
     }
 
@@ -62,26 +63,42 @@ impl Session<'_> {
         match local.view.has_active_primary() {
             true if local.is_primary() => Ok(()),
             true => refuse(
-                35251,
+                errors::ONLY_ON_PRIMARY,
                 format!("this statement runs only on the primary of {group}, which is {primary}"),
             ),
-            false => refuse(41190, format!("{group} is not online, so it has no primary")),
+            false => {
+                refuse(errors::GROUP_OPERATION_FAILED, format!("{group} is not online, so it has no primary"))
+            }
         }
     }
 
     fn require_quorum(&self) -> Answer {
         match self.instance.node(self.cluster) {
-            None => refuse(35220, format!("{} is not a node of the cluster", self.instance.host())),
+            None => refuse(
+                errors::NODE_NOT_IN_CLUSTER,
+                format!("{} is not a node of the cluster", self.instance.host()),
+            ),
             Some(_) if self.instance.has_quorum(self.cluster) => Ok(()),
-            Some(_) => refuse(41005, format!("the node of {} has no quorum", self.instance.name)),
+            Some(_) => refuse(errors::NO_QUORUM, format!("the node of {} has no quorum", self.instance.name)),
         }
+    }
+
+    fn require_edition(&self, is_basic: bool) -> Answer {
+        if self.state.is_standard_edition(&self.instance) && !is_basic {
+            return refuse(
+                errors::NOT_IN_THIS_EDITION,
+                format!("{} has Standard Edition, which has only basic groups", self.instance.name),
+            );
+        }
+        Ok(())
     }
 
     pub(super) fn require_release(&self, since: SqlVersion, what: &str) -> Answer {
         match self.instance.release(self.cluster) {
-            release if release < since => {
-                refuse(102, format!("SQL Server {release} has no {what}, which came with {since}"))
-            }
+            release if release < since => refuse(
+                errors::INCORRECT_SYNTAX,
+                format!("SQL Server {release} has no {what}, which came with {since}"),
+            ),
             _ => Ok(()),
         }
     }
@@ -96,13 +113,16 @@ impl Session<'_> {
         self.require_quorum()?;
         let options = self.sort_options(&definition.options)?;
         if self.cluster.availability_group(name).is_some() {
-            return refuse(41042, format!("the availability group {name} already exists"));
+            return refuse(errors::GROUP_EXISTS, format!("the availability group {name} already exists"));
         }
         let is_here = |replica: &&ReplicaDefinition| {
             same_name(&Instance::named(self.cluster.estate(), &replica.server).name, &self.instance.name)
         };
         let Some(primary) = replicas.iter().find(is_here) else {
-            return refuse(35237, format!("none of the replicas is this instance, {}", self.instance.name));
+            return refuse(
+                errors::NO_LOCAL_REPLICA,
+                format!("none of the replicas is this instance, {}", self.instance.name),
+            );
         };
         databases.iter().try_for_each(|database| self.take_for_group(database))?;
         let spec = GroupSpec {
@@ -114,7 +134,8 @@ impl Session<'_> {
                 .map(|replica| self.replica_table(name, replica))
                 .collect::<Answer<_>>()?,
         };
-        self.change_group(name, &GroupOperation::Create(spec), 41152)?;
+        self.change_group(name, &GroupOperation::Create(spec), errors::CREATE_FAILED)?;
+        self.require_edition(self.cluster.is_basic_group(name))?;
         let state = self.state.group_mut(name);
         (state.options, state.is_empty) = (options.others, databases.is_empty());
         replicas.iter().try_for_each(|replica| self.note_new_replica(name, replica))?;
@@ -124,7 +145,10 @@ impl Session<'_> {
     fn replica_table(&self, group: &str, replica: &ReplicaDefinition) -> Answer<Json> {
         let instance = Instance::named(self.cluster.estate(), &replica.server);
         if instance.node(self.cluster).is_none() && instance.stated(self.cluster.estate()).is_none() {
-            return refuse(35220, format!("{} is not a node of the cluster", instance.host()));
+            return refuse(
+                errors::NODE_NOT_IN_CLUSTER,
+                format!("{} is not a node of the cluster", instance.host()),
+            );
         }
         // What no statement can say about a replica, such as its account, comes from the spare estate.
         let spare = self.cluster.addable_objects().replica_table(group, &replica.server);
@@ -141,7 +165,8 @@ impl Session<'_> {
         let list = &self.cluster.description().replica_table(group, &replica.server)[Key::RoutingList];
         self.cluster.check_routing(group, Key::RoutingList, list)?;
         let options = self.sort_options(&replica.options)?.others;
-        let (view, id) = self.cluster.find_replica(group, &replica.server).map_err(numbered(41152))?;
+        let (view, id) =
+            self.cluster.find_replica(group, &replica.server).map_err(numbered(errors::CREATE_FAILED))?;
         let state = self.state.replica_mut(group, &replica.server);
         (state.options, state.awaits_join) = (options, id != view.primary());
         view.group
@@ -161,7 +186,7 @@ impl Session<'_> {
         }
         self.release_copies(&group, |member, _| Some(!(is_primary && member.is_primary())));
         let spec = self.cluster.group_spec(&group).expect("the group has this instance's replica");
-        self.change_group(&group, &GroupOperation::Drop(spec), 41172)
+        self.change_group(&group, &GroupOperation::Drop(spec), errors::DROP_FAILED)
     }
 
     pub(super) fn alter_group(&mut self, group: &str, action: &GroupAction) -> Answer {
@@ -181,13 +206,16 @@ impl Session<'_> {
             GrantCreateAnyDatabase | DenyCreateAnyDatabase => {
                 self.require_release(SqlVersion::Sql2016, "automatic seeding")?;
                 let server = self.local(group)?.server().to_owned();
-                self.state.replica_mut(group, &server).may_create_databases =
-                    *action == GrantCreateAnyDatabase;
+                let state = self.state.replica_mut(group, &server);
+                state.may_create_databases = *action == GrantCreateAnyDatabase;
+                state.retry_seeding();
                 Ok(())
             }
             Offline => {
                 let resource = self.local(group)?.view.group.resource;
-                self.cluster.start_action(&Action::OfflineResource(resource)).map_err(numbered(41005))
+                self.cluster
+                    .start_action(&Action::OfflineResource(resource))
+                    .map_err(numbered(errors::NO_QUORUM))
             }
             Set(settings) => self.set_options(group, settings),
             AddDatabase(names) => names.iter().try_for_each(|name| self.add_database(group, name)),
@@ -203,27 +231,38 @@ impl Session<'_> {
 
     fn set_options(&mut self, group: &str, settings: &[Setting]) -> Answer {
         if let Some(fixed) = settings.iter().find(|setting| !SETTABLE.contains(&setting.name)) {
-            return refuse(102, format!("only CREATE AVAILABILITY GROUP takes {}", fixed.name.keyword()));
+            return refuse(
+                errors::INCORRECT_SYNTAX,
+                format!("only CREATE AVAILABILITY GROUP takes {}", fixed.name.keyword()),
+            );
         }
         let options = self.sort_options(settings)?;
         self.state.group_mut(group).options.extend(options.others);
         options.keys.into_iter().try_for_each(|(key, to)| {
-            self.change_group(group, &GroupOperation::SetOption { key, from: Json::Null, to }, 41190)
+            self.change_group(
+                group,
+                &GroupOperation::SetOption { key, from: Json::Null, to },
+                errors::GROUP_OPERATION_FAILED,
+            )
         })
     }
 
     fn add_replica(&mut self, group: &str, replica: &ReplicaDefinition) -> Answer {
         if self.cluster.find_replica(group, &replica.server).is_ok() {
-            return refuse(35282, format!("{group} already has the replica {}", replica.server));
+            return refuse(
+                errors::REPLICA_EXISTS,
+                format!("{group} already has the replica {}", replica.server),
+            );
         }
         let operation = ReplicaOperation::Add(self.replica_table(group, replica)?);
-        change_replica(self.cluster, group, &replica.server, operation).map_err(numbered(INVALID_MODES))?;
+        change_replica(self.cluster, group, &replica.server, operation)
+            .map_err(numbered(errors::INVALID_MODES))?;
         self.note_new_replica(group, replica)
     }
 
     fn modify_replica(&mut self, group: &str, replica: &ReplicaDefinition) -> Answer {
         let server = &replica.server;
-        self.cluster.find_replica(group, server).map_err(numbered(15151))?;
+        self.cluster.find_replica(group, server).map_err(numbered(errors::NOT_FOUND_OR_DENIED))?;
         let mut options = self.sort_options(&replica.options)?;
         // The options change one by one, and automatic failover needs synchronous commit throughout.
         let is_automatic = replica.failover_mode() == Some(FailoverMode::Automatic);
@@ -231,6 +270,9 @@ impl Session<'_> {
         self.state.replica_mut(group, server).options.extend(options.others);
         for (key, to) in options.keys {
             self.cluster.check_routing(group, key, &to)?;
+            if key == Key::SeedingMode {
+                self.state.replica_mut(group, server).retry_seeding();
+            }
             let mode = match key {
                 Key::AvailabilityMode => replica.availability_mode().map(ModeChange::Availability),
                 Key::FailoverMode => replica.failover_mode().map(ModeChange::Failover),
@@ -238,16 +280,18 @@ impl Session<'_> {
             };
             let operation =
                 mode.map_or_else(|| set_key(key, to), |to| ReplicaOperation::SetMode { from: to, to });
-            change_replica(self.cluster, group, server, operation).map_err(numbered(INVALID_MODES))?;
+            change_replica(self.cluster, group, server, operation)
+                .map_err(numbered(errors::INVALID_MODES))?;
         }
         Ok(())
     }
 
     fn remove_replica(&mut self, group: &str, server: &str) -> Answer {
-        let (_, id) = self.cluster.find_replica(group, server).map_err(numbered(15151))?;
+        let (_, id) =
+            self.cluster.find_replica(group, server).map_err(numbered(errors::NOT_FOUND_OR_DENIED))?;
         self.release_copies(group, |member, _| (member.id == id).then_some(true));
         change_replica(self.cluster, group, server, ReplicaOperation::Remove(Json::Null))
-            .map_err(numbered(41190))
+            .map_err(numbered(errors::GROUP_OPERATION_FAILED))
     }
 
     fn join(&mut self, group: &str) -> Answer {
@@ -255,24 +299,31 @@ impl Session<'_> {
         let name = &self.instance.name;
         let Some(local) = self.replica_here(group) else {
             return refuse(
-                41158,
+                errors::JOIN_FAILED,
                 format!("{group} has no replica {name}: run ADD REPLICA on the primary first"),
             );
         };
         if !local.state.awaits_join {
-            return refuse(41106, format!("{name} has already joined {group}"));
+            return refuse(errors::REPLICA_ALREADY_JOINED, format!("{name} has already joined {group}"));
         }
+        self.require_edition(self.cluster.is_basic_group(group))?;
         if !local.view.has_listener_address(local.id) {
-            return refuse(19456, format!("the listener of {group} has no address in the subnet of {name}"));
+            return refuse(
+                errors::NO_ADDRESS_IN_SUBNET,
+                format!("the listener of {group} has no address in the subnet of {name}"),
+            );
         }
         if !self.viewer().endpoint().is_started {
-            return refuse(41158, format!("the endpoint of {name} is not started"));
+            return refuse(errors::JOIN_FAILED, format!("the endpoint of {name} is not started"));
         }
         if !local.view.has_active_primary() || !local.view.reaches_primary(local.id) {
-            return refuse(41158, format!("{name} cannot connect to the primary of {group}"));
+            return refuse(errors::JOIN_FAILED, format!("{name} cannot connect to the primary of {group}"));
         }
         let server = local.server().to_owned();
-        self.state.replica_mut(group, &server).awaits_join = false;
+        let connects_at = self.cluster.simulation().world().now + self.settings.delay;
+        let state = self.state.replica_mut(group, &server);
+        state.awaits_join = false;
+        state.connects_at = Some(connects_at);
         Ok(())
     }
 
@@ -283,7 +334,7 @@ impl Session<'_> {
         let (availability_group, to) = (local.view.group.resource, Some(local.view.replica_node(local.id)));
         let (target, moves) = (local.id, !local.is_primary());
         let action = Action::Failover { availability_group, to, allow_data_loss: is_forced };
-        self.cluster.start_action(&action).map_err(numbered(41018))?;
+        self.cluster.start_action(&action).map_err(numbered(errors::CANNOT_MOVE_ROLE))?;
         if is_forced {
             self.cluster.simulate(|simulation| simulation.settle(SETTLE_TIMEOUT));
             if moves && self.local(group)?.view.primary() == target {

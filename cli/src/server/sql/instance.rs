@@ -9,6 +9,7 @@ use callboard_sim::model::service::ServiceKind;
 use callboard_sim::model::version::SqlVersion;
 use callboard_sim::world::{Machine, ResourceState};
 use callboard_validator::change::{Key, Kind, LiveCluster};
+use callboard_validator::tsql::errors;
 use callboard_validator::words::names::{
     DEFAULT_INSTANCE, parse_instance_name, same_name, short_computer_name,
 };
@@ -126,7 +127,7 @@ impl Instance {
     fn require_running(&self, cluster: &LiveCluster) -> Answer {
         let (estate, world, name) = (cluster.estate(), cluster.simulation().world(), &self.name);
         if self.node(cluster).is_some_and(|node| world.nodes[node].machine != Machine::On) {
-            return refuse(53, format!("the computer of {name} does not answer"));
+            return refuse(errors::SERVER_NOT_FOUND, format!("the computer of {name} does not answer"));
         }
         let is_hung = match self.stated(estate) {
             Some(ReplicaInstance::StandAlone(id)) => world.services[id].map(|running| running.hung),
@@ -139,13 +140,17 @@ impl Instance {
         };
         match is_hung {
             None => refuse(self.not_found(), format!("the instance {name} does not run")),
-            Some(true) => refuse(-2, format!("the instance {name} does not answer in time")),
+            Some(true) => refuse(errors::TIMEOUT, format!("the instance {name} does not answer in time")),
             Some(false) => Ok(()),
         }
     }
 
     fn not_found(&self) -> i32 {
-        if self.instance_name().is_some() { -1 } else { 2 }
+        if self.instance_name().is_some() {
+            errors::NAMED_INSTANCE_NOT_FOUND
+        } else {
+            errors::INSTANCE_NOT_FOUND
+        }
     }
 }
 
@@ -162,9 +167,12 @@ fn behind_listener(cluster: &LiveCluster, host: &str, port: Option<u16>) -> Opti
         let is_online =
             cluster.resource(resource).is_ok_and(|id| world.resources[id].state == ResourceState::Online);
         Some(if !is_online || !view.has_active_primary() {
-            refuse(53, format!("the listener {host} is not online"))
+            refuse(errors::SERVER_NOT_FOUND, format!("the listener {host} is not online"))
         } else if port.unwrap_or(DEFAULT_PORT) != listener.spec.port {
-            refuse(10061, format!("the listener {host} has the port {}", listener.spec.port))
+            refuse(
+                errors::CONNECTION_REFUSED,
+                format!("the listener {host} has the port {}", listener.spec.port),
+            )
         } else {
             Ok(Instance::named(estate, &estate.replicas[view.primary()].server_name))
         })
@@ -194,7 +202,7 @@ fn find(cluster: &LiveCluster, state: &SqlState, address: &str, from: &str) -> A
         // An estate does not have the port of a stand-alone instance.
         [only] if port.is_some() => Ok(only.clone()),
         [] if !cluster.description().has(Kind::Node, host) => {
-            refuse(53, format!("the simulated cluster has no server {host}"))
+            refuse(errors::SERVER_NOT_FOUND, format!("the simulated cluster has no server {host}"))
         }
         _ => refuse(
             named.not_found(),
@@ -213,11 +221,11 @@ pub(super) fn connect(
 ) -> Answer<Instance> {
     let instance = find(cluster, state, address, from)?;
     if settings.has(&instance.name, Fault::Unreachable) {
-        return refuse(53, format!("the server {} cannot be reached", instance.name));
+        return refuse(errors::SERVER_NOT_FOUND, format!("the server {} cannot be reached", instance.name));
     }
     instance.require_running(cluster)?;
     match settings.has(&instance.name, Fault::NoLogin) {
-        true => refuse(18456, format!("the login failed on {}", instance.name)),
+        true => refuse(errors::LOGIN_FAILED, format!("the login failed on {}", instance.name)),
         false => Ok(instance),
     }
 }

@@ -3,20 +3,18 @@
 use callboard_sim::live::SETTLE_TIMEOUT;
 use callboard_sim::model::version::SqlVersion;
 use callboard_validator::change::{AddressSpec, GroupOperation, Key, Kind, ListenerSpec};
-use callboard_validator::tsql::{GroupAction, ListenerAddress, ListenerDefinition, ServerError};
+use callboard_validator::tsql::{GroupAction, ListenerAddress, ListenerDefinition, ServerError, errors};
 use callboard_validator::words::names::same_name;
 
 use super::instance::DEFAULT_PORT;
 use super::subnets::may_host;
 use super::{Answer, Session, refuse};
 
-/// The error for a name or an address that the cluster does not take.
-const NOT_CREATED: i32 = 19476;
-
 impl Session<'_> {
     fn listener(&self, group: &str, name: &str) -> Answer<ListenerSpec> {
         let mut all = self.cluster.listeners(group).into_iter().map(|listener| listener.spec);
-        let missing = || ServerError::new(19479, format!("{group} has no listener {name}"));
+        let missing =
+            || ServerError::new(errors::NO_SUCH_LISTENER, format!("{group} has no listener {name}"));
         all.find(|listener| same_name(&listener.name, name)).ok_or_else(missing)
     }
 
@@ -32,27 +30,36 @@ impl Session<'_> {
     }
 
     fn new_address(&self, address: &ListenerAddress) -> Answer<AddressSpec> {
-        if address.mask.is_none() {
-            return Err(ServerError::not_simulated("listeners with IPv6"));
+        self.require_unused(Key::Address, &address.address, errors::LISTENER_NOT_CREATED)?;
+        let spec =
+            AddressSpec { address: address.address.clone(), mask: address.mask.clone(), network: None };
+        // An estate has no IPv6 subnets to check an address against.
+        if spec.is_ipv6() {
+            return Ok(spec);
         }
-        self.require_unused(Key::Address, &address.address, NOT_CREATED)?;
         // The nodes of a spare estate may bring further subnets.
         let knows_all = self.cluster.addable_objects().names(Kind::Node).is_empty();
         let mut nodes = self.cluster.estate().cluster.nodes.ids();
         if knows_all && !nodes.any(|node| may_host(self.cluster, node, &address.address)) {
-            return refuse(19457, format!("no network of the cluster has the address {}", address.address));
+            return refuse(
+                errors::ADDRESS_IN_NO_NETWORK,
+                format!("no network of the cluster has the address {}", address.address),
+            );
         }
-        Ok(AddressSpec { address: address.address.clone(), mask: address.mask.clone(), network: None })
+        Ok(spec)
     }
 
     pub(super) fn add_listener(&mut self, group: &str, listener: &ListenerDefinition) -> Answer {
         if let Some(other) = self.cluster.listeners(group).first() {
-            return refuse(19477, format!("{group} already has the listener {}", other.spec.name));
+            return refuse(
+                errors::LISTENER_EXISTS,
+                format!("{group} already has the listener {}", other.spec.name),
+            );
         }
         if listener.addresses.is_empty() {
             return Err(ServerError::not_simulated("listeners with DHCP"));
         }
-        self.require_unused(Key::DnsName, &listener.name, 19471)?;
+        self.require_unused(Key::DnsName, &listener.name, errors::LISTENER_NAME_IN_USE)?;
         let spec = ListenerSpec {
             name: listener.name.clone(),
             port: listener.port.unwrap_or(DEFAULT_PORT),
@@ -66,9 +73,12 @@ impl Session<'_> {
         if primary
             .is_some_and(|node| !spec.addresses.iter().any(|one| may_host(self.cluster, node, &one.address)))
         {
-            return refuse(19456, format!("{} has no address in the subnet of the primary", spec.name));
+            return refuse(
+                errors::NO_ADDRESS_IN_SUBNET,
+                format!("{} has no address in the subnet of the primary", spec.name),
+            );
         }
-        self.change_group(group, &GroupOperation::AddListener(spec), NOT_CREATED)?;
+        self.change_group(group, &GroupOperation::AddListener(spec), errors::LISTENER_NOT_CREATED)?;
         self.cluster.simulate(|simulation| simulation.settle(SETTLE_TIMEOUT));
         Ok(())
     }
@@ -95,6 +105,6 @@ impl Session<'_> {
             },
             _ => return Err(ServerError::not_simulated("this action on an availability group")),
         };
-        self.change_group(group, &operation, NOT_CREATED)
+        self.change_group(group, &operation, errors::LISTENER_NOT_CREATED)
     }
 }

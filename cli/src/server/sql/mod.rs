@@ -11,20 +11,22 @@ mod groups;
 mod instance;
 mod listeners;
 mod options;
-mod rights;
 mod security;
+mod privileges;
+mod rights;
 mod settings;
 mod state;
 mod subnets;
 mod views;
 
 use callboard_validator::change::{LiveCluster, Refusal};
-use callboard_validator::tsql::{self, Origin, ServerError, Statement, Table, Value};
+use callboard_validator::tsql::{self, Origin, ServerError, Statement, Table, Value, errors};
 use callboard_validator::words::names::same_name;
 use serde_json::{Value as Json, json};
 
 use self::control::{Flow, Variables};
 use self::instance::Instance;
+use self::privileges::Privilege;
 use self::settings::Fault;
 pub(super) use self::settings::Settings;
 pub(super) use self::state::SqlState;
@@ -57,7 +59,7 @@ impl Batch {
     fn parse(text: &str, origin: Origin) -> Batch {
         let refusal = |error: &tsql::Error| {
             ServerError::new(
-                if error.is_unsupported { ServerError::NOT_SIMULATED } else { 102 },
+                if error.is_unsupported { ServerError::NOT_SIMULATED } else { errors::INCORRECT_SYNTAX },
                 error.to_string(),
             )
         };
@@ -146,7 +148,7 @@ impl Session<'_> {
     fn run(&mut self, batch: &Batch, tables: &mut Vec<Table>) -> Answer {
         match self.request.str_field("database") {
             "" => {}
-            name => self.use_database(name, 4060)?,
+            name => self.use_database(name, errors::CANNOT_OPEN_DATABASE)?,
         }
         let mut server = None;
         let mut flow = Flow::default();
@@ -168,7 +170,7 @@ impl Session<'_> {
     fn run_statement(&mut self, statement: &Statement, tables: &mut Vec<Table>) -> Answer {
         match statement {
             Statement::Select(query) => query.run(&self.viewer()).map(|table| tables.push(table)),
-            Statement::Use(name) => self.use_database(name, 911),
+            Statement::Use(name) => self.use_database(name, errors::NO_SUCH_DATABASE),
             Statement::Control(control) => self.control(control, tables),
             _ if only_reads(statement) => Ok(()),
             _ => self.change(statement),
@@ -190,12 +192,20 @@ impl Session<'_> {
 
     fn change(&mut self, statement: &Statement) -> Answer {
         if let Statement::Wait(time) = statement {
-            self.cluster.simulate(|simulation| simulation.wait(*time));
-            self.state.reconcile(self.cluster);
+            self.state.wait(self.cluster, *time);
             return Ok(());
         }
         if !self.viewer().has_rights {
-            return refuse(15151, format!("the login has no permission for this on {}", self.instance.name));
+            return refuse(
+                errors::NOT_FOUND_OR_DENIED,
+                format!("the login has no permission for this on {}", self.instance.name),
+            );
+        }
+        let name = &self.instance.name;
+        if let Some(right) =
+            Privilege::needed_for(statement).iter().find(|right| !self.settings.grants(name, **right))
+        {
+            return refuse(errors::NOT_FOUND_OR_DENIED, format!("this needs {} on {name}", right.name()));
         }
         // A statement is carried out as a whole or not at all.
         let before = (self.cluster.clone(), self.state.clone());
@@ -212,7 +222,7 @@ impl Session<'_> {
         match statement {
             CreateGroup(_) | AlterGroup { .. } | DropGroup(_) if !same_name(&self.database, MASTER) => {
                 refuse(
-                    35208,
+                    errors::NOT_IN_MASTER,
                     "a statement about an availability group runs only in master: begin with USE master",
                 )
             }

@@ -1,7 +1,7 @@
 //! Between the options of T-SQL and the keys of an estate.
 
 use callboard_validator::change::{GROUP_KINDS, Key, NO_ROUTING, RoutingList, SqlOption};
-use callboard_validator::tsql::{OptionName, OptionValue, ServerError, Setting};
+use callboard_validator::tsql::{OptionName, OptionValue, ServerError, Setting, errors};
 use serde_json::{Value as Json, json};
 
 use super::state::Options;
@@ -43,7 +43,7 @@ impl Session<'_> {
             match (name, value, key_of(*name)) {
                 _ if release < since => {
                     return refuse(
-                        102,
+                        errors::INCORRECT_SYNTAX,
                         format!("SQL Server {release} has no {keyword}, which came with {since}"),
                     );
                 }

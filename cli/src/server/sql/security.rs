@@ -2,7 +2,7 @@
 
 use callboard_sim::model::availability_group::SystemPermission;
 use callboard_validator::change::Key;
-use callboard_validator::tsql::ServerError;
+use callboard_validator::tsql::{LOCAL_SYSTEM_LOGIN, ServerError, errors};
 use callboard_validator::words::accounts::built_in_sid;
 use callboard_validator::words::names::{folded, same_name};
 use serde_json::json;
@@ -10,8 +10,8 @@ use serde_json::json;
 use super::state::{Endpoint, Login, change_replica, set_key};
 use super::views::Viewer;
 use super::{Answer, Session, numbered, refuse};
+use crate::server::language::WindowsLanguage;
 
-const SYSTEM: &str = r"NT AUTHORITY\SYSTEM";
 const DEFAULT_ENDPOINT_PORT: u16 = 5022;
 
 impl Viewer<'_> {
@@ -30,17 +30,22 @@ impl Viewer<'_> {
         self.state.instance(self.instance)?.endpoint.clone()
     }
 
+    /// Returns the name of the cluster's login, which is in the language of Windows.
+    pub(super) fn system_login(self) -> &'static str {
+        WindowsLanguage::detect(self.cluster).localized_account(LOCAL_SYSTEM_LOGIN)
+    }
+
     /// Returns the logins, beginning with that of the cluster.
     pub(super) fn logins(self) -> Vec<Login> {
         let made = self.state.instance(self.instance).into_iter().flat_map(|state| state.logins.values());
         let (system, others): (Vec<Login>, Vec<Login>) =
-            made.cloned().partition(|login| login.name == SYSTEM);
+            made.cloned().partition(|login| login.name == self.system_login());
         let missing =
             self.locals().find_map(|local| local.view.estate.replicas[local.id].missing_permissions.as_ref());
         let granted =
             SystemPermission::NAMED.iter().filter(|(_, one)| missing.is_none_or(|all| !all.contains(one)));
         let stated = Login {
-            name: SYSTEM.to_owned(),
+            name: self.system_login().to_owned(),
             permissions: granted.map(|(name, _)| (*name).to_owned()).collect(),
         };
         system.into_iter().next().or(Some(stated)).into_iter().chain(others).collect()
@@ -51,16 +56,25 @@ impl Session<'_> {
     pub(super) fn create_endpoint(&mut self, name: &str, port: Option<u16>, is_started: bool) -> Answer {
         if self.viewer().made_endpoint().is_some() || self.viewer().locals().next().is_some() {
             let other = self.viewer().endpoint();
-            return refuse(7862, format!("{} already has the endpoint {}", self.instance.name, other.name));
+            return refuse(
+                errors::ENDPOINT_EXISTS,
+                format!("{} already has the endpoint {}", self.instance.name, other.name),
+            );
         }
-        let port = port.ok_or_else(|| ServerError::new(102, "an endpoint needs a LISTENER_PORT"))?;
+        let port = port
+            .ok_or_else(|| ServerError::new(errors::INCORRECT_SYNTAX, "an endpoint needs a LISTENER_PORT"))?;
         self.state.instance_mut(&self.instance).endpoint =
             Some(Endpoint { name: name.to_owned(), port, is_started });
         Ok(())
     }
 
     fn endpoint(&self, name: &str) -> Answer<Endpoint> {
-        let missing = || ServerError::new(15151, format!("{} has no endpoint {name}", self.instance.name));
+        let missing = || {
+            ServerError::new(
+                errors::NOT_FOUND_OR_DENIED,
+                format!("{} has no endpoint {name}", self.instance.name),
+            )
+        };
         Some(self.viewer().endpoint()).filter(|endpoint| same_name(&endpoint.name, name)).ok_or_else(missing)
     }
 
@@ -74,13 +88,23 @@ impl Session<'_> {
     }
 
     fn login(&self, name: &str) -> Option<Login> {
-        let name = if built_in_sid(name) == built_in_sid(SYSTEM) { SYSTEM } else { name };
         self.viewer().logins().into_iter().find(|login| same_name(&login.name, name))
     }
 
+    /// Refuses the name that SYSTEM has in another language of Windows.
+    fn require_known_to_windows(&self, name: &str) -> Answer {
+        if built_in_sid(name) == built_in_sid(LOCAL_SYSTEM_LOGIN)
+            && !same_name(name, self.viewer().system_login())
+        {
+            return refuse(errors::UNKNOWN_WINDOWS_ACCOUNT, format!("Windows knows no account {name}"));
+        }
+        Ok(())
+    }
+
     pub(super) fn create_login(&mut self, name: &str) -> Answer {
+        self.require_known_to_windows(name)?;
         if self.login(name).is_some() {
-            return refuse(15025, format!("the login {name} already exists"));
+            return refuse(errors::LOGIN_EXISTS, format!("the login {name} already exists"));
         }
         let login = Login {
             name: name.to_owned(),
@@ -99,18 +123,20 @@ impl Session<'_> {
         grants: bool,
     ) -> Answer {
         endpoint.map(|name| self.endpoint(name)).transpose()?;
+        self.require_known_to_windows(name)?;
         let mut login =
             self.login(name).unwrap_or_else(|| Login { name: name.to_owned(), permissions: [].into() });
         login.permissions.retain(|known| !permissions.contains(known));
         login.permissions.extend(permissions.iter().filter(|_| grants).cloned());
-        if login.name == SYSTEM {
+        if login.name == self.viewer().system_login() {
             let needed = SystemPermission::NAMED.iter().map(|(name, _)| *name);
             let granted: Vec<&str> = needed.filter(|name| login.permissions.contains(*name)).collect();
             let replicas: Vec<_> =
                 self.viewer().locals().map(|it| (it.group().to_owned(), it.server().to_owned())).collect();
             for (group, server) in replicas {
                 let operation = set_key(Key::GrantedToSystem, json!(granted));
-                change_replica(self.cluster, &group, &server, operation).map_err(numbered(41005))?;
+                change_replica(self.cluster, &group, &server, operation)
+                    .map_err(numbered(errors::NO_QUORUM))?;
             }
         }
         self.state.instance_mut(&self.instance).logins.insert(folded(&login.name), login);

@@ -7,11 +7,15 @@ use callboard_validator::change::{LiveCluster, Refusal};
 use callboard_validator::words::names::same_name;
 
 use super::instance::stand_alone_instances;
+use super::privileges::Privilege;
 use super::rights::Right;
 use crate::server::requests::CmdletRequest;
 
 /// The time that a replica needs if nothing states one. It is long enough to trip a script that does not wait.
 const DEFAULT_CATCH_UP_TIME: Millis = Millis::seconds(30);
+
+/// The time that a replica needs to connect after `JOIN`, and a database to recover after a failover.
+const DEFAULT_DELAY: Millis = Millis::seconds(10);
 
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub(super) enum Fault {
@@ -20,9 +24,15 @@ pub(super) enum Fault {
     NoLogin,
     NoRights,
     Lacks(Right),
+    /// The login is no member of sysadmin, and has every other right but this one.
+    Denied(Privilege),
+    /// The views of the states of databases take long.
+    Slow,
+    /// Automatic seeding to the instance fails.
+    SeedingFails,
 }
 
-const FAULTS: [(&str, Fault); 10] = [
+const FAULTS: [(&str, Fault); 17] = [
     ("stays-stopped", Fault::StaysStopped),
     ("unreachable", Fault::Unreachable),
     ("no-login", Fault::NoLogin),
@@ -33,11 +43,20 @@ const FAULTS: [(&str, Fault); 10] = [
     ("no-alter-any-linked-server", Fault::Lacks(Right::AlterAnyLinkedServer)),
     ("no-msdb", Fault::Lacks(Right::ReadMsdb)),
     ("no-database-access", Fault::Lacks(Right::OpenDatabases)),
+    ("no-sysadmin", Fault::Denied(Privilege::Sysadmin)),
+    ("no-alter-any-availability-group", Fault::Denied(Privilege::AlterGroups)),
+    ("no-alter-any-database", Fault::Denied(Privilege::AlterDatabases)),
+    ("no-create-any-database", Fault::Denied(Privilege::CreateDatabases)),
+    ("no-db-owner", Fault::Denied(Privilege::OwnDatabase)),
+    ("slow", Fault::Slow),
+    ("seeding-fails", Fault::SeedingFails),
 ];
 
 pub(in crate::server) struct Settings {
     /// `None` in the requests of a module that knows nothing of SQL Server.
     catch_up: Option<CatchUp>,
+    /// Zero in the requests of an earlier module, so that its state files replay as they were recorded.
+    pub(super) delay: Millis,
     /// Each fault with the name of its instance, or `*`.
     faults: Vec<(String, Fault)>,
 }
@@ -47,6 +66,14 @@ fn parse_catch_up(text: &str) -> Result<CatchUp, Refusal> {
         Ok(seconds) => Ok(CatchUp::Always(Millis::seconds(seconds.into()))),
         Err(_) if text.trim().is_empty() => Ok(CatchUp::Default(DEFAULT_CATCH_UP_TIME)),
         Err(_) => Err(Refusal(format!("CALLBOARD_CATCH_UP is `{text}`, but takes a number of seconds"))),
+    }
+}
+
+fn parse_delay(text: &str) -> Result<Millis, Refusal> {
+    match text.trim().parse::<u32>() {
+        Ok(seconds) => Ok(Millis::seconds(seconds.into())),
+        Err(_) if text.trim().is_empty() => Ok(DEFAULT_DELAY),
+        Err(_) => Err(Refusal(format!("CALLBOARD_SQL_DELAY is `{text}`, but takes a number of seconds"))),
     }
 }
 
@@ -61,19 +88,29 @@ fn parse_fault(text: &str) -> Result<(String, Fault), Refusal> {
 
 impl Settings {
     /// The fields of a request that hold the settings.
-    pub(in crate::server) const FIELDS: [&str; 2] = ["catch_up", "faults"];
+    pub(in crate::server) const FIELDS: [&str; 3] = ["catch_up", "faults", "delay"];
 
     pub(in crate::server) fn read(request: CmdletRequest<'_>) -> Result<Settings, Refusal> {
-        let [catch_up, faults] = Self::FIELDS.map(|key| request.0[key].as_str());
+        let [catch_up, faults, delay] = Self::FIELDS.map(|key| request.0[key].as_str());
         let faults = faults.unwrap_or_default().split(',').filter(|part| !part.trim().is_empty());
         Ok(Settings {
             catch_up: catch_up.map(parse_catch_up).transpose()?,
+            delay: delay.map_or(Ok(Millis::ZERO), parse_delay)?,
             faults: faults.map(parse_fault).collect::<Result<_, _>>()?,
         })
     }
 
     pub(super) fn has(&self, server: &str, fault: Fault) -> bool {
         self.faults.iter().any(|(name, known)| *known == fault && (name == "*" || same_name(name, server)))
+    }
+
+    /// Returns true if the login has a right on an instance.
+    pub(super) fn grants(&self, server: &str, right: Privilege) -> bool {
+        let takes_it = |fault: Fault| match fault {
+            Fault::Denied(lacking) => right == lacking || right == Privilege::Sysadmin,
+            other => other == Fault::NoRights,
+        };
+        !FAULTS.iter().any(|(_, fault)| takes_it(*fault) && self.has(server, *fault))
     }
 
     /// Passes the settings to the simulation. An instance that stays stopped does start if `starts_by_hand`.

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::availability_group::SynchronizationState;
 use callboard_sim::model::ids::ReplicaId;
+use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::world::replicas::ReplicaSessionState;
 use callboard_validator::change::{Key, LiveCluster, Refusal, ReplicaOperation, ReplicaTask, Setting, Value};
 use callboard_validator::tsql::{OptionName, OptionValue};
@@ -15,6 +16,7 @@ use callboard_validator::words::names::{folded, same_name};
 use serde_json::{Value as Json, json};
 
 use super::instance::Instance;
+use super::settings::{Fault, Settings};
 
 /// The state of all instances. Every map is by folded name.
 #[derive(Debug, Clone, Default)]
@@ -34,12 +36,20 @@ pub(super) struct GroupState {
     /// The databases that were suspended on the primary.
     pub(super) suspended: BTreeSet<String>,
     replicas: BTreeMap<String, ReplicaState>,
+    /// The folded name of the last primary that was online.
+    primary: Option<String>,
+    /// The moment at which the group came online after its last failover.
+    failed_over_at: Option<SimTime>,
 }
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct ReplicaState {
     pub(super) options: Options,
     pub(super) awaits_join: bool,
+    /// The moment from which it is connected, while that lies ahead. `JOIN` returns before it.
+    pub(super) connects_at: Option<SimTime>,
+    /// Whether automatic seeding that begins now fails.
+    fails_to_seed: bool,
     /// `GRANT CREATE ANY DATABASE`.
     pub(super) may_create_databases: bool,
     /// The copies that are not simply joined.
@@ -60,6 +70,8 @@ pub(super) enum CopyState {
     /// It has left with `SET HADR OFF`.
     Left,
     Seeding,
+    /// Automatic seeding has failed, and is not tried again until a statement allows it anew.
+    SeedingFailed,
 }
 
 impl CopyState {
@@ -76,6 +88,8 @@ pub(super) struct InstanceState {
     pub(super) endpoint: Option<Endpoint>,
     /// The logins that a statement has made or has given a permission.
     pub(super) logins: BTreeMap<String, Login>,
+    /// Whether the estate had only basic groups on it.
+    pub(super) is_standard_edition: bool,
 }
 
 #[derive(Debug, Clone)]
@@ -167,7 +181,13 @@ impl<'a> Member<'a> {
             true => self.view.reaches_primary(self.id),
             false => state.session != ReplicaSessionState::Disconnected,
         };
-        self.view.has_active_primary() && !self.state.awaits_join && (self.is_primary() || has_session)
+        self.view.has_active_primary() && !self.state.is_joining() && (self.is_primary() || has_session)
+    }
+
+    /// Whether it is a new primary whose databases have not yet recovered, which takes them `delay`.
+    pub(super) fn is_recovering(self, delay: Millis) -> bool {
+        self.is_primary()
+            && self.group_state.failed_over_at.is_some_and(|at| self.view.world.now < at + delay)
     }
 
     pub(super) fn synchronization(self, database: &str) -> SynchronizationState {
@@ -216,6 +236,16 @@ impl GroupState {
 }
 
 impl ReplicaState {
+    fn is_joining(&self) -> bool {
+        self.awaits_join || self.connects_at.is_some()
+    }
+
+    pub(super) fn retry_seeding(&mut self) {
+        for copy in self.copies.values_mut().filter(|copy| **copy == CopyState::SeedingFailed) {
+            *copy = CopyState::Missing;
+        }
+    }
+
     pub(super) fn set_copy(&mut self, database: &str, copy: CopyState) {
         match copy {
             CopyState::Joined => self.copies.remove(&folded(database)),
@@ -233,8 +263,44 @@ impl SqlState {
             replica.missing_databases.iter().for_each(|name| known.set_copy(name, CopyState::Missing));
             known.was_suspended = true;
         }
+        for server in estate.replicas.iter().map(|replica| &replica.server_name) {
+            state.instance_mut(&Instance::named(estate, server)).is_standard_edition =
+                cluster.basic_group_of_standard_edition(server).is_some();
+        }
         state.reconcile(cluster);
         state
+    }
+
+    /// Lets time pass. It stops wherever a replica connects, because its seeding begins then.
+    pub(in crate::server) fn wait(&mut self, cluster: &mut LiveCluster, time: Millis) {
+        let mut left = time;
+        loop {
+            let now = cluster.simulation().world().now;
+            let connections = self
+                .groups
+                .values()
+                .flat_map(|group| group.replicas.values())
+                .filter_map(|one| one.connects_at);
+            let part = connections.filter(|at| *at > now).map(|at| at.since(now)).fold(left, Millis::min);
+            cluster.simulate(|simulation| simulation.wait(part));
+            self.reconcile(cluster);
+            left = Millis(left.0 - part.0);
+            if left == Millis::ZERO || cluster.simulation().world().now == now {
+                return;
+            }
+        }
+    }
+
+    /// Takes over the faults that act between statements.
+    pub(in crate::server) fn note_faults(&mut self, cluster: &LiveCluster, settings: &Settings) {
+        for (server, replica) in self.groups.values_mut().flat_map(|group| &mut group.replicas) {
+            replica.fails_to_seed =
+                settings.has(&Instance::named(cluster.estate(), server).name, Fault::SeedingFails);
+        }
+    }
+
+    pub(super) fn is_standard_edition(&self, instance: &Instance) -> bool {
+        self.instance(instance).is_some_and(|state| state.is_standard_edition)
     }
 
     /// Returns the replicas of all groups.
@@ -298,13 +364,27 @@ impl SqlState {
         });
         for (group, server) in &replicas {
             self.instance_mut(&Instance::named(cluster.estate(), server));
-            self.replica_mut(group, server);
+            let now = cluster.simulation().world().now;
+            self.replica_mut(group, server).connects_at.take_if(|at| *at <= now);
+            self.note_primary(cluster, group);
             self.advance_copies(cluster, group, server);
             self.state_missing_databases(cluster, group, server);
             self.tell_engine(cluster, group, server);
             // Seeding that takes no time has ended by now.
             self.advance_copies(cluster, group, server);
         }
+    }
+
+    fn note_primary(&mut self, cluster: &LiveCluster, group: &str) {
+        let Some(view) = cluster.availability_group(group).filter(|view| view.has_active_primary()) else {
+            return;
+        };
+        let primary = folded(&view.estate.replicas[view.primary()].server_name);
+        let state = self.group_mut(group);
+        if state.primary.as_ref().is_some_and(|last| *last != primary) {
+            state.failed_over_at = Some(view.world.resources[view.group.resource].since);
+        }
+        state.primary = Some(primary);
     }
 
     fn member<'a>(&'a self, cluster: &'a LiveCluster, group: &str, server: &str) -> Option<Member<'a>> {
@@ -324,7 +404,7 @@ impl SqlState {
             _ if member.is_primary() => CopyState::Joined,
             None if engine.is_suspended && !member.state.was_suspended => CopyState::Suspended,
             Some(CopyState::Missing) if seeds && member.is_connected() && !is_in_the_way(name) => {
-                CopyState::Seeding
+                if member.state.fails_to_seed { CopyState::SeedingFailed } else { CopyState::Seeding }
             }
             Some(CopyState::Seeding)
                 if member.is_connected() && engine.session != ReplicaSessionState::CatchingUp =>
@@ -353,7 +433,9 @@ impl SqlState {
     /// Keeps the key `missing-databases` true, for an export.
     fn state_missing_databases(&self, cluster: &mut LiveCluster, group: &str, server: &str) {
         let Some(member) = self.member(cluster, group, server) else { return };
-        let is_missing = |name: &&str| matches!(member.copy(name), CopyState::Missing | CopyState::Left);
+        let is_missing = |name: &&str| {
+            matches!(member.copy(name), CopyState::Missing | CopyState::Left | CopyState::SeedingFailed)
+        };
         let missing: Vec<&str> = member.databases().into_iter().filter(is_missing).collect();
         let stated = &member.view.estate.replicas[member.id].missing_databases;
         if missing.iter().map(|name| folded(name)).collect::<BTreeSet<_>>()
@@ -369,7 +451,7 @@ impl SqlState {
         let Some(member) = self.member(cluster, group, server) else { return };
         let is_stalled = |name: &&str| !matches!(member.copy(name), CopyState::Joined | CopyState::Seeding);
         let suspends =
-            !member.is_primary() && (member.state.awaits_join || member.databases().iter().any(is_stalled));
+            !member.is_primary() && (member.state.is_joining() || member.databases().iter().any(is_stalled));
         let (id, is_suspended) = (member.id, member.view.world.replica(member.id).is_suspended);
         if suspends != is_suspended || suspends != member.state.was_suspended {
             let stated = suspends.then_some(SynchronizationState::NotSynchronizing.name());

@@ -204,6 +204,13 @@ fn assert_names_stay_data(names: &[String]) {
 }
 
 #[test]
+fn a_run_resumes_where_readings_and_marks_put_it() {
+    let Some(mut shell) = powershell::or_skip("position.ps1") else { return };
+    let output = shell.arg("-File").arg(powershell::file("position.ps1")).output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+}
+
+#[test]
 fn no_name_is_code() {
     let long = "x".repeat(260);
     let names = [

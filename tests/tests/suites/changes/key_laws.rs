@@ -225,7 +225,8 @@ fn by_plan(key: Key, value: &Json) -> Outcome {
         return Outcome::Refused;
     }
     let plan: Json = serde_json::from_str(&said.out).unwrap();
-    if plan["answer"]["verdict"] == "unknown" {
+    // A probe port has a step at the load balancer too. Only that one is not simulated.
+    if plan["answer"]["verdict"] == "unknown" && key != Key::ProbePort {
         Outcome::NotSimulated
     } else {
         workloads(&plan["interruptions"], "of")

@@ -4,6 +4,8 @@ mod change_script;
 mod fix;
 mod key_laws;
 mod plan;
+mod plan_cloud;
+mod plan_group_laws;
 mod plan_groups;
 pub(crate) mod plan_laws;
 mod plan_procedures;

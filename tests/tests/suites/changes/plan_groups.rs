@@ -248,3 +248,112 @@ fn the_page_of_a_patch_plan_serves_a_change_board() {
     assert!(page["risks"].to_string().contains("does not fail over by itself"));
     assert!(!change.run("report @plan.json -o -").out.contains("<details>"), "closed risks are not printed");
 }
+
+fn titles(plan: &Value) -> Vec<&str> {
+    items(&plan["steps"]).map(|step| step["title"].as_str().unwrap()).collect()
+}
+
+/// The plan for the basic group with other replicas and another primary.
+fn basic_plan([first, second]: [&str; 2], primary: &str) -> Value {
+    let desired = (BASIC.replace("server-name = 'S1'", &format!("server-name = '{first}'")))
+        .replace("server-name = 'S2'", &format!("server-name = '{second}'"))
+        .replace("owner-node = 'S1'", &format!("owner-node = '{primary}'"));
+    Change::between(BASIC, &desired).plan("--override accepted").1
+}
+
+#[test]
+fn a_basic_group_gives_up_a_replica_before_it_gets_another() {
+    let plan = basic_plan(["S1", "S3"], "S1");
+    assert_eq!(titles(&plan), ["Remove the replica S2 from App", "Add the replica S3 to App"]);
+    assert!(kinds(&plan["warnings"]).contains(&"no-secondary"));
+    assert_eq!(
+        titles(&basic_plan(["S3", "S2"], "S3")),
+        [
+            "Fail App over to S2",
+            "Remove the replica S1 from App",
+            "Add the replica S3 to App",
+            "Fail App over to S3"
+        ]
+    );
+    assert_eq!(
+        titles(&basic_plan(["S3", "S4"], "S3")),
+        [
+            "Remove the replica S2 from App",
+            "Add the replica S3 to App",
+            "Fail App over to S3",
+            "Remove the replica S1 from App",
+            "Add the replica S4 to App"
+        ]
+    );
+}
+
+#[test]
+fn standard_edition_gets_only_what_it_has() {
+    let second_group = (BASIC.replace("group = [", "group = [{ name = 'HR', owner-node = 'S1' }, "))
+        .replace("resource = [", "resource = [{ name = 'HR', type = 'SQL Server Availability Group', group = 'HR', databases = ['HR'] },")
+        .replace("replica = [", &format!("replica = [{{ availability-group = 'HR', replica-server-name = 'S1', {MANUAL} }},"));
+    let refusals = [
+        (BASIC.replace(", basic = true", ""), "no-statement"),
+        (
+            BASIC.replace("basic = true", "basic = true, automated-backup-preference = 'SECONDARY_ONLY'"),
+            "finding",
+        ),
+        (BASIC.replace("'S2', avail", "'S2', allow-connections = 'ALL', avail"), "step-refused"),
+        (second_group, "standard-edition"),
+    ];
+    for (desired, kind) in refusals {
+        let plan = Change::between(BASIC, &desired).plan("").1;
+        assert!(kinds(&plan["gate"]["reasons"]).contains(&kind), "{kind}: {:#}", plan["gate"]);
+    }
+}
+
+#[test]
+fn secondaries_get_a_new_account_first_in_any_order_of_the_tables() {
+    for order in [["N1", "N2", "N3"], ["N3", "N1", "N2"], ["N2", "N3", "N1"]] {
+        let estate = |account: &str| {
+            let keys = format!("{ASYNCHRONOUS}, account = '{account}'");
+            replicas(&order.map(|name| (name, &*keys)))
+        };
+        let plan = between(&[&estate(r"CORP\old")], &[&estate(r"CORP\new")]).plan("").1;
+        assert_eq!(
+            Vec::from_iter(titles(&plan).iter().map(|title| &title[..10])),
+            ["Restart N2", "Restart N3", "Restart N1"]
+        );
+    }
+}
+
+#[test]
+fn a_listener_that_is_made_anew_keeps_its_ipv6_address() {
+    let both = "resource = [{ name = 'Orders IPv6', type = 'IPv6 Address', group = 'Orders', address = '2001:db8::50', network = 'Main network' },
+        { name = 'ORDLSN', depends-on = '[Orders IP Main] or [Orders IP Recovery] or [Orders IPv6]' }]";
+    let plan = between(&[both], &[both, &resource("ORDLSN", "dns-name = 'ORDERS'")]).plan("").1;
+    for way in ["sql", "undo_sql"] {
+        assert!(statements(&plan, way).concat().contains(", (N'2001:db8::50')), PORT"), "{:#}", plan["gate"]);
+    }
+}
+
+#[test]
+fn a_group_follows_its_clustered_primary_to_another_subnet_without_a_failover() {
+    let current = include_str!("../../fixtures/clustered-primary.toml");
+    let plan = Change::between(current, &current.replace("10.1.0.", "10.9.0.")).plan("--override accepted").1;
+    assert_eq!(plan["gate"]["open"], true, "{:#}", plan["gate"]);
+    assert!(!statements(&plan, "sql").concat().contains("FAILOVER"), "{:#?}", titles(&plan));
+}
+
+#[test]
+fn a_plan_names_the_rights_for_its_undo_and_what_that_does_not_restore() {
+    let plan = between(&[], &[&replicas(&[("N1", AUTOMATIC), ("N2", AUTOMATIC)])]).plan("").1;
+    let removed = items(&plan["sql"]["instances"]).find(|one| one["name"] == "N3").unwrap();
+    assert_eq!(
+        Vec::from_iter(items(&removed["rights"]).map(|one| one["name"].as_str().unwrap())),
+        [
+            "ALTER ANY AVAILABILITY GROUP",
+            "ALTER ANY DATABASE",
+            "the role db_owner in Billing",
+            "the role db_owner in Orders"
+        ]
+    );
+    let dropped = between(&[], &[NO_LISTENER, NO_GROUP]).plan("").1;
+    assert!(dropped["steps"][1]["not_restored"][0].as_str().unwrap().contains("the owner"));
+    assert!(dropped["preparations"].to_string().contains("the owner"));
+}

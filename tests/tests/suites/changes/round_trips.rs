@@ -14,6 +14,7 @@ const AUTOMATIC: &str = "availability-mode = 'SYNCHRONOUS_COMMIT', failover-mode
 const ASYNCHRONOUS: &str = "availability-mode = 'ASYNCHRONOUS_COMMIT', failover-mode = 'MANUAL'";
 const ON_N2: &str = "group = [{ name = 'Sales', owner-node = 'N2' }]";
 const ON_N3: &str = "group = [{ name = 'Sales', owner-node = 'N3' }]";
+const GERMAN: &str = "group = [{ name = 'Cluster Group', real-name = 'Clustergruppe' }]";
 const ONE_REQUIRED: &str =
     "resource = [{ name = 'Sales AG', required-synchronized-secondaries-to-commit = 1 }]";
 const NETWORK: &str =
@@ -39,6 +40,7 @@ fn trips() -> Vec<(&'static str, String, String, &'static str)> {
     let (pair, three) = ([AUTOMATIC; 2], [AUTOMATIC, AUTOMATIC, ASYNCHRONOUS]);
     let (plain, with) = (sales(&three, &[]), |patch| sales(&three, &[patch]));
     let (instance, moved) = (estate(FCI, &[]), |estate: &str| estate.replace("192.0.2.", "203.0.113."));
+    let locked_out = format!("{AUTOMATIC}, granted-to-system = ['CONNECT SQL']");
     vec![
         ("patch night", plain.clone(), with(ON_N2), PATCH),
         (
@@ -58,6 +60,19 @@ fn trips() -> Vec<(&'static str, String, String, &'static str)> {
         ("new replica", sales(&pair, &[]), plain.clone(), ""),
         ("removed replica", plain.clone(), sales(&pair, &[]), ""),
         ("new listener", with(NO_LISTENER), plain.clone(), ""),
+        (
+            "permissions of SYSTEM in German",
+            sales(&[AUTOMATIC, &locked_out], &[GERMAN]),
+            sales(&pair, &[GERMAN]),
+            "",
+        ),
+        ("removed replica in German", with(GERMAN), sales(&pair, &[GERMAN]), ""),
+        (
+            "new server of a basic group",
+            groups::BASIC.to_owned(),
+            groups::BASIC.replace("'S2', avail", "'S3', avail"),
+            "--override accepted",
+        ),
         ("upgrade of Windows", plain.clone(), with("windows-server = '2022'"), ""),
         ("upgrade of SQL Server", plain, with("sql-server = '2022'"), ""),
         ("upgrade of a clustered instance", instance.clone(), estate(FCI, &["sql-server = '2022'"]), ""),
@@ -184,4 +199,21 @@ fn every_trip_survives_a_kill_after_any_command() {
 #[ignore = "long: in .ci/full"]
 fn the_script_stops_refuses_and_asks_where_sql_server_is_not_as_rehearsed() {
     travel(|name| name == "patch night", include_str!("../../powershell/sql-refusals.ps1"));
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn the_script_checks_rights_notices_failed_seeding_and_waits_for_slow_queries_and_databases() {
+    travel(|name| name == "new replica", ". $env:TESTS/sql-waits.ps1; Test-NewReplica");
+    travel(|name| name == "upgrade of SQL Server", ". $env:TESTS/sql-waits.ps1; Test-Recovery");
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn a_person_changes_the_load_balancer_before_and_after_the_cluster() {
+    let change = Change::between(groups::BALANCED, &groups::BALANCED.replace("10.5.0.20", "10.5.0.21"));
+    travel_along(
+        [("load balancer", change, "")].into_iter(),
+        "Test-Trip script -Done '(?s)^DONE.*Not verified.*step 1'",
+    );
 }

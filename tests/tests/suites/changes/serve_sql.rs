@@ -315,6 +315,51 @@ fn faults_keep_an_instance_stopped_or_a_login_out() {
 }
 
 #[test]
+fn a_replica_connects_and_a_database_recovers_only_after_a_while() {
+    let dialog = "N1> ALTER AG REMOVE REPLICA ON 'N2'
+        N1> ALTER AG ADD REPLICA ON 'N2' WITH (MODES)
+        N2> ALTER AG JOIN
+        N2> ALTER DATABASE Orders SET HADR AVAILABILITY GROUP = [Orders AG] => error 35250
+        sleep 10
+        N2> ALTER DATABASE Orders SET HADR AVAILABILITY GROUP = [Orders AG]; ALTER DATABASE Billing SET HADR AVAILABILITY GROUP = [Orders AG]
+        sleep 60
+        N2> ALTER AG FAILOVER
+        sleep 15
+        N2> PRIMARY?; DATABASES? => N2|Billing,RECOVERING|Orders,RECOVERING
+        N2> USE Orders => error 922
+        sleep 15
+        N2> DATABASES? => Billing,ONLINE|Orders,ONLINE";
+    talk(&Change::of(THREE, "", ""), &json!({ "delay": "" }), dialog);
+}
+
+#[test]
+fn each_statement_needs_its_rights() {
+    let faults = json!({ "faults": "N1=no-alter-any-database,N2=no-create-any-database,N3=no-db-owner" });
+    let dialog = "N1> SELECT HAS_PERMS_BY_NAME(NULL, NULL, 'ALTER ANY DATABASE'), HAS_PERMS_BY_NAME(NULL, NULL, 'VIEW SERVER STATE'), IS_SRVROLEMEMBER('sysadmin') => 0,1,0
+        N1> ALTER AG SET (DB_FAILOVER = ON) => error 15151
+        N2> ALTER AG GRANT CREATE ANY DATABASE => error 15151
+        N3> ALTER AG GRANT CREATE ANY DATABASE
+        N3> ALTER DATABASE Orders SET HADR OFF
+        N3> ALTER DATABASE Orders SET HADR AVAILABILITY GROUP = [Orders AG] => error 15151";
+    talk(&Change::of(THREE, "", ""), &faults, dialog);
+}
+
+#[test]
+fn standard_edition_has_its_limits_and_a_german_server_its_own_login() {
+    let german = callboard_tests::groups::BASIC.replace(
+        "'Cluster Group' }, { name = 'App'",
+        "'Cluster Group', real-name = 'Clustergruppe' }, { name = 'App'",
+    );
+    let dialog = r"S1> SELECT SERVERPROPERTY('EngineEdition') => 2
+        S1> ALTER AVAILABILITY GROUP App ADD REPLICA ON 'S3' WITH (MODES) => error 35215
+        S1> CREATE AVAILABILITY GROUP HR FOR DATABASE HR REPLICA ON 'S1' WITH (MODES) => error 41199
+        S1> SELECT name FROM sys.server_principals WHERE sid = 0x010100000000000512000000 => NT-AUTORITÄT\SYSTEM
+        S2> REVOKE CONNECT SQL FROM [NT AUTHORITY\SYSTEM] => error 15401
+        S2> REVOKE CONNECT SQL FROM [NT-AUTORITÄT\SYSTEM]";
+    talk(&Change::between(&german, ""), &Value::Null, dialog);
+}
+
+#[test]
 fn a_state_from_before_sql_server_was_simulated_replays_without_catching_up() {
     let change = Change::of(THREE, "", "");
     let power_off = json!({ "do": "power-off", "name": "N1", "wait": -1 });

@@ -406,6 +406,10 @@ fn the_collector_only_reads_and_reports_what_it_cannot() {
 }
 
 #[test]
+#[cfg_attr(
+    windows,
+    ignore = "the collector refuses PowerShell 7 on Windows; .ci/run-collectors.ps1 runs it there"
+)]
 fn the_collector_runs_in_powershell_and_its_file_is_imported_and_redacted() {
     let Some(mut shell) = powershell::or_skip("collect.ps1") else { return };
     let scratch = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();

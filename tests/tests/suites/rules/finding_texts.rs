@@ -15,6 +15,14 @@ use callboard_validator::finding::Report;
 use callboard_validator::rules::RULES;
 use toml::Value;
 
+/// Cuts off the words of the operating system, which differ on Windows.
+fn without_system_text(message: &str) -> &str {
+    match message.rsplit_once(": ") {
+        Some((own, system)) if system.contains("(os error ") => own,
+        _ => message,
+    }
+}
+
 /// A line for each finding and each rule that was not checked.
 fn lines(report: &Report) -> BTreeSet<String> {
     let found = report.findings.iter().map(|finding| {
@@ -30,7 +38,7 @@ fn lines(report: &Report) -> BTreeSet<String> {
             finding.code,
             finding.severity.name(),
             finding.grade.name(),
-            finding.message
+            without_system_text(&finding.message)
         )
     });
     found

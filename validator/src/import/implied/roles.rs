@@ -1,7 +1,7 @@
 //! The roles and resources that SQL Server makes for availability groups and failover cluster instances.
 
-use std::collections::BTreeMap;
-use std::net::Ipv4Addr;
+use std::collections::{BTreeMap, BTreeSet};
+use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
 use super::Draft;
 use crate::import::estate::is_built_in;
@@ -10,9 +10,9 @@ use crate::import::inventory::{Fact, FactValue, Inventory, InventoryObject};
 use crate::import::notes::Notes;
 use crate::import::record::ObjectKind;
 use crate::import::replicas::PRIMARY_REPLICA_PROPERTY;
-use crate::import::views::ALL_LISTENERS_KNOWN_PROPERTY;
+use crate::import::views::{ALL_LISTENERS_KNOWN_PROPERTY, IPV6_SUBNETS_PROPERTY, SUBNET_PROPERTIES};
 use crate::words::names::{DEFAULT_INSTANCE, folded, parse_instance_name, same_name};
-use crate::words::resource_types::ResourceType;
+use crate::words::resource_types::{IPV6_ADDRESS_TYPE, ResourceType};
 use crate::words::subnets::Subnet;
 
 /// The imported property that marks a cluster whose roles are known only as far as SQL Server shows them.
@@ -159,18 +159,23 @@ fn add_role(
     is_whole
 }
 
-/// A listener with its addresses of IPv4. Its resources are named as SQL Server names them (`ag:AG-80`).
+/// A listener with its addresses. Its resources are named as SQL Server names them (`ag:AG-80`).
 struct Listener<'a> {
     group: &'a InventoryObject,
     object: &'a InventoryObject,
-    addresses: Vec<(Ipv4Addr, &'a InventoryObject)>,
+    addresses: Vec<(IpAddr, &'a InventoryObject)>,
     has_only_ipv6: bool,
 }
 
 impl<'a> Listener<'a> {
     fn new(stated: &'a Inventory, group: &'a InventoryObject, object: &'a InventoryObject) -> Listener<'a> {
         let all = stated.children_of(ObjectKind::ListenerAddress, &[group.name(), object.name()]);
-        let addresses: Vec<_> = all.iter().filter_map(|one| Some((one.name().parse().ok()?, *one))).collect();
+        let mut addresses: Vec<(IpAddr, _)> =
+            all.iter().filter_map(|one| Some((one.name().parse().ok()?, *one))).collect();
+        // Networks are known by their IPv4 subnets, so without such an address nothing says where it works.
+        if addresses.iter().all(|(address, _)| address.is_ipv6()) {
+            addresses.clear();
+        }
         Listener { group, object, has_only_ipv6: addresses.is_empty() && !all.is_empty(), addresses }
     }
 
@@ -229,21 +234,42 @@ impl<'a> Listener<'a> {
     }
 }
 
-fn add_address(role: &str, address: Ipv4Addr, object: &InventoryObject, inventory: &mut Inventory) -> String {
+fn network_of_ipv4(address: Ipv4Addr, inventory: &Inventory) -> Option<String> {
     let contains = |network: &&InventoryObject| {
         let subnet = network
             .text_fact("address")
             .and_then(|first| Subnet::parse(first, network.text_fact("address-mask")));
         subnet.is_some_and(|subnet| subnet.contains(address))
     };
-    let network = inventory
-        .objects_of_kind(ObjectKind::Network)
-        .into_iter()
-        .find(contains)
-        .map(|network| network.name().to_owned());
+    let networks = inventory.objects_of_kind(ObjectKind::Network);
+    networks.into_iter().find(contains).map(|network| network.name().to_owned())
+}
+
+/// Returns the client network of the nodes that have the subnet of an address, if there is just one.
+fn network_of_ipv6(address: Ipv6Addr, inventory: &Inventory) -> Option<String> {
+    let contains = |subnet: &String| {
+        let Some((first, length)) = subnet.split_once('/') else { return false };
+        let (Ok(first), Ok(length)) = (first.parse::<Ipv6Addr>(), length.parse()) else { return false };
+        (first.to_bits() ^ address.to_bits()).leading_zeros() >= length
+    };
+    let [client_subnets, _] = SUBNET_PROPERTIES;
+    let nodes = inventory.objects_of_kind(ObjectKind::Node);
+    let subnets: BTreeSet<&String> = (nodes.iter())
+        .filter(|node| node.list_fact(IPV6_SUBNETS_PROPERTY).unwrap_or_default().iter().any(contains))
+        .flat_map(|node| node.list_fact(client_subnets).unwrap_or_default())
+        .collect();
+    let [only] = Vec::from_iter(subnets)[..] else { return None };
+    network_of_ipv4(Subnet::parse(only, None)?.network_address, inventory)
+}
+
+fn add_address(role: &str, address: IpAddr, object: &InventoryObject, inventory: &mut Inventory) -> String {
+    let (kind, network) = match address {
+        IpAddr::V4(address) => (ResourceType::IpAddress.name(), network_of_ipv4(address, inventory)),
+        IpAddr::V6(address) => (IPV6_ADDRESS_TYPE, network_of_ipv6(address, inventory)),
+    };
     let name = format!("{role}_{address}");
     Draft::new(inventory, ObjectKind::Resource, &name, &object.at)
-        .text("type", ResourceType::IpAddress.name())
+        .text("type", kind)
         .text("group", role)
         .text("address", object.name())
         .text("subnet-mask", object.text_fact("subnet-mask"))

@@ -147,6 +147,10 @@ impl Parser<'_> {
                 _ if self.sees(".") => Err(self.unsupported("decimal numbers")),
                 number => Ok(Expr::Literal(Value::Number(number))),
             },
+            // Binary values are only compared, so their text stands for them.
+            Kind::Word if self.next_if(|it| is_binary_literal(&it.text)).is_some() => {
+                Ok(Expr::Literal(Value::Text(format!("0x{}", token.text[2..].to_uppercase()))))
+            }
             _ if self
                 .next_if(|it| it.kind == Kind::Variable || it.is_any("CURRENT_TIMESTAMP SYSTEM_USER"))
                 .is_some() =>
@@ -262,4 +266,9 @@ impl Parser<'_> {
             _ => return Err(unknown),
         })
     }
+}
+
+fn is_binary_literal(word: &str) -> bool {
+    let digits = word.strip_prefix("0x").or_else(|| word.strip_prefix("0X"));
+    digits.is_some_and(|digits| digits.bytes().all(|digit| digit.is_ascii_hexdigit()))
 }

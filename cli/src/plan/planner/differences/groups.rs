@@ -11,6 +11,7 @@ use callboard_validator::words::names::same_name;
 
 use super::Differences;
 use super::replicas::is_data_movement_suspended;
+use crate::plan::planner::cloud;
 use crate::plan::planner::step::owning_object;
 
 /// The change of one availability group.
@@ -49,7 +50,7 @@ fn group_names(cluster: &LiveCluster) -> impl Iterator<Item = &String> {
     cluster.estate().resources.iter().filter(|one| one.is_availability_group()).map(|one| &one.name)
 }
 
-/// Returns true if `ADD LISTENER` makes these listeners: at most one, with IPv4 addresses as alternatives,
+/// Returns true if `ADD LISTENER` makes these listeners: at most one, with fixed addresses as alternatives,
 /// and without a load balancer.
 fn can_be_made_by_statement(cluster: &LiveCluster, listeners: &[ListenerResources]) -> bool {
     let described = cluster.description();
@@ -76,9 +77,13 @@ pub(crate) fn addresses_only_in<'a>(
     })
 }
 
-/// Returns true if a listener can take an address besides its own, of which each subnet has only one.
+/// Returns true if a listener can take an address besides its own, of which each network has one of each kind.
 pub(crate) fn has_room_for(listener: &ListenerResources, address: &AddressSpec) -> bool {
-    listener.spec.addresses.iter().all(|known| known.network != address.network)
+    listener
+        .spec
+        .addresses
+        .iter()
+        .all(|known| known.network != address.network || known.is_ipv6() != address.is_ipv6())
 }
 
 /// Returns true if the release has `REMOVE IP`. An unknown release is not relied on.
@@ -232,6 +237,7 @@ impl GroupDifferences {
             return;
         }
         self.check_masks(&listener);
+        self.check_probe_ports(current, &listener);
         self.check_new_parts(current, desired, group, &listener);
         let mut operations = Vec::new();
         if !is_new && !is_dropped {
@@ -252,14 +258,24 @@ impl GroupDifferences {
         let changed = listener.resources();
         let without_mask = |one: Option<&ListenerResources>| -> Vec<String> {
             let all = one.into_iter().flat_map(|one| one.address_resources.iter().zip(&one.spec.addresses));
-            all.filter(|(name, address)| address.mask.is_none() && changed.contains(name))
-                .map(|(name, _)| name.clone())
-                .collect()
+            all.filter(|(name, address)| {
+                address.mask.is_none() && !address.is_ipv6() && changed.contains(name)
+            })
+            .map(|(name, _)| name.clone())
+            .collect()
         };
         self.unread.extend(without_mask(old).iter().map(|name| Setting::from_key(name, Key::SubnetMask)));
         self.obstacles.extend(without_mask(new).iter().map(|name| {
             format!("SQL Server needs the mask of {name}: add `subnet-mask` to the desired estate.")
         }));
+    }
+
+    /// Checks that no address which a statement removes may have a probe port. The statement that makes it
+    /// anew sets none, and its load balancer would find no node.
+    fn check_probe_ports(&mut self, current: &LiveCluster, listener: &ListenerChange) {
+        let unread =
+            listener.resources().into_iter().filter(|name| cloud::may_have_unread_probe(current, name));
+        self.unread.extend(unread.map(|name| Setting::from_key(name, Key::ProbePort)));
     }
 
     /// Checks the addresses and replicas that the statements add.
@@ -292,7 +308,8 @@ impl GroupDifferences {
     fn compare_kinds(&mut self, current: &LiveCluster, desired: &LiveCluster, group: &str) {
         for (key, ..) in GROUP_KINDS {
             let [from, to] = [current, desired].map(|one| one.description().value(group, key));
-            if !to.is_null() && key.to_windows_number(from) != key.to_windows_number(to) {
+            let is_unspecified = to.is_null() && desired.description().is_marked_unknown(group, key);
+            if !is_unspecified && key.to_windows_number(from) != key.to_windows_number(to) {
                 self.obstacles.push(format!(
                     "No statement changes `{key}` of {group}. Drop the group in one plan, and create it in \
                      the next."

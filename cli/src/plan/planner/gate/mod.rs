@@ -1,5 +1,8 @@
 //! Stage 5: decides from the rehearsal whether the plan may be run. It simulates nothing.
 
+mod cloud;
+mod names;
+mod ports;
 mod moves;
 pub(crate) mod reasons;
 pub(crate) mod releases;
@@ -103,6 +106,9 @@ impl SafetyGate {
         gate.check_side_effects(&rehearsal.side_effects);
         gate.check_releases(differences, steps);
         gate.check_subnet_moves(differences, steps);
+        gate.check_cloud_steps(steps);
+        gate.check_ports(differences);
+        gate.check_names(differences);
         gate
     }
 

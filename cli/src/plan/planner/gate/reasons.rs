@@ -6,10 +6,11 @@ use std::collections::BTreeSet;
 use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::impact::{LostCoordinator, SideEffect};
 use callboard_sim::model::version::{SqlVersion, WindowsVersion};
-use callboard_validator::change::{Property, Refusal, Setting, Value};
+use callboard_validator::change::{CloudNeed, Property, Refusal, Setting, Value};
 use callboard_validator::finding::Finding;
 
 use super::releases::ReleaseWarning;
+use crate::plan::planner::cloud::PortUse;
 use crate::plan::planner::differences::releases::ReleaseObstacle;
 use crate::plan::planner::rehearsal::end_state::BadOwner;
 use crate::plan::planner::rehearsal::failures::FailureEvent;
@@ -88,6 +89,17 @@ pub(crate) enum OverridableBlocker {
         group: String,
         replica: String,
         why: Unfitness,
+    },
+    /// A group that is not basic gets a replica on an instance with a basic one, which has Standard Edition.
+    StandardEdition {
+        group: String,
+        replica: String,
+        basic_group: String,
+    },
+    /// Afterwards two things need the same TCP port.
+    PortInUse {
+        port: u16,
+        uses: [PortUse; 2],
     },
     /// The URL of a replica gets another port, and no step moves the endpoint there.
     EndpointNotMoved {
@@ -198,6 +210,18 @@ pub(crate) enum PlanWarning {
         step: usize,
         finding: Finding,
     },
+    /// From this step outside the cluster until the cluster has followed, no client reaches an address.
+    AddressUnreachable {
+        step: usize,
+        address: String,
+    },
+    /// A failover cluster instance gets another network name.
+    InstanceRenamed {
+        old: String,
+        new: String,
+    },
+    /// A group gets a listener with a distributed network name. Microsoft's script for that ends with a restart.
+    NewDistributedName(String),
     /// A role moves again in its next failback window.
     PendingFailback(String),
     ClientAccessLost {
@@ -240,6 +264,11 @@ pub(crate) enum GroupWarning {
         listener: String,
         from: u16,
         to: u16,
+    },
+    /// The group has only its primary from `step` to `until`.
+    NoSecondary {
+        step: usize,
+        until: usize,
     },
     /// No secondary is ready for a failover until it has this new database.
     Seeding {
@@ -293,6 +322,11 @@ pub(crate) enum PlanUncertainty {
     ListenerAccountChanges {
         role: String,
         node: String,
+    },
+    /// A person must provide these outside the cluster, and nothing checks that.
+    CloudStep {
+        step: usize,
+        needs: Vec<CloudNeed>,
     },
     IncompleteSimulation {
         step: usize,

@@ -45,6 +45,7 @@ impl SafetyGate {
         }
         self.hard_blockers.extend(groups.obstacles.iter().cloned().map(HardPlanBlocker::NoStatement));
         availability_groups(current).for_each(|group| self.check_group_meanwhile(current, group, steps));
+        availability_groups(desired).for_each(|group| self.check_edition(differences, group));
         for (number, step) in (1..).zip(steps) {
             for change in &step.changes {
                 self.check_endpoint(desired, change);
@@ -96,6 +97,17 @@ impl SafetyGate {
             let (group, distributed) = (name.to_owned(), distributed.to_owned());
             self.uncertainties.push(PlanUncertainty::DistributedGroup { group, distributed });
         }
+        let is_alone = |step: &PlanStep| {
+            step.cluster_after()
+                .availability_group(name)
+                .is_some_and(|then| then.secondaries().next().is_none())
+        };
+        if let Some((first, last)) = steps.iter().position(is_alone).zip(steps.iter().rposition(is_alone))
+            && group.secondaries().next().is_some()
+            && steps.get(last + 1).is_some_and(|next| next.cluster_after().availability_group(name).is_some())
+        {
+            self.warn_of(name, GroupWarning::NoSecondary { step: first + 1, until: last + 2 });
+        }
         let is_manual = |step: &PlanStep| {
             step.cluster_after()
                 .availability_group(name)
@@ -108,6 +120,31 @@ impl SafetyGate {
         {
             let (step, until) = (first + 1, last + 2);
             self.warnings.push(PlanWarning::NoAutomaticFailover { step, until, group: name.to_owned() });
+        }
+    }
+
+    /// Checks the new replicas of a group that is not basic. An estate shows the edition of an instance only by
+    /// its basic groups (`ag:AG-120`).
+    fn check_edition(&mut self, differences: &Differences, group: AvailabilityGroupView<'_>) {
+        let Differences { current, desired, .. } = differences;
+        let name = availability_group_name(group);
+        if desired.is_basic_group(name) || current.is_basic_group(name) {
+            return;
+        }
+        let servers = group.group.replicas.iter().map(|id| &group.estate.replicas[*id].server_name);
+        for replica in servers.filter(|server| current.find_replica(name, server).is_err()) {
+            let basic = current.basic_group_of_standard_edition(replica).or_else(|| {
+                let is_unused = current.groups_on(replica).next().is_none();
+                desired.groups_on(replica).find(|other| is_unused && desired.is_basic_group(other))
+            });
+            if let Some(basic_group) = basic {
+                self.overridable_blockers.push(OverridableBlocker::StandardEdition {
+                    group: name.to_owned(),
+                    replica: replica.clone(),
+                    basic_group: basic_group.to_owned(),
+                });
+                return;
+            }
         }
     }
 

@@ -9,14 +9,11 @@ use callboard_validator::words::names::same_name;
 
 use super::SafetyGate;
 use super::reasons::{HardPlanBlocker, OverridableBlocker, PlanWarning};
-use crate::plan::planner::addresses::{network_subnet_mask, subnet_mask};
+use crate::plan::planner::addresses::{LOAD_BALANCER_SUBNET_MASK, network_subnet_mask, subnet_mask};
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::services::WindowsServiceKind;
 use crate::plan::planner::step::{Lifecycle, PlanStep, owning_object};
 use crate::plan::planner::tasks::disks::takes_over_drive_letter;
-
-/// The subnet mask of a load balancer's address, which is valid in any network.
-const LOAD_BALANCER_SUBNET_MASK: &str = "255.255.255.255";
 
 impl SafetyGate {
     /// Checks that the old value of each changed setting is known, which the undo needs, and also its new

@@ -36,6 +36,7 @@ pub(super) fn is_simulated(change: &SettingChange, differences: &Differences) ->
                 )
         }
         Setting::GroupTaskDone(_) => true,
+        Setting::CloudTaskDone(_) => false,
         Setting::Node(_)
         | Setting::Role(_)
         | Setting::Resource(_)

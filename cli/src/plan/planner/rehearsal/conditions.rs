@@ -2,13 +2,18 @@
 
 use std::collections::BTreeSet;
 
+use callboard_sim::model::time::Millis;
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, LiveCluster, Setting, Software, Value};
 use callboard_validator::words::names::same_name;
 
 use crate::plan::planner::addresses;
 use crate::plan::planner::health::{self, HealthyReplica};
+use crate::plan::planner::services::availability_group_name;
 use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange};
 use crate::plan::planner::workloads::WorkloadIndex;
+
+/// The longest redo that a planned failover may add to its outage, unless the estate states a longer one.
+const MAX_REDO_TIME: Millis = Millis::seconds(60);
 
 /// A precondition or postcondition of a plan step, which the change script checks on the real cluster.
 pub(crate) enum StepCondition {
@@ -24,6 +29,12 @@ pub(crate) enum StepCondition {
         letters: Value,
     },
     ReplicaHealthy(HealthyReplica),
+    /// The target of a failover needs at most this time to redo its log.
+    RedoQueueShort {
+        group: String,
+        replica: String,
+        limit: Millis,
+    },
     /// An availability group whose replicas the estate does not list is healthy after work on the node.
     UnlistedReplicasHealthy {
         group: String,
@@ -214,11 +225,28 @@ fn add_replica_conditions(step: &PlanStep, conditions: &mut StepConditions) {
     add(&mut conditions.postconditions, &|change| {
         health::disturbed_by(&change.setting, &change.to, &healthy, after)
     });
+    for change in changes() {
+        conditions.preconditions.extend(redo_condition(before, &change.setting, &change.to));
+        conditions.undo_preconditions.extend(redo_condition(after, &change.setting, &change.from));
+    }
     if let Some(group) = changes().find_map(|change| group_changed_in_sql_server(&change.setting)) {
         conditions.preconditions.extend(primary_condition(before, group));
         conditions.undo_preconditions.extend(primary_condition(after, group));
     }
     changes().for_each(|change| add_unlisted_replica_conditions(change, conditions));
+}
+
+/// Returns the condition on the redo queue of the target, if a change is a planned failover.
+fn redo_condition(cluster: &LiveCluster, setting: &Setting, to: &Value) -> Option<StepCondition> {
+    let Setting::Owner(role) = setting else { return None };
+    let group = cluster.availability_group_in_role(role)?;
+    let target = group.estate.replica_able_to_run_on(group.group, cluster.node(&to.to_string()).ok()?)?;
+    let replica = &group.estate.replicas[target];
+    Some(StepCondition::RedoQueueShort {
+        group: availability_group_name(group).to_owned(),
+        replica: replica.server_name.clone(),
+        limit: replica.redo_time.map_or(MAX_REDO_TIME, |measured| measured.max(MAX_REDO_TIME)),
+    })
 }
 
 /// Adds what a person must check, because the estate does not say where a group has its replicas.

@@ -1,6 +1,7 @@
 //! Stage 2: turns the differences into tasks, the unordered steps of a plan. A task declares only its hard
 //! prerequisites; the next stage decides the rest of the order by simulating.
 
+mod cloud;
 mod cluster;
 pub(super) mod disks;
 mod groups;

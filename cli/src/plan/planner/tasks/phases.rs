@@ -11,13 +11,13 @@ use callboard_validator::change::{
 use callboard_validator::words::names::same_name;
 
 use super::Milestone::PhaseDone;
-use super::{Task, build_tasks, order_sequentially, releases, subnets};
+use super::{Task, build_tasks, cloud, order_sequentially, releases, subnets};
 use crate::plan::planner::differences::Differences;
-use crate::plan::planner::differences::replicas::availability_groups;
+use crate::plan::planner::differences::replicas::{availability_groups, group_role_name};
 use crate::plan::planner::step::{Lifecycle, PlanStep, SettingChange};
 
 /// The next stage, which puts the tasks of a phase in order; `None` if one of them cannot be done.
-type OrderTasks = fn(Vec<Task>, &Differences) -> Option<Vec<PlanStep>>;
+pub(super) type OrderTasks = fn(Vec<Task>, &Differences) -> Option<Vec<PlanStep>>;
 
 /// Tasks in a fixed order, with the cluster that they leave.
 pub(super) struct Sequence {
@@ -31,7 +31,7 @@ fn offline_count(cluster: &LiveCluster) -> usize {
 }
 
 /// Returns the task that makes the changes of a step again.
-fn repeat(step: &PlanStep) -> Task {
+pub(super) fn repeat(step: &PlanStep) -> Task {
     let empty = Task { point_of_no_return: step.point_of_no_return.clone(), ..Task::new(step.title.clone()) };
     step.changes.iter().fold(empty, |task, change| {
         task.with_writes(vec![(change.setting.clone(), change.to.clone())], change.lifecycle)
@@ -69,7 +69,11 @@ impl Sequence {
     /// Appends the steps that lead to an estate with a role on another node, unless they fail or leave
     /// something offline. Returns whether it did.
     pub(super) fn reach(&mut self, estate: &ClusterDescription, role: &str, node: &str) -> bool {
-        let goal = estate.with_value(role, Key::OwnerNode, node.into());
+        let mut moving = self.roles_following(role);
+        moving.push(role);
+        let goal = moving
+            .into_iter()
+            .try_fold(estate.clone(), |goal, role| goal.with_value(role, Key::OwnerNode, node.into()));
         let steps = goal.map(|goal| self.steps_to(goal)).unwrap_or_default();
         let works = steps
             .last()
@@ -78,6 +82,15 @@ impl Sequence {
             self.append(&steps);
         }
         works
+    }
+
+    /// Returns the roles of the groups whose primary is the failover cluster instance in `role` (`ag:AG-92`).
+    fn roles_following(&self, role: &str) -> Vec<&str> {
+        let follows = |group: &AvailabilityGroupView<'_>| {
+            let instance = group.clustered_primary().map(|sql| &group.estate.resources[sql].name);
+            instance.is_some_and(|name| same_name(self.cluster.description().role_of(name), role))
+        };
+        availability_groups(&self.cluster).filter(follows).map(group_role_name).collect()
     }
 
     /// Appends the move of a role from `node` to the first other node on which it works, if there is one.
@@ -155,7 +168,7 @@ pub(crate) fn tasks_in_phases(differences: &Differences, order: OrderTasks) -> R
     let rest = releases::with_functional_level(rest, differences)
         .into_iter()
         .map(|task| task.requires(PhaseDone, "nodes"));
-    Ok(first.chain(rest).collect())
+    Ok(cloud::with_cloud_tasks(first.chain(rest).collect(), differences, order))
 }
 
 /// Returns true if the plan must leave a role on a certain node. Any other role stays where a drain has put

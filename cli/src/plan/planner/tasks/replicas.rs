@@ -9,7 +9,7 @@ use callboard_validator::change::{
     Key, LiveCluster, ReplicaOperation, ReplicaTask, Setting, SqlOption, Value,
 };
 use callboard_validator::words::accounts::same_account;
-use callboard_validator::words::names::same_name;
+use callboard_validator::words::names::{folded, same_name};
 use serde_json::json;
 
 use super::Milestone::*;
@@ -21,6 +21,7 @@ use crate::plan::planner::differences::replicas::{
     availability_group_name, availability_groups, group_role_name, is_data_movement_suspended,
     matching_replica, replica_key_changes,
 };
+use crate::plan::planner::protection::Protection;
 use crate::text::phrases::to_sentence;
 use crate::text::side_effects::Cure;
 
@@ -100,11 +101,19 @@ impl ReplicaTasks {
     }
 }
 
+/// The tasks that restart one instance under another account.
+struct Restart<'a> {
+    server: &'a str,
+    /// The number of groups whose primary it is.
+    primaries: usize,
+    tasks: Vec<Task>,
+}
+
 /// Builds the tasks that restart instances under other accounts, as the last ones: secondaries first. A
 /// primary hands its groups to a synchronous secondary for that time, if it has one.
 pub(super) fn account_tasks(differences: &Differences) -> Vec<Task> {
     let groups = || availability_groups(&differences.desired);
-    let mut instances: Vec<(&str, Vec<Task>)> = Vec::new();
+    let mut restarts: Vec<Restart<'_>> = Vec::new();
     for (group, id) in groups().flat_map(|group| group.group.replicas.iter().map(move |id| (group, *id))) {
         let (new, old) = (&group.estate.replicas[id], matching_replica(group, id, &differences.current));
         let Some((old, to)) =
@@ -115,7 +124,7 @@ pub(super) fn account_tasks(differences: &Differences) -> Vec<Task> {
         // The resource of a failover cluster instance has a task of its own for the account that it states.
         let has_own_task = matches!(new.instance, ReplicaInstance::Clustered(_))
             && replica_settings(&differences.desired, group, id)[Key::ReplicaAccount].is_null();
-        let is_listed = instances.iter().any(|(name, _)| same_name(name, &new.server_name));
+        let is_listed = restarts.iter().any(|one| same_name(one.server, &new.server_name));
         if has_own_task || is_listed || old.account.as_ref().is_some_and(|from| same_account(from, to)) {
             continue;
         }
@@ -125,19 +134,30 @@ pub(super) fn account_tasks(differences: &Differences) -> Vec<Task> {
             to: json!(to),
         };
         let (mut away, mut back) = (Vec::new(), Vec::new());
-        for hosted in groups().filter(|one| one.estate.replicas[one.primary()].instance == new.instance) {
-            let Some(partner) = hosted.secondaries().find(|one| hosted.has_all_commits(*one)) else {
-                continue;
-            };
+        let hosted = || groups().filter(|one| one.estate.replicas[one.primary()].instance == new.instance);
+        for hosted in hosted() {
+            let partners = hosted.secondaries().filter(|one| hosted.has_all_commits(*one));
+            let Some(partner) = partners.min_by_key(|one| partner_rank(hosted, *one)) else { continue };
             for (tasks, target) in [(&mut away, partner), (&mut back, hosted.primary())] {
                 let node = &hosted.estate.cluster.nodes[hosted.replica_node(target)].name;
                 tasks.push(failover_task(hosted, node));
             }
         }
-        instances.push((&new.server_name, [away, vec![replica_task(group, id, operation)], back].concat()));
+        restarts.push(Restart {
+            server: &new.server_name,
+            primaries: hosted().count(),
+            tasks: [away, vec![replica_task(group, id, operation)], back].concat(),
+        });
     }
-    instances.sort_by_key(|(_, tasks)| tasks.len());
-    instances.into_iter().flat_map(|(_, tasks)| tasks).collect()
+    restarts.sort_by_key(|one| (one.primaries, folded(one.server)));
+    restarts.into_iter().flat_map(|one| one.tasks).collect()
+}
+
+/// Ranks a secondary as the primary for a while: one that can take over, near the primary, comes first.
+fn partner_rank(group: AvailabilityGroupView<'_>, replica: ReplicaId) -> impl Ord {
+    let protection = Protection::of(group);
+    let name = &group.estate.replicas[replica].server_name;
+    (!protection.lossless.contains(name), protection.remote.contains(name), folded(name))
 }
 
 fn replica_settings(
@@ -158,15 +178,6 @@ fn add_replica_task(differences: &Differences, new: AvailabilityGroupView<'_>, r
     replica_task(new, replica, ReplicaOperation::Add(table)).requires(NodesAdded, "")
 }
 
-fn remove_replica_task(
-    differences: &Differences,
-    old: AvailabilityGroupView<'_>,
-    replica: ReplicaId,
-) -> Task {
-    replica_task(old, replica, ReplicaOperation::Remove(replica_settings(&differences.current, old, replica)))
-        .provides(NodesReadyForDrainOrEviction, "")
-}
-
 /// The planned change of one replica, which may also be new or removed.
 #[derive(Clone, Copy)]
 struct ReplicaChange<'a> {
@@ -178,11 +189,15 @@ struct ReplicaChange<'a> {
     is_removed: bool,
     old_modes: ReplicaModes,
     new_modes: ReplicaModes,
-    /// Whether the replica is the old or the new primary of a planned failover.
+    /// Whether the replica is the primary at some time, in a plan with a failover.
     is_in_failover: bool,
 }
 
 impl ReplicaChange<'_> {
+    fn stays(&self) -> bool {
+        !self.is_new && !self.is_removed
+    }
+
     /// Returns true if the replica is synchronous at any point of the plan.
     fn is_ever_synchronous(&self) -> bool {
         self.old_modes.is_synchronous() || self.new_modes.is_synchronous() || self.is_in_failover
@@ -196,6 +211,8 @@ struct AvailabilityGroupChange<'a> {
     replicas: Vec<ReplicaChange<'a>>,
     /// The new owner node of the availability group's role; `None` if it does not change.
     new_owner: Option<String>,
+    /// The node that has the primary while the old one makes room for the new one, if the group is that full.
+    interim_owner: Option<String>,
 }
 
 impl<'a> AvailabilityGroupChange<'a> {
@@ -248,12 +265,39 @@ impl<'a> AvailabilityGroupChange<'a> {
         for (at, one) in replicas.iter_mut().enumerate() {
             one.is_in_failover = target.is_some_and(|target| at == target || is_primary(one));
         }
-        AvailabilityGroupChange { differences, current_group: old, replicas, new_owner: owner }
+        let mut change = AvailabilityGroupChange {
+            differences,
+            current_group: old,
+            replicas,
+            new_owner: owner,
+            interim_owner: None,
+        };
+        change.choose_interim_owner();
+        change
+    }
+
+    fn limits(&self) -> ReplicaLimits {
+        self.differences.current.replica_limits(availability_group_name(self.current_group))
+    }
+
+    /// Lets a replica that stays take over, if the new primary finds no room beside the old one.
+    fn choose_interim_owner(&mut self) {
+        let group = self.current_group;
+        let at_failover = self.replicas.iter().filter(|one| one.is_in_failover || one.stays());
+        if at_failover.count() <= self.limits().max_replicas {
+            return;
+        }
+        let staying = self.replicas.iter_mut().filter(|one| one.stays() && one.id != group.primary());
+        if let Some(interim) = staying.min_by_key(|one| partner_rank(group, one.id)) {
+            interim.is_in_failover = true;
+            self.interim_owner =
+                Some(group.estate.cluster.nodes[group.replica_node(interim.id)].name.clone());
+        }
     }
 
     /// Returns true if the old and the new replicas together are more than SQL Server accepts (`ag:AG-02`).
     fn exceeds_replica_limits(&self) -> bool {
-        let limits = ReplicaLimits::for_release(self.current_group.estate.sql_server);
+        let limits = self.limits();
         let count = |counts: fn(&&ReplicaChange<'_>) -> bool| self.replicas.iter().filter(counts).count();
         self.replicas.len() > limits.max_replicas
             || count(|one| one.is_ever_synchronous()) > limits.max_synchronous_replicas
@@ -282,40 +326,47 @@ impl<'a> AvailabilityGroupChange<'a> {
         let routing = RoutingTasks::of(self.differences, self.current_group);
         preparations.extend(routing.before_removals.into_iter().map(|task| (false, task)));
         let dead = self.replicas.iter().filter(|one| is_dead(one));
-        preparations
-            .extend(dead.map(|one| (false, remove_replica_task(self.differences, one.group, one.id))));
-        let set = |to: ModeChange, is_due: fn(&ReplicaChange<'_>) -> bool| -> Vec<Task> {
-            self.replicas
-                .iter()
-                .filter(|replica| is_due(replica))
-                .map(|replica| set_mode_task(replica.group, replica.id, to))
-                .collect()
+        preparations.extend(dead.map(|one| (false, self.removal_task(one))));
+        let set = |to: ModeChange, is_due: &dyn Fn(&ReplicaChange<'_>) -> bool| -> Vec<Task> {
+            let due = self.replicas.iter().filter(|one| is_due(one));
+            due.map(|one| set_mode_task(one.group, one.id, to)).collect()
         };
-        let demote_or_remove = |is_early: bool| -> Vec<Task> {
-            let task = |one: &ReplicaChange<'_>| match one.is_removed {
-                true => Some(remove_replica_task(self.differences, one.group, one.id)),
-                false => (one.is_ever_synchronous() && !one.new_modes.is_synchronous())
-                    .then(|| set_mode_task(one.group, one.id, TO_ASYNCHRONOUS_COMMIT)),
-            };
-            self.replicas
-                .iter()
-                .filter(|replica| goes_first(replica) == is_early && !is_dead(replica))
-                .filter_map(task)
-                .collect()
+        let add = |is_due: &dyn Fn(&ReplicaChange<'_>) -> bool| -> Vec<Task> {
+            let due = self.replicas.iter().filter(|one| one.is_new && is_due(one));
+            due.map(|one| add_replica_task(self.differences, one.group, one.id)).collect()
+        };
+        let demote_or_remove = |is_due: &dyn Fn(&ReplicaChange<'_>) -> bool| -> Vec<Task> {
+            let due = self.replicas.iter().filter(|one| is_due(one) && !is_dead(one));
+            due.filter_map(|one| self.demotion_or_removal_task(one)).collect()
+        };
+        let becomes_synchronous =
+            |one: &ReplicaChange<'_>| one.is_ever_synchronous() && !one.old_modes.is_synchronous();
+        // In a full group, the old primary holds a place until it has failed over.
+        let waits_for_room = |one: &ReplicaChange<'_>| self.is_full_at_failover() && !one.is_in_failover;
+        let has_interim = self.interim_owner.is_some();
+        let leaves_meanwhile = |one: &ReplicaChange<'_>| has_interim && one.is_removed && one.is_in_failover;
+        let takes_over_meanwhile = |one: &ReplicaChange<'_>| has_interim && one.is_in_failover && !one.is_new;
+        let (early_routing, late_routing) = match self.is_full_at_failover() {
+            true => (Vec::new(), routing.after_additions),
+            false => (routing.after_additions, Vec::new()),
         };
         let changes = [
-            set(TO_MANUAL_FAILOVER, |one| one.old_modes.is_automatic() && !one.new_modes.is_automatic()),
-            demote_or_remove(true),
-            self.replicas
-                .iter()
-                .filter(|replica| replica.is_new)
-                .map(|replica| add_replica_task(self.differences, replica.group, replica.id))
-                .collect(),
-            routing.after_additions,
-            set(TO_SYNCHRONOUS_COMMIT, |one| one.is_ever_synchronous() && !one.old_modes.is_synchronous()),
+            set(TO_MANUAL_FAILOVER, &|one| one.old_modes.is_automatic() && !one.new_modes.is_automatic()),
+            demote_or_remove(&goes_first),
+            set(TO_SYNCHRONOUS_COMMIT, &|one| becomes_synchronous(one) && takes_over_meanwhile(one)),
+            self.interim_owner.iter().map(|node| failover_task(self.current_group, node)).collect(),
+            demote_or_remove(&leaves_meanwhile),
+            add(&|one| !waits_for_room(one)),
+            early_routing,
+            set(TO_SYNCHRONOUS_COMMIT, &|one| {
+                becomes_synchronous(one) && !takes_over_meanwhile(one) && !waits_for_room(one)
+            }),
             self.failover_tasks(),
-            demote_or_remove(false),
-            set(TO_AUTOMATIC_FAILOVER, |one| !one.old_modes.is_automatic() && one.new_modes.is_automatic()),
+            demote_or_remove(&|one| !goes_first(one) && !leaves_meanwhile(one)),
+            add(&waits_for_room),
+            late_routing,
+            set(TO_SYNCHRONOUS_COMMIT, &|one| becomes_synchronous(one) && waits_for_room(one)),
+            set(TO_AUTOMATIC_FAILOVER, &|one| !one.old_modes.is_automatic() && one.new_modes.is_automatic()),
             last.into_iter().map(|(_, task)| task).collect(),
         ];
         ReplicaTasks {
@@ -323,6 +374,35 @@ impl<'a> AvailabilityGroupChange<'a> {
             changes: changes.concat(),
             may_reach_new_subnet: self.new_owner.is_some() || self.replicas.iter().any(|one| one.is_new),
         }
+    }
+
+    /// Returns true if the desired replicas are too many beside those that the failover needs.
+    fn is_full_at_failover(&self) -> bool {
+        let limits = self.limits();
+        let present = || self.replicas.iter().filter(|one| one.is_in_failover || !one.is_removed);
+        let synchronous = present().filter(|one| one.is_in_failover || one.new_modes.is_synchronous());
+        let automatic = present().filter(|one| one.new_modes.is_automatic());
+        present().count() > limits.max_replicas
+            || synchronous.count() > limits.max_synchronous_replicas
+            || automatic.count() > limits.max_automatic_failover_replicas
+    }
+
+    /// The task holds the replica as it is by then, because the undo adds it so.
+    fn removal_task(&self, one: &ReplicaChange<'_>) -> Task {
+        let mut table = replica_settings(&self.differences.current, one.group, one.id);
+        if one.is_in_failover && !one.old_modes.is_synchronous() {
+            table[Key::AvailabilityMode.name()] = json!("SYNCHRONOUS_COMMIT");
+        }
+        replica_task(one.group, one.id, ReplicaOperation::Remove(table))
+            .provides(NodesReadyForDrainOrEviction, "")
+    }
+
+    fn demotion_or_removal_task(&self, one: &ReplicaChange<'_>) -> Option<Task> {
+        if one.is_removed {
+            return Some(self.removal_task(one));
+        }
+        (one.is_ever_synchronous() && !one.new_modes.is_synchronous())
+            .then(|| set_mode_task(one.group, one.id, TO_ASYNCHRONOUS_COMMIT))
     }
 
     /// Returns true if a new replica takes the node of one that is removed. A node has only one (`ag:AG-01`).

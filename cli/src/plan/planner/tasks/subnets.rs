@@ -24,7 +24,14 @@ pub(super) fn move_nodes(sequence: &mut Sequence, differences: &Differences) {
                     && start.is_client_network(&change.old_network)
                     && !same_name(role, AVAILABLE_STORAGE)
             };
-            for role in start.description().names(Kind::Role).into_iter().filter(must_leave) {
+            // A group whose primary is a failover cluster instance goes where that goes (`ag:AG-92`).
+            let follows_instance = |role: &String| {
+                start
+                    .availability_group_in_role(role)
+                    .is_some_and(|group| group.clustered_primary().is_some())
+            };
+            let roles = start.description().names(Kind::Role).into_iter();
+            for role in roles.filter(|role| must_leave(role) && !follows_instance(role)) {
                 move_role_away(sequence, &differences.desired, change, &role, node);
             }
             outdated = replaced_addresses(&sequence.cluster, change);
@@ -56,7 +63,8 @@ fn extend_listeners(sequence: &mut Sequence, desired: &LiveCluster, change: &Sub
     for address in start.addresses_in(&change.old_network) {
         let role = start.description().role_of(&address);
         let Some(group) = start.availability_group_in_role(role) else { continue };
-        let has_replica = start.node(node).is_ok_and(|id| group.replica_on_node(id).is_some());
+        let has_replica =
+            start.node(node).is_ok_and(|id| group.estate.replica_able_to_run_on(group.group, id).is_some());
         if has_replica && !start.nodes_of_network(&change.old_network).is_empty() {
             let now = sequence.cluster.snapshot();
             let goal = now.with_listener_addresses_added(availability_group_name(group), desired);

@@ -14,6 +14,7 @@ use crate::server::sql::databases::SYSTEM_DATABASES;
 use crate::server::sql::state::{CopyState, Member};
 
 pub(super) const HEALTH: [&str; 3] = ["NOT_HEALTHY", "PARTIALLY_HEALTHY", "HEALTHY"];
+const STATES: [&str; 3] = ["ONLINE", "RESTORING", "RECOVERING"];
 const SYNCHRONIZATION: [&str; 3] = ["NOT SYNCHRONIZING", "SYNCHRONIZING", "SYNCHRONIZED"];
 
 /// A database of an instance.
@@ -23,6 +24,20 @@ pub(in crate::server::sql) struct Listed<'a> {
     pub(in crate::server::sql) replica: Option<Member<'a>>,
     is_restoring: bool,
     has_full_recovery: bool,
+}
+
+impl Listed<'_> {
+    fn state(&self, viewer: Viewer<'_>) -> &'static str {
+        match self.replica {
+            Some(local) => state_of_copies(local, viewer),
+            None if self.is_restoring => "RESTORING",
+            None => "ONLINE",
+        }
+    }
+}
+
+fn state_of_copies(local: Member<'_>, viewer: Viewer<'_>) -> &'static str {
+    if local.is_recovering(viewer.settings.delay) { "RECOVERING" } else { "ONLINE" }
 }
 
 impl<'a> Viewer<'a> {
@@ -86,8 +101,8 @@ pub(super) fn of_instance(viewer: Viewer<'_>) -> Table {
     table!(viewer.databases().into_iter().zip(1_i64..), |(it, id)| {
         name: &*it.name,
         database_id: id,
-        state: i64::from(it.is_restoring),
-        state_desc: if it.is_restoring { "RESTORING" } else { "ONLINE" },
+        state: code(it.state(viewer), &STATES),
+        state_desc: it.state(viewer),
         recovery_model: if it.has_full_recovery { 1_i64 } else { 3 },
         recovery_model_desc: if it.has_full_recovery { "FULL" } else { "SIMPLE" },
         user_access_desc: "MULTI_USER",
@@ -137,8 +152,8 @@ pub(super) fn states(viewer: Viewer<'_>) -> Table {
         is_commit_participant: it.synchronization(name) == SynchronizationState::Synchronized,
         synchronization_health: health(it, name),
         synchronization_health_desc: HEALTH[health(it, name)],
-        database_state: is_local.then_some(0_i64),
-        database_state_desc: is_local.then_some("ONLINE"),
+        database_state: code(is_local.then(|| state_of_copies(it, viewer)), &STATES),
+        database_state_desc: is_local.then(|| state_of_copies(it, viewer)),
         is_suspended: is_suspended,
         suspend_reason: is_suspended.then_some(0_i64),
         suspend_reason_desc: is_suspended.then_some("SUSPEND_FROM_USER"),
@@ -153,7 +168,10 @@ pub(super) fn states(viewer: Viewer<'_>) -> Table {
 
 pub(super) fn seeding(viewer: Viewer<'_>) -> Table {
     let rows = viewer.replicas_in_sight().flat_map(|(it, is_local)| {
-        let seeded = it.databases().into_iter().filter(move |name| it.state.seeded.contains(&folded(name)));
+        let was_tried = move |name: &&str| {
+            it.state.seeded.contains(&folded(name)) || it.copy(name) == CopyState::SeedingFailed
+        };
+        let seeded = it.databases().into_iter().filter(was_tried);
         seeded.map(move |name| (it, is_local, name))
     });
     let source = |it: Member<'_>| {
@@ -168,7 +186,12 @@ pub(super) fn seeding(viewer: Viewer<'_>) -> Table {
         ag_db_id: it.database_id(name),
         ag_remote_replica_id: if is_local { source(it) } else { Some(it.replica_id()) },
         is_source: !is_local,
-        current_state: if it.copy(name) == CopyState::Seeding { "SEEDING" } else { "COMPLETED" },
+        current_state: match it.copy(name) {
+            CopyState::Seeding => "SEEDING",
+            CopyState::SeedingFailed => "FAILED",
+            _ => "COMPLETED",
+        },
+        failure_state_desc: (it.copy(name) == CopyState::SeedingFailed).then_some("SQL Error"),
         performed_seeding: true,
         number_of_attempts: 1_i64,
     })

@@ -75,6 +75,11 @@ impl Member<'_> {
         }
     }
 
+    fn recovery_health(self, viewer: Viewer<'_>) -> &'static str {
+        let is_done = self.role(true) != ReplicaRole::Resolving && !self.is_recovering(viewer.settings.delay);
+        RECOVERY[usize::from(is_done)]
+    }
+
     /// Returns the health of its worst database. Those that have not joined do not count.
     fn health(self) -> usize {
         let joined = self.databases().into_iter().filter(|name| self.copy(name).is_joined());
@@ -170,7 +175,7 @@ pub(super) fn routing_lists(viewer: Viewer<'_>) -> Table {
 }
 
 pub(super) fn group_states(viewer: Viewer<'_>) -> Table {
-    let recovery = |it: Member<'_>, role| (it.role(true) == role).then_some("ONLINE");
+    let recovery = |it: Member<'_>, role| (it.role(true) == role).then(|| it.recovery_health(viewer));
     let group_health = |local: Member<'_>| {
         let all = viewer.replicas_in_sight().filter(|(one, _)| same_name(one.group(), local.group()));
         let all: Vec<usize> = all.map(|(one, _)| one.health()).collect();
@@ -191,7 +196,7 @@ pub(super) fn group_states(viewer: Viewer<'_>) -> Table {
 
 pub(super) fn replica_states(viewer: Viewer<'_>) -> Table {
     let rows = viewer.replicas_in_sight().map(|(it, is_local)| {
-        let recovery = RECOVERY[usize::from(it.role(true) != ReplicaRole::Resolving)];
+        let recovery = it.recovery_health(viewer);
         (it, is_local, is_local.then(|| it.operational_state(viewer)), is_local.then_some(recovery))
     });
     table!(rows, |(it, is_local, operational, recovery)| {

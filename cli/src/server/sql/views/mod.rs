@@ -20,13 +20,13 @@ mod server;
 
 use callboard_sim::model::version::SqlVersion;
 use callboard_validator::change::LiveCluster;
-use callboard_validator::tsql::{Catalog, ServerError, Table, Value};
+use callboard_validator::tsql::{Catalog, ServerError, Table, Value, errors};
 use callboard_validator::words::names::folded;
 
 use super::control::{OBJECT_DENIED, STATE_DENIED, Variables};
 use super::instance::Instance;
 use super::rights::Right;
-use super::settings::Settings;
+use super::settings::{Fault, Settings};
 use super::state::{Member, SqlState};
 use super::{Answer, refuse};
 use crate::server::objects::guid_from_text;
@@ -44,6 +44,9 @@ pub(super) struct Viewer<'a> {
     pub(super) settings: &'a Settings,
     pub(super) variables: &'a Variables,
 }
+
+/// The time that a slow instance needs for the states of its databases.
+const SLOW_QUERY_SECONDS: u64 = 90;
 
 type View = fn(Viewer<'_>) -> Table;
 
@@ -129,10 +132,7 @@ const EMPTY_COLUMNS: [(&str, &str); 6] = [
          filestream_send_rate end_of_log_lsn last_commit_lsn low_water_mark_for_ghosts",
     ),
     ("sys.dm_hadr_database_replica_cluster_states", "recovery_lsn truncation_lsn"),
-    (
-        "sys.dm_hadr_automatic_seeding",
-        "start_time completion_time operation_id failure_state failure_state_desc error_code",
-    ),
+    ("sys.dm_hadr_automatic_seeding", "start_time completion_time operation_id failure_state error_code"),
     ("sys.databases", "source_database_id owner_sid create_date log_reuse_wait log_reuse_wait_desc"),
 ];
 
@@ -146,11 +146,24 @@ impl Catalog for Viewer<'_> {
         };
         let release = self.instance.release(self.cluster);
         if release < *since {
-            return refuse(208, format!("SQL Server {release} has no {name}, which came with {since}"));
+            return refuse(
+                errors::INVALID_OBJECT,
+                format!("SQL Server {release} has no {name}, which came with {since}"),
+            );
         }
         if !self.has(Right::ViewServerState) && name.starts_with("sys.dm_") && name != "sys.dm_exec_sessions"
         {
             return refuse(STATE_DENIED, format!("{name} needs the permission VIEW SERVER STATE"));
+        }
+        let timeout = self.request.0["timeout"].as_u64().unwrap_or_default();
+        if name.starts_with("sys.dm_hadr_database_replica")
+            && self.settings.has(&self.instance.name, Fault::Slow)
+            && (1..=SLOW_QUERY_SECONDS).contains(&timeout)
+        {
+            return refuse(
+                errors::TIMEOUT,
+                format!("the query did not end within its timeout of {timeout} s"),
+            );
         }
         let mut table = view(*self);
         for (_, columns) in EMPTY_COLUMNS.iter().filter(|(of, _)| *of == name) {
