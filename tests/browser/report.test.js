@@ -34,13 +34,13 @@ test("a replay opens by mouse and by keyboard, and moves the role", () =>
     assert.deepEqual([await page.locator(".panel").count(), await focused(page)], [0, "SQL1"]);
     await page.keyboard.press("Tab");
     await page.keyboard.press("Space");
-    assert.match(await page.locator(".panel .headline").textContent(), /If SQL2 loses power/);
+    assert.match(await page.locator(".panel .headline").textContent(), /if SQL2 loses power/i);
     await page.keyboard.press("Enter");
     assert.equal(await page.locator(".panel").count(), 0);
 
-    await page.locator(".verdict > li", { hasText: "Head office" }).locator("a").first().click();
+    await page.locator(".limits li", { hasText: "Head office" }).locator("a").first().click();
     await page.locator(".panel .events li").last().click();
-    assert.match(await page.locator(".panel .headline").textContent(), /the whole cluster stops/);
+    assert.match(await page.locator(".panel .explanation").textContent(), /the whole cluster stops/);
     assert.equal(await placeOf(page, "Orders"), "offline on SQL2");
   }));
 

@@ -15,6 +15,7 @@ use super::survival::{Case, Component, first_recovery_advice};
 use crate::analysis::checkup::{Checkup, Problem};
 use crate::answer::checkup::name_loss;
 use crate::json::advice::AdviceKindV1;
+use crate::json::parts::{LabelV1, LineV1};
 use crate::text::phrases::{join_list, quoted_name, to_sentence};
 
 /// Failures of one kind after which a person must act, although the cluster works as it was designed.
@@ -26,6 +27,9 @@ pub(super) struct DesignLimitV1 {
     effect: String,
     /// The first thing that a person does after the worst of them.
     recovery: Option<String>,
+    /// The ways to recover from the worst of them, with their steps.
+    #[schemars(default)]
+    recovery_lines: Vec<LineV1>,
     /// The number that identifies the replay of the worst of them in the report.
     replay: Option<usize>,
 }
@@ -50,6 +54,7 @@ pub(super) fn list(checkup: &Checkup, estate: &Estate, parts: &[Component<'_>]) 
             false => "The cluster stops.".to_owned(),
         },
         recovery: recovery(parts[0]),
+        recovery_lines: recovery_lines(parts[0]),
         replay: parts[0].worst_replay().map(|replay| replay.number),
     };
     limits.chunk_by(|a, b| a.kind == b.kind).map(describe).collect()
@@ -111,6 +116,11 @@ fn describe_condition(estate: &Estate, parts: &[&Component<'_>]) -> String {
         ComponentKind::Disk if names.len() <= 2 => format!("disk {} is lost", join_list(names, "or")),
         _ => describe_component_failure(estate, parts),
     }
+}
+
+fn recovery_lines(part: &Component<'_>) -> Vec<LineV1> {
+    let lines = part.worst_replay().into_iter().flat_map(|replay| replay.kept.answer.parts.lines());
+    lines.filter(|line| matches!(line.label, LabelV1::Recover | LabelV1::Or)).cloned().collect()
 }
 
 fn recovery(part: &Component<'_>) -> Option<String> {

@@ -29,7 +29,7 @@ use super::table::FailureTableV1;
 use crate::analysis::checkup::Checkup;
 use crate::analysis::sweep::SweepResult;
 use crate::answer::{self, Answer, Unknown, Weight, unknown};
-use crate::json::parts::{LabelV1, LineV1};
+use crate::json::parts::{LabelV1, LineV1, PartsV1};
 use crate::json::sweep::SweepV1;
 use crate::text::phrases::quoted_name;
 
@@ -57,7 +57,10 @@ pub(crate) struct EstateReportV1 {
     node_count: usize,
     role_count: usize,
     /// What is broken now, the mistakes, and the limits of the design.
-    diagnosis: DiagnosisV1,
+    pub(super) diagnosis: DiagnosisV1,
+    /// The top of the page, which is what `report` prints for this estate alone.
+    #[schemars(default)]
+    parts: PartsV1,
     /// The statements that answer "Would we survive?".
     pub(super) verdict: Vec<VerdictStatementV1>,
     data: DataLossRiskV1,
@@ -104,7 +107,8 @@ impl EstateReportV1 {
         let findings = FindingGroupsV1::from_validation(estate, report, &parts);
         let missing_facts = collect_unknown_facts(answer, &parts);
         let unknown: Vec<String> = missing_facts.iter().map(|fact| fact.text.clone()).collect();
-        EstateReportV1 {
+        let mut page = EstateReportV1 {
+            parts: PartsV1::default(),
             name: super::estate_display_name(estate, &swept.path),
             path: swept.path.clone(),
             source: SourceV1::of(estate),
@@ -135,7 +139,11 @@ impl EstateReportV1 {
             failures: FailureTableV1::from_components(swept, parts, is_uncertain),
             connections: ConnectionsV1::from_estate(&swept.path, estate),
             basis: ReportLimitsV1::new(swept, result, report),
-        }
+        };
+        let mut top = Answer::default();
+        page.summarize(&mut top, "");
+        page.parts = top.finish().parts;
+        page
     }
 
     /// Adds the diagnosis and the risk of data loss to the short answer. `label` tells

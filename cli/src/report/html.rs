@@ -27,6 +27,7 @@ const BASE_STYLE: &str = include_str!("assets/base.css");
 const SHARED_TEMPLATES: &[(&str, &str)] = &[
     ("base.html", include_str!("templates/base.html")),
     ("parts.html", include_str!("templates/parts.html")),
+    ("answer.html", include_str!("templates/answer.html")),
     ("cluster.html", include_str!("templates/cluster.html")),
     ("survival.html", include_str!("templates/survival.html")),
     ("diagnosis.html", include_str!("templates/diagnosis.html")),

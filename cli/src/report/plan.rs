@@ -1,9 +1,10 @@
 //! The report of a change plan, for the board that approves the change.
 
-use callboard_validator::change::{Key, Setting, Value, describe_icacls_rights};
+use callboard_validator::change::{Key, LiveCluster, Setting, Value, describe_icacls_rights};
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use super::diagnosis::DiagnosisV1;
 use super::drawing::ClusterDrawingV1;
 use super::estate::EstateReportV1;
 use super::source::SourceV1;
@@ -11,6 +12,7 @@ use super::statements::VerdictStatementV1;
 use crate::answer;
 use crate::answer::plan::Remaining;
 use crate::json::answer::{AnswerV1, TableV1};
+use crate::json::checkup::RemedyV1;
 use crate::json::parts::BlockV1;
 use crate::json::plan::{
     PlanChangeV1, PlanV1, PlanWarningV1, SimulatedPlanStepV1, SqlActionV1, WarningWeight,
@@ -34,6 +36,9 @@ pub(crate) struct PlanReportV1 {
     hash: Option<String>,
     /// The reasons why the safety checks block the plan; empty if they do not.
     closed_because: Vec<String>,
+    /// The mistakes that a plan of `--change fix` cures, each as a sentence.
+    #[schemars(default)]
+    cures: Vec<String>,
     /// The warnings about what stops working or is lost without any further failure. They are in none of the
     /// other lists.
     #[schemars(default)]
@@ -80,6 +85,9 @@ struct PlanStepV1 {
     /// the plan.
     checks: Vec<String>,
     changes: Vec<SettingChangeV1>,
+    /// The PowerShell of the step, as a person would type it. A command that may hold a password is left out.
+    #[schemars(default)]
+    commands: Vec<String>,
     /// The T-SQL of the step, with the instance on which each statement runs.
     #[schemars(default)]
     statements: Vec<SqlActionV1>,
@@ -101,6 +109,21 @@ struct ClusterStateV1 {
     drawing: ClusterDrawingV1,
     /// The statements that answer "Would we survive?"; empty if the plan changes no setting.
     verdict: Vec<VerdictStatementV1>,
+    /// What `report` says of this cluster, without cures; null if the plan changes no setting.
+    #[schemars(default)]
+    diagnosis: Option<DiagnosisV1>,
+}
+
+impl ClusterStateV1 {
+    fn new(cluster: &LiveCluster, report: Option<EstateReportV1>) -> ClusterStateV1 {
+        let drawing = ClusterDrawingV1::from_cluster_state(cluster.estate(), cluster.simulation().world());
+        match report {
+            Some(report) => {
+                ClusterStateV1 { drawing, verdict: report.verdict, diagnosis: Some(report.diagnosis) }
+            }
+            None => ClusterStateV1 { drawing, verdict: Vec::new(), diagnosis: None },
+        }
+    }
 }
 
 impl PlanReportV1 {
@@ -113,7 +136,7 @@ impl PlanReportV1 {
         remaining: Option<&Remaining>,
         estates: [Option<EstateReportV1>; 2],
     ) -> PlanReportV1 {
-        let [before, after] = estates.map(|report| report.map(|report| report.verdict).unwrap_or_default());
+        let [before, after] = estates;
         let is_open = document.gate.open;
         let older_errors =
             document.older_errors.iter().map(|error| format!("Older error {}", error.to_line()));
@@ -133,6 +156,7 @@ impl PlanReportV1 {
             answer: answer::plan::plan_answer(plan, document, remaining, answer::PlanPlace::File(path)),
             hash: (is_open && !document.steps.is_empty()).then(|| document.hash.clone()),
             closed_because: document.gate.reason_texts().filter(|_| !is_open).cloned().collect(),
+            cures: describe_cures(document),
             outage: document.interruption_lines(),
             harms: warnings(document, |one| one.weight == WarningWeight::Harm).collect(),
             time: to_sentence(&document.describe_total_time()),
@@ -147,20 +171,8 @@ impl PlanReportV1 {
             steps: (document.steps.iter().zip(&plan.steps))
                 .map(|(step, simulated)| PlanStepV1::new(step, &simulated.step.changes))
                 .collect(),
-            before: ClusterStateV1 {
-                drawing: ClusterDrawingV1::from_cluster_state(
-                    plan.initial_cluster.estate(),
-                    plan.initial_cluster.simulation().world(),
-                ),
-                verdict: before,
-            },
-            after: ClusterStateV1 {
-                drawing: ClusterDrawingV1::from_cluster_state(
-                    plan.final_cluster.estate(),
-                    plan.final_cluster.simulation().world(),
-                ),
-                verdict: after,
-            },
+            before: ClusterStateV1::new(&plan.initial_cluster, before),
+            after: ClusterStateV1::new(&plan.final_cluster, after),
         }
     }
 
@@ -174,6 +186,12 @@ impl PlanReportV1 {
 
 fn warnings(document: &PlanV1, filter: fn(&PlanWarningV1) -> bool) -> impl Iterator<Item = String> {
     document.warnings_by_weight().into_iter().filter(move |one| filter(one)).map(PlanWarningV1::to_line)
+}
+
+fn describe_cures(document: &PlanV1) -> Vec<String> {
+    let mistakes = document.origin.problems.iter().flat_map(|problems| &problems.mistakes);
+    let cured = mistakes.filter(|mistake| mistake.remedy == RemedyV1::Change);
+    cured.map(|mistake| format!("It cures a mistake: {}.", mistake.text)).collect()
 }
 
 fn describe_risks(document: &PlanV1) -> Vec<String> {
@@ -239,6 +257,9 @@ impl PlanStepV1 {
                 .iter()
                 .zip(simulated)
                 .flat_map(|(change, simulated)| SettingChangeV1::rows(change, simulated))
+                .collect(),
+            commands: (step.changes.iter().filter(|change| !change.sensitive))
+                .filter_map(|change| change.by_hand.as_ref()?.command.clone())
                 .collect(),
             statements: step
                 .changes

@@ -14,15 +14,21 @@ fn first_screen(page: &str) -> String {
 fn the_example_says_what_survives_what_does_not_and_what_comes_first() {
     let page = page(&[CONTOSO]);
     for expected in [
-        "The setup has 1 mistake to fix It survives the loss of SQL2, SQL3, the witness or site \"Branch\".",
-        "It does not survive the loss of SQL1.",
-        "Mistake in the setup \"Import service\" comes back on SQL2 with the wrong configuration if SQL1 fails, because",
+        "FIX NEEDED Contoso does not survive the loss of SQL1 Problem",
+        "Cause",
+        "Fix",
+        "Next",
+        "callboard plan scenarios/estates/contoso.toml --change fix",
+        "It survives the loss of SQL2, SQL3, the witness or site \"Branch\".",
         "If site \"Head office\" is lost: All 3 roles stay offline until somebody acts. Replay",
-        "Do this first Fix the setup. Give \"Import service\" a registry checkpoint",
         "Would we lose data? Yes, after some failures",
     ] {
         assert!(first_screen(&page).contains(expected), "{expected}\n{}", first_screen(&page));
     }
+    let limits = between(&page, "class=\"limits\"", "<figure");
+    assert!(
+        limits.contains("<pre>ALTER AVAILABILITY GROUP [Orders AG] FORCE_FAILOVER_ALLOW_DATA_LOSS</pre>")
+    );
     assert!(page.len() < 300_000, "{} bytes", page.len());
 }
 
@@ -167,6 +173,24 @@ fn the_page_of_a_plan_without_a_failover_has_its_statements() {
 }
 
 #[test]
+fn the_page_of_a_fix_says_what_it_cures_with_its_command_and_agrees_with_the_report() {
+    let folder = tempfile::tempdir().unwrap();
+    let page = page(&[&plan(&folder, &["shipped:contoso", "--change", "fix"])]);
+    let shown = text(between(&page, "<main>", "</main>"));
+    let parts = [
+        "READY",
+        "What it is for It cures a mistake",
+        "What changes",
+        "Add-ClusterCheckpoint",
+        "1 mistake to fix",
+    ];
+    let positions = parts.map(|part| shown.find(part).unwrap_or_else(|| panic!("{part}\n{shown}")));
+    assert!(positions.is_sorted(), "{shown}");
+    let after = between(&page, "<h3>After</h3>", "<table");
+    assert!(after.contains("Nothing to fix") && !after.contains("mark no"), "{}", text(after));
+}
+
+#[test]
 fn a_closed_gate_offers_no_hash() {
     let folder = tempfile::tempdir().unwrap();
     let desired = folder.path().join("desired.toml");
@@ -179,7 +203,7 @@ fn a_closed_gate_offers_no_hash() {
         "</main>",
     ));
     assert!(
-        shown.contains("Not ready") && shown.contains("Why not") && !shown.contains("Hash to approve"),
+        shown.contains("NOT READY") && shown.contains("Why not") && !shown.contains("Hash to approve"),
         "{shown}"
     );
 }
