@@ -1,6 +1,6 @@
 // The controls of the page. `callboard menu` says what to offer; this file knows nothing about clusters.
 import { COULD_NOT, Notice, Program } from "./program.js";
-import { button, element, render, save, suggestions, transcript } from "./result.js";
+import { answers, button, element, render, save } from "./result.js";
 import { toLine, toWords } from "./words.js";
 import { Workspace, decode, filesBelow } from "./workspace.js";
 
@@ -194,9 +194,9 @@ async function answerFiles() {
   await readMenu();
   if (menu.import) {
     const outcomes = await runInTurn(menu.import.commands, workspace.files);
-    const texts = await transcript(outcomes);
+    const texts = await answers(outcomes, runLine);
     const open = outcomes.some(({ exit }) => exit !== 0);
-    part("imported").append(element("details", { open }, element("summary", {}, menu.import.label), ...texts, ...suggestions(texts, runLine)));
+    part("imported").append(element("details", { open }, element("summary", {}, menu.import.label), ...texts));
     await readMenu();
   }
   const estate = workspace.files.get(menu.estate ?? "");

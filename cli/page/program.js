@@ -8,6 +8,7 @@
  * @property {number} exit
  * @property {Blob} out Standard output.
  * @property {Blob} printed Both streams, as a terminal shows them.
+ * @property {string} answer The short answer as a piece of HTML; empty if the command printed none.
  * @property {Files} written
  */
 

@@ -1,12 +1,11 @@
 // Shows what commands printed and wrote. Texts stay text, and a page goes into a frame that can't reach this one.
 import { COULD_NOT } from "./program.js";
-import { suggestedIn, toLine } from "./words.js";
+import { hasPlaceholder, toLine } from "./words.js";
 
 /** @typedef {import("./program.js").Outcome} Outcome */
 
 /** More than anybody reads, and little enough for the browser to lay out at once. */
 const MAX_SHOWN_BYTES = 300_000;
-const MAX_SUGGESTIONS = 6;
 
 /**
  * @template {keyof HTMLElementTagNameMap} Tag
@@ -47,7 +46,7 @@ function baseName(path) {
  * Returns each command with what it printed.
  * @param {Outcome[]} outcomes
  */
-export function transcript(outcomes) {
+function transcript(outcomes) {
   return Promise.all(
     outcomes.map(async ({ words, printed, exit }) => {
       const text = await printed.slice(0, MAX_SHOWN_BYTES).text();
@@ -59,14 +58,45 @@ export function transcript(outcomes) {
 }
 
 /**
- * Returns a button for each command that the texts suggest.
- * @param {HTMLElement[]} texts
+ * Returns an answer with buttons to copy each of its commands, and to run those of callboard.
+ * @param {string} html The program has escaped every text in it.
  * @param {(line: string) => unknown} run
  */
-export function suggestions(texts, run) {
-  const lines = suggestedIn(texts.map((text) => text.lastChild?.textContent).join("\n")).slice(0, MAX_SUGGESTIONS);
-  const buttons = lines.map((line) => button(element("code", {}, line), () => run(line)));
-  return buttons.length === 0 ? [] : [element("p", { className: "row" }, "Run next:", ...buttons)];
+function drawAnswer(html, run) {
+  const answer = element("div", { className: "answer", innerHTML: html });
+  for (const block of answer.querySelectorAll("pre")) {
+    const line = block.textContent;
+    const offer = (/** @type {string} */ label, /** @type {() => unknown} */ act) =>
+      Object.assign(button(label, act), { ariaLabel: `${label} ${line}` });
+    const buttons = [offer("Copy", () => navigator.clipboard.writeText(line).catch(() => getSelection()?.selectAllChildren(block)))];
+    if (block.matches(".callboard") && !hasPlaceholder(line)) buttons.unshift(offer("Run", () => run(line)));
+    const row = element("div", { className: "runnable" });
+    block.replaceWith(row);
+    row.append(block, ...buttons);
+  }
+  return answer;
+}
+
+/**
+ * Returns the answers of some commands. What they printed is folded away, unless it has more to say.
+ * @param {Outcome[]} outcomes
+ * @param {(line: string) => unknown} run
+ */
+export async function answers(outcomes, run) {
+  const texts = await transcript(outcomes);
+  const answered = outcomes.filter(({ answer }) => answer !== "");
+  if (answered.length === 0) return texts;
+  const asksForMore = (/** @type {string} */ word) => /^(-v|--verbose|--show)\b/.test(word);
+  const open = outcomes.some(({ answer, words }) => answer === "" || words.some(asksForMore));
+  return [...answered.map(({ answer }) => drawAnswer(answer, run)), inTerminal(texts, open)];
+}
+
+/**
+ * @param {HTMLElement[]} texts
+ * @param {boolean} open
+ */
+function inTerminal(texts, open) {
+  return element("details", { open }, element("summary", {}, "The same in a terminal"), ...texts);
 }
 
 /**
@@ -76,20 +106,20 @@ export function suggestions(texts, run) {
 export async function render(outcomes, run) {
   const written = outcomes.flatMap((outcome) => [...outcome.written]);
   const [page] = written.filter(([path]) => /\.html?$/i.test(path));
-  const texts = await transcript(outcomes);
   const saves = written.map(([path, content]) => button(`Save ${baseName(path)}`, () => save(path, content)));
   if (page) {
     // A bad verdict is on the page itself.
     const open = outcomes.some(({ exit }) => exit >= COULD_NOT);
-    const terminal = element("details", { open }, element("summary", {}, "The same in a terminal"), ...texts);
-    return [element("p", { className: "row" }, ...saves), terminal, await frame(...page)];
+    return [element("p", { className: "row" }, ...saves), inTerminal(await transcript(outcomes), open), await frame(...page)];
   }
+  /** @type {HTMLElement[]} */
+  const texts = await answers(outcomes, run);
   const { out } = outcomes[outcomes.length - 1];
   const text = written.length === 1 ? written[0][1] : out;
   if (written.length === 0 && out.size > 0) saves.push(button("Save the text", () => save("answer.txt", out)));
   if (text.size > 0) saves.push(button("Copy", async () => navigator.clipboard.writeText(await text.text()).catch(() => save("answer.txt", text))));
   if (written.length === 1) texts.push(element("pre", { className: "printed file", tabIndex: 0 }, await text.slice(0, MAX_SHOWN_BYTES).text()));
-  return [element("p", { className: "row" }, ...saves), ...texts, ...suggestions(texts.slice(0, outcomes.length), run)];
+  return [element("p", { className: "row" }, ...saves), ...texts];
 }
 
 /**

@@ -4,6 +4,9 @@ import { Directory, Fd, File, OpenFile, PreopenDirectory, WASI, wasi } from "@bj
 /** @typedef {Map<string, Uint8Array<ArrayBuffer>>} Files The content of each path. */
 /** @typedef {{ stream: "out" | "err", bytes: Uint8Array<ArrayBuffer> }} Chunk */
 
+/** The file to which the program writes its answer as a piece of HTML. */
+const ANSWER_FILE = ".callboard-answer.html";
+
 /** A pipe. The shim's console is a terminal, for which the program would print colors. */
 class Pipe extends Fd {
   /**
@@ -28,7 +31,7 @@ class Pipe extends Fd {
 }
 
 /**
- * Returns the exit code, what was printed in its order, and the files that are new or changed.
+ * Returns the exit code, what was printed in its order, the answer as HTML, and the files that are new or changed.
  * @param {WebAssembly.Module} program
  * @param {string[]} words
  * @param {Files} files
@@ -37,10 +40,11 @@ export async function run(program, words, files) {
   /** @type {Chunk[]} */
   const chunks = [];
   const root = new PreopenDirectory("/", new Map());
-  for (const [path, bytes] of files) put(root.dir, path, bytes);
+  // The answer becomes markup, so it must not be a file that the user brought.
+  for (const [path, bytes] of files) if (path !== ANSWER_FILE) put(root.dir, path, bytes);
   const args = ["callboard", ...words];
   const streams = [new OpenFile(new File([])), new Pipe("out", chunks), new Pipe("err", chunks)];
-  const system = new WASI(args, [], [...streams, root], { debug: false });
+  const system = new WASI(args, [`CALLBOARD_ANSWER_HTML=${ANSWER_FILE}`], [...streams, root], { debug: false });
   // The shim counts characters where the program needs bytes.
   system.wasiImport.args_sizes_get = (/** @type {number} */ count, /** @type {number} */ size) => {
     const memory = new DataView(system.inst.exports.memory.buffer);
@@ -57,7 +61,9 @@ export async function run(program, words, files) {
   const exit = system.start(/** @type {any} */ (instance));
   /** @type {Files} */
   const written = new Map([...list(root.dir, "")].filter(([path, bytes]) => files.get(path) !== bytes));
-  return { exit, chunks, written };
+  const answer = new TextDecoder().decode(written.get(ANSWER_FILE));
+  written.delete(ANSWER_FILE);
+  return { exit, chunks, answer, written };
 }
 
 /**

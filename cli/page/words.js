@@ -16,13 +16,9 @@ export function toWords(line) {
 }
 
 /**
- * Finds the commands that an answer suggests: in backticks, or at the end of a line after a label.
- * In backticks, a command without arguments is only mentioned.
- * @param {string} text
+ * Tells whether a command has a word in capitals that the user must fill in.
+ * @param {string} line
  */
-export function suggestedIn(text) {
-  const found = text.matchAll(/`(callboard [^`\s]+ [^`\n]+)`|(?:: | {2})(callboard [^`\n]+)$/gm);
-  const lines = [...found].map(([, inner, last]) => (inner ?? last).trim());
-  // Words in capitals stand for what the user must fill in.
-  return [...new Set(lines)].filter((line) => !/ (ESTATE|FILE|FOLDER|NAME|CODE|COMMAND)\b|:NAME|[.;] /.test(line));
+export function hasPlaceholder(line) {
+  return / (ESTATE|FILE|FOLDER|NAME|CODE|COMMAND)\b|:NAME/.test(line);
 }

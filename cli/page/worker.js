@@ -23,11 +23,12 @@ self.onmessage = async (/** @type {MessageEvent<string | import("./program.js").
     /** @type {import("./run.js").Files} */
     const files = new Map();
     for (const [path, blob] of data.files) files.set(path, new Uint8Array(await blob.arrayBuffer()));
-    const { exit, chunks, written } = await run(/** @type {WebAssembly.Module} */ (await program), data.words, files);
+    const { exit, chunks, answer, written } = await run(/** @type {WebAssembly.Module} */ (await program), data.words, files);
     /** @type {import("./program.js").Outcome} */
     const outcome = {
       words: data.words,
       exit,
+      answer,
       out: new Blob(chunks.filter(({ stream }) => stream === "out").map(({ bytes }) => bytes)),
       printed: new Blob(chunks.map(({ bytes }) => bytes)),
       written: new Map([...written].map(([path, bytes]) => [path, new Blob([bytes])])),

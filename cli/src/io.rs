@@ -1,13 +1,14 @@
 //! The environment of a command: output streams, file access and terminal properties.
 
 use std::io::{self, BufRead, BufReader, IsTerminal, Write};
-use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
+use std::sync::{Arc, OnceLock};
 
 use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::files::Files;
 
 use crate::disk::{CachedInput, DiskFiles};
+use crate::json::parts::PartsV1;
 
 /// All input and output that a command may use, so that tests can substitute it.
 pub struct Io<'a> {
@@ -38,6 +39,10 @@ pub struct Io<'a> {
     pub prefers_sentences: bool,
     /// Whether `--output` sends the result to a file, so that the verdict must be said on standard error.
     pub is_redirected: bool,
+    /// The answer that was printed, once there is one.
+    pub shown: Arc<OnceLock<PartsV1>>,
+    /// The file that gets that answer as a piece of HTML, for `callboard.html` (`CALLBOARD_ANSWER_HTML`).
+    pub answer_file: Option<std::path::PathBuf>,
 }
 
 impl<'a> Io<'a> {
@@ -64,6 +69,8 @@ impl<'a> Io<'a> {
             confined_to: None,
             prefers_sentences: std::env::var_os("CALLBOARD_SENTENCES").is_some_and(|value| !value.is_empty()),
             is_redirected: false,
+            shown: Arc::default(),
+            answer_file: std::env::var_os("CALLBOARD_ANSWER_HTML").map(Into::into),
         }
     }
 
@@ -85,6 +92,8 @@ impl<'a> Io<'a> {
             confined_to: None,
             prefers_sentences: false,
             is_redirected: false,
+            shown: Arc::default(),
+            answer_file: None,
         }
     }
 

@@ -203,13 +203,16 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>, io: &mut Io<'_>) -> Ex
         }
     };
     let files = if cli.command.handles_output_option() { cli.files.without_output() } else { cli.files };
-    files.run_command(&|io| cli.command.run(io), io).unwrap_or_else(|error| match error {
-        Error::ClosedPipe => Exit::CouldNot,
-        error => {
-            let error = hints::suggest_shipped_file(error);
-            // If standard error is closed too, there is nowhere to report that.
-            let _ = writeln!(io.err, "callboard: {error}");
-            error.exit()
+    let done = files.run_command(&|io| cli.command.run(io), io);
+    done.and_then(|exit| commands::report::save_shown_answer(io).map(|()| exit)).unwrap_or_else(|error| {
+        match error {
+            Error::ClosedPipe => Exit::CouldNot,
+            error => {
+                let error = hints::suggest_shipped_file(error);
+                // If standard error is closed too, there is nowhere to report that.
+                let _ = writeln!(io.err, "callboard: {error}");
+                error.exit()
+            }
         }
     })
 }

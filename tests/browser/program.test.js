@@ -112,7 +112,7 @@ test("a log becomes its history", () =>
 test("with only the keyboard, a message becomes its cause and its fix", () =>
   usePage(async (page) => {
     const tabTo = async (text) => {
-      for (let presses = 0; !(await page.evaluate(() => `${document.activeElement.id} ${document.activeElement.closest("button")?.textContent}`)).includes(text); presses++) {
+      for (let presses = 0; !(await page.evaluate(() => `${document.activeElement.id} ${document.activeElement.ariaLabel} ${document.activeElement.closest("button")?.textContent}`)).includes(text); presses++) {
         assert.ok(presses < 40, `the keyboard does not reach ${text}`);
         await page.keyboard.press("Tab");
       }
@@ -124,10 +124,10 @@ test("with only the keyboard, a message becomes its cause and its fix", () =>
     await enter();
     assert.match(await page.locator("#result").innerText(), /double hop/);
     await assertAccessible(page);
-    await tabTo("callboard hop");
+    await tabTo("Run callboard hop");
     await enter();
     assert.match(await page.locator("#result").innerText(), /msDS-AllowedToDelegateTo/);
-    await tabTo("callboard example");
+    await tabTo("Run callboard example");
     await enter();
     assert.match(await page.locator("#editor").inputValue(), /\[\[call\]\]/);
   }));
@@ -136,18 +136,18 @@ test("an anonymous logon leads to a chain with one's own names, to which pasted 
   usePage(async (page) => {
     const paste = (text) => page.locator("#text").fill(text).then(() => press(page, "Read it"));
     await paste("Login failed for user 'NT AUTHORITY\\ANONYMOUS LOGON'.");
-    assert.equal(await page.getByRole("button", { name: "callboard explain", exact: true }).count(), 0);
-    await press(page, "callboard hop shipped:linked-server");
-    await press(page, "callboard example linked-server -o my.toml");
-    await page.locator("#editor").fill((await page.locator("#editor").inputValue()).replaceAll("Stock", "Mine"));
+    assert.equal(await page.getByRole("button", { name: "Run callboard explain", exact: true }).count(), 0);
+    await press(page, "Run callboard hop shipped:iis-to-sql-server");
+    await press(page, "Run callboard example iis-to-sql-server -o my.toml");
+    await page.locator("#editor").fill((await page.locator("#editor").inputValue()).replaceAll("Orders", "Mine"));
     await paste("Registered ServicePrincipalNames for CN=svc-sql,DC=contoso,DC=example:\n\tMSSQLSvc/DB1.contoso.example:1433\n");
-    assert.match(await page.locator("#result").innerText(), /Anna reaches "Mine" as NT AUTHORITY/);
+    assert.match(await page.locator("#result").innerText(), /Anna reaches "?Mine"? as /);
   }));
 
 test("a mistake becomes a saved script", () =>
   usePage(async (page) => {
     await tryExample(page, "contoso");
-    assert.match(await shown(page).innerText(), /1 mistake/);
+    assert.match(await shown(page).innerText(), /FIX NEEDED/);
     await press(page, "Plan the fix");
     const script = await saved(page, "apply.ps1");
     assert.match(script.toString(), /Add-ClusterCheckpoint/);

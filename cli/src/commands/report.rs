@@ -12,7 +12,7 @@ use super::change::stored::LoadedPlan;
 use super::options::files::prepare_output_file;
 use super::options::output_name::save_result;
 use super::{read_estate_cluster_optional, sweep};
-use crate::disk::write::PendingWrite;
+use crate::disk::write::{PendingWrite, write_atomically};
 use crate::disk::{STANDARD_INPUT, portable_file_name};
 use crate::error::Error;
 use crate::exit::Exit;
@@ -124,6 +124,13 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     )?;
     save_result(&PendingWrite { bytes, ..file }, io)?;
     Ok(Exit::Ok)
+}
+
+/// Writes the answer that a command has printed to the file that `callboard.html` reads, if it has named one.
+pub(crate) fn save_shown_answer(io: &mut Io<'_>) -> Result<(), Error> {
+    let (Some(path), Some(parts)) = (io.answer_file.clone(), io.shown.get()) else { return Ok(()) };
+    let bytes = crate::report::render_answer(parts).into_bytes();
+    write_atomically(&[PendingWrite { bytes, ..prepare_output_file(&path, io)? }])
 }
 
 /// Names the page after its input: `prod.html` for `prod.toml`, `shipped:prod` or the folder `prod`.

@@ -47,7 +47,7 @@ use self::source::SourceV1;
 use crate::answer::{Answer, wording};
 use crate::answer::{Headline, Layout, Priority};
 use crate::json::answer::AnswerV1;
-use crate::json::parts::{LabelV1, LineV1};
+use crate::json::parts::{LabelV1, LineV1, PartsV1};
 use crate::text::phrases::join_list;
 
 const REPORT_PAGE_TEMPLATE: PageTemplate = PageTemplate {
@@ -133,6 +133,16 @@ impl ReportV1 {
     pub(crate) fn to_html(&self) -> String {
         REPORT_PAGE_TEMPLATE.render(self)
     }
+}
+
+/// Renders an answer as a piece of HTML, which `callboard.html` puts on its page.
+pub(crate) fn render_answer(parts: &PartsV1) -> String {
+    const TEMPLATE: PageTemplate = PageTemplate {
+        template: r#"{% import "answer.html" as answer %}{{ answer.whole(parts) }}"#,
+        styles: &[],
+        scripts: &[],
+    };
+    TEMPLATE.render(&serde_json::json!({ "parts": parts }))
 }
 
 /// Returns the name of an estate for a heading. An estate with the default name is named after its file.

@@ -77,6 +77,8 @@ impl FileOptions {
             confined_to: folder,
             prefers_sentences: io.prefers_sentences,
             is_redirected: file.is_some(),
+            shown: Arc::clone(&io.shown),
+            answer_file: None,
             windows: self.windows_server.or(io.windows),
             asked: io.asked.as_mut().filter(|_| file.is_none()).map(|input| Box::new(input) as _),
         };

@@ -26,9 +26,7 @@ fn the_example_says_what_survives_what_does_not_and_what_comes_first() {
         assert!(first_screen(&page).contains(expected), "{expected}\n{}", first_screen(&page));
     }
     let limits = between(&page, "class=\"limits\"", "<figure");
-    assert!(
-        limits.contains("<pre>ALTER AVAILABILITY GROUP [Orders AG] FORCE_FAILOVER_ALLOW_DATA_LOSS</pre>")
-    );
+    assert!(limits.contains(">ALTER AVAILABILITY GROUP [Orders AG] FORCE_FAILOVER_ALLOW_DATA_LOSS</pre>"));
     assert!(page.len() < 300_000, "{} bytes", page.len());
 }
 
@@ -38,7 +36,8 @@ fn the_correction_in_the_example_makes_it_survive_any_server() {
         edited_example(&[("# [[checkpoint]]\n# resource", "[[checkpoint]]\nresource"), ("# key =", "key =")]);
     let shown = first_screen(&page_on(corrected, &[CONTOSO]));
     assert!(
-        shown.contains("Nothing to fix, but 1 warning to read It survives the loss of any one server")
+        shown.contains("NOTHING TO FIX")
+            && shown.contains("It survives the loss of any one server")
             && !shown.contains("wrong"),
         "{shown}"
     );
@@ -216,4 +215,20 @@ fn the_page_of_a_what_if_has_its_answer_and_its_exit_code() {
     assert!(said.code == 1 && said.out.starts_with("<!doctype html>"));
     assert!(items(&answer["sentences"]).iter().all(|sentence| text(&said.out).contains(string(sentence))));
     assert!(said.out.contains("data-state=\"wrong\" data-label=\"wrong configuration\" data-node=\"SQL2\""));
+}
+
+#[test]
+fn an_answer_without_a_page_is_drawn_from_its_parts() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = folder.path().join("answer.html");
+    let mut program = std::process::Command::new(callboard_tests::program());
+    program.args(["validate", "shipped:contoso"]).env("CALLBOARD_ANSWER_HTML", &file).output().unwrap();
+    let html = std::fs::read_to_string(file).unwrap();
+    let parts = json(&["validate", "shipped:contoso"])["answer"]["parts"].take();
+    assert!(
+        text(&html).contains(&format!("{} {}", string(&parts["word"]), string(&parts["clause"]))),
+        "{html}"
+    );
+    let command = text(between(&html, "<pre class=\"callboard\">", "</pre>"));
+    assert_eq!(command, string(&parts["next"]["commands"][0]["text"]));
 }
