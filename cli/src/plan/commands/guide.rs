@@ -270,6 +270,7 @@ fn replica_risk(operation: &ReplicaOperation) -> &'static str {
         Add(_) => {
             "the endpoints cannot reach each other, or the new replica lacks the folders of a database."
         }
+        Supply(_) => "the work was not done on that replica, or your login lacks the right.",
         SetEstateKey { .. } | SetMode { .. } | Synchronize(_) | Remove(_) => {
             "the statement was not run on the primary, or a replica is disconnected."
         }

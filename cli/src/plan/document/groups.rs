@@ -1,6 +1,7 @@
 //! Words what a plan means for availability groups: its warnings, and the work before and after its steps.
 
 use callboard_sim::model::availability_group::SSISDB;
+use callboard_sim::model::version::SqlVersion;
 use callboard_validator::change::{GroupOperation, Key, ReplicaOperation, Setting, Value};
 
 use super::{join_with_and, setting_changes};
@@ -93,11 +94,21 @@ pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static
                 "From step {step} until the copy of step {until} is made, {group} has no secondary. If its primary is lost meanwhile, only backups remain."
             ),
         ),
-        GroupWarning::Seeding { database, .. } => (
-            "seeding",
-            GraveRisk,
+        GroupWarning::Seeding { database, blocks_commits, .. } => {
+            let unusable = if *blocks_commits { "it takes no writes (error 988), and " } else { "" };
+            (
+                "seeding",
+                GraveRisk,
+                format!(
+                    "Until {database} is copied to the secondaries, {unusable}{group} fails over only if forced, and can lose data. The time depends on its size."
+                ),
+            )
+        }
+        GroupWarning::BasicBackupPriority(replica) => (
+            "no-effect",
+            Caution,
             format!(
-                "Until {database} is copied to the secondaries, {group} fails over only if forced, and can lose data. The time depends on its size."
+                "{group} is a basic group, whose backups run only on the primary. A backup priority of {replica} has no effect, and Standard Edition may refuse it."
             ),
         ),
     }
@@ -137,6 +148,16 @@ pub(super) fn preparations(plan: &Plan) -> Vec<String> {
             Setting::GroupTaskDone(task) => match &task.operation {
                 GroupOperation::AddDatabase(name) => databases.push(name),
                 GroupOperation::Create(spec) => databases.extend(spec.databases.iter().flatten()),
+                // An estate does not state service packs.
+                GroupOperation::SetOption { key: Key::DtcSupport, .. }
+                    if change.cluster_before.group_release(&task.availability_group) == Some(SqlVersion::Sql2016) =>
+                {
+                    all.push(format!(
+                        "Before you start, check that the replicas of {} have Service Pack 2 of SQL Server 2016 or \
+                         later. Without it, DTC_SUPPORT cannot be changed.",
+                        task.availability_group
+                    ));
+                }
                 GroupOperation::AddListener(spec) => all.push(format!(
                     "Before you start, let the computer account of the cluster create the computer object {}, \
                      or prestage it.",

@@ -6,9 +6,9 @@ use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
 use super::{groups, join_with_and, releases};
-use crate::plan::planner::cloud::PortUse;
 use crate::json::plan::{PlanSafetyGateV1, PlanWarningV1, SafetyCheckProblemV1, WarningWeight};
 use crate::plan::commands::guide::Guide;
+use crate::plan::planner::cloud::PortUse;
 use crate::plan::planner::gate::SafetyGate;
 use crate::plan::planner::gate::reasons::{
     GroupWarning, HardPlanBlocker, OverridableBlocker, PlanUncertainty, PlanWarning, WhyNotReady,
@@ -73,6 +73,7 @@ fn lasts(warning: &PlanWarning) -> bool {
         | CoordinatorLost(_)
         | InstanceRenamed { .. }
         | NewDistributedName(_)
+        | OneAddressInDns(_)
         | PendingFailback(_) => true,
         PossiblyRenamedDisk { .. }
         | CommitsWait { .. }
@@ -104,7 +105,9 @@ fn warning_weight(warning: &PlanWarning) -> WarningWeight {
         | PossiblyRenamedDisk { .. }
         | SsisdbInAvailabilityGroup(_)
         | NodeOverload { is_permanent: true, .. } => WarningWeight::Harm,
-        NewSinglePointOfFailure { .. } | NewWeakSite { .. } => WarningWeight::LastingRisk,
+        NewSinglePointOfFailure { .. } | NewWeakSite { .. } | OneAddressInDns(_) => {
+            WarningWeight::LastingRisk
+        }
         ReducedRedundancy { stops_cluster: true, .. } | ReducedRedundancy { can_lose_data: true, .. } => {
             WarningWeight::GraveRisk
         }
@@ -330,7 +333,9 @@ fn describe_overridable_blocker(objection: &OverridableBlocker) -> SafetyCheckPr
             plan_wide_safety_problem(
                 "port-in-use",
                 &[&port.to_string()],
-                format!("Afterwards {one} and {other} both need port {port}, and only one can have it. Choose a free port."),
+                format!(
+                    "Afterwards {one} and {other} both need port {port}, and only one can have it. Choose a free port."
+                ),
             )
         }
         OverridableBlocker::StandardEdition { group, replica, basic_group } => plan_wide_safety_problem(
@@ -508,6 +513,14 @@ fn describe_plan_warning(caution: &PlanWarning) -> SafetyCheckProblemV1 {
             format!(
                 "{name} gets another address. Clients find it at once only with RegisterAllProvidersIP 1 \
                  and MultiSubnetFailover=True."
+            ),
+        ),
+        PlanWarning::OneAddressInDns(name) => plan_wide_safety_problem(
+            "new-address",
+            &[name],
+            format!(
+                "Afterwards DNS has only the address of {name} that is online. After a failover to another subnet, \
+                 clients can keep the old one for its HostRecordTTL, also with MultiSubnetFailover=True."
             ),
         ),
         PlanWarning::AddressUnreachable { step, address } => safety_problem_at_step(

@@ -193,6 +193,26 @@ fn the_first_warning_says_what_is_lost() {
 }
 
 #[test]
+fn a_plan_names_what_a_server_would_refuse_or_clients_would_notice() {
+    let required = resource("Orders AG", "required-synchronized-secondaries-to-commit = 1");
+    let (old, dtc) = ("sql-server = '2016'", resource("Orders AG", "dtc-support = 'PER_DB'"));
+    let one_address = resource("ORDLSN", "register-all-providers-ip = 0");
+    let priority = BASIC.replace("server-name = 'S2',", "server-name = 'S2', backup-priority = 80,");
+    for (change, words, is_said) in [
+        (between(&[&required], &[&required, STOCK]), "it takes no writes", true),
+        (between(&[], &[STOCK]), "it takes no writes", false),
+        (between(&[old], &[old, &dtc]), "Service Pack 2", true),
+        (between(&[], &[&dtc]), "Service Pack 2", false),
+        (between(&[], &[&one_address]), "only the address of ORDLSN that is online", true),
+        (between(&[&one_address], &[]), "only the address of ORDLSN that is online", false),
+        (Change::between(BASIC, &priority), "has no effect", true),
+    ] {
+        let said = change.plan("").0;
+        assert_eq!(said.out.contains(words), is_said, "{}", said.out);
+    }
+}
+
+#[test]
 fn a_primary_that_is_lost_during_seeding_has_no_partner() {
     let plan = between(&[], &[STOCK]).plan("").1;
     assert!(plan["steps"][0]["failures"][1].as_str().unwrap().contains("a forced failover can lose data"));

@@ -1,9 +1,9 @@
 //! Stage 5: decides from the rehearsal whether the plan may be run. It simulates nothing.
 
 mod cloud;
+mod moves;
 mod names;
 mod ports;
-mod moves;
 pub(crate) mod reasons;
 pub(crate) mod releases;
 mod replicas;

@@ -12,6 +12,16 @@ fn dns_name<'a>(cluster: &'a LiveCluster, resource: &'a str) -> &'a str {
     cluster.description().text_value(resource, Key::DnsName).unwrap_or(resource)
 }
 
+/// Returns whether DNS has all addresses of a name. That is the default only for a listener.
+fn registers_all_addresses(cluster: &LiveCluster, resource: &str) -> bool {
+    let (described, key) = (cluster.description(), Key::RegisterAllProvidersIp);
+    if described.has_explicit_value(resource, key) {
+        key.to_windows_number(described.value(resource, key)) == Some(1)
+    } else {
+        cluster.availability_group_in_role(described.role_of(resource)).is_some()
+    }
+}
+
 impl SafetyGate {
     pub(super) fn check_names(&mut self, differences: &Differences) {
         let Differences { current, desired, .. } = differences;
@@ -19,13 +29,23 @@ impl SafetyGate {
         let type_of = |name: &str| ResourceType::named(desired.description().type_of(name));
         for resource in estate.resources.iter() {
             let (name, role) = (resource.name.as_str(), &estate.groups[resource.group]);
-            let has_instance =
-                || role.resources.iter().any(|id| type_of(&estate.resources[*id].name) == ResourceType::SqlServer);
+            let count = |wanted: ResourceType| {
+                role.resources.iter().filter(|id| type_of(&estate.resources[**id].name) == wanted).count()
+            };
+            if type_of(name) == ResourceType::NetworkName
+                && current.resource(name).is_ok()
+                && registers_all_addresses(current, name)
+                && !registers_all_addresses(desired, name)
+                && count(ResourceType::IpAddress) > 1
+            {
+                self.warnings.push(PlanWarning::OneAddressInDns(dns_name(desired, name).to_owned()));
+            }
             match (type_of(name), current.resource(name).is_ok()) {
-                (ResourceType::NetworkName, true) if has_instance() => {
+                (ResourceType::NetworkName, true) if count(ResourceType::SqlServer) > 0 => {
                     let (old, new) = (dns_name(current, name), dns_name(desired, name));
                     if !same_name(old, new) {
-                        self.warnings.push(PlanWarning::InstanceRenamed { old: old.to_owned(), new: new.to_owned() });
+                        self.warnings
+                            .push(PlanWarning::InstanceRenamed { old: old.to_owned(), new: new.to_owned() });
                     }
                 }
                 (ResourceType::DistributedNetworkName, false)

@@ -17,7 +17,8 @@ fn conflicts(cluster: &LiveCluster) -> BTreeSet<(u16, [PortUse; 2])> {
     let mut uses: BTreeSet<(u16, PortUse)> = sql_server_ports(cluster).into_iter().collect();
     let probes = estate.resources.iter().map(|one| one.probe_port).filter(|port| *port != 0);
     uses.extend(probes.map(|port| (port, PortUse::Probe)));
-    let is_instance = |name: &str| ResourceType::named(cluster.description().type_of(name)) == ResourceType::SqlServer;
+    let is_instance =
+        |name: &str| ResourceType::named(cluster.description().type_of(name)) == ResourceType::SqlServer;
     if estate.replicas.iter().any(|one| !one.server_name.contains('\\'))
         || estate.resources.iter().any(|one| is_instance(&one.name))
     {

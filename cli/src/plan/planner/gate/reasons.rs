@@ -222,6 +222,8 @@ pub(crate) enum PlanWarning {
     },
     /// A group gets a listener with a distributed network name. Microsoft's script for that ends with a restart.
     NewDistributedName(String),
+    /// A name with several addresses will have only the one that is online in DNS.
+    OneAddressInDns(String),
     /// A role moves again in its next failback window.
     PendingFailback(String),
     ClientAccessLost {
@@ -235,6 +237,8 @@ impl PlanWarning {
     pub(crate) fn is_condition(&self) -> bool {
         match self {
             PlanWarning::SideEffect(one) => matches!(one.effect, SideEffect::NotWorking(_)),
+            PlanWarning::OneAddressInDns(_)
+            | PlanWarning::Group { warning: GroupWarning::BasicBackupPriority(_), .. } => false,
             _ => true,
         }
     }
@@ -274,7 +278,11 @@ pub(crate) enum GroupWarning {
     Seeding {
         step: usize,
         database: String,
+        /// Whether the group requires a synchronized secondary for each commit (`ag:AG-09`).
+        blocks_commits: bool,
     },
+    /// This replica of a basic group gets a backup priority, although only the primary takes backups.
+    BasicBackupPriority(String),
 }
 
 /// The reason why a replica cannot be the target of a planned failover.

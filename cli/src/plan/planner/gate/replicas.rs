@@ -49,6 +49,7 @@ impl SafetyGate {
         for (number, step) in (1..).zip(steps) {
             for change in &step.changes {
                 self.check_endpoint(desired, change);
+                self.check_backup_priority(change);
                 self.check_copies_can_be_made(step, change);
                 if let (Setting::GroupTaskDone(task), Some(end)) = (&change.setting, end) {
                     self.check_group_task(number, task, change, end);
@@ -148,6 +149,15 @@ impl SafetyGate {
         }
     }
 
+    fn check_backup_priority(&mut self, change: &SettingChange) {
+        if let Setting::ReplicaTaskDone(task) = &change.setting
+            && matches!(task.operation, ReplicaOperation::SetEstateKey { key: Key::BackupPriority, .. })
+            && change.cluster_after.is_basic_group(&task.availability_group)
+        {
+            self.warn_of(&task.availability_group, GroupWarning::BasicBackupPriority(task.replica.clone()));
+        }
+    }
+
     /// Checks a new ENDPOINT_URL. SQL Server takes any, and uses it only when the replicas connect again.
     fn check_endpoint(&mut self, desired: &LiveCluster, change: &SettingChange) {
         let Setting::ReplicaTaskDone(task) = &change.setting else { return };
@@ -225,7 +235,8 @@ impl SafetyGate {
         };
         let warning = match task.operation.clone() {
             GroupOperation::AddDatabase(database) if !Protection::of(before).lossless.is_empty() => {
-                Some(GroupWarning::Seeding { step, database })
+                let blocks_commits = before.group.required_synchronized_secondaries > 0;
+                Some(GroupWarning::Seeding { step, database, blocks_commits })
             }
             GroupOperation::RemoveDatabase(database) => unprotected(vec![database]),
             GroupOperation::Drop(spec) => unprotected(spec.databases.unwrap_or_default()),
