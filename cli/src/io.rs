@@ -8,7 +8,6 @@ use callboard_sim::model::version::WindowsVersion;
 use callboard_validator::files::Files;
 
 use crate::disk::{CachedInput, DiskFiles};
-use crate::json::parts::PartsV1;
 
 /// All input and output that a command may use, so that tests can substitute it.
 pub struct Io<'a> {
@@ -39,8 +38,8 @@ pub struct Io<'a> {
     pub prefers_sentences: bool,
     /// Whether `--output` sends the result to a file, so that the verdict must be said on standard error.
     pub is_redirected: bool,
-    /// The answer that was printed, once there is one.
-    pub shown: Arc<OnceLock<PartsV1>>,
+    /// The parts of the answer that was printed, once there is one.
+    pub shown: Arc<OnceLock<serde_json::Value>>,
     /// The file that gets that answer as a piece of HTML, for `callboard.html` (`CALLBOARD_ANSWER_HTML`).
     pub answer_file: Option<std::path::PathBuf>,
 }

@@ -34,7 +34,7 @@ test("a replay opens by mouse and by keyboard, and moves the role", () =>
     assert.deepEqual([await page.locator(".panel").count(), await focused(page)], [0, "SQL1"]);
     await page.keyboard.press("Tab");
     await page.keyboard.press("Space");
-    assert.match(await page.locator(".panel .headline").textContent(), /if SQL2 loses power/i);
+    assert.match(await page.locator(".panel .headline").textContent(), /SQL2 loses power/);
     await page.keyboard.press("Enter");
     assert.equal(await page.locator(".panel").count(), 0);
 

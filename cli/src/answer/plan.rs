@@ -73,6 +73,7 @@ pub(crate) fn plan_answer(
     if document.gate.open && !document.phases.is_empty() {
         answer.notes(document.other_orders.iter().take(1).cloned());
     }
+    let mut afterwards = None;
     match (problems, remaining) {
         (Some(problems), _) => checkup::add_to_plan(&mut answer, problems),
         // Patching changes no setting, so these are the problems of today, and can be cured first.
@@ -87,10 +88,17 @@ pub(crate) fn plan_answer(
                 );
             }
         }
-        (None, Some(Remaining { problems, .. })) => checkup::add_remaining(&mut answer, problems),
+        (None, Some(Remaining { problems, .. })) => {
+            answer.problems = Some(problems.clone());
+            afterwards = Some(problems);
+        }
         (None, None) => {}
     }
+    // What is lost comes first.
     add_warnings(&mut answer, plan, document);
+    if let Some(problems) = afterwards {
+        checkup::add_remaining(&mut answer, problems);
+    }
     if !document.gate.open {
         let may_be_accepted = document.gate.unread.is_empty() && document.gate.obstacles.is_empty();
         let first = if plan.is_patch_night { "Remove the cause" } else { "Correct the estates" };
@@ -126,6 +134,10 @@ pub(crate) fn plan_answer(
         answer.detail(Weight::Note, [time, format!("Hash to approve: {}", document.hash)]);
     }
     plan_lines::show(&mut answer, document, verdict);
+    if let Some(problems) = afterwards {
+        checkup::lines::show_in_short(&mut answer, "broken afterwards: ", &problems.broken_now);
+        checkup::lines::show_in_short(&mut answer, "a mistake afterwards: ", &problems.mistakes);
+    }
     // The gate knows a promise by its text, which has the keywords of the file.
     for estate in [plan.initial_cluster.estate(), plan.final_cluster.estate()] {
         for promise in &estate.promises {

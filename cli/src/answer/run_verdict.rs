@@ -25,8 +25,9 @@ impl AssessedRun<'_> {
                 format!("nothing else fails: you can {order}")
             }
             (Verdict::Unknown, Some(order), _) => format!("whether you can safely {order}"),
+            // After the word NO, a clause that begins with "committed data" reads as its opposite.
             (Verdict::No, Some(order), _) if self.loses_data() => {
-                format!("committed data can be lost if you {order}")
+                format!("you can lose committed data if you {order}")
             }
             (Verdict::No, Some(order), _) if self.effects().failed_commands.is_empty() => {
                 format!("do not {order} yet")
@@ -53,7 +54,7 @@ impl AssessedRun<'_> {
     fn worst_harm(&self) -> &'static str {
         let effects = self.effects();
         if self.loses_data() {
-            "committed data can be lost"
+            "you can lose committed data"
         } else if effects.cluster_stop == Some(ClusterStop::StillDownAtEnd) {
             "the cluster does not survive"
         } else if effects.roles_left_offline.iter().any(|lost| lost.recovers_at.is_none()) {
@@ -61,7 +62,7 @@ impl AssessedRun<'_> {
         } else if effects.has_wrong_configuration() {
             "a service comes back wrong"
         } else {
-            "not everything keeps working"
+            "something stops working"
         }
     }
 

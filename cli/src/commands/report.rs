@@ -130,7 +130,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 pub(crate) fn save_shown_answer(io: &mut Io<'_>) -> Result<(), Error> {
     let (Some(path), Some(parts)) = (io.answer_file.clone(), io.shown.get()) else { return Ok(()) };
     let bytes = crate::report::render_answer(parts).into_bytes();
-    write_atomically(&[PendingWrite { bytes, ..prepare_output_file(&path, io)? }])
+    Ok(write_atomically(&[PendingWrite { bytes, ..prepare_output_file(&path, io)? }])?)
 }
 
 /// Names the page after its input: `prod.html` for `prod.toml`, `shipped:prod` or the folder `prod`.

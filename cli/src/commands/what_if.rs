@@ -8,6 +8,7 @@ use crate::analysis::recovery::WaysOut;
 use callboard_sim::chain::{self, WhatIfSequence, WhatIfSequenceOutcome};
 use callboard_sim::choices::{Nominal, Seeded};
 use callboard_sim::model::verb::{TargetKind, VERBS, VerbInfo};
+use callboard_sim::verdict::SettingInfluence;
 use callboard_sim::verdict::{Assessment, AssessmentOptions, CiFailureConditions, MissingEvidence};
 use callboard_validator::asked::{EVERYDAY_WORDS, RequestedAction};
 use callboard_validator::change::ClusterDescription;
@@ -244,6 +245,11 @@ fn plan_patch(name: &str, assessment: &mut Assessment, io: &Io<'_>) -> Option<Pl
             return None;
         }
         assessment.verdict = verdict;
+        let unread = plan.assessed_moves.iter().flat_map(|one| &one.assessment.unknown_settings);
+        for fact in unread.filter(|fact| fact.influence == SettingInfluence::DecidesVerdict) {
+            assessment.unknown_settings.retain(|known| known.object_and_key != fact.object_and_key);
+            assessment.unknown_settings.push(*fact);
+        }
     }
     Some(PlanV1::from_plan(&plan, origin))
 }

@@ -44,7 +44,7 @@ pub(crate) fn print_answer(
     if io.prefers_sentences {
         return sentences(&mut LayoutWriter::for_standard_output(io));
     }
-    io.shown.get_or_init(|| parts.clone());
+    io.shown.get_or_init(|| serde_json::json!(parts));
     let layout = &mut LayoutWriter::for_standard_output(io);
     print_headline(parts, layout)?;
     for block in &parts.blocks {

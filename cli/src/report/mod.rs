@@ -47,7 +47,7 @@ use self::source::SourceV1;
 use crate::answer::{Answer, wording};
 use crate::answer::{Headline, Layout, Priority};
 use crate::json::answer::AnswerV1;
-use crate::json::parts::{LabelV1, LineV1, PartsV1};
+use crate::json::parts::{LabelV1, LineV1};
 use crate::text::phrases::join_list;
 
 const REPORT_PAGE_TEMPLATE: PageTemplate = PageTemplate {
@@ -136,7 +136,7 @@ impl ReportV1 {
 }
 
 /// Renders an answer as a piece of HTML, which `callboard.html` puts on its page.
-pub(crate) fn render_answer(parts: &PartsV1) -> String {
+pub(crate) fn render_answer(parts: &serde_json::Value) -> String {
     const TEMPLATE: PageTemplate = PageTemplate {
         template: r#"{% import "answer.html" as answer %}{{ answer.whole(parts) }}"#,
         styles: &[],

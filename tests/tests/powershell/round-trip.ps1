@@ -68,7 +68,7 @@ function Assert-Arrived([string] $Name, [string] $Estate) {
         Set-Content "$file.compared.toml" ((Get-Content -Raw $file) -replace '(?m)^\[\[directory.account\]\]\n(.+\n)*')
     }
     $rest = Invoke-Callboard plan "$Name/estate.toml.compared.toml" "$Estate.compared.toml"
-    if ($rest -notmatch '^Nothing to change') { throw "$Name is not ${Estate}: $rest" }
+    if ($rest -notmatch '^NOTHING TO DO') { throw "$Name is not ${Estate}: $rest" }
 }
 
 function Test-RoundTrip([hashtable] $Person = @{}, [scriptblock] $Then = {}) {

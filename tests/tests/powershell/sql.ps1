@@ -6,7 +6,7 @@ Open-Cluster 'sql.state'
 
 function Get-Number([scriptblock] $Command) {
     try { $null = & $Command }
-    catch { for ($one = $_.Exception; $one; $one = $one.InnerException) { if ($one -is [System.Data.SqlClient.SqlException]) { return $one.Number } } }
+    catch { for ($one = $_.Exception; $one; $one = $one.InnerException) { if ($one.GetType().Name -eq 'SqlException') { return $one.Number } } }
 }
 
 $builder = New-Object System.Data.SqlClient.SqlConnectionStringBuilder

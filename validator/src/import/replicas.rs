@@ -256,7 +256,7 @@ pub(super) fn add_availability_groups(
                     notes.push_finding(
                         &view.first_row().file_and_line,
                         rejection(view.availability_group, why),
-                    )
+                    );
                 })
                 .is_none()
         });

@@ -201,7 +201,7 @@ fn merge_table_arrays(
             (Some(old_table), None) if table_values(old_table) == table_values(&table) => continue,
             // The difference is gone, but the person's word on `needed` holds for the next one.
             (Some(_), None) if kind == SERVER_OBJECT => {
-                table.retain(|key, _| !DIFFERENCE_KEYS.contains(&key))
+                table.retain(|key, _| !DIFFERENCE_KEYS.contains(&key));
             }
             (Some(_), None) => disagreements.push(MergeConflict::new(
                 &table,

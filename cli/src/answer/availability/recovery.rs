@@ -309,7 +309,7 @@ pub(super) fn resume_replicas_advice(
         true => "Resume".to_owned(),
         false => {
             format!(
-                "Copy out what only {} has: resuming rolls it back. Then resume",
+                "Afterwards, save the rows that only {} has, because resuming rolls them back. Then resume",
                 format_nodes(estate, diverged)
             )
         }

@@ -66,7 +66,7 @@ pub(super) fn show_cures(answer: &mut Answer, problems: &ProblemsV1) {
 }
 
 /// Shows problems without their fixes. `lead` says when they are there.
-pub(super) fn show_in_short(answer: &mut Answer, lead: &str, problems: &[ProblemV1]) {
+pub(in crate::answer) fn show_in_short(answer: &mut Answer, lead: &str, problems: &[ProblemV1]) {
     show_each(answer, problems, |one| {
         vec![LineV1::new(LabelV1::Warning, format!("{lead}{}", restyle(&one.text)))]
     });

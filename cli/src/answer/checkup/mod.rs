@@ -174,13 +174,10 @@ pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &ProblemsV
 
 /// Adds the problems that a cluster has after a plan.
 pub(super) fn add_remaining(answer: &mut Answer, problems: &ProblemsV1) {
-    lines::show_in_short(answer, "broken afterwards: ", &problems.broken_now);
-    lines::show_in_short(answer, "a mistake afterwards: ", &problems.mistakes);
     let lines = problems.broken_now.iter().take(MAX_LISTED);
     answer.detail(Weight::Note, lines.map(|one| format!("Broken afterwards: {}.", one.text)));
     let heading = format!("Afterwards the setup has {}", count_with_noun(problems.mistakes.len(), "mistake"));
     add_mistakes(answer, &heading, &Vec::from_iter(&problems.mistakes));
-    answer.problems = Some(problems.clone());
 }
 
 /// Adds a sentence for each of the first things that are broken.

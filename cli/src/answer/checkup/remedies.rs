@@ -16,6 +16,7 @@ use crate::answer::validation::help_clause;
 use crate::answer::wording::{format_node, format_resource, format_resources, format_role};
 use crate::json::checkup::{ProblemV1, RemedyV1};
 use crate::text::phrases::{display_host, quoted_name, rough_duration};
+use crate::text::tsql;
 
 /// Fills in `remedy`, `fix`, `result` and `price`.
 pub(super) fn describe(estate: &Estate, problem: &Problem, described: &mut ProblemV1) {
@@ -34,6 +35,11 @@ pub(super) fn describe(estate: &Estate, problem: &Problem, described: &mut Probl
             described.result = Some(describe_result(estate, problem.lead(), cure));
             described.price = cure.edits.iter().filter_map(|edit| describe_price(estate, edit)).collect();
             described.price.dedup();
+            if let [Edit::GrantPermissions(replica)] = cure.edits[..] {
+                let missing = estate.replicas[replica].missing_permissions.as_ref();
+                described.command =
+                    missing.map(|missing| tsql::grant_to_local_system_statement(missing.iter().copied()));
+            }
             other_side::add_command_and_price(estate, &cure.edits, described);
         }
         Remedy::Witness => {
@@ -156,8 +162,8 @@ fn describe_open_question(estate: &Estate, problem: &Problem) -> String {
     let help = problem.symptoms.iter().filter_map(Symptom::finding).find_map(help_clause);
     let harm = match problem.lead() {
         Symptom::Harm(Action::SiteLoss(_), harm) if harm.victim == HarmedObject::Cluster => {
-            return "decide whether the other site must take over by itself. If so, give both sites as many \
-                    votes, with a witness in a third place; if not, acknowledge CLU007"
+            return "decide whether the other site must take over by itself. If so, give both sites the \
+                    same number of votes, with a witness in a third place; if not, acknowledge CLU007"
                 .to_owned();
         }
         Symptom::Harm(_, harm) => Some(harm),

@@ -165,7 +165,7 @@ fn print_messages_and_incidents(input: ExplainInput, args: &Args, io: &mut Io<'_
     };
     match (args.format, parts) {
         (Format::Text, Some(parts)) => {
-            render::parts::print_answer(&parts, &sentences, Detail::of(args.verbose), io)?
+            render::parts::print_answer(&parts, &sentences, Detail::of(args.verbose), io)?;
         }
         (Format::Text, None) => sentences(&mut LayoutWriter::for_standard_output(io))?,
         (Format::Json, parts) => {

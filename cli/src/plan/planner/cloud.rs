@@ -125,7 +125,8 @@ pub(crate) fn sql_server_ports(cluster: &LiveCluster) -> Vec<(u16, PortUse)> {
         let distributed = providers.iter().filter(|one| {
             ResourceType::named(cluster.description().type_of(one)) == ResourceType::DistributedNetworkName
         });
-        ports.extend(distributed.filter_map(|one| Some((one.parse::<u16>().ok()?, PortUse::DistributedName))));
+        ports
+            .extend(distributed.filter_map(|one| Some((one.parse::<u16>().ok()?, PortUse::DistributedName))));
         let servers = group.group.replicas.iter().map(|id| &estate.replicas[*id].server_name);
         let endpoints = servers.filter_map(|server| endpoint_port(&endpoint_url(cluster, name, server)));
         ports.extend(endpoints.map(|port| (port, PortUse::Endpoint)));

@@ -63,7 +63,9 @@ impl Viewer<'_> {
                     Value::Null
                 }
             }
-            ("IS_SRVROLEMEMBER", [_]) => number(self.settings.grants(&self.instance.name, Privilege::Sysadmin)),
+            ("IS_SRVROLEMEMBER", [_]) => {
+                number(self.settings.grants(&self.instance.name, Privilege::Sysadmin))
+            }
             ("HAS_PERMS_BY_NAME", [_, class, permission]) => {
                 let right = Privilege::of_permission(&class.to_string(), &permission.to_string());
                 number(

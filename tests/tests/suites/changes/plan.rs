@@ -428,7 +428,11 @@ fn nothing_stops_before_it_is_known_what_depends_on_it() {
     let unread = "resource = [{ name = 'SQLV1', depends-on = false, unknown = ['depends-on'] }]";
     let change = Change::of("k2", unread, "resource = [{ name = 'SQL IP', address = '192.0.2.11' }]");
     assert_plan(&change, 1, "Dependencies of SQLV1");
-    assert_plan(&Change::of("k2", unread, "group = [{ name = 'SQLG', priority = 3000 }]"), 0, "Ready");
+    assert_plan(
+        &Change::of("k2", unread, "group = [{ name = 'SQLG', priority = 3000 }]"),
+        0,
+        "Nothing is interrupted",
+    );
 }
 
 #[test]

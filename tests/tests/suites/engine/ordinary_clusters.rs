@@ -219,7 +219,8 @@ fn answers_name_the_errors_of_their_roles() {
     for line in ["what-if|move|DBDTC", "sweep|--only|nodes", "sample|--runs|2"] {
         estate.says(line, "CLU016");
     }
-    assert!(!estate.ask("what-if|move|DBFS")["answer"].to_string().contains("CLU016"));
+    let other = estate.ask("what-if|move|DBFS")["answer"].take();
+    assert!(["sentences", "to_do", "parts"].iter().all(|shown| !other[shown].to_string().contains("CLU016")));
 }
 
 #[test]

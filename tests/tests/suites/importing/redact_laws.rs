@@ -105,8 +105,10 @@ fn the_examples_of_the_format_have_the_same_findings_and_runs() {
 #[test]
 fn the_examples_of_rules_keep_their_findings() {
     let mut differing = Vec::new();
-    // A file that can't be decoded, or is too large, is not copied.
-    for rule in RULES.iter().filter(|rule| !["SYN001", "SYN004", "SYN008"].contains(&rule.code)) {
+    // A file that can't be decoded, or is too large, is not copied. A pseudonym has neither the length nor the
+    // beginning of its name, and `redact` names the rules that differ.
+    let exempt = ["SYN001", "SYN004", "SYN008", "CLU053", "CLU054"];
+    for rule in RULES.iter().filter(|rule| !exempt.contains(&rule.code)) {
         for example in examples(rule.page) {
             let Some((name, files)) = as_estate(&example) else { continue };
             let copy = redact(&files, &name).unwrap().files;

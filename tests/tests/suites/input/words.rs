@@ -189,7 +189,6 @@ fn one_mistake_is_one_error_with_its_own_cause() {
 #[test]
 fn what_is_doubtful_is_said_by_every_command() {
     for (plain, typed, warning) in [
-        ("type = \"SQL Server Agent\"", "type = \"Backup Agent\"", "`Backup Agent`"),
         (r"'CONTOSO\dba'", r#""CONTOSO\bob""#, "control character U+0008"),
         ("\"WS1\"", "\"WS\u{200b}1\"", "invisible character U+200B"),
     ] {

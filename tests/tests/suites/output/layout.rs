@@ -164,7 +164,7 @@ impl Case {
 fn collect<'a>(part: &'a Value, prose: &mut Vec<&'a str>, commands: &mut Vec<&'a str>) {
     match part {
         Value::Object(fields) if fields.contains_key("is_callboard") => {
-            commands.extend(part["text"].as_str())
+            commands.extend(part["text"].as_str());
         }
         Value::Object(fields) => fields.values().for_each(|value| collect(value, prose, commands)),
         Value::Array(items) => items.iter().for_each(|item| collect(item, prose, commands)),

@@ -133,13 +133,13 @@ impl Subject {
                 _ => &["no", "wrong", "unknown", "yes"],
             };
             assert!(allowed.contains(&string(&row["survives"])), "{}", case["command"]);
-            let shown = between(&self.page, &format!("id=\"e1-r{}\"", case["number"]), "</details>");
+            let shown = between(&self.page, &format!("id=\"e1-r{}\"", case["number"]), "One run with");
             assert!(shown.contains(&format!("data-verdict=\"{verdict}\"")));
-            assert!(
-                items(&answer["sentences"]).iter().all(|sentence| text(shown).contains(string(sentence))),
-                "{}",
-                text(shown)
-            );
+            let blocks = items(&answer["parts"]["blocks"]).iter();
+            let lines = blocks.flat_map(|block| block["lines"].as_array().into_iter().flatten());
+            for said in lines.map(|line| &line["text"]).chain([&answer["parts"]["clause"]]) {
+                assert!(text(shown).contains(string(said)), "{said}: {}", text(shown));
+            }
             assert_lanes_show_outages(&case["replay"]);
             for cell in items(&row["cells"]).iter().filter(|cell| !cell["offline_ms"].is_null()) {
                 let replayed = items(&answer["roles"]).iter().find(|hit| hit["role"] == cell["role"]);

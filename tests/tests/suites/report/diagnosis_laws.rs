@@ -310,9 +310,9 @@ fn restore_names(text: &str) -> String {
     RENAMES.iter().fold(text.to_owned(), |text, (old, new)| text.replace(new, old))
 }
 
-fn steps(stated: &Stated, change: &str) -> Vec<String> {
+fn steps(stated: &Stated, change: &str) -> Vec<Vec<String>> {
     let plan = stated.ask("plan", change);
-    items(&plan["steps"]).iter().map(|step| restore_names(string(&step["title"]))).collect()
+    items(&plan["steps"]).iter().map(|step| words(&restore_names(string(&step["title"])))).collect()
 }
 
 #[test]

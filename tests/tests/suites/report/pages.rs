@@ -26,7 +26,9 @@ fn the_example_says_what_survives_what_does_not_and_what_comes_first() {
         assert!(first_screen(&page).contains(expected), "{expected}\n{}", first_screen(&page));
     }
     let limits = between(&page, "class=\"limits\"", "<figure");
-    assert!(limits.contains(">ALTER AVAILABILITY GROUP [Orders AG] FORCE_FAILOVER_ALLOW_DATA_LOSS</pre>"));
+    assert!(limits.contains(
+        ">ALTER AVAILABILITY GROUP [Orders availability group] FORCE_FAILOVER_ALLOW_DATA_LOSS</pre>"
+    ));
     assert!(page.len() < 300_000, "{} bytes", page.len());
 }
 

@@ -193,7 +193,8 @@ fn what_nobody_has_read_about_replicas_is_unknown_where_it_decides() {
     for (text, steps, verdict) in [
         (&unread, "lose N1", "unknown"),
         (&unread, "failover Sales", "unknown"),
-        (&unread, "patch", "yes-if"),
+        // Its plan fails over to a replica that may never catch up.
+        (&unread, "patch", "unknown"),
         (&unread, "patch N1", "yes-if"),
         (&unread, "lose N2", "yes-if"),
         (&unstated, "lose N1", "unknown"),

@@ -42,7 +42,7 @@ callboard what-if sites.toml lose Main --show recovery | sed -n '/^recovery 1/,$
 #>    7. Make the replica of "AG1" on DR1 synchronous.
 #>       on DR1: ALTER AVAILABILITY GROUP [AG1] MODIFY REPLICA ON N'DR1' WITH (AVAILABILITY_MODE = SYNCHRONOUS_COMMIT)
 #>    8. Wait until each database is SYNCHRONIZED on A1.
-#>       on DR1: SELECT r.replica_server_name, s.is_local, s.role_desc, s.connected_state_desc, a.database_name, c.is_database_joined, c.is_failover_ready, d.synchronization_state_desc, d.is_suspended FROM sys.availability_groups g JOIN sys.availability_replicas r ON r.group_id = g.group_id LEFT JOIN sys.availability_databases_cluster a ON a.group_id = g.group_id LEFT JOIN sys.dm_hadr_availability_replica_states s ON s.replica_id = r.replica_id LEFT JOIN sys.dm_hadr_database_replica_cluster_states c ON c.replica_id = r.replica_id AND c.group_database_id = a.group_database_id LEFT JOIN sys.dm_hadr_database_replica_states d ON d.replica_id = r.replica_id AND d.group_database_id = a.group_database_id WHERE g.name = N'AG1'
+#>       on DR1: SELECT r.replica_server_name, s.is_local, s.role_desc, s.connected_state_desc, a.database_name, c.is_database_joined, c.is_failover_ready, d.synchronization_state_desc, d.is_suspended, s.recovery_health_desc, d.database_state_desc, d.redo_queue_size, d.redo_rate FROM sys.availability_groups g JOIN sys.availability_replicas r ON r.group_id = g.group_id LEFT JOIN sys.availability_databases_cluster a ON a.group_id = g.group_id LEFT JOIN sys.dm_hadr_availability_replica_states s ON s.replica_id = r.replica_id LEFT JOIN sys.dm_hadr_database_replica_cluster_states c ON c.replica_id = r.replica_id AND c.group_database_id = a.group_database_id LEFT JOIN sys.dm_hadr_database_replica_states d ON d.replica_id = r.replica_id AND d.group_database_id = a.group_database_id WHERE g.name = N'AG1'
 #>    9. Fail "AG1" over to A1.
 #>       on A1: ALTER AVAILABILITY GROUP [AG1] FAILOVER
 #>   10. Make the replica of "AG1" on DR1 asynchronous again.
@@ -71,6 +71,7 @@ sed -i 's/databases =/required-synchronized-secondaries-to-commit = 1, &/' sites
 to_do what-if sites.toml lose Main
 #> To do: Bring A1 and A2 back. Simulated: "AG1" is then online, and no committed data is lost.
 #>        If you can't, force quorum on DR1, then force a failover of "AG1" to DR1, then set REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT of "AG1" to 0. Simulated: "AG1" is then online, but committed data can be lost. To fail over, run on DR1: ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS
+#>        Your decision: Set REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT of "AG1" to 0. Simulated: "AG1" then works again within about 30 s. The price: a commit is then sure of fewer copies.
 
 ## A sweep gives the same ways
 two_sites

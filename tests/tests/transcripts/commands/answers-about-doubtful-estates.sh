@@ -158,7 +158,7 @@ resource = [{ name = 'Till', type = 'Physical Disk', group = 'Shop', unknown = [
 END
 plan() { sed "$1" now.toml > desired.toml; callboard plan now.toml desired.toml --format brief | grep -e '^[a-z-]*:' -e '^Unknown'; }
 plan 's/threshold = 1/threshold = 5/'
-#> unknown: Ready: 1 step. Set FailoverThreshold of Shop to 5. Nothing is interrupted.
+#> unknown: Uncertain: 1 step. Set FailoverThreshold of Shop to 5. Nothing is interrupted.
 #> Unknown: `possible-owners` of "Till"; run this on any node, and import the output: Get-ClusterResource | Get-ClusterOwnerNode | Format-List *
 plan 's/threshold = 2/threshold = 5/'
 #> yes: Ready: 1 step. Set FailoverThreshold of Mail to 5. Nothing is interrupted.

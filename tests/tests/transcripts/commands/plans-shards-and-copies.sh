@@ -72,7 +72,7 @@ promise = [{ resource = 'Data', is = 'Offline', after = 'any-losses' }]
 END
 sed 's/threshold = 1/threshold = 2/' now.toml > desired.toml
 callboard plan now.toml desired.toml --format brief | grep -e '^[a-z-]*:' -e '^Unknown'
-#> unknown: Ready: 1 step. Set FailoverThreshold of Shop to 2. Nothing is interrupted.
+#> unknown: Uncertain: 1 step. Set FailoverThreshold of Shop to 2. Nothing is interrupted.
 #> Unknown: whether this holds after all that it covers: Data is Offline once at rest after any-losses; run `callboard sweep` on the desired estate
 
 ## Steps that an export shows as done are reported as done already

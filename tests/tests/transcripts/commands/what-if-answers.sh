@@ -149,7 +149,7 @@ resource = [
 END
 callboard what-if estate.toml move Shop to=N3 | head -2
 #> If you move role "Shop" to N3, the cluster refuses, because N3 is not a possible owner of "Data".
-#> To do: Choose another node, or prepare N3 and make it a possible owner. Not simulated.
+#> 1 mistake: "Shop" stays offline if N1 fails, because no node can own role "Shop", because its resources have no possible owner in common (CLU002).
 
 ## Each lost role gets the failure of its own resource as the reason
 cat > estate.toml <<'END'
@@ -197,6 +197,7 @@ callboard what-if estate.toml client-list C1 store=file-system --format brief | 
 callboard what-if estate.toml client-list C1 store=file-system --format json | grep -i dcom
 #>         "detail": "dcom-access",
 #>       "who has DCOM access on N2; state it as `dcom-access`, or run collect.ps1 (callboard import --collector) on N2, and import the output"
+#>               "text": "who has DCOM access on N2"
 #>       "DCOM permissions on N2: not stated, so callboard assumes that every user has access"
 
 ## A client's request is unknown where the configuration file is

@@ -29,7 +29,7 @@ callboard what-if imported/estate.toml lose N1 --format brief | head -3
 #> No committed data is lost: N2 was synchronized.
 #> callboard knows no other roles of this cluster: SQL Server shows only availability groups, and not whether a node is paused.
 callboard report imported/estate.toml -o report.html | sed -n 2p
-#> Nothing to fix. It survives the loss of any one server or the witness. Roles are back within about 40 s. callboard knows no other roles of this cluster: SQL Server shows only availability groups, and not whether a node is paused.
+#> No mistake found, but not everything is known. It survives the loss of any one server or the witness. Roles are back within about 40 s. callboard knows no other roles of this cluster: SQL Server shows only availability groups, and not whether a node is paused.
 
 ## Each form in which the results are saved gives the same estate
 take tests/tests/replicas/all-results.txt

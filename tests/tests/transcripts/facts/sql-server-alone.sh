@@ -24,20 +24,18 @@ verdict results.txt
 #> no
 
 ## A warning of the import that the estate cannot show leaves open whether there is anything to fix
-headline() { results "$1" && callboard report results.txt -o page.html | grep -o -e '^No[^.]*' -e '^The import.*'; }
+headline() { results "$1" && callboard report results.txt -o page.html | grep -o -e '^No [^.]*' -e '^Broken now.*' -e '^The import.*'; }
 headline ''
-#> Nothing to fix
+#> No mistake found, but not everything is known
 headline '/^N1 .*Old bills/ s/SYNCHRONIZED/NOT SYNCHRONIZING/'
 #> No mistake found, but not everything is known
 #> The import warns at results.txt:4: the primary replica `N1` of `Sales EU` shows database `Old bills` as NOT SYNCHRONIZING.
 headline s/NORMAL_QUORUM/FORCED_QUORUM/
-#> No mistake found, but not everything is known
-#> The import warns at results.txt:11: the cluster runs with forced quorum; the simulation starts as if it had a majority.
-grep -c 'forced quorum' page.html
-#> 1
+#> Broken now: the cluster runs with forced quorum.
+grep -q 'forced quorum' page.html && echo 'The page says so.'
+#> The page says so.
 callboard plan results.txt --change fix | grep -e '^No' -e '^The import'
-#> No step to plan: no mistake was found, but not everything is known.
-#> The import warns at results.txt:11: the cluster runs with forced quorum; the simulation starts as if it had a majority.
+#> No step to plan: what is wrong needs a person.
 
 ## A listener without an address that is online is a finding, and what a failover does to it is unknown
 for state in OFFLINE FAILED; do
@@ -61,9 +59,9 @@ for port in 6789 1433; do
     callboard validate results.txt | grep -o -e '^No errors[^,]*' -e 'CLU051.*'
     verdict results.txt
 done
-#> No errors. 1 warning
+#> No errors. 0 warnings
 #> yes-if
-#> No errors. 2 warnings
+#> No errors. 1 warning
 #> CLU051   results.txt/as-imported:74: the distributed network name `1433` is not named as a free port, which SQL Server reads from its name
 #> unknown
 
@@ -110,11 +108,11 @@ replica_on() {
 }
 replica_on SQL-PRODUCTION-02 SQL-PRODUCTION-
 #> replica-server-name = "SQL-PRODUCTION-02"
-#> No errors. 1 warning, 0 notes in imported/estate.toml.
+#> No errors. 0 warnings, 1 note in imported/estate.toml.
 #> yes-if
 replica_on SQL-PRODUCTION- SQL-PRODUCTION-02
 #> replica-server-name = "SQL-PRODUCTION-"
-#> No errors. 1 warning, 0 notes in imported/estate.toml.
+#> No errors. 0 warnings, 1 note in imported/estate.toml.
 #> yes-if
 
 ## A replica with one node and another name was renamed, if its failover mode or its endpoint shows that
@@ -148,6 +146,7 @@ create_script > create.sql && first && check
 #> Unknown: `owner-node` was not read (needed by CLU042)
 # Whichever is the primary, one automatic replica has no partner.
 create_script | sed '/N2/ s/AUTOMATIC/MANUAL/' > create.sql && first > /dev/null && check
+#> because no two of its replicas have the failover mode AUTOMATIC (CLU042).
 #> because no two of its replicas have the failover mode AUTOMATIC
 
 ## A script whose lines end in CR alone is read like any other

@@ -56,6 +56,7 @@ windows-server = '2019'
 node = [{ name = 'N1', file = [{ path = 'C:\MsDtsSrvr.ini.xml', from = 'empty.xml' }] }]
 END
 callboard validate estate.toml | grep SSIS021
+#> - The file has no XML element (SSIS021).
 #> error   SSIS021  empty.xml:1: the file has no XML element
 
 ## A file that a scenario names as its estate is not quoted if it belongs to another program

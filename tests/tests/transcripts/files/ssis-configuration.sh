@@ -144,4 +144,4 @@ callboard validate ssis.xml -v | grep -e '^warning\[' -e '^[0-9] |' -e '\^' -e '
 take scenarios/estates/k2.toml scenarios/estates/k2
 sed -i 's|<StopExecutingPackagesOnShutdown>true|<Owner/>&ish|' k2/MsDtsSrvr.ini.xml
 callboard what-if k2.toml restart SSIS -v | grep -i 'boolean\|<owner'
-#> This answer includes an error of the estate: "trueish" is not a boolean (SSIS021).
+#> 1 mistake: "SSIS" comes back on N2 with the wrong configuration if N1 fails, because "trueish" is not a boolean (SSIS021).

@@ -22,7 +22,7 @@ callboard what-if shipped:two-data-centers patch
 #>              ALTER AVAILABILITY GROUP [Orders AG] FAILOVER
 #>          3 at the end, set N1 and N2 to AUTOMATIC again
 #> Assumed  a restart takes 60 s, without the time of updates and catching up
-#> Note     not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group; to read them, run the query of `callboard import --query` on each replica
+#> Note     not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group; to read them, run the query of `callboard import --query` on each replica, and name the folder of the results
 #>
 #> Next     plan the patch of all nodes:
 #>            callboard plan shipped:estates/two-data-centers.toml --change patch
@@ -77,6 +77,7 @@ callboard report shipped:contoso
 #>          Finance then works again within about 50 s (simulated)
 #> Data     if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
 #>          if network "Head office LAN" fails: a failover to SQL3 can lose about 24.6 s of data in Orders
+#> Note     not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group; to read them, run the query of `callboard import --query` on each replica, and name the folder of the results
 #>
 #> IF                                              RESULT
 #> SQL2, SQL3, the witness or site Branch is lost  back within about 35 s
@@ -95,6 +96,7 @@ callboard report shipped:replica-pair
 #> NOTHING TO FIX  "Replica pair" survives the loss of any one server or the witness
 #>
 #> Data     no failover after a single failure loses committed data
+#> Note     not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group; to read them, run the query of `callboard import --query` on each replica, and name the folder of the results
 #>
 #> IF                                     RESULT
 #> any one server or the witness is lost  back within about 30 s
@@ -119,7 +121,7 @@ callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
 #>          while SQL2 is paused or down, SQL1 must not fail: Documents, Finance and Orders could stop working, and a forced failover could lose data
 #> Warning  from step 1 to step 14, Orders availability group does not fail over by itself
 #>          a promise is not kept, before or after: DBA can list packages in msdb within 180s after losing a node
-#>          not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group; to read them, run the query of `callboard import --query` on each replica
+#>          not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group; to read them, run the query of `callboard import --query` on each replica, and name the folder of the results
 #> Note     after steps 1 to 13 a promise is not kept for a while
 #> Undo     there is no way back from steps 4, 6, 7 and 11
 #>

@@ -91,6 +91,8 @@ END
 sed "s/depends-on = 'A'/depends-on = 'B'/" now.toml > new.toml
 callboard plan now.toml new.toml | sed '/^Hash/d; /^$/,$d'
 #> Ready: 1 step. Set the dependencies of Name to B. Nothing is interrupted.
+#> Broken afterwards: "Name" of role "G" is offline.
+#> Afterwards the setup has 1 mistake: the whole cluster can stop if N1 fails, because it has no other server.
 #> Time: about 1 s.
 #> To do: Keep the plan with -o plan.json, then: callboard apply plan.json --backend script
 
@@ -168,9 +170,6 @@ callboard plan now.toml new.toml --override 'SSIS is configured later' --show or
 #> 4 Bring SSIS online                                   script  -           stop it
 #> 5 Add a registry checkpoint to App                    script  -           remove it
 #> 6 Bring App online                                    script  -           stop it
-#> 7 Create the folder T:\In, with its rights            script  -           delete it if it is empty
-#> 8 Write T:\a.xml                                      script  -           remove it
-#> 9 Set the registry value Mode on N1                   script  -           the old value
 #> order
 #>   Install Integration Services on each node: done before.
 #>   Configure the cluster resource: step 3.

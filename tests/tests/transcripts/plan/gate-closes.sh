@@ -188,6 +188,7 @@ sed "s/'Data', 'Logs', /'Data', /" now.toml > one.toml
 callboard plan now.toml one.toml | sed '/^Hash/,$d'
 #> Ready: 5 steps. Change the role G. "SQL" is offline for as long as a person's work takes.
 #> Warning CLU036: `SQL` does not depend on `Logs`, so a move can take that disk away while SQL Server writes to it.
+#> Afterwards the setup has 1 mistake: the whole cluster can stop if N1 fails, because it has no other server.
 #> Time: about 20 s, plus however long step 4 takes, plus a person's time in step 1.
 sed "s/'Data', 'Logs', //" now.toml > none.toml
 callboard plan now.toml none.toml --show gate | sed -n '/^gate/,$p'

@@ -77,7 +77,7 @@ network = [{ name = 'LAN', nodes = ['N1', 'N2'] }, { name = 'Old' }]
 END
 sed "s/Old/New/; s/'N2'\]/'N2', 'N3']/; s/{ name = 'N2' }/&, { name = 'N3', service = [{ name = 'Agent' }] }/" now.toml > new.toml
 callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
-#> Ready: 3 steps. Change the cluster and the node N3. Step 3 is not simulated: what it interrupts is unknown.
+#> Uncertain: 3 steps. Change the cluster and the node N3. Step 3 is not simulated: what it interrupts is unknown.
 #> 1 Connect the network New     person  -              remove it, by hand
 #> 2 Add the node N3             script  -              evict it
 #> 3 Disconnect the network Old  person  not simulated  add it again, by hand
@@ -121,12 +121,14 @@ resource = [{ name = 'Disk', type = 'Physical Disk', group = 'G' }]
 END
 callboard plan now.toml --change patch --since 2026-03-14T20:00Z | sed '/^Hash/d; /^More/,$d'
 #> Ready: 9 steps. Update the nodes one after the other. "Disk" is offline for 4 s.
+#> Broken now: server N4 is down.
 #> There is no way back from steps 2, 5 and 8.
 #> Warning: While N2 is paused or down, N1 and N3 must not fail: the whole cluster could stop.
 #> Warning: While N3 is paused or down, N1 and N2 must not fail: the whole cluster could stop.
 #> Warning: While N1 is paused or down, N2 and N3 must not fail: the whole cluster could stop.
 #> Time: about 10 s, plus however long steps 2, 5 and 8 take.
-#> To do: Keep the plan with -o plan.json, then: callboard apply plan.json --backend script
+#> To do: Find out why N4 is down, and start it. Not simulated.
+#>        Keep the plan with -o plan.json, then: callboard apply plan.json --backend script
 #>        Update N4 yourself: it is down.
 #>        Afterwards G runs on N2. The plan does not move it back.
 #>
@@ -138,8 +140,7 @@ callboard plan now.toml --change patch --since 2026-03-14T20:00Z | sed '/^Hash/d
 #> 5 Update and restart N3  person  -           no way back
 #> 6 Resume N3              script  -           back to Paused
 #> 7 Drain N1               script  Disk (4 s)  back to Up
-#> 8 Update and restart N1  person  -           no way back
-#> 9 Resume N1              script  -           back to Paused
+#> ... and 2 more rows (-v)
 #>
 
 ## A folder with packages is never deleted, and an empty one goes with its rights

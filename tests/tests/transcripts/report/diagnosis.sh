@@ -1,19 +1,21 @@
 ## A site that is only for recovery is a limit of the design, and nobody is told to move votes
 cp "$PROJECT/scenarios/estates/two-data-centers.toml" e.toml
 diagnose
-callboard validate e.toml | grep -A 1 "^warning CLU007"
+callboard validate e.toml | grep -A 1 "^note  *CLU007"
 #> Nothing to fix. It survives the loss of any one server, the witness or site "Recovery". Roles are back within about 30 s.
+#> Not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group. To read them, run the query of `callboard import --query` on each replica, and name the folder of the results.
 #> By design, a person must act if site "Main" is lost or if network "Main network" fails. The report has the steps.
-#> warning CLU007   e.toml:8: the cluster can stop if it loses site `Main`
-#>         fix      leave the votes as they are, since no role can fail over from there by itself; practice forcing quorum, and acknowledge CLU007
+#> note    CLU007   e.toml:8: the cluster can stop if it loses site `Main`
+#>         fix      that is by design, since no role can fail over from there by itself: practice forcing quorum
 
 ## A site from which a role fails over by itself must be survived
 pair 's/{ name = "N1" }/{ name = "N1", site = "A" }, { name = "N3", site = "A" }/' 's/{ name = "N2" }/{ name = "N2", site = "B" }/' '/Witness/d'
 diagnose
 #> 1 mistake: the whole cluster can stop if site "A" fails, because too few votes are left, and there is no witness.
 #> It survives the loss of any one server or site "B". Roles are back within about 30 s. It does not survive the loss of site "A".
+#> Not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group. To read them, run the query of `callboard import --query` on each replica, and name the folder of the results.
 #> By design, a person must act if network "Cluster Network 1" fails or if disk "Disk" is lost. The report has the steps.
-#> To do: Decide whether the other site must take over by itself. If so, give both sites as many votes, with a witness in a third place; if not, acknowledge CLU007. Not simulated.
+#> To do: Decide whether the other site must take over by itself. If so, give both sites the same number of votes, with a witness in a third place; if not, acknowledge CLU007. Not simulated.
 
 ## A replica that gets no data comes first, with its lag
 cp "$PROJECT/scenarios/estates/two-data-centers.toml" e.toml
@@ -21,6 +23,7 @@ sed -i 's/^estimated-data-loss = .*/estimated-data-loss = "9d"\nsynchronization-
 diagnose
 #> Broken now: replica N3 of "Orders" gets no data, is at least 9 days behind, and falls further behind.
 #> It survives the loss of any one server, the witness or site "Recovery". Roles are back within about 30 s.
+#> Not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group. To read them, run the query of `callboard import --query` on each replica, and name the folder of the results.
 #> By design, a person must act if site "Main" is lost or if network "Main network" fails. The report has the steps.
 #> To do: Find out why N3 gets no data: read connected_state_desc in sys.dm_hadr_availability_replica_states and suspend_reason_desc in sys.dm_hadr_database_replica_states. Not simulated.
 
@@ -31,6 +34,7 @@ callboard plan e.toml --change patch | grep '^Broken now'
 #> Broken now: replica N2 of "Sales" gets no data.
 #> Until that is repaired, it does not survive the loss of N1.
 #> It survives the loss of N2 or the witness.
+#> Not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group. To read them, run the query of `callboard import --query` on each replica, and name the folder of the results.
 #> By design, a person must act if network "Cluster Network 1" fails or if disk "Disk" is lost. The report has the steps.
 #> To do: Find out why N2 gets no data: read connected_state_desc in sys.dm_hadr_availability_replica_states and suspend_reason_desc in sys.dm_hadr_database_replica_states. Not simulated.
 #> Broken now: replica N2 of "Sales" gets no data.
@@ -42,6 +46,7 @@ diagnose
 #> Until that is repaired, it does not survive the loss of N1 or the witness.
 #> 1 mistake: "Files" stays offline if N1 fails, because only N1 may own "IP".
 #> It does not survive the loss of N1.
+#> Not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group. To read them, run the query of `callboard import --query` on each replica, and name the folder of the results.
 #> By design, a person must act if network "Cluster Network 1" fails or if disk "Disk" is lost. The report has the steps.
 #> To do: Find out why N2 is down, and start it. Not simulated.
 #>        Let N2 own "IP". Simulated: "Files" then works again within about 40 s.
@@ -56,14 +61,15 @@ diagnose | head -n 2
 ## A role whose resources all have one owner is meant for one node
 pair '/group = "Files" }/s/ }/, possible-owners = ["N1"] }/'
 diagnose
-#> Nothing to fix. It survives the loss of N2 or the witness.
+#> Nothing to fix, but 1 warning to read. It survives the loss of N2 or the witness.
+#> Not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group. To read them, run the query of `callboard import --query` on each replica, and name the folder of the results.
 #> By design, a person must act if N1 loses power, if network "Cluster Network 1" fails or if disk "Disk" is lost. The report has the steps.
 
 ## A role for one node does not hide that the cluster needs a witness
 pair '/group = "Files" }/s/ }/, possible-owners = ["N1"] }/' '/Witness/d'
 diagnose | grep 'mistake\|To do'
 #> 1 mistake: the whole cluster can stop if N1 or N2 fails, because too few votes are left, and there is no witness.
-#> To do: Your decision: Which witness? Set up a file share or cloud witness that fails with no server or site of the cluster. Simulated: the cluster then keeps quorum.
+#> To do: Your decision: Set up a file share or cloud witness that fails with no server or site of the cluster. Simulated: the cluster then keeps quorum.
 
 ## Manual failover is a mistake until it is acknowledged
 pair '/server-name = "N2"/s/AUTOMATIC/MANUAL/'
@@ -73,6 +79,7 @@ diagnose
 #> 1 mistake: "Sales" stays offline if N1 fails, because replica N2 has manual failover.
 #> To do: Set replica N2 of "Sales" to automatic failover. Simulated: "Sales" then works again within about 30 s.
 #> Nothing to fix. It survives the loss of N2 or the witness.
+#> Not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group. To read them, run the query of `callboard import --query` on each replica, and name the folder of the results.
 #> By design, a person must act if N1 loses power, if network "Cluster Network 1" fails, if disk "Disk" is lost or if "AG" crashes. The report has the steps.
 
 ## Synchronous commit to another site is a decision, and is not planned
@@ -92,6 +99,7 @@ pair 's/"IP Address"/&, unknown = ["possible-owners"]/'
 diagnose | grep -v '^By design'
 callboard plan e.toml --change fix --format brief | head -n 2
 #> No mistake found, but not everything is known. It survives the loss of N2 or the witness.
+#> Not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group. To read them, run the query of `callboard import --query` on each replica, and name the folder of the results.
 #> Unknown for N1 only: the result depends on a fact that was not read (`possible-owners` of "IP").
 #> Unknown: `possible-owners` of "IP"; run this on any node, and import the output: Get-ClusterResource | Get-ClusterOwnerNode | Format-List *
 #> unknown: No step to plan: no mistake was found, but not everything is known.

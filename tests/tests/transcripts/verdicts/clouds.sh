@@ -26,9 +26,11 @@ callboard what-if replica-pair.toml failover Sales to=N2 | sed '/^$/,$d'
 #> If you fail "Sales" over to N2, role "Sales" is Online, but not working, until somebody acts.
 #> Reason: Azure does not follow the address of "Sales" to N2, so other computers time out.
 #> No committed data is lost: N2 was synchronized.
-#> Not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group. To read them, run the query of `callboard import --query` on each replica.
+#> Not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group. To read them, run the query of `callboard import --query` on each replica, and name the folder of the results.
+#> 1 mistake: "Sales" is Online, but not working, if N1 fails, because Azure does not follow its address to N2.
 #> To do: Fail "Sales" over to N1. Simulated: "Sales" is then online, and no committed data is lost. To fail over, run on N1: ALTER AVAILABILITY GROUP [Sales AG] FAILOVER
 #>        To prevent this, use a load balancer with a probe port, a distributed network name, or a subnet for each node. Not simulated.
+#>        Set up a load balancer with a probe port, a distributed network name, or a subnet for each node. Not simulated.
 
 ## A failover cluster instance needs an address for each node, or a distributed name
 cat > fci.toml <<'END'

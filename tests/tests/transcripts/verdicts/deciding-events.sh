@@ -30,7 +30,9 @@ sed -i 's/{ name = "N2" }/{ name = "N2", service = [{ name = "ClusSvc", start-ty
 callboard what-if estate.toml patch N2 | without_basis
 #> If you patch N2, the cluster refuses `resume`, because its Cluster service has the startup type Manual, so Windows does not start it at boot.
 #> Until N2 is back, N1 and the witness must not fail: the whole cluster would stop.
+#> The setup has 1 mistake that has no part in this.
 #> To do: Bring N2 back.
+#>        Plan the cure: callboard plan estate.toml --change fix
 #> Unknown: how long updates take; here a restart takes 60 s
 #>
 #>  0 s  you drain N2
@@ -56,13 +58,17 @@ callboard validate estate.toml | grep -A 1 CLU048
 #> Afterwards, N1 and site "Main" must not fail: "Orders" could stay offline and a forced failover could lose data.
 #> Until N2 is back, N1 must not fail: "Orders" would stay offline.
 #> The log can't be truncated, and grows on N1 until N2 is back in "Orders" or removed.
+#> The setup has 1 mistake that has no part in this.
 #> To do: Start SQL Server on N2: the cluster does not do that.
+#>        Plan the cure: callboard plan estate.toml --change fix
 #> Unknown: how long updates and catching up take; here a restart takes 60 s
 #>
 #>    0 s  you restart N2
 #> 61.9 s  N2 is back in the cluster, without its replica
 #>
 #> More: -v, or --show before,timeline,after,risks,limits
+#> 1 mistake: service "MSSQLSERVER" on "N2" has the startup type Manual, so replica "N2" stays down after a restart (CLU048).
+#>
 #> warning CLU048   estate.toml:17: service `MSSQLSERVER` on `N2` has the startup type Manual, so replica `N2` stays down after a restart
 #>         fix      set its startup type to Automatic: the cluster does not start a stand-alone instance
 

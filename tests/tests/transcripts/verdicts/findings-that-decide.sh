@@ -4,10 +4,14 @@ sed '/^possible-owners/d; /^name = "Instance"/a preferred-owners = ["N1", "N2"]'
 verdict estate.toml move Instance to=N3
 #> unknown: If you move role "Instance" to N3, role "Sales" may not work on N3: N3 would have two of its replicas, and SQL Server may drop replica SQLV1 (CLU047).
 #> 2 roles are offline for up to 25 s and come back by themselves.
+#> The setup has 1 mistake that has no part in this.
 #> To do: First remove N3 from the possible owners of "SQL Server".
+#>        See what is wrong: callboard report estate.toml
 verdict estate.toml move Instance to=N2
 #> yes-if: If you move role "Instance" to N2, 2 roles are offline for up to 25 s and come back by themselves.
 #> Afterwards, N2 must not fail: "Sales" would stay offline.
+#> The setup has 1 mistake that has no part in this.
+#> To do: See what is wrong: callboard report estate.toml
 callboard plan clustered-replica.toml estate.toml | head -2
 #> Not ready: the gate is closed, for 1 reason.
 #> The plan brings the warning CLU047: N3 is a possible owner for both replicas `SQLV1` and `N3` of `Sales AG` (19405).
@@ -19,14 +23,16 @@ verdict estate.toml lose N1
 #> unknown: If N1 loses power, role "Sales" may not work on N3: N3 would have two of its replicas, and SQL Server may drop replica SQLV1 (CLU047).
 #> 2 roles are offline for up to 45.6 s and come back by themselves.
 #> Until N1 is back, N2 and N3 must not fail: the whole cluster would stop.
+#> The setup has 1 mistake that has no part in this.
 #> To do: First remove N3 from the possible owners of "SQL Server".
+#>        See what is wrong: callboard report estate.toml
 callboard report estate.toml -o report.html | head -6
 #> Would "Clustered replica" survive?
-#> No mistake found, but not everything is known. It survives the loss of N2 or N3.
+#> 1 mistake: N3 is a possible owner for both replicas "SQLV1" and "N3" of "Sales AG" (19405) (CLU047).
+#> It survives the loss of N2 or N3.
+#> Not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group. To read them, run the query of `callboard import --query` on each replica, and name the folder of the results.
 #> By design, a person must act if network "Cluster Network 1" fails or if disk "Data" is lost. The report has the steps.
 #> Data: No failover after a single failure loses committed data.
-#> Unknown for N1 only: `callboard what-if` says what is missing.
-#>
 
 ## Another account matters only on the replica that has it
 take scenarios/estates/two-data-centers.toml
@@ -41,7 +47,7 @@ verdict estate.toml lose N1
 #> No committed data is lost: N2 was synchronized.
 #> Until N1 is back, N2 must not fail: "Orders" would stay offline.
 #> The log can't be truncated, and grows on N2 until N1 is back in "Orders" or removed.
-#> Not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group. To read them, run the query of `callboard import --query` on each replica.
+#> Not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group. To read them, run the query of `callboard import --query` on each replica, and name the folder of the results.
 #> To do: First run every replica under the account that has the SPN of the listener.
 
 ## SQL Server without a dependency on its disk may not survive a move, unless that is acknowledged
@@ -50,7 +56,9 @@ sed -i 's/\["SQLV1", "Data"\]/["SQLV1"]/' estate.toml
 verdict estate.toml move Sales
 #> unknown: If you move role "Sales", role "Sales" may not work on N2: "SQL Server" depends on no disk, so it can start before "Data" and lose its databases at a move (CLU035).
 #> Role "Sales" ("SQL Server") is offline for 24 s and then runs on N2.
+#> The setup has 1 mistake that has no part in this.
 #> To do: First make it depend on each disk that holds its files.
+#>        See what is wrong: callboard report estate.toml
 echo 'acknowledge = [{ rule = "CLU035", reason = "the databases are on a share" }]' >> estate.toml
 verdict estate.toml move Sales | head -1
 #> yes: If you move role "Sales", role "Sales" ("SQL Server") is offline for 24 s and then runs on N2.

@@ -6,8 +6,8 @@ use crate::import::inventory::{Fact, FactValue, InventoryObject};
 
 /// The keys that are written first in a TOML table, in this order. The others follow alphabetically.
 const KEYS_WRITTEN_FIRST: [&str; 15] = [
-    "kind",
     "name",
+    "kind",
     "windows-server",
     "resource",
     "path",

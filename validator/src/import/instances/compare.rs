@@ -267,7 +267,12 @@ impl<'a> Comparison<'a> {
         for object in differing {
             let names = [parent[0], parent[1], object.name];
             let mut set = |key, value| {
-                inventory.set(ObjectKind::ServerObject, &names, key, Fact { value, at: object.place.clone() })
+                inventory.set(
+                    ObjectKind::ServerObject,
+                    &names,
+                    key,
+                    Fact { value, at: object.place.clone() },
+                );
             };
             for (difference, key) in Difference::ALL.into_iter().zip(DIFFERENCE_KEYS) {
                 let replicas = object.differences.iter().filter(|(_, own)| *own == difference);

@@ -29,7 +29,8 @@ pub(super) fn principals(viewer: Viewer<'_>) -> Table {
     let made = viewer.logins();
     let stated = viewer.objects(ServerObjectKind::Login);
     let stated = stated.iter().filter(|login| made.iter().all(|known| !same_name(&known.name, login.name)));
-    let sid_of = |name: &str| if name == viewer.system_login() { LOCAL_SYSTEM_SID.to_owned() } else { sid(name) };
+    let sid_of =
+        |name: &str| if name == viewer.system_login() { LOCAL_SYSTEM_SID.to_owned() } else { sid(name) };
     let logins = (made.iter().map(|login| (login.name.as_str(), sid_of(&login.name), false)))
         .chain(stated.map(|login| (login.name, sid(&login.identity(viewer)), login.is_disabled())));
     // A statement can create only Windows logins, and they come first.
