@@ -23,12 +23,14 @@ const FIRST_WORDS: [&str; 9] =
 const HOSTILE_NAMES: [(&str, &str); 3] =
     [("Orders AG", "O]; DROP 'x /* é"), ("Billing", "B]]' -- [b"), ("Stock", "it's]; GO")];
 
+/// A permission such as ALTER ANY DATABASE is no statement.
 fn is_sql(text: &str) -> bool {
-    FIRST_WORDS.iter().any(|word| text.starts_with(word))
+    FIRST_WORDS.iter().any(|word| text.strip_prefix(word).is_some_and(|rest| !rest.starts_with("ANY ")))
 }
 
 /// The text itself if it is T-SQL, or else the statement with which a sentence ends.
 fn sql_in(text: &str) -> Option<&str> {
+    let text = text.split_once(". Simulated: ").map_or(text, |(remedy, _)| remedy);
     let after_colon = text.match_indices(": ").map(|(at, _)| &text[at + 2..]);
     [text].into_iter().chain(after_colon).find(|rest| is_sql(rest) && !rest.contains("..."))
 }
