@@ -101,7 +101,7 @@ fn belongs_to(estate: &Estate, symptom: &Symptom, lead: &Symptom) -> bool {
         (Symptom::Finding(one), Symptom::Finding(other)) if is_same_finding(estate, one, other) => {
             one.severity == Severity::Warning || has_same_victim
         }
-        // Other warnings about a role, such as a threshold of 0, remain when its target is mended.
+        // Other warnings about a role, such as a threshold of 0, remain when its target is fixed.
         (Symptom::Finding(warning), _) if warning.severity == Severity::Warning => {
             has_same_victim && warning.implies(Implication::NoFailoverTarget)
         }

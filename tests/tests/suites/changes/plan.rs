@@ -431,7 +431,7 @@ fn nothing_stops_before_it_is_known_what_depends_on_it() {
     assert_plan(
         &Change::of("k2", unread, "group = [{ name = 'SQLG', priority = 3000 }]"),
         0,
-        "Nothing is interrupted",
+        "Uncertain: 1 step",
     );
 }
 
