@@ -7,6 +7,10 @@ use std::process::{Child, Command, Output, Stdio};
 use std::thread;
 use std::time::Duration;
 
+/// The least and the most CPU time before a signal, in hundredths of a second.
+const MIN_CPU_TIME: u64 = 30;
+const MAX_CPU_TIME: u64 = 3_000;
+
 fn start(arguments: &[&str]) -> Child {
     let root = concat!(env!("CARGO_MANIFEST_DIR"), "/..");
     let mut program = Command::new(env!("CARGO_BIN_EXE_callboard"));
@@ -27,13 +31,11 @@ fn cpu_time_and_handler(program: &Child) -> (u64, bool) {
 
 /// Sends a signal after the program has used some CPU time. Wall time would make the test depend on machine
 /// load.
-fn interrupted(signal: &str, arguments: &[&str]) -> Output {
-    const MIN_CPU_TIME: u64 = 30;
-    const MAX_CPU_TIME: u64 = 3_000;
+fn interrupted(signal: &str, arguments: &[&str], after: u64) -> Output {
     let mut program = start(arguments);
     loop {
         let (worked, listens) = cpu_time_and_handler(&program);
-        if listens && worked > MIN_CPU_TIME {
+        if listens && worked > after {
             break;
         }
         if worked > MAX_CPU_TIME {
@@ -52,6 +54,10 @@ fn interrupted(signal: &str, arguments: &[&str]) -> Output {
     program.wait_with_output().unwrap()
 }
 
+fn ended_before_first_run(output: &Output) -> bool {
+    String::from_utf8_lossy(&output.stderr).contains("stopped before the first run")
+}
+
 #[test]
 fn long_commands_print_partial_results_when_interrupted() {
     let pair = "tests/oracle/two_node_coverage.toml";
@@ -60,7 +66,13 @@ fn long_commands_print_partial_results_when_interrupted() {
         &["sample", pair, "--runs", "1000000000", "--rare"],
         &["sweep", "scenarios/estates/n3.toml", "--faults", "9", "--max-states", "1000000000"],
     ]) {
-        let output = interrupted(signal, arguments);
+        // How long the first run takes depends on the machine, and before it there is no result to print.
+        let mut after = MIN_CPU_TIME;
+        let mut output = interrupted(signal, arguments, after);
+        while ended_before_first_run(&output) {
+            after *= 2;
+            output = interrupted(signal, arguments, after);
+        }
         let out = String::from_utf8(output.stdout).unwrap();
         assert!(out.contains("INCOMPLETE"), "{arguments:?}: {:?}\n{out}", output.status);
     }
@@ -75,8 +87,8 @@ fn a_very_long_run_can_be_interrupted_and_its_trace_is_truncated() {
     )
     .unwrap();
     let sample = ["sample", estate.path().to_str().unwrap(), "--years", "100", "--run", "0"];
-    let output = interrupted("-TERM", &sample[..4]);
-    assert!(String::from_utf8_lossy(&output.stderr).contains("stopped before the first run"), "{output:?}");
+    let output = interrupted("-TERM", &sample[..4], MIN_CPU_TIME);
+    assert!(ended_before_first_run(&output), "{output:?}");
     let output = start(&[&sample[..], &["--format", "lines"]].concat()).wait_with_output().unwrap();
     assert!(output.status.success() && output.stderr.starts_with(b"INCOMPLETE"));
 }
