@@ -8,7 +8,7 @@ use crate::text::prose::{Span, spans};
 /// The words that begin callboard's own sentences. Any other first word may be a name, and keeps its case.
 const OPENERS: &str = "A About Add After Afterwards All Allow Also Alternatively Always An Another Any Apart \
     Apply As Ask At Automatic Before Beforehand Both Bring Broken But By Change Check Choose Client \
-    Clients Close Committed Compare Configure Connect Copy Correct Create Data Delete \
+    Clients Close Committed Compare Configure Confirm Connect Copy Correct Create Data Delete \
     Depending Disable Do Drain Drop During Each Either Enable End Ensure Estimated Every \
     Everything Exclude Expected Fail Fill Find Finish First Fix Fixes Follow For Force \
     Free From Get Give Go Grant Half If Ignore Import In Install It Its Join Keep Leave \

@@ -8,6 +8,7 @@ pub mod fidelity;
 pub mod messages;
 mod observed;
 pub mod source_page;
+pub(crate) mod symptoms;
 
 /// The note that accompanies printed example commands, and says how to adapt them.
 pub(crate) const EXAMPLE_COMMANDS_NOTE: &str = "\

@@ -9,11 +9,12 @@ use clap::builder::styling::Style;
 
 use super::format_rule_ids;
 use super::layout::LayoutWriter;
+use crate::answer::chains::checks::place;
 use crate::answer::chains::wording::format_chain_path;
 use crate::answer::chains::{chain_summary, describe_fix, describe_owner_nodes, hop_table, rank_worst_first};
 use crate::json::answer::AnswerV1;
 use crate::json::chains::ChainV1;
-use crate::text::phrases::{display_host, quote_argument};
+use crate::text::phrases::quote_argument;
 use crate::text::{count_with_noun, printable};
 
 const INDENT: &str = "       ";
@@ -113,7 +114,7 @@ fn print_fix_steps(
     chain: Option<&ChainV1>,
     layout: &mut LayoutWriter<'_>,
 ) -> io::Result<()> {
-    let fixes = || chain.iter().flat_map(|chain| &chain.fixes);
+    let fixes = || chain.iter().flat_map(|chain| chain.fixes.iter().chain(&chain.kerberos_fix));
     for (at, line) in lines.iter().enumerate() {
         if fixes().flat_map(|fix| &fix.steps).any(|step| step.commands.contains(line)) {
             writeln!(layout.out, "{INDENT}  {}", printable(line))?;
@@ -138,8 +139,7 @@ fn print_error_and_assumptions(
     let (defaults, indent) = (chain.defaults.as_deref().unwrap_or_default(), " ".repeat(ASSUMED.len()));
     let mut label = ASSUMED;
     for default in defaults.iter().take(max_defaults) {
-        let place = default.run_on.as_ref().map(|computer| format!(" on {}", display_host(computer)));
-        let text = format!("{}. Check{}:", default.assumed, place.unwrap_or_default());
+        let text = format!("{}. Check{}:", default.assumed, place(default.run_on.as_deref()));
         layout.print_paragraph(replace(&mut label, &indent), Style::new().bold(), &text)?;
         writeln!(layout.out, "{indent}  {}", printable(&default.command))?;
     }

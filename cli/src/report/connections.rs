@@ -62,6 +62,7 @@ impl ConnectionsV1 {
                     route_filter: None,
                     baseline_policy: None,
                     skips_defaults: true,
+                    error: None,
                 },
             )
         };

@@ -16,6 +16,7 @@ mod drawing;
 pub(crate) mod estate;
 mod findings;
 mod first_action;
+pub(crate) mod hop;
 pub(crate) mod html;
 pub(crate) mod lab;
 mod lanes;

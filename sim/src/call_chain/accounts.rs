@@ -61,6 +61,9 @@ impl AccountIndex {
     ) -> Directory {
         let mut names = Vec::from_iter(trusts.account_of(&client.user, &client.computer));
         let mut hosts: Vec<&str> = Vec::new();
+        if client.role.is_some() {
+            hosts.extend(nodes.iter().map(String::as_str));
+        }
         for RouteLeg { call, service } in legs {
             names.extend(
                 service.identity_per_node.iter().filter_map(|one| trusts.account_of(one, &service.host)),

@@ -2,14 +2,18 @@
 //! fixes for the chains that fail.
 
 use super::defaults::{DecidingDefault, find_deciding_defaults};
-use super::follow::simulate_chain;
+use super::follow::{follow_calls, simulate_chain};
+use super::hazards::FixHazard;
 use super::observed;
 use super::outcome::CallChainOutcome;
-use super::repair::{CallChainFix, WorkingRouteAndPlacement, find_fixes};
+use super::repair::{Bystander, CallChainFix, find_fixes};
 use super::route::{CallRoute, all_routes};
+use super::symptom::ReportedError;
+use super::trace::{self, ErrorTrace};
 use crate::delegation::mode::KdcMode;
-use crate::delegation::policy::DomainPolicy;
+use crate::delegation::policy::{DomainPolicy, NtlmPolicy};
 use crate::model::estate::Estate;
+use crate::model::fact::{ChainFact, FactOwner};
 use crate::second_hop::placement::RolePlacement;
 
 /// The maximum number of simulations in one query: one for each call chain and assignment of its roles to
@@ -18,6 +22,8 @@ pub const MAX_SIMULATIONS_PER_QUERY: usize = 100_000;
 /// The maximum number of failing call chains for which one query searches for fixes. Each distinct result of
 /// a chain counts once.
 pub const MAX_FIX_SEARCHES: usize = 200;
+/// The maximum number of chains that work with NTLM for which one query searches the way to Kerberos.
+const MAX_KERBEROS_SEARCHES: usize = 10;
 /// The work budget of one query for trying other values of defaults. A chain costs the square of its length,
 /// because each call has defaults and each trial follows all calls.
 const MAX_DEFAULT_SEARCH_WORK: usize = 1_000;
@@ -40,6 +46,8 @@ pub struct ChainQuery<'a> {
     pub baseline_policy: Option<DomainPolicy>,
     /// Whether to leave out the search for the defaults that decide each result.
     pub skips_defaults: bool,
+    /// A message that somebody got. It is a fact about each selected chain that it can be about.
+    pub error: Option<&'a ReportedError>,
 }
 
 impl std::fmt::Debug for ChainQuery<'_> {
@@ -73,6 +81,12 @@ pub struct ChainAnswer {
     /// The defaults whose other values would change the result, likeliest first; `None` if they were not
     /// searched for, or the query had used up its budget for that.
     pub deciding_defaults: Option<Vec<DecidingDefault>>,
+    /// The fact that the estate must state before a fix that removes an SPN is offered.
+    pub needed_fact: Option<(FactOwner, ChainFact)>,
+    /// For a chain that works with NTLM, the safest changes with which it uses Kerberos.
+    pub kerberos_fix: Option<CallChainFix>,
+    /// The bearing of [`ChainQuery::error`] on the chain, if it can be about it.
+    pub error_trace: Option<ErrorTrace>,
 }
 
 /// Returns the distinct results of each selected call chain, starting with the result for the owner nodes
@@ -80,9 +94,14 @@ pub struct ChainAnswer {
 pub fn evaluate_chains(estate: &Estate, query: ChainQuery<'_>) -> Option<Vec<ChainAnswer>> {
     let mut budget = MAX_SIMULATIONS_PER_QUERY;
     let mut chains = Vec::new();
-    for route in all_routes(estate) {
+    for mut route in all_routes(estate) {
         // A chain that is not selected still counts when a fix would break it.
         let is_selected = query.route_filter.is_none_or(|filter| filter(&route));
+        if let Some(error) = query.error
+            && is_selected
+        {
+            trace::apply_implied_facts(error, &mut route);
+        }
         let placements = match query.stated_owners_only || !is_selected {
             true => vec![RolePlacement::from_stated_owners(estate, &route.roles())],
             false => RolePlacement::all_for_roles(estate, &route.roles(), budget)?,
@@ -94,15 +113,19 @@ pub fn evaluate_chains(estate: &Estate, query: ChainQuery<'_>) -> Option<Vec<Cha
         .iter()
         .map(|(route, placements, _)| distinct_chain_outcomes(route, placements, query))
         .collect();
-    let works = |answer: &&ChainAnswer| answer.outcome.verdict.is_success();
-    let working: Vec<WorkingRouteAndPlacement<'_>> = results
+    let bystanders: Vec<Bystander<'_>> = results
         .iter()
         .flatten()
-        .filter(works)
-        .map(|answer| (&answer.route, &answer.role_placement))
+        .map(|ChainAnswer { route, role_placement: placement, .. }| Bystander {
+            route,
+            placement,
+            outcome: follow_calls(route, placement, query.kdc_mode),
+        })
         .collect();
 
-    let (mut all, mut repaired) = (Vec::new(), 0);
+    let mut all = Vec::new();
+    let mut fix_searches = 0..MAX_FIX_SEARCHES;
+    let mut kerberos_searches = 0..MAX_KERBEROS_SEARCHES;
     for ((_, placements, _), results) in
         chains.iter().zip(&results).filter(|((.., is_selected), _)| *is_selected)
     {
@@ -116,38 +139,80 @@ pub fn evaluate_chains(estate: &Estate, query: ChainQuery<'_>) -> Option<Vec<Cha
                 all.push(ChainAnswer { outcome, fixes: Some(Vec::new()), ..answer.clone() });
                 continue;
             }
-            let needs_fix = !answer.outcome.failure_causes.is_empty();
-            repaired += usize::from(needs_fix);
-            let fixes = match needs_fix {
-                true => (repaired <= MAX_FIX_SEARCHES).then(|| {
-                    find_fixes(
-                        &answer.route,
-                        &role_placements_for_fix(answer, placements, results),
-                        &working,
-                        query.kdc_mode,
-                    )
-                }),
-                false => Some(Vec::new()),
-            };
-            all.push(ChainAnswer { fixes, ..answer.clone() });
+            let placements = role_placements_for_fix(answer, placements, results);
+            let search = |route: &CallRoute| find_fixes(route, &placements, &bystanders, query.kdc_mode);
+            let mut answer = answer.clone();
+            if answer.outcome.failure_causes.is_empty() {
+                answer.fixes = Some(Vec::new());
+                let uses_ntlm = answer.outcome.hops.iter().any(|hop| hop.ntlm_reason.is_some());
+                if uses_ntlm && kerberos_searches.next().is_some() {
+                    answer.add_kerberos_fix(&search);
+                }
+            } else if fix_searches.next().is_some() {
+                answer.fixes = Some(answer.withhold_guesses(search(&answer.route)));
+            }
+            all.push(answer);
         }
     }
+    if let Some(error) = query.error {
+        add_error_traces(&mut all, error, query.kdc_mode);
+    }
     if !query.skips_defaults {
-        add_deciding_defaults(&mut all, query.kdc_mode);
+        try_defaults(&mut all, &bystanders, query);
     }
     Some(all)
 }
 
-/// Finds the deciding defaults of as many results as the budget allows, beginning with the worst.
-fn add_deciding_defaults(answers: &mut [ChainAnswer], mode: KdcMode) {
+impl ChainAnswer {
+    /// Drops the fixes that would remove an SPN on the strength of a default, and notes the fact that they wait for.
+    fn withhold_guesses(&mut self, mut fixes: Vec<CallChainFix>) -> Vec<CallChainFix> {
+        let needed = |fix: &CallChainFix| fix.hazards.iter().find_map(FixHazard::needed_fact);
+        self.needed_fact = fixes.first().and_then(needed);
+        fixes.retain(|fix| needed(fix).is_none());
+        fixes
+    }
+
+    fn add_kerberos_fix(&mut self, search: &dyn Fn(&CallRoute) -> Vec<CallChainFix>) {
+        let mut without_ntlm = self.route.clone();
+        without_ntlm.domain_policy.ntlm = NtlmPolicy::Blocked;
+        let mut fixes = self.withhold_guesses(search(&without_ntlm)).into_iter();
+        self.kerberos_fix = fixes.find(|fix| {
+            fix.outcome_after_fix.verdict == self.outcome.verdict && !fix.approach.weakens_security()
+        });
+        if let Some(fix) = &mut self.kerberos_fix {
+            fix.fixed_route.domain_policy = self.route.domain_policy;
+        }
+    }
+}
+
+fn add_error_traces(answers: &mut [ChainAnswer], error: &ReportedError, mode: KdcMode) {
+    let can_be_meant = |route: &&CallRoute| (0..route.legs.len()).any(|hop| error.can_be_about(route, hop));
+    let is_only_chain = answers.iter().map(|answer| &answer.route).filter(can_be_meant).count() == 1;
+    for answer in answers {
+        answer.error_trace = trace::locate(error, answer, is_only_chain, mode);
+    }
+}
+
+/// Tries the other values of defaults for as many results as the budget allows, beginning with the worst.
+fn try_defaults(answers: &mut [ChainAnswer], bystanders: &[Bystander<'_>], query: ChainQuery<'_>) {
+    let mode = query.kdc_mode;
     let mut worst_first: Vec<&mut ChainAnswer> = answers.iter_mut().collect();
-    worst_first
-        .sort_by_key(|answer| (!answer.outcome.verdict.is_broken(), answer.outcome.verdict.is_success()));
+    worst_first.sort_by_key(|answer| {
+        (
+            answer.error_trace.is_none(),
+            !answer.outcome.verdict.is_broken(),
+            answer.outcome.verdict.is_success(),
+        )
+    });
     let mut budget = MAX_DEFAULT_SEARCH_WORK;
     for answer in worst_first {
         let Some(rest) = budget.checked_sub(answer.route.legs.len().pow(2)) else { continue };
         budget = rest;
         answer.deciding_defaults = Some(find_deciding_defaults(&answer.route, &answer.role_placement, mode));
+        if let (Some(error), Some(found)) = (query.error, answer.error_trace.take()) {
+            answer.error_trace =
+                Some(ErrorTrace { causes: trace::find_causes(error, answer, bystanders, mode), ..found });
+        }
     }
 }
 
@@ -179,6 +244,9 @@ fn distinct_chain_outcomes(
                 baseline_outcome: before,
                 fixes: None,
                 deciding_defaults: None,
+                needed_fact: None,
+                kerberos_fix: None,
+                error_trace: None,
             });
         }
     }

@@ -63,4 +63,8 @@ pub enum ChainAssumption {
         /// The DNS name of the computer's domain.
         dns_name: String,
     },
+    /// The policy on encryption types does not refuse this account, although it has none of its own.
+    PolicyAdmitsAccount(String),
+    /// This computer is in the estate's domain, although its name has another DNS suffix.
+    HostInOwnDomain(String),
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::accounts::default_account;
+use super::accounts::{default_account, spn_short_host};
 use super::route::CallRoute;
 use crate::delegation::account::Account;
 use crate::delegation::change::AccountChange;
@@ -10,7 +10,9 @@ use crate::delegation::forwarded_tgt::TgtForwarding;
 use crate::delegation::hop::ImpersonationLevel;
 use crate::delegation::spn;
 use crate::delegation::trust::{TrustDirection, TrustKind, Trusts};
-use crate::model::call::{Authentication, Call, CallAccount, CalledService, ClientSystem, ProcessIdentity};
+use crate::model::call::{
+    Authentication, Call, CallAccount, CalledService, ClientSystem, ProcessIdentity, short_host_name,
+};
 use crate::model::fact::{ChainFact, FactOwner};
 use crate::model::service_type::AcceptedProtocols;
 use crate::second_hop::placement::RolePlacement;
@@ -137,6 +139,44 @@ impl RouteChange {
         }
     }
 
+    /// Whether the change may have been made already, because the estate does not state what it sets.
+    pub(super) fn may_be_in_place(&self, route: &CallRoute) -> bool {
+        let (owner, fact) = match self {
+            RouteChange::Account(name, change) => {
+                let fact = match change {
+                    AccountChange::AddSpn(spn)
+                        if route.states(&FactOwner::Spn(spn.clone()), ChainFact::SpnHolders) =>
+                    {
+                        return false;
+                    }
+                    AccountChange::AddSpn(_) => ChainFact::Spns,
+                    AccountChange::AllowDelegationTo(_) => ChainFact::AllowedToDelegateTo,
+                    AccountChange::AcceptDelegationFrom(_) => ChainFact::AllowedToAct,
+                    AccountChange::AllowToAuthenticate(_) => ChainFact::AllowedToAuthenticate,
+                    AccountChange::AllowProtocolTransition | AccountChange::TrustForDelegation => {
+                        ChainFact::AccountControl
+                    }
+                    _ => return false,
+                };
+                (FactOwner::Account(name.clone()), fact)
+            }
+            RouteChange::Service(name, change) => {
+                let fact = match change {
+                    ServiceChange::AcceptNegotiate => ChainFact::AcceptedProtocols,
+                    ServiceChange::UseAppPoolCredentials => ChainFact::AppPoolCredentials,
+                    ServiceChange::RunAs(_) => return false,
+                };
+                (FactOwner::Service(name.clone()), fact)
+            }
+            RouteChange::Call(index, CallChange::ConnectAsAccount(CallAccount::OriginalCaller)) => {
+                (FactOwner::Call(*index), ChainFact::CallAs)
+            }
+            RouteChange::Trust(_, change) => return matches!(change, TrustChange::Declare(_)),
+            RouteChange::Call(..) | RouteChange::Client(..) => return false,
+        };
+        !route.states(&owner, fact)
+    }
+
     /// Whether this change undoes an earlier one.
     pub(super) fn undoes_change(&self, earlier: &RouteChange) -> bool {
         use AccountChange::{AddSpn, DisableUnconstrainedDelegation, RemoveSpn, TrustForDelegation};
@@ -165,9 +205,15 @@ impl RouteChange {
     pub(super) fn affects_route(&self, route: &CallRoute) -> bool {
         match self {
             RouteChange::Account(name, change) => {
-                let takes_over = |spn| !route.spn_owners(spn).1.is_empty();
+                let is_for_called_host = |spn: &str| {
+                    let host = spn_short_host(spn).unwrap_or_default();
+                    let mut called = route.legs.iter().flat_map(|leg| {
+                        leg.call.target_host.iter().chain(&leg.call.cname_target).chain([&leg.service.host])
+                    });
+                    called.any(|called| short_host_name(called).eq_ignore_ascii_case(&host))
+                };
                 route.directory.account(name).is_some()
-                    || matches!(change, AccountChange::AddSpn(spn) if takes_over(spn))
+                    || matches!(change, AccountChange::AddSpn(spn) if is_for_called_host(spn))
             }
             RouteChange::Service(name, _) => route.legs.iter().any(|leg| leg.service.name == *name),
             RouteChange::Call(position, _) => {

@@ -45,7 +45,7 @@ impl<'a> Connection<'a> {
     pub(super) fn new(route: &'a CallRoute, placement: &RolePlacement, mode: KdcMode, index: usize) -> Self {
         let from = index.checked_sub(1).map(|before| route.endpoint(before, placement));
         let (to, call) = (route.endpoint(index, placement), &route.legs[index].call);
-        let from_computer = from.map_or(route.client.computer.as_str(), |from| from.computer);
+        let from_computer = from.map_or(route.client_computer(placement), |from| from.computer);
         let outcome = HopOutcome {
             is_local: route
                 .trusts
@@ -59,6 +59,7 @@ impl<'a> Connection<'a> {
             authenticated_account: None,
             rule_ids: Vec::new(),
             auth_steps: Vec::new(),
+            ntlm_reason: None,
         };
         let exchanges = ExchangeRecorder::new(Kdc {
             directory: &route.directory,
@@ -217,6 +218,9 @@ impl<'a> Connection<'a> {
         if self.find_account(account).is_some_and(Account::is_disabled) {
             return Err(self.refused(ChainFault::AccountDisabled { account: account.clone() }));
         }
+        for named in [account.clone()].into_iter().chain(self.target.network_account()) {
+            self.require_existing_account(named)?;
+        }
         self.require_imported_account(self.target.decrypting_account())?;
         self.check_trust(account, matches!(logon.credential, SessionCredential::Password(_)))?;
         let credential = match (&logon.credential, self.caller) {
@@ -234,11 +238,22 @@ impl<'a> Connection<'a> {
     }
 
     pub(super) fn offered_protocol(&self) -> Authentication {
-        self.call.authentication.unwrap_or(match (self.caller, self.route.client.credentials.first_hop) {
+        let of_program = match (self.caller, self.route.client.credentials.first_hop) {
             (None, FirstHop::Kerberos) => Authentication::Kerberos,
             (None, FirstHop::Ntlm) => Authentication::Ntlm,
             _ => Authentication::Negotiate,
-        })
+        };
+        match self.call.authentication.unwrap_or(of_program) {
+            Authentication::Negotiate if !self.call.driver.falls_back_to_ntlm() => Authentication::Kerberos,
+            offered => offered,
+        }
+    }
+
+    fn require_existing_account(&self, account: String) -> Result<(), CallFailure> {
+        if self.route.context.is_missing(&account) {
+            return Err(self.unknown(UnknownOutcomeReason::AccountNotFound(account)));
+        }
+        Ok(())
     }
 
     pub(super) fn find_account(&self, name: &str) -> Option<&'a Account> {
@@ -248,10 +263,11 @@ impl<'a> Connection<'a> {
     /// Fails with an unknown result if the import could not read the settings of this account.
     pub(super) fn require_imported_account(&self, account: Option<String>) -> Result<(), CallFailure> {
         let context = &self.route.context;
-        match account.filter(|account| context.directory_is_partial && !context.is_account_listed(account)) {
-            Some(account) => Err(self.unknown(UnknownOutcomeReason::AccountNotImported(account))),
-            None => Ok(()),
+        let Some(account) = account else { return Ok(()) };
+        if context.directory_is_partial && !context.is_account_listed(&account) {
+            return Err(self.unknown(UnknownOutcomeReason::AccountNotImported(account)));
         }
+        self.require_existing_account(account)
     }
 
     pub(super) fn note_identity_assumption(&mut self, endpoint: ServiceEndpoint<'_>) {

@@ -115,6 +115,9 @@ impl Connection<'_> {
         match request_delegated_ticket(&mut self.exchanges, &attempt.requester, user, evidence, &spn) {
             Ok(ticket) => {
                 self.present_ticket(&attempt.requester, &ticket)?;
+                if self.target.lacks_port(self.call) && !self.target_accepts(&attempt.requester) {
+                    return Err(self.unknown(UnknownOutcomeReason::PortNotStated));
+                }
                 let doubt = self.doubt_about_delegated_ticket(&attempt, &ticket);
                 self.doubts.may_lack_ticket = None;
                 doubt.map_or(Ok(ticket), |doubt| Err(self.doubtful(doubt)))
@@ -135,6 +138,14 @@ impl Connection<'_> {
                 Err(self.fall_back_to_anonymous(causes))
             }
         }
+    }
+
+    /// Whether the target allows resource-based delegation from an account, which holds for each of its SPNs.
+    fn target_accepts(&self, requester: &str) -> bool {
+        let target = self.target.decrypting_account().and_then(|key| self.find_account(&key));
+        target.zip(self.find_account(requester)).is_some_and(|(target, requester)| {
+            target.allowed_to_act.iter().any(|trustee| requester.matches_trustee(trustee))
+        })
     }
 
     /// Returns the reason why the trusts may not allow a delegated ticket that the simulation has issued.

@@ -3,7 +3,7 @@
 use std::net::IpAddr;
 
 use crate::delegation::trust::Trusts;
-use crate::model::call::{Call, CalledService, ProcessIdentity, short_host_name};
+use crate::model::call::{Call, CalledService, ProcessIdentity, SqlDriver, short_host_name};
 use crate::model::service_type::{
     AcceptedProtocols, ServiceTypeProperties, SpnHost, SpnSuffix, TicketDecryptionAccount,
 };
@@ -118,7 +118,34 @@ impl ServiceEndpoint<'_> {
 
     /// Returns the SPN that a call requests; `None` for a call to an IP address.
     pub fn requested_spn(&self, call: &Call) -> Option<String> {
+        let asks_for_instance = call.driver == SqlDriver::SqlClientOnLinux
+            && !call.include_port_in_spn
+            && self.service.instance_name.is_some();
+        if asks_for_instance {
+            return self.spn_without_port(call);
+        }
         Some(self.format_spn(&self.spn_host(call)?, call.include_port_in_spn))
+    }
+
+    /// Returns the second SPN of a SQL Server, which has the name of its instance or no suffix. Returns `None` for
+    /// other services, and where only the port tells the instance from others.
+    pub fn spn_without_port(&self, call: &Call) -> Option<String> {
+        let SpnSuffix::PortOrInstance(Some(default_port)) = self.type_info().spn_suffix else { return None };
+        let start = format!("{}/{}", self.service.service_class, self.spn_host(call)?);
+        match &self.service.instance_name {
+            Some(instance) => Some(format!("{start}:{instance}")),
+            None if self.service.port.is_none_or(|port| port == default_port) => Some(start),
+            None => None,
+        }
+    }
+
+    /// Whether the driver asks for the port of a named instance, and the estate does not show it (`chains:Y-30`).
+    /// The name of the instance then stands in for it.
+    pub fn lacks_port(&self, call: &Call) -> bool {
+        self.type_info().has_sql_logins
+            && self.service.instance_name.is_some()
+            && self.service.port.is_none()
+            && call.driver != SqlDriver::SqlClientOnLinux
     }
 
     /// Returns the service's SPN for its fully qualified host name.
@@ -165,10 +192,13 @@ impl ServiceEndpoint<'_> {
 
     fn spn_host(&self, call: &Call) -> Option<String> {
         let typed = self.called_host(call);
-        if typed.parse::<IpAddr>().is_ok() {
+        let resolved = if call.driver == SqlDriver::Jdbc { &None } else { &call.cname_target };
+        // Only SQL drivers look up the name of an address (`chains:Y-38`).
+        let has_reverse_name = self.type_info().has_sql_logins && resolved.is_some();
+        if typed.parse::<IpAddr>().is_ok() && !has_reverse_name {
             return None;
         }
-        Some(match (self.type_info().spn_host, &call.cname_target) {
+        Some(match (self.type_info().spn_host, resolved) {
             (SpnHost::CnameTarget | SpnHost::FullyQualified, Some(canonical)) => {
                 full_name(canonical, self.dns_name)
             }

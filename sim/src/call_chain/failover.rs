@@ -3,9 +3,9 @@
 use super::answer::MAX_SIMULATIONS_PER_QUERY;
 use super::follow::simulate_chain;
 use super::outcome::CallChainOutcome;
-use super::route::{CallRoute, routes_through_services};
+use super::route::{CallRoute, routes_through_roles};
 use crate::delegation::mode::KdcMode;
-use crate::model::call::CalledService;
+use crate::model::call::short_host_name;
 use crate::model::estate::Estate;
 use crate::model::ids::GroupId;
 use crate::second_hop::placement::RolePlacement;
@@ -56,7 +56,7 @@ impl ChainRegression {
 }
 
 /// Lists the call chains that work in `before`, but not in `after` because a role has another owner. A chain
-/// whose service is offline is left out: that is an outage, not a problem with credentials.
+/// whose client or service is offline is left out: that is an outage, not a problem with credentials.
 pub fn regressions_after_failover(estate: &Estate, before: &World, after: &World) -> Vec<ChainRegression> {
     regressions_after_change((estate, before), (estate, after))
 }
@@ -65,19 +65,20 @@ pub fn regressions_after_failover(estate: &Estate, before: &World, after: &World
 /// Both estates must have the same services and calls.
 pub fn regressions_after_change(before: (&Estate, &World), after: (&Estate, &World)) -> Vec<ChainRegression> {
     let is_reconfigured = before.1.estate != after.1.estate;
-    let is_affected = |service: &CalledService| {
-        service
-            .role
-            .is_some_and(|role| is_reconfigured || before.1.groups[role].owner != after.1.groups[role].owner)
+    let is_affected = |role: Option<GroupId>| {
+        role.is_some_and(|role| is_reconfigured || before.1.groups[role].owner != after.1.groups[role].owner)
     };
-    if !after.0.call_graph.services.iter().any(is_affected) {
+    if !after.0.call_graph.service_roles().map(Some).any(is_affected) {
         return Vec::new();
     }
-    let routes = routes_through_services(after.0, is_affected);
-    let earlier_routes = is_reconfigured.then(|| routes_through_services(before.0, is_affected));
+    let routes = routes_through_roles(after.0, is_affected);
+    let earlier_routes = is_reconfigured.then(|| routes_through_roles(before.0, is_affected));
     let change = |(route, earlier_route): (&CallRoute, &CallRoute)| {
         let mut resources = route.legs.iter().filter_map(|leg| leg.service.resource);
-        let is_online = resources.all(|resource| after.1.serving(after.0, resource));
+        let computer = short_host_name(&route.client.computer);
+        let clients_node = after.0.cluster.nodes.find(|node| node.name.eq_ignore_ascii_case(computer));
+        let is_online = clients_node.is_none_or(|node| after.1.is_alive(node))
+            && resources.all(|resource| after.1.serving(after.0, resource));
         let [earlier, later] = [before.1, after.1].map(|world| {
             RolePlacement(route.roles().into_iter().map(|role| (role, world.groups[role].owner)).collect())
         });
@@ -93,14 +94,14 @@ pub(crate) fn count_broken_chains(estate: &Estate) -> usize {
         let stated = RolePlacement::from_stated_owners(estate, &route.roles());
         simulate_chain(route, &stated, KdcMode::Windows).verdict.is_broken()
     };
-    routes_through_services(estate, |_| true).iter().filter(is_broken).count()
+    routes_through_roles(estate, |_| true).iter().filter(is_broken).count()
 }
 
 /// Lists the distinct failures that working call chains would have if their roles ran on other possible
 /// owners. The returned flag is false if some chain has too many combinations of owners to try.
 pub fn regressions_on_other_owners(estate: &Estate) -> (Vec<ChainRegression>, bool) {
     let (mut changes, mut is_complete, mut budget) = (Vec::new(), true, MAX_SIMULATIONS_PER_QUERY);
-    for route in routes_through_services(estate, |service| service.role.is_some()) {
+    for route in routes_through_roles(estate, |role| role.is_some()) {
         let stated = RolePlacement::from_stated_owners(estate, &route.roles());
         if !chain_works_with_owners(&route, &stated) {
             continue;

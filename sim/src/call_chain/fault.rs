@@ -172,6 +172,12 @@ pub enum UnknownOutcomeReason {
     OtherProtocolObserved(Authentication),
     /// The ticket of the call was seen to come from this domain, in which the estate has no account for its SPN.
     OtherRealmObserved(String),
+    /// A search of the directory did not find this account.
+    AccountNotFound(String),
+    /// A list has only the name of an instance, and a driver asks for its port, which the estate does not show.
+    PortNotStated,
+    /// Somebody got an error message that the facts of the estate do not explain.
+    ErrorReported,
 }
 
 impl ChainFault {
@@ -225,6 +231,7 @@ impl ChainFault {
             ChainFault::PackageNeedsTgt { .. } => &["chains:T-30", "delegation:D-73"],
             ChainFault::PackageNeedsWindowsLogin => &["chains:T-35"],
             ChainFault::NoAutomaticLogon => &["chains:T-36"],
+            ChainFault::OutcomeUnknown(UnknownOutcomeReason::PortNotStated) => &["chains:Y-30"],
             ChainFault::OutcomeUnknown(_) => &["chains:C-02"],
             ChainFault::OtherKdcRefusal(refusal) => refusal.rules,
         }

@@ -35,7 +35,7 @@ impl CallRoute {
 
 /// Simulates a call chain as if every list of its accounts had been read in full.
 pub(super) fn follow_calls(route: &CallRoute, placement: &RolePlacement, mode: KdcMode) -> CallChainOutcome {
-    let mut state: Result<Logon, (usize, CallFailure)> = Ok(client_logon(route));
+    let mut state: Result<Logon, (usize, CallFailure)> = Ok(client_logon(route, placement));
     let mut hops = Vec::with_capacity(route.legs.len());
     let mut assumptions = domain_assumptions(route);
     for index in 0..route.legs.len() {
@@ -70,10 +70,15 @@ pub(super) fn follow_calls(route: &CallRoute, placement: &RolePlacement, mode: K
     outcome
 }
 
-fn client_logon(route: &CallRoute) -> Logon {
+fn client_logon(route: &CallRoute, placement: &RolePlacement) -> Logon {
     let client = &route.client;
     Logon {
-        principal: Principal::from_identity(route, &client.user, &client.computer, ChainVerdict::AsUser),
+        principal: Principal::from_identity(
+            route,
+            &client.user,
+            route.client_computer(placement),
+            ChainVerdict::AsUser,
+        ),
         credential: SessionCredential::Password(client.credentials.clone()),
         may_impersonate: true,
         doubts: SessionDoubts::default(),
@@ -127,5 +132,12 @@ fn domain_assumptions(route: &CallRoute) -> BTreeSet<ChainAssumption> {
     let aliases = route.trusts.aliases().filter(|(_, domain)| is_on_chain(domain)).map(|(alias, domain)| {
         ChainAssumption::DomainOfComputer { alias: alias.to_owned(), dns_name: domain.to_owned() }
     });
-    [one_domain, short_names, same_domain].into_iter().flatten().chain(aliases).collect()
+    let hosts = route.legs.iter().map(|leg| &leg.service.host);
+    let foreign = hosts.filter(|host| route.has_foreign_suffix(host)).cloned();
+    [one_domain, short_names, same_domain]
+        .into_iter()
+        .flatten()
+        .chain(aliases)
+        .chain(foreign.map(ChainAssumption::HostInOwnDomain))
+        .collect()
 }

@@ -16,43 +16,84 @@ const AUTHENTICATION_FIREWALL_MESSAGE: &str = "The computer you are signing into
 /// Error 27123 of the SSIS catalog (`chains:T-35`).
 const PACKAGE_NEEDS_WINDOWS_LOGIN_MESSAGE: &str = "The operation cannot be started by an account that uses SQL Server Authentication. Start the operation with an account that uses Integrated Authentication.";
 
+/// The ways in which a call fails that have a message of their own.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Rejection {
+    Anonymous,
+    NoPermission,
+    ShareNotFound,
+    WrongKey,
+    CredSspWithoutSpn,
+    UnknownSpn,
+    NtlmRefused,
+    AuthenticationFirewall,
+    PackageNeedsWindowsLogin,
+    Other,
+}
+
+/// Returns the call at which users get an error, and which.
+pub(super) fn rejection(route: &CallRoute, outcome: &CallChainOutcome) -> Option<(usize, Rejection)> {
+    let first = &outcome.failure_causes.first()?.fault;
+    let last = &outcome.failure_causes.last()?.fault;
+    let hop = outcome.stopped_at_hop.unwrap_or(route.legs.len() - 1);
+    match outcome.verdict {
+        ChainVerdict::Anonymous => return Some((hop, Rejection::Anonymous)),
+        ChainVerdict::AsServiceAccount => return Some((hop, Rejection::NoPermission)),
+        ChainVerdict::Refused => {}
+        ChainVerdict::AsUser | ChainVerdict::AsStoredLogin | ChainVerdict::Unknown => return None,
+    }
+    let kind = route.legs[hop].service.service_type;
+    let has_kerberos_driver = !route.legs[hop].call.driver.falls_back_to_ntlm();
+    let has_no_spn = matches!(
+        first,
+        ChainFault::NoKerberos(
+            NoKerberosReason::SpnNotRegistered
+                | NoKerberosReason::SpnDuplicate(_)
+                | NoKerberosReason::CalledByIpAddress
+        )
+    );
+    let rejection = match last {
+        ChainFault::ShareCalledByNodeName => Rejection::ShareNotFound,
+        ChainFault::WrongDecryptionKey { .. } => Rejection::WrongKey,
+        _ if has_no_spn && outcome.hops[hop].protocol == HopProtocol::CredSsp => Rejection::CredSspWithoutSpn,
+        ChainFault::NtlmBarred(NtlmBlocker::KerberosOnlyCaller)
+            if has_no_spn && (hop == 0 || has_kerberos_driver) =>
+        {
+            Rejection::UnknownSpn
+        }
+        ChainFault::NtlmBarred(_) | ChainFault::DomainNotTrusted { .. } if !has_kerberos_driver => {
+            Rejection::NtlmRefused
+        }
+        ChainFault::NotAllowedToAuthenticate { .. }
+            if !kind.is_web_site() && !kind.properties().has_sql_logins =>
+        {
+            Rejection::AuthenticationFirewall
+        }
+        ChainFault::PackageNeedsWindowsLogin => Rejection::PackageNeedsWindowsLogin,
+        _ => Rejection::Other,
+    };
+    Some((hop, rejection))
+}
+
 pub(super) fn error_message(
     route: &CallRoute,
     placement: &RolePlacement,
     outcome: &CallChainOutcome,
 ) -> Option<String> {
-    let (first, last) = (&outcome.failure_causes.first()?.fault, &outcome.failure_causes.last()?.fault);
-    let hop = outcome.stopped_at_hop.unwrap_or(route.legs.len() - 1);
+    let (hop, rejection) = rejection(route, outcome)?;
     let target = route.endpoint(hop, placement);
     let messages = target.type_info().refusal_messages;
-    let has_no_spn = matches!(
-        first,
-        ChainFault::NoKerberos(NoKerberosReason::SpnNotRegistered | NoKerberosReason::SpnDuplicate(_))
-    );
-    let message = match (outcome.verdict, last) {
-        (ChainVerdict::Anonymous, _) => messages.anonymous_logon_message,
-        (ChainVerdict::AsServiceAccount, _) => messages.no_permission_message,
-        (ChainVerdict::Refused, ChainFault::ShareCalledByNodeName) => SHARE_NOT_FOUND_MESSAGE,
-        (ChainVerdict::Refused, ChainFault::WrongDecryptionKey { .. }) => messages.wrong_ticket_key_message,
-        (ChainVerdict::Refused, _) if has_no_spn && outcome.hops[hop].protocol == HopProtocol::CredSsp => {
-            CREDSSP_WITHOUT_SPN_MESSAGE
-        }
-        (ChainVerdict::Refused, ChainFault::NtlmBarred(NtlmBlocker::KerberosOnlyCaller))
-            if has_no_spn && hop == 0 =>
-        {
-            UNKNOWN_SPN_MESSAGE
-        }
-        (ChainVerdict::Refused, ChainFault::NtlmBarred(_) | ChainFault::DomainNotTrusted { .. }) => {
-            messages.ntlm_refused_message
-        }
-        (ChainVerdict::Refused, ChainFault::NotAllowedToAuthenticate { .. })
-            if !target.service.service_type.is_web_site() && !target.type_info().has_sql_logins =>
-        {
-            AUTHENTICATION_FIREWALL_MESSAGE
-        }
-        (ChainVerdict::Refused, ChainFault::PackageNeedsWindowsLogin) => PACKAGE_NEEDS_WINDOWS_LOGIN_MESSAGE,
-        (ChainVerdict::Refused, _) => messages.other_refusal_message,
-        _ => return None,
+    let message = match rejection {
+        Rejection::Anonymous => messages.anonymous_logon_message,
+        Rejection::NoPermission => messages.no_permission_message,
+        Rejection::ShareNotFound => SHARE_NOT_FOUND_MESSAGE,
+        Rejection::WrongKey => messages.wrong_ticket_key_message,
+        Rejection::CredSspWithoutSpn => CREDSSP_WITHOUT_SPN_MESSAGE,
+        Rejection::UnknownSpn => UNKNOWN_SPN_MESSAGE,
+        Rejection::NtlmRefused => messages.ntlm_refused_message,
+        Rejection::AuthenticationFirewall => AUTHENTICATION_FIREWALL_MESSAGE,
+        Rejection::PackageNeedsWindowsLogin => PACKAGE_NEEDS_WINDOWS_LOGIN_MESSAGE,
+        Rejection::Other => messages.other_refusal_message,
     };
     let caller = hop.checked_sub(1).map(|before| route.legs[before].service.service_type.properties());
     let reports = caller.filter(|row| outcome.verdict == ChainVerdict::Anonymous || !row.falls_back_to_ntlm);

@@ -16,8 +16,10 @@ mod delegate;
 mod diagnose;
 mod endpoint;
 mod failover;
+mod farms;
 mod fault;
 mod follow;
+mod hazards;
 mod logon;
 mod message;
 mod observed;
@@ -27,24 +29,30 @@ mod remedies;
 mod repair;
 mod route;
 mod side_effects;
+mod symptom;
+mod trace;
 
 pub use crate::delegation::change::AccountChange;
 pub use accounts::directory_with_defaults;
 pub use answer::{ChainAnswer, ChainQuery, MAX_FIX_SEARCHES, MAX_SIMULATIONS_PER_QUERY, evaluate_chains};
 pub use assumption::ChainAssumption;
 pub use change::{CallChange, ClientChange, RouteChange, ServiceChange, TrustChange};
-pub use defaults::DecidingDefault;
+pub use defaults::{DecidingDefault, OTHER_ACCOUNT, Odds, Variant};
 pub use endpoint::ServiceEndpoint;
 pub(crate) use failover::count_broken_chains;
 pub use failover::{
     ChainRegression, regressions_after_change, regressions_after_failover, regressions_on_other_owners,
 };
+pub use farms::PROPOSED_FARM_ACCOUNT;
 pub use fault::{
     ChainFault, FailureCause, MissingTicketReason, NoKerberosReason, NtlmBlocker, UnknownOutcomeReason,
 };
 pub use follow::simulate_chain;
+pub use hazards::FixHazard;
 pub use outcome::{CallChainOutcome, ChainVerdict, HopOutcome, HopProtocol};
 pub use remedies::FixApproach;
 pub use repair::CallChainFix;
 pub use route::{CallRoute, RouteLeg, all_routes};
 pub use side_effects::ChainRepair;
+pub use symptom::{ReportedError, Symptom};
+pub use trace::{ErrorTrace, TracedCause};

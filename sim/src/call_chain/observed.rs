@@ -23,20 +23,29 @@ pub(super) fn contradict(
         is_contradicted(route, outcome, hop, observed)
             .then_some((hop, UnknownOutcomeReason::OtherProtocolObserved(observed)))
     })?;
+    Some(unknown_from(outcome, hop, reason))
+}
+
+/// Returns an outcome of which nothing is known from one call on.
+pub(super) fn unknown_from(
+    outcome: &CallChainOutcome,
+    hop: usize,
+    reason: UnknownOutcomeReason,
+) -> CallChainOutcome {
     let mut hops = outcome.hops.clone();
     for later in &mut hops[hop..] {
         (later.protocol, later.authenticated_account) = (HopProtocol::Unknown, None);
         later.auth_steps.clear();
     }
     let fault = ChainFault::OutcomeUnknown(reason);
-    Some(CallChainOutcome {
+    CallChainOutcome {
         verdict: ChainVerdict::Unknown,
         hops,
         stopped_at_hop: Some(hop),
         failure_causes: vec![FailureCause { hop_index: hop, fault }],
         error_message: None,
         assumptions: outcome.assumptions.clone(),
-    })
+    }
 }
 
 fn is_contradicted(

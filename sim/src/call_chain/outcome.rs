@@ -1,7 +1,7 @@
 //! The result of simulating one call chain.
 
 use super::assumption::ChainAssumption;
-use super::fault::FailureCause;
+use super::fault::{FailureCause, NoKerberosReason};
 use crate::delegation::hop::Mechanism;
 use crate::delegation::step::HopStep;
 
@@ -94,6 +94,8 @@ pub struct HopOutcome {
     pub rule_ids: Vec<&'static str>,
     /// The Kerberos and NTLM exchanges of the call, in order.
     pub auth_steps: Vec<HopStep>,
+    /// The reason why the caller logs on with NTLM, if it does so from another computer.
+    pub ntlm_reason: Option<NoKerberosReason>,
 }
 
 /// The result of a call chain for one assignment of its roles to owner nodes. Hops (calls) are counted from
@@ -142,6 +144,20 @@ impl CallChainOutcome {
     pub fn same_verdict_and_protocols(&self, other: &CallChainOutcome) -> bool {
         self.verdict == other.verdict
             && self.hops.iter().map(|hop| hop.protocol).eq(other.hops.iter().map(|hop| hop.protocol))
+    }
+
+    /// Whether the chain ends earlier than in another outcome, ends worse at the same call, or works with less
+    /// Kerberos.
+    pub(super) fn is_worse_than(&self, other: &CallChainOutcome) -> bool {
+        let loses_kerberos = |(own, other): (&HopOutcome, &HopOutcome)| {
+            own.protocol == HopProtocol::Ntlm && other.protocol == HopProtocol::Kerberos
+        };
+        match (self.stopped_at_hop, other.stopped_at_hop) {
+            (None, None) => self.hops.iter().zip(&other.hops).any(loses_kerberos),
+            (None, Some(_)) => false,
+            (Some(_), None) => true,
+            (Some(own), Some(others)) => own < others || own == others && self.verdict > other.verdict,
+        }
     }
 
     /// Whether two outcomes differ at most in the nodes that run the services.

@@ -137,6 +137,7 @@ impl Connection<'_> {
             self.assumptions.push(ChainAssumption::InWinRmTrustedHosts(host));
         }
         self.outcome.rule_ids.extend(ChainFault::NoKerberos(reason.clone()).rules());
+        self.outcome.ntlm_reason = Some(reason.clone());
         Ok(SessionCredential::Unusable(MissingTicketReason::CallerUsedNtlm(reason)))
     }
 
@@ -181,6 +182,9 @@ impl Connection<'_> {
         self.assume_iis_kernel_mode();
         if self.find_account(owner).is_some_and(|one| self.exchanges.kdc.relies_on_disputed_default(one)) {
             self.assumptions.push(ChainAssumption::DefaultKeepsRc4(owner.clone()));
+        }
+        if self.find_account(owner).is_some_and(|one| self.exchanges.kdc.may_refuse_by_policy(one)) {
+            self.assumptions.push(ChainAssumption::PolicyAdmitsAccount(owner.clone()));
         }
         accepted.map_err(|_| match to.identity {
             ProcessIdentity::UnknownSqlAccount(_) => {

@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 
 use super::change::{CallChange, RouteChange};
 use super::follow::follow_calls;
+use super::hazards::{self, FixHazard};
 use super::outcome::CallChainOutcome;
 use super::remedies::{CandidateRemedy, FixApproach, propose_remedies};
 use super::route::CallRoute;
@@ -34,22 +35,28 @@ pub struct CallChainFix {
     pub fixed_route: CallRoute,
     /// The simulated result of the call chain after the fix.
     pub outcome_after_fix: CallChainOutcome,
-    /// The other call chains that work now but would fail after the fix and its repairs, each as the names of
+    /// The other call chains that would be worse off after the fix and its repairs, each as the names of
     /// its client and services.
     pub newly_broken_chains: Vec<Vec<String>>,
     /// The further changes that keep working what `changes` alone would break.
     pub repairs: Vec<ChainRepair>,
+    /// The harm that the fix can do to what the estate leaves out.
+    pub hazards: Vec<FixHazard>,
 }
 
-/// A working call chain, with the assignment of its cluster roles to owner nodes under which it works.
-pub(super) type WorkingRouteAndPlacement<'a> = (&'a CallRoute, &'a RolePlacement);
+/// A chain as it is today, which a fix must not make worse.
+pub(super) struct Bystander<'a> {
+    pub(super) route: &'a CallRoute,
+    pub(super) placement: &'a RolePlacement,
+    pub(super) outcome: CallChainOutcome,
+}
 
 /// Finds the fixes for a call chain, safest first. Each works for all `placements` (assignments of roles to
 /// owner nodes), and reports its outcome for the first of them.
 pub(super) fn find_fixes(
     route: &CallRoute,
     placements: &[&RolePlacement],
-    working: &[WorkingRouteAndPlacement<'_>],
+    bystanders: &[Bystander<'_>],
     mode: KdcMode,
 ) -> Vec<CallChainFix> {
     let verdict = follow_calls(route, placements[0], mode).verdict;
@@ -68,21 +75,23 @@ pub(super) fn find_fixes(
     }
     let mut all: Vec<CallChainFix> = Vec::new();
     for draft in drafts {
-        let DraftFix { remedies, changes, route } = search.remove_redundant_remedies(route, draft);
+        let DraftFix { remedies, changes, route: fixed_route } =
+            search.remove_redundant_remedies(route, draft);
         if !all.iter().any(|known| known.changes.iter().all(|change| changes.contains(change))) {
-            let outcome = follow_calls(&route, placements[0], mode);
-            let exposure = delegates_to_domain_controller(&route, placements[0], &outcome, &changes)
+            let outcome = follow_calls(&fixed_route, placements[0], mode);
+            let exposure = delegates_to_domain_controller(&fixed_route, placements[0], &outcome, &changes)
                 .then_some(FixApproach::DelegateToDomainController);
             let approach = remedies.iter().map(|remedy| remedy.approach).chain(exposure).max();
             let mut fix = CallChainFix {
                 approach: approach.unwrap_or(FixApproach::CorrectSettings),
+                hazards: hazards::find(route, &fixed_route, placements[0], &changes),
                 changes,
-                fixed_route: route,
+                fixed_route,
                 outcome_after_fix: outcome,
                 newly_broken_chains: Vec::new(),
                 repairs: Vec::new(),
             };
-            side_effects::add_to_fix(&mut fix, placements, working, mode);
+            side_effects::add_to_fix(&mut fix, placements, bystanders, mode);
             all.push(fix);
         }
     }
@@ -90,7 +99,7 @@ pub(super) fn find_fixes(
         fix.changes.iter().any(|change| changes_client_facing_host(route, placements[0], change))
     };
     all.sort_by_key(|fix| {
-        let touches_others = fix.repairs.iter().any(|repair| repair.is_for_chain);
+        let touches_others = fix.repairs.iter().any(|repair| repair.is_for_chain && repair.works_today);
         (
             fix.approach.weakens_security(),
             !fix.newly_broken_chains.is_empty(),
@@ -122,7 +131,7 @@ pub(super) fn find_repair(
     let outcome = follow_calls(&route, placement, mode);
     let is_safe = remedies.iter().all(|remedy| remedy.approach <= FixApproach::ResourceBasedDelegation)
         && !delegates_to_domain_controller(&route, placement, &outcome, &changes);
-    is_safe.then_some((changes, route))
+    if is_safe && !changes.is_empty() { Some((changes, route)) } else { None }
 }
 
 /// Whether changes allow the constrained delegation by which a chain reaches a domain controller. Whoever

@@ -6,12 +6,13 @@ use std::sync::Arc;
 
 use super::accounts::AccountIndex;
 use super::endpoint::ServiceEndpoint;
+use super::farms::Farms;
 use crate::delegation::account::{Account, AccountKind};
 use crate::delegation::directory::Directory;
 use crate::delegation::policy::DomainPolicy;
 use crate::delegation::spn;
 use crate::delegation::trust::Trusts;
-use crate::model::call::{Call, CallGraph, CallOrigin, CalledService, Caller, short_host_name};
+use crate::model::call::{Call, CallGraph, CallOrigin, CalledService, Caller, SqlDriver, short_host_name};
 use crate::model::estate::Estate;
 use crate::model::fact::{ChainFact, FactOwner, FactSet};
 use crate::model::ids::{GroupId, Id};
@@ -64,12 +65,18 @@ pub(super) struct RouteContext {
     pub(super) unread_facts: FactSet,
     /// Listed accounts that a user or a service could have.
     pub(super) spare_accounts: Vec<Account>,
+    /// The accounts that a search did not find, in lowercase.
+    missing_accounts: BTreeSet<String>,
+    /// The accounts from which some account accepts resource-based delegation, in lowercase.
+    pub(super) accepted_fronts: BTreeSet<String>,
+    pub(super) farms: Farms,
 }
 
 impl RouteContext {
     fn from_estate(estate: &Estate, accounts: &AccountIndex) -> RouteContext {
         let stated = || estate.domain.stated.iter();
         let spare = stated()
+            .filter(|one| !one.is_missing)
             .filter_map(|one| accounts.get(&one.name))
             .filter(|one| matches!(one.kind, AccountKind::User | AccountKind::ManagedServiceAccount));
         RouteContext {
@@ -85,11 +92,24 @@ impl RouteContext {
             stated_facts: estate.call_graph.stated_facts.clone(),
             unread_facts: estate.call_graph.unread_facts.clone(),
             spare_accounts: spare.take(MAX_SPARE_ACCOUNTS).cloned().collect(),
+            missing_accounts: stated()
+                .filter(|one| one.is_missing)
+                .map(|one| one.name.to_lowercase())
+                .collect(),
+            accepted_fronts: stated()
+                .flat_map(|one| &one.allowed_to_act)
+                .map(|name| name.to_lowercase())
+                .collect(),
+            farms: Farms::of(estate),
         }
     }
 
     pub(super) fn is_node_name(&self, host: &str) -> bool {
         self.node_names.iter().any(|node| short_host_name(node).eq_ignore_ascii_case(short_host_name(host)))
+    }
+
+    pub(super) fn is_missing(&self, account: &str) -> bool {
+        !self.missing_accounts.is_empty() && self.missing_accounts.contains(&account.to_lowercase())
     }
 
     pub(super) fn is_account_listed(&self, account: &str) -> bool {
@@ -113,9 +133,34 @@ impl CallRoute {
         hop.checked_sub(1).map_or(&self.client.name, |before| &self.legs[before].service.name)
     }
 
-    /// Returns the cluster roles that run the chain's services, in ascending order.
+    /// Returns the computer of the client: for one that moves with a role, the node that `placement` gives.
+    pub fn client_computer(&self, placement: &RolePlacement) -> &str {
+        let node = self.client.role.and_then(|role| placement.owner(role));
+        node.map_or(&self.client.computer, |node| &self.context.node_names[node.index()])
+    }
+
+    /// Whether a call is made on Linux, or another system with MIT Kerberos.
+    pub fn is_called_from_linux(&self, hop: usize) -> bool {
+        hop == 0 && self.client.runs_linux()
+            || matches!(self.legs[hop].call.driver, SqlDriver::OdbcOnLinux | SqlDriver::SqlClientOnLinux)
+    }
+
+    /// Whether a host has a DNS suffix that is no domain of the estate, and no listed account shows it as a member.
+    pub fn has_foreign_suffix(&self, host: &str) -> bool {
+        let (Some((_, suffix)), Some(own)) = (host.split_once('.'), &self.context.dns_domain) else {
+            return false;
+        };
+        let routed = self.trusts.all().iter().flat_map(|trust| &trust.name_suffixes);
+        let mut known = self.trusts.domain_names().chain(routed.chain([own]).map(String::as_str));
+        !known.any(|domain| domain.eq_ignore_ascii_case(suffix))
+            && host.parse::<std::net::IpAddr>().is_err()
+            && !self.context.has_stated_spns(&self.trusts.computer_account(host))
+    }
+
+    /// Returns the cluster roles that run the chain's client and services, in ascending order.
     pub fn roles(&self) -> Vec<GroupId> {
-        let roles: BTreeSet<GroupId> = self.legs.iter().filter_map(|leg| leg.service.role).collect();
+        let roles: BTreeSet<GroupId> =
+            self.legs.iter().filter_map(|leg| leg.service.role).chain(self.client.role).collect();
         roles.into_iter().collect()
     }
 
@@ -159,6 +204,16 @@ impl CallRoute {
         self.context.stated_facts.contains(owner, fact)
     }
 
+    /// Whether the estate lists an account.
+    pub fn lists_account(&self, account: &str) -> bool {
+        self.context.is_account_listed(account)
+    }
+
+    /// Whether a search of the directory did not find an account.
+    pub fn lacks_account(&self, account: &str) -> bool {
+        self.context.is_missing(account)
+    }
+
     /// Formats an account as `DOMAIN\name`, if the name of the domain is known.
     pub fn qualified_account_name(&self, account: &str) -> String {
         match &self.context.netbios_name {
@@ -170,19 +225,20 @@ impl CallRoute {
 
 /// Lists every call chain of an estate, sorted by the names on its path.
 pub fn all_routes(estate: &Estate) -> Vec<CallRoute> {
-    routes_through_services(estate, |_| true)
+    routes_through_roles(estate, |_| true)
 }
 
-/// Lists the call chains that pass through a service for which `is_wanted` holds.
-pub(super) fn routes_through_services(
+/// Lists the call chains that have a client or a service for whose role `is_wanted` holds.
+pub(super) fn routes_through_roles(
     estate: &Estate,
-    is_wanted: impl Fn(&CalledService) -> bool,
+    is_wanted: impl Fn(Option<GroupId>) -> bool,
 ) -> Vec<CallRoute> {
     let graph = &estate.call_graph;
     let mut paths = Vec::new();
     for client in 0..graph.clients.len() {
         visit_complete_routes(graph, CallOrigin::Client(client), &mut Vec::new(), &mut |calls| {
-            if calls.iter().any(|call| is_wanted(&graph.services[call.target_service_index])) {
+            let roles = calls.iter().map(|call| graph.services[call.target_service_index].role);
+            if roles.chain([graph.clients[client].role]).any(&is_wanted) {
                 paths.push((client, calls.to_vec()));
             }
         });

@@ -1,8 +1,9 @@
-//! The effects of a fix on what works today: the chains that it would break, and the changes that repair them.
+//! The effects of a fix on the other chains: those that it would make worse, and the changes that repair them.
 
 use super::change::RouteChange;
 use super::follow::follow_calls;
-use super::repair::{CallChainFix, WorkingRouteAndPlacement, find_repair};
+use super::hazards;
+use super::repair::{Bystander, CallChainFix, find_repair};
 use super::route::CallRoute;
 use crate::delegation::change::AccountChange;
 use crate::delegation::mode::KdcMode;
@@ -21,6 +22,8 @@ pub struct ChainRepair {
     /// Whether they keep another chain working. If not, they keep PowerShell remoting to a computer of the fixed
     /// chain possible (`chains:C-41`).
     pub is_for_chain: bool,
+    /// Whether what they are for works today. If not, the fix alone would make it fail earlier, and they cure it.
+    pub works_today: bool,
     /// The changes, in the order in which to make them.
     pub changes: Vec<RouteChange>,
     /// The chain that they belong to, with the fix, the earlier repairs and these changes applied.
@@ -33,25 +36,34 @@ pub struct ChainRepair {
 pub(super) fn add_to_fix(
     fix: &mut CallChainFix,
     placements: &[&RolePlacement],
-    working: &[WorkingRouteAndPlacement<'_>],
+    bystanders: &[Bystander<'_>],
     mode: KdcMode,
 ) {
     let (mut made, mut attempts) = (fix.changes.clone(), 0..MAX_REPAIRS);
-    for (route, placement) in working {
-        let Some(broken) = broken_by(&made, route, placement, mode) else { continue };
+    for other in bystanders {
+        let Some(broken) = worsened_by(&made, other, mode) else { continue };
+        let placement = other.placement;
         let found = attempts.next().and_then(|_| find_repair(&broken, placement, &made, mode));
         let Some((changes, route)) = found else { continue };
-        let all = [&made[fix.changes.len()..], &changes].concat();
-        if placements.iter().all(|own| broken_by(&all, &fix.fixed_route, own, mode).is_none()) {
+        let own = with_changes(&fix.fixed_route, &[&made[fix.changes.len()..], &changes].concat());
+        let hazards = hazards::find(&broken, &route, placement, &changes);
+        let keeps_fix = placements.iter().all(|owners| follow_calls(&own, owners, mode).verdict.is_success());
+        if keeps_fix && hazards.iter().all(|hazard| hazard.needed_fact().is_none()) {
             made.extend_from_slice(&changes);
-            let role_placement = (*placement).clone();
-            fix.repairs.push(ChainRepair { is_for_chain: true, changes, route, role_placement });
+            fix.hazards.extend(hazards);
+            let role_placement = placement.clone();
+            fix.repairs.push(ChainRepair {
+                is_for_chain: true,
+                works_today: other.outcome.verdict.is_success(),
+                changes,
+                route,
+                role_placement,
+            });
         }
     }
-    let broken =
-        working.iter().filter(|(route, placement)| broken_by(&made, route, placement, mode).is_some());
+    let broken = bystanders.iter().filter(|other| worsened_by(&made, other, mode).is_some());
     fix.newly_broken_chains =
-        broken.map(|(route, _)| route.client_and_service_names().map(str::to_owned).collect()).collect();
+        broken.map(|other| other.route.client_and_service_names().map(str::to_owned).collect()).collect();
     fix.newly_broken_chains.dedup();
     let route = with_changes(&fix.fixed_route, &made[fix.changes.len()..]);
     fix.repairs.extend(keep_remoting(&route, placements[0], &fix.changes));
@@ -63,16 +75,13 @@ fn with_changes(route: &CallRoute, changes: &[RouteChange]) -> CallRoute {
     changed
 }
 
-/// Returns a working chain with changes applied, if it then fails.
-fn broken_by(
-    changes: &[RouteChange],
-    route: &CallRoute,
-    placement: &RolePlacement,
-    mode: KdcMode,
-) -> Option<CallRoute> {
-    let changed =
-        changes.iter().any(|change| change.affects_route(route)).then(|| with_changes(route, changes))?;
-    (!follow_calls(&changed, placement, mode).verdict.is_success()).then_some(changed)
+/// Returns a chain with changes applied, if it is then worse off.
+fn worsened_by(changes: &[RouteChange], other: &Bystander<'_>, mode: KdcMode) -> Option<CallRoute> {
+    if !changes.iter().any(|change| change.affects_route(other.route)) {
+        return None;
+    }
+    let changed = with_changes(other.route, changes);
+    follow_calls(&changed, other.placement, mode).is_worse_than(&other.outcome).then_some(changed)
 }
 
 /// Gives a computer the `HTTP` SPNs with WinRM's port, if a fix registers those without a port for a service
@@ -102,6 +111,7 @@ fn keep_remoting(
     }
     (!added.is_empty()).then(|| ChainRepair {
         is_for_chain: false,
+        works_today: true,
         route: with_changes(route, &added),
         changes: added,
         role_placement: placement.clone(),

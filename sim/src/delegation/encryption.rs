@@ -2,7 +2,7 @@
 //!
 //! The KDC takes the types of the account that owns the SPN, or the domain's default if the account has none.
 //! It drops the types that its policy forbids, and uses the strongest remaining type for which the account
-//! has a key. If the policy forbids all of the default, Windows takes what the policy allows.
+//! has a key. If the policy forbids all of the default, a recent Windows takes what the policy allows.
 
 use super::account::Account;
 use super::kdc::Kdc;
@@ -107,8 +107,9 @@ impl Kdc<'_> {
     pub fn ticket_cipher(self, service: &Account) -> Result<Cipher, CipherMismatch> {
         let own = service.enc_types.filter(|types| types.has_ticket_cipher());
         let types = own.unwrap_or_else(|| self.default_enc_types());
-        let takes_policy =
-            own.is_none() && !self.mode.is_samba() && !self.allowed_ciphers().any(|cipher| types.has(cipher));
+        // Before that update, such accounts were seen to be refused.
+        let takes_policy = self.forbids_default_of(service)
+            && self.policy.effective_kdc_update() >= KdcUpdate::CONFIGURABLE_DEFAULT_ENC_TYPES;
         let mut allowed =
             self.allowed_ciphers().filter(|cipher| takes_policy || types.has(*cipher)).peekable();
         if allowed.peek().is_none() {
@@ -121,6 +122,19 @@ impl Kdc<'_> {
             .find(|cipher| service.has_key_for_cipher(*cipher))
             .or_else(fallback)
             .ok_or(CipherMismatch::NoAesKeys)
+    }
+
+    /// Whether an account has no encryption types of its own, and the policy of Windows forbids the default ones.
+    fn forbids_default_of(self, service: &Account) -> bool {
+        !service.enc_types.is_some_and(EncTypes::has_ticket_cipher)
+            && !self.mode.is_samba()
+            && !self.allowed_ciphers().any(|cipher| self.default_enc_types().has(cipher))
+    }
+
+    /// Whether the policy may refuse tickets for an account after all. No source gives the update from which
+    /// Windows takes what the policy allows; it was measured with builds of 2026.
+    pub(crate) fn may_refuse_by_policy(self, service: &Account) -> bool {
+        self.policy.effective_kdc_update() < KdcUpdate::AES_BY_DEFAULT && self.forbids_default_of(service)
     }
 
     /// Whether tickets for an account exist only because `DefaultDomainSupportedEncTypes` keeps RC4 after the

@@ -50,6 +50,8 @@ pub struct Caller {
     pub groups: Vec<String>,
     /// The operating system of the client computer, if the estate states it.
     pub system: Option<ClientSystem>,
+    /// The role with which the client moves, if its computer is a network name, as for the job of a clustered Agent.
+    pub role: Option<GroupId>,
 }
 
 /// The operating system of a client computer, which decides the commands that it has.
@@ -213,6 +215,37 @@ pub struct Call {
     pub observed_authentication: Option<Authentication>,
     /// The DNS name of the domain that was seen to issue the ticket for the call.
     pub observed_realm: Option<String>,
+    /// The driver of a call to SQL Server. Any other call has the default.
+    pub driver: SqlDriver,
+}
+
+/// A family of SQL Server drivers that ask for the same SPN.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum SqlDriver {
+    /// Any driver that leaves the logon to Windows (`chains:Y-30`).
+    #[default]
+    Windows,
+    /// ODBC on Linux or macOS, and so `sqlcmd` there (`chains:Y-34`).
+    OdbcOnLinux,
+    /// .NET on Linux or macOS, which asks for a port only if the connection string has one (`chains:Y-32`).
+    SqlClientOnLinux,
+    /// JDBC with `JavaKerberos`, which does not resolve the host name (`chains:Y-35`).
+    Jdbc,
+}
+
+impl SqlDriver {
+    /// Each driver with its keyword in estate files.
+    pub const NAMED: [(&'static str, SqlDriver); 4] = [
+        ("windows", SqlDriver::Windows),
+        ("odbc-linux", SqlDriver::OdbcOnLinux),
+        ("sqlclient-linux", SqlDriver::SqlClientOnLinux),
+        ("jdbc", SqlDriver::Jdbc),
+    ];
+
+    /// Whether it tries NTLM when it gets no ticket. The others have no password for that.
+    pub fn falls_back_to_ntlm(self) -> bool {
+        self == SqlDriver::Windows
+    }
 }
 
 /// The account under which a call is made.
@@ -263,26 +296,29 @@ impl CallGraph {
         &self.calls[start..self.calls.partition_point(|call| call.origin <= origin)]
     }
 
-    /// Returns one list for each clustered service: its own role, and the roles of all services that it calls
-    /// directly or indirectly.
+    /// Returns one list for each clustered client or service: its own role, and the roles of all services that it
+    /// calls directly or indirectly.
     pub(crate) fn roles_per_call_chain(&self) -> impl Iterator<Item = Vec<GroupId>> {
-        let downstream = |start: usize| {
-            let (mut reached, mut to_visit) = (BTreeSet::from([start]), vec![start]);
-            while let Some(service) = to_visit.pop() {
-                let targets = self
-                    .calls_from(CallOrigin::Service(service))
-                    .iter()
-                    .map(|call| call.target_service_index);
-                to_visit.extend(targets.filter(|target| reached.insert(*target)));
+        self.clustered_parties().map(|(start, role)| {
+            let mut reached = BTreeSet::new();
+            let mut to_visit = vec![start];
+            while let Some(origin) = to_visit.pop() {
+                let targets = self.calls_from(origin).iter().map(|call| call.target_service_index);
+                to_visit.extend(targets.filter(|target| reached.insert(*target)).map(CallOrigin::Service));
             }
-            reached.into_iter().filter_map(|service| self.services[service].role).collect()
-        };
-        (0..self.services.len()).filter(|service| self.services[*service].role.is_some()).map(downstream)
+            reached.into_iter().filter_map(|service| self.services[service].role).chain([role]).collect()
+        })
     }
 
-    /// Returns the role of each clustered service. A role can occur more than once.
+    /// Returns the role of each clustered client or service. A role can occur more than once.
     pub fn service_roles(&self) -> impl Iterator<Item = GroupId> {
-        self.services.iter().filter_map(|service| service.role)
+        self.clustered_parties().map(|(_, role)| role)
+    }
+
+    fn clustered_parties(&self) -> impl Iterator<Item = (CallOrigin, GroupId)> {
+        let clients = self.clients.iter().enumerate().map(|(at, one)| (CallOrigin::Client(at), one.role));
+        let services = self.services.iter().enumerate().map(|(at, one)| (CallOrigin::Service(at), one.role));
+        clients.chain(services).filter_map(|(party, role)| Some((party, role?)))
     }
 }
 

@@ -53,6 +53,8 @@ pub struct StatedAccount {
     pub token_groups_readable: Option<bool>,
     /// The accounts and groups with the right "Allowed to authenticate", if the estate lists them.
     pub allowed_to_authenticate: Option<Vec<String>>,
+    /// Whether a search of the directory did not find the account.
+    pub is_missing: bool,
 }
 
 /// All accounts of a domain: those that the estate lists, and those that it implies.

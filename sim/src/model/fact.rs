@@ -65,6 +65,7 @@ pub enum ChainFact {
     IncludePortInSpn,
     AutomaticLogon,
     ExecuteAs,
+    Driver,
 }
 
 /// A set of facts, in which accounts and SPNs are compared without regard to case.

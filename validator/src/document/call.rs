@@ -54,7 +54,8 @@ pub struct CallDocument {
     /// The host name that the caller uses, short or full, or an IP address. Default: the full name of the
     /// service's computer or network name.
     pub host: Field<String>,
-    /// The DNS name that `host` points to, if `host` is a CNAME. Default: `host` is an A record.
+    /// The DNS name that `host` points to, if `host` is a CNAME; for the address of a SQL Server, its name in
+    /// reverse DNS. Default: `host` is an A record, and an address has no name.
     pub cname_of: Field<String>,
     /// The identity under which the call is made: "caller", "service", or "stored-login" with `login`.
     /// Default "caller"; "service" from ASP.NET Core.
@@ -65,7 +66,8 @@ pub struct CallDocument {
     /// The authentication protocol that the caller offers: "negotiate", "kerberos", "ntlm" or "credssp".
     /// Default: that of the client; "negotiate" from a service.
     pub authentication: Field<String>,
-    /// Whether the caller includes the port in the service principal name (SPN) of a web service. Default 0.
+    /// Whether the caller includes the port in the service principal name (SPN) of a web service. With the
+    /// driver "sqlclient-linux", whether the connection string has the port. Default 0.
     pub include_port_in_spn: Field<Flag>,
     /// Whether a client's browser logs on to the web site by itself, because the site is in the zone Local
     /// intranet or in the browser's own list. Default 1.
@@ -78,4 +80,7 @@ pub struct CallDocument {
     /// The domain that issued the ticket for the call, as `klist` showed it. If neither the account of the service
     /// nor one with its SPN is in that domain, the result is unknown. Default: not observed.
     pub observed_realm: Field<String>,
+    /// The driver of a call to SQL Server: "windows", "odbc-linux", "sqlclient-linux", or "jdbc" for JavaKerberos.
+    /// Only the first falls back to NTLM. Default "windows"; "odbc-linux" from a client whose `system` is "linux".
+    pub driver: Field<String>,
 }

@@ -13,39 +13,87 @@ use crate::survey::directory::account_name;
 use crate::survey::same_name;
 
 /// The lists of an account, which it can name under `unknown`.
-const LISTS: [(Key, Fact); 6] = [
-    (Key::UserAccountControl, Fact::AccountControl),
-    (Key::ServicePrincipalName, Fact::Spns),
-    (Key::AllowedToDelegateTo, Fact::AllowedToDelegateTo),
-    (Key::AllowedToAct, Fact::AllowedToAct),
-    (Key::AllowedToAuthenticate, Fact::AllowedToAuthenticate),
-    (Key::MemberOf, Fact::MemberOf),
+const LISTS: [Fact; 6] = [
+    Fact::AccountControl,
+    Fact::Spns,
+    Fact::AllowedToDelegateTo,
+    Fact::AllowedToAct,
+    Fact::AllowedToAuthenticate,
+    Fact::MemberOf,
 ];
 
-/// Defines a function that lists the facts whose keys a kind of table has.
-macro_rules! stated {
-    ($name:ident($document:ty): $($field:ident => $fact:ident),+) => {
-        fn $name(document: &$document) -> impl Iterator<Item = Fact> {
-            [$(document.$field.0.is_some().then_some(Fact::$fact)),+].into_iter().flatten()
+/// Defines [`Key::of_fact`], and for each kind of table a function that lists the facts which it states. A row has
+/// a fact, its key, and the fields that state it.
+macro_rules! facts {
+    ($($name:ident($document:ty) { $($fact:ident, $key:ident, [$($field:ident),*];)+ })+) => {
+        $(fn $name(document: &$document) -> impl Iterator<Item = Fact> {
+            [$($(document.$field.0.is_some().then_some(Fact::$fact),)*)+].into_iter().flatten()
+        })+
+
+        impl Key {
+            /// Returns the key by which an estate states a fact about a chain of calls.
+            pub fn of_fact(fact: Fact) -> Key {
+                match fact {
+                    $($(Fact::$fact => Key::$key,)+)+
+                }
+            }
         }
     };
 }
 
-stated!(of_directory(DirectoryDocument): kdc_update => KdcUpdate, default_domain_supported_enc_types => DefaultEncTypes,
-    kdc_supported_enc_types => KdcEncTypes, ntlm => Ntlm);
-stated!(of_trust(TrustDocument): one_way => OneWay, enable_tgt_delegation => TgtDelegation,
-    selective_authentication => SelectiveAuthentication, name_suffixes => NameSuffixes);
-stated!(of_account(AccountDocument): user_account_control => AccountControl, service_principal_name => Spns,
-    ms_ds_allowed_to_delegate_to => AllowedToDelegateTo, ms_ds_allowed_to_act_on_behalf_of_other_identity => AllowedToAct,
-    allowed_to_authenticate => AllowedToAuthenticate, member_of => MemberOf,
-    ms_ds_supported_encryption_types => EncTypes, has_aes_keys => HasAesKeys, token_groups_readable => TokenGroupsReadable);
-stated!(of_client(ClientDocument): user => User, computer => Computer, forwardable => Forwardable,
-    credential_guard => CredentialGuard, impersonation_level => ImpersonationLevel, forwards_ticket => ForwardsTicket);
-stated!(of_service(CalledServiceDocument): account => ServiceAccount, authentication => AcceptedProtocols, port => Port,
-    instance => Instance, use_kernel_mode => KernelMode, use_app_pool_credentials => AppPoolCredentials);
-stated!(of_call(CallDocument): host => Host, cname_of => CnameOf, acts_as => CallAs, login => CallAs,
-    authentication => OfferedProtocol, include_port_in_spn => IncludePortInSpn, automatic_logon => AutomaticLogon,
-    execute_as => ExecuteAs);
+facts! {
+    of_directory(DirectoryDocument) {
+        KdcUpdate, KdcUpdate, [kdc_update];
+        DefaultEncTypes, DefaultEncTypes, [default_domain_supported_enc_types];
+        KdcEncTypes, KdcEncTypes, [kdc_supported_enc_types];
+        Ntlm, Ntlm, [ntlm];
+        // Each entry of this key states the fact for one SPN.
+        SpnHolders, SearchedSpns, [];
+    }
+    of_trust(TrustDocument) {
+        OneWay, OneWay, [one_way];
+        TgtDelegation, EnableTgtDelegation, [enable_tgt_delegation];
+        SelectiveAuthentication, SelectiveAuthentication, [selective_authentication];
+        NameSuffixes, NameSuffixes, [name_suffixes];
+    }
+    of_account(AccountDocument) {
+        AccountControl, UserAccountControl, [user_account_control];
+        Spns, ServicePrincipalName, [service_principal_name];
+        AllowedToDelegateTo, AllowedToDelegateTo, [ms_ds_allowed_to_delegate_to];
+        AllowedToAct, AllowedToAct, [ms_ds_allowed_to_act_on_behalf_of_other_identity];
+        AllowedToAuthenticate, AllowedToAuthenticate, [allowed_to_authenticate];
+        MemberOf, MemberOf, [member_of];
+        EncTypes, EncryptionTypes, [ms_ds_supported_encryption_types];
+        HasAesKeys, HasAesKeys, [has_aes_keys];
+        TokenGroupsReadable, TokenGroupsReadable, [token_groups_readable];
+    }
+    of_client(ClientDocument) {
+        User, User, [user];
+        Computer, Computer, [computer];
+        Forwardable, Forwardable, [forwardable];
+        CredentialGuard, CredentialGuard, [credential_guard];
+        ImpersonationLevel, ImpersonationLevel, [impersonation_level];
+        ForwardsTicket, ForwardsTicket, [forwards_ticket];
+    }
+    of_service(CalledServiceDocument) {
+        ServiceAccount, CalledServiceAccount, [account];
+        AcceptedProtocols, AcceptedAuthentication, [authentication];
+        Port, CalledServicePort, [port];
+        Instance, CalledServiceInstance, [instance];
+        KernelMode, UseKernelMode, [use_kernel_mode];
+        AppPoolCredentials, UseAppPoolCredentials, [use_app_pool_credentials];
+    }
+    of_call(CallDocument) {
+        Host, CallHost, [host];
+        CnameOf, CnameOf, [cname_of];
+        CallAs, CallAs, [acts_as, login];
+        OfferedProtocol, OfferedAuthentication, [authentication];
+        IncludePortInSpn, IncludePortInSpn, [include_port_in_spn];
+        AutomaticLogon, AutomaticLogon, [automatic_logon];
+        ExecuteAs, ExecuteAs, [execute_as];
+        Driver, CallDriver, [driver];
+    }
+}
 
 fn add(set: &mut FactSet, owner: &FactOwner, facts: impl IntoIterator<Item = Fact>) {
     facts.into_iter().for_each(|fact| set.insert(owner, fact));
@@ -104,13 +152,13 @@ impl Lowering<'_, '_> {
         for account in accounts.iter().map(|account| &account.value) {
             let Some(owner) = names.resolve_account(account).map(FactOwner::Account) else { continue };
             for written in &account.unknown {
-                match LISTS.iter().find(|(key, _)| same_name(key.name(), &written.value)) {
-                    Some((_, fact)) => graph.unread_facts.insert(&owner, *fact),
+                match LISTS.iter().find(|fact| same_name(Key::of_fact(**fact).name(), &written.value)) {
+                    Some(fact) => graph.unread_facts.insert(&owner, *fact),
                     None => report_unknown_name(
                         self.reader,
                         "list of an account",
                         written.as_ref(),
-                        LISTS.iter().map(|(key, _)| key.name()),
+                        LISTS.iter().map(|fact| Key::of_fact(*fact).name()),
                     ),
                 }
             }

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::call_chain::ServiceEndpoint;
+use callboard_sim::delegation::spn::SpnParts;
 use callboard_sim::delegation::trust::Trusts;
 use callboard_sim::model::call::{CalledService, ProcessIdentity, short_host_name};
 use callboard_sim::model::domain::StatedAccount;
@@ -298,6 +299,55 @@ pub(super) fn share_accounts_of_instances(services: &mut [CalledService]) {
             (service.identity_per_node, service.identity_is_assumed) = (account.clone(), false);
         }
     }
+}
+
+/// Gives a named instance of SQL Server the port that the directory shows for it, because drivers ask for the port
+/// (`chains:Y-30`).
+pub(super) fn infer_ports(services: &mut [CalledService], estate: &Estate) {
+    let stated = &estate.domain.stated;
+    for service in services {
+        let is_named_instance =
+            service.service_type.properties().has_sql_logins && service.instance_name.is_some();
+        if !is_named_instance || service.port.is_some() {
+            continue;
+        }
+        let account =
+            estate.domain.trusts.account_of(service.identity(None), &service.host).unwrap_or_default();
+        let own = stated.iter().find(|one| same_name(&one.name, &account)).and_then(|one| one.spns.as_ref());
+        service.port = match own {
+            Some(spns) => only_port(service, &mut spns.iter()),
+            None => only_port(service, &mut stated.iter().flat_map(|one| &one.allowed_to_delegate_to)),
+        };
+    }
+}
+
+/// Returns the port in the SPNs of a named instance's host, unless it could be that of another instance.
+fn only_port(service: &CalledService, spns: &mut dyn Iterator<Item = &String>) -> Option<u16> {
+    let mut ports = BTreeSet::new();
+    let mut has_own_name = false;
+    let mut has_default_instance = false;
+    for spn in spns.filter_map(|spn| SpnParts::parse(spn)) {
+        if !same_name(spn.class, &service.service_class)
+            || !same_name(spn.short_host(), short_host_name(&service.host))
+        {
+            continue;
+        }
+        let Some(suffix) = spn.port_or_instance else {
+            has_default_instance = true;
+            continue;
+        };
+        if let Ok(port) = suffix.parse() {
+            ports.insert(port);
+        } else if same_name(suffix, service.instance_name.as_ref()?) {
+            has_own_name = true;
+        } else {
+            return None;
+        }
+    }
+    if has_default_instance || !has_own_name || ports.len() > 1 {
+        ports.remove(&DEFAULT_SQL_PORT);
+    }
+    if ports.len() == 1 { ports.pop_first() } else { None }
 }
 
 fn non_default_instance_name(name: &str) -> Option<String> {

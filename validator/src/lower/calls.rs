@@ -6,12 +6,15 @@ use std::net::IpAddr;
 
 use callboard_sim::model::call::{
     Authentication, Call, CallAccount, CallGraph, CallOrigin, Caller, ClientSystem, ProcessIdentity,
+    SqlDriver, short_host_name,
 };
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::GroupId;
+use callboard_sim::model::resource::ResourceKind;
 
 use super::Lowering;
 use super::call_limits;
-use super::called_services::{parse_process_identity, share_accounts_of_instances};
+use super::called_services::{infer_ports, parse_process_identity, share_accounts_of_instances};
 use crate::document::call::CallDocument;
 use crate::document::estate::ClientDocument;
 use crate::finding::Severity;
@@ -48,11 +51,12 @@ impl Lowering<'_, '_> {
     /// of `estate` must be complete.
     pub(super) fn lower_call_graph(&mut self, estate: &Estate) -> CallGraph {
         let survey = self.survey;
+        let roles = if survey.calling_clients.is_empty() { HashMap::new() } else { roles_by_host(estate) };
         let mut graph = CallGraph {
             clients: survey
                 .calling_clients
                 .iter()
-                .map(|client| self.lower_calling_client(&client.value))
+                .map(|client| self.lower_calling_client(&client.value, &roles))
                 .collect(),
             services: survey
                 .document
@@ -72,9 +76,24 @@ impl Lowering<'_, '_> {
         graph.calls.sort_by_key(|call| (call.origin, call.target_service_index, call.index_in_file));
         graph.netbios_name = infer_netbios_name(&graph, estate.domain.dns_name.as_deref());
         self.lower_call_facts(&mut graph);
+        // A port that is inferred stays a default, so this comes after the facts.
+        infer_ports(&mut graph.services, estate);
+        self.lower_drivers(&mut graph);
         self.warn_of_idle_keys(&mut graph);
         call_limits::check_call_limits(&graph, &survey.document.call, self.reader);
         graph
+    }
+
+    fn lower_drivers(&mut self, graph: &mut CallGraph) {
+        for call in &mut graph.calls {
+            let document = &self.survey.document.call[call.index_in_file].value;
+            let stated = self.parse_optional_keyword(&document.driver, &SqlDriver::NAMED);
+            let is_from_linux = matches!(call.origin, CallOrigin::Client(at) if graph.clients[at].system == Some(ClientSystem::Linux));
+            if graph.services[call.target_service_index].service_type.properties().has_sql_logins {
+                call.driver =
+                    stated.unwrap_or(if is_from_linux { SqlDriver::OdbcOnLinux } else { SqlDriver::Windows });
+            }
+        }
     }
 
     /// Reports and drops the keys of a call that have no effect on its caller and its target.
@@ -93,6 +112,10 @@ impl Lowering<'_, '_> {
                     document.execute_as.place().filter(|_| !kind.properties().runs_packages),
                     "remove it; it is for a call to an `ssis-catalog`",
                 ),
+                (
+                    document.driver.place().filter(|_| !kind.properties().has_sql_logins),
+                    "remove it; it is for a call to SQL Server",
+                ),
             ] {
                 if let Some(place) = place {
                     let finding =
@@ -103,7 +126,11 @@ impl Lowering<'_, '_> {
         }
     }
 
-    fn lower_calling_client(&mut self, document: &ClientDocument) -> Caller {
+    fn lower_calling_client(
+        &mut self,
+        document: &ClientDocument,
+        roles: &HashMap<String, GroupId>,
+    ) -> Caller {
         let name = document.name.text().unwrap_or_default().trim();
         let computer = document.computer.text().unwrap_or(name).trim();
         let user = document.user.text().unwrap_or(name);
@@ -122,6 +149,7 @@ impl Lowering<'_, '_> {
                 .map(|group| account_name(&self.survey.trusts, &group.value))
                 .collect(),
             system: self.parse_optional_keyword(&document.system, &ClientSystem::NAMED),
+            role: roles.get(&folded(short_host_name(computer))).copied(),
         }
     }
 
@@ -176,6 +204,7 @@ impl Lowering<'_, '_> {
             observed_authentication: self
                 .parse_optional_keyword(&document.observed_authentication, &OBSERVABLE_PROTOCOLS),
             observed_realm: self.parse_host_name(&document.observed_realm),
+            driver: SqlDriver::default(),
             origin: from?,
             target_service_index: to?,
         })
@@ -287,4 +316,16 @@ fn infer_netbios_name(graph: &CallGraph, dns_name: Option<&str>) -> Option<Strin
     let labels = || dns_name.into_iter().flat_map(|name| name.split('.'));
     let matching = written.iter().find(|domain| labels().any(|label| same_name(label, domain)));
     matching.or(written.first()).copied().or_else(|| labels().next()).map(str::to_uppercase)
+}
+
+/// Indexes the roles by their network names, in lower case.
+fn roles_by_host(estate: &Estate) -> HashMap<String, GroupId> {
+    let named = estate.resources.iter().filter_map(|resource| match &resource.kind {
+        ResourceKind::NetworkName { dns_name: host }
+        | ResourceKind::SqlServer { virtual_server_name: host, .. } => {
+            Some((folded(short_host_name(host)), resource.group))
+        }
+        _ => None,
+    });
+    named.collect()
 }

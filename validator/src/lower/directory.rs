@@ -175,6 +175,7 @@ impl Lowering<'_, '_> {
             allowed_to_delegate_to: trimmed_strings_of_field(&document.ms_ds_allowed_to_delegate_to),
             allowed_to_act: may_act.iter().map(|name| known.resolve_name(name)).collect(),
             protected: !protected.is_empty(),
+            is_missing: document.exists.value().is_some_and(|flag| !flag.0),
             groups,
             encryption_types: encryption_types(&document.ms_ds_supported_encryption_types),
             has_aes_keys: document.has_aes_keys.value().map(|flag| flag.0),

@@ -38,6 +38,21 @@ enum Credential {
     #[serde(rename = "Local logon")]
     LocalLogon,
     Password,
+    Logon,
+}
+
+impl AuthExchange {
+    /// Creates the exchange of a logon of which only the error is known.
+    pub(crate) fn reported_refusal(hop: usize) -> AuthExchange {
+        AuthExchange {
+            hop,
+            to: hop + 1,
+            credential: Credential::Logon,
+            label: "your message".to_owned(),
+            is_refused: true,
+            text: "This logon gives your message. What happens before it depends on the cause.".to_owned(),
+        }
+    }
 }
 
 /// The names that are needed to describe one hop (one call in a chain of service calls).

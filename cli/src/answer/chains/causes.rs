@@ -10,8 +10,8 @@ use callboard_sim::delegation::forwarded_tgt::TgtWithheldReason;
 use callboard_sim::delegation::referral::TrustDoubt;
 use callboard_sim::model::call::Authentication;
 use callboard_sim::model::fact::{ChainFact, FactOwner};
+use callboard_validator::document::keys::Key;
 
-use super::defaults::{key_of, read_account};
 use super::wording::{
     CallChainDescriber, display_caller, domain_of, is_computer_account, truncate_identifier,
 };
@@ -19,9 +19,73 @@ use crate::text::phrases::{join_list, quoted_name};
 
 impl CallChainDescriber<'_> {
     pub(super) fn describe_cause(self, cause: &FailureCause) -> String {
-        let is_default =
-            self.basis_of_cause(cause).is_some_and(|(owner, fact)| !self.call_route.states(&owner, fact));
-        self.describe_fault(cause, if is_default { ", as far as the file says" } else { "" })
+        self.describe_fault(cause, self.hedge(cause))
+    }
+
+    fn hedge(self, cause: &FailureCause) -> &'static str {
+        if self.rests_on_default(cause) { ", as far as the file says" } else { "" }
+    }
+
+    pub(super) fn rests_on_default(self, cause: &FailureCause) -> bool {
+        self.basis_of_cause(cause).is_some_and(|(owner, fact)| !self.call_route.states(&owner, fact))
+    }
+
+    /// Says why a call that works uses NTLM.
+    pub(super) fn describe_ntlm_reason(self, hop: usize) -> Option<String> {
+        let reason = self.outcome.hops[hop].ntlm_reason.as_ref()?;
+        let cause = FailureCause { hop_index: hop, fault: ChainFault::NoKerberos(reason.clone()) };
+        Some(self.no_kerberos_reason(hop, reason) + self.hedge(&cause))
+    }
+
+    /// Returns the fact whose check confirms a cause; `None` for a cause that only follows from another.
+    pub(super) fn fact_behind(self, cause: &FailureCause) -> Option<(FactOwner, ChainFact)> {
+        use ChainFault::*;
+
+        let route = self.call_route;
+        let of = |account: &str, fact| (FactOwner::Account(account.to_owned()), fact);
+        let of_client = |fact| (FactOwner::Client(route.client.name.clone()), fact);
+        let of_call = |fact| (FactOwner::Call(route.legs[cause.hop_index].call.index_in_file), fact);
+        let of_service = |hop: usize| {
+            (FactOwner::Service(route.legs[hop].service.name.clone()), ChainFact::ServiceAccount)
+        };
+        self.basis_of_cause(cause).or_else(|| {
+            Some(match &cause.fault {
+                NtlmBarred(NtlmBlocker::KerberosOnlyCaller) | OutcomeUnknown(_) => return None,
+                NtlmBarred(NtlmBlocker::DomainPolicy) => (FactOwner::Directory, ChainFact::Ntlm),
+                NoKerberos(NoKerberosReason::SpnDuplicate(_)) | WrongDecryptionKey { .. } => {
+                    (FactOwner::Spn(self.outcome.hops[cause.hop_index].spn.clone()?), ChainFact::SpnHolders)
+                }
+                NoKerberos(NoKerberosReason::CalledByIpAddress) | ShareCalledByNodeName => {
+                    of_call(ChainFact::Host)
+                }
+                NoKerberos(NoKerberosReason::ServiceHasNoKey) => of_service(cause.hop_index),
+                NoDomainIdentity => {
+                    cause.hop_index.checked_sub(1).map_or_else(|| of_client(ChainFact::User), of_service)
+                }
+                NoCommonEncryptionType { account, mismatch: CipherMismatch::NoAesKeys } => {
+                    of(account, ChainFact::HasAesKeys)
+                }
+                NoCommonEncryptionType { account, .. } => of(account, ChainFact::EncTypes),
+                TgtWithheld { reason: Some(TgtWithheldReason::CredentialGuard), .. } => {
+                    of_client(ChainFact::CredentialGuard)
+                }
+                TgtWithheld { .. } => of_client(ChainFact::ForwardsTicket),
+                TicketNotForwardable => of_client(ChainFact::Forwardable),
+                SensitiveAccount { account }
+                | AccountDisabled { account }
+                | PackageNeedsTgt { account }
+                | SmbUsesComputerAccount { computer: account, .. } => of(account, ChainFact::AccountControl),
+                InProtectedUsers { account } | UserGroupsUnreadable { account, .. } => {
+                    of(account, ChainFact::MemberOf)
+                }
+                NotAllowedToAuthenticate { accounts, .. } => {
+                    of(accounts.first()?, ChainFact::AllowedToAuthenticate)
+                }
+                NoAutomaticLogon => of_call(ChainFact::AutomaticLogon),
+                // The logons at the server show who arrives, and with which protocol.
+                _ => of_call(ChainFact::OfferedProtocol),
+            })
+        })
     }
 
     /// Returns the fact that a cause rests on, if the cause also arises from the default of that fact.
@@ -38,6 +102,15 @@ impl CallChainDescriber<'_> {
             ChainFault::NoProtocolTransition { account, .. } => of(account, ChainFact::AccountControl),
             ChainFault::AccountWithoutSpn { account } => of(account, ChainFact::Spns),
             ChainFault::NoKerberos(NoKerberosReason::SpnNotRegistered) => Some((spn, ChainFact::SpnHolders)),
+            ChainFault::NoKerberos(NoKerberosReason::CalledByIpAddress) if to.type_info().has_sql_logins => {
+                Some((FactOwner::Call(route.legs[*hop].call.index_in_file), ChainFact::CnameOf))
+            }
+            ChainFault::WrongDecryptionKey { owner, .. }
+                if to.decrypts_in_kernel() && to.network_account().as_ref() == Some(owner) =>
+            {
+                Some((FactOwner::Service(to.service.name.clone()), ChainFact::AppPoolCredentials))
+            }
+            ChainFault::WrongDecryptionKey { .. } if self.needed_fact.is_some() => self.needed_fact.cloned(),
             ChainFault::WrongDecryptionKey { owner, key } if !route.states(&spn, ChainFact::SpnHolders) => {
                 let is_listed = route.states(&FactOwner::Account(owner.clone()), ChainFact::Spns)
                     && self.outcome.hops[*hop]
@@ -229,6 +302,11 @@ impl CallChainDescriber<'_> {
                     join_list(owners.iter().map(|one| self.display_account(one)), "and")
                 )
             }
+            NoKerberosReason::CalledByIpAddress
+                if self.call_route.legs[hop].service.service_type.properties().has_sql_logins =>
+            {
+                format!("{to} is called by its IP address, which has no name in DNS")
+            }
             NoKerberosReason::CalledByIpAddress => format!("{to} is called by its IP address"),
             NoKerberosReason::CallerOffersOnlyNtlm => "the caller offers only NTLM".to_owned(),
             NoKerberosReason::ServiceAcceptsOnlyNtlm => format!("{to} accepts only NTLM"),
@@ -321,9 +399,9 @@ impl CallChainDescriber<'_> {
             }
             UnknownOutcomeReason::ListNotRead { account, fact } => format!(
                 "The list `{}` of {} was not read in full, and the entry that this call needs may be in the rest. To read it: {}",
-                key_of(*fact),
+                Key::of_fact(*fact),
                 self.display_account(account),
-                read_account(self.call_route, account, *fact)
+                self.describe_fact(&FactOwner::Account(account.clone()), *fact).check.command
             ),
             UnknownOutcomeReason::OtherProtocolObserved(protocol) => {
                 let spn = truncate_identifier(self.outcome.hops[hop].spn.as_deref().unwrap_or_default());
@@ -339,6 +417,14 @@ impl CallChainDescriber<'_> {
                 spn = self.display_spn(hop),
                 realm = truncate_identifier(realm)
             ),
+            UnknownOutcomeReason::AccountNotFound(account) => {
+                let reason = if is_computer_account(self.call_route, account) { "the computer is outside the domain" } else { "it was deleted" };
+                format!("The directory has no account {}: the name in the file is wrong, or {reason}.", self.display_account(account))
+            }
+            UnknownOutcomeReason::PortNotStated => format!(
+                "The list has only the instance name of {to}, but over TCP {from} asks for the SPN with the port."
+            ),
+            UnknownOutcomeReason::ErrorReported => "The file does not say why the message appears.".to_owned(),
             UnknownOutcomeReason::AccountNotImported(account) => format!(
                 "The import did not read the account {}. Add it as [[directory.account]].",
                 self.display_account(account)

@@ -1,6 +1,6 @@
-//! The parts of Active Directory commands that name an account and its domain.
+//! The parts of commands that name an account, its domain, or a SQL Server.
 
-use callboard_sim::call_chain::CallRoute;
+use callboard_sim::call_chain::{CallRoute, ServiceEndpoint};
 use callboard_sim::delegation::account::AccountKind;
 use callboard_sim::delegation::trust::logon_name;
 
@@ -44,5 +44,19 @@ pub(super) fn dsacls(route: &CallRoute, account: &str) -> String {
     match route.trusts.domain_of_account(account) {
         Some(domain) => format!("dsacls ({} + {name})", literal(&format!(r"\\{domain}\"))),
         None => format!("dsacls {name}"),
+    }
+}
+
+pub(super) fn sqlcmd(server: ServiceEndpoint<'_>, query: &str) -> String {
+    format!("sqlcmd -S {} -E -C -Q '{query}'", literal(&sql_address(server)))
+}
+
+/// Returns a SQL Server as a connection string names it.
+pub(super) fn sql_address(server: ServiceEndpoint<'_>) -> String {
+    let host = server.full_name();
+    match (server.service.port, &server.service.instance_name) {
+        (Some(port), _) => format!("{host},{port}"),
+        (None, Some(instance)) => format!(r"{host}\{instance}"),
+        (None, None) => host,
     }
 }

@@ -2,14 +2,16 @@
 //! restarts that they need.
 
 use callboard_sim::call_chain::{
-    AccountChange, CallChainFix, CallChange, CallRoute, ChainAnswer, FixApproach, RouteChange,
-    ServiceEndpoint,
+    AccountChange, CallChainFix, CallChange, CallRoute, ChainAnswer, FixApproach, FixHazard, RouteChange,
+    ServiceEndpoint, simulate_chain,
 };
+use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::model::call::{Authentication, Caller, ProcessIdentity, short_host_name};
+use callboard_sim::model::fact::ChainFact;
 use callboard_sim::model::service_type::ServiceType;
 use callboard_sim::second_hop::placement::RolePlacement;
 
-use super::wording::{format_chain_path, is_computer_account};
+use super::wording::{CallChainDescriber, format_account, format_chain_path, is_computer_account};
 use crate::json::chains::{ChainFixV1, FixStepV1, edits};
 use crate::json::parts::{CommandV1, StepV1};
 use crate::text::phrases::{display_host, join_list, quoted_name};
@@ -21,11 +23,19 @@ pub(super) fn fix_to_json(answer: &ChainAnswer, fix: &CallChainFix) -> ChainFixV
     let target = CallChainWithFix { call_route: &fix.fixed_route, role_placement: &answer.role_placement };
     let steps = describe_steps(target, fix);
     let commands: Vec<&str> = steps.iter().flat_map(|step| &step.commands).map(String::as_str).collect();
-    let mut who: Vec<String> = Vec::new();
-    for step in &steps {
-        who.extend((!who.contains(&step.who)).then(|| step.who.clone()));
+    let who = without_repeats(steps.iter().map(|step| step.who.clone()));
+    let mut refreshes = target.list_restarts_and_purges(&fix.changes);
+    for repair in fix.repairs.iter().filter(|repair| repair.is_for_chain) {
+        let other = CallChainWithFix { call_route: &repair.route, role_placement: &repair.role_placement };
+        refreshes.extend(other.list_restarts_and_purges(&repair.changes));
     }
-    let refreshes = target.list_restarts_and_purges(&fix.changes);
+    let is_in_directory =
+        |change: &RouteChange| matches!(change, RouteChange::Account(..) | RouteChange::Trust(..));
+    if fix.changes.iter().any(is_in_directory) {
+        refreshes.push(renew_tickets(&fix.fixed_route.client));
+    }
+    let refreshes = without_repeats(refreshes);
+    let hazards = without_repeats(fix.hazards.iter().map(|hazard| describe_hazard(answer, fix, hazard)));
     let clauses = join_list(refreshes.iter().map(Refresh::to_clause), "and");
     ChainFixV1 {
         change: steps.iter().map(|step| step.change.as_str()).collect::<Vec<_>>().join(" "),
@@ -37,6 +47,7 @@ pub(super) fn fix_to_json(answer: &ChainAnswer, fix: &CallChainFix) -> ChainFixV
             .describe_remoting_conflict(&fix.changes)
             .into_iter()
             .chain(describe_risks(fix))
+            .chain(hazards)
             .collect(),
         afterwards: (!refreshes.is_empty()).then(|| format!("Then {clauses}.")),
         refresh_steps: refreshes.iter().map(Refresh::to_step).collect(),
@@ -44,6 +55,57 @@ pub(super) fn fix_to_json(answer: &ChainAnswer, fix: &CallChainFix) -> ChainFixV
         edits: edits::estate_edits(fix),
         who,
         steps,
+    }
+}
+
+fn without_repeats<T: PartialEq>(items: impl IntoIterator<Item = T>) -> Vec<T> {
+    let mut distinct = Vec::new();
+    for item in items {
+        if !distinct.contains(&item) {
+            distinct.push(item);
+        }
+    }
+    distinct
+}
+
+fn describe_hazard(answer: &ChainAnswer, fix: &CallChainFix, hazard: &FixHazard) -> String {
+    let shown = |account: &str| format_account(&fix.fixed_route, account);
+    match hazard {
+        FixHazard::RemovesOnGuess(owner, fact) => {
+            format!(
+                "Confirm first that {}.",
+                CallChainDescriber::of(answer).describe_fact(owner, *fact).assumed
+            )
+        }
+        FixHazard::TakesSpn { account, host } => format!(
+            "Confirm first that no other service on {} runs as {}: it would lose its SPN, and refuse all Kerberos logons.",
+            display_host(host),
+            shown(account)
+        ),
+        FixHazard::AddsOnGuess { service, account, fact } => {
+            let service = quoted_name(service);
+            let claim = match fact {
+                ChainFact::Port => {
+                    format!("which port {service} has, because drivers ask for the SPN with the port")
+                }
+                ChainFact::Host => format!("by which name {service} is called"),
+                _ => format!("that {service} uses the key of {}", shown(account)),
+            };
+            format!(
+                "Confirm first {claim}. An SPN on the wrong account stops logons that work with NTLM today."
+            )
+        }
+        FixHazard::ChangesWhoArrives(service) => format!(
+            "Confirm first that each user can be passed on to {} and may log on there, or calls that work today fail.",
+            quoted_name(service)
+        ),
+        FixHazard::EndsUnconstrained(account) => {
+            format!("Confirm first that {} delegates to no server outside this file.", shown(account))
+        }
+        FixHazard::NarrowsResourceBased(account) => format!(
+            "With a list, the resource-based delegation of {} stops for users who come without Kerberos.",
+            shown(account)
+        ),
     }
 }
 
@@ -59,7 +121,11 @@ fn describe_steps(target: CallChainWithFix<'_>, fix: &CallChainFix) -> Vec<FixSt
         };
         for changes in repair.changes.chunk_by(belong_to_same_step) {
             let mut step = other.describe_step(changes);
-            step.change += &format!(" That keeps {kept} working.");
+            step.change += &if repair.works_today {
+                format!(" That keeps {kept} working.")
+            } else {
+                format!(" That is for {kept}.")
+            };
             steps.push((phase(&changes[0]), step));
         }
     }
@@ -93,8 +159,13 @@ fn phase(change: &RouteChange) -> Phase {
 /// Something that makes a change of accounts or services count.
 #[derive(PartialEq)]
 pub(super) enum Refresh {
-    Run { commands: &'static [&'static str], on: String },
+    Run {
+        commands: &'static [&'static str],
+        on: String,
+    },
     Restart(String),
+    /// A service that is not restarted remembers a refused ticket for a while.
+    Wait(String),
 }
 
 impl Refresh {
@@ -102,6 +173,7 @@ impl Refresh {
         match self {
             Refresh::Run { commands, on } => format!("run {} on {on}", commands.join(" and ")),
             Refresh::Restart(part) => format!("restart {part}"),
+            Refresh::Wait(computer) => format!("wait 15 minutes, until {computer} has forgotten the refusal"),
         }
     }
 
@@ -111,7 +183,7 @@ impl Refresh {
                 format!("renew the tickets on {on}"),
                 commands.iter().copied().map(CommandV1::on_server),
             ),
-            Refresh::Restart(_) => StepV1::new(self.to_clause(), []),
+            Refresh::Restart(_) | Refresh::Wait(_) => StepV1::new(self.to_clause(), []),
         }
     }
 }
@@ -162,8 +234,20 @@ fn describe_risks(fix: &CallChainFix) -> Vec<String> {
     let is_transition = |change: &RouteChange| {
         matches!(change, RouteChange::Account(_, AccountChange::AllowProtocolTransition))
     };
+    let is_resource_based = |change: &RouteChange| {
+        matches!(change, RouteChange::Account(_, AccountChange::AcceptDelegationFrom(_)))
+    };
     let risk = if fix.changes.iter().any(is_transition) {
         Some("With any protocol, that account can act as any user there, without a logon.")
+    } else if fix
+        .changes
+        .iter()
+        .chain(fix.repairs.iter().flat_map(|repair| &repair.changes))
+        .any(is_resource_based)
+    {
+        Some(
+            "With resource-based delegation, that account can act as any user, without a logon, at every service of the target's account.",
+        )
     } else {
         (weakness.is_none() && fix.outcome_after_fix.uses_forwarded_tgt()).then_some(
             "The chain then relies on the unconstrained delegation that is already set. A list is safer.",
@@ -181,7 +265,7 @@ fn describe_risks(fix: &CallChainFix) -> Vec<String> {
 #[derive(Clone, Copy)]
 pub(super) struct CallChainWithFix<'a> {
     pub(super) call_route: &'a CallRoute,
-    role_placement: &'a RolePlacement,
+    pub(super) role_placement: &'a RolePlacement,
 }
 
 impl<'a> CallChainWithFix<'a> {
@@ -198,7 +282,7 @@ impl<'a> CallChainWithFix<'a> {
             })
         })?;
         Some(format!(
-            "PowerShell remoting to {} then needs -IncludePortInSPN. A host name of its own for {} avoids that.",
+            "PowerShell remoting to {} then needs -IncludePortInSPN, and its sites under other accounts refuse Kerberos. A host name of its own for {} avoids that.",
             display_host(short_host_name(taken.computer)),
             quoted_name(&taken.service.name)
         ))
@@ -207,47 +291,59 @@ impl<'a> CallChainWithFix<'a> {
     /// Describes the restarts and ticket purges that a fix needs, because tickets and refusals are cached
     /// (`chains:C-08`).
     fn list_restarts_and_purges(self, changes: &[RouteChange]) -> Vec<Refresh> {
-        let in_directory =
-            changes.iter().any(|change| matches!(change, RouteChange::Account(..) | RouteChange::Trust(..)));
-        let is_changed = |account: &str| {
-            changes.iter().any(|change| match change {
-                RouteChange::Account(_, AccountChange::AcceptDelegationFrom(name))
-                | RouteChange::Account(name, _) => name.eq_ignore_ascii_case(account),
-                _ => false,
-            })
-        };
-        let (mut purged, mut restarted) = (Vec::new(), Vec::new());
+        let outcome = simulate_chain(self.call_route, self.role_placement, KdcMode::Windows);
+        let mut actions = Vec::new();
         for (hop, leg) in self.call_route.legs.iter().enumerate() {
-            let (endpoint, is_last) = (self.hop_endpoint(hop), hop + 1 == self.call_route.legs.len());
+            let endpoint = self.hop_endpoint(hop);
+            let host = display_host(short_host_name(endpoint.computer));
+            let calls_on = hop + 1 < self.call_route.legs.len();
+            let has_new_rights =
+                |account: &str| calls_on && changes.iter().any(|change| changes_rights_of(change, account));
             let computer = endpoint.computer_account();
-            if !is_last && is_changed(&computer) && is_computer_account(self.call_route, &computer) {
-                let host = display_host(short_host_name(endpoint.computer));
+            let is_purged = has_new_rights(&computer) && is_computer_account(self.call_route, &computer);
+            if is_purged {
                 let commands: &[&str] = if may_run_as_network_service(endpoint) {
                     &["klist purge -li 0x3e7", "klist purge -li 0x3e4"]
                 } else {
                     &["klist purge -li 0x3e7"]
                 };
-                purged.push(Refresh::Run { commands, on: host });
+                actions.push(Refresh::Run { commands, on: host.clone() });
             }
-            let needs_restart = changes.iter().any(|change| match change {
+            let is_reconfigured = changes.iter().any(|change| match change {
                 RouteChange::Service(name, _) => *name == leg.service.name,
                 RouteChange::Account(name, AccountChange::ResetPassword) => {
                     endpoint.decrypting_account().as_ref() == Some(name)
                 }
                 _ => false,
             });
-            if needs_restart || in_directory && !is_last {
-                let part = endpoint.type_info().part_to_restart.map(|part| format!("{part} of "));
-                restarted.push(
-                    part.unwrap_or_else(|| "the service ".to_owned()) + &quoted_name(&leg.service.name),
-                );
+            let delegates = calls_on && outcome.hops[hop + 1].delegation_mechanism.is_some();
+            if is_reconfigured
+                || delegates && endpoint.network_account().is_some_and(|own| has_new_rights(&own))
+            {
+                actions.push(Refresh::Restart(describe_restart(endpoint)));
+            } else if calls_on
+                && !is_purged
+                && changes.iter().any(|change| self.changes_ticket_for(change, hop + 1))
+            {
+                actions.push(Refresh::Wait(host));
             }
         }
-        purged.dedup();
-        let mut actions = purged;
-        actions.extend(restarted.into_iter().map(Refresh::Restart));
-        actions.extend(in_directory.then(|| renew_tickets(&self.call_route.client)));
         actions
+    }
+
+    /// Whether a change can alter the answer that the domain controller gives to the caller of a hop.
+    fn changes_ticket_for(self, change: &RouteChange, hop: usize) -> bool {
+        let to = self.hop_endpoint(hop);
+        match change {
+            RouteChange::Account(_, AccountChange::AddSpn(spn) | AccountChange::RemoveSpn(spn)) => to
+                .requested_spn(&self.call_route.legs[hop].call)
+                .is_some_and(|asked| asked.eq_ignore_ascii_case(spn)),
+            RouteChange::Account(name, _) => {
+                to.decrypting_account().as_ref() == Some(name) && !changes_rights_of(change, name)
+            }
+            RouteChange::Trust(..) => true,
+            RouteChange::Service(..) | RouteChange::Call(..) | RouteChange::Client(..) => false,
+        }
     }
 
     pub(super) fn hop_endpoint(self, hop: usize) -> ServiceEndpoint<'a> {
@@ -265,4 +361,44 @@ fn may_run_as_network_service(endpoint: ServiceEndpoint<'_>) -> bool {
         _ => false,
     };
     is_stated || endpoint.service.service_type == ServiceType::WinRm
+}
+
+/// Whether a change alters what an account may do in the name of a user.
+fn changes_rights_of(change: &RouteChange, account: &str) -> bool {
+    use AccountChange::*;
+
+    match change {
+        RouteChange::Account(_, AcceptDelegationFrom(name))
+        | RouteChange::Account(
+            name,
+            AllowDelegationTo(_)
+            | AllowProtocolTransition
+            | TrustForDelegation
+            | DisableUnconstrainedDelegation
+            | JoinAuthorizationAccessGroup
+            | JoinAuthorizationAccessGroupOf(_),
+        ) => name.eq_ignore_ascii_case(account),
+        _ => false,
+    }
+}
+
+/// Names what is restarted, and what that interrupts.
+fn describe_restart(endpoint: ServiceEndpoint<'_>) -> String {
+    let service = quoted_name(&endpoint.service.name);
+    let outage = if endpoint.type_info().has_sql_logins {
+        "its databases are offline meanwhile"
+    } else {
+        "its users are interrupted"
+    };
+    if endpoint.service.is_listener {
+        format!(
+            "SQL Server on each replica of {service} while it is a secondary (the failover interrupts its users)"
+        )
+    } else if endpoint.service.role.is_some() {
+        format!("{service} by taking its resource offline and online in the cluster ({outage})")
+    } else if let Some(part) = endpoint.type_info().part_to_restart {
+        format!("{part} of {service} ({outage})")
+    } else {
+        format!("the service {service} ({outage})")
+    }
 }

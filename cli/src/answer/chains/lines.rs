@@ -3,8 +3,9 @@
 use callboard_sim::call_chain::{ChainVerdict, HopProtocol};
 use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 
-use super::{describe_alternative_fix, describe_arrival, is_switch_in_client};
-use crate::answer::{Answer, Headline, Priority};
+use super::checks::place;
+use super::describe_arrival;
+use crate::answer::{Answer, Headline, Priority, Weight};
 use crate::json::chains::{ChainFixV1, ChainV1};
 use crate::json::parts::{CommandV1, LabelV1, LineV1, StepV1, ToneV1};
 use crate::text::phrases::{display_host, quote_argument};
@@ -14,8 +15,9 @@ const LIKELIEST_DEFAULTS: usize = 3;
 
 pub(super) fn headline(worst: &ChainV1) -> Headline {
     match (worst.arrival, worst.failing_hop) {
+        (ChainVerdict::Refused, _) if worst.question.is_some() => Headline::new(ToneV1::Unknown, "MAY FAIL"),
         (ChainVerdict::Unknown, _) => Headline::new(ToneV1::Unknown, "UNKNOWN"),
-        (arrival, _) if arrival.is_success() && worst.causes.is_empty() => {
+        (arrival, _) if arrival.is_success() && worst.causes.is_empty() && worst.doubts.is_empty() => {
             Headline::new(ToneV1::Good, "WORKS")
         }
         (arrival, _) if arrival.is_success() => Headline::new(ToneV1::Caution, "WORKS, BUT"),
@@ -36,6 +38,7 @@ pub(super) fn show_path(answer: &mut Answer, chain: &ChainV1) {
             HopProtocol::Kerberos => Some("Kerberos"),
             HopProtocol::Ntlm => Some("NTLM"),
             HopProtocol::CredSsp => Some("CredSSP"),
+            HopProtocol::Unknown if chain.failing_hop.is_some_and(|at| at <= number) => None,
             HopProtocol::Unknown => Some("unknown"),
             HopProtocol::None => None,
         };
@@ -51,7 +54,9 @@ pub(super) fn show_path(answer: &mut Answer, chain: &ChainV1) {
         path += &format!(" --{arrow}--> {}", station(&hop.to, &hop.to_computer));
     }
     answer.show(LineV1::verbatim(LabelV1::Path, path));
-    if let Some(message) = &chain.message {
+    if let Some(message) = &chain.message
+        && chain.error.is_none()
+    {
         let condition =
             if chain.arrival == ChainVerdict::AsServiceAccount { "if it has no access: " } else { "" };
         answer.show(LineV1::verbatim(LabelV1::Message, format!("{condition}{message}")));
@@ -59,22 +64,20 @@ pub(super) fn show_path(answer: &mut Answer, chain: &ChainV1) {
 }
 
 /// Shows the safest fix as numbered steps, and says that there are others.
-pub(super) fn show_fix(answer: &mut Answer, chain: &ChainV1, best: &ChainFixV1) {
+pub(super) fn show_fix(answer: &mut Answer, chain: &ChainV1, best: &ChainFixV1, condition: &str) {
     let steps = best
         .steps
         .iter()
         .map(|step| StepV1::new(&step.change, step.commands.iter().map(CommandV1::on_server)));
     let afterwards = best.refresh_steps.iter().cloned();
-    let result = format!("after these steps {} (simulated)", describe_arrival(chain, best, ""));
+    let result = if chain.fixes.is_empty() {
+        format!("{condition}after these steps every call uses Kerberos (simulated)")
+    } else {
+        format!("{condition}after these steps {} (simulated)", describe_arrival(chain, best, ""))
+    };
     let mut lines = vec![LineV1::new(LabelV1::Fix, result).with_steps(steps.chain(afterwards))];
     lines.extend(best.cautions.iter().map(|caution| LineV1::new(LabelV1::Warning, caution)));
-    let others = &chain.fixes[1..];
-    for switch in others.iter().filter(|fix| is_switch_in_client(fix)) {
-        let (remarks, text) = describe_alternative_fix(chain, best, switch);
-        let mut line = LineV1::new(LabelV1::Or, text);
-        line.text += &remarks;
-        lines.push(line);
-    }
+    let others = chain.fixes.get(1..).unwrap_or_default();
     if !others.is_empty() {
         let count = if others.len() == 1 {
             "another fix".to_owned()
@@ -90,16 +93,35 @@ pub(super) fn show_fix(answer: &mut Answer, chain: &ChainV1, best: &ChainFixV1) 
     );
 }
 
-/// Shows the defaults that decide the result. If the chain works, they are where a real one fails, so each has
-/// its check.
+/// Asks for the fact that a fix waits for.
+pub(super) fn show_question(answer: &mut Answer, chain: &ChainV1) {
+    let Some(question) = &chain.question else { return };
+    answer.show(LineV1::new(LabelV1::Unknown, &question.text));
+    answer.detail(Weight::Note, [format!("callboard needs to know {}.", question.text)]);
+    let text = format!(
+        "Read it{}, and write it into the file as `{}`",
+        place(question.run_on.as_deref()),
+        question.key
+    );
+    answer.advise_command(Priority::Objection, &text, CommandV1::on_server(&question.command));
+}
+
+/// Returns the step that collects the facts about the chains of a file.
+pub(super) fn collect(file: &str, purpose: &str) -> LineV1 {
+    let command =
+        CommandV1::callboard(format!("hop {} --collector -o collect-chain.ps1", quote_argument(file)));
+    LineV1::next(format!("{purpose}; this writes a script that reads the facts")).with_commands([command])
+}
+
+/// Shows the defaults that decide the result and are often wrong, each with its check.
 pub(super) fn show_defaults(answer: &mut Answer, file: &str, chain: &ChainV1) {
-    let defaults = chain.defaults.as_deref().unwrap_or_default();
-    let shown = if chain.arrival.is_broken() { 1 } else { LIKELIEST_DEFAULTS };
-    for default in defaults.iter().take(shown) {
-        let assumed =
-            default.assumed.strip_suffix(&format!(" (`{}`)", default.key)).unwrap_or(&default.assumed);
-        let place = default.run_on.as_ref().map(|computer| format!(" on {}", display_host(computer)));
-        let text = format!("{assumed}; check{}", place.unwrap_or_default());
+    let is_asked = |key: &str| chain.question.as_ref().is_some_and(|question| question.key == key);
+    let open = chain.defaults.iter().flatten().filter(|default| !is_asked(default.key));
+    let defaults: Vec<_> = open.filter_map(|default| Some((default, default.doubt.as_ref()?))).collect();
+    let shown =
+        if chain.arrival.is_success() && chain.kerberos_fix.is_none() { LIKELIEST_DEFAULTS } else { 1 };
+    for (default, assumed) in defaults.iter().take(shown) {
+        let text = format!("{assumed}; check{}", place(default.run_on.as_deref()));
         answer.show(
             LineV1::new(LabelV1::Assumed, text).with_commands([CommandV1::on_server(&default.command)]),
         );
@@ -110,10 +132,7 @@ pub(super) fn show_defaults(answer: &mut Answer, file: &str, chain: &ChainV1) {
             LineV1::next("this is an example; copy it, and put in your own names").with_commands([copy]);
         answer.layout.propose(Priority::Fix, next);
     } else if !defaults.is_empty() {
-        let collect =
-            CommandV1::callboard(format!("hop {} --collector -o collect-chain.ps1", quote_argument(file)));
-        let text = "check what is assumed first; this writes a script that reads the facts";
-        answer.layout.propose(Priority::Fetch, LineV1::next(text).with_commands([collect]));
+        answer.layout.propose(Priority::Fetch, collect(file, "check what is assumed first"));
     }
 }
 

@@ -1,8 +1,11 @@
 //! The answer of `hop` about chains of service calls: the worst chain in full, and the others in a table.
 
 mod causes;
+pub(crate) mod checks;
 mod cmdlets;
-mod defaults;
+pub(super) mod error;
+pub(crate) mod error_answer;
+mod facts;
 mod fixes;
 mod lines;
 mod program_steps;
@@ -20,7 +23,7 @@ use self::wording::{format_chain_path, truncate_identifier};
 use super::{Answer, Headline, Weight};
 use crate::json::answer::TableV1;
 use crate::json::chains::{ChainFixV1, ChainHopV1, ChainV1};
-use crate::json::parts::{LabelV1, ToneV1};
+use crate::json::parts::{CommandV1, LabelV1, LineV1, ToneV1};
 use crate::text::phrases::{display_host, join_list, quote_argument, quoted_name, singular_or_plural};
 
 const MAX_TABLE_ROWS: usize = 10;
@@ -66,8 +69,8 @@ pub(crate) fn chains_answer(
             quote_argument(short)
         );
     }
-    let disputed: BTreeSet<&String> = chains.iter().filter_map(|chain| chain.disputed.as_ref()).collect();
-    answer.unknown.extend(disputed.into_iter().cloned().map(Into::into));
+    let doubts: BTreeSet<&String> = chains.iter().flat_map(|chain| &chain.doubts).collect();
+    answer.unknown.extend(doubts.into_iter().cloned().map(Into::into));
     let Some(worst) = ranked.first() else {
         let is_any_broken = chains.iter().any(|chain| !chain.arrival.is_success());
         answer.head(Headline::new(if is_any_broken { ToneV1::Caution } else { ToneV1::Good }, "NO CHANGE"));
@@ -84,15 +87,26 @@ pub(crate) fn chains_answer(
         );
         lines::show_path(&mut answer, worst);
     }
-    answer.notes(ntlm_note(&ranked).filter(|_| change.is_none()));
+    lines::show_question(&mut answer, worst);
     match worst.fixes.first() {
         Some(best) => {
-            lines::show_fix(&mut answer, worst, best);
+            lines::show_fix(&mut answer, worst, best, "");
             fix_advice(worst, lists_fixes).into_iter().for_each(|line| answer.advise_in_detail(line));
         }
+        None if worst.question.is_some() => {}
         None => answer.advise_all(fix_advice(worst, lists_fixes)),
     }
-    answer.advise_all(suspect_advice(worst).filter(|_| change.is_none()));
+    if change.is_none() && worst.arrival.is_success() {
+        explain_ntlm(&mut answer, &ranked);
+        if let Some(advice) = suspect_advice(worst) {
+            answer.advise_in_detail(advice);
+            let command = CommandV1::callboard(format!("hop {} --error \"MESSAGE\"", quote_argument(file)));
+            answer.show(
+                LineV1::new(LabelV1::ToDo, "if it fails all the same, give callboard the message")
+                    .with_commands([command]),
+            );
+        }
+    }
     lines::show_defaults(&mut answer, file, worst);
     answer.table = if ranked.len() == 1 { hop_table(worst) } else { chain_table(&ranked) };
     if ranked.len() == 1 {
@@ -182,15 +196,23 @@ pub(crate) fn describe_owner_nodes(chain: &ChainV1) -> Option<String> {
     ))
 }
 
-/// Returns a note if all chains work but a remote call uses NTLM, which would otherwise go unnoticed
-/// (`chains:C-04`).
-fn ntlm_note(ranked: &[&ChainV1]) -> Option<String> {
-    let hops = ranked.iter().filter(|_| ranked[0].arrival.is_success()).flat_map(|chain| &chain.hops);
-    let hop = hops.into_iter().find(|hop| hop.over == HopProtocol::Ntlm && !hop.local)?;
-    Some(format!(
-        "The call to {} uses NTLM, not Kerberos. `--ntlm blocked` shows why, and how to change that.",
-        quoted_name(&hop.to)
-    ))
+/// Says why a call of a chain that works uses NTLM, which would otherwise go unnoticed (`chains:C-04`), and how to
+/// change that.
+fn explain_ntlm(answer: &mut Answer, ranked: &[&ChainV1]) {
+    let mut calls = ranked.iter().flat_map(|chain| chain.hops.iter().map(move |hop| (chain, hop)));
+    let Some((chain, hop, reason)) =
+        calls.find_map(|(chain, hop)| Some((chain, hop, hop.ntlm_reason.as_ref()?)))
+    else {
+        return;
+    };
+    let sentence = format!("The call to {} uses NTLM, not Kerberos, because {reason}.", quoted_name(&hop.to));
+    answer.say_as(LabelV1::Result, Weight::Note, [sentence]);
+    if let Some(fix) = &chain.kerberos_fix
+        && ranked[0].fixes.is_empty()
+    {
+        lines::show_fix(answer, chain, fix, "");
+        describe_fix(chain, fix).into_iter().for_each(|line| answer.advise_in_detail(line));
+    }
 }
 
 /// Says where to look if a chain works as stated, because people ask when it does not.

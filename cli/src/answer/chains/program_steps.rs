@@ -1,7 +1,9 @@
 //! Describes each change to a service, a call or a client that fixes a chain of calls, for the system that it is
 //! made on.
 
-use callboard_sim::call_chain::{CallChange, ClientChange, ServiceChange, ServiceEndpoint};
+use callboard_sim::call_chain::{
+    CallChange, ClientChange, PROPOSED_FARM_ACCOUNT, ServiceChange, ServiceEndpoint,
+};
 use callboard_sim::delegation::forwarded_tgt::TgtForwarding;
 use callboard_sim::model::call::{Authentication, CallAccount, ProcessIdentity};
 use callboard_sim::model::service_type::ServiceType;
@@ -38,6 +40,13 @@ impl<'a> CallChainWithFix<'a> {
             ServiceChange::UseAppPoolCredentials => format!(
                 "Set useAppPoolCredentials to True for {service} (IIS Manager, Configuration Editor, windowsAuthentication)."
             ),
+            ServiceChange::RunAs(ProcessIdentity::DomainAccount { name, .. })
+                if endpoint.service.role.is_none() =>
+            {
+                let is_new = name.ends_with(PROPOSED_FARM_ACCOUNT) && !self.call_route.lists_account(name);
+                let which = if is_new { "a new account that you create for" } else { "the one account of" };
+                format!("Run {service} as {}, {which} the whole farm.", format_account(self.call_route, name))
+            }
             ServiceChange::RunAs(ProcessIdentity::DomainAccount { name, .. }) => {
                 format!("Run {service} as {} on every node.", format_account(self.call_route, name))
             }
@@ -231,8 +240,9 @@ impl<'a> CallChainWithFix<'a> {
     }
 
     fn calling_computer(self, hop: usize) -> &'a str {
-        hop.checked_sub(1)
-            .map_or(&self.call_route.client.computer, |before| self.hop_endpoint(before).computer)
+        hop.checked_sub(1).map_or(self.call_route.client_computer(self.role_placement), |before| {
+            self.hop_endpoint(before).computer
+        })
     }
 }
 

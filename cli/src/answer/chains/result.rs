@@ -1,18 +1,20 @@
 //! Fills the JSON types of a chain of calls with its result and the sentences about it.
 
 use callboard_sim::call_chain::{
-    CallChainOutcome, CallRoute, ChainAnswer, ChainAssumption, ChainRegression, HopOutcome, RouteChange,
-    ServiceChange,
+    ChainAnswer, ChainAssumption, ChainFault, ChainRegression, FailureCause, HopOutcome, ReportedError,
+    RouteChange, ServiceChange, UnknownOutcomeReason,
 };
 use callboard_sim::delegation::hop::Mechanism;
 use callboard_sim::model::estate::Estate;
-use callboard_sim::second_hop::placement::RolePlacement;
+use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::verdict::CallChainBreak;
+use callboard_validator::document::keys::Key;
 use callboard_validator::written;
 
+use super::error::describe_error;
 use super::fixes::fix_to_json;
 use super::wording::CallChainDescriber;
-use crate::json::chains::{BrokenChainV1, ChainBaselineV1, ChainHopV1, ChainV1};
+use crate::json::chains::{BrokenChainV1, ChainBaselineV1, ChainHopV1, ChainQuestionV1, ChainV1};
 use crate::json::hops::protocol_exchange_to_json;
 
 pub(crate) fn from_break(estate: &Estate, broken: &CallChainBreak) -> BrokenChainV1 {
@@ -23,19 +25,74 @@ pub(crate) fn from_break(estate: &Estate, broken: &CallChainBreak) -> BrokenChai
 }
 
 pub(crate) fn from_regression(estate: &Estate, change: &ChainRegression) -> ChainV1 {
-    from_outcome(estate, &change.route, &change.owners_after_failover, &change.outcome_after_failover)
+    let wording = CallChainDescriber {
+        call_route: &change.route,
+        role_placement: &change.owners_after_failover,
+        outcome: &change.outcome_after_failover,
+        needed_fact: None,
+    };
+    from_outcome(estate, wording)
+}
+
+/// Converts the result of a chain of calls to JSON, with a message taken as a fact.
+pub(crate) fn with_error(estate: &Estate, answer: &ChainAnswer, reported: &ReportedError) -> ChainV1 {
+    let simulated = from_answer(estate, answer);
+    let Some(trace) = &answer.error_trace else { return simulated };
+    let error = describe_error(reported, answer, trace);
+    if trace.outcome == answer.outcome {
+        return ChainV1 { error: Some(error), ..simulated };
+    }
+    ChainV1 {
+        causes: error.causes.iter().map(|cause| cause.text.clone()).collect(),
+        kerberos_fix: if error.simulated { simulated.kerberos_fix } else { None },
+        after_failover: simulated.after_failover,
+        error: Some(error),
+        ..from_outcome(
+            estate,
+            CallChainDescriber { outcome: &trace.outcome, ..CallChainDescriber::of(answer) },
+        )
+    }
+}
+
+/// Asks for the fact that a fix waits for: one on which the place of an SPN rests, or the port for a list.
+fn ask_for_fact(answer: &ChainAnswer) -> Option<ChainQuestionV1> {
+    let wording = CallChainDescriber::of(answer);
+    let question = |owner: &FactOwner, fact, text| {
+        let check = wording.describe_fact(owner, fact).check;
+        ChainQuestionV1 { key: Key::of_fact(fact).name(), text, command: check.command, run_on: check.run_on }
+    };
+    if let Some((owner, fact)) = &answer.needed_fact {
+        let assumed = wording.describe_fact(owner, *fact).assumed;
+        let text =
+            format!("whether {assumed}; if not, the SPN may be where it belongs, so no fix moves it yet");
+        return Some(question(owner, *fact, text));
+    }
+    let needs_port = |cause: &&FailureCause| {
+        let hop = cause.hop_index;
+        matches!(
+            cause.fault,
+            ChainFault::NotAllowedToDelegate { .. }
+                | ChainFault::OutcomeUnknown(UnknownOutcomeReason::PortNotStated)
+        ) && answer.route.endpoint(hop, &answer.role_placement).lacks_port(&answer.route.legs[hop].call)
+    };
+    let hop = answer.outcome.failure_causes.iter().find(needs_port)?.hop_index;
+    let text = format!(
+        "the port of {}, which a list for constrained delegation needs; it must not be dynamic",
+        wording.display_callee(hop)
+    );
+    Some(question(&FactOwner::Service(answer.route.legs[hop].service.name.clone()), ChainFact::Port, text))
 }
 
 /// Converts the result of a chain of calls to JSON, with its sentences and fixes.
 pub(crate) fn from_answer(estate: &Estate, answer: &ChainAnswer) -> ChainV1 {
-    let ChainAnswer { route, role_placement: placement, outcome, .. } = answer;
+    let outcome = &answer.outcome;
     let before = answer.baseline_outcome.as_ref().map(|before| ChainBaselineV1 {
         verdict: before.verdict.name(),
         protocols: before.hops.iter().map(|hop| hop.protocol.name()).collect(),
         changes: !before.same_verdict_and_protocols(outcome),
         arrival: before.verdict,
     });
-    let wording = CallChainDescriber { call_route: route, role_placement: placement, outcome };
+    let wording = CallChainDescriber::of(answer);
     let defaults: Option<Vec<_>> = answer
         .deciding_defaults
         .as_ref()
@@ -54,7 +111,9 @@ pub(crate) fn from_answer(estate: &Estate, answer: &ChainAnswer) -> ChainV1 {
         fixes: answer.fixes.iter().flatten().map(|fix| fix_to_json(answer, fix)).collect(),
         fixes_omitted: answer.fixes.is_none(),
         before,
-        ..from_outcome(estate, route, placement, outcome)
+        kerberos_fix: answer.kerberos_fix.as_ref().map(|fix| fix_to_json(answer, fix)),
+        question: ask_for_fact(answer),
+        ..from_outcome(estate, wording)
     }
 }
 
@@ -94,13 +153,13 @@ fn other_assumptions(answer: &ChainAnswer) -> impl Iterator<Item = &ChainAssumpt
 }
 
 /// Converts the simulated outcome of a chain of calls to JSON, without fixes.
-fn from_outcome(
-    estate: &Estate,
-    route: &CallRoute,
-    placement: &RolePlacement,
-    outcome: &CallChainOutcome,
-) -> ChainV1 {
-    let wording = CallChainDescriber { call_route: route, role_placement: placement, outcome };
+fn from_outcome(estate: &Estate, wording: CallChainDescriber<'_>) -> ChainV1 {
+    let CallChainDescriber { call_route: route, role_placement: placement, outcome, .. } = wording;
+    let mut doubts: Vec<String> =
+        outcome.assumptions.iter().filter_map(|one| wording.describe_doubt(one)).collect();
+    if outcome.verdict.is_success() {
+        doubts.extend((0..route.legs.len()).filter_map(|hop| wording.doubt_driver(hop)));
+    }
     let owners = placement.0.iter();
     let owners = owners
         .map(|(role, node)| (estate.groups[*role].name.clone(), estate.cluster.nodes[*node].name.clone()));
@@ -112,6 +171,7 @@ fn from_outcome(
         spn: hop.spn.clone(),
         protocol: hop.protocol.name(),
         over: hop.protocol,
+        ntlm_reason: wording.describe_ntlm_reason(index),
         local: hop.is_local,
         delegation: hop.delegation_mechanism.map(Mechanism::name),
         arrives_as: hop.authenticated_account.clone(),
@@ -134,16 +194,10 @@ fn from_outcome(
         assumed: outcome.assumptions.iter().map(|one| wording.describe_assumption(one)).collect(),
         defaults: None,
         suspects: Vec::new(),
-        disputed: outcome
-            .assumptions
-            .iter()
-            .find(|one| matches!(one, ChainAssumption::DefaultKeepsRc4(_)))
-            .map(|one| {
-                format!(
-                    "whether {}; Microsoft says so, and one published measurement found the opposite",
-                    wording.describe_assumption(one)
-                )
-            }),
+        kerberos_fix: None,
+        question: None,
+        error: None,
+        doubts,
         before: None,
         arrival: outcome.verdict,
         opens_no_session: wording.rejects_anonymous_session(),

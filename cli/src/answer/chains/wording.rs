@@ -1,13 +1,17 @@
 //! Describes the result and the assumptions of a chain of calls in sentences, and formats the names in them.
 
 use callboard_sim::call_chain::{
-    CallChainOutcome, CallRoute, ChainAssumption, ChainFault, ChainVerdict, FailureCause,
+    CallChainOutcome, CallRoute, ChainAnswer, ChainAssumption, ChainFault, ChainVerdict, FailureCause,
+    OTHER_ACCOUNT,
 };
 use callboard_sim::delegation::account::AccountKind;
 use callboard_sim::delegation::policy::KdcUpdate;
+use callboard_sim::delegation::trust::logon_name;
+use callboard_sim::model::call::ProcessIdentity;
+use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::second_hop::placement::RolePlacement;
 
-use crate::text::phrases::{display_host, quoted_name, truncate_chars};
+use crate::text::phrases::{display_host, join_list, quoted_name, truncate_chars};
 
 /// The maximum length of an account or SPN in a sentence. JSON fields and commands are never truncated.
 const MAX_IDENTIFIER_CHARS: usize = 120;
@@ -24,6 +28,9 @@ pub(crate) fn format_chain_path(names: impl IntoIterator<Item = impl AsRef<str>>
 
 /// Formats an account as administrators write it: `WEB1$`, or `CONTOSO\svc-sql`.
 pub(super) fn format_account(route: &CallRoute, account: &str) -> String {
+    if logon_name(account) == OTHER_ACCOUNT {
+        return "that account".to_owned();
+    }
     truncate_identifier(&if is_computer_account(route, account) {
         account.to_owned()
     } else {
@@ -52,9 +59,20 @@ pub(super) struct CallChainDescriber<'a> {
     pub(super) call_route: &'a CallRoute,
     pub(super) role_placement: &'a RolePlacement,
     pub(super) outcome: &'a CallChainOutcome,
+    /// The default on which it rests that an SPN is in the wrong place.
+    pub(super) needed_fact: Option<&'a (FactOwner, ChainFact)>,
 }
 
-impl CallChainDescriber<'_> {
+impl<'a> CallChainDescriber<'a> {
+    pub(super) fn of(answer: &'a ChainAnswer) -> Self {
+        CallChainDescriber {
+            call_route: &answer.route,
+            role_placement: &answer.role_placement,
+            outcome: &answer.outcome,
+            needed_fact: answer.needed_fact.as_ref(),
+        }
+    }
+
     pub(super) fn summarize_outcome(self) -> String {
         let last = self.call_route.legs.len() - 1;
         let (client, end) = (display_caller(self.call_route, 0), self.display_callee(last));
@@ -115,7 +133,7 @@ impl CallChainDescriber<'_> {
                 let mut services = self.call_route.legs.iter().map(|leg| &leg.service);
                 services
                     .find(|one| one.name == *service)
-                    .map(super::defaults::describe_assumed_account)
+                    .map(super::facts::describe_assumed_account)
                     .unwrap_or_default()
             }
             ChainAssumption::AcceptsOnlyNtlm(service) => {
@@ -159,9 +177,21 @@ impl CallChainDescriber<'_> {
                 format!("the domain controllers have the update of {}", KdcUpdate::NEWEST)
             }
             ChainAssumption::AccountsInOneDomain => {
-                "accounts with different prefixes are in one domain (if not, add a [[directory.trust]])"
-                    .to_owned()
+                let advice = if self.call_route.trusts.all().is_empty() {
+                    "add a [[directory.trust]]"
+                } else {
+                    "write each account with the DNS name of its domain"
+                };
+                format!("the prefixes {} stand for one domain (if not, {advice})", self.list_prefixes())
             }
+            ChainAssumption::HostInOwnDomain(host) => format!(
+                "{} is in the same domain as the others, despite its name (if not, add a [[directory.trust]])",
+                display_host(host)
+            ),
+            ChainAssumption::PolicyAdmitsAccount(account) => format!(
+                "the policy on encryption types admits {}, which has none set",
+                self.display_account(account)
+            ),
             ChainAssumption::ShortHostNamesInSpns => {
                 "SPNs have short host names, because `directory.domain` is not set".to_owned()
             }
@@ -184,6 +214,37 @@ impl CallChainDescriber<'_> {
                 display_host(dns_name)
             ),
         }
+    }
+
+    /// Words an assumption as an open question, if the estate or a source speaks against it.
+    pub(super) fn describe_doubt(self, assumption: &ChainAssumption) -> Option<String> {
+        let evidence = match assumption {
+            ChainAssumption::DefaultKeepsRc4(_) => {
+                "; Microsoft says so, and one published measurement found the opposite"
+            }
+            ChainAssumption::PolicyAdmitsAccount(_) => {
+                "; older updates refuse it, unless msDS-SupportedEncryptionTypes is 24"
+            }
+            ChainAssumption::AccountsInOneDomain | ChainAssumption::HostInOwnDomain(_) => "",
+            _ => return None,
+        };
+        Some(format!("whether {}{evidence}", self.describe_assumption(assumption)))
+    }
+
+    fn list_prefixes(self) -> String {
+        let route = self.call_route;
+        let mut prefixes = Vec::new();
+        for identity in [&route.client.user]
+            .into_iter()
+            .chain(route.legs.iter().flat_map(|leg| &leg.service.identity_per_node))
+        {
+            if let ProcessIdentity::DomainAccount { domain: Some(domain), .. } = identity
+                && !prefixes.contains(&domain)
+            {
+                prefixes.push(domain);
+            }
+        }
+        join_list(prefixes.into_iter().map(|prefix| display_host(prefix)), "and")
     }
 
     pub(super) fn display_callee(self, hop: usize) -> String {

@@ -3,7 +3,9 @@
 
 use std::path::PathBuf;
 
-use callboard_sim::call_chain::{self, CallRoute, ChainQuery, MAX_SIMULATIONS_PER_QUERY};
+use callboard_sim::call_chain::{
+    self, CallRoute, ChainAnswer, ChainQuery, MAX_SIMULATIONS_PER_QUERY, ReportedError,
+};
 use callboard_sim::clients::RequestVerdict;
 use callboard_sim::delegation::mode::KdcMode;
 use callboard_sim::delegation::policy::DomainPolicy;
@@ -38,6 +40,9 @@ pub struct Args {
     /// The estate; `-` for standard input
     #[arg(required = true)]
     estate: Option<PathBuf>,
+    /// List the causes of this error message; also a file that has it, or `-` for standard input
+    #[arg(long, value_name = "TEXT", allow_hyphen_values = true, conflicts_with_all = ["collector", "ntlm", "kdc_update"])]
+    error: Option<String>,
     /// Print a read-only PowerShell script that collects the facts about the chains, for `import`
     #[arg(long, conflicts_with_all = ["clients", "targets", "as_stated", "fail_on", "format"])]
     collector: bool,
@@ -59,7 +64,7 @@ pub struct Args {
     /// roles
     #[arg(long, value_enum, value_name = "RESULT", value_delimiter = ',')]
     fail_on: Vec<HopFailOn>,
-    /// Output format
+    /// Output format; `-o NAME.html` and `-o NAME.json` choose it too
     #[arg(long, value_enum, default_value_t)]
     format: HopsFormat,
     #[command(flatten)]
@@ -103,6 +108,8 @@ enum HopsFormat {
     Brief,
     /// A Mermaid sequence diagram for one chain of calls, or for one client and one SSIS package store.
     Mermaid,
+    /// An HTML page that draws each chain and its tickets.
+    Html,
 }
 
 /// Runs `hop ESTATE`: simulates authentication for each chain of calls and each SSIS request, and writes the
@@ -110,6 +117,7 @@ enum HopsFormat {
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let Some(path) = &args.estate else { return Ok(Exit::CouldNot) };
     let name = inputs::resolve_estate(path, io)?;
+    let error = args.error.as_ref().map(|argument| super::message::read(argument, &name, io)).transpose()?;
     let (mut estate, report) = read_estate_cluster_optional(&name, io)?;
     if args.collector {
         return super::collector::print_script(&name, &estate, &report, io);
@@ -121,11 +129,12 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let stated_clients: Vec<String> = estate.clients.iter().map(|client| client.name.clone()).collect();
     let estate = if has_stores { with_client_on_each_node(estate) } else { estate };
     let filter = HopFilter::new(&estate, has_stores, &args.clients, &args.targets)?;
-    let rows = simulate_store_access(&estate, &filter, args, &name)?;
-    let chains = simulate_chains(&estate, &filter, args, baseline, &name)?;
+    let rows =
+        if error.is_some() { Vec::new() } else { simulate_store_access(&estate, &filter, args, &name)? };
+    let chains = simulate_chains(&estate, &filter, args, baseline, error.as_ref(), &name)?;
     if rows.is_empty() && chains.is_empty() {
         let has_services = !estate.call_graph.services.is_empty() || estate.cluster.nodes.is_empty();
-        let what = if has_services {
+        let what = if has_services || error.is_some() {
             "chain of calls from a client"
         } else {
             "package store of SSIS and no `[[call]]`"
@@ -133,7 +142,11 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         return Err(Error::NothingFound { name, what });
     }
     let mut hops = HopsV1::of(&estate, args.mode.0, &rows);
-    hops.chains = chains;
+    let to_json = |chain| match &error {
+        Some(error) => answer::chains::result::with_error(&estate, chain, error),
+        None => answer::chains::result::from_answer(&estate, chain),
+    };
+    hops.chains = chains.iter().map(to_json).collect();
     let mut stores_answer =
         (!rows.is_empty()).then(|| answer::hops::package_store_access_answer(&name, &estate, &hops));
     if let (Some(answer), Some(policy), Some(change)) =
@@ -150,15 +163,18 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             [answer::hops::describe_lost_access(&change, &before, &hops)],
         );
     }
-    let mut chains_answer =
-        (!hops.chains.is_empty()).then(|| build_chain_answer(&name, &estate, &hops, args, baseline));
+    let mut chains_answer = match &error {
+        _ if hops.chains.is_empty() => None,
+        Some(error) => Some(answer::chains::error_answer::error_answer(&name, &hops.chains, error)),
+        None => Some(build_chain_answer(&name, &estate, &hops, args, baseline)),
+    };
     if let Some(answer) = stores_answer.as_mut().or(chains_answer.as_mut()) {
         add_estate_problems(answer, &name, &estate, &report, !rows.is_empty());
     }
     if let (Some(answer), None) = (&chains_answer, &stores_answer) {
         hops.assumed.clone_from(&answer.assumed);
     }
-    write_hop_results(args, &name, &hops, (chains_answer, stores_answer), io)?;
+    write_hop_results(args, &name, &hops, &chains, (chains_answer, stores_answer), io)?;
     // The clients that were added on each node are not in the estate, so `--fail-on` ignores them.
     let requests: Vec<&PackageStoreRequestV1> =
         hops.hops.iter().filter(|hop| has_ssis && stated_clients.contains(&hop.client)).collect();
@@ -190,8 +206,9 @@ fn simulate_chains(
     chosen: &HopFilter,
     args: &Args,
     baseline: Option<DomainPolicy>,
+    error: Option<&ReportedError>,
     name: &str,
-) -> Result<Vec<ChainV1>, Error> {
+) -> Result<Vec<ChainAnswer>, Error> {
     let filter = |route: &CallRoute| chosen.includes_call_chain(route);
     let query = ChainQuery {
         kdc_mode: args.mode.0,
@@ -199,14 +216,14 @@ fn simulate_chains(
         route_filter: Some(&filter),
         baseline_policy: baseline,
         skips_defaults: false,
+        error,
     };
-    let answers = call_chain::evaluate_chains(estate, query).ok_or_else(|| {
+    call_chain::evaluate_chains(estate, query).ok_or_else(|| {
         too_many_results_error(
             name,
             format!("more than {MAX_SIMULATIONS_PER_QUERY} combinations of chain and owner nodes"),
         )
-    })?;
-    Ok(answers.iter().map(|answer| answer::chains::result::from_answer(estate, answer)).collect())
+    })
 }
 
 fn build_chain_answer(
@@ -241,6 +258,7 @@ fn write_hop_results(
     args: &Args,
     name: &str,
     hops: &HopsV1,
+    simulated: &[ChainAnswer],
     answers: (Option<Answer>, Option<Answer>),
     io: &mut Io<'_>,
 ) -> Result<(), Error> {
@@ -250,9 +268,16 @@ fn write_hop_results(
         HopsFormat::Json => AnswerFormat::Json,
         HopsFormat::Brief => AnswerFormat::Brief,
         HopsFormat::Mermaid => return write_sequence_diagram(hops, name, io),
+        HopsFormat::Html => {
+            let parts = join_answers(answers).finish().parts;
+            render::parts::announce_verdict(&parts, io)?;
+            return Ok(io
+                .out
+                .write_all(crate::report::hop::render_page(&parts, hops, simulated).as_bytes())?);
+        }
     };
     match answers {
-        (Some(mut chains), stores) if format == AnswerFormat::Text => {
+        (Some(mut chains), stores) if format == AnswerFormat::Text && args.error.is_none() => {
             // In sentences the two answers stand apart. The labelled lines have one verdict for both.
             let of_chains = chains.clone().finish();
             let of_stores = stores.clone().map(Answer::finish);
@@ -271,20 +296,17 @@ fn write_hop_results(
             args.view.print(&answer, &sentences, io)?;
             args.view.write_sections(SECTION_NAMES, section, io)
         }
-        (Some(mut chains), stores) => {
-            if let Some(stores) = stores {
-                chains.append(stores);
-            }
-            args.view.write_answer(format, &chains.finish(), || hops, (SECTION_NAMES, section), io)
+        answers => {
+            let sections = if hops.chains.is_empty() { SSIS_SECTIONS } else { SECTION_NAMES };
+            args.view.write_answer(format, &join_answers(answers).finish(), || hops, (sections, section), io)
         }
-        (None, stores) => args.view.write_answer(
-            format,
-            &stores.unwrap_or_default().finish(),
-            || hops,
-            (SSIS_SECTIONS, section),
-            io,
-        ),
     }
+}
+
+fn join_answers((chains, stores): (Option<Answer>, Option<Answer>)) -> Answer {
+    let Some(mut chains) = chains else { return stores.unwrap_or_default() };
+    stores.into_iter().for_each(|stores| chains.append(stores));
+    chains
 }
 
 fn write_sequence_diagram(hops: &HopsV1, name: &str, io: &mut Io<'_>) -> Result<(), Error> {

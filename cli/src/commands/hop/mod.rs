@@ -3,6 +3,7 @@
 mod collector;
 mod domain_change;
 pub mod estate;
+mod message;
 mod selection;
 pub mod verify;
 
@@ -21,6 +22,8 @@ use crate::io::Io;
 #[command(after_help = "Examples:
   callboard hop shipped:iis-to-sql-server
   callboard example linked-server -o my.toml       # copy an example, and put in your names
+  callboard hop my.toml --error \"ANONYMOUS LOGON\"  # list the causes of the message that you got
+  callboard hop my.toml -o hop.html                # draw the chain
   callboard hop my.toml --collector -o facts.ps1   # get the script that reads the facts")]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 pub struct Args {

@@ -5,7 +5,7 @@ pub(crate) mod edits;
 
 use std::collections::BTreeMap;
 
-use callboard_sim::call_chain::{ChainVerdict, HopProtocol};
+use callboard_sim::call_chain::{ChainVerdict, HopProtocol, Odds};
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -55,9 +55,18 @@ pub struct ChainV1 {
     pub defaults: Option<Vec<ChainDefaultV1>>,
     /// For a chain that works, what no key states and can still make it fail, the likeliest first.
     pub suspects: Vec<String>,
-    /// The assumption of the result on which the sources differ, if there is one.
+    /// For a chain that works with NTLM, the safest change with which it uses Kerberos.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub kerberos_fix: Option<ChainFixV1>,
+    /// The key that the estate must state before a further fix is offered, such as one that moves an SPN.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub question: Option<ChainQuestionV1>,
+    /// The causes of the message of `--error`, if it can be about this chain.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub error: Option<ChainErrorV1>,
+    /// The assumptions against which the estate or a source speaks.
     #[serde(skip)]
-    pub(crate) disputed: Option<String>,
+    pub(crate) doubts: Vec<String>,
     /// The chain's result without the domain change of `--kdc-update` or `--ntlm`; missing without those
     /// options.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -68,6 +77,64 @@ pub struct ChainV1 {
     /// Whether the call arrives without credentials at a service that rejects anonymous callers outright.
     #[serde(skip)]
     pub(crate) opens_no_session: bool,
+}
+
+/// A fact that a fix waits for.
+#[derive(Debug, Clone, Serialize, JsonSchema)]
+pub struct ChainQuestionV1 {
+    /// The key that states it.
+    pub key: &'static str,
+    /// The fact, and why it is needed.
+    pub text: String,
+    /// A command that shows it, and changes nothing.
+    pub command: String,
+    /// The computer on which to run it; null for any that has the Active Directory module.
+    pub run_on: Option<String>,
+}
+
+/// The bearing of an error message on a chain of calls.
+#[derive(Debug, Clone, Serialize, JsonSchema)]
+pub struct ChainErrorV1 {
+    /// The numbers of the calls that it can be about, from 1.
+    pub hops: Vec<usize>,
+    /// Whether the chain gives it as the estate and its defaults have it. Only then does the chain have `fixes`.
+    pub simulated: bool,
+    /// The causes that would give it, the likeliest first. Empty for a message that callboard does not know.
+    pub causes: Vec<ErrorCauseV1>,
+    /// The faults that the estate states, and that would give another message.
+    pub other_faults: Vec<String>,
+}
+
+/// A possible cause of an error message.
+#[derive(Debug, Clone, Serialize, JsonSchema)]
+pub struct ErrorCauseV1 {
+    /// The key whose value gives the message or, without a `table`, the name of a cause that no key states.
+    pub id: &'static str,
+    /// The estate table of the key, as in `defaults`; null if the cause was not simulated.
+    pub table: Option<&'static str>,
+    /// The `name` of that table, if it has one; for `searched-spns`, the SPN.
+    pub name: Option<String>,
+    /// The position, from 1, of a `[[call]]` or a `[[directory.trust]]`.
+    pub number: Option<usize>,
+    /// The number of the call that would give the message, from 1.
+    pub hop: usize,
+    /// The cause in words.
+    pub text: String,
+    /// The command that confirms it, and changes nothing.
+    pub command: String,
+    /// The computer on which to run it; null for any that has the Active Directory module.
+    pub run_on: Option<String>,
+    /// The message that the simulation gives with this cause, if any.
+    pub message: Option<String>,
+    /// The cure once it is confirmed. Of the simulated causes, only the likeliest has one.
+    pub cure: Option<String>,
+    /// The risks of that cure.
+    pub cautions: Vec<String>,
+    /// Whether the estate states the cause.
+    #[serde(rename = "stated")]
+    pub is_stated: bool,
+    #[serde(skip)]
+    pub(crate) odds: Odds,
 }
 
 /// A key that the estate leaves out, and whose default decides the result of a chain of calls.
@@ -84,6 +151,9 @@ pub struct ChainDefaultV1 {
     pub key: &'static str,
     /// The default, as it is listed in `assumed`.
     pub assumed: String,
+    /// The default without its key, if it is often wrong.
+    #[serde(skip)]
+    pub(crate) doubt: Option<String>,
     /// The verdict with the likeliest other value.
     pub otherwise: &'static str,
     /// Whether another value changes the verdict. If not, it removes a cause or changes a protocol.
@@ -113,6 +183,9 @@ pub struct ChainHopV1 {
     /// The typed form of `protocol`.
     #[serde(skip)]
     pub over: HopProtocol,
+    /// The reason why a logon from another computer uses NTLM.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub ntlm_reason: Option<String>,
     /// Whether the call stays within one computer.
     pub local: bool,
     /// The kind of delegation that is used or tried: `forwarded-tgt`, `s4u2proxy` or `s4u2self+s4u2proxy`.
@@ -180,7 +253,7 @@ pub struct ChainFixV1 {
     /// The same as steps, for the answer.
     #[serde(skip)]
     pub refresh_steps: Vec<StepV1>,
-    /// The other chains that work now and would fail after the fix, each as the names of its client and
+    /// The other chains that would be worse off after the fix, each as the names of its client and
     /// services.
     pub breaks: Vec<Vec<String>>,
     /// The changes of the fix as edits of the estate file.

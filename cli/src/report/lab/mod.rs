@@ -23,7 +23,7 @@ pub(crate) const LAB_LESSON_NAME: &str = "double-hop";
 
 const LAB_PAGE_TEMPLATE: PageTemplate = PageTemplate {
     template: include_str!("../templates/lab.html"),
-    styles: &[include_str!("../assets/lab.css")],
+    styles: &[include_str!("../assets/exchanges.css"), include_str!("../assets/lab.css")],
     scripts: &[include_str!("../assets/lab.js")],
 };
 

@@ -17,8 +17,9 @@ use crate::model::call::CallAccount;
 use crate::model::fact::{ChainFact as Fact, FactOwner};
 use crate::second_hop::placement::RolePlacement;
 
-/// An account and an SPN that no estate has.
-pub(super) const OTHER_ACCOUNT: &str = "<other>";
+/// The name that stands for any account which the estate does not have.
+pub const OTHER_ACCOUNT: &str = "<other>";
+/// An SPN that no estate has.
 const OTHER_SPN: &str = "other/<other>";
 /// The maximum number of groups in which an account is tried.
 const MAX_GROUPS: usize = 8;
@@ -103,6 +104,9 @@ impl Trials<'_> {
         self.try_account(name, list, Occasional, |one| one.allowed_to_delegate_to.push(OTHER_SPN.to_owned()));
         self.try_flag(name, Common, Flag::TRUSTED_TO_AUTH_FOR_DELEGATION);
         self.try_account(name, Fact::Spns, Occasional, |one| one.spns.push(OTHER_SPN.to_owned()));
+        if !self.route.context.has_stated_spns(name) {
+            self.try_account(name, Fact::Spns, Remote, |one| one.spns.clear());
+        }
         let users = self.route.directory.accounts.iter().filter(|user| !user.token_groups_readable);
         let groups: Vec<String> =
             users.map(|user| in_domain_of(&user.name, AUTHORIZATION_ACCESS_GROUP)).collect();
@@ -122,7 +126,9 @@ impl Trials<'_> {
     }
 
     fn try_keys(&mut self, name: &str) {
-        self.try_account(name, Fact::HasAesKeys, Occasional, |one| one.has_aes_keys = false);
+        // Computers change their passwords by themselves.
+        let odds = if name.ends_with('$') { Remote } else { Occasional };
+        self.try_account(name, Fact::HasAesKeys, odds, |one| one.has_aes_keys = false);
         for types in [EncTypes::RC4, EncTypes::AES, EncTypes::AES_AND_RC4] {
             self.try_account(name, Fact::EncTypes, Rare, |one| one.enc_types = Some(types));
         }

@@ -8,6 +8,7 @@ mod unread;
 use std::cmp::Reverse;
 use std::mem::discriminant;
 
+pub use accounts::OTHER_ACCOUNT;
 pub(super) use unread::doubt_unread_lists;
 
 use super::fault::FailureCause;
@@ -32,16 +33,45 @@ pub struct DecidingDefault {
     pub changes_verdict: bool,
     /// Whether the fact is a list that was read in part.
     pub is_partly_read: bool,
+    /// Whether the default is often wrong, in a way that bears on the result.
+    pub is_doubtful: bool,
 }
 
 /// How often a value is found in practice, as callboard estimates it from public reports.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Odds {
+#[allow(missing_docs, reason = "the variants are the steps of a scale")]
+pub enum Odds {
     Remote,
     Rare,
     Occasional,
     Common,
     Usual,
+    Expected,
+}
+
+/// A chain with another value of one fact that the estate leaves out.
+#[derive(Debug, Clone)]
+pub struct Variant {
+    /// The object that the fact is about.
+    pub owner: FactOwner,
+    /// The fact.
+    pub fact: ChainFact,
+    /// The odds of the value.
+    pub odds: Odds,
+    /// The chain with the value.
+    pub route: CallRoute,
+    /// Its result.
+    pub outcome: CallChainOutcome,
+}
+
+/// A search among the variants of a chain.
+pub(super) trait Judge {
+    /// Whether a further value of a fact could add nothing, so that it need not be simulated.
+    fn is_settled(&self, _owner: &FactOwner, _fact: ChainFact, _odds: Odds) -> bool {
+        false
+    }
+
+    fn judge(&mut self, variant: Variant);
 }
 
 /// How closely another value bears on the result that people ask about.
@@ -61,7 +91,13 @@ struct Trials<'a> {
     route: &'a CallRoute,
     placement: &'a RolePlacement,
     mode: KdcMode,
-    outcome: CallChainOutcome,
+    outcome: &'a CallChainOutcome,
+    judge: &'a mut dyn Judge,
+}
+
+/// The search for the defaults that decide an outcome.
+struct Deciding<'a> {
+    outcome: &'a CallChainOutcome,
     found: Vec<(Rank, DecidingDefault)>,
 }
 
@@ -73,8 +109,26 @@ pub(super) fn find_deciding_defaults(
     mode: KdcMode,
 ) -> Vec<DecidingDefault> {
     let outcome = follow_calls(route, placement, mode);
+    let mut search = Deciding { outcome: &outcome, found: Vec::new() };
+    try_other_values(route, placement, mode, &outcome, &mut search);
+    search.found.sort_by_key(|(rank, _)| Reverse(*rank));
+    let ranked = search.found.into_iter().map(|((bearing, odds), default)| DecidingDefault {
+        is_doubtful: bearing > Bearing::AddsFailure && odds >= Odds::Usual,
+        ..default
+    });
+    ranked.collect()
+}
+
+/// Shows `judge` the chain with each other value of each fact that the estate leaves out.
+pub(super) fn try_other_values(
+    route: &CallRoute,
+    placement: &RolePlacement,
+    mode: KdcMode,
+    outcome: &CallChainOutcome,
+    judge: &mut dyn Judge,
+) {
     let last_hop = outcome.stopped_at_hop.unwrap_or(route.legs.len() - 1);
-    let mut trials = Trials { route, placement, mode, outcome, found: Vec::new() };
+    let mut trials = Trials { route, placement, mode, outcome, judge };
     for hop in 0..=last_hop {
         trials.try_call(hop);
         trials.try_accounts_of_service(hop);
@@ -84,8 +138,6 @@ pub(super) fn find_deciding_defaults(
     trials.try_users();
     trials.try_trusts();
     trials.try_domain_policy();
-    trials.found.sort_by_key(|(rank, _)| Reverse(*rank));
-    trials.found.into_iter().map(|(_, default)| default).collect()
 }
 
 impl Trials<'_> {
@@ -97,27 +149,41 @@ impl Trials<'_> {
         odds: Odds,
         set: impl FnOnce(&mut CallRoute),
     ) {
-        let known = self.found.iter().position(|(_, known)| known.fact == fact && known.owner == *owner);
-        let best = if self.outcome.stopped_at_hop.is_some() { Bearing::Cures } else { Bearing::Differs };
-        let is_settled = |at: usize| self.found[at].0 >= (best, odds) && self.found[at].1.changes_verdict;
-        if known.is_some_and(is_settled) || self.route.states(owner, fact) {
+        if self.route.states(owner, fact) || self.judge.is_settled(owner, fact, odds) {
             return;
         }
         let mut route = self.route.clone();
         set(&mut route);
-        let other = follow_calls(&route, self.placement, self.mode);
+        let outcome = follow_calls(&route, self.placement, self.mode);
+        self.judge.judge(Variant { owner: owner.clone(), fact, odds, route, outcome });
+    }
+}
+
+impl Judge for Deciding<'_> {
+    fn is_settled(&self, owner: &FactOwner, fact: ChainFact, odds: Odds) -> bool {
+        self.position(owner, fact).is_some_and(|at| {
+            let (rank, known) = &self.found[at];
+            *rank >= (self.closest_bearing(), odds) && known.changes_verdict
+        })
+    }
+
+    fn judge(&mut self, Variant { owner, fact, odds, route, outcome: other }: Variant) {
+        let known = self.position(&owner, fact);
         let (changes_verdict, bears) = (other.verdict != self.outcome.verdict, self.bears_on_result(&other));
         if !changes_verdict && !bears {
             return;
         }
         let bears = match bears {
             false => Bearing::AddsFailure,
-            true if other.verdict == ChainVerdict::AsUser && odds >= Odds::Occasional => best,
+            true if other.verdict == ChainVerdict::AsUser && odds >= Odds::Occasional => {
+                self.closest_bearing()
+            }
             true => Bearing::Differs,
         };
-        let is_partly_read = self.route.context.unread_facts.contains(owner, fact);
+        let is_partly_read = route.context.unread_facts.contains(&owner, fact);
         let default = DecidingDefault {
-            owner: owner.clone(),
+            owner,
+            is_doubtful: false,
             fact,
             otherwise: other.verdict,
             changes_verdict,
@@ -130,12 +196,22 @@ impl Trials<'_> {
         }
         *rank = (bears, odds).max(*rank);
     }
+}
+
+impl Deciding<'_> {
+    fn position(&self, owner: &FactOwner, fact: ChainFact) -> Option<usize> {
+        self.found.iter().position(|(_, known)| known.fact == fact && known.owner == *owner)
+    }
+
+    fn closest_bearing(&self) -> Bearing {
+        if self.outcome.stopped_at_hop.is_some() { Bearing::Cures } else { Bearing::Differs }
+    }
 
     /// Whether another outcome lacks a cause of the failure without failing earlier or, if the chain works,
     /// differs from it at all.
     fn bears_on_result(&self, other: &CallChainOutcome) -> bool {
         let Some(stop) = self.outcome.stopped_at_hop else {
-            return !other.same_verdict_and_protocols(&self.outcome);
+            return !other.same_verdict_and_protocols(self.outcome);
         };
         let remains = |cause: &FailureCause| {
             let is_like = |one: &FailureCause| discriminant(&one.fault) == discriminant(&cause.fault);

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::Odds::{self, Common, Occasional, Rare, Remote, Usual};
+use super::Odds::{self, Common, Expected, Occasional, Rare, Remote, Usual};
 use super::Trials;
 use super::accounts::{OTHER_ACCOUNT, delegating_accounts, serving_accounts};
 use crate::call_chain::accounts::default_account;
@@ -14,7 +14,7 @@ use crate::delegation::hop::{ClientSettings, FirstHop, ImpersonationLevel};
 use crate::delegation::spn::{self, SpnParts};
 use crate::delegation::trust::logon_name;
 use crate::model::call::{
-    Authentication, Call, CallAccount, CalledService, ProcessIdentity, short_host_name,
+    Authentication, Call, CallAccount, CalledService, ProcessIdentity, SqlDriver, short_host_name,
 };
 use crate::model::fact::{ChainFact as Fact, FactOwner};
 use crate::model::service_type::{AcceptedProtocols, ServiceType, SpnSuffix, TicketDecryptionAccount};
@@ -76,6 +76,14 @@ impl Trials<'_> {
         if to.type_info().runs_packages {
             attempt(Fact::ExecuteAs, Occasional, &|call| call.execute_as = true);
         }
+        if to.type_info().has_sql_logins {
+            let is_on_windows = call.driver == SqlDriver::Windows;
+            for (_, driver) in SqlDriver::NAMED {
+                let odds =
+                    if driver == SqlDriver::SqlClientOnLinux && !is_on_windows { Usual } else { Remote };
+                attempt(Fact::Driver, odds, &|call| call.driver = driver);
+            }
+        }
         self.try_host_names(hop);
     }
 
@@ -131,6 +139,7 @@ impl Trials<'_> {
             }
         }
         let spns = self.related_spns(hop);
+        let lacks_port = self.route.endpoint(hop, self.placement).lacks_port(&self.route.legs[hop].call);
         let mut attempt = |fact, odds, set: &dyn Fn(&mut CalledService)| {
             self.try_setting(hop, fact, odds, |route| set(&mut route.legs[hop].service));
         };
@@ -156,7 +165,9 @@ impl Trials<'_> {
             listed.chain([OTHER_PORT.to_string(), OTHER_HOST.to_owned()]).collect();
         for suffix in suffixes.into_iter().filter(|_| row.spn_suffix != SpnSuffix::NoSuffix) {
             match suffix.parse() {
-                Ok(port) => attempt(Fact::Port, Common, &|one| one.port = Some(port)),
+                Ok(port) => attempt(Fact::Port, if lacks_port { Expected } else { Common }, &|one| {
+                    one.port = Some(port)
+                }),
                 Err(_) => {
                     attempt(Fact::Instance, Occasional, &|one| one.instance_name = Some(suffix.clone()));
                 }
@@ -212,9 +223,10 @@ impl Trials<'_> {
         let mut attempt = |fact, odds, set: &dyn Fn(&mut ClientSettings)| {
             self.try_value(&owner, fact, odds, |route| set(&mut route.client.credentials));
         };
-        let (on_linux, on_windows) = if is_linux { (Usual, Remote) } else { (Remote, Usual) };
+        // Windows 11 and Edge keep the TGT as they are installed, so these two defaults are wrong more often than not.
+        let (on_linux, on_windows) = if is_linux { (Usual, Remote) } else { (Remote, Expected) };
         attempt(Fact::CredentialGuard, on_windows, &|one| one.credential_guard = true);
-        attempt(Fact::ForwardsTicket, if is_linux || is_browser { Usual } else { Rare }, &|one| {
+        attempt(Fact::ForwardsTicket, if is_linux || is_browser { Expected } else { Rare }, &|one| {
             one.tgt_forwarding = TgtForwarding::Never;
         });
         attempt(Fact::ForwardsTicket, on_linux, &|one| one.tgt_forwarding = TgtForwarding::Always);

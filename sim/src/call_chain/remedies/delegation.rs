@@ -33,6 +33,10 @@ impl FailingHop<'_> {
         listed.extend(self.clear_unconstrained_delegation(account));
         let accept =
             |target: String| account_change(&target, AccountChange::AcceptDelegationFrom(account.to_owned()));
+        if to.lacks_port(&self.route.legs[self.hop_index].call) {
+            // A list needs the port.
+            listed.clear();
+        }
         vec![
             candidate_remedy(FixApproach::CorrectSettings, listed),
             candidate_remedy(
@@ -40,6 +44,17 @@ impl FailingHop<'_> {
                 self.known_decrypting_account().map(accept),
             ),
         ]
+    }
+
+    /// Proposes a SQL login for a server that is not in the domain. Any other missing account is a mistake in the
+    /// estate.
+    pub(super) fn remedies_for_missing_account(self, account: &str) -> Vec<CandidateRemedy> {
+        let to = self.target();
+        if !to.type_info().has_sql_logins || to.host_account() != account {
+            return Vec::new();
+        }
+        let login = CallChange::ConnectAsAccount(CallAccount::SqlLogin(PROPOSED_SQL_LOGIN.to_owned()));
+        vec![candidate_remedy(FixApproach::ConnectWithStoredLogin, [self.call_change(login)])]
     }
 
     /// Returns the change that turns unconstrained delegation off, if `account` has it. A domain controller

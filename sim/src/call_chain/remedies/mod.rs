@@ -117,10 +117,15 @@ pub(super) fn propose_remedies(
     };
     let at = |hop| FailingHop { route, role_placement: placement, chain_outcome: outcome, hop_index: hop };
     let mut all = at(*hop).remedies_for_fault(fault);
-    if let Some(end) = outcome.stopped_at_hop.filter(|end| *end > 0) {
+    let is_account_missing =
+        matches!(fault, ChainFault::OutcomeUnknown(UnknownOutcomeReason::AccountNotFound(_)));
+    if let Some(end) = outcome.stopped_at_hop.filter(|end| *end > 0)
+        && !is_account_missing
+    {
         all.extend(at(end).workarounds(*hop < end && matches!(fault, ChainFault::NoKerberos(_))));
     }
-    all.retain(|remedy| !remedy.changes.is_empty());
+    let is_impossible = |change: &RouteChange| matches!(change, RouteChange::Account(name, _) if route.context.is_missing(name));
+    all.retain(|remedy| !remedy.changes.is_empty() && !remedy.changes.iter().any(is_impossible));
     all.sort_by_key(|remedy| remedy.approach);
     all
 }
@@ -230,6 +235,13 @@ impl<'a> FailingHop<'a> {
             }
             ChainFault::OutcomeUnknown(UnknownOutcomeReason::PackageUnderExecuteAs) => {
                 one(FixApproach::CorrectSettings, self.call_change(CallChange::AvoidExecuteAs))
+            }
+            ChainFault::OutcomeUnknown(UnknownOutcomeReason::AccountNotFound(account)) => {
+                self.remedies_for_missing_account(account)
+            }
+            ChainFault::OutcomeUnknown(UnknownOutcomeReason::PortNotStated) => {
+                let requester = self.caller().and_then(|from| from.network_account());
+                requester.map_or_else(Vec::new, |account| self.remedies_for_missing_permission(&account))
             }
             ChainFault::PackageNeedsWindowsLogin => {
                 let calls = self.route.legs[..=self.hop_index].iter().map(|leg| &leg.call);

@@ -22,14 +22,27 @@ impl FailingHop<'_> {
             NoKerberosReason::SpnNotRegistered if to.decrypting_account().is_none() => {
                 vec![run_as_computer(to)]
             }
-            NoKerberosReason::SpnNotRegistered => self.register_target_spn(&self.requested_spn()),
+            NoKerberosReason::SpnNotRegistered => {
+                self.join_farm().unwrap_or_else(|| self.register_target_spn(&self.requested_spn()))
+            }
             NoKerberosReason::SpnDuplicate(owners) => {
                 let (spn, key) = (
                     self.route.spn_owners(&self.requested_spn()).0,
                     self.intended_spn_owner().unwrap_or_default(),
                 );
                 let others = owners.iter().filter(|owner| !owner.eq_ignore_ascii_case(&key));
-                others.map(|owner| account_change(owner, AccountChange::RemoveSpn(spn.clone()))).collect()
+                let second =
+                    self.spn_without_port().filter(|second| self.is_spn_registered_for(second, &key));
+                let mut removals = Vec::new();
+                for owner in others {
+                    let held = [&spn]
+                        .into_iter()
+                        .chain(&second)
+                        .filter(|spn| self.is_spn_registered_for(spn, owner));
+                    removals
+                        .extend(held.map(|spn| account_change(owner, AccountChange::RemoveSpn(spn.clone()))));
+                }
+                removals
             }
             NoKerberosReason::CalledByIpAddress => {
                 vec![self.call_change(CallChange::UseHost(to.full_name()))]
@@ -62,6 +75,26 @@ impl FailingHop<'_> {
             .propose_dns_a_record()
             .filter(|remedy| is_about_spn && remedy.approach == FixApproach::CorrectSettings);
         a_record.into_iter().chain([candidate_remedy(FixApproach::CorrectSettings, changes)]).collect()
+    }
+
+    fn spn_without_port(self) -> Option<String> {
+        self.target().spn_without_port(&self.route.legs[self.hop_index].call)
+    }
+
+    /// Returns the changes with which a member of a farm uses the key of the farm's account; `None` if it does, or
+    /// is no member.
+    fn join_farm(self) -> Option<Vec<RouteChange>> {
+        let to = self.target();
+        let account = self.route.context.farms.account(&self.route.legs[self.hop_index].call, to.service)?;
+        let mut changes = Vec::new();
+        if !to.network_account().is_some_and(|own| own.eq_ignore_ascii_case(account)) {
+            let identity = ProcessIdentity::DomainAccount { name: account.clone(), domain: None };
+            changes.push(service_change(to, ServiceChange::RunAs(identity)));
+        }
+        if to.decrypts_in_kernel() {
+            changes.push(service_change(to, ServiceChange::UseAppPoolCredentials));
+        }
+        if changes.is_empty() { None } else { Some(changes) }
     }
 
     /// Returns the account that should have the target's SPNs. An IIS application pool that delegates under a
@@ -102,6 +135,9 @@ impl FailingHop<'_> {
 
     pub(super) fn remedies_for_wrong_key(self, owner: &str, key: &str) -> Vec<CandidateRemedy> {
         let to = self.target();
+        if let Some(changes) = self.join_farm() {
+            return vec![candidate_remedy(FixApproach::CorrectSettings, changes)];
+        }
         let is_owner = |identity: &&ProcessIdentity| matches!(identity, ProcessIdentity::DomainAccount { name, .. } if name.eq_ignore_ascii_case(owner));
         match to.service.identity_per_node.iter().find(is_owner) {
             Some(_) if to.decrypts_in_kernel() => {
@@ -140,9 +176,12 @@ impl FailingHop<'_> {
     /// Returns the changes that move the SPN of the call from the account `owner` to the account `key`.
     fn move_requested_spn(self, owner: &str, key: &str) -> Vec<RouteChange> {
         let (to, spn) = (self.target(), self.requested_spn());
-        let removals = short_and_full_spns(&spn, to)
-            .into_iter()
+        let mut forms = short_and_full_spns(&spn, to);
+        forms.extend(self.spn_without_port().filter(|second| self.is_spn_registered_for(second, owner)));
+        let removals = forms
+            .iter()
             .filter(|spn| self.is_spn_registered_for(spn, owner))
+            .cloned()
             .map(|spn| account_change(owner, AccountChange::RemoveSpn(spn)));
         let mut moved: Vec<RouteChange> = removals.collect();
         let is_covered_by_host =
@@ -152,7 +191,7 @@ impl FailingHop<'_> {
                 !self.is_spn_registered_for(spn, key)
                     && (self.is_spn_registered_for(spn, owner) || !self.is_spn_registered(spn))
             };
-            let spns = short_and_full_spns(&spn, to).into_iter().filter(is_free);
+            let spns = forms.into_iter().filter(is_free);
             moved.extend(spns.map(|spn| account_change(key, AccountChange::AddSpn(spn))));
         }
         moved

@@ -19,10 +19,10 @@ use serde_json::{Value, json};
 const RANDOM_CHAINS: u64 = 150;
 const RANDOM_CHAINS_ACROSS_DOMAINS: u64 = 60;
 
-struct Dice(std::vec::IntoIter<u8>);
+pub(super) struct Dice(pub(super) std::vec::IntoIter<u8>);
 
 impl Dice {
-    fn pick<T: Clone>(&mut self, options: &[T]) -> T {
+    pub(super) fn pick<T: Clone>(&mut self, options: &[T]) -> T {
         options[usize::from(self.0.next().unwrap()) % options.len()].clone()
     }
 
@@ -162,7 +162,11 @@ fn every_broken_chain_has_fixes_that_work_in_the_file_and_the_safe_ones_come_fir
     for estate in estates() {
         for chain in chains(&estate) {
             let fixes = chain["fixes"].as_array().unwrap();
-            if is_broken(&chain) && fixes.is_empty() && !admits_stuck_proxy(&estate) {
+            if is_broken(&chain)
+                && fixes.is_empty()
+                && chain["question"].is_null()
+                && !admits_stuck_proxy(&estate)
+            {
                 wrong.push(format!("no fix for {}\n{}", chain["causes"], text(&estate)));
             }
             assert!(fixes.is_sorted_by_key(|fix| fix["weakens_security"] == true), "{}", text(&estate));

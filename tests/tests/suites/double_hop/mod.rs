@@ -8,6 +8,8 @@ mod collector;
 mod default_laws;
 mod delegation;
 mod delegation_laws;
+mod error_laws;
+mod errors;
 mod hop_estate;
 mod hop_programs;
 mod hop_verify;

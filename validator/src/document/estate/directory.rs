@@ -126,6 +126,8 @@ pub struct AccountDocument {
     /// The accounts and groups that are allowed to authenticate to this account over a trust with selective
     /// authentication. Default: not known.
     pub allowed_to_authenticate: Field<Vec<Located<String>>>,
+    /// Whether the directory has the account. `import` sets it to false if a search did not find it. Default: true.
+    pub exists: Field<Flag>,
     /// The lists of this account that were not read, or only in part.
     pub unknown: Vec<Located<String>>,
 }

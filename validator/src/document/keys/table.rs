@@ -628,4 +628,6 @@ keys! {
     + DirectClient: DirectClientTarget "connects-to" => changed_with_table(Text(M::HostEndpoint)),
     + Cluster: FixQuorum "fix-quorum" => set_by_cluster(Flag).windows_name("FixQuorum").read_from_export(L::Cluster).default_omitted_on_import(0)
         .not_settable("force quorum with `node-start NODE how=force-quorum`"),
+    + Call: CallDriver "driver" => changed_with_table(PLAIN_TEXT_VALUE_TYPE).with_default(DerivedFromOtherKeys("`windows`; `odbc-linux` from a client on Linux")),
+    + Account: AccountExists "exists" => changed_with_table(Flag).default_to_number(1),
 }

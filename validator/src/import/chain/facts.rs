@@ -32,6 +32,16 @@ pub(in crate::import) struct Facts {
 }
 
 impl Facts {
+    /// Lists the accounts that the collector searched for in vain, each with the domain that it asked.
+    pub(super) fn missing_accounts(&self) -> impl Iterator<Item = String> {
+        // `chain-facts/1` has no field for this, so the collector's own words are part of the format.
+        const NOT_FOUND: &str = " has no account with this logon name";
+        self.not_read.iter().filter_map(|gap| {
+            let domain = gap.reason.trim_end_matches('.').strip_suffix(NOT_FOUND)?;
+            Some(format!(r"{domain}\{}", crate::words::accounts::Account::of(&gap.subject).name))
+        })
+    }
+
     /// Whether nothing was refused to the collector in a part of its file.
     pub(super) fn is_complete(&self, part: &str) -> bool {
         self.not_read.iter().all(|gap| gap.part != part)

@@ -13,6 +13,7 @@ use crate::import::chain::facts::{Account, Facts};
 use crate::words::names::{folded, same_name};
 
 pub(super) const FLAGS: &str = "user-account-control";
+const EXISTS: &str = "exists";
 const SPNS: &str = "service-principal-name";
 const DELEGATES_TO: &str = "ms-ds-allowed-to-delegate-to";
 const ACCEPTS_FROM: &str = "ms-ds-allowed-to-act-on-behalf-of-other-identity";
@@ -61,7 +62,15 @@ pub(super) fn write_accounts(editor: &mut Editor<'_>, domains: &Domains, facts: 
         }
         let entry = tables.find_or_add(editor, &key);
         write_account(editor, entry, domains, account, facts.is_complete("accounts"));
+        editor.remove(entry, EXISTS);
         written.insert(folded(&key));
+    }
+    for name in facts.missing_accounts() {
+        let key = domains.key(&name);
+        if domains.is_in_estate(editor, domains.of(&name)) && !read.contains(&folded(&key)) {
+            let entry = tables.find_or_add(editor, &key);
+            editor.set(entry, EXISTS, false);
+        }
     }
     for domain in strangers {
         editor.report(format!(

@@ -1,0 +1,156 @@
+//! The harm that a fix can do to what the estate leaves out: to other services, and where a default is wrong.
+
+use super::change::{CallChange, RouteChange};
+use super::endpoint::ServiceEndpoint;
+use super::route::CallRoute;
+use crate::delegation::change::AccountChange;
+use crate::delegation::spn::SpnParts;
+use crate::model::call::{Call, CallAccount};
+use crate::model::fact::{ChainFact, FactOwner};
+use crate::model::service_type::TicketDecryptionAccount;
+use crate::second_hop::placement::RolePlacement;
+
+/// One way in which a fix can do harm. Services are given by name, accounts by `sAMAccountName`.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the comment of each variant names its fields")]
+pub enum FixHazard {
+    /// The fix removes an SPN that is in the wrong place only by the default of this fact. It is not offered.
+    RemovesOnGuess(FactOwner, ChainFact),
+    /// `account` loses an SPN of `host`, which a service outside the estate may need.
+    TakesSpn { account: String, host: String },
+    /// An SPN of `service` goes to `account`, which decrypts its tickets only if `fact` has its default.
+    AddsOnGuess { service: String, account: String, fact: ChainFact },
+    /// This account loses unconstrained delegation, by which it may reach other servers.
+    EndsUnconstrained(String),
+    /// This account gets its first list, so its resource-based delegation no longer works for a user without a ticket.
+    NarrowsResourceBased(String),
+    /// This service is called by the account of a service today, and afterwards by each user.
+    ChangesWhoArrives(String),
+}
+
+impl FixHazard {
+    /// Returns the fact that the estate must state before the fix is offered.
+    pub(super) fn needed_fact(&self) -> Option<(FactOwner, ChainFact)> {
+        match self {
+            FixHazard::RemovesOnGuess(owner, fact) => Some((owner.clone(), *fact)),
+            _ => None,
+        }
+    }
+}
+
+/// Lists the hazards of the changes that lead from `before` to `after`.
+pub(super) fn find(
+    before: &CallRoute,
+    after: &CallRoute,
+    placement: &RolePlacement,
+    changes: &[RouteChange],
+) -> Vec<FixHazard> {
+    let mut hazards = Vec::new();
+    for change in changes {
+        if let RouteChange::Call(index, CallChange::ConnectAsAccount(CallAccount::OriginalCaller)) = change {
+            let legs = after.legs.iter().skip(1).filter(|leg| leg.call.index_in_file == *index);
+            hazards.extend(legs.map(|leg| FixHazard::ChangesWhoArrives(leg.service.name.clone())));
+        }
+        let RouteChange::Account(name, change) = change else { continue };
+        let called = change.spn().and_then(|spn| Called::by(spn, before, after, placement));
+        let account = name.clone();
+        let hazard = match change {
+            AccountChange::RemoveSpn(spn) => Some(match called.and_then(|called| called.doubtful_fact()) {
+                Some((owner, fact)) => FixHazard::RemovesOnGuess(owner, fact),
+                None => {
+                    let host = SpnParts::parse(spn).map_or("", SpnParts::short_host).to_owned();
+                    FixHazard::TakesSpn { account, host }
+                }
+            }),
+            AccountChange::AddSpn(_) => called.and_then(|called| {
+                let fact =
+                    called.doubtful_fact().map(|(_, fact)| fact).or_else(|| called.assumed_setting())?;
+                Some(FixHazard::AddsOnGuess { service: called.to.service.name.clone(), account, fact })
+            }),
+            AccountChange::DisableUnconstrainedDelegation => Some(FixHazard::EndsUnconstrained(account)),
+            AccountChange::AllowDelegationTo(_) if narrows_resource_based(before, after, name) => {
+                Some(FixHazard::NarrowsResourceBased(account))
+            }
+            _ => None,
+        };
+        hazards.extend(hazard.filter(|hazard| !hazards.contains(hazard)));
+    }
+    hazards
+}
+
+fn narrows_resource_based(before: &CallRoute, after: &CallRoute, name: &str) -> bool {
+    before.context.accepted_fronts.contains(&name.to_lowercase())
+        && before.directory.account(name).is_some_and(|one| one.allowed_to_delegate_to.is_empty())
+        && after.directory.account(name).is_some_and(|one| !one.is_trusted_to_auth())
+}
+
+/// The service that an SPN is meant for.
+struct Called<'a> {
+    /// The chain without the fix, whose directory is the evidence.
+    route: &'a CallRoute,
+    call: &'a Call,
+    to: ServiceEndpoint<'a>,
+    spn: SpnParts<'a>,
+}
+
+impl<'a> Called<'a> {
+    fn by(
+        spn: &'a str,
+        before: &'a CallRoute,
+        after: &'a CallRoute,
+        placement: &RolePlacement,
+    ) -> Option<Self> {
+        let spn = SpnParts::parse(spn)?;
+        after.legs.iter().enumerate().find_map(|(hop, leg)| {
+            let to = after.endpoint(hop, placement);
+            let asked = to.requested_spn(&leg.call)?;
+            let asked = SpnParts::parse(&asked)?;
+            let is_meant = asked.class.eq_ignore_ascii_case(spn.class) && has_same_host(asked, spn);
+            is_meant.then_some(Called { route: before, call: &leg.call, to, spn })
+        })
+    }
+
+    /// Returns a default on which the place of the SPN rests, and which is as likely wrong as right: the account
+    /// of the service, or a port or a name against which the other SPNs of that account speak.
+    fn doubtful_fact(&self) -> Option<(FactOwner, ChainFact)> {
+        let service = self.to.service;
+        let owner = FactOwner::Service(service.name.clone());
+        if self.to.type_info().ticket_decryption_account == TicketDecryptionAccount::Computer {
+            return None;
+        }
+        if service.identity_is_assumed {
+            return Some((owner, ChainFact::ServiceAccount));
+        }
+        let account = self.route.directory.account(&self.to.network_account()?)?;
+        let held = account.spns.iter().filter_map(|spn| SpnParts::parse(spn));
+        let (of_host, of_others): (Vec<_>, Vec<_>) = held
+            .filter(|one| one.class.eq_ignore_ascii_case(self.spn.class))
+            .partition(|one| has_same_host(*one, self.spn));
+        if service.service_type.is_web_site() {
+            let shows_alias = self.call.target_host.is_none() && of_host.is_empty() && !of_others.is_empty();
+            return shows_alias.then_some((FactOwner::Call(self.call.index_in_file), ChainFact::Host));
+        }
+        let canonical = self.to.canonical_spn();
+        let assumed = SpnParts::parse(&canonical)?.port_or_instance;
+        let shows_port =
+            of_host.iter().any(|one| one.port_or_instance.is_some_and(|own| Some(own) != assumed));
+        let is_unsettled = !self.route.states(&owner, ChainFact::Port) && service.instance_name.is_none();
+        (shows_port && is_unsettled).then_some((owner, ChainFact::Port))
+    }
+
+    /// Returns a setting that is left out, and that decides which SPN the service needs, or on which account.
+    fn assumed_setting(&self) -> Option<ChainFact> {
+        let service = self.to.service;
+        if self.to.type_info().has_sql_logins && service.port.is_none() {
+            return Some(ChainFact::Port);
+        }
+        let is_key_assumed = self.to.decrypts_in_kernel()
+            && self.to.has_domain_account()
+            && (service.use_app_pool_credentials.is_none() || service.use_kernel_mode.is_none());
+        is_key_assumed.then_some(ChainFact::KernelMode)
+    }
+}
+
+fn has_same_host(one: SpnParts<'_>, other: SpnParts<'_>) -> bool {
+    one.short_host().eq_ignore_ascii_case(other.short_host())
+}

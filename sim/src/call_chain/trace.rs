@@ -1,0 +1,233 @@
+//! Traces an error message to the facts that would give it, by trying the other values of each default.
+//!
+//! Defaults break most chains, because nobody delegates by default, and one fault hides the next. So the values are
+//! tried on the chain as it would be if all that the estate leaves out were in order.
+
+use std::cmp::Reverse;
+
+use super::answer::ChainAnswer;
+use super::defaults::{Judge, Odds, Variant, try_other_values};
+use super::fault::{ChainFault, UnknownOutcomeReason};
+use super::follow::follow_calls;
+use super::message::{Rejection, rejection};
+use super::observed;
+use super::outcome::{CallChainOutcome, ChainVerdict, HopProtocol};
+use super::repair::{Bystander, CallChainFix, find_fixes};
+use super::route::CallRoute;
+use super::symptom::{ReportedError, Symptom};
+use crate::delegation::mode::KdcMode;
+use crate::delegation::ntlm::ANONYMOUS_LOGON;
+use crate::model::call::{Authentication, SqlDriver};
+use crate::model::fact::{ChainFact, FactOwner};
+use crate::model::service_type::{AcceptedProtocols, ServiceType};
+
+/// The bearing of an error message on a chain that it can be about.
+#[derive(Debug, Clone)]
+pub struct ErrorTrace {
+    /// The calls that the message can be about. Never empty.
+    pub hops: Vec<usize>,
+    /// The call at which the chain gives the message as the estate and its defaults have it, if it does.
+    pub simulated_at: Option<usize>,
+    /// The result of the chain, with the message taken as a fact.
+    pub outcome: CallChainOutcome,
+    /// The result of the chain if all that the estate leaves out is in order.
+    pub best_outcome: CallChainOutcome,
+    /// The other values of defaults that give the message, likeliest first.
+    pub causes: Vec<TracedCause>,
+}
+
+/// A value of a fact with which a chain gives a message.
+#[derive(Debug, Clone)]
+pub struct TracedCause {
+    /// The fact, and the chain with that value.
+    pub variant: Variant,
+    /// The call that gives the message.
+    pub hop: usize,
+    /// The safest fix if this is the cause. It is searched for the likeliest cause only.
+    pub fix: Option<CallChainFix>,
+}
+
+/// Sets the defaults that a message settles: only a caller without NTLM says that an SPN is unknown.
+pub(super) fn apply_implied_facts(error: &ReportedError, route: &mut CallRoute) {
+    if error.symptom != Symptom::UnknownSpn
+        || route.legs.iter().any(|leg| !leg.call.driver.falls_back_to_ntlm())
+    {
+        return;
+    }
+    let is_driver_stated =
+        route.states(&FactOwner::Call(route.legs[0].call.index_in_file), ChainFact::Driver);
+    let first = &mut route.legs[0];
+    if !first.service.service_type.properties().has_sql_logins {
+        first.call.authentication.get_or_insert(Authentication::Kerberos);
+    } else if !is_driver_stated {
+        first.call.driver = SqlDriver::OdbcOnLinux;
+    }
+}
+
+/// Returns the chain as it is if all that the estate leaves out is in order.
+fn best_case(answer: &ChainAnswer) -> &CallRoute {
+    let mut fixes = answer.fixes.iter().flatten().chain(&answer.kerberos_fix);
+    let unstated = fixes.find(|fix| fix.changes.iter().all(|change| change.may_be_in_place(&answer.route)));
+    unstated.map_or(&answer.route, |fix| &fix.fixed_route)
+}
+
+/// Takes a message as a fact about a chain, without its causes. Returns `None` if it cannot be about the chain.
+/// `is_only_chain` says that it can be about no other.
+pub(super) fn locate(
+    error: &ReportedError,
+    answer: &ChainAnswer,
+    is_only_chain: bool,
+    mode: KdcMode,
+) -> Option<ErrorTrace> {
+    let route = &answer.route;
+    let simulated_at = error.hop_in(route, &answer.outcome);
+    let mut hops: Vec<usize> = (0..route.legs.len()).filter(|hop| error.can_be_about(route, *hop)).collect();
+    // A client has its own credentials, so a later call is the one that lacks them.
+    if error.symptom == Symptom::Anonymous && hops.len() > 1 && simulated_at != Some(0) {
+        hops.retain(|hop| *hop > 0);
+    }
+    let has_windows_logon = |hop: &usize| {
+        route.endpoint(*hop, &answer.role_placement).accepted_protocols() != AcceptedProtocols::None
+    };
+    if hops.iter().any(has_windows_logon) {
+        hops.retain(has_windows_logon);
+    }
+    let best_outcome = follow_calls(best_case(answer), &answer.role_placement, mode);
+    let hop = simulated_at.or(hops.first().copied())?;
+    let outcome = if simulated_at.is_some() && answer.outcome.verdict != ChainVerdict::AsUser {
+        answer.outcome.clone()
+    } else {
+        // Earlier calls have let somebody in.
+        let gets_there = answer.outcome.stopped_at_hop.is_none_or(|stop| stop >= hop);
+        let start = if gets_there { &answer.outcome } else { &best_outcome };
+        end_with_error(start, hop, error.symptom, is_only_chain && hops.len() == 1)
+    };
+    Some(ErrorTrace { hops, simulated_at, outcome, best_outcome, causes: Vec::new() })
+}
+
+fn end_with_error(
+    start: &CallChainOutcome,
+    hop: usize,
+    symptom: Symptom,
+    is_certain: bool,
+) -> CallChainOutcome {
+    let mut outcome = observed::unknown_from(start, hop, UnknownOutcomeReason::ErrorReported);
+    if !is_certain {
+        return outcome;
+    }
+    let call = &mut outcome.hops[hop];
+    match symptom {
+        Symptom::Unknown => {}
+        Symptom::UsesNtlm => call.protocol = HopProtocol::Ntlm,
+        Symptom::Anonymous => {
+            call.protocol = HopProtocol::Ntlm;
+            call.authenticated_account = Some(ANONYMOUS_LOGON.to_owned());
+            outcome.verdict = ChainVerdict::Anonymous;
+        }
+        _ => outcome.verdict = ChainVerdict::Refused,
+    }
+    outcome
+}
+
+/// Lists the other values of defaults with which a chain gives a message, likeliest first.
+pub(super) fn find_causes(
+    error: &ReportedError,
+    answer: &ChainAnswer,
+    bystanders: &[Bystander<'_>],
+    mode: KdcMode,
+) -> Vec<TracedCause> {
+    let placement = &answer.role_placement;
+    let mut search = Search { error, found: Vec::new() };
+    let mut starts = vec![&answer.route, best_case(answer)];
+    starts.dedup_by(|one, other| std::ptr::eq(*one, *other));
+    for start in starts {
+        let outcome = follow_calls(start, placement, mode);
+        // Where the message is there already, every value would seem to give it.
+        if error.hop_in(start, &outcome).is_none() {
+            try_other_values(start, placement, mode, &outcome, &mut search);
+        }
+    }
+    let mut causes = search.found;
+    causes.sort_by_key(|cause| Reverse(cause.variant.odds));
+    if let Some(first) = causes.first_mut().filter(|cause| !cause.variant.outcome.failure_causes.is_empty()) {
+        let mut fixes = find_fixes(&first.variant.route, &[placement], bystanders, mode).into_iter();
+        first.fix =
+            fixes.next().filter(|fix| fix.hazards.iter().all(|hazard| hazard.needed_fact().is_none()));
+    }
+    causes
+}
+
+struct Search<'a> {
+    error: &'a ReportedError,
+    found: Vec<TracedCause>,
+}
+
+impl Judge for Search<'_> {
+    fn judge(&mut self, mut variant: Variant) {
+        let Some(hop) = self.error.hop_in(&variant.route, &variant.outcome) else { return };
+        if contradicts_observation(&variant) || only_uncovers_default(&variant) {
+            return;
+        }
+        variant.odds = self.odds_with_message(&variant, hop);
+        let is_same = |known: &&mut TracedCause| {
+            known.variant.fact == variant.fact && known.variant.owner == variant.owner
+        };
+        match self.found.iter_mut().find(is_same) {
+            Some(known) if known.variant.odds >= variant.odds => {}
+            Some(known) => *known = TracedCause { variant, hop, fix: None },
+            None => self.found.push(TracedCause { variant, hop, fix: None }),
+        }
+    }
+}
+
+impl Search<'_> {
+    /// Corrects how often a value is found at all to how often it is behind this message.
+    fn odds_with_message(&self, variant: &Variant, hop: usize) -> Odds {
+        let is_wrong_key =
+            matches!(rejection(&variant.route, &variant.outcome), Some((_, Rejection::WrongKey)));
+        let kind = variant.route.legs[hop].service.service_type;
+        let is_of_earlier_call = variant.outcome.first_hop_to_repair().is_some_and(|at| at < hop);
+
+        match variant.fact {
+            _ if is_wrong_key && self.error.symptom == Symptom::AccessDenied => variant.odds.min(Odds::Rare),
+            // Microsoft calls this the usual cause.
+            ChainFact::SpnHolders if is_wrong_key => Odds::Expected,
+            // An earlier call more often uses NTLM for another reason than a duplicate.
+            ChainFact::SpnHolders if self.error.symptom == Symptom::Anonymous && is_of_earlier_call => {
+                Odds::Occasional
+            }
+            // The search for the holders of the SPN shows this too.
+            ChainFact::Spns if is_wrong_key => Odds::Remote,
+            // A SQL driver has no such setting.
+            ChainFact::OfferedProtocol if kind == ServiceType::SqlServer => Odds::Remote,
+            // These need an SPN or a list that was made for the default, so two things would be amiss.
+            ChainFact::ServiceAccount | ChainFact::Port | ChainFact::Instance if !is_wrong_key => {
+                variant.odds.min(Odds::Occasional)
+            }
+            ChainFact::Host if self.error.symptom == Symptom::Anonymous && !is_of_earlier_call => {
+                Odds::Occasional
+            }
+            // Those who ask are administrators, whose accounts are often protected.
+            ChainFact::AccountControl | ChainFact::MemberOf if variant.odds == Odds::Occasional => {
+                Odds::Common
+            }
+            ChainFact::CnameOf => variant.odds.min(Odds::Common),
+            _ => variant.odds,
+        }
+    }
+}
+
+/// Whether a call would get no ticket, although it was seen to have one.
+fn contradicts_observation(variant: &Variant) -> bool {
+    variant.route.legs.iter().zip(&variant.outcome.hops).any(|(leg, hop)| {
+        leg.call.observed_authentication == Some(Authentication::Kerberos) && hop.ntlm_reason.is_some()
+    })
+}
+
+/// Whether a value that is no fault itself only lets the chain get as far as a missing right to delegate.
+fn only_uncovers_default(variant: &Variant) -> bool {
+    let lacks_right =
+        |fault: &ChainFault| matches!(fault, ChainFault::NotAllowedToDelegate { has_list: false, .. });
+    matches!(variant.fact, ChainFact::Spns | ChainFact::AppPoolCredentials | ChainFact::KernelMode)
+        && matches!(&variant.outcome.failure_causes[..], [only] if lacks_right(&only.fault))
+}

@@ -1,0 +1,219 @@
+//! Laws about what the file leaves out: a message leads to the hidden fact, and a fix does no unnamed harm to it.
+
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use callboard_sim::call_chain::{
+    AccountChange, CallChainFix, CallRoute, ChainQuery, RouteChange, all_routes, evaluate_chains,
+    simulate_chain,
+};
+use callboard_sim::delegation::mode::KdcMode;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::second_hop::placement::RolePlacement;
+use callboard_tests::chains::{ESTATE, chains, edited, text};
+use callboard_tests::{Overlay, drawn};
+use callboard_validator::check;
+use serde_json::{Value, json};
+
+use super::chain_laws::{Dice, random_estates};
+use super::errors::with_error;
+
+/// Returns an estate as it is, or after its first fix, if the user then arrives.
+fn made_to_work(estate: Value) -> Option<Value> {
+    let chain = chains(&estate).remove(0);
+    if chain["verdict"] == "as-user" {
+        return Some(estate);
+    }
+    let fix = &chain["fixes"][0];
+    (fix["verdict"] == "as-user").then(|| edited(&estate, fix))
+}
+
+/// Lists the ways to break one fact of an estate: the pointer to a table, a key, and its bad value.
+fn faults(estate: &Value) -> Vec<(String, &'static str, Value)> {
+    let mut faults = vec![("/directory".to_owned(), "ntlm", json!("blocked"))];
+    for (list, key, value) in [
+        ("/client", "credential-guard", json!(true)),
+        ("/client", "forwards-ticket", json!("never")),
+        ("/client", "forwardable", json!(false)),
+        ("/service", "authentication", json!("ntlm")),
+        ("/service", "port", json!(50_001)),
+        ("/call", "host", json!("10.0.0.9")),
+        ("/call", "automatic-logon", json!(false)),
+        ("/directory/account", "service-principal-name", json!([])),
+        ("/directory/account", "ms-ds-allowed-to-delegate-to", json!([])),
+        ("/directory/account", "user-account-control", json!(["NOT_DELEGATED"])),
+        ("/directory/account", "member-of", json!(["Protected Users"])),
+        ("/directory/account", "has-aes-keys", json!(false)),
+    ] {
+        for (at, table) in estate.pointer(list).unwrap().as_array().unwrap().iter().enumerate() {
+            // To replace a stated value would break two things: what it gave, and what the new one takes.
+            let is_one_fault = table[key].is_null() || key == "ms-ds-allowed-to-delegate-to";
+            let is_computer = table["name"].as_str().is_some_and(|name| name.ends_with('$'));
+            if is_one_fault && (!is_computer || key == "ms-ds-allowed-to-delegate-to") {
+                faults.push((format!("{list}/{at}"), key, value.clone()));
+            }
+        }
+    }
+    faults
+}
+
+/// Whether two messages are the same but for names, or two spellings of one error.
+fn are_alike(one: &str, other: &str) -> bool {
+    let families: [&[&str]; 6] = [
+        &["SSPI context", "Server not found in Kerberos", "untrusted domain"],
+        &["401", "Incorrect Kerberos"],
+        &[
+            "denied",
+            "name is incorrect",
+            "operations error",
+            "forcibly closed",
+            "Unable to contact",
+            "Incorrect Kerberos",
+        ],
+        &["0x80090322"],
+        &["0x8009030e"],
+        &["ANONYMOUS LOGON"],
+    ];
+    let is_in = |message: &str, family: &[&str]| family.iter().any(|part| message.contains(part));
+    one == other || families.iter().any(|family| is_in(one, family) && is_in(other, family))
+}
+
+/// Returns the place of each hidden fault among the causes of its message, for every `step`-th random chain.
+fn places_of_hidden_faults(step: usize) -> Vec<usize> {
+    let mut places = Vec::new();
+    let mut wrong = Vec::new();
+    for sound in random_estates().step_by(step).filter_map(made_to_work) {
+        for (pointer, key, value) in faults(&sound) {
+            let mut estate = sound.clone();
+            estate.pointer_mut(&pointer).unwrap()[key] = value;
+            let Some(message) = simulate(&all_routes(&model(&estate))[0]).error_message else { continue };
+            let table = estate.pointer_mut(&pointer).unwrap();
+            table.as_object_mut().unwrap().remove(key);
+            let name = table["name"].clone();
+
+            let chain = with_error(&estate, &message).remove(0);
+            assert_ne!(chain["verdict"], "as-user", "{message}\n{}", text(&estate));
+            let causes = chain["error"]["causes"].as_array().unwrap();
+            for cause in causes.iter().filter(|cause| !cause["table"].is_null()) {
+                assert!(are_alike(cause["message"].as_str().unwrap(), &message), "{message}\n{cause}");
+            }
+            match causes.iter().position(|cause| cause["id"] == key && cause["name"] == name) {
+                Some(place) => places.push(place),
+                None => wrong.push(format!("{pointer}/{key}: {message}\n{}\n{estate}", chain["causes"])),
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{} of {}:\n{}", wrong.len(), places.len() + wrong.len(), wrong.join("\n"));
+    places
+}
+
+#[test]
+fn a_hidden_fault_is_among_the_causes_of_its_message() {
+    assert!(places_of_hidden_faults(6).len() > 30);
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn a_hidden_fault_is_among_the_causes_of_its_message_in_every_chain() {
+    let places = places_of_hidden_faults(1);
+    let early = places.iter().filter(|place| **place < 3).count();
+    println!("among the first three: {early} of {}", places.len());
+    assert!(early * 3 > places.len());
+}
+
+fn model(estate: &Value) -> Estate {
+    let files = Overlay([(ESTATE.to_owned(), text(estate).into_bytes())].into());
+    check::estate(&files, ESTATE).model_for_call_analysis().unwrap().clone()
+}
+
+fn simulate(route: &CallRoute) -> callboard_sim::call_chain::CallChainOutcome {
+    simulate_chain(route, &RolePlacement::default(), KdcMode::Windows)
+}
+
+/// Gives each service of an estate a neighbor on its computer, which Ben calls, and lets the first call a share.
+fn with_neighbors(estate: &Value, dice: &mut Dice) -> Value {
+    let mut truth = estate.clone();
+    let mut add =
+        |list: &str, table: Value| truth.pointer_mut(list).unwrap().as_array_mut().unwrap().push(table);
+    add("/client", json!({ "name": "Ben", "computer": "WS2" }));
+    add("/service", json!({ "name": "Files", "kind": "file-share", "computer": "FS1" }));
+    add("/call", json!({ "from": "S1", "to": "Files" }));
+    for (number, service) in (1..).zip(estate["service"].as_array().unwrap()) {
+        let name = format!("Neighbor{number}");
+        let kind = dice.pick(&["sql-server", "winrm", "iis", "report-server"]);
+        let account = dice.pick(&[
+            "NetworkService".to_owned(),
+            format!(r"CONTOSO\svc{number}"),
+            r"CONTOSO\neighbor".to_owned(),
+        ]);
+        add(
+            "/service",
+            json!({ "name": name, "kind": kind, "computer": service["computer"], "account": account, "authentication": "negotiate" }),
+        );
+        add("/call", json!({ "from": "Ben", "to": name }));
+    }
+    truth
+}
+
+fn without_some_facts(estate: &Value, dice: &mut Dice) -> Value {
+    let mut file = estate.clone();
+    for list in ["/service", "/call", "/directory/account"] {
+        for table in file.pointer_mut(list).unwrap().as_array_mut().unwrap() {
+            let is_needed = |key: &str| {
+                ["name", "kind", "computer", "service-class", "from", "to", "as", "login"].contains(&key)
+            };
+            table.as_object_mut().unwrap().retain(|key, _| is_needed(key) || dice.pick(&[true, true, false]));
+        }
+    }
+    file
+}
+
+/// Makes the changes of a fix that have commands. Like `setspn -S`, it adds no duplicate.
+fn run_commands(fix: &CallChainFix, mut route: CallRoute) -> CallRoute {
+    for change in fix.changes.iter().chain(fix.repairs.iter().flat_map(|repair| &repair.changes)) {
+        let is_held = |spn: &String| {
+            route
+                .directory
+                .accounts
+                .iter()
+                .any(|one| one.spns.iter().any(|own| own.eq_ignore_ascii_case(spn)))
+        };
+        match change {
+            RouteChange::Account(_, AccountChange::AddSpn(spn)) if is_held(spn) => {}
+            _ => change.apply(&mut route),
+        }
+    }
+    route
+}
+
+#[test]
+fn no_fix_breaks_a_chain_outside_the_file_without_saying_so() {
+    let mut harmful = 0;
+    let mut silent = Vec::new();
+    for (seed, estate) in (0..).zip((0..3).flat_map(|_| random_estates())) {
+        let dice = &mut Dice(drawn::bytes(seed, 300).into_iter());
+        let mut working = all_routes(&model(&with_neighbors(&estate, dice)));
+        working.retain(|route| simulate(route).verdict.is_success());
+        let file = without_some_facts(&estate, dice);
+        let query = ChainQuery { skips_defaults: true, ..ChainQuery::default() };
+        let answer = evaluate_chains(&model(&file), query).unwrap().remove(0);
+        for (at, fix) in answer.fixes.iter().flatten().chain(&answer.kerberos_fix).enumerate() {
+            let has_commands = fix.changes.iter().any(|change| matches!(change, RouteChange::Account(..)));
+            let is_broken =
+                |route: &&CallRoute| simulate(&run_commands(fix, (*route).clone())).verdict.is_broken();
+            let Some(victim) = working.iter().find(is_broken).filter(|_| has_commands) else { continue };
+            harmful += 1;
+            let chain = chains(&file).remove(0);
+            let cautions = chain["fixes"].get(at).unwrap_or(&chain["kerberos_fix"])["cautions"].to_string();
+            let is_called_by_http = victim.legs.iter().any(|leg| leg.service.service_class == "HTTP");
+            let is_named =
+                is_called_by_http && cautions.contains("its sites under other accounts refuse Kerberos");
+            if !is_named && !cautions.contains("Confirm first") {
+                let victim: Vec<&str> = victim.client_and_service_names().collect();
+                silent.push(format!("{:?} breaks {victim:?}: {cautions}\n{file}", fix.changes));
+            }
+        }
+    }
+    println!("{harmful} fixes would do harm");
+    assert!(silent.is_empty(), "{} of {harmful}:\n{}", silent.len(), silent.join("\n"));
+    assert!(harmful > 20, "{harmful}");
+}
