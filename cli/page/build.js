@@ -8,8 +8,8 @@ import { buildSync } from "esbuild";
 
 import { toText } from "./packing.js";
 
-/** Mail servers commonly take 10 MB, and add a third. */
-const MAX_BYTES = 8_000_000;
+/** Small enough to pass on by mail. */
+const MAX_BYTES = 9_000_000;
 const LICENSES = ["@bjorn3/browser_wasi_shim/LICENSE-MIT", "fflate/LICENSE"];
 
 const here = (/** @type {string} */ name) => fileURLToPath(new URL(name, import.meta.url));

@@ -1,10 +1,16 @@
 // The controls of the page. `callboard menu` says what to offer; this file knows nothing about clusters.
+import { Editor } from "./editor.js";
+import { drawForm } from "./form.js";
 import { COULD_NOT, Notice, Program } from "./program.js";
 import { answers, button, element, render, save } from "./result.js";
 import { toLine, toWords } from "./words.js";
 import { Workspace, decode, filesBelow } from "./workspace.js";
 
 /** @typedef {{ label: string, commands: string[][] }} Action */
+/**
+ * One of the questions that the page starts from.
+ * @typedef {{ goal: string, question: string, hint: string, bring: string, example: Action, tools: Action[], form: import("./form.js").Form | null }} Start
+ */
 /**
  * @template Choice
  * @typedef {{ heading: string, choices: Choice[] }} Group
@@ -17,7 +23,10 @@ import { Workspace, decode, filesBelow } from "./workspace.js";
  * @property {Action | null} import
  * @property {Action[]} questions
  * @property {{ start: string[], between: string[], end: string[], groups: Group<{ label: string, words: string[] }>[] } | null} what_if
- * @property {Action[]} tools
+ * @property {{ label: string, option: string, choices: string[] } | null} missing
+ * @property {{ line: number, text: string }[]} errors
+ * @property {string | null} suggested
+ * @property {Start[]} starts
  * @property {Group<Action>[]} examples
  */
 
@@ -33,7 +42,7 @@ function find(id, type) {
 }
 
 const part = (/** @type {string} */ id) => find(id, HTMLElement);
-const editor = find("editor", HTMLTextAreaElement);
+const editor = new Editor(find("editor", HTMLTextAreaElement), part("numbers"), part("errors"));
 const commandLine = find("command", HTMLInputElement);
 const faults = [find("first", HTMLSelectElement), find("second", HTMLSelectElement)];
 const program = new Program(part("worker").textContent, part("program").textContent);
@@ -46,6 +55,17 @@ let menu;
  * @type {import("./program.js").Files}
  */
 let results = new Map();
+/**
+ * The question that the user has chosen.
+ * @type {string | undefined}
+ */
+let goal;
+/**
+ * The forms by their headings. They are kept, so that one answer can be corrected.
+ * @type {Map<string, HTMLFormElement>}
+ */
+const forms = new Map();
+let lastPasted = "";
 let isEdited = false;
 let lastJob = Promise.resolve();
 
@@ -85,19 +105,88 @@ async function takeEdits() {
 
 async function readMenu() {
   const before = workspace.before ? ["--before", workspace.before] : [];
-  const outcome = await program.run(["menu", ...workspace.given, "--newest", String(workspace.newest), ...before], workspace.files);
+  const options = ["--newest", String(workspace.newest), ...before, ...(goal ? ["--goal", goal] : []), ...workspace.answers];
+  const outcome = await program.run(["menu", ...workspace.given, ...options], workspace.files);
   if (outcome.exit !== 0) throw new Notice(await outcome.printed.text());
   menu = JSON.parse(await outcome.out.text());
   showMenu();
 }
 
+/** @param {Action} action */
+function offer(action) {
+  return button(action.label, () => work(() => perform(action)));
+}
+
+/** @param {Start} start */
+function drawCard(start) {
+  const card = button(element("b", {}, start.question), () => {
+    choose(start);
+    // The files may be there already.
+    const ready = menu.questions.find(({ label }) => label === start.question);
+    if (ready) work(() => perform(ready));
+  });
+  card.append(" ", element("span", {}, start.hint));
+  return Object.assign(card, { ariaExpanded: "false" });
+}
+
+/**
+ * Shows what to bring for a question, with its example and its form.
+ * @param {Start} start
+ */
+function choose(start) {
+  const { bring, example, tools, form } = start;
+  goal = start.goal;
+  menu.starts.forEach((one, at) => (part("starts").children[at].ariaExpanded = String(one.goal === goal)));
+  const buttons = [button(example.label, () => work(() => tryExample(example))), ...tools.map(offer)];
+  part("start").replaceChildren(element("p", {}, bring), element("p", { className: "row" }, ...buttons));
+  if (!form) return;
+  const drawn = forms.get(form.heading) ?? drawForm(form, (command, message) => work(() => describe(command, message)));
+  forms.set(form.heading, drawn);
+  part("start").append(drawn);
+}
+
+/**
+ * Starts again with the estate that the answers of a form give.
+ * @param {string[]} command
+ * @param {string} message
+ */
+async function describe(command, message) {
+  const outcome = await program.run(command, new Map());
+  if (outcome.exit !== 0) throw new Notice(await outcome.printed.text());
+  if (!mayLoseEdits()) return;
+  const entries = [...outcome.written];
+  if (message.trim()) entries.push(["message.txt", new Blob([message])]);
+  workspace = new Workspace();
+  await addFiles(entries);
+  const summary = element("summary", {}, "This is about what you described; nothing was read from your servers. See what was assumed");
+  part("imported").append(element("details", {}, summary, ...(await answers([outcome], runLine))));
+}
+
+/** @param {Action} example */
+async function tryExample(example) {
+  if (!mayLoseEdits()) return;
+  workspace = new Workspace();
+  await answerFiles();
+  await perform(example);
+}
+
+function showMissing() {
+  const { missing } = menu;
+  const select = find("lacking", HTMLSelectElement);
+  part("missing").hidden = !missing;
+  select.labels[0].textContent = missing?.label ?? "";
+  select.replaceChildren(...["", ...(missing?.choices ?? [])].map((value) => element("option", { value }, value || "Choose")));
+}
+
 function showMenu() {
-  const offer = (/** @type {Action} */ action) => button(action.label, () => work(() => perform(action)));
   const remover = (/** @type {string} */ path) =>
     Object.assign(button("Remove", () => work(() => removeFile(path))), { ariaLabel: `Remove ${path}` });
   document.body.classList.toggle("has-files", menu.files.length > 0);
   part("files").replaceChildren(...menu.files.map((file, at) => element("li", {}, element("bdi", {}, file), " ", remover(workspace.given[at]))));
-  part("tools").replaceChildren(...menu.tools.map(offer));
+  if (!part("starts").hasChildNodes()) part("starts").append(...menu.starts.map(drawCard));
+  showMissing();
+  part("suggestion").hidden = !menu.suggested;
+  editor.showErrors(menu.errors);
   part("questions").replaceChildren(...menu.questions.map(offer));
   fill(find("example", HTMLSelectElement), menu.examples);
   part("what-if").hidden = !menu.what_if;
@@ -201,6 +290,9 @@ async function answerFiles() {
   }
   const estate = workspace.files.get(menu.estate ?? "");
   editor.value = estate ? await decode(estate) : "";
+  if (menu.missing) return part("lacking").focus();
+  // With errors that leave nothing to ask, the way on is in the editor.
+  if (menu.errors.length > 0 && menu.questions.length === 1) find("edit", HTMLDetailsElement).open = true;
   if (menu.questions.length > 0) await perform(menu.questions[0]);
 }
 
@@ -221,15 +313,17 @@ function onSubmit(id, act) {
 
 /** @param {string} text */
 function addText(text) {
+  lastPasted = text;
   if (text.trim()) work(() => addFiles([["pasted.txt", new Blob([text])]]));
 }
 
-const chooser = find("choose", HTMLInputElement);
-chooser.addEventListener("change", () => {
-  const chosen = [...(chooser.files ?? [])];
-  chooser.value = "";
-  work(() => addFiles(chosen.map((file) => [file.name, file])));
-});
+for (const chooser of [find("choose", HTMLInputElement), find("folder", HTMLInputElement)]) {
+  chooser.addEventListener("change", () => {
+    const chosen = [...(chooser.files ?? [])];
+    chooser.value = "";
+    work(() => addFiles(chosen.map((file) => [file.webkitRelativePath || file.name, file])));
+  });
+}
 document.addEventListener("dragover", (event) => event.preventDefault());
 document.addEventListener("drop", (event) => {
   const files = [...(event.dataTransfer?.files ?? [])];
@@ -241,13 +335,13 @@ document.addEventListener("drop", (event) => {
   work(async () => addFiles(hasFolder ? await filesBelow(entries).catch(refuseFolder) : files.map((file) => [file.name, file])));
 });
 document.addEventListener("paste", (event) => {
-  const isTyping = event.target instanceof HTMLTextAreaElement || event.target === commandLine;
+  const isTyping = event.target instanceof HTMLTextAreaElement || (event.target instanceof HTMLInputElement && event.target.type === "text");
   if (!isTyping) addText(event.clipboardData?.getData("text") ?? "");
 });
 
 /** @returns {never} */
 function refuseFolder() {
-  throw new Notice("This browser does not read a dropped folder. Drop the files in it, or a ZIP archive of it.");
+  throw new Notice('This browser does not read a dropped folder. Use "Choose a folder".');
 }
 
 onSubmit("paste", () => {
@@ -255,14 +349,17 @@ onSubmit("paste", () => {
   addText(field.value);
   field.value = "";
 });
-onSubmit("try", () =>
-  work(async () => {
-    const [example] = chosenIn(find("example", HTMLSelectElement), menu.examples);
-    if (!mayLoseEdits()) return;
-    workspace = new Workspace();
-    await perform(example);
-  }),
-);
+onSubmit("try", () => work(() => tryExample(chosenIn(find("example", HTMLSelectElement), menu.examples)[0])));
+onSubmit("missing", () => {
+  if (menu.missing) workspace.answers = [menu.missing.option, find("lacking", HTMLSelectElement).value];
+  work(answerFiles);
+});
+part("suggestion").querySelector("button")?.addEventListener("click", () => {
+  menu.starts.filter((start) => start.goal === menu.suggested).forEach(choose);
+  const message = find("message", HTMLTextAreaElement);
+  message.value = lastPasted;
+  message.focus();
+});
 onSubmit("what-if", () =>
   work(async () => {
     if (!menu.what_if) return perform(menu.questions[0]);
@@ -273,8 +370,13 @@ onSubmit("what-if", () =>
   }),
 );
 onSubmit("type", () => runLine(commandLine.value));
-onSubmit("edits", () => work(() => perform(menu.questions[0])));
-editor.addEventListener("input", () => (isEdited = true));
+onSubmit("edits", () =>
+  work(async () => {
+    await perform(menu.questions[0]);
+    if (menu.questions.length === 1) part("errors").querySelector("button")?.focus();
+  }),
+);
+part("editor").addEventListener("input", () => (isEdited = true));
 part("save-estate").addEventListener("click", async () => {
   // Without the program, so that edits can be saved when it fails.
   if (!menu.estate) return;

@@ -28,6 +28,11 @@ export class Workspace {
    */
   before;
   hasUnsavedEdits = false;
+  /**
+   * The options with which the user has answered what the files lack.
+   * @type {string[]}
+   */
+  answers = [];
 
   /**
    * Adds all files or none. A ZIP archive is unpacked.

@@ -90,6 +90,7 @@ use library::BuiltInOverlayReader;
     max_term_width = 100,
     after_help = "Start here:
   callboard report shipped:contoso               # see the report of an example
+  callboard new cluster                          # describe your cluster with a few answers
   callboard import --collector -o collect.ps1    # get the script that reads your cluster
   callboard explain \"event 1069\"                 # look up a message
   callboard what-if --help                       # see the options and examples of a command"
@@ -104,6 +105,7 @@ struct Cli {
 #[derive(Debug, Subcommand)]
 enum Command {
     Example(commands::example::Args),
+    New(commands::new::Args),
     Report(commands::report::Args),
     Import(commands::import::Args),
     Validate(commands::validate::Args),
@@ -134,7 +136,7 @@ impl Command {
     /// Returns true if the command handles `--output` itself, instead of having its standard output
     /// redirected.
     fn handles_output_option(&self) -> bool {
-        matches!(self, Command::Report(_))
+        matches!(self, Command::Report(_) | Command::New(_))
             || matches!(self, Command::Example(args) if args.makes_copy())
             || matches!(self, Command::Redact(args) if args.has_output_folder())
             || matches!(self, Command::Import(args) if args.has_output_folder())
@@ -155,6 +157,7 @@ impl Command {
     fn run(&self, io: &mut Io<'_>) -> Result<Exit, Error> {
         match self {
             Command::Example(args) => commands::example::run(args, io),
+            Command::New(args) => commands::new::run(args, io),
             Command::Menu(args) => commands::menu::run(args, io),
             Command::Report(args) => commands::report::run(args, io),
             Command::Import(args) => commands::import::run(args, io),

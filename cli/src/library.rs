@@ -343,8 +343,15 @@ pub(crate) struct Example {
     pub(crate) summary: String,
 }
 
-/// The example that a newcomer should see first.
-const FIRST_EXAMPLE: &str = "contoso";
+/// The clusters that people recognize, in the order in which they are listed. The others serve scenarios.
+const FEATURED_CLUSTERS: [&str; 6] =
+    ["contoso", "replica-pair", "two-data-centers", "other-side", "clustered-replica", "two-subnets"];
+
+impl Example {
+    pub(crate) fn is_featured(&self) -> bool {
+        self.topic == Topic::DoubleHop || FEATURED_CLUSTERS.contains(&self.name)
+    }
+}
 
 /// Lists the shipped estates.
 pub(crate) fn examples() -> Vec<Example> {
@@ -359,7 +366,8 @@ pub(crate) fn examples() -> Vec<Example> {
         Some(Example { name, topic, summary: to_sentence(named.map_or(sentence, |(_, rest)| rest)) })
     };
     let mut all: Vec<Example> = built_in_file_paths().iter().filter_map(example).collect();
-    all.sort_by_key(|example| (example.name != FIRST_EXAMPLE, example.name));
+    let rank = |name| FEATURED_CLUSTERS.iter().position(|one| *one == name).unwrap_or(usize::MAX);
+    all.sort_by_key(|example| (rank(example.name), example.name));
     all
 }
 

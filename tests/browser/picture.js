@@ -21,10 +21,8 @@ await withPage(browser, report, { colorScheme: "light" }, async (page) => {
 });
 if (process.argv[3]) {
   await withPage(browser, process.argv[3], { colorScheme: "light" }, async (page) => {
-    await page.locator("#example").selectOption(await page.locator('#example option[value^="contoso:"]').getAttribute("value"));
-    await page.getByRole("button", { name: "Try it" }).click();
-    await page.frameLocator("iframe").locator(".today").waitFor({ timeout: 120_000 });
-    await page.screenshot({ path: join(repository, "docs/browser.png"), fullPage: true, clip: { x: 32, y: 0, width: 1216, height: 1050 } });
+    await page.getByRole("button", { name: "Will it survive?" }).click({ timeout: 120_000 });
+    await page.screenshot({ path: join(repository, "docs/browser.png"), fullPage: true, clip: { x: 32, y: 0, width: 1216, height: 800 } });
   });
 }
 await browser.close();

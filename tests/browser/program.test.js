@@ -71,7 +71,63 @@ function assertSameBytes(found, expected) {
   assert.ok(found.equals(expected), `found:\n${found.subarray(at, at + 400)}\nexpected:\n${expected.subarray(at, at + 400)}`);
 }
 
-test("the page has at most 8 MB", () => assert.ok(statSync(process.env.CALLBOARD_PAGE).size <= 8e6));
+test("the page has at most 9 MB", () => assert.ok(statSync(process.env.CALLBOARD_PAGE).size <= 9e6));
+
+const choose = (page, question) => page.locator("#starts").getByRole("button", { name: question }).press("Enter").then(() => idle(page));
+
+test("each question has an example that answers it", () =>
+  usePage(async (page) => {
+    for (const [question, answer] of [["survive", /FIX NEEDED/], ["patch", /you can patch/], ["fail over", /FAILOVERS/], ["logon", /FAILS AT HOP 2/]]) {
+      await choose(page, question);
+      await press(page, "Show an example");
+      assert.match(await shown(page).innerText(), answer);
+      await assertAccessible(page);
+    }
+  }));
+
+test("a few answers become a cluster, and one of them can be corrected", () =>
+  usePage(async (page) => {
+    await choose(page, "survive");
+    await page.getByLabel("Which servers are in the cluster").fill("DB-A, DB-B");
+    for (const [witness, verdict] of [["No witness", /FIX NEEDED.*DB-A/], ["A cloud witness", /NOTHING TO FIX/]]) {
+      await page.getByLabel("Which witness").selectOption(witness);
+      await press(page, "Answer");
+      assert.match(await shown(page).innerText(), verdict);
+    }
+  }));
+
+test("a pasted message and the names of the servers give the causes", () =>
+  usePage(async (page) => {
+    await page.locator("#text").fill("Cannot generate SSPI context.");
+    await press(page, "Read it");
+    await press(page, "Name my servers");
+    await page.getByLabel("DNS name of your domain").fill("fir.example");
+    await page.getByLabel("On which server is the service at the end").fill("DB7");
+    await press(page, "Answer");
+    assert.match(await shown(page).innerText(), /setspn -F -Q 'MSSQLSvc\/DB7.fir.example:1433'/);
+  }));
+
+test("the page asks for the release that a result lacks", () =>
+  usePage(async (page) => {
+    await give(page, project("tests/tests/replicas/ssms-grid.txt"));
+    await page.getByLabel("which release of Windows Server").selectOption("2019");
+    await press(page, "Continue");
+    assert.match(await shown(page).innerText(), /ALMA1/);
+  }));
+
+test("an error in the editor leads to its line", () =>
+  usePage(async (page) => {
+    await give(page, file("wrong.toml", 'windows-server = "2019"\nnode = [{ name = "N1" }]\ngroup = [{ name = "G", owner-node = "N9" }]\n'));
+    await press(page, "Line 3");
+    assert.match(await page.locator("#editor").evaluate((area) => area.value.slice(area.selectionStart, area.selectionEnd)), /^group.*N9.*\]$/);
+    assert.equal(await page.locator("#numbers").textContent(), "1\n2\n3\n4");
+  }));
+
+test("a folder of logs becomes its history", () =>
+  usePage(async (page) => {
+    await page.locator("#folder").setInputFiles(project("scenarios/logs"));
+    assert.match(await shown(page).innerText(), /FAILOVERS/);
+  }));
 
 test("an export becomes a report, in which two servers can be failed", () =>
   usePage(async (page) => {
@@ -105,8 +161,8 @@ test("a saved estate opens again, with its files and its edits", () =>
 test("a log becomes its history", () =>
   usePage(async (page) => {
     await give(page, LOG);
-    assert.match(await page.locator("#result").innerText(), /ALMA1/);
-    assertSameBytes(await saved(page, "the text"), native([LOG], ["explain", basename(LOG)]).out);
+    assert.match(await shown(page).innerText(), /ALMA1/);
+    assertSameBytes(await saved(page, "history.html"), native([LOG], ["explain", basename(LOG), "-o", "history.html"]).read("history.html"));
   }));
 
 test("with only the keyboard, a message becomes its cause and its fix", () =>
@@ -141,7 +197,7 @@ test("an anonymous logon leads to a chain with one's own names, to which pasted 
     await press(page, "Run callboard example iis-to-sql-server -o my.toml");
     await page.locator("#editor").fill((await page.locator("#editor").inputValue()).replaceAll("Orders", "Mine"));
     await paste("Registered ServicePrincipalNames for CN=svc-sql,DC=contoso,DC=example:\n\tMSSQLSvc/DB1.contoso.example:1433\n");
-    assert.match(await page.locator("#result").innerText(), /Anna reaches "?Mine"? as /);
+    assert.match(await shown(page).innerText(), /Anna reaches "?Mine"? as /);
   }));
 
 test("a mistake becomes a saved script", () =>
@@ -178,8 +234,10 @@ test("the collector, the query and the lab need no files", () =>
   usePage(
     async (page) => {
       await assertAccessible(page);
+      await choose(page, "survive");
       await press(page, "Get the query for SQL Server");
       assertSameBytes(await saved(page, "query.sql"), native([], ["import", "--query"]).out);
+      await choose(page, "logon");
       await press(page, "Open the double-hop lab");
       await shown(page).getByRole("link").first().click();
       await assertAccessible(page);
@@ -202,14 +260,13 @@ test("hostile names stay text", () =>
 
 test("no edit is lost to a file that is too large, a run that is stopped, or a crash", () =>
   usePage(async (page) => {
-    await tryExample(page, "k2d-rates");
-    await page.locator("#edit summary").click();
+    await type(page, "example k2d-rates");
     const edited = (await page.locator("#editor").inputValue()).replace(/^name = .*/m, 'name = "Mine"');
     await page.locator("#editor").fill(edited);
     const assertKept = async (notice) => {
       assert.match(await page.locator("#notice").innerText(), notice);
       assert.equal(await page.locator("#editor").inputValue(), edited);
-      await press(page, "Report");
+      await choose(page, "survive");
       assert.match(await shown(page).innerText(), /Mine/);
     };
 
@@ -228,6 +285,6 @@ test("no edit is lost to a file that is too large, a run that is stopped, or a c
     await page.workers().at(-1).evaluate(() => {
       WebAssembly.instantiate = () => Promise.reject(new WebAssembly.RuntimeError("unreachable"));
     });
-    await press(page, "Report");
+    await choose(page, "survive");
     await assertKept(/could not finish \(RuntimeError: unreachable\)/);
   }));

@@ -24,6 +24,9 @@ use crate::render::layout::LayoutWriter;
 pub(crate) struct Args {
     /// The example to copy (default: list them)
     name: Option<String>,
+    /// Also list the small clusters on which the shipped scenarios are based
+    #[arg(long, conflicts_with = "name")]
+    all: bool,
     #[arg(from_global)]
     output: Option<PathBuf>,
 }
@@ -38,13 +41,14 @@ impl Args {
 pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     match &args.name {
         Some(name) => copy(name.trim().trim_start_matches(BUILT_IN_FILE_PREFIX), args.output.as_deref(), io)?,
-        None => list(io)?,
+        None => list(args.all, io)?,
     }
     Ok(Exit::Ok)
 }
 
-fn list(io: &mut Io<'_>) -> Result<(), Error> {
-    let examples = library::examples();
+fn list(lists_all: bool, io: &mut Io<'_>) -> Result<(), Error> {
+    let (examples, others): (Vec<_>, Vec<_>) =
+        library::examples().into_iter().partition(|example| lists_all || example.is_featured());
     for topic in Topic::ALL {
         let rows = examples.iter().filter(|example| example.topic == topic);
         let rows = rows.map(|example| vec![example.name.to_owned(), example.summary.clone()]).collect();
@@ -52,7 +56,11 @@ fn list(io: &mut Io<'_>) -> Result<(), Error> {
         LayoutWriter::for_standard_output(io).print_table(&table)?;
         writeln!(io.out)?;
     }
-    Ok(writeln!(io.out, "Try one: callboard report shipped:NAME\nCopy one: callboard example NAME")?)
+    writeln!(io.out, "Try one: callboard report shipped:NAME\nCopy one: callboard example NAME")?;
+    if !others.is_empty() {
+        writeln!(io.out, "List {} more: callboard example --all", others.len())?;
+    }
+    Ok(writeln!(io.out, "Describe your own: callboard new cluster, or callboard new chain")?)
 }
 
 fn copy(name: &str, output: Option<&Path>, io: &mut Io<'_>) -> Result<(), Error> {
@@ -61,7 +69,7 @@ fn copy(name: &str, output: Option<&Path>, io: &mut Io<'_>) -> Result<(), Error>
         name: name.to_owned(),
         help: match library::similar_example(name) {
             Some(near) => format!("did you mean `{near}`?"),
-            None => "`callboard example` lists them".to_owned(),
+            None => "`callboard example --all` lists them".to_owned(),
         },
     };
     let bytes = library::relocatable_built_in_copy(name).map_err(unknown)?;
@@ -69,7 +77,11 @@ fn copy(name: &str, output: Option<&Path>, io: &mut Io<'_>) -> Result<(), Error>
     if path.extension().is_none() {
         path.set_extension("toml");
     }
-    let path = output.map_or(path, Path::to_owned);
+    write_new_file(output.map_or(path, Path::to_owned), bytes, io)
+}
+
+/// Writes a file for the user to work on, or prints it for `-`. It replaces no other content.
+pub(super) fn write_new_file(path: PathBuf, bytes: Vec<u8>, io: &mut Io<'_>) -> Result<(), Error> {
     if path == Path::new(STANDARD_INPUT) {
         return Ok(io.out.write_all(&bytes)?);
     }

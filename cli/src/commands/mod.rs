@@ -12,6 +12,7 @@ pub mod lesson;
 pub(crate) mod manual;
 pub(crate) mod menu;
 pub mod merge;
+pub(crate) mod new;
 pub mod options;
 pub(crate) mod overview;
 pub(crate) mod redact;

@@ -7,7 +7,7 @@ use clap::Command;
 /// The headings of the list, each with its commands. A command that is not named here is listed under
 /// [`OTHER_COMMANDS_HEADING`].
 const COMMAND_GROUPS: [(&str, &[&str]); 4] = [
-    ("Everyday commands", &["example", "import", "report", "what-if", "validate", "hop", "explain"]),
+    ("Everyday commands", &["example", "new", "import", "report", "what-if", "validate", "hop", "explain"]),
     ("Commands for changes", &["diff", "plan", "apply", "gate"]),
     ("Commands for testing", &["run", "sweep", "serve"]),
     ("Commands for teaching", &["lesson", "compare"]),

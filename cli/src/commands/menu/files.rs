@@ -1,11 +1,13 @@
 //! Sorts the files that were given to `callboard.html` by the command that takes them.
 
+use callboard_sim::call_chain::Symptom;
 use callboard_validator::files::FileNameOrigin;
 use callboard_validator::import::{self, FileCommand};
 
 use crate::commands::report::is_plan_file;
-use crate::inputs::has_extension;
+use crate::inputs::{has_extension, read_text};
 use crate::io::Io;
+use crate::reference::symptoms::recognize;
 
 /// The files of the user, by what is done with them.
 #[derive(Default)]
@@ -22,16 +24,25 @@ pub(super) struct Sorted<'a> {
     /// Files that an estate may name, and that can be checked by themselves.
     pub(super) parts: Vec<&'a str>,
     logs: Vec<&'a str>,
+    /// The newest file that has a logon error.
+    pub(super) logon_error: Option<&'a str>,
     /// What each file is.
     pub(super) descriptions: Vec<String>,
 }
 
 impl<'a> Sorted<'a> {
-    pub(super) fn new(names: &'a [String], newest: usize, io: &Io<'_>) -> Sorted<'a> {
+    pub(super) fn new(names: &'a [String], newest: usize, wants_logon: bool, io: &Io<'_>) -> Sorted<'a> {
         let newest = &names[names.len().saturating_sub(newest)..];
         let mut sorted = Sorted { all: names, newest, ..Sorted::default() };
         for name in names {
-            let what = sorted.add(name, io);
+            let mut what = sorted.add(name, io);
+            // Where the user asks about a logon, a text that is no known error must not be passed over.
+            let is_message =
+                if wants_logon { !sorted.describes(name) } else { sorted.has_logon_error(name, io) };
+            if is_message {
+                sorted.logon_error = Some(name);
+                what = "error message";
+            }
             sorted.descriptions.push(format!("{name}: {what}"));
         }
         sorted
@@ -86,12 +97,24 @@ impl<'a> Sorted<'a> {
 
     /// Whether the newest files ask what happened, and not what would. A cluster.log is an export too.
     pub(super) fn asks_for_cause(&self) -> bool {
-        let describes = |name: &&str| {
-            [&self.estates, &self.plans, &self.exports, &self.facts, &self.parts]
-                .iter()
-                .any(|list| list.contains(name))
-        };
-        self.newest.iter().map(String::as_str).all(|name| self.logs.contains(&name) || !describes(&name))
+        self.newest.iter().map(String::as_str).all(|name| self.logs.contains(&name) || !self.describes(name))
+    }
+
+    fn describes(&self, name: &str) -> bool {
+        [&self.estates, &self.plans, &self.exports, &self.facts, &self.parts]
+            .iter()
+            .any(|list| list.contains(&name))
+    }
+
+    fn has_logon_error(&self, name: &str, io: &Io<'_>) -> bool {
+        !self.describes(name)
+            && !self.is_log(name)
+            && read_text(name, FileNameOrigin::Typed, io)
+                .is_ok_and(|text| recognize(&text).symptom != Symptom::Unknown)
+    }
+
+    pub(super) fn is_log(&self, name: &str) -> bool {
+        self.logs.contains(&name)
     }
 
     /// Lists the files to explain: the newest if they are only messages, or else the logs.

@@ -1,4 +1,4 @@
-//! The examples of `docs/double-hop.md` and `docs/trusts.md` give the verdicts that they state, and together they use every key.
+//! The examples of the pages about chains give the verdicts that they state, and together they use every key.
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
@@ -9,7 +9,7 @@ use callboard_validator::document::keys::{TableKind, ValueType};
 use serde_json::Value;
 
 fn page() -> String {
-    ["docs/double-hop.md", "docs/trusts.md"]
+    ["docs/double-hop.md", "docs/chains.md", "docs/trusts.md"]
         .map(|page| std::fs::read_to_string(workspace().join(page)).unwrap())
         .concat()
 }

@@ -6,6 +6,7 @@ mod commands;
 mod coverage;
 mod examples;
 mod fidelity;
+mod first_steps;
 mod keys_page;
 mod lessons;
 mod library_page;

@@ -1,0 +1,78 @@
+//! The ways in for a newcomer: an estate from a few answers, and the tutorial.
+
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use callboard::io::Io;
+use callboard_tests::{Overlay, callboard, callboard_on};
+use serde_json::Value;
+
+/// Runs a command on the estate that some answers give, and returns its JSON.
+fn ask(answers: &str, command: &[&str]) -> Value {
+    let words: Vec<&str> = ["new"].into_iter().chain(answers.split_whitespace()).chain(["-o", "-"]).collect();
+    let made = callboard(&words);
+    assert_eq!(made.code, 0, "{answers}: {}", made.err);
+    let files = Overlay([("new.toml".to_owned(), made.out.into_bytes())].into());
+    let said = callboard_on(files, &[&[command[0], "new.toml"], &command[1..], &["--format", "json"]].concat());
+    serde_json::from_str(&said.out).unwrap_or_else(|_| panic!("{answers}: {}", said.err))
+}
+
+#[test]
+fn the_answers_decide_whether_the_loss_of_the_active_server_is_survived() {
+    for role in ["availability-group", "clustered-instance", "file-server"] {
+        for (witness, verdict) in [("--witness none", "no"), ("--witness disk", "yes-if"), ("--witness file-share", "yes-if"), ("", "unknown")] {
+            let answers = format!("cluster --servers A,B --role {role} {witness}");
+            assert_eq!(ask(&answers, &["what-if", "lose", "A"])["answer"]["verdict"], verdict, "{answers}");
+        }
+    }
+    for (rest, verdict) in [
+        ("A,B --failover manual", "no"),
+        ("A,B --far b", "no"),
+        ("A,B,C --far C --no-vote C", "yes-if"),
+        ("A,B,C --far C --no-vote C --role fci", "yes-if"),
+    ] {
+        let answers = format!("cluster --witness cloud --servers {rest}");
+        assert_eq!(ask(&answers, &["what-if", "lose", "A"])["answer"]["verdict"], verdict, "{answers}");
+    }
+}
+
+#[test]
+fn a_server_is_read_as_people_write_it() {
+    for (server, spn) in [
+        (r"tcp:DB1\SALES,50001", "MSSQLSvc/DB1.fir.example:50001"),
+        ("DB1 --alias lsn,1500", "MSSQLSvc/lsn.fir.example:1500"),
+        (r"\\FS1\data --to file-share", "cifs/FS1.fir.example"),
+        ("https://web2.fir.example:8443/shop --to iis", "HTTP/web2.fir.example"),
+    ] {
+        let answers = format!("chain --domain fir.example --user o'hara\" --via iis --via-server WEB1 --server {server}");
+        let chain = &ask(&answers, &["hop"])["chains"][0];
+        assert_eq!((chain["hops"][1]["spn"].as_str(), chain["verdict"].as_str()), (Some(spn), Some("anonymous")));
+    }
+}
+
+#[test]
+fn answers_that_contradict_each_other_are_refused_with_the_reason() {
+    for (answers, reason) in [
+        ("cluster", "name the servers"),
+        ("cluster --servers A,a", "two nodes are named"),
+        ("cluster --servers A,B --far C", "C is not among the servers"),
+        ("cluster --servers A,B --far A", "the active one"),
+        ("chain --server DB1 --domain CORP", "DNS name"),
+        ("chain --server DB1,DB2 --domain a.example", "not one server"),
+        ("chain --server DB1 --domain a.example --via iis", "its kind and its server"),
+    ] {
+        let said = callboard(&[&["new", "-o", "-"], &answers.split(' ').collect::<Vec<_>>()[..]].concat());
+        assert!(said.code == 2 && said.out.is_empty() && said.err.contains(reason), "{answers}: {}", said.err);
+    }
+}
+
+#[test]
+fn a_terminal_asks_again_until_it_has_what_the_options_would_give() {
+    let mut out = Vec::new();
+    let mut prompts = Vec::new();
+    let typed = "\nA and B\n9\n1\nSales\nCloud\n\n\n\n2019\n";
+    let mut io = Io { asked: Some(Box::new(typed.as_bytes())), ..Io::captured(&mut out, &mut prompts) };
+    callboard::run(["callboard", "new", "cluster", "-o", "-"].map(Into::into), &mut io);
+    drop(io);
+    let options = "new cluster --servers A,B --name Sales --witness cloud --release 2019 -o -";
+    assert_eq!(String::from_utf8(out).unwrap(), callboard(&options.split(' ').collect::<Vec<_>>()).out);
+}
