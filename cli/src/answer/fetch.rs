@@ -54,11 +54,11 @@ impl Source {
     pub(super) fn instruction(&self) -> Option<LineV1> {
         let (text, commands) = match self {
             Source::Collector => (
-                "write the collector, run it on a node, and import its file",
+                "get the collector, run it on a node, and import its file",
                 vec![collector_command(), CommandV1::on_server(r".\collect.ps1 -All")],
             ),
             Source::Query => (
-                "write the query, run it on the primary, and import its result",
+                "get the query, run it on the primary, and import its result",
                 vec![CommandV1::callboard("import --query -o replicas.sql")],
             ),
             Source::Cmdlet(cmdlet) => {

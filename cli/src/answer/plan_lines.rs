@@ -115,7 +115,7 @@ fn summarize(plan: &PlanV1) -> String {
     };
     let can_be_undone = plan.steps.iter().all(|step| step.undo_obstacle().is_none());
     let mut facts = vec![count_with_noun(plan.steps.len(), "step"), outage.to_owned()];
-    facts.extend(fixed_time(plan).map(rough_duration));
+    facts.extend(fixed_time(plan).map(|time| format!("{} in all", rough_duration(time))));
     facts.push(if can_be_undone { "can be undone" } else { "can't be fully undone" }.to_owned());
     facts.join(", ")
 }

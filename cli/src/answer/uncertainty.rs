@@ -228,7 +228,7 @@ pub(super) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut 
     }
     if let count @ 1.. = unplaced.len() {
         clauses.push(format!(
-            "it is unknown whether {} {} can go to another node: the estate states no replicas. \
+            "it is unknown whether {} {} can go to another node: the replicas were not read. \
              What follows assumes that every node has a synchronized replica with automatic failover",
             singular_or_plural(count, "role", "roles"),
             join_list(unplaced, "and")

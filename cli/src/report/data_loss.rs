@@ -64,7 +64,7 @@ impl DataLossRiskV1 {
         let unknown = if !unplaced.is_empty() {
             let groups = join_list(unplaced.iter().copied().map(role), "and");
             Some(format!(
-                "It is unknown whether a failover of {groups} loses data: the estate states no replicas."
+                "It is unknown whether a failover of {groups} loses data: the replicas were not read."
             ))
         } else if is_uncertain || swept.availability_groups.skipped_sequence_count > 0 {
             let which = if risky.is_empty() { "a" } else { "any other" };

@@ -142,7 +142,7 @@ impl DiagnosisV1 {
         } else {
             "the steps for when a person must act"
         };
-        answer.layout.propose(Priority::Look, LineV1::next(format!("open the page; it has {page}")));
+        answer.layout.propose(Priority::Look, LineV1::next(format!("open the HTML report; it has {page}")));
     }
 
     fn headline_of(&self, name: &str) -> Headline {

@@ -1,5 +1,7 @@
 //! CLU060: the instances of a group should have the same logins, jobs and other objects.
 
+use callboard_sim::model::server_object::{Difference, ServerObjectKind};
+
 use crate::finding::{Findings, Grade, Severity};
 use crate::rules::rule::{Check, HarmDemonstration, Rule};
 use crate::survey::{ResourceType, Survey};
@@ -16,8 +18,14 @@ pub(super) static RULE: Rule = rule! {
     checks: &[Check::Estate(check_other_objects)],
 };
 
-/// The most objects that the message names. The estate has all.
-const MAX_NAMED: usize = 12;
+/// The most objects that the message names for each kind of difference. The estate has all.
+const MAX_NAMED: usize = 7;
+
+const DIFFERENCES: [(Difference, &str); 3] = [
+    (Difference::Differs, "not the same"),
+    (Difference::Missing, "missing on one"),
+    (Difference::Disabled, "disabled on one"),
+];
 
 fn check_other_objects(survey: &Survey, findings: &mut Findings<'_>) {
     for group in survey.resources_of_type(ResourceType::AvailabilityGroup) {
@@ -25,17 +33,24 @@ fn check_other_objects(survey: &Survey, findings: &mut Findings<'_>) {
             survey.server_objects_of(group).filter(|one| !one.is_needed && !one.differences.is_empty());
         let mut others: Vec<_> = others.collect();
         // No evidence is possible for the kinds that are few, so they are the likeliest to matter.
-        others.sort_by_key(|one| one.kind.info().can_be_disabled);
+        // A login that is used has left evidence, so those without come last.
+        others.sort_by_key(|one| (one.kind.info().can_be_disabled, one.kind == ServerObjectKind::Login));
         let Some(first) = others.first() else { continue };
-        let named = others.iter().take(MAX_NAMED);
-        let mut names: Vec<String> =
-            named.map(|one| format!("{} `{}`", one.kind.info().noun, one.name.value)).collect();
-        if others.len() > MAX_NAMED {
-            names.push(format!("and {} more", others.len() - MAX_NAMED));
+        let mut lists = Vec::new();
+        for (difference, label) in DIFFERENCES {
+            let mut objects = others.iter().filter(|one| one.differences[0].1 == difference);
+            let named = objects.by_ref().take(MAX_NAMED);
+            let mut names: Vec<String> =
+                named.map(|one| format!("{} `{}`", one.kind.info().noun, one.name.value)).collect();
+            if let more @ 1.. = objects.count() {
+                names.push(format!("and {more} more"));
+            }
+            if !names.is_empty() {
+                lists.push(format!("{} ({label})", names.join(", ")));
+            }
         }
         let name = &survey.resources[group].name.value;
-        let message =
-            format!("the replicas of `{name}` differ in what it is not known to need: {}", names.join(", "));
+        let message = format!("the replicas of `{name}` differ in what it may need: {}", lists.join("; "));
         findings
             .report(name, first.name.place, message)
             .help("set `needed = true` for each that the group uses, and acknowledge CLU060 for the rest");

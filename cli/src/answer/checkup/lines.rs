@@ -111,7 +111,7 @@ fn in_full(lead: &str, one: &ProblemV1) -> Vec<LineV1> {
 }
 
 fn problem(lead: &str, one: &ProblemV1) -> LineV1 {
-    let promise = if one.breaks_promise { "; that breaks a promise of the estate" } else { "" };
+    let promise = if one.breaks_promise { "; the file promises that this works" } else { "" };
     LineV1::new(LabelV1::Problem, format!("{lead}{}{promise}", restyle(&one.summary)))
 }
 

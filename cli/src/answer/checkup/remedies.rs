@@ -43,8 +43,7 @@ pub(super) fn describe(estate: &Estate, problem: &Problem, described: &mut Probl
             other_side::add_command_and_price(estate, &cure.edits, described);
         }
         Remedy::Witness => {
-            let step =
-                "set up a file share or cloud witness that fails with no server or site of the cluster";
+            let step = "set up a file share or cloud witness outside the servers and sites of the cluster";
             described.fix = vec![step.to_owned()];
             described.result = Some("the cluster then keeps quorum".to_owned());
         }
@@ -67,7 +66,11 @@ fn describe_result(estate: &Estate, lead: &Symptom, cure: &Cure) -> String {
         }
         Symptom::Harm(_, harm) => match (harm.victim, cure.outage) {
             (HarmedObject::Role(role), Some(outage)) => {
-                format!("{} then works again within {}", format_role(estate, role), rough_duration(outage))
+                format!(
+                    "{} then recovers from that failure within {}",
+                    format_role(estate, role),
+                    rough_duration(outage)
+                )
             }
             (HarmedObject::Role(role), None) => format!("{} then works again", format_role(estate, role)),
             (HarmedObject::Cluster, _) => "the cluster then keeps quorum".to_owned(),

@@ -3,8 +3,11 @@
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 use callboard::io::Io;
+use callboard_tests::changes::Change;
 use callboard_tests::{Overlay, callboard, callboard_on};
 use serde_json::Value;
+
+use crate::changes::serve::holds;
 
 /// Runs a command on the estate that some answers give, and returns its JSON.
 fn ask(answers: &str, command: &[&str]) -> Value {
@@ -12,14 +15,21 @@ fn ask(answers: &str, command: &[&str]) -> Value {
     let made = callboard(&words);
     assert_eq!(made.code, 0, "{answers}: {}", made.err);
     let files = Overlay([("new.toml".to_owned(), made.out.into_bytes())].into());
-    let said = callboard_on(files, &[&[command[0], "new.toml"], &command[1..], &["--format", "json"]].concat());
+    let said =
+        callboard_on(files, &[&[command[0], "new.toml"], &command[1..], &["--format", "json"]].concat());
     serde_json::from_str(&said.out).unwrap_or_else(|_| panic!("{answers}: {}", said.err))
 }
 
 #[test]
 fn the_answers_decide_whether_the_loss_of_the_active_server_is_survived() {
     for role in ["availability-group", "clustered-instance", "file-server"] {
-        for (witness, verdict) in [("--witness none", "no"), ("--witness disk", "yes-if"), ("--witness file-share", "yes-if"), ("", "unknown")] {
+        for (witness, verdict) in [
+            // One of the two has lost its vote, and nobody has said which.
+            ("--witness none", "unknown"),
+            ("--witness disk", "yes-if"),
+            ("--witness file-share", "yes-if"),
+            ("", "unknown"),
+        ] {
             let answers = format!("cluster --servers A,B --role {role} {witness}");
             assert_eq!(ask(&answers, &["what-if", "lose", "A"])["answer"]["verdict"], verdict, "{answers}");
         }
@@ -43,9 +53,14 @@ fn a_server_is_read_as_people_write_it() {
         (r"\\FS1\data --to file-share", "cifs/FS1.fir.example"),
         ("https://web2.fir.example:8443/shop --to iis", "HTTP/web2.fir.example"),
     ] {
-        let answers = format!("chain --domain fir.example --user o'hara\" --via iis --via-server WEB1 --server {server}");
+        let answers = format!(
+            "chain --domain fir.example --user o'hara\" --via iis --via-server WEB1 --server {server}"
+        );
         let chain = &ask(&answers, &["hop"])["chains"][0];
-        assert_eq!((chain["hops"][1]["spn"].as_str(), chain["verdict"].as_str()), (Some(spn), Some("anonymous")));
+        assert_eq!(
+            (chain["hops"][1]["spn"].as_str(), chain["verdict"].as_str()),
+            (Some(spn), Some("anonymous"))
+        );
     }
 }
 
@@ -61,7 +76,11 @@ fn answers_that_contradict_each_other_are_refused_with_the_reason() {
         ("chain --server DB1 --domain a.example --via iis", "its kind and its server"),
     ] {
         let said = callboard(&[&["new", "-o", "-"], &answers.split(' ').collect::<Vec<_>>()[..]].concat());
-        assert!(said.code == 2 && said.out.is_empty() && said.err.contains(reason), "{answers}: {}", said.err);
+        assert!(
+            said.code == 2 && said.out.is_empty() && said.err.contains(reason),
+            "{answers}: {}",
+            said.err
+        );
     }
 }
 
@@ -75,4 +94,32 @@ fn a_terminal_asks_again_until_it_has_what_the_options_would_give() {
     drop(io);
     let options = "new cluster --servers A,B --name Sales --witness cloud --release 2019 -o -";
     assert_eq!(String::from_utf8(out).unwrap(), callboard(&options.split(' ').collect::<Vec<_>>()).out);
+}
+
+/// `commands::` runs the commands of the tutorial. This is the step that its reader skips.
+#[test]
+#[ignore = "slow: in .ci/run"]
+fn slow_the_script_of_the_tutorial_leads_to_its_second_export() {
+    let change = Change::between("", "");
+    for line in [
+        "import shipped:tutorial/before.json -o @sales",
+        "import shipped:tutorial/after.json -o @shipped",
+        "plan @sales --change fix -o @plan.json",
+        "apply @plan.json --backend script",
+    ] {
+        assert_eq!(change.run(line).code, 0, "{line}");
+    }
+    if !holds(
+        &change,
+        "$env:CALLBOARD_CLUSTER = 'sales/estate.toml'; Open-Cluster state; ./apply.ps1 -RunSql",
+    ) {
+        return;
+    }
+    assert_eq!(change.run("serve @sales/estate.toml --state @state --export @after").code, 0);
+    let steps = |from: &str| {
+        let plan: Value =
+            serde_json::from_str(&change.run(&format!("plan {from} @shipped --format json")).out).unwrap();
+        plan["steps"].as_array().unwrap().len()
+    };
+    assert_eq!([steps("@sales"), steps("@after")], [1, 0]);
 }

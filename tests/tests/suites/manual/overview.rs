@@ -57,7 +57,8 @@ fn every_everyday_command_has_examples() {
 
 #[test]
 fn every_listed_example_can_be_copied_and_read() {
-    let list = callboard(&["example"]).out;
+    assert!(!callboard(&["example"]).out.contains("m4w"));
+    let list = callboard(&["example", "--all"]).out;
     let names = list.lines().filter_map(|line| line.split_once("  ")).map(|(name, _)| name);
     let folder = tempfile::tempdir().unwrap();
     let copies = names.map(|name| {

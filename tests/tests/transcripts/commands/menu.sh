@@ -8,30 +8,31 @@ offered alma.collected.json --newest 1
 #> "What was read",
 #> "estate/estate.toml",
 #> "What was read",
-#> "Report",
+#> "Will it survive?",
+#> "May I patch?",
 #> "Check the configuration",
 #> "Plan the fix",
 #> "Plan a patch night",
-#> "Follow the double hop",
+#> "Why does the logon fail?",
 
 ## What came last decides the first question
 take tests/tests/exports/alma.collected.json tests/tests/exports/ALMA1_cluster.log
 callboard import alma.collected.json -o estate >/dev/null
 callboard example linked-server >/dev/null
 echo 'Cannot generate SSPI context' >pasted.txt
-first() { callboard menu "$@" | sed -n '/"questions"/,/^      ]/p' | tr -d ' \n' | cut -d '[' -f 4; }
+first() { callboard menu "$@" | sed -n '/^  "questions"/,/^      ]/p' | tr -d ' \n' | cut -d '[' -f 4; }
 first alma.collected.json pasted.txt --newest 1
 first pasted.txt alma.collected.json --newest 1
 first alma.collected.json ALMA1_cluster.log --newest 2
 first alma.collected.json ALMA1_cluster.log --newest 1
 first alma.collected.json linked-server.toml --newest 1
 first linked-server.toml alma.collected.json --newest 1
-#> "explain","pasted.txt"]]
-#> "report","estate/estate.toml","-o","report.html"]]
-#> "report","estate/estate.toml","-o","report.html"]]
-#> "explain","ALMA1_cluster.log"]]
-#> "hop","linked-server.toml"]]
-#> "report","estate/estate.toml","-o","report.html"]]
+#> "explain","pasted.txt"]]"questions":
+#> "report","estate/estate.toml","-o","report.html"]]"questions":
+#> "report","estate/estate.toml","-o","report.html"]]"questions":
+#> "explain","ALMA1_cluster.log","-o","history.html"]]"questions":
+#> "hop","linked-server.toml","-o","hop.html"]]"questions":
+#> "report","estate/estate.toml","-o","report.html"]]"questions":
 
 ## Accounts add to the estate that the user gave, in whatever form they come
 callboard example linked-server >/dev/null 2>&1

@@ -159,6 +159,7 @@ done
 #>          Add-ADGroupMember -Identity 'S-1-5-32-560' -Members (Get-ADComputer -Identity 'WEB1' -Server 'east.example') -Server 'west.example'
 #>        Who may do this: a domain administrator of west.example.
 #> Ben reaches "Orders" as WEST\ben.
+#>        Who may do this: whoever sets up the program of Ben.
 
 ## The proxy of a job is in a domain that both ends trust, and is proposed once
 for direction in '' 's/^trusted = .*/trusted = "east.example"\ntrusting = "west.example"/'; do

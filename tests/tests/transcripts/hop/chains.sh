@@ -102,7 +102,7 @@ call = [{ from = "Anna", to = "Shop", host = "shop.contoso.example" }, { from = 
 END
 callboard hop my.toml | head -2
 #> Both chains work.
-#> The call to "Shop" uses NTLM, not Kerberos. `--ntlm blocked` shows why, and how to change that.
+#> The call to "Shop" uses NTLM, not Kerberos, because no account has the SPN HTTP/shop.contoso.example, as far as the file says.
 callboard hop my.toml --ntlm blocked --fail-on broken | without_basis
 #> With NTLM blocked, 1 of 2 chains stops working.
 #> Anna cannot log on to "Shop".
@@ -113,6 +113,7 @@ callboard hop my.toml --ntlm blocked --fail-on broken | without_basis
 #>          setspn -S 'HTTP/shop' 'CONTOSO\WEB1$'
 #>        Then run klist purge on Anna. Simulated: Anna then arrives as CONTOSO\anna.
 #>        Who may do this: a domain administrator, or whoever may write the SPNs of the account.
+#>        Confirm first that "Shop" uses the key of WEB1$. An SPN on the wrong account stops logons that work with NTLM today.
 #>
 #> HOP  FROM          TO            ASKS FOR                   OVER  ARRIVES AS
 #> 1    Anna on Anna  Shop on WEB1  HTTP/shop.contoso.example  NTLM  refused
@@ -141,7 +142,7 @@ callboard hop my.toml --kdc-update 2026-04 | head -6
 #> The account CONTOSO\svc-sql has no AES keys, because its password is too old, and RC4 is not used (KDC_ERR_ETYPE_NOSUPP). Some clients continue with NTLM, and the next server then sees ANONYMOUS LOGON.
 #> To do: Set the password of CONTOSO\svc-sql again, which creates its AES keys. Its services need the password too.
 #>          Set-ADAccountPassword -Identity 'svc-sql' -Reset -NewPassword (Read-Host -AsSecureString -Prompt 'Password')
-#>        Then restart the application pool of "Shop", restart the service "Orders" and run klist purge on WS1. Simulated: Anna then arrives as CONTOSO\WEB1$.
+#>        Then wait 15 minutes, until WEB1 has forgotten the refusal, restart the service "Orders" (its databases are offline meanwhile) and run klist purge on WS1. Simulated: Anna then arrives as CONTOSO\WEB1$.
 
 ## A sweep names the faults after which a chain is broken
 callboard sweep shipped:listener-with-two-accounts | grep chain

@@ -196,7 +196,7 @@ callboard hop my.toml
 #>              Set-ADComputer -Identity 'WEB1' -Add @{ 'msDS-AllowedToDelegateTo' = 'MSSQLSvc/DB1.contoso.example:1433' }
 #>          2 renew the tickets on WEB1:
 #>              klist purge -li 0x3e7
-#>          3 restart the application pool of Shop
+#>          3 restart the application pool of Shop (its users are interrupted)
 #>          4 renew the tickets on WS1:
 #>              klist purge
 #> Or       4 other fixes (--show fixes)
@@ -205,7 +205,7 @@ callboard hop my.toml
 #>
 #> Next     check what is assumed first; this writes a script that reads the facts:
 #>            callboard hop my.toml --collector -o collect-chain.ps1
-#> Simulated from my.toml; nothing was changed. Assumed: 16 values. More: -v
+#> Simulated from my.toml; nothing was changed. Assumed: 17 values. More: -v
 
 ## Logs have every change in a table, and then one incident
 callboard explain "$PROJECT/docs/examples/logs"

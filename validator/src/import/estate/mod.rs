@@ -12,10 +12,11 @@ mod shared_volumes;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use callboard_sim::model::version::{SqlVersion, WindowsVersion};
+use callboard_sim::model::version::{SqlVersion, WindowsVersion, ssis_versions_of_service};
 
 use super::inventory::Inventory;
 use super::notes::Notes;
+use super::record::ObjectKind;
 use crate::check;
 use crate::finding::{Finding, Severity};
 use crate::source::files::MemoryFiles;
@@ -109,7 +110,24 @@ pub(super) fn generate_estate(inventory: &Inventory, notes: &mut Notes) -> (Memo
             }
         }
     }
-    (files, sections.into_iter().flat_map(|section| section.unknown_keys).collect())
+    let mut unknown: BTreeSet<String> =
+        sections.into_iter().flat_map(|section| section.unknown_keys).collect();
+    // Only SSIS reads files, so without it they are no gap.
+    if !unknown.contains("service") && !shows_ssis(inventory) {
+        unknown.remove("file");
+    }
+    (files, unknown)
+}
+
+fn shows_ssis(inventory: &Inventory) -> bool {
+    let is_ssis = |name: &String| ssis_versions_of_service(name).next().is_some();
+    [ObjectKind::RegistryValue, ObjectKind::File]
+        .iter()
+        .any(|kind| !inventory.objects_of_kind(*kind).is_empty())
+        || inventory
+            .objects_of_kind(ObjectKind::Service)
+            .iter()
+            .any(|service| service.names.iter().any(is_ssis))
 }
 
 /// Generates an estate with only `[directory]`, for merging into `present`, the text of the existing estate.

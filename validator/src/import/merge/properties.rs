@@ -89,7 +89,10 @@ impl FileMerger<'_> {
             let text = format!("`{name}`, which has no key in an estate (here and further down)");
             let is_nested_list =
                 kind == ObjectKind::Cluster && name.ends_with('s') && ObjectKind::from_name(name).is_some();
+            // The collector itself reads this, and the state of a service follows from its node and its role.
+            let is_service_state = kind == ObjectKind::Service && column == "state";
             if !IGNORED_PROPERTIES.contains(&column.as_str())
+                && !is_service_state
                 && !is_nested_list
                 && value.to_list() != Some(Vec::new())
                 && self.reported_messages.insert(format!("{kind:?} {name}"))
