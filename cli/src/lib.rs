@@ -6,7 +6,7 @@
 //! * [`files`]: returns a file reader for the functions of `callboard_validator`.
 //! * [`outcome::Outcome::of`]: simulates and checks a scenario, as `callboard run` does.
 //!
-//! `docs/library.md` in the repository has a complete program for each use.
+//! `docs/contributing/library.md` in the repository has a complete program for each use.
 
 use std::borrow::Cow;
 use std::ffi::OsString;

@@ -3,7 +3,7 @@
 //! An *estate* is the description of one cluster with its roles, services and clients. A *scenario* adds a
 //! script of faults and commands, and expectations. A *world* is the simulation state at one moment. A
 //! *group* is Windows' API name for a clustered role. Ids such as `wsfc:W-HB-01` name the rules listed in
-//! `docs/fidelity.md`.
+//! `docs/contributing/fidelity.md`.
 //!
 //! Entry points:
 //!
@@ -15,7 +15,7 @@
 //! * [`sweep::explore`] searches for fault sequences that break the estate's promises.
 //! * [`sample::simulated_run::RunSimulator`] estimates downtime from random failures over years.
 //!
-//! `callboard_validator` reads estates and scenarios from files. `docs/library.md` has complete programs. All
+//! `callboard_validator` reads estates and scenarios from files. `docs/contributing/library.md` has complete programs. All
 //! entry points drive one transition function, [`step::step`]. Nothing here reads a file, a clock or the
 //! environment, and nothing prints.
 

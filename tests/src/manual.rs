@@ -25,8 +25,13 @@ const HEAD: &str = "title = \"an example\"\nestate = \"estates/k2.toml\"\n";
 /// Examples of the keys that are too rare for the manual.
 const RARE_KEYS: &str = "tests/tests/fixtures/rare-keys.md";
 /// The pages that tests generate.
-const GENERATED: [&str; 5] =
-    ["docs/assumptions.md", "docs/coverage.md", "docs/fidelity.md", "docs/keys.md", "docs/observed.md"];
+const GENERATED: [&str; 5] = [
+    "docs/assumptions.md",
+    "docs/contributing/coverage.md",
+    "docs/contributing/fidelity.md",
+    "docs/keys.md",
+    "docs/contributing/observed.md",
+];
 
 /// Lists the paths of all pages in `docs/`, relative to the workspace and sorted.
 pub fn all_pages() -> Vec<String> {

@@ -18,7 +18,7 @@
 //! * [`what_if::read`] turns an estate and command-line actions into a chain of steps to simulate.
 //!
 //! This crate never touches a disk. Files come from a [`files::Files`]: a function that reads them,
-//! [`files::MemoryFiles`], or `callboard::files()`. `docs/library.md` has a complete program for each use.
+//! [`files::MemoryFiles`], or `callboard::files()`. `docs/contributing/library.md` has a complete program for each use.
 
 #[macro_use(renamed)]
 extern crate callboard_sim;

@@ -1,4 +1,4 @@
-//! Markdown links from the pages in `docs/` to the scenarios, lessons and tests that show a rule.
+//! Markdown links from the pages in `docs/contributing/` to the scenarios, lessons and tests that show a rule.
 
 use crate::text::count_with_noun;
 
@@ -16,7 +16,7 @@ pub(super) fn format_links_by_file_kind(paths: impl Iterator<Item = String>) -> 
         kinds[kind].1.push(path);
     }
     let link = |(kind, paths): &(&str, Vec<String>)| {
-        Some(format!("[{}](../{})", count_with_noun(paths.len(), kind), choose_link_target(paths)?))
+        Some(format!("[{}](../../{})", count_with_noun(paths.len(), kind), choose_link_target(paths)?))
     };
     kinds.iter().filter_map(link).collect()
 }

@@ -19,7 +19,7 @@ use crate::syntax::to_toml_string;
 use crate::words::names::{folded, same_name};
 
 /// The smallest tolerance for comparing a simulated time with a logged one. The tolerance is one second or 20
-/// %, as in `docs/observed.md`.
+/// %, as in `docs/contributing/observed.md`.
 const MIN_TOLERANCE_MS: u64 = 1_000;
 
 pub(super) fn add_measured_times(

@@ -1,5 +1,5 @@
 //! Maps a plan's steps to those of Microsoft's procedure for clustering SSIS, numbered as in
-//! `docs/coverage.md`.
+//! `docs/contributing/coverage.md`.
 
 use callboard_validator::change::{LiveCluster, Setting, Value, Volume};
 use callboard_validator::words::names::same_name;

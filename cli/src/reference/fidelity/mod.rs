@@ -59,7 +59,7 @@ use rows;
 /// Maps rule ids to the scenarios that demonstrate them, with one `ID NAME` pair per line.
 const SCENARIOS_BY_RULE_ID: &str = include_str!("conformance.txt");
 
-/// The clustering rules, grouped under the headings of `docs/fidelity.md`.
+/// The clustering rules, grouped under the headings of `docs/contributing/fidelity.md`.
 const RULES_BY_TOPIC: [(&str, &[ClusteringRule]); 6] = [
     ("Nodes, heartbeats and membership", membership::CLUSTERING_RULES),
     ("Quorum", quorum::CLUSTERING_RULES),

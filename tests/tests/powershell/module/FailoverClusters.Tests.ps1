@@ -14,7 +14,7 @@
 # Each test ends with its source in brackets:
 #   a cmdlet's name, "example N"   learn.microsoft.com/powershell/module/failoverclusters/<cmdlet>, Windows Server 2025
 #   types, release, builtin-cmdlets   ../reference/types.json, cmdlets-by-release.json, builtin-cmdlets-4.0-5.1.json
-#   O-nnn, W-xxx-nn                docs/observed.md, docs/fidelity.md
+#   O-nnn, W-xxx-nn                docs/contributing/observed.md, docs/contributing/fidelity.md
 #   apply N, exports N             derived from the cmdlets' pages and from published output of real clusters
 #   SQL: name                      learn.microsoft.com/sql/database-engine/availability-groups/windows/<name>
 #   Windows Server: name           learn.microsoft.com/windows-server/<name>

@@ -49,7 +49,7 @@ fn the_page_lists_every_observation() {
         rows.push((
             id.to_owned(),
             format!(
-                "| [{id}](../{path}) | {seen} ([source]({source})) | {} | {} |\n",
+                "| [{id}](../../{path}) | {seen} ([source]({source})) | {} | {} |\n",
                 if agrees { "agrees" } else { "**differs**" },
                 note.trim_start_matches("Differs: ")
             ),
@@ -65,7 +65,7 @@ fn the_page_lists_every_observation() {
         format!("| | What was seen | callboard | Note |\n|---|---|---|---|\n{}", rows.concat())
     };
     assert_fresh(
-        "docs/observed.md",
+        "docs/contributing/observed.md",
         &format!(
             "# callboard and real clusters\n\n<!-- Generated from scenarios/observed by tests/tests/suites/engine/observed.rs. -->\n\n\
              callboard agrees with **{agree} of {judged}** published observations that can be judged.\n\n{ABOUT}\n\n\

@@ -59,7 +59,7 @@ fn the_list_of_tests_is_that_of_the_suite() {
 fn the_committed_page_is_what_the_program_prints() {
     let said = callboard(&["rules", "--coverage"]);
     assert_eq!(said.code, 0);
-    assert_fresh("docs/coverage.md", &said.out);
+    assert_fresh("docs/contributing/coverage.md", &said.out);
 }
 
 #[test]

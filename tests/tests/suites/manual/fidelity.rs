@@ -1,4 +1,4 @@
-//! `docs/fidelity.md` is fresh, leaves no clustering rule out, and names only evidence that exists.
+//! `docs/contributing/fidelity.md` is fresh, leaves no clustering rule out, and names only evidence that exists.
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
@@ -49,7 +49,7 @@ fn conformance() -> Vec<(String, String)> {
 fn the_committed_page_is_what_the_program_prints() {
     let said = callboard(&["rules", "--fidelity"]);
     assert_eq!(said.code, 0);
-    assert_fresh("docs/fidelity.md", &said.out);
+    assert_fresh("docs/contributing/fidelity.md", &said.out);
     let totals = said.out.split("**").nth(1).unwrap().trim_end_matches(" rules");
     assert!(read("README.md").contains(&format!("| {totals} |")), "the README should say {totals}");
 }

@@ -1,4 +1,4 @@
-//! The programs of `docs/library.md` run, and the natural way to a verdict gives that of the program.
+//! The programs of `docs/contributing/library.md` run, and the natural way to a verdict gives that of the program.
 
 use callboard::library::BuiltInFileReader;
 use callboard::outcome::{Outcome, RunOptions};
@@ -35,7 +35,7 @@ const PROGRAMS: [&str; 4] = [
 
 #[test]
 fn the_page_shows_the_programs_that_run_here() {
-    const PAGE: &str = "docs/library.md";
+    const PAGE: &str = "docs/contributing/library.md";
     let page = read(PAGE);
     let mut parts = page.split("```rust\n");
     let mut fresh = parts.next().unwrap_or_default().to_owned();
