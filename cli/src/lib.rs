@@ -6,6 +6,19 @@
 //! * [`files`]: returns a file reader for the functions of `callboard_validator`.
 //! * [`outcome::Outcome::of`]: simulates and checks a scenario, as `callboard run` does.
 //!
+//! These, and the types that they take and return, are meant for your programs. The other public items serve
+//! callboard's own commands and tests.
+//!
+//! ```
+//! use callboard::{exit::Exit, io::Io};
+//!
+//! let arguments = ["callboard", "what-if", "shipped:k2", "lose", "N1", "--format", "brief"];
+//! let (mut out, mut err) = (Vec::new(), Vec::new());
+//! let exit = callboard::run(arguments.map(Into::into), &mut Io::captured(&mut out, &mut err));
+//! assert_eq!(exit, Exit::Ok);
+//! assert!(out.starts_with(b"yes-if"));
+//! ```
+//!
 //! `docs/contributing/library.md` in the repository has a complete program for each use.
 
 use std::borrow::Cow;

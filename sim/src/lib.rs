@@ -15,9 +15,12 @@
 //! * [`sweep::explore`] searches for fault sequences that break the estate's promises.
 //! * [`sample::simulated_run::RunSimulator`] estimates downtime from random failures over years.
 //!
-//! `callboard_validator` reads estates and scenarios from files. `docs/contributing/library.md` has complete programs. All
-//! entry points drive one transition function, [`step::step`]. Nothing here reads a file, a clock or the
-//! environment, and nothing prints.
+//! These, and the types that they take and return, are meant for your programs. The other public items serve
+//! callboard's own crates and tests.
+//!
+//! `callboard_validator` reads estates and scenarios from files. `docs/contributing/library.md` has complete
+//! programs. All entry points drive one transition function, [`step::step`]. Nothing here reads a file, a
+//! clock or the environment, and nothing prints.
 
 #[macro_use]
 mod renamed;

@@ -17,8 +17,21 @@
 //! * [`keys::Key`] lists each key of an estate with its unit, range, default and name in Windows.
 //! * [`what_if::read`] turns an estate and command-line actions into a chain of steps to simulate.
 //!
+//! These, and the types that they take and return, are meant for your programs. The other public items serve
+//! callboard's own crates and tests.
+//!
 //! This crate never touches a disk. Files come from a [`files::Files`]: a function that reads them,
-//! [`files::MemoryFiles`], or `callboard::files()`. `docs/contributing/library.md` has a complete program for each use.
+//! [`files::MemoryFiles`], or `callboard::files()`. `docs/contributing/library.md` has a complete program for
+//! each use.
+//!
+//! ```
+//! use callboard_validator::check;
+//!
+//! let estate = "windows-server = '2019'\nnode = [{ name = 'N1', node-wieght = 0 }]";
+//! let files = |_name: &str| Ok::<_, String>(estate.as_bytes().to_vec());
+//! let report = check::check(&files, "estate.toml");
+//! assert!(report.findings.iter().any(|finding| finding.code == "SYN002"), "the key is misspelled");
+//! ```
 
 #[macro_use(renamed)]
 extern crate callboard_sim;

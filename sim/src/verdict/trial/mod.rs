@@ -26,11 +26,18 @@ use crate::world::choices::Choices;
 
 /// A what-if that is ready to be simulated many times. What depends only on the estate is computed once.
 ///
-/// ```ignore
-/// let mut trial = Trial::new(estate);
-/// trial.set_up([&Action::NodePowerOff(node)], Pace::Together);
-/// let mut worst = None;
-/// let coverage = trial.each_outcome(Budget::of(16), |outcome| worst = worst.max(rank(&outcome)));
+/// ```
+/// use callboard_sim::model::{estate::Estate, ids::NodeId, verb::Action};
+/// use callboard_sim::verdict::trial::{Budget, Pace, Trial};
+///
+/// /// Counts the outages in the worst of up to 16 outcomes of a power loss.
+/// fn most_outages(estate: Estate, node: NodeId) -> usize {
+///     let mut trial = Trial::new(estate);
+///     trial.set_up([&Action::NodePowerOff(node)], Pace::Together);
+///     let mut most = 0;
+///     trial.each_outcome(Budget::of(16), |outcome| most = most.max(outcome.simulated.run.outages.len()));
+///     most
+/// }
 /// ```
 pub struct Trial<W = WhatIfSequence> {
     what_if: W,
