@@ -7,16 +7,16 @@ use callboard_tests::manual::{Manual, all_pages, hand_written_pages};
 use callboard_tests::workspace;
 
 const MAX_PAGE_BYTES: usize = 25_000;
-const INDEX: &str = "README.md";
+const INDEX: &str = "docs/README.md";
 const OUTSIDE_DOCS: [&str; 11] = [
     "README.md",
     "ARCHITECTURE.md",
     "CHANGELOG.md",
-    "CHANGELOG-0.1.md",
     "CONTRIBUTING.md",
     "benches/README.md",
     "cli/messages/README.md",
     "scenarios/README.md",
+    "tests/README.md",
     "tests/kdc-lab/README.md",
     "tests/tests/powershell/README.md",
     "tests/tests/sheets/README.md",
@@ -67,7 +67,7 @@ fn resolves(page: &str, link: &str) -> bool {
 fn every_relative_link_leads_to_a_file_and_a_heading() {
     let page = "docs/format.md";
     assert!(resolves(page, "../README.md#callboard") && resolves(page, "#keys"));
-    assert!(!resolves(page, "README.md") && !resolves(page, "../README.md#keys"));
+    assert!(!resolves(page, "CHANGELOG.md") && !resolves(page, "../README.md#keys"));
     let mut broken = Vec::new();
     for page in all_pages().into_iter().chain(OUTSIDE_DOCS.map(str::to_owned)) {
         let links: BTreeSet<String> = relative_links(&read(&page)).into_iter().collect();
@@ -86,7 +86,8 @@ fn links_and_anchors_are_read_as_github_reads_them() {
 
 #[test]
 fn the_index_lists_every_page() {
-    let listed: Vec<String> = relative_links(&read(INDEX));
+    let listed: Vec<String> =
+        relative_links(&read(INDEX)).iter().map(|link| format!("docs/{link}")).collect();
     let missing: Vec<String> =
         all_pages().into_iter().filter(|page| page != INDEX && !listed.contains(page)).collect();
     assert!(missing.is_empty(), "add these to the list in {INDEX}: {missing:?}");
