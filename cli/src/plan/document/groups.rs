@@ -104,6 +104,44 @@ pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static
                 ),
             )
         }
+        GroupWarning::DatabaseMoves { database, from } => (
+            "clients-refused",
+            Harm,
+            format!(
+                "Afterwards clients of {database} must connect through {group}, not {from}. Change their connection strings."
+            ),
+        ),
+        GroupWarning::ContainedLogins(databases) => (
+            "clients-refused",
+            Harm,
+            format!(
+                "{group} is contained, so the logins and jobs of the instance do not count in it. Create those of {} through its listener.",
+                join_with_and(databases)
+            ),
+        ),
+        GroupWarning::NewerIsUnreadable(replica) => (
+            "clients-refused",
+            Harm,
+            format!(
+                "{replica} has a newer release than the primary of {group}, so it cannot be read until a failover upgrades the databases."
+            ),
+        ),
+        GroupWarning::NeedsReadIntent(replicas) => (
+            "clients-refused",
+            Harm,
+            format!(
+                "Afterwards clients without ApplicationIntent=ReadOnly cannot read a secondary of {group} on {} (error 978).",
+                join_with_and(replicas)
+            ),
+        ),
+        GroupWarning::RefusesReadIntent(replicas) => (
+            "clients-refused",
+            LastingRisk,
+            format!(
+                "Afterwards a primary of {group} on {} refuses clients with ApplicationIntent=ReadOnly that are not routed to a secondary.",
+                join_with_and(replicas)
+            ),
+        ),
         GroupWarning::BasicBackupPriority(replica) => (
             "no-effect",
             Caution,
@@ -217,7 +255,7 @@ pub(super) fn follow_ups(plan: &Plan) -> Vec<String> {
         all.extend(
             step.changes
                 .iter()
-                .flat_map(|change| follow_up(change).into_iter().chain(gap_in_undo(plan, change))),
+                .flat_map(|change| follow_up(plan, change).into_iter().chain(gap_in_undo(plan, change))),
         );
     }
     all.dedup();
@@ -269,7 +307,20 @@ fn gap_in_undo(plan: &Plan, change: &SettingChange) -> Option<String> {
     }
 }
 
-fn follow_up(change: &SettingChange) -> Option<String> {
+fn adds_database(plan: &Plan, name: &str) -> bool {
+    setting_changes(plan).any(|change| {
+        let Setting::GroupTaskDone(task) = &change.setting else { return false };
+        match &task.operation {
+            GroupOperation::AddDatabase(added) => added.eq_ignore_ascii_case(name),
+            GroupOperation::Create(spec) => {
+                spec.databases.iter().flatten().any(|added| added.eq_ignore_ascii_case(name))
+            }
+            _ => false,
+        }
+    })
+}
+
+fn follow_up(plan: &Plan, change: &SettingChange) -> Option<String> {
     let (before, after) = (&change.cluster_before, &change.cluster_after);
     let secondaries = |group: &str| Vec::from_iter(replica_servers(before, group).into_iter().skip(1));
     let copies = |what: &str, servers: Vec<String>| {
@@ -300,6 +351,8 @@ fn follow_up(change: &SettingChange) -> Option<String> {
                 GroupOperation::AddListener(spec) => {
                     Some(format!("For Kerberos, the account of SQL Server needs the SPNs of {}.", spec.name))
                 }
+                // The other group joins these copies, so they must not be dropped.
+                GroupOperation::RemoveDatabase(name) if adds_database(plan, name) => None,
                 GroupOperation::RemoveDatabase(name) => copies(name, secondaries(group)),
                 GroupOperation::Drop(_) => copies(&format!("the databases of {group}"), secondaries(group)),
                 GroupOperation::AddDatabase(name) => {

@@ -213,6 +213,46 @@ fn a_plan_names_what_a_server_would_refuse_or_clients_would_notice() {
 }
 
 #[test]
+fn a_plan_names_the_clients_that_it_locks_out() {
+    let replicas = |group: &str| {
+        let modes = "availability-mode = 'SYNCHRONOUS_COMMIT', failover-mode = 'MANUAL'";
+        format!(
+            "{{ availability-group = '{group}', replica-server-name = 'N1', {modes}, primary-allow-connections = 'All' }},
+             {{ availability-group = '{group}', replica-server-name = 'N2', {modes}, allow-connections = 'ALL' }},"
+        )
+    };
+    let today = format!(
+        "windows-server = '2022'\nsql-server = '2022'\nnode = [{{ name = 'N1' }}, {{ name = 'N2' }}]
+         group = [{{ name = 'A', owner-node = 'N1' }}, {{ name = 'B', owner-node = 'N1' }}]
+         resource = [
+             {{ name = 'A', group = 'A', type = 'SQL Server Availability Group', databases = ['One', 'Stock'] }},
+             {{ name = 'B', group = 'B', type = 'SQL Server Availability Group', databases = ['Two'], contained = true }},
+         ]
+         replica = [{}{}]",
+        replicas("A"),
+        replicas("B")
+    );
+    let moved = today.replace(", 'Stock'", "").replace("'Two'", "'Two', 'Stock'");
+    let newer = today
+        .replace("sql-server = '2022'", "sql-server = '2019'")
+        .replace(", contained = true", "")
+        .replace("{ name = 'N2' }", "{ name = 'N2', sql-server = '2022' }");
+    for (current, desired, words, is_said) in [
+        (&today, &today.replace("'ALL'", "'READ_ONLY'"), "error 978", true),
+        (&today.replace("'ALL'", "'NO'"), &today.replace("'ALL'", "'READ_ONLY'"), "error 978", false),
+        (&today, &today.replace("'All'", "'READ_WRITE'"), "refuses clients with ApplicationIntent", true),
+        (&today, &moved, "must connect through B, not A", true),
+        (&today, &moved, "B is contained", true),
+        (&today, &moved, "stay RESTORING", false),
+        (&moved, &today, "is contained", false),
+        (&newer.replace("'ALL'", "'NO'"), &newer, "cannot be read until", true),
+    ] {
+        let said = Change::between(current, desired).plan("-v").0;
+        assert_eq!(said.out.contains(words), is_said, "{words}\n{}", said.out);
+    }
+}
+
+#[test]
 fn a_primary_that_is_lost_during_seeding_has_no_partner() {
     let plan = between(&[], &[STOCK]).plan("").1;
     assert!(plan["steps"][0]["failures"][1].as_str().unwrap().contains("a forced failover can lose data"));

@@ -1,5 +1,6 @@
 //! Stage 5: decides from the rehearsal whether the plan may be run. It simulates nothing.
 
+mod clients;
 mod cloud;
 mod moves;
 mod names;
@@ -109,6 +110,7 @@ impl SafetyGate {
         gate.check_cloud_steps(steps);
         gate.check_ports(differences);
         gate.check_names(differences);
+        gate.check_clients(differences);
         gate
     }
 

@@ -5,7 +5,7 @@ use callboard_validator::words::names::same_name;
 use callboard_validator::words::resource_types::ResourceType;
 
 use super::SafetyGate;
-use super::reasons::PlanWarning;
+use super::reasons::{GroupWarning, PlanWarning};
 use crate::plan::planner::differences::Differences;
 
 fn dns_name<'a>(cluster: &'a LiveCluster, resource: &'a str) -> &'a str {
@@ -23,6 +23,10 @@ fn registers_all_addresses(cluster: &LiveCluster, resource: &str) -> bool {
 }
 
 impl SafetyGate {
+    fn warns_of_listener(&self, name: &str) -> bool {
+        self.warnings.iter().any(|one| matches!(one, PlanWarning::Group { warning: GroupWarning::ListenerGone(gone), .. } if same_name(gone, name)))
+    }
+
     pub(super) fn check_names(&mut self, differences: &Differences) {
         let Differences { current, desired, .. } = differences;
         let estate = desired.estate();
@@ -41,7 +45,7 @@ impl SafetyGate {
                 self.warnings.push(PlanWarning::OneAddressInDns(dns_name(desired, name).to_owned()));
             }
             match (type_of(name), current.resource(name).is_ok()) {
-                (ResourceType::NetworkName, true) if count(ResourceType::SqlServer) > 0 => {
+                (ResourceType::NetworkName, true) if !self.warns_of_listener(dns_name(current, name)) => {
                     let (old, new) = (dns_name(current, name), dns_name(desired, name));
                     if !same_name(old, new) {
                         self.warnings

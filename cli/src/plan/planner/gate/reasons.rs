@@ -215,7 +215,7 @@ pub(crate) enum PlanWarning {
         step: usize,
         address: String,
     },
-    /// A failover cluster instance gets another network name.
+    /// A network name changes, such as that of a failover cluster instance.
     InstanceRenamed {
         old: String,
         new: String,
@@ -283,6 +283,19 @@ pub(crate) enum GroupWarning {
     },
     /// This replica of a basic group gets a backup priority, although only the primary takes backups.
     BasicBackupPriority(String),
+    /// A database comes from another group, whose listener no longer leads to it.
+    DatabaseMoves {
+        database: String,
+        from: String,
+    },
+    /// These databases join a contained group, which has logins and jobs of its own.
+    ContainedLogins(Vec<String>),
+    /// This replica is meant to be read, and has a newer release than the primary.
+    NewerIsUnreadable(String),
+    /// As secondaries, these replicas come to admit only read intent.
+    NeedsReadIntent(Vec<String>),
+    /// As primaries, these replicas come to refuse read intent.
+    RefusesReadIntent(Vec<String>),
 }
 
 /// The reason why a replica cannot be the target of a planned failover.

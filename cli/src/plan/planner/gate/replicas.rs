@@ -75,7 +75,7 @@ impl SafetyGate {
         }
     }
 
-    fn warn_of(&mut self, group: &str, warning: GroupWarning) {
+    pub(super) fn warn_of(&mut self, group: &str, warning: GroupWarning) {
         self.warnings.push(PlanWarning::Group { group: group.to_owned(), warning });
     }
 
