@@ -50,7 +50,8 @@ pub(super) fn manual_instruction(transition: &SettingTransition<'_>) -> Option<S
         ),
         Setting::SqlFilePathsUpdated(sql) if is_undo => format!(
             "In {sql}, give each database file its old path again (ALTER DATABASE ... MODIFY FILE). Then \
-             bring the databases online that could not start."
+             bring the databases online that could not start. If the startup parameters were changed, put \
+             them back first."
         ),
         Setting::SqlFilePathsUpdated(sql) => format!(
             "Back up the databases of {sql}. List their files (sys.master_files), and give each file \
@@ -81,6 +82,17 @@ pub(super) fn manual_instruction(transition: &SettingTransition<'_>) -> Option<S
             Key::Volumes => format!(
                 "In Failover Cluster Manager (Storage, Disks, Change Drive Letter), give {name} {to}."
             ),
+            Key::TcpPort => {
+                let port = if to.is_equivalent_to(&Value::None) {
+                    "the port that Setup gave it".to_owned()
+                } else {
+                    format!("TCP port {to}")
+                };
+                format!(
+                    "Bring {name} online, because the cluster reverts settings that change while it is offline. In \
+                     SQL Server Configuration Manager on its node, give it {port}. Then take it offline again."
+                )
+            }
             Key::SqlServiceAccount => format!(
                 "With all nodes up, open SQL Server Configuration Manager on the node that owns {name}, \
                  and let its service log on as {to}. Do not use services.msc. Move its SPNs to that \

@@ -119,6 +119,13 @@ pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static
                 join_with_and(databases)
             ),
         ),
+        GroupWarning::Distributor => (
+            "replication",
+            Harm,
+            format!(
+                "An existing distribution database does not work in {group} after a failover. Replication must be set up anew, with the listener as its distributor."
+            ),
+        ),
         GroupWarning::NewerIsUnreadable(replica) => (
             "clients-refused",
             Harm,

@@ -73,6 +73,8 @@ fn lasts(warning: &PlanWarning) -> bool {
         | CoordinatorLost(_)
         | InstanceRenamed { .. }
         | NewDistributedName(_)
+        | SeveralAddressesInDns(_)
+        | InstancePort { .. }
         | OneAddressInDns(_)
         | PendingFailback(_) => true,
         PossiblyRenamedDisk { .. }
@@ -97,6 +99,7 @@ fn warning_weight(warning: &PlanWarning) -> WarningWeight {
         ClientRequestRefused(_)
         | ClientAccessLost { .. }
         | InstanceRenamed { .. }
+        | InstancePort { .. }
         | NewDistributedName(_)
         | AddressUnreachable { .. }
         | CoordinatorLost(_)
@@ -105,9 +108,10 @@ fn warning_weight(warning: &PlanWarning) -> WarningWeight {
         | PossiblyRenamedDisk { .. }
         | SsisdbInAvailabilityGroup(_)
         | NodeOverload { is_permanent: true, .. } => WarningWeight::Harm,
-        NewSinglePointOfFailure { .. } | NewWeakSite { .. } | OneAddressInDns(_) => {
-            WarningWeight::LastingRisk
-        }
+        NewSinglePointOfFailure { .. }
+        | NewWeakSite { .. }
+        | OneAddressInDns(_)
+        | SeveralAddressesInDns(_) => WarningWeight::LastingRisk,
         ReducedRedundancy { stops_cluster: true, .. } | ReducedRedundancy { can_lose_data: true, .. } => {
             WarningWeight::GraveRisk
         }
@@ -515,6 +519,25 @@ fn describe_plan_warning(caution: &PlanWarning) -> SafetyCheckProblemV1 {
                  and MultiSubnetFailover=True."
             ),
         ),
+        PlanWarning::SeveralAddressesInDns(name) => plan_wide_safety_problem(
+            "new-address",
+            &[name],
+            format!(
+                "Afterwards {name} has an address in DNS that does not answer. Clients without \
+                 MultiSubnetFailover=True can time out, also while nothing fails."
+            ),
+        ),
+        PlanWarning::InstancePort { instance, port } => {
+            let port = port.map_or("a dynamic port".to_owned(), |port| format!("port {port}"));
+            plan_wide_safety_problem(
+                "listener-port",
+                &[instance],
+                format!(
+                    "Afterwards clients of {instance} must use {port}. Change their connection strings, the \
+                     firewalls and the SPNs."
+                ),
+            )
+        }
         PlanWarning::OneAddressInDns(name) => plan_wide_safety_problem(
             "new-address",
             &[name],

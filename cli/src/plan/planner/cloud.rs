@@ -68,9 +68,13 @@ impl<'a> ClusterAddress<'a> {
             && (has_host_mask || platform == Platform::Azure && is_shared)
     }
 
-    /// Returns the port on which clients connect to the address; `None` unless it is a listener's.
+    /// Returns the port on which clients connect to the address; `None` unless the estate shows it.
     fn client_port(&self) -> Option<u16> {
-        let group = self.cluster.availability_group_in_role(self.role())?;
+        let Some(group) = self.cluster.availability_group_in_role(self.role()) else {
+            let estate = self.cluster.estate();
+            let mut members = estate.groups[self.resource.group].resources.iter();
+            return members.find_map(|id| stated_port(&estate.resources[*id]));
+        };
         let listeners = self.cluster.listeners(availability_group_name(group));
         let listener = listeners.iter().find(|one| one.address_resources.contains(&self.resource.name))?;
         Some(listener.spec.port)
@@ -102,6 +106,14 @@ impl<'a> ClusterAddress<'a> {
 pub(crate) fn may_have_unread_probe(cluster: &LiveCluster, resource: &str) -> bool {
     let address = cluster.resource(resource).ok().and_then(|id| ClusterAddress::of(cluster, id));
     address.is_some_and(|one| one.may_have_unread_probe(cluster.estate().cluster.platform))
+}
+
+/// Returns the `tcp-port` of a failover cluster instance.
+pub(crate) fn stated_port(resource: &Resource) -> Option<u16> {
+    match resource.kind {
+        ResourceKind::SqlServer { tcp_port, .. } => tcp_port,
+        _ => None,
+    }
 }
 
 /// What listens on a TCP port of the nodes.
@@ -140,6 +152,7 @@ pub(crate) fn needs(cluster: &LiveCluster, platform: Platform) -> BTreeSet<Cloud
         ClusterAddress::all(cluster).flat_map(|one| one.needs(platform)).collect();
     if platform != Platform::OnPremises {
         needs.extend(cluster.estate().cluster.nodes.iter().map(|node| CloudNeed::Node(node.name.clone())));
+        needs.extend(cluster.estate().resources.iter().filter_map(stated_port).map(CloudNeed::Port));
         needs.extend(sql_server_ports(cluster).into_iter().map(|(port, _)| CloudNeed::Port(port)));
     }
     needs

@@ -16,7 +16,7 @@ pub(crate) fn availability_group_name(group: AvailabilityGroupView<'_>) -> &str 
     &group.estate.resources[group.group.resource].name
 }
 
-const DEFAULT_SQL_INSTANCE: &str = "MSSQLSERVER";
+pub(super) const DEFAULT_SQL_INSTANCE: &str = "MSSQLSERVER";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum WindowsServiceKind {

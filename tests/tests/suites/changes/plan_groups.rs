@@ -237,7 +237,39 @@ fn a_plan_names_the_clients_that_it_locks_out() {
         .replace("sql-server = '2022'", "sql-server = '2019'")
         .replace(", contained = true", "")
         .replace("{ name = 'N2' }", "{ name = 'N2', sql-server = '2022' }");
+    let listener = |group: &str, needs: &str, more: &str| {
+        let role = format!("group = '{group}', type");
+        let resources = format!(
+            "resource = [{more}
+             {{ name = '{group}_192.0.2.5', {role} = 'IP Address', address = '192.0.2.5', subnet-mask = '255.255.255.0' }},
+             {{ name = '{group}_L', {role} = 'Network Name', dns-name = 'L', depends-on = '[{group}_192.0.2.5]{needs}' }},"
+        );
+        today
+            .replace(&role, &format!("depends-on = ['{group}_L'], {role}"))
+            .replace("resource = [", &resources)
+    };
+    let far = "{ name = 'A_198.51.100.5', group = 'A', type = 'IP Address', address = '198.51.100.5', subnet-mask = '255.255.255.0' },";
+    let (one_subnet, two_subnets) = (listener("A", "", ""), listener("A", " or [A_198.51.100.5]", far));
+    let instance = |port: &str| {
+        format!(
+            "windows-server = '2022'\nsql-server = '2022'\nnode = [{{ name = 'N1' }}, {{ name = 'N2' }}]
+             group = [{{ name = 'F' }}]
+             resource = [
+                 {{ name = 'IP', group = 'F', type = 'IP Address', address = '192.0.2.5', probe-port = 59999 }},
+                 {{ name = 'V', group = 'F', type = 'Network Name', depends-on = ['IP'] }},
+                 {{ name = 'Data', group = 'F', type = 'Physical Disk' }},
+                 {{ name = 'SQL Server', group = 'F', type = 'SQL Server', depends-on = ['V', 'Data']{port} }},
+             ]"
+        )
+    };
     for (current, desired, words, is_said) in [
+        (&one_subnet, &listener("B", "", ""), "name L cannot connect to A", true),
+        (&one_subnet, &two_subnets, "without MultiSubnetFailover=True", true),
+        (&two_subnets, &one_subnet, "without MultiSubnetFailover=True", false),
+        (&instance(""), &instance(", tcp-port = 14330"), "must use port 14330", true),
+        (&instance(""), &instance(", tcp-port = 14330"), "load balancer", true),
+        (&instance(""), &instance(", tcp-port = 1433"), "must use port", false),
+        (&today, &today.replace("'One'", "'One', 'Distribution'"), "set up anew", true),
         (&today, &today.replace("'ALL'", "'READ_ONLY'"), "error 978", true),
         (&today.replace("'ALL'", "'NO'"), &today.replace("'ALL'", "'READ_ONLY'"), "error 978", false),
         (&today, &today.replace("'All'", "'READ_WRITE'"), "refuses clients with ApplicationIntent", true),

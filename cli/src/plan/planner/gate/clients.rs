@@ -2,6 +2,7 @@
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::availability_group::{PrimaryConnections, Replica, SecondaryConnections};
+use callboard_sim::model::ids::ReplicaId;
 use callboard_validator::change::LiveCluster;
 use callboard_validator::words::names::same_name;
 
@@ -9,6 +10,9 @@ use super::SafetyGate;
 use super::reasons::GroupWarning;
 use crate::plan::planner::differences::Differences;
 use crate::plan::planner::differences::replicas::{availability_group_name, availability_groups};
+
+/// The default name of the database of a replication distributor.
+const DISTRIBUTION: &str = "distribution";
 
 fn replicas(view: AvailabilityGroupView<'_>) -> impl Iterator<Item = &Replica> {
     view.group.replicas.iter().map(move |id| &view.estate.replicas[*id])
@@ -50,6 +54,9 @@ impl SafetyGate {
                 );
             }
         }
+        if added.iter().any(|one| same_name(one, DISTRIBUTION)) {
+            self.warn_of(name, GroupWarning::Distributor);
+        }
         if group.group.is_contained && !added.is_empty() {
             self.warn_of(name, GroupWarning::ContainedLogins(added));
         }
@@ -61,14 +68,20 @@ impl SafetyGate {
         group: AvailabilityGroupView<'_>,
     ) {
         let name = availability_group_name(group);
-        let primary_release = group.estate.replicas[group.primary()].release;
+        let estate = group.estate;
+        let release = |id: ReplicaId| {
+            let of_nodes = || estate.replica_nodes(id).iter().find_map(|node| estate.sql_release_on(node));
+            estate.replicas[id].release.or_else(of_nodes)
+        };
+        let primary_release = release(group.primary());
         let mut need_intent = Vec::new();
         let mut refuse_intent = Vec::new();
-        for replica in replicas(group) {
+        for id in &group.group.replicas {
+            let replica = &estate.replicas[*id];
             let server = replica.server_name.clone();
             let old = before.into_iter().flat_map(replicas).find(|old| same_name(&old.server_name, &server));
             let was_readable = old.is_some_and(|old| old.secondary_connections != SecondaryConnections::No);
-            let is_newer = primary_release.is_some() && replica.release > primary_release;
+            let is_newer = primary_release.is_some() && release(*id) > primary_release;
             if is_newer && !was_readable && replica.secondary_connections != SecondaryConnections::No {
                 self.warn_of(name, GroupWarning::NewerIsUnreadable(server.clone()));
             }

@@ -22,6 +22,12 @@ fn registers_all_addresses(cluster: &LiveCluster, resource: &str) -> bool {
     }
 }
 
+/// Returns whether DNS lists an address of a name that is offline, because it belongs to another subnet.
+fn registers_idle_address(cluster: &LiveCluster, resource: &str) -> bool {
+    registers_all_addresses(cluster, resource)
+        && cluster.description().dependencies(resource).iter().any(|alternatives| alternatives.len() > 1)
+}
+
 impl SafetyGate {
     fn warns_of_listener(&self, name: &str) -> bool {
         self.warnings.iter().any(|one| matches!(one, PlanWarning::Group { warning: GroupWarning::ListenerGone(gone), .. } if same_name(gone, name)))
@@ -43,6 +49,13 @@ impl SafetyGate {
                 && count(ResourceType::IpAddress) > 1
             {
                 self.warnings.push(PlanWarning::OneAddressInDns(dns_name(desired, name).to_owned()));
+            }
+            if type_of(name) == ResourceType::NetworkName
+                && current.resource(name).is_ok()
+                && !registers_idle_address(current, name)
+                && registers_idle_address(desired, name)
+            {
+                self.warnings.push(PlanWarning::SeveralAddressesInDns(dns_name(desired, name).to_owned()));
             }
             match (type_of(name), current.resource(name).is_ok()) {
                 (ResourceType::NetworkName, true) if !self.warns_of_listener(dns_name(current, name)) => {

@@ -1,14 +1,16 @@
-//! Closes the gate if a plan gives one TCP port to two things that cannot share it.
+//! Checks the TCP ports that a plan changes: whether they are free, and whether clients must follow.
 
 use std::collections::BTreeSet;
 
+use callboard_sim::model::resource::Resource;
 use callboard_validator::change::LiveCluster;
 use callboard_validator::words::resource_types::ResourceType;
 
 use super::SafetyGate;
-use super::reasons::OverridableBlocker;
-use crate::plan::planner::cloud::{PortUse, sql_server_ports};
+use super::reasons::{OverridableBlocker, PlanWarning};
+use crate::plan::planner::cloud::{PortUse, sql_server_ports, stated_port};
 use crate::plan::planner::differences::Differences;
+use crate::plan::planner::services::{DEFAULT_SQL_INSTANCE, sql_instance_name};
 
 const DEFAULT_INSTANCE_PORT: u16 = 1433;
 
@@ -34,8 +36,26 @@ fn conflicts(cluster: &LiveCluster) -> BTreeSet<(u16, [PortUse; 2])> {
     found
 }
 
+/// Returns the port of a failover cluster instance; `None` if it is dynamic.
+fn instance_port(cluster: &LiveCluster, resource: &Resource) -> Option<u16> {
+    let is_default = sql_instance_name(cluster, &resource.name)
+        .is_some_and(|name| name.eq_ignore_ascii_case(DEFAULT_SQL_INSTANCE));
+    stated_port(resource).or(is_default.then_some(DEFAULT_INSTANCE_PORT))
+}
+
 impl SafetyGate {
+    fn check_instance_ports(&mut self, Differences { current, desired, .. }: &Differences) {
+        for resource in desired.estate().resources.iter() {
+            let Ok(old) = current.resource(&resource.name) else { continue };
+            let port = instance_port(desired, resource);
+            if port != instance_port(current, &current.estate().resources[old]) {
+                self.warnings.push(PlanWarning::InstancePort { instance: resource.name.clone(), port });
+            }
+        }
+    }
+
     pub(super) fn check_ports(&mut self, differences: &Differences) {
+        self.check_instance_ports(differences);
         let (before, after) = (conflicts(&differences.current), conflicts(&differences.desired));
         let mut new: Vec<_> = after.difference(&before).collect();
         new.dedup_by_key(|(port, _)| *port);

@@ -224,6 +224,13 @@ pub(crate) enum PlanWarning {
     NewDistributedName(String),
     /// A name with several addresses will have only the one that is online in DNS.
     OneAddressInDns(String),
+    /// A name will have several addresses in DNS, of which only one answers.
+    SeveralAddressesInDns(String),
+    /// A failover cluster instance gets another TCP port; `None` is a dynamic one.
+    InstancePort {
+        instance: String,
+        port: Option<u16>,
+    },
     /// A role moves again in its next failback window.
     PendingFailback(String),
     ClientAccessLost {
@@ -238,6 +245,7 @@ impl PlanWarning {
         match self {
             PlanWarning::SideEffect(one) => matches!(one.effect, SideEffect::NotWorking(_)),
             PlanWarning::OneAddressInDns(_)
+            | PlanWarning::SeveralAddressesInDns(_)
             | PlanWarning::Group { warning: GroupWarning::BasicBackupPriority(_), .. } => false,
             _ => true,
         }
@@ -263,6 +271,8 @@ pub(crate) enum GroupWarning {
         server: String,
     },
     ListenerGone(String),
+    /// The group gets the database of a replication distributor.
+    Distributor,
     ListenerMadeAnew(String),
     OtherPort {
         listener: String,

@@ -244,8 +244,12 @@ impl SafetyGate {
                 Some(GroupWarning::OtherPort { listener, from, to })
             }
             GroupOperation::RemoveListener(old) => {
-                let all =
-                    availability_groups(end).flat_map(|one| end.listeners(availability_group_name(one)));
+                // A name that another group takes over no longer leads to this one.
+                let is_replaced = end.availability_group(group).is_none();
+                let same = availability_groups(end)
+                    .map(availability_group_name)
+                    .filter(|one| is_replaced || same_name(one, group));
+                let all = same.flat_map(|one| end.listeners(one));
                 match all.map(|one| one.spec).find(|new| same_name(&new.name, &old.name)) {
                     None => Some(GroupWarning::ListenerGone(old.name)),
                     Some(new) if new.port != old.port => {
