@@ -12,7 +12,7 @@ jobs:
       - uses: actions/checkout@v4
       - run: cargo fmt --all --check
       - run: cargo clippy --workspace --all-targets --all-features -- -D warnings --cfg no_old_names
-      - run: cargo test --locked --workspace --features thorough
+      - run: cargo test --locked --workspace --features thorough --profile ci
   windows:
     runs-on: windows-latest
     steps:

@@ -4,7 +4,7 @@ use proptest::test_runner::Config;
 
 /// The share of its cases that a property gets without the feature `thorough`. The seed is fixed, so they are
 /// the first of the same cases.
-const QUICK_SHARE: u32 = 4;
+pub const QUICK_SHARE: u32 = 4;
 
 /// `count` cases with the feature `thorough`, and else a share of them.
 pub fn cases(count: u32) -> Config {
@@ -12,9 +12,10 @@ pub fn cases(count: u32) -> Config {
 }
 
 /// `count` cases, for a test that checks how many of them were of use, or as many as `PROPTEST_CASES` says.
+/// `CASES_FACTOR` multiplies `count`, so that costly properties keep fewer cases than cheap ones.
 /// What fails is printed, and kept nowhere.
 pub fn all_cases(count: u32) -> Config {
-    let asked = std::env::var("PROPTEST_CASES").ok();
-    let asked = asked.map(|cases| cases.parse().expect("PROPTEST_CASES is a number"));
-    Config { cases: asked.unwrap_or(count), failure_persistence: None, ..Config::default() }
+    let number = |name: &str| std::env::var(name).ok().map(|text| text.parse::<u32>().expect(name));
+let cases = number("PROPTEST_CASES").unwrap_or(count * number("CASES_FACTOR").unwrap_or(1));
+Config { cases, failure_persistence: None, ..Config::default() }
 }

@@ -1,6 +1,7 @@
 //! Sessions at a terminal: each file below `transcripts/` is shell commands, with what they print in `#>` lines.
 //!
 //! A line `## SENTENCE` begins a case and says what it shows. `TRANSCRIPTS=WORD` runs the files whose path has that word.
+//! Without it and the feature `thorough`, a share of the files runs.
 
 #![cfg(target_os = "linux")]
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
@@ -10,6 +11,7 @@ use std::process::{Command, Stdio};
 use std::sync::Mutex;
 
 use callboard::disk::files_below;
+use callboard_tests::cases::QUICK_SHARE;
 use callboard_tests::{program, workspace};
 
 /// What all cases begin with. A folder may add its own `prelude.sh`.
@@ -84,7 +86,10 @@ fn commands_print_what_their_transcripts_say() {
     let mut files = files_below(&workspace().join("tests/tests/transcripts"), &["sh"]);
     files.retain(|path| path.to_string_lossy().contains(&word) && !path.ends_with("prelude.sh"));
     assert!(!files.is_empty(), "no transcript has `{word}` in its path");
-    let (waiting, found) = (Mutex::new(files), Mutex::new(Vec::new()));
+    if !cfg!(feature = "thorough") && word.is_empty() && std::env::var_os("UPDATE").is_none() {
+ files = files.into_iter().step_by(QUICK_SHARE as usize).collect();
+}
+let (waiting, found) = (Mutex::new(files), Mutex::new(Vec::new()));
     let next = || waiting.lock().unwrap().pop();
     std::thread::scope(|scope| {
         for _ in 0..std::thread::available_parallelism().map_or(1, usize::from) {

@@ -157,6 +157,7 @@ fn admits_stuck_proxy(estate: &Value) -> bool {
 }
 
 #[test]
+#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn every_broken_chain_has_fixes_that_work_in_the_file_and_the_safe_ones_come_first() {
     let (mut tried, mut wrong) = (0, Vec::new());
     for estate in estates() {

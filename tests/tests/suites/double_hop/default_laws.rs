@@ -66,6 +66,7 @@ fn hide_each_fact(step: usize) -> usize {
 }
 
 #[test]
+#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn a_hidden_fact_that_changes_the_verdict_is_named() {
     assert!(hide_each_fact(4) > 15);
 }

@@ -158,6 +158,7 @@ fn every_scenario_meets_its_expectations_and_runs_as_its_golden() {
 }
 
 #[test]
+#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn every_scenario_has_a_report_and_some_read_as_their_golden() {
     let reports: BTreeMap<String, String> = shipped_scenarios()
         .iter()

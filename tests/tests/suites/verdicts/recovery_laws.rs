@@ -252,6 +252,7 @@ fn replay_recoveries(seeds: std::ops::Range<u64>, names: &Names) -> (usize, usiz
 }
 
 #[test]
+#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn the_actions_of_a_recovery_bring_its_roles_online() {
     let (ways, ways_back) = replay_recoveries(0..120, &PLAIN);
     assert!(ways > 60 && ways_back > 10, "{ways} recoveries, {ways_back} with a way back");
