@@ -16,6 +16,6 @@ pub fn cases(count: u32) -> Config {
 /// What fails is printed, and kept nowhere.
 pub fn all_cases(count: u32) -> Config {
     let number = |name: &str| std::env::var(name).ok().map(|text| text.parse::<u32>().expect(name));
-let cases = number("PROPTEST_CASES").unwrap_or(count * number("CASES_FACTOR").unwrap_or(1));
-Config { cases, failure_persistence: None, ..Config::default() }
+    let cases = number("PROPTEST_CASES").unwrap_or(count * number("CASES_FACTOR").unwrap_or(1));
+    Config { cases, failure_persistence: None, ..Config::default() }
 }

@@ -1,5 +1,6 @@
 //! Explains why a role stays offline or an administrator's action fails, and what to do about it.
 
+use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeSet, ResourceId};
 use callboard_sim::model::object::Object;
@@ -177,11 +178,16 @@ pub(super) fn describe_offline_cause(estate: &Estate, id: GroupId, cause: &Offli
 /// here: that is the job of `plan --change fix`.
 pub(super) fn advice_on_cause(estate: &Estate, id: GroupId, cause: &OfflineCause) -> Option<AdviceV1> {
     let name = format_role(estate, id);
+    let hosts_replica = estate.replicas.iter().any(|one| matches!(one.instance, ReplicaInstance::Clustered(instance) if estate.resources[instance].group == id));
     let change = match cause {
         OfflineCause::NoPossibleOwner(_) if availability_group_of_role(estate, id).is_some() => format!(
             "Or force a failover of {name} in SQL Server, which can lose data. To prevent this, give it a \
              synchronous replica with automatic failover."
         ),
+        // A node must never get two replicas of one group (CLU047).
+        OfflineCause::NoPossibleOwner(_) if hosts_replica => {
+            format!("To prevent this, add a node to {name} that has no other replica of its groups.")
+        }
         OfflineCause::NoPossibleOwner(_) => {
             format!("To prevent this, make another node a possible owner of every resource in {name}.")
         }

@@ -87,9 +87,9 @@ fn commands_print_what_their_transcripts_say() {
     files.retain(|path| path.to_string_lossy().contains(&word) && !path.ends_with("prelude.sh"));
     assert!(!files.is_empty(), "no transcript has `{word}` in its path");
     if !cfg!(feature = "thorough") && word.is_empty() && std::env::var_os("UPDATE").is_none() {
- files = files.into_iter().step_by(QUICK_SHARE as usize).collect();
-}
-let (waiting, found) = (Mutex::new(files), Mutex::new(Vec::new()));
+        files = files.into_iter().step_by(QUICK_SHARE as usize).collect();
+    }
+    let (waiting, found) = (Mutex::new(files), Mutex::new(Vec::new()));
     let next = || waiting.lock().unwrap().pop();
     std::thread::scope(|scope| {
         for _ in 0..std::thread::available_parallelism().map_or(1, usize::from) {

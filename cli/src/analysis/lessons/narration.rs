@@ -50,7 +50,7 @@ impl AuthExchange {
             credential: Credential::Logon,
             label: "your message".to_owned(),
             is_refused: true,
-            text: "This logon gives your message. What happens before it depends on the cause.".to_owned(),
+            text: "This logon gives your message. The steps above are what the file expects; the cause can break one of them.".to_owned(),
         }
     }
 }
@@ -109,7 +109,7 @@ impl AuthHopDescriber<'_> {
             StepKind::ClientForward if step.is_allowed() => {
                 let AuthHopDescriber { caller, callee, client_name: user, .. } = self;
                 let text = format!(
-                    "{callee} is trusted for unconstrained delegation, so {caller} sends a copy of her TGT along."
+                    "{callee} is trusted for unconstrained delegation, so {caller} sends a copy of the TGT along."
                 );
                 self.logon_exchange(Credential::Tgt, user, text)
             }
@@ -135,7 +135,7 @@ impl AuthHopDescriber<'_> {
         let AuthHopDescriber { callee, client_name: user, .. } = self;
         let passed = |kind| steps.iter().find(|step| step.kind == kind && step.is_allowed());
         let why = if passed(StepKind::ClientNtlm).is_some() {
-            format!("So does her password. {callee} has nothing of hers to show to another server.")
+            format!("So does the password. {callee} has nothing to show to another server.")
         } else {
             passed(StepKind::FrontAccept)?;
             let (tgt, ticket) =
@@ -143,17 +143,17 @@ impl AuthHopDescriber<'_> {
             let despite = |reason| format!("{callee} is trusted for unconstrained delegation, but {reason}.");
             match TgtWithheldReason::for_request(client, tgt, ticket)? {
                 TgtWithheldReason::NotOkAsDelegate => {
-                    format!("{callee} has only her ticket for {callee}, which no other service accepts.")
+                    format!("{callee} has only the ticket for {callee}, which no other service accepts.")
                 }
                 TgtWithheldReason::NotForwardable => despite("the TGT is not forwardable"),
                 TgtWithheldReason::StopsAtTrust => despite("it is in another forest"),
                 TgtWithheldReason::CredentialGuard => despite("Credential Guard lets no copy leave"),
                 TgtWithheldReason::LevelBelowDelegate | TgtWithheldReason::NeverForwards => {
-                    despite("her program sends no copy")
+                    despite("the program sends no copy")
                 }
             }
         };
-        let text = format!("{user}'s TGT stays on her computer. {why}");
+        let text = format!("{user}'s TGT stays on the computer of the logon. {why}");
         Some(AuthExchange { to: self.hop_number, ..self.logon_exchange(Credential::Tgt, "stays here", text) })
     }
 
@@ -210,20 +210,20 @@ impl AuthHopDescriber<'_> {
                 Credential::Tgt,
                 (*user).to_owned(),
                 format!(
-                    "{user} logs on and gets a ticket-granting ticket (TGT), with which she can request other tickets."
+                    "{user} logs on and gets a ticket-granting ticket (TGT), which is needed to request other tickets."
                 ),
             ),
             StepKind::ClientAs | StepKind::FrontAs => (
                 Credential::Tgt,
                 (*user).to_owned(),
-                format!("{user}'s credentials are on this computer, so {caller} can use her TGT."),
+                format!("{user}'s credentials are on this computer, so {caller} can use the TGT."),
             ),
             StepKind::ClientForward => {
                 (Credential::Tgt, for_callee, format!("{caller} requests a copy of the TGT for {callee}."))
             }
             StepKind::S4u2Self => {
                 let request = format!(
-                    "{caller} got no ticket from {user}, so it requests one for itself in her name (S4U2Self)."
+                    "{caller} got no ticket from {user}, so it requests one for itself in that name (S4U2Self)."
                 );
                 (Credential::Ticket, format!("{user} for {caller}"), request)
             }
@@ -263,7 +263,7 @@ fn describe_kdc_reply(step: &HopStep) -> String {
                 format!(" It is issued, and encrypted for the account `{account}`.")
             }
             TicketTarget::Krbtgt if !ticket.flags.forwardable => {
-                " It is not forwardable, and so none of her tickets will be.".to_owned()
+                " It is not forwardable, and so none of the user's tickets will be.".to_owned()
             }
             TicketTarget::Krbtgt => String::new(),
         },

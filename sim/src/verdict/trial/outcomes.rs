@@ -140,7 +140,7 @@ pub(in crate::verdict) fn can_quorum_tie_break_matter(
 
 /// Returns whether a role may work on one of its possible owner nodes and not on another. If not, the random
 /// choice of a failover target cannot change whether the role comes online.
-pub(in crate::verdict) fn can_placement_matter(estate: &Estate) -> bool {
+pub fn can_placement_matter(estate: &Estate) -> bool {
     let nodes = estate.cluster.all_nodes();
     let differs = |resource: &Resource| match &resource.kind {
         ResourceKind::GenericService { installed, .. } => {

@@ -52,6 +52,7 @@ fn slow_every_page_is_accessible_and_prints() {
         ("unknown.html", page(&PARTIAL_EXPORT)),
         ("calls.html", page(&["shipped:iis-to-sql-server", "shipped:linked-server"])),
         ("plan.html", page(&[&plan(&folder, &["shipped:k2-before", "shipped:k2"])])),
+        ("hop.html", callboard(&["hop", "shipped:linked-server", "--format", "html"]).out),
         ("what-if.html", what_if_page()),
     ];
     browser::run("accessibility.test.js", &pages);

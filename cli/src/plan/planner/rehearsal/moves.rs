@@ -4,7 +4,7 @@
 //! Windows may pick, facts missing from the estate, and further failures in the meantime.
 
 use callboard_sim::model::scenario::{Action, ResumeFailback, StopKind};
-use callboard_sim::verdict::trial::{Pace, Trial};
+use callboard_sim::verdict::trial::{Pace, Trial, can_placement_matter};
 use callboard_sim::verdict::{Assessment, AssessmentOptions, Verdict};
 use callboard_validator::asked::RequestedAction;
 use callboard_validator::change::{ESTATE_FILE, LiveCluster, Setting, Software, Value};
@@ -102,6 +102,13 @@ pub(super) fn assess_patch_night(
     periods: &[RoleMoveAssessment],
 ) -> Option<RoleMoveAssessment> {
     let worst = worst_verdict(periods);
+    let estate = start.estate();
+    // Among equal nodes, a period that has a node to spare has one wherever the roles are.
+    let are_nodes_equal =
+        estate.unknown.is_empty() && estate.replicas.is_empty() && !can_placement_matter(estate);
+    if worst == Verdict::Yes && are_nodes_equal {
+        return None;
+    }
     let patch = RequestedAction { words: vec!["patch".to_owned()], at: None };
     let ValidatedWhatIf { mut chain, report, .. } =
         what_if::read_and_validate(&start.description().files(), ESTATE_FILE, &[patch], None).ok()?;
