@@ -246,16 +246,17 @@ impl LiveCluster {
     /// Whether a property's value is unknown because the whole PowerShell output that lists it was not
     /// imported. `import` then marks only a few representative estate keys as `unknown`, not every property.
     fn is_property_export_missing(&self, name: &str, property: &Property) -> bool {
-        let object = self.description.get(property.of, name);
         let mut marker_keys = property.of.keys().filter(|key| {
             key.row().unknown_means_export_missing
                 && key.row().export_source == property.key_definition().export_source
         });
+        if !marker_keys.any(|key| self.description.is_marked_unknown(name, key)) {
+            return false;
+        }
+        let object = self.description.get(property.of, name);
         // Some listings of roles have the failover policy, and lack only the lists.
         let has_policy = property.of == Kind::Role && !object[Key::FailoverPeriod].is_null();
-        object[property.estate_key()].is_null()
-            && !has_policy
-            && marker_keys.any(|key| self.description.is_marked_unknown(name, key))
+        object[property.estate_key()].is_null() && !has_policy
     }
 
     /// Whether the estate determines the value of a setting, either explicitly or through a default.

@@ -57,6 +57,9 @@ fn unusable_address(survey: &Survey, role: usize, node: usize) -> Option<usize> 
         survey.resources[*one].kind == ResourceType::IpAddress && !survey.address_fits_node(*one, node)
     };
     let mut barred: BTreeSet<usize> = survey.resources_in(role).filter(is_barred).collect();
+    if barred.is_empty() {
+        return None;
+    }
     let is_wanted = |one: &usize| {
         !survey.document.resource[*one].value.state.text().is_some_and(|state| same_name(state, "Offline"))
     };
