@@ -75,6 +75,11 @@ impl Cause {
         )
     }
 
+    /// Whether this cause is about nodes and their votes, which no move of a role can take away.
+    pub(super) fn is_of_membership(self) -> bool {
+        matches!(self, Cause::HeartbeatsLost | Cause::QuorumLost | Cause::NetworkLost | Cause::Quarantined)
+    }
+
     /// Whether this cause is a usual consequence of `earlier`, directly or through other causes.
     pub(super) fn is_consequence_of(self, earlier: Cause) -> bool {
         use Cause::*;

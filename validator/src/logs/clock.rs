@@ -112,7 +112,7 @@ pub(super) fn build_timelines(
     let mut by_clock: BTreeMap<(LogTimeZone, bool), Vec<Observation>> = BTreeMap::new();
     for (file, has_dates) in files.into_iter().zip(has_dates) {
         for mut observation in file.observations {
-            let own = observation.server.and_then(|server| by_server[server]);
+            let own = observation.server.and_then(|server| by_server[server.0]);
             let clock =
                 match (observation.time_zone, own.or(file.time_zone_hints.utc_offset_minutes).or(common)) {
                     (LogTimeZone::Local, Some(minutes)) => {
@@ -158,7 +158,7 @@ fn choose_offsets(files: &[LogFile], servers: &[Server], current: Option<i64>) -
             step => step.is_some_and(Step::is_seen_by_partners).then_some(0),
         };
         if let Some((server, earlier_by)) = record.server.zip(earlier_by) {
-            changes[server].extend(record.sort_time_ms.map(|time| time - earlier_by));
+            changes[server.0].extend(record.sort_time_ms.map(|time| time - earlier_by));
         }
     }
     let mut order: Vec<usize> = (0..servers.len()).collect();

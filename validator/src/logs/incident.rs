@@ -7,7 +7,9 @@ use super::LogDiagnosis;
 use super::cause::Cause;
 use super::clock::Timeline;
 use super::history::{self, Change, Doubt, Host, Step};
+use super::moves;
 use super::observation::Observation;
+use super::servers::ServerId;
 use super::signs::CauseEvidence::*;
 
 /// The longest time between two log records of causes or failures that still belong to the same incident.
@@ -19,6 +21,8 @@ pub(super) const MAX_CAUSE_DELAY_MS: i64 = 5_000;
 
 /// The longest time from the moment at which a node leaves the cluster to the stop of SQL Server at a shutdown.
 const MAX_SHUTDOWN_MS: i64 = 60_000;
+/// The limit of Windows on the nodes of a cluster.
+const MAX_NODES: usize = 64;
 
 /// A failure or failover found in logs: the records that belong to it, and its root cause.
 #[derive(Debug, Clone)]
@@ -47,6 +51,8 @@ pub struct Incident {
     pub steady_roles: Vec<(String, Host)>,
     /// The reasons why the history of the incident is incomplete.
     pub doubts: Vec<Doubt>,
+    /// The milliseconds from the takeover until the old primary logged that it lost the role, if it stood still.
+    pub report_delay_ms: Option<u64>,
 }
 
 impl Incident {
@@ -82,6 +88,7 @@ pub(super) fn add_incidents(timeline: &Timeline, diagnosis: &mut LogDiagnosis) {
     let all = timeline.observations.as_slice();
     let mut is_used = vec![false; all.len()];
     let ranges = find_incident_ranges(timeline).into_iter().flat_map(|range| split_between_moves(all, range));
+    let ranges = ranges.flat_map(|range| split_after_finished_move(all, range));
     for indexes in ranges.flat_map(|range| split_by_server(all, range)) {
         let records: Vec<&Observation> = indexes.iter().map(|index| &all[*index]).collect();
         if let Some(incident) = Incident::of(&records) {
@@ -90,7 +97,8 @@ pub(super) fn add_incidents(timeline: &Timeline, diagnosis: &mut LogDiagnosis) {
         }
     }
     // Context and error codes mean nothing outside an incident.
-    let is_warning = |record: &Observation| !matches!(record.evidence, TimelineContext | ErrorCode(_));
+    let is_warning =
+        |record: &Observation| !matches!(record.evidence, TimelineContext | Bookkeeping | ErrorCode(_));
     let unused = all.iter().zip(is_used).filter(|(record, is_used)| !is_used && is_warning(record));
     diagnosis.warnings.extend(unused.map(|(record, _)| record.clone()));
 }
@@ -115,10 +123,17 @@ fn split_between_moves(all: &[Observation], range: Range<usize>) -> Vec<Range<us
     parts
 }
 
+fn split_after_finished_move(all: &[Observation], range: Range<usize>) -> Vec<Range<usize>> {
+    match moves::finished_move_length(all[range.clone()].iter()) {
+        Some(length) => vec![range.start..range.start + length, range.start + length..range.end],
+        None => vec![range],
+    }
+}
+
 /// Splits a range of error logs in which several servers show a cause of their own. With no primary involved,
 /// nothing says that they have to do with each other.
 fn split_by_server(all: &[Observation], range: Range<usize>) -> Vec<Vec<usize>> {
-    let mut by_server: BTreeMap<Option<usize>, Vec<usize>> = BTreeMap::new();
+    let mut by_server: BTreeMap<Option<ServerId>, Vec<usize>> = BTreeMap::new();
     range.clone().for_each(|index| by_server.entry(all[index].server).or_default().push(index));
     let shows_cause = |index: &usize| matches!(all[*index].evidence, ProvenCause(_) | LikelyCause(_));
     let with_cause = by_server.values().filter(|indexes| indexes.iter().any(shows_cause)).count();
@@ -233,20 +248,19 @@ impl<'a> IncidentCandidate<'a> {
     fn root_cause(&self, signs: &[Sign<'a>]) -> Option<(Sign<'a>, bool)> {
         let records = || self.observations.iter().copied();
         // At a shutdown of Windows a replica leaves its role first, and SQL Server says why only afterwards.
-        let shutdowns = records().filter(|record| record.shows_windows_shutdown());
-        let shutdowns: BTreeSet<_> = shutdowns.filter_map(|one| Some((one.server?, one.millis()))).collect();
-        let is_of_shutdown = |record: &Observation| {
-            let time = record.millis();
-            record.server.is_some_and(|server| {
-                shutdowns.range((server, time)..=(server, time + MAX_SHUTDOWN_MS)).next().is_some()
-            })
-        };
+        let shutdowns = Vec::from_iter(records().filter(|one| one.shows_windows_shutdown()).take(MAX_NODES));
+        let is_of_shutdown =
+            |record: &Observation| shutdowns.iter().any(|shutdown| leads_up_to(record, shutdown));
         let failure =
             records().find(|record| record.evidence == UnexplainedFailure && !is_of_shutdown(record));
         let is_late = |sign: &Observation| {
             failure.is_some_and(|failure| sign.millis() - failure.millis() > MAX_CAUSE_DELAY_MS)
         };
-        match earliest_cause(signs) {
+        let is_departure = |(cause, record): &&Sign<'_>| {
+            matches!(cause, Cause::HeartbeatsLost | Cause::QuorumLost) && is_of_shutdown(record)
+        };
+        let candidates = Vec::from_iter(signs.iter().filter(|sign| !is_departure(sign)).copied());
+        match earliest_cause(&candidates) {
             // An administrator who moves a role after it has failed did not cause the failure.
             Some((cause, sign)) if !(cause.is_planned() && is_late(sign)) => {
                 // What keeps a role from failing over can only show after the failure.
@@ -294,6 +308,7 @@ impl<'a> IncidentCandidate<'a> {
                 && all().any(|one| one.server == sign.server && one.is_on_secondary),
             steady_roles: Vec::new(),
             doubts: Vec::new(),
+            report_delay_ms: None,
         })
     }
 
@@ -304,9 +319,19 @@ impl<'a> IncidentCandidate<'a> {
                 other == cause || self.indicated_cause(record).is_some()
             }
             ErrorCode(_) => self.precedes_resource_failure(record),
+            Bookkeeping => false,
             _ => true,
         })
     }
+}
+
+/// Whether a record is about a server on which Windows shuts down just afterwards.
+fn leads_up_to(record: &Observation, shutdown: &Observation) -> bool {
+    let is_same_server = record.server.is_some() && record.server == shutdown.server;
+    let nodes = record.mentioned_names.node.as_ref().zip(shutdown.logging_node.as_ref());
+    let names_its_node = nodes.is_some_and(|(named, own)| named.eq_ignore_ascii_case(own));
+    (is_same_server || names_its_node)
+        && (0..=MAX_SHUTDOWN_MS).contains(&(shutdown.millis() - record.millis()))
 }
 
 /// Copies the first of each kind of record. The same text from another server is no repetition.

@@ -9,6 +9,7 @@ mod clock;
 mod history;
 mod incident;
 pub(crate) mod lines;
+mod moves;
 mod observation;
 mod pattern;
 mod read;

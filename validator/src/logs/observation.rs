@@ -11,7 +11,7 @@ use super::lines::for_each_line;
 use super::pattern::{MentionedNames, clean_name};
 use super::read::{LogKind, LogRecord, RecordReader};
 use super::room::Room;
-use super::servers::{Head, Series};
+use super::servers::{Head, Series, ServerId};
 use super::signs::{self, CauseEvidence, Sighting};
 use super::timestamp::{DateFormat, Timestamp};
 
@@ -47,8 +47,8 @@ pub struct Observation {
     pub(super) is_from_sql_server: bool,
     /// The index of the head in its file that the record follows.
     pub(super) head: usize,
-    /// The index of the instance of SQL Server that wrote the record.
-    pub(super) server: Option<usize>,
+    /// The instance of SQL Server that wrote the record.
+    pub(super) server: Option<ServerId>,
     /// Whether that instance was last seen as a secondary.
     pub(super) is_on_secondary: bool,
 }
@@ -98,6 +98,21 @@ impl Observation {
         self.evidence.begins_incident()
             || matches!(self.evidence, CauseEvidence::PossibleCause(_) | CauseEvidence::ErrorCode(_))
             || matches!(self.step, Some(Step::TakesOver | Step::Moves))
+    }
+
+    /// Whether the record shows a failure, or points to a cause that nobody ordered.
+    pub(super) fn shows_trouble(&self) -> bool {
+        self.evidence == CauseEvidence::UnexplainedFailure
+            || self.cause().is_some_and(|cause| !cause.is_planned())
+    }
+
+    /// Returns the role that the cluster has brought online in this record.
+    pub(super) fn online_role(&self) -> Option<&String> {
+        match self.step? {
+            Step::Online => self.mentioned_names.role.as_ref(),
+            Step::Settles => self.mentioned_names.resource.as_ref(),
+            _ => None,
+        }
     }
 
     /// Returns the Windows error code that a resource reported in this record, unless the record already

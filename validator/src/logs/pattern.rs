@@ -134,10 +134,18 @@ impl MentionedNames {
                 (&mut self.target_node_or_address, text.split(['(', '~']).next())
             }
             Some(Placeholder::Role) => (&mut self.role, Some(text)),
-            Some(Placeholder::Resource) => (&mut self.resource, Some(text)),
+            Some(Placeholder::Resource) => (&mut self.resource, Some(without_stray_parenthesis(text))),
             Some(Placeholder::AnyText) | None => return,
         };
         *field = name.and_then(clean_name);
+    }
+}
+
+/// Drops the `)` that closes the pattern around a name. One that belongs to the name stays.
+fn without_stray_parenthesis(text: &str) -> &str {
+    match text.trim_end().strip_suffix(')') {
+        Some(name) if name.matches('(').count() == name.matches(')').count() => name,
+        _ => text,
     }
 }
 

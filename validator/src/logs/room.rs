@@ -35,7 +35,7 @@ impl Class {
 
 fn class(record: &Observation) -> Class {
     match record.step {
-        Some(Step::Online) => Class::Background,
+        Some(Step::Online | Step::Settles) => Class::Background,
         Some(_) => Class::History,
         None if record.evidence.begins_incident() => Class::Sign,
         None => Class::Background,

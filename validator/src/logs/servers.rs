@@ -1,6 +1,7 @@
 //! Finds out which instance of SQL Server wrote each record. The files have the same names on every server.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::{Index, IndexMut};
 
 use super::clock::parse_utc_adjustment;
 use super::history::{Host, Step};
@@ -53,6 +54,50 @@ impl Series {
             false => Series { stem: file_index.to_string(), number: 0 },
         }
     }
+}
+
+/// The place of a [`Server`] in the list of all servers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct ServerId(pub(super) usize);
+
+pub(super) fn ids(servers: &[Server]) -> impl Iterator<Item = ServerId> + use<> {
+    (0..servers.len()).map(ServerId)
+}
+
+impl Index<ServerId> for [Server] {
+    type Output = Server;
+
+    fn index(&self, id: ServerId) -> &Server {
+        &self[id.0]
+    }
+}
+
+/// One value for each server.
+pub(super) struct PerServer<T>(Vec<T>);
+
+impl<T: Default> PerServer<T> {
+    pub(super) fn new(servers: &[Server]) -> PerServer<T> {
+        PerServer(servers.iter().map(|_| T::default()).collect())
+    }
+}
+
+impl<T> Index<ServerId> for PerServer<T> {
+    type Output = T;
+
+    fn index(&self, id: ServerId) -> &T {
+        &self.0[id.0]
+    }
+}
+
+impl<T> IndexMut<ServerId> for PerServer<T> {
+    fn index_mut(&mut self, id: ServerId) -> &mut T {
+        &mut self.0[id.0]
+    }
+}
+
+/// Returns the name of a server without its instance, domain and port.
+pub(super) fn computer_of(name: &str) -> &str {
+    name.split(['\\', '.', ',']).next().unwrap_or(name)
 }
 
 /// An instance of SQL Server whose log was read.
@@ -128,10 +173,12 @@ pub(super) fn identify(files: &mut [LogFile]) -> Vec<Server> {
                 let server = &mut servers.list[index];
                 server.utc_offsets.extend(head.utc_offset);
                 let node = head.node.as_deref().or(server.computer()).map(str::to_owned);
-                (record.server, record.logging_node) = (Some(index), node.or(record.logging_node.take()));
+                (record.server, record.logging_node) =
+                    (Some(ServerId(index)), node.or(record.logging_node.take()));
             } else if !has_error_log {
                 // The Application log repeats the error log, so it counts only in its place.
-                record.server = Some(servers.index(record.logging_node.as_ref(), &file.series, file_index));
+                record.server =
+                    Some(ServerId(servers.index(record.logging_node.as_ref(), &file.series, file_index)));
             }
         }
         for (group, local, partner) in &file.connections {

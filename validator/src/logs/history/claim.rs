@@ -4,13 +4,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::handover::{Handover, MAX_CRASH_TO_TAKEOVER_MS, MAX_LAG_MS};
 use super::judge::Finding;
+use super::records::{RecordId, Records};
 use super::starts::last_sign_of_life;
 use super::tenure::MAX_STALL_MS;
-use super::{Doubt, Host, Outcome, RoleKind, Step, between, owner_changes};
+use super::{Change, Doubt, Host, Outcome, RoleKind, Step, owner_changes};
 use crate::logs::LogDiagnosis;
 use crate::logs::cause::Cause;
 use crate::logs::incident::{Incident, MAX_CAUSE_DELAY_MS, MAX_RECORD_GAP_MS, without_repetitions};
+use crate::logs::moves;
 use crate::logs::observation::Observation;
+use crate::logs::servers::ServerId;
 use crate::logs::signs::CauseEvidence::{Bookkeeping, LikelyCause, ProvenCause};
 
 /// Handovers of different roles that one cause on one server explains. It is never empty.
@@ -20,43 +23,52 @@ struct Episode<'a> {
     roles: Vec<String>,
 }
 
-/// Adds the incidents of some handovers, and returns for each record whether it belongs to one.
-pub(super) fn add_incidents(
-    handovers: &[(Handover, Finding)],
-    records: &[Observation],
-    diagnosis: &mut LogDiagnosis,
-) -> Vec<bool> {
-    let episodes = join(handovers, records);
-    // A record that several episodes could use goes to the nearest.
-    let mut claims: Vec<Option<(i64, usize)>> = vec![None; records.len()];
-    for (number, episode) in episodes.iter().enumerate() {
-        for (index, distance) in episode.candidates(records) {
-            claims[index] =
-                Some(claims[index].map_or((distance, number), |claim| claim.min((distance, number))));
-        }
-    }
-    let mut members: Vec<BTreeSet<usize>> = episodes.iter().map(|one| one.key_records().collect()).collect();
-    for (index, claim) in claims.iter().enumerate() {
-        if let Some((_, number)) = claim {
-            members[*number].insert(index);
-        }
-    }
-    for (episode, members) in episodes.iter().zip(members) {
-        let members = members.into_iter().map(|index| &records[index]);
-        diagnosis.add(
-            episode.to_incident(&Vec::from_iter(members.filter(|one| one.evidence != Bookkeeping)), records),
-        );
-    }
-    claims.iter().map(Option::is_some).collect()
+/// The claim of an episode to a record. The smallest wins.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Claim {
+    distance_ms: i64,
+    episode: usize,
 }
 
-fn join<'a>(handovers: &'a [(Handover, Finding)], records: &[Observation]) -> Vec<Episode<'a>> {
-    let (mut episodes, mut latest) = (Vec::<Episode<'a>>::new(), BTreeMap::new());
+/// Adds the incidents of some handovers, and returns the records that belong to them.
+pub(super) fn add_incidents(
+    handovers: &[(Handover, Finding)],
+    records: &Records,
+    diagnosis: &mut LogDiagnosis,
+) -> BTreeSet<RecordId> {
+    let episodes = join(handovers, records);
+    // A record that several episodes could use goes to the nearest.
+    let mut claims: BTreeMap<RecordId, Claim> = BTreeMap::new();
+    for (number, episode) in episodes.iter().enumerate() {
+        for (id, distance_ms) in episode.candidates(records) {
+            let claim = Claim { distance_ms, episode: number };
+            claims.entry(id).and_modify(|best| *best = claim.min(*best)).or_insert(claim);
+        }
+    }
+    let mut members: Vec<BTreeSet<RecordId>> =
+        episodes.iter().map(|one| one.key_records().collect()).collect();
+    for (id, claim) in claims {
+        members[claim.episode].insert(id);
+    }
+    let mut claimed = BTreeSet::new();
+    for (episode, mut members) in episodes.iter().zip(members) {
+        episode.release_earlier_move(&mut members, records);
+        let shown = members.iter().map(|id| &records[*id]).filter(|one| one.evidence != Bookkeeping);
+        diagnosis.add(episode.to_incident(&Vec::from_iter(shown), records));
+        claimed.extend(members);
+    }
+    claimed
+}
+
+fn join<'a>(handovers: &'a [(Handover, Finding)], records: &Records) -> Vec<Episode<'a>> {
+    let mut episodes = Vec::<Episode<'a>>::new();
+    let mut latest = BTreeMap::new();
     for part @ (handover, finding) in handovers {
-        let (sign, role) = (&records[finding.sign], handover.role.to_lowercase());
+        let sign = &records[finding.sign];
+        let role = handover.role.to_lowercase();
         let key = (handover.old.as_ref().map(|old| old.server).ok_or(sign.server), finding.cause);
         let fits = |episode: &&mut Episode<'a>| {
-            let elapsed = sign.millis() - records[episode.finding().sign].millis();
+            let elapsed = sign.millis() - records.time(episode.finding().sign);
             elapsed.abs() <= MAX_RECORD_GAP_MS && !episode.has_role(&role)
         };
         if let Some(episode) =
@@ -73,6 +85,10 @@ fn join<'a>(handovers: &'a [(Handover, Finding)], records: &[Observation]) -> Ve
 }
 
 impl Episode<'_> {
+    fn handover(&self) -> &Handover {
+        &self.parts[0].0
+    }
+
     fn finding(&self) -> &Finding {
         &self.parts[0].1
     }
@@ -81,24 +97,25 @@ impl Episode<'_> {
         self.roles.binary_search(&role.to_lowercase()).is_ok()
     }
 
-    fn old_server(&self) -> Option<usize> {
-        self.parts[0].0.old.as_ref().map(|old| old.server)
+    fn old_server(&self) -> Option<ServerId> {
+        self.handover().old.as_ref().map(|old| old.server)
     }
 
     /// Returns the records that the history itself puts into the episode, however far apart they are.
-    fn key_records(&self) -> impl Iterator<Item = usize> {
+    fn key_records(&self) -> impl Iterator<Item = RecordId> {
         self.parts.iter().flat_map(|(handover, finding)| {
             let end = handover.end().filter(|_| finding.doubt.is_none());
-            let steps = [Some(handover.pivot), Some(finding.sign), end, handover.notice()];
+            let steps =
+                [Some(handover.pivot), Some(finding.sign), end, handover.notice(), handover.cluster_move];
             steps.into_iter().flatten().chain(finding.consequences.iter().copied())
         })
     }
 
     /// Returns the records that may belong to the episode, each with its distance in time.
-    fn candidates(&self, records: &[Observation]) -> Vec<(usize, i64)> {
-        let mut found: Vec<(usize, i64)> = self.key_records().map(|index| (index, -1)).collect();
-        let moments: BTreeSet<i64> = self.key_records().map(|index| records[index].millis()).collect();
-        let (first, last) = self.parts[0].0.span(records);
+    fn candidates(&self, records: &Records) -> Vec<(RecordId, i64)> {
+        let mut found: Vec<(RecordId, i64)> = self.key_records().map(|id| (id, -1)).collect();
+        let moments: BTreeSet<i64> = self.key_records().map(|id| records.time(id)).collect();
+        let (first, last) = self.handover().span(records);
         let windows =
             moments.iter().chain([&first]).map(|moment| moment / MAX_RECORD_GAP_MS).collect::<BTreeSet<_>>();
         let distance = |time: i64| {
@@ -106,29 +123,32 @@ impl Episode<'_> {
             neighbors.chain([&first]).map(|moment| (moment - time).abs()).min().unwrap_or_default()
         };
         for window in windows {
-            let near = between(records, (window - 2) * MAX_RECORD_GAP_MS, (window + 2) * MAX_RECORD_GAP_MS);
-            let near = near.map(|(index, record)| (index, distance(record.millis())));
-            found.extend(near.filter(|(index, distance)| {
-                *distance <= MAX_RECORD_GAP_MS && self.is_related(records, *index)
-            }));
+            let near = records.between((window - 2) * MAX_RECORD_GAP_MS, (window + 2) * MAX_RECORD_GAP_MS);
+            let near = near.map(|(id, record)| (id, distance(record.millis())));
+            found.extend(
+                near.filter(|(id, distance)| *distance <= MAX_RECORD_GAP_MS && self.is_related(records, *id)),
+            );
         }
-        found.extend(self.return_of_old_server(records, last).map(|index| (index, MAX_RECORD_GAP_MS)));
+        found.extend(self.return_of_old_server(records, last).map(|id| (id, MAX_RECORD_GAP_MS)));
         found
     }
 
     /// Whether a record near the episode has a part in it. What another server says about itself has none.
-    fn is_related(&self, records: &[Observation], index: usize) -> bool {
-        let record = &records[index];
+    fn is_related(&self, records: &Records, id: RecordId) -> bool {
+        let record = &records[id];
+        if self.is_trouble_after_move(records, record) {
+            return false;
+        }
         let Some(server) = record.server else { return true };
         let is_other_role = record.mentioned_names.role.as_ref().is_some_and(|role| !self.has_role(role));
-        let old = self.parts[0].0.old.as_ref().filter(|old| old.server == server);
+        let old = self.handover().old.as_ref().filter(|old| old.server == server);
         if is_other_role {
             // The groups of which the old primary is a secondary suffer with it.
             return old.is_some()
                 && matches!(record.step, Some(Step::Waits | Step::Follows))
                 && record.cause().is_none();
         }
-        if old.is_some_and(|old| old.start.is_some_and(|start| index < start)) {
+        if old.is_some_and(|old| old.start.is_some_and(|start| id < start)) {
             return false;
         }
         match (record.evidence, old) {
@@ -141,43 +161,90 @@ impl Episode<'_> {
             (LikelyCause(cause), None) => cause == self.finding().cause,
             (_, Some(_)) => true,
             (_, None) => {
-                record.cause().is_none_or(|cause| {
-                    cause == Cause::Unknown || cause == self.finding().cause && record.step.is_none()
-                }) && !matches!(record.step, Some(Step::Starts { .. }))
+                let echoes_cause = record.cause() == Some(self.finding().cause) && record.step.is_none();
+                let has_no_cause = matches!(record.cause(), None | Some(Cause::Unknown));
+                let is_start = matches!(record.step, Some(Step::Starts { .. }));
+                (echoes_cause || has_no_cause) && !is_start
             }
         }
     }
 
+    /// Whether a record shows trouble after an ordered move has ended, which is another incident.
+    fn is_trouble_after_move(&self, records: &Records, record: &Observation) -> bool {
+        let (last, finding) = self.parts[self.parts.len() - 1];
+        let is_order = |id: RecordId| records[id].cause() == Some(Cause::AdminMove);
+        let is_ordered = match (finding.cause, last.cluster_move) {
+            (Cause::AdminMove, _) => true,
+            (Cause::Unknown, Some(id)) => is_order(id),
+            _ => false,
+        };
+        let has_ended =
+            last.takeover_ms(records).is_some_and(|end| record.millis() - end > MAX_CAUSE_DELAY_MS);
+        let is_of_stop =
+            finding.consequences.iter().any(|stop| records.time(*stop) - record.millis() <= MAX_LAG_MS);
+        is_ordered && has_ended && record.shows_trouble() && !is_of_stop
+    }
+
+    /// Gives up the records of another role's move that had ended before the episode began.
+    fn release_earlier_move(&self, members: &mut BTreeSet<RecordId>, records: &Records) {
+        if self.finding().cause.is_planned() {
+            return;
+        }
+        let of_cluster = Vec::from_iter(members.iter().copied().filter(|id| records[*id].server.is_none()));
+        let Some(length) = moves::finished_move_length(of_cluster.iter().map(|id| &records[*id])) else {
+            return;
+        };
+        let (began, _) = self.handover().span(records);
+        let earlier = &of_cluster[..length];
+        if earlier.iter().all(|id| records.time(*id) < began - MAX_CAUSE_DELAY_MS) {
+            members.retain(|id| earlier.binary_search(id).is_err());
+        }
+    }
+
+    /// Whether a move that the cluster logged is one of the handovers.
+    fn has_change(&self, change: &Change) -> bool {
+        // Setup calls the role of an instance `SQL Server (NAME)`, while its error log has `NETWORK\NAME`.
+        let is_its_instance = |handover: &Handover| {
+            let instance = handover.role.split_once('\\').map_or("MSSQLSERVER", |(_, name)| name);
+            handover.kind == RoleKind::Instance
+                && change.role.eq_ignore_ascii_case(&format!("SQL Server ({instance})"))
+        };
+        self.has_role(&change.role) || is_its_instance(self.handover())
+    }
+
     /// Whether the episode accounts for a cause in the log of the old holder, which is otherwise an incident of
     /// its own.
-    fn explains(&self, records: &[Observation], record: &Observation, cause: Cause) -> bool {
+    fn explains(&self, records: &Records, record: &Observation, cause: Cause) -> bool {
         let finding = self.finding();
-        let mut signs = finding.consequences.iter().chain([&finding.sign]).map(|index| &records[*index]);
+        let signs = || finding.consequences.iter().chain([&finding.sign]).map(|id| &records[*id]);
+        let repeats_sign =
+            record.step != Some(Step::Stops) && signs().any(|sign| sign.cause() == Some(cause));
         // Every shutdown logs a loss of quorum first.
-        let precedes = |stop: &Observation| {
-            cause == Cause::QuorumLost && (0..=MAX_LAG_MS).contains(&(stop.millis() - record.millis()))
+        let is_next_shutdown = |sign: &Observation| {
+            sign.shows_windows_shutdown() && (0..=MAX_LAG_MS).contains(&(sign.millis() - record.millis()))
         };
-        signs.any(|sign| {
-            sign.cause() == Some(cause) && record.step != Some(Step::Stops)
-                || sign.shows_windows_shutdown() && precedes(sign)
-        }) || record.step.is_none() && (cause == finding.cause || cause == Cause::LeaseExpired)
+        let announces_shutdown = cause == Cause::QuorumLost && signs().any(is_next_shutdown);
+        // The lease of a primary expires after any fault.
+        let is_side_effect =
+            record.step.is_none() && (cause == finding.cause || cause == Cause::LeaseExpired);
+        repeats_sign || announces_shutdown || is_side_effect
     }
 
     /// Returns the records in which the old holder starts and is a secondary again, if that is soon.
-    fn return_of_old_server(&self, records: &[Observation], time: i64) -> impl Iterator<Item = usize> {
+    fn return_of_old_server(&self, records: &Records, time: i64) -> impl Iterator<Item = RecordId> {
         let rejoins = self.parts.iter().filter_map(|(handover, _)| handover.old.as_ref()?.rejoin);
-        let stop = self.key_records().find(|index| records[*index].step == Some(Step::Stops));
+        let stop = self.key_records().find(|id| records[*id].step == Some(Step::Stops));
         let start = stop.and_then(|stop| {
-            let mut later = between(records, records[stop].millis(), time + MAX_STALL_MS);
+            let mut later = records.between(records.time(stop), time + MAX_STALL_MS);
             later.find(|(_, one)| {
                 one.server == self.old_server() && matches!(one.step, Some(Step::Starts { .. }))
             })
         });
-        let is_soon = move |index: &usize| records[*index].millis() - time <= MAX_STALL_MS;
-        rejoins.filter(is_soon).chain(start.map(|(index, _)| index))
+        let is_soon = move |id: &RecordId| records.time(*id) - time <= MAX_STALL_MS;
+        rejoins.filter(is_soon).chain(start.map(|(id, _)| id))
     }
 
-    fn to_incident(&self, members: &[&Observation], records: &[Observation]) -> Incident {
+    fn to_incident(&self, members: &[&Observation], records: &Records) -> Incident {
         let (handover, finding) = self.parts[0];
         let sign = &records[finding.sign];
         let last_alive = last_sign_of_life(records, finding.sign).filter(|_| finding.cause == Cause::Crashed);
@@ -190,12 +257,14 @@ impl Episode<'_> {
         });
         let first = noticed.or(last_alive.as_ref()).unwrap_or(sign);
         let mut rows: Vec<&Observation> = members.iter().copied().chain(&last_alive).collect();
-        rows.extend(rows.is_empty().then_some(first));
+        if rows.is_empty() {
+            rows.push(first);
+        }
         rows.sort_by_key(|record| record.millis());
-        let consequences = finding.consequences.iter().filter_map(|index| records[*index].cause());
+        let consequences = finding.consequences.iter().filter_map(|id| records[*id].cause());
         let obstacles =
             members.iter().filter_map(|one| one.cause().filter(|cause| cause.prevents_failover()));
-        let lacks_successor = handover.new.is_none() && handover.outcome == Outcome::Moved;
+        let lacks_successor = !handover.has_arrived() && handover.outcome == Outcome::Moved;
         // The start after a crash may be on another node of a clustered instance.
         let node = handover.old.as_ref().and_then(|old| match (&old.host, old.kind) {
             (Host::Named(node), RoleKind::Instance) => Some(node.clone()),
@@ -213,6 +282,7 @@ impl Episode<'_> {
             changes: Vec::new(),
             is_on_secondary: false,
             steady_roles: Vec::new(),
+            report_delay_ms: handover.report_delay_ms(records),
             doubts: finding
                 .doubt
                 .into_iter()
@@ -221,8 +291,8 @@ impl Episode<'_> {
         };
         let of_cluster: Vec<&Observation> =
             members.iter().copied().filter(|one| one.server.is_none()).collect();
-        let latest_ms = records[handover.pivot].millis().max(incident.first_cause_observation.millis())
-            + MAX_CAUSE_DELAY_MS;
+        let latest_ms =
+            records.time(handover.pivot).max(incident.first_cause_observation.millis()) + MAX_CAUSE_DELAY_MS;
         if let Some(other) = Incident::of(&of_cluster) {
             add_view_of_cluster(&mut incident, other, latest_ms);
         }
@@ -230,7 +300,7 @@ impl Episode<'_> {
         incident.consequences.retain(|cause| seen.insert(*cause));
         let own = self.parts.iter().map(|(handover, _)| handover.to_change(records, incident.cause));
         let others = owner_changes(&of_cluster, incident.node.as_ref()).into_iter();
-        incident.changes = own.chain(others.filter(|change| !self.has_role(&change.role))).collect();
+        incident.changes = own.chain(others.filter(|change| !self.has_change(change))).collect();
         incident
     }
 }
@@ -247,10 +317,13 @@ fn add_view_of_cluster(incident: &mut Incident, other: Incident, latest_ms: i64)
     let shown = [other.cause].into_iter().chain(other.consequences).filter(|cause| *cause != Cause::Unknown);
     incident.consequences = shown.chain(std::mem::take(&mut incident.consequences)).collect();
     if is_root {
-        incident.consequences.extend((!is_guess).then_some(own));
-        (incident.cause, incident.is_cause_certain) = (other.cause, other.is_cause_certain);
-        (incident.first_cause_observation, incident.resource) =
-            (other.first_cause_observation, other.resource);
+        if !is_guess {
+            incident.consequences.push(own);
+        }
+        incident.cause = other.cause;
+        incident.is_cause_certain = other.is_cause_certain;
+        incident.first_cause_observation = other.first_cause_observation;
+        incident.resource = other.resource;
         incident.node = other.node.filter(|_| other.cause != Cause::Unknown).or(incident.node.take());
         incident.doubts.retain(|doubt| *doubt == Doubt::NewLogMissing || other.cause == Cause::Unknown);
     } else if is_confirmed && own != Cause::Unknown {

@@ -1,8 +1,9 @@
 //! Finds the cause of a handover in the error log of the old holder.
 
 use super::handover::{Handover, MAX_LAG_MS};
+use super::records::{RecordId, Records};
 use super::tenure::{MAX_STALL_MS, Tenure};
-use super::{Doubt, Outcome, Reason, RoleKind, Step, between, may_concern};
+use super::{Doubt, Outcome, Reason, RoleKind, Step, may_concern};
 use crate::logs::cause::Cause::{self, *};
 use crate::logs::incident::{MAX_CAUSE_DELAY_MS, MAX_RECORD_GAP_MS};
 use crate::logs::observation::Observation;
@@ -15,28 +16,28 @@ const MAX_MAINTENANCE_MS: i64 = 900_000;
 /// The default RestartPeriod: a second failure within it moves the role.
 const RESTART_PERIOD_MS: i64 = 900_000;
 
-/// The cause of a handover, as far as error logs show it. The numbers are indexes of records.
+/// The cause of a handover, as far as error logs show it.
 #[derive(Debug, Clone)]
 pub(super) struct Finding {
     pub(super) cause: Cause,
     pub(super) is_certain: bool,
     /// The record that shows the cause.
-    pub(super) sign: usize,
+    pub(super) sign: RecordId,
     /// The records of other causes that came with it or after it.
-    pub(super) consequences: Vec<usize>,
+    pub(super) consequences: Vec<RecordId>,
     pub(super) doubt: Option<Doubt>,
 }
 
 impl Finding {
-    fn certain(cause: Cause, sign: usize) -> Finding {
+    fn certain(cause: Cause, sign: RecordId) -> Finding {
         Finding { cause, is_certain: true, sign, consequences: Vec::new(), doubt: None }
     }
 
-    fn probable(cause: Cause, sign: usize) -> Finding {
+    fn probable(cause: Cause, sign: RecordId) -> Finding {
         Finding { is_certain: false, ..Finding::certain(cause, sign) }
     }
 
-    fn followed_by(mut self, record: Option<usize>) -> Finding {
+    fn followed_by(mut self, record: Option<RecordId>) -> Finding {
         self.consequences.extend(record);
         self
     }
@@ -44,7 +45,7 @@ impl Finding {
 
 /// Finds the cause of a handover. `last_failure` is the time at which the role last restarted for no known
 /// reason.
-pub(super) fn find_cause(handover: &Handover, records: &[Observation], last_failure: Option<i64>) -> Finding {
+pub(super) fn find_cause(handover: &Handover, records: &Records, last_failure: Option<i64>) -> Finding {
     let unknown = |doubt| Finding {
         doubt: Some(doubt),
         ..Finding::probable(Unknown, handover.notice().unwrap_or(handover.pivot))
@@ -54,35 +55,43 @@ pub(super) fn find_cause(handover: &Handover, records: &[Observation], last_fail
         Some(ending) => ending.cause(last_failure).unwrap_or_else(|| unknown(Doubt::OldLogSilent)),
         None => unknown(Doubt::OldLogMissing),
     };
-    // A user who fails a group over after its primary has failed did not cause the failure.
-    let is_first = |order: &usize| {
-        matches!(finding.cause, AdminMove | Unknown)
-            && handover.end_ms(records).is_none_or(|end| records[*order].millis() - end <= MAX_LAG_MS)
-            || records[finding.sign].millis() - records[*order].millis() > MAX_CAUSE_DELAY_MS
-    };
-    if let Some(order) =
-        handover.notice().filter(|notice| records[*notice].cause() == Some(AdminMove)).filter(is_first)
+    if let Some(order) = handover.notice()
+        && is_ordered_by(order, handover, &finding, records)
     {
         finding = Finding::certain(AdminMove, order);
     }
-    let stop = ending.filter(|_| finding.cause == AdminMove).and_then(|ending| ending.stop_after_move());
-    finding.followed_by(stop)
+    match ending {
+        Some(ending) if finding.cause == AdminMove => finding.followed_by(ending.stop_after_move()),
+        _ => finding,
+    }
+}
+
+/// Whether a record is a user's order that began the handover. A user who fails a group over after its primary
+/// has failed did not cause the failure.
+fn is_ordered_by(order: RecordId, handover: &Handover, finding: &Finding, records: &Records) -> bool {
+    if records[order].cause() != Some(AdminMove) {
+        return false;
+    }
+    let precedes_other_cause = records.elapsed(order, finding.sign) > MAX_CAUSE_DELAY_MS;
+    let has_other_cause = !matches!(finding.cause, AdminMove | Unknown);
+    let had_primary = handover.end_ms(records).is_none_or(|end| records.time(order) - end <= MAX_LAG_MS);
+    precedes_other_cause || (had_primary && !has_other_cause)
 }
 
 /// The records of the old holder around the end of its tenure.
 struct Ending<'a> {
     handover: &'a Handover,
     old: &'a Tenure,
-    records: &'a [Observation],
+    records: &'a Records,
     /// The record that ends the tenure, unless it came too late to have a part in the handover.
-    end: Option<usize>,
+    end: Option<RecordId>,
     /// The time of that record, or else of the takeover.
     time: i64,
-    near: Vec<usize>,
+    near: Vec<RecordId>,
 }
 
 impl<'a> Ending<'a> {
-    fn new(handover: &'a Handover, old: &'a Tenure, records: &'a [Observation]) -> Ending<'a> {
+    fn new(handover: &'a Handover, old: &'a Tenure, records: &'a Records) -> Ending<'a> {
         let (first, last) = handover.span(records);
         let delay = handover
             .end_ms(records)
@@ -101,31 +110,28 @@ impl<'a> Ending<'a> {
     }
 
     /// Returns the records of the old holder between two times, as far as they are of this tenure and process.
-    fn own_records(&self, start: i64, end: i64) -> impl Iterator<Item = usize> {
-        let is_own = |(index, record): &(usize, &Observation)| {
+    fn own_records(&self, start: i64, end: i64) -> impl Iterator<Item = RecordId> {
+        let is_own = |(id, record): &(RecordId, &Observation)| {
             record.server == Some(self.old.server)
-                && self.old.start.is_none_or(|start| *index > start)
+                && self.old.start.is_none_or(|start| *id > start)
                 && may_concern(record, &self.old.role)
         };
-        let is_over = |index: usize, record: &Observation| {
-            self.old.end.is_some_and(|end| index >= end)
+        let is_over = |id: RecordId, record: &Observation| {
+            self.old.end.is_some_and(|end| id >= end)
                 && matches!(record.step, Some(Step::TakesOver | Step::Starts { .. }))
         };
-        let own = between(self.records, start, end).filter(is_own);
-        own.take_while(move |(index, record)| !is_over(*index, record)).map(|(index, _)| index)
+        let own = self.records.between(start, end).filter(is_own);
+        own.take_while(move |(id, record)| !is_over(*id, record)).map(|(id, _)| id)
     }
 
     /// Returns the time from the end of the tenure to a record.
-    fn offset(&self, index: usize) -> i64 {
-        self.records[index].millis() - self.time
+    fn offset(&self, id: RecordId) -> i64 {
+        self.records.time(id) - self.time
     }
 
     /// Finds the first record that fits, up to some time after the end.
-    fn first(&self, max_offset: i64, fits: impl Fn(&Observation) -> bool) -> Option<usize> {
-        self.near
-            .iter()
-            .copied()
-            .find(|index| self.offset(*index) <= max_offset && fits(&self.records[*index]))
+    fn first(&self, max_offset: i64, fits: impl Fn(&Observation) -> bool) -> Option<RecordId> {
+        self.near.iter().copied().find(|id| self.offset(*id) <= max_offset && fits(&self.records[*id]))
     }
 
     fn reason(&self) -> Option<Reason> {
@@ -136,10 +142,10 @@ impl<'a> Ending<'a> {
     }
 
     /// Whether the old holder wrote a record long after another server had taken over.
-    fn is_late(&self, index: usize) -> bool {
+    fn is_late(&self, id: RecordId) -> bool {
         self.handover
             .takeover_ms(self.records)
-            .is_some_and(|takeover| self.records[index].millis() - takeover > MAX_LAG_MS)
+            .is_some_and(|takeover| self.records.time(id) - takeover > MAX_LAG_MS)
     }
 
     fn cause(&self, last_failure: Option<i64>) -> Option<Finding> {
@@ -153,22 +159,19 @@ impl<'a> Ending<'a> {
             .or_else(|| self.stop())
             .or_else(|| self.taken_offline(last_failure));
         let disk_error = self.first(0, |one| one.evidence == PossibleCause(StorageLost));
-        match (disk_error, finding) {
-            (Some(error), finding)
-                if finding
-                    .as_ref()
-                    .is_none_or(|one| !matches!(one.cause, QuorumLost | SqlStopped | NodeStopped)) =>
-            {
+        let stands_alone = |one: &Finding| matches!(one.cause, QuorumLost | SqlStopped | NodeStopped);
+        match disk_error {
+            Some(error) if !finding.as_ref().is_some_and(stands_alone) => {
                 let later =
                     finding.filter(|one| !matches!(one.cause, AdminMove | Unknown)).map(|one| one.sign);
                 Some(Finding::probable(StorageLost, error).followed_by(later))
             }
-            (_, finding) => finding,
+            _ => finding,
         }
     }
 
     /// At a shutdown the role leaves, the node loses quorum, and only then SQL Server says why it stops.
-    fn windows_shutdown(&self, first_trouble: Option<usize>) -> Option<Finding> {
+    fn windows_shutdown(&self, first_trouble: Option<RecordId>) -> Option<Finding> {
         let shutdown = self.first(MAX_RECORD_GAP_MS, Observation::shows_windows_shutdown)?;
         let is_prompt =
             first_trouble.is_none_or(|trouble| self.offset(shutdown) - self.offset(trouble) <= MAX_LAG_MS);
@@ -181,9 +184,9 @@ impl<'a> Ending<'a> {
     }
 
     /// Decides between a stall and a loss of quorum. Either lets the lease expire.
-    fn lost_contact(&self, lease: Option<usize>, quorum: Option<usize>) -> Option<Finding> {
+    fn lost_contact(&self, lease: Option<RecordId>, quorum: Option<RecordId>) -> Option<Finding> {
         let stop = self.first(0, |one| one.cause() == Some(SqlStopped));
-        let before_stop = |index: &usize| stop.is_none_or(|stop| *index < stop);
+        let before_stop = |id: &RecordId| stop.is_none_or(|stop| *id < stop);
         match (lease.filter(before_stop), quorum.filter(before_stop)) {
             // A node that stood still finds on waking that the others have removed it.
             (Some(lease), Some(quorum)) if self.is_late(lease.min(quorum)) && lease < quorum => {
@@ -202,7 +205,7 @@ impl<'a> Ending<'a> {
         let end = self.end?;
         let stop = self.first(MAX_LAG_MS, |one| one.step == Some(Step::Stops));
         let has_begun = self.first(0, |one| one.evidence == EarlyWarning(SqlStopped)).is_some();
-        let by_stop = |stop: usize| Some(Finding::certain(self.records[stop].cause()?, stop));
+        let by_stop = |stop: RecordId| Some(Finding::certain(self.records[stop].cause()?, stop));
         match self.records[end].step? {
             Step::Starts { after_crash, .. } => after_crash.then(|| Finding::certain(Crashed, end)),
             // The cluster moves an instance by stopping its service.
@@ -213,7 +216,8 @@ impl<'a> Ending<'a> {
             Step::Leaves(Reason::Shutdown) => {
                 stop.and_then(by_stop).or(Some(Finding::probable(QuorumLost, end)))
             }
-            _ => stop.filter(|_| has_begun).and_then(by_stop),
+            _ if has_begun => stop.and_then(by_stop),
+            _ => None,
         }
     }
 
@@ -228,18 +232,17 @@ impl<'a> Ending<'a> {
         let is_trouble = |one: &Observation| {
             matches!(one.evidence, EarlyWarning(_)) && one.mentioned_names.target_node_or_address.is_none()
         };
-        let is_move = self.handover.outcome == Outcome::Moved
-            && matches!(self.reason(), Some(Reason::Offline) | None)
-            && !self.is_late(end)
-            && self.first(0, is_trouble).is_none()
-            && last_failure.is_none_or(|failure| self.time - failure > RESTART_PERIOD_MS);
+        let is_orderly = matches!(self.reason(), Some(Reason::Offline) | None) && !self.is_late(end);
+        let had_trouble = self.first(0, is_trouble).is_some();
+        let failed_before = last_failure.is_some_and(|failure| self.time - failure <= RESTART_PERIOD_MS);
+        let is_move = self.handover.outcome == Outcome::Moved && is_orderly && !had_trouble && !failed_before;
         Some(Finding::probable(if is_move { AdminMove } else { Unknown }, end))
     }
 
     /// Finds the stop for which a move made way, as on a patch night.
-    fn stop_after_move(&self) -> Option<usize> {
+    fn stop_after_move(&self) -> Option<RecordId> {
         let mut later = self.own_records(self.time, self.time + MAX_MAINTENANCE_MS);
-        let stop = later.find(|index| self.records[*index].step == Some(Step::Stops))?;
+        let stop = later.find(|id| self.records[*id].step == Some(Step::Stops))?;
         (self.old.kind == RoleKind::AvailabilityGroup && self.records[stop].cause() != Some(Crashed))
             .then_some(stop)
     }

@@ -3,15 +3,19 @@
 //! `starts` tells starts of SQL Server from cycled logs and finds crashes. `tenure` lists who held each role,
 //! and `handover` pairs each holder with the next. `judge` finds the cause in the old primary's log, and
 //! `claim` collects the records of each incident. `owners` reads the moves in the logs of the cluster, and
-//! `presence` tells where a server was while it logged nothing.
+//! `presence` tells where a server was while it logged nothing. `stops` finds what only follows from an orderly stop.
 
 mod claim;
 mod handover;
 mod judge;
 mod owners;
 mod presence;
+mod records;
 mod starts;
+mod stops;
 mod tenure;
+#[cfg(test)]
+mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -19,16 +23,14 @@ use super::LogDiagnosis;
 use super::cause::Cause;
 use super::incident::Incident;
 use super::observation::Observation;
-use super::servers::Server;
+use super::servers::{Server, ServerId, computer_of};
 use super::signs::CauseEvidence;
 
 pub(super) use owners::owner_changes;
 pub(super) use presence::name_steady_roles;
 use presence::{Presence, Reign};
+use records::{RecordId, Records};
 pub(super) use starts::parse_silence;
-
-/// The limit on the records that are searched around one moment. It bounds the work for any input.
-const MAX_NEARBY_RECORDS: usize = 1_000;
 
 /// The cluster quarantines a node that leaves this often within [`QUARANTINE_PERIOD_MS`].
 const QUARANTINE_THRESHOLD: usize = 3;
@@ -71,6 +73,13 @@ pub enum Host {
     Named(String),
     /// The server that wrote the log with this index, which does not name it.
     WriterOf(usize),
+}
+
+impl Host {
+    /// Whether this is a node, or an instance of SQL Server on it.
+    pub fn is_on(&self, node: &str) -> bool {
+        matches!(self, Host::Named(name) if computer_of(name).eq_ignore_ascii_case(node))
+    }
 }
 
 /// The result of a [`Change`] for its role.
@@ -135,8 +144,8 @@ pub(super) enum Step {
     Cycles,
     /// An error log says that it continues another.
     Cycled,
-    /// SQL Server starts. `last_alive` is the index of the record about the previous process.
-    Starts { after_crash: bool, last_alive: Option<usize> },
+    /// SQL Server starts. `last_alive` is the record about the previous process.
+    Starts { after_crash: bool, last_alive: Option<RecordId> },
     /// SQL Server says why it stops.
     Stops,
     /// SQL Server has reached the end of an orderly stop.
@@ -145,6 +154,8 @@ pub(super) enum Step {
     Moves,
     /// The cluster has brought a role online.
     Online,
+    /// A resource or a role reaches the state Online. Every node logs that, so it tells no owner.
+    Settles,
     /// A node loses its connection to another, for whatever reason.
     Disconnects,
 }
@@ -169,22 +180,36 @@ impl Step {
 /// Adds an incident for each change that SQL Server's logs show, and removes the records that belong to them.
 /// Returns the periods between the changes.
 pub(super) fn take_incidents(
-    records: &mut Vec<Observation>,
+    timeline: &mut Vec<Observation>,
     servers: &[Server],
     diagnosis: &mut LogDiagnosis,
 ) -> Vec<Reign> {
-    drop_copies(records);
-    owners::interpret(records);
-    starts::interpret(records, servers);
-    let presence = Presence::new(records, servers);
-    let mut roles = tenure::list(records, servers);
-    roles.iter_mut().for_each(|role| presence.settle_first_starts(role, records));
-    let reigns = roles.iter().flat_map(|role| presence.reigns(role, records)).collect();
-    let handovers = handover::pair(roles, records, servers, &presence);
-    let mut is_claimed = claim::add_incidents(&handovers, records, diagnosis).into_iter();
-    records
-        .retain(|record| is_claimed.next() == Some(false) && record.evidence != CauseEvidence::Bookkeeping);
+    drop_copies(timeline);
+    let mut records = interpret(std::mem::take(timeline), servers);
+    let presence = Presence::new(&records, servers);
+    let mut roles = tenure::list(&mut records, servers);
+    roles.iter_mut().for_each(|role| presence.settle_first_starts(role, &mut records));
+    let reigns = roles.iter().flat_map(|role| presence.reigns(role, &records)).collect();
+    let handovers = handover::pair(roles, &records, servers, &presence);
+    let claimed = claim::add_incidents(&handovers, &records, diagnosis);
+    *timeline = records.into_filtered(|id, record| {
+        let has_served = record.evidence == CauseEvidence::Bookkeeping && record.step != Some(Step::Settles);
+        !claimed.contains(&id) && !has_served
+    });
     reigns
+}
+
+/// Settles the meaning of the records that depends on other records.
+fn interpret(timeline: Vec<Observation>, servers: &[Server]) -> Records {
+    let mut records = Records::new(timeline);
+    owners::interpret(&mut records);
+    for start in starts::find(&records, servers) {
+        start.mark(&mut records[start.head]);
+    }
+    for id in stops::find_aftermath(&records, servers) {
+        records[id].evidence = CauseEvidence::TimelineContext;
+    }
+    records
 }
 
 /// Drops the records that another file of the same server has too.
@@ -199,17 +224,6 @@ fn drop_copies(records: &mut Vec<Observation>) {
     });
 }
 
-/// Returns the records between two times, both included, with their indexes.
-fn between(
-    records: &[Observation],
-    start: i64,
-    end: i64,
-) -> impl Iterator<Item = (usize, &Observation)> + Clone {
-    let first = records.partition_point(|record| record.millis() < start);
-    let later = (first..).zip(&records[first..]).take(MAX_NEARBY_RECORDS);
-    later.take_while(move |(_, record)| record.millis() <= end)
-}
-
 /// Whether a record names a role, or none.
 fn may_concern(record: &Observation, role: &str) -> bool {
     record.mentioned_names.role.as_ref().is_none_or(|named| named.eq_ignore_ascii_case(role))
@@ -217,10 +231,11 @@ fn may_concern(record: &Observation, role: &str) -> bool {
 
 /// Marks each loss of quorum in an error log that may have put its node into quarantine.
 pub(super) fn suspect_quarantine(incidents: &mut [Incident]) {
-    let mut losses: BTreeMap<usize, BTreeSet<i64>> = BTreeMap::new();
+    let mut losses: BTreeMap<ServerId, BTreeSet<i64>> = BTreeMap::new();
     for incident in incidents.iter_mut().filter(|incident| incident.cause == Cause::QuorumLost) {
         let Some(server) = incident.first_cause_observation.server else { continue };
-        let (time, times) = (incident.sort_time_ms(), losses.entry(server).or_default());
+        let time = incident.sort_time_ms();
+        let times = losses.entry(server).or_default();
         times.insert(time);
         let is_often = times.range(time - QUARANTINE_PERIOD_MS..).nth(QUARANTINE_THRESHOLD - 1).is_some();
         let is_back = |one: &Observation| {

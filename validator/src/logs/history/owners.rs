@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use super::{Change, Downtime, Host, Outcome, RoleKind, Step, between};
+use super::records::Records;
+use super::{Change, Downtime, Host, Outcome, RoleKind, Step};
 use crate::logs::cause::Cause;
 use crate::logs::incident::{MAX_CAUSE_DELAY_MS, MAX_RECORD_GAP_MS};
 use crate::logs::observation::Observation;
@@ -10,31 +11,35 @@ use crate::logs::signs::CauseEvidence::ProvenCause;
 
 /// Settles the records of the cluster whose meaning depends on others. Afterwards each move has one record
 /// with [`Step::Moves`], which names the old and the new owner as far as they are known.
-pub(super) fn interpret(records: &mut [Observation]) {
+pub(super) fn interpret(records: &mut Records) {
     let mut owners: BTreeMap<String, (String, i64)> = BTreeMap::new();
-    for index in 0..records.len() {
-        match records[index].step {
-            Some(Step::Disconnects) if misses_heartbeats(records, records[index].millis()) => {
-                records[index].evidence = ProvenCause(Cause::HeartbeatsLost);
+    for id in records.ids() {
+        match records[id].step {
+            Some(Step::Disconnects) if misses_heartbeats(records, records.time(id)) => {
+                records[id].evidence = ProvenCause(Cause::HeartbeatsLost);
             }
-            Some(Step::Moves | Step::Online) => follow_owner(&mut records[index], &mut owners),
+            Some(Step::Moves | Step::Online) => follow_owner(&mut records[id], &mut owners),
             _ => {}
         }
     }
 }
 
-fn misses_heartbeats(records: &[Observation], time: i64) -> bool {
-    between(records, time - MAX_RECORD_GAP_MS, time + MAX_CAUSE_DELAY_MS)
+fn misses_heartbeats(records: &Records, time: i64) -> bool {
+    records
+        .between(time - MAX_RECORD_GAP_MS, time + MAX_CAUSE_DELAY_MS)
         .any(|(_, record)| record.cause() == Some(Cause::HeartbeatsLost))
 }
 
 /// Compares a record with the last known owner of its role, and the time at which that was logged.
 fn follow_owner(record: &mut Observation, owners: &mut BTreeMap<String, (String, i64)>) {
-    let (time, is_move) = (record.millis(), record.step == Some(Step::Moves));
+    let time = record.millis();
+    let is_move = record.step == Some(Step::Moves);
     let names = &mut record.mentioned_names;
     let new = if is_move { names.target_node_or_address.clone() } else { record.logging_node.clone() };
     let Some((role, new)) = names.role.as_ref().zip(new) else {
-        record.step = record.step.filter(|_| !is_move);
+        if is_move {
+            record.step = None;
+        }
         return;
     };
     let known = owners.insert(role.to_lowercase(), (new.clone(), time));
@@ -45,24 +50,28 @@ fn follow_owner(record: &mut Observation, owners: &mut BTreeMap<String, (String,
     let previous = known.map(|(owner, _)| owner).filter(is_other);
     if is_move && names.node.as_ref().is_some_and(|old| !is_other(old)) {
         // A takeover from a lost node names the survivor twice.
-        (names.node, record.summary_template) = (None, "{peer} takes over {role}");
+        names.node = None;
+        record.summary_template = "{peer} takes over {role}";
     }
     if is_move && is_repeated {
         record.step = None;
     } else if is_move || previous.is_some() {
-        (names.node, names.target_node_or_address) = (names.node.take().or(previous), Some(new));
+        names.node = names.node.take().or(previous);
+        names.target_node_or_address = Some(new);
         record.step = Some(Step::Moves);
     }
 }
 
 /// Returns the moves among the records of an incident. `lost_node` had the roles whose old owner is not named.
 pub(in crate::logs) fn owner_changes(records: &[&Observation], lost_node: Option<&String>) -> Vec<Change> {
-    let (mut first_signs, mut arrivals) = (BTreeMap::new(), BTreeMap::new());
+    let mut first_signs = BTreeMap::new();
+    let mut arrivals = BTreeMap::new();
     for record in records {
-        let Some(role) = &record.mentioned_names.role else { continue };
-        if record.step == Some(Step::Online) {
+        if let Some(role) = record.online_role() {
             arrivals.insert(role, record.millis());
-        } else if record.shows_cause_or_failure() {
+        } else if let Some(role) = &record.mentioned_names.role
+            && record.shows_cause_or_failure()
+        {
             first_signs.entry(role).or_insert(record.millis());
         }
     }

@@ -2,11 +2,12 @@
 
 use jiff::SignedDuration;
 
-use super::{Step, between};
+use super::Step;
+use super::records::{RecordId, Records};
 use crate::logs::cause::Cause;
 use crate::logs::observation::Observation;
 use crate::logs::read::{LogKind, LogRecord};
-use crate::logs::servers::Server;
+use crate::logs::servers::{PerServer, Server};
 use crate::logs::signs::CauseEvidence::{ProvenCause, TimelineContext};
 use crate::logs::timestamp::{DateFormat, Timestamp};
 
@@ -35,10 +36,11 @@ fn stated_time(record: &Observation) -> Option<i64> {
 }
 
 /// Returns the last activity before a start, dated at its time, if the record is a start that tells.
-pub(super) fn last_sign_of_life(records: &[Observation], start: usize) -> Option<Observation> {
+pub(super) fn last_sign_of_life(records: &Records, start: RecordId) -> Option<Observation> {
     let Some(Step::Starts { last_alive, .. }) = records[start].step else { return None };
     let record = &records[last_alive?];
-    let (stated, mut time) = (stated_time(record), record.time?);
+    let stated = stated_time(record);
+    let mut time = record.time?;
     let sort_time_ms = stated.unwrap_or(record.millis());
     time.date_time =
         time.date_time.checked_sub(SignedDuration::from_millis(record.millis() - sort_time_ms)).ok()?;
@@ -64,40 +66,65 @@ struct Process {
     has_ended: bool,
     /// The time at which its current log began.
     head_ms: Option<i64>,
-    /// The index of its latest record.
-    latest: Option<usize>,
+    /// Its latest record.
+    latest: Option<RecordId>,
     /// The node of a failover cluster instance.
     node: Option<String>,
 }
 
-/// Turns each head of an error log that is a start into [`Step::Starts`].
-pub(super) fn interpret(records: &mut [Observation], servers: &[Server]) {
-    let mut processes = vec![Process::default(); servers.len()];
-    for index in 0..records.len() {
-        let record = &records[index];
-        let Some(server) = record.server.filter(|_| record.log_kind == LogKind::SqlErrorLog) else {
-            continue;
-        };
+/// A head of an error log that is a start of SQL Server.
+pub(super) struct Start {
+    pub(super) head: RecordId,
+    after_crash: bool,
+    last_alive: Option<RecordId>,
+}
+
+impl Start {
+    /// Gives the head its meaning.
+    pub(super) fn mark(&self, head: &mut Observation) {
+        head.step = Some(Step::Starts { after_crash: self.after_crash, last_alive: self.last_alive });
+        if self.after_crash {
+            head.evidence = ProvenCause(Cause::Crashed);
+            head.summary_template = "SQL Server starts{on}, and the log before it has no stop";
+        } else {
+            head.evidence = TimelineContext;
+            head.summary_template = "SQL Server starts{on}";
+        }
+    }
+}
+
+/// Lists the starts of all servers.
+pub(super) fn find(records: &Records, servers: &[Server]) -> Vec<Start> {
+    let mut starts = Vec::new();
+    let mut processes = PerServer::<Process>::new(servers);
+    for (id, record) in records.iter().filter(|(_, record)| record.log_kind == LogKind::SqlErrorLog) {
+        let Some(server) = record.server else { continue };
         let process = &mut processes[server];
         match record.step {
             Some(Step::Head | Step::HeadAfterGap) => {
                 let is_clustered = servers[server].clustered_name(record.logging_node.as_deref()).is_some();
-                let node = record.logging_node.clone().filter(|_| is_clustered);
+                let node = if is_clustered { record.logging_node.clone() } else { None };
                 let has_moved =
                     node.as_ref().zip(process.node.as_ref()).is_some_and(|(a, b)| !a.eq_ignore_ascii_case(b));
-                let (after_crash, head_ms) =
-                    (process.is_running && record.step == Some(Step::Head), record.sort_time_ms);
-                if has_moved || process.has_ended || shows_start(records, index) {
-                    mark_start(records, index, after_crash, process.latest);
+                if has_moved || process.has_ended || shows_start(records, id) {
+                    let would_show_stop = record.step == Some(Step::Head);
+                    starts.push(Start {
+                        head: id,
+                        after_crash: process.is_running && would_show_stop,
+                        last_alive: last_activity(records, id, process.latest),
+                    });
                 }
                 *process = Process {
                     is_running: true,
-                    head_ms,
+                    head_ms: record.sort_time_ms,
                     node: node.or(process.node.take()),
                     ..Process::default()
                 };
             }
-            Some(Step::Stops | Step::Exits) => (process.is_running, process.has_ended) = (false, true),
+            Some(Step::Stops | Step::Exits) => {
+                process.is_running = false;
+                process.has_ended = true;
+            }
             // The last line of the old log and the first of the new one can have the same time.
             Some(Step::Cycles)
                 if process.head_ms.is_none_or(|head| record.millis() - head > MAX_CYCLE_MS) =>
@@ -107,22 +134,23 @@ pub(super) fn interpret(records: &mut [Observation], servers: &[Server]) {
             Some(Step::TakesOver | Step::Follows) if !process.has_ended => process.is_running = true,
             _ => {}
         }
-        process.latest = Some(index);
+        process.latest = Some(id);
     }
+    starts
 }
 
 /// Returns the records that follow a head in the same log, as far as a start takes.
-fn after_head(records: &[Observation], head: usize) -> impl Iterator<Item = (usize, &Observation)> + Clone {
+fn after_head(records: &Records, head: RecordId) -> impl Iterator<Item = (RecordId, &Observation)> + Clone {
     let first = &records[head];
-    let near = between(records, first.millis(), first.millis() + MAX_START_MS);
-    let own = near.filter(move |(index, one)| *index != head && one.server == first.server);
+    let near = records.between(first.millis(), first.millis() + MAX_START_MS);
+    let own = near.filter(move |(id, one)| *id != head && one.server == first.server);
     own.take_while(|(_, one)| !matches!(one.step, Some(Step::Head | Step::HeadAfterGap | Step::Stops)))
 }
 
-fn shows_start(records: &[Observation], head: usize) -> bool {
+fn shows_start(records: &Records, head: RecordId) -> bool {
     let mut following = after_head(records, head).map(|(_, one)| one);
     let is_cycled = |one: &Observation| {
-        one.step == Some(Step::Cycled) && one.millis() - records[head].millis() <= MAX_CYCLE_MS
+        one.step == Some(Step::Cycled) && one.millis() - records.time(head) <= MAX_CYCLE_MS
     };
     // A replica that was running has to leave a role before it takes one.
     let first_role = following.clone().find_map(|one| one.step.filter(|step| step.is_seen_by_partners()));
@@ -132,15 +160,9 @@ fn shows_start(records: &[Observation], head: usize) -> bool {
         && (following.any(is_boot) || matches!(first_role, Some(Step::TakesOver | Step::Follows)))
 }
 
-fn mark_start(records: &mut [Observation], head: usize, after_crash: bool, latest: Option<usize>) {
-    let stated = after_head(records, head).find_map(|(index, one)| Some((index, stated_time(one)?)));
+/// Returns the record that dates the end of the previous process, whose last record is `latest`.
+fn last_activity(records: &Records, head: RecordId, latest: Option<RecordId>) -> Option<RecordId> {
+    let (statement, time) = after_head(records, head).find_map(|(id, one)| Some((id, stated_time(one)?)))?;
     // SQL Server reports only now and then, so it may have logged something later.
-    let last_alive =
-        stated.map(|(index, time)| latest.filter(|latest| records[*latest].millis() > time).unwrap_or(index));
-    let record = &mut records[head];
-    record.step = Some(Step::Starts { after_crash, last_alive });
-    (record.evidence, record.summary_template) = match after_crash {
-        true => (ProvenCause(Cause::Crashed), "SQL Server starts{on}, and the log before it has no stop"),
-        false => (TimelineContext, "SQL Server starts{on}"),
-    };
+    Some(latest.filter(|latest| records.time(*latest) > time).unwrap_or(statement))
 }

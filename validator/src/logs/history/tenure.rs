@@ -2,29 +2,30 @@
 
 use std::collections::BTreeMap;
 
+use super::records::{RecordId, Records};
 use super::{Host, RoleKind, Step};
 use crate::logs::incident::MAX_RECORD_GAP_MS;
 use crate::logs::observation::Observation;
-use crate::logs::servers::Server;
+use crate::logs::servers::{PerServer, Server, ServerId};
 
 /// The longest time after a takeover at which the old primary's own report still belongs to it.
 pub(super) const MAX_STALL_MS: i64 = 3_600_000;
 
-/// One period in which a server had a role. The numbers are indexes of records.
+/// One period in which a server had a role.
 #[derive(Debug, Clone)]
 pub(super) struct Tenure {
     pub(super) role: String,
     pub(super) kind: RoleKind,
-    pub(super) server: usize,
+    pub(super) server: ServerId,
     pub(super) host: Host,
     /// The record in which the server stopped being a secondary, if it was one before.
-    pub(super) notice: Option<usize>,
+    pub(super) notice: Option<RecordId>,
     /// `None` if the logs begin later.
-    pub(super) start: Option<usize>,
+    pub(super) start: Option<RecordId>,
     /// The first record of the server that shows that it no longer has the role.
-    pub(super) end: Option<usize>,
+    pub(super) end: Option<RecordId>,
     /// The first record after the end in which the server is a secondary.
-    pub(super) rejoin: Option<usize>,
+    pub(super) rejoin: Option<RecordId>,
 }
 
 /// The history of one role.
@@ -32,8 +33,10 @@ pub(super) struct Tenure {
 pub(super) struct RoleHistory {
     /// Oldest first.
     pub(super) tenures: Vec<Tenure>,
-    /// The indexes of the records in which a replica changes its state.
-    pub(super) steps: Vec<usize>,
+    /// The records in which a replica changes its state.
+    pub(super) steps: Vec<RecordId>,
+    /// The records in which the cluster gives the role to a node.
+    pub(super) moves: Vec<RecordId>,
 }
 
 /// A kind of role, and its name in lower case.
@@ -46,19 +49,24 @@ struct ServerState {
     open: BTreeMap<RoleKey, usize>,
     /// The position of each tenure that has ended, until the server has a role in that group again.
     ended: BTreeMap<RoleKey, usize>,
-    notices: BTreeMap<RoleKey, usize>,
+    notices: BTreeMap<RoleKey, RecordId>,
     was_secondary: bool,
 }
 
 /// Returns the history of each role, and marks the records of servers that are only secondaries.
-pub(super) fn list(records: &mut [Observation], servers: &[Server]) -> Vec<RoleHistory> {
-    let mut reader =
-        Reader { servers, states: vec![ServerState::default(); servers.len()], roles: BTreeMap::new() };
-    for index in 0..records.len() {
-        let Some(server) = records[index].server.filter(|_| records[index].time.is_some()) else { continue };
-        reader.read(records, index, server);
+pub(super) fn list(records: &mut Records, servers: &[Server]) -> Vec<RoleHistory> {
+    let mut reader = Reader { servers, states: PerServer::new(servers), roles: BTreeMap::new() };
+    for id in records.ids() {
+        let (Some(server), Some(_)) = (records[id].server, records[id].time) else { continue };
+        reader.read(records, id, server);
         let state = &reader.states[server];
-        records[index].is_on_secondary = state.was_secondary && state.open.is_empty();
+        records[id].is_on_secondary = state.was_secondary && state.open.is_empty();
+    }
+    for (id, record) in records.iter().filter(|(_, record)| record.step == Some(Step::Moves)) {
+        let Some(name) = &record.mentioned_names.role else { continue };
+        if let Some(role) = reader.roles.get_mut(&(RoleKind::AvailabilityGroup, name.to_lowercase())) {
+            role.moves.push(id);
+        }
     }
     let mut roles: Vec<RoleHistory> = reader.roles.into_values().collect();
     roles.iter_mut().for_each(|role| put_late_reports_first(&mut role.tenures, records));
@@ -67,68 +75,60 @@ pub(super) fn list(records: &mut [Observation], servers: &[Server]) -> Vec<RoleH
 
 struct Reader<'a> {
     servers: &'a [Server],
-    states: Vec<ServerState>,
+    states: PerServer<ServerState>,
     roles: BTreeMap<RoleKey, RoleHistory>,
 }
 
 impl Reader<'_> {
-    fn read(&mut self, records: &[Observation], index: usize, server: usize) {
-        let record = &records[index];
+    fn read(&mut self, records: &Records, id: RecordId, server: ServerId) {
+        let record = &records[id];
         match (record.step, &record.mentioned_names.role) {
-            (Some(Step::Stops), _) => self.end_all(server, index),
+            (Some(Step::Stops), _) => self.end_all(server, id),
             (Some(Step::Starts { .. }), _) => {
-                self.end_all(server, index);
-                self.begin_instance(record, server, Some(index));
+                self.end_all(server, id);
+                self.begin_instance(record, server, Some(id));
             }
             (Some(Step::Head | Step::HeadAfterGap), _) => self.begin_instance(record, server, None),
-            (Some(step), Some(group)) => self.read_replica(records, index, server, step, group),
+            (Some(step), Some(group)) => self.read_replica(records, id, server, step, group),
             _ => {}
         }
     }
 
-    fn read_replica(
-        &mut self,
-        records: &[Observation],
-        index: usize,
-        server: usize,
-        step: Step,
-        group: &str,
-    ) {
+    fn read_replica(&mut self, records: &Records, id: RecordId, server: ServerId, step: Step, group: &str) {
         let key = (RoleKind::AvailabilityGroup, group.to_lowercase());
-        self.roles.entry(key.clone()).or_default().steps.push(index);
+        self.roles.entry(key.clone()).or_default().steps.push(id);
         let host = self.servers[server].host();
         match step {
-            Step::TakesOver => self.begin(group, &key, server, host, Some(index)),
+            Step::TakesOver => self.begin(group, &key, server, host, Some(id)),
             Step::Leaves(_) => {
                 // A server that was told to stop may still log that it leaves.
                 let ended_at = self.ended(server, &key).and_then(|tenure| tenure.end);
-                let is_echo = ended_at
-                    .is_some_and(|end| records[index].millis() - records[end].millis() <= MAX_RECORD_GAP_MS);
+                let is_echo = ended_at.is_some_and(|end| records.elapsed(end, id) <= MAX_RECORD_GAP_MS);
                 if !is_echo && !self.states[server].open.contains_key(&key) {
                     self.begin(group, &key, server, host, None);
                 }
-                self.end(server, &key, index);
+                self.end(server, &key, id);
             }
             Step::Waits => {
-                self.end(server, &key, index);
-                self.states[server].notices.entry(key).or_insert(index);
+                self.end(server, &key, id);
+                self.states[server].notices.entry(key).or_insert(id);
                 self.states[server].was_secondary = true;
             }
             Step::Follows => {
-                self.end(server, &key, index);
+                self.end(server, &key, id);
                 if let Some(tenure) = self.ended(server, &key) {
-                    tenure.rejoin = Some(index);
+                    tenure.rejoin = Some(id);
                 }
                 let state = &mut self.states[server];
                 state.ended.remove(&key);
                 state.notices.remove(&key);
                 state.was_secondary = true;
             }
-            _ => self.end(server, &key, index),
+            _ => self.end(server, &key, id),
         }
     }
 
-    fn begin_instance(&mut self, record: &Observation, server: usize, start: Option<usize>) {
+    fn begin_instance(&mut self, record: &Observation, server: ServerId, start: Option<RecordId>) {
         let Some(name) = self.servers[server].clustered_name(record.logging_node.as_deref()) else { return };
         let key = (RoleKind::Instance, name.to_lowercase());
         if let Some(node) =
@@ -138,9 +138,9 @@ impl Reader<'_> {
         }
     }
 
-    fn begin(&mut self, role: &str, key: &RoleKey, server: usize, host: Host, start: Option<usize>) {
-        let (state, tenures) =
-            (&mut self.states[server], &mut self.roles.entry(key.clone()).or_default().tenures);
+    fn begin(&mut self, role: &str, key: &RoleKey, server: ServerId, host: Host, start: Option<RecordId>) {
+        let state = &mut self.states[server];
+        let tenures = &mut self.roles.entry(key.clone()).or_default().tenures;
         state.ended.remove(key);
         state.open.insert(key.clone(), tenures.len());
         state.was_secondary = false;
@@ -161,32 +161,33 @@ impl Reader<'_> {
         });
     }
 
-    fn ended(&mut self, server: usize, key: &RoleKey) -> Option<&mut Tenure> {
+    fn ended(&mut self, server: ServerId, key: &RoleKey) -> Option<&mut Tenure> {
         self.roles.get_mut(key)?.tenures.get_mut(*self.states[server].ended.get(key)?)
     }
 
-    fn end(&mut self, server: usize, key: &RoleKey, index: usize) {
+    fn end(&mut self, server: ServerId, key: &RoleKey, id: RecordId) {
         let state = &mut self.states[server];
         if let Some((position, role)) = state.open.remove(key).zip(self.roles.get_mut(key)) {
-            role.tenures[position].end = Some(index);
+            role.tenures[position].end = Some(id);
             state.ended.insert(key.clone(), position);
         }
     }
 
-    fn end_all(&mut self, server: usize, index: usize) {
+    fn end_all(&mut self, server: ServerId, id: RecordId) {
         while let Some(key) = self.states[server].open.keys().next().cloned() {
-            self.end(server, &key, index);
+            self.end(server, &key, id);
         }
         self.states[server].notices.clear();
     }
 }
 
 /// Corrects the order where a stalled primary is first heard of after its successor has taken over.
-fn put_late_reports_first(tenures: &mut [Tenure], records: &[Observation]) {
+fn put_late_reports_first(tenures: &mut [Tenure], records: &Records) {
     for position in 1..tenures.len() {
-        let (other, late) = (&tenures[position - 1], &tenures[position]);
+        let other = &tenures[position - 1];
+        let late = &tenures[position];
         let (None, Some(report), Some(takeover)) = (late.start, late.end, other.start) else { continue };
-        let is_recent = records[report].millis() - records[takeover].millis() <= MAX_STALL_MS;
+        let is_recent = records.elapsed(takeover, report) <= MAX_STALL_MS;
         if is_recent && other.server != late.server && other.end.is_none_or(|end| end > report) {
             tenures.swap(position - 1, position);
         }

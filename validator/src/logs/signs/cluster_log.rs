@@ -83,4 +83,7 @@ pub(super) const CLUSTER_LOG_SIGNATURES: &[LogSignature] = &[
     log_signature(TimelineContext, "somebody simulates a failure", &["RcmApi::FailResource"]),
     log_signature(TimelineContext, "somebody takes a role or a resource offline", &["RcmApi::OfflineResource", "RcmApi::OfflineGroup"]),
     log_signature(TimelineContext, "the connection to another node is closed", &["Connection to Node {} is broken"]),
+    // The resource of an availability group has the name of its role.
+    log_signature(Bookkeeping, "{resource} is online",
+        &["TransitionToState({resource}) OnlinePending-->Online", "UpdateStateIfChanged: ({resource}, Pending --> Online"]).with_step(Step::Settles),
 ];
