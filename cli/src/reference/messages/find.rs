@@ -110,10 +110,13 @@ fn find_by_text_and_code(query: &[MessageWord<'_>]) -> MessageSearchResult {
     let mut codes = ErrorCodeQuery::new(query);
     let texts = texts::find_message_texts(query, &|entry| codes.has_code_number(entry));
     let by_text: Vec<&Entry> = texts.matches.iter().map(|hit| hit.known_message).collect();
-    codes.drop_matched_numbers(&texts.is_query_word_matched, &by_text);
+    codes.drop_matched_numbers(
+        &texts.is_query_word_matched,
+        &[&by_text[..], &texts.with_other_reason].concat(),
+    );
     let mut ranked: Vec<(&Entry, MatchRank)> =
         texts.matches.iter().map(|hit| (hit.known_message, MatchRank::ByMessageText(hit.score))).collect();
-    let mut guesses = texts.partial_matches;
+    let mut guesses = [texts.with_other_reason, texts.partial_matches].concat();
     for entry in entries() {
         match codes.best_confidence(entry) {
             Some(CodeMatchConfidence::ProbablyUnrelated) => guesses.push(entry),

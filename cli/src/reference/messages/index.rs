@@ -26,6 +26,8 @@ pub(super) struct IndexedWord {
     pub(super) rarity_weight: usize,
     /// Whether this word begins a sequence of three words that few known messages share.
     pub(super) begins_rare_trigram: bool,
+    /// Whether this word ends a quoted value that the text spells out, as in `user '(null)'`.
+    pub(super) ends_value: bool,
 }
 
 /// One known message text, split into words, with the entry that it belongs to.
@@ -34,6 +36,8 @@ pub(super) struct IndexedMessageText {
     pub(super) words: Vec<IndexedWord>,
     /// The number of leading words that identify the message. The rest of the text is usually advice.
     pub(super) identifying_word_count: usize,
+    /// Whether the text ends with a quoted name, so that it has no reason of its own.
+    pub(super) ends_with_name: bool,
 }
 
 /// One occurrence of a word sequence in the known message texts.
@@ -59,14 +63,18 @@ impl TrigramIndex {
                     .flat_map(|general| general.texts)
                     .any(|other| has_same_words(text, &split_words(other)))
             };
-            let own: Vec<_> =
-                entry.texts.iter().map(|text| split_words(text)).filter(|text| !is_shared(text)).collect();
-            own.into_iter().map(move |text| (entry, text))
+            Vec::from_iter(
+                entry
+                    .texts
+                    .iter()
+                    .map(|text| (entry, *text, split_words(text)))
+                    .filter(|(_, _, words)| !is_shared(words)),
+            )
         };
-        let all: Vec<(&Entry, Vec<MessageWord<'_>>)> = entries().flat_map(own_texts).collect();
+        let all: Vec<(&Entry, &str, Vec<MessageWord<'_>>)> = entries().flat_map(own_texts).collect();
         let mut counts: BTreeMap<u64, usize> = BTreeMap::new();
         let mut postings = Vec::new();
-        for (text, (_, words)) in all.iter().enumerate() {
+        for (text, (_, _, words)) in all.iter().enumerate() {
             words.iter().for_each(|word| *counts.entry(word.hash).or_default() += 1);
             // A text without three words in a row is indexed by its pairs.
             let length = if word_sequence_hashes(words, 3).next().is_some() { 3 } else { 2 };
@@ -75,15 +83,22 @@ impl TrigramIndex {
             }));
         }
         postings.sort_by_key(|posting| posting.sequence_hash);
-        let known = |word: MessageWord<'static>| {
+        let known = |word: MessageWord<'static>, text: &str| {
             let weight = MAX_WORD_WEIGHT.saturating_sub(counts[&word.hash].ilog2() as usize / 2).max(1);
-            IndexedWord { word, rarity_weight: weight, begins_rare_trigram: false }
+            IndexedWord {
+                word,
+                rarity_weight: weight,
+                begins_rare_trigram: false,
+                ends_value: word.ends_quoted_value(text),
+            }
         };
-        let text = |(entry, words): (&'static Entry, Vec<MessageWord<'static>>)| IndexedMessageText {
-            known_message: entry,
-            identifying_word_count: count_identifying_words(&words),
-            words: words.into_iter().map(known).collect(),
-        };
+        let text =
+            |(entry, text, words): (&'static Entry, &str, Vec<MessageWord<'static>>)| IndexedMessageText {
+                known_message: entry,
+                identifying_word_count: count_identifying_words(&words),
+                ends_with_name: text.ends_with("'%1'"),
+                words: words.into_iter().map(|word| known(word, text)).collect(),
+            };
         let mut texts: Vec<IndexedMessageText> = all.into_iter().map(text).collect();
         for same in postings.chunk_by(|a, b| a.sequence_hash == b.sequence_hash) {
             let entries = same

@@ -35,6 +35,8 @@ pub(super) struct TextMatches {
     pub(super) matches: Vec<TextMatch>,
     /// The known messages whose text only partly matches the search query, the best first.
     pub(super) partial_matches: Vec<&'static Entry>,
+    /// The general messages that the query continues with a reason that no text has. Their advice may be wrong.
+    pub(super) with_other_reason: Vec<&'static Entry>,
     /// For each word of the query, whether it is part of a matched message text.
     pub(super) is_query_word_matched: Vec<bool>,
 }
@@ -69,7 +71,7 @@ pub(super) fn find_message_texts(
         .into_iter()
         .map(|(text, anchor)| QueryToMessageAlignment::new(&MESSAGE_TEXT_INDEX.texts[text], query, anchor));
     let (mut accepted, mut rejected): (Vec<_>, Vec<_>) =
-        alignments.partition(|alignment| alignment.is_match(query));
+        alignments.partition(|alignment| alignment.is_match(query) && !alignment.has_other_value(query));
     let score = |alignment: &QueryToMessageAlignment| {
         alignment.score()
             + if has_code(alignment.message_text.known_message) { ERROR_CODE_SCORE_BONUS } else { 0 }
@@ -80,9 +82,13 @@ pub(super) fn find_message_texts(
             && alignment.word_matches.len() > alignment.message_text.identifying_word_count
     };
     accepted.sort_by_cached_key(|alignment| Reverse((score(alignment), is_whole(alignment))));
-    let (mut found, mut is_claimed) = (Vec::new(), vec![false; query.len()]);
+    let mut found = Vec::new();
+    let mut is_claimed = vec![false; query.len()];
+    let mut with_other_reason = Vec::new();
     for alignment in accepted {
-        if 2 * alignment.weight_of_matched_words(|pair| !is_claimed[pair.index_in_query])
+        if alignment.reason_in(query).is_some_and(|reason| !is_claimed[reason]) {
+            with_other_reason.push(alignment.message_text.known_message);
+        } else if 2 * alignment.weight_of_matched_words(|pair| !is_claimed[pair.index_in_query])
             > alignment.weight_of_matched_words(|_| true)
         {
             let positions: Vec<usize> =
@@ -99,6 +105,7 @@ pub(super) fn find_message_texts(
     rejected.sort_by_cached_key(|alignment| Reverse(alignment.count_rare_trigrams()));
     TextMatches {
         matches: found,
+        with_other_reason,
         partial_matches: rejected.iter().map(|alignment| alignment.message_text.known_message).collect(),
         is_query_word_matched: is_claimed,
     }
@@ -217,6 +224,37 @@ impl QueryToMessageAlignment {
                 && self.message_text.words[three[0].index_in_message].begins_rare_trigram
         };
         self.word_matches.windows(3).filter(is_rare).count()
+    }
+
+    /// Whether the query has another value where the text spells one out: `NT AUTHORITY\SYSTEM` is not
+    /// `NT AUTHORITY\ANONYMOUS LOGON`, however alike the rest is.
+    fn has_other_value(&self, query: &[MessageWord<'_>]) -> bool {
+        let words = &self.message_text.words;
+        self.missing_leading_words().filter(|at| words[*at].ends_value).any(|at| {
+            let before = self.word_matches.iter().rfind(|pair| pair.index_in_message < at);
+            before.is_some_and(|pair| match &query[pair.index_in_query + 1..] {
+                [] => false,
+                [cut] => !words[pair.index_in_message + 1]
+                    .word
+                    .text
+                    .to_lowercase()
+                    .starts_with(&cut.text.to_lowercase()),
+                _ => true,
+            })
+        })
+    }
+
+    /// Returns the position of the word `Reason`, if the query has one after a text that ends with a name.
+    fn reason_in(&self, query: &[MessageWord<'_>]) -> Option<usize> {
+        const MAX_WORDS_OF_NAME: usize = 6;
+        if !self.message_text.ends_with_name {
+            return None;
+        }
+        let after = self.word_matches.last()?.index_in_query + 1;
+        let is_reason = |at: &usize| {
+            query[*at].is_one_of(&["reason"]) && query[at + 1].preceding_separator.starts_with(':')
+        };
+        (after..query.len() - 1).take(MAX_WORDS_OF_NAME + 1).find(is_reason)
     }
 
     fn is_match(&self, query: &[MessageWord<'_>]) -> bool {

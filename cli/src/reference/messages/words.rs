@@ -13,6 +13,8 @@ pub(super) struct MessageWord<'a> {
     pub(super) preceding_separator: &'a str,
     /// Whether a placeholder such as `%1` stands between the previous word and this one.
     pub(super) follows_placeholder: bool,
+    /// The offset in its text at which the word ends.
+    end: usize,
 }
 
 impl<'a> MessageWord<'a> {
@@ -23,6 +25,12 @@ impl<'a> MessageWord<'a> {
 
     pub(super) fn is_one_of(&self, words: &[&str]) -> bool {
         words.iter().any(|word| self.text.eq_ignore_ascii_case(word))
+    }
+
+    /// Whether a closing quote follows the word in `text`, from which it was split.
+    pub(super) fn ends_quoted_value(&self, text: &str) -> bool {
+        let rest = text[self.end..].trim_start_matches(')').strip_prefix('\'');
+        rest.is_some_and(|rest| !rest.starts_with(char::is_alphanumeric))
     }
 
     /// Returns true if the word begins with a digit, as decimal and `0x` numbers do.
@@ -69,6 +77,7 @@ pub(super) fn split_words(text: &str) -> Vec<MessageWord<'_>> {
                 text: word,
                 hash: hash_word(word),
                 preceding_separator: separator,
+                end: at,
                 follows_placeholder,
             });
         }
