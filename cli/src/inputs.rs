@@ -148,10 +148,18 @@ pub(crate) fn list_possible_logs(folder: &Path) -> Vec<String> {
     let extensions = FileCommand::Explain.extensions();
     let may_be_log = |path: &Path| {
         let name = path.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
-        // The files beside a memory dump repeat the end of the error log, without saying whose it is.
-        (name.contains("errorlog") || has_extension(&name, &extensions)) && !name.starts_with("sqldump")
+        // The files beside a memory dump repeat the end of the error log, without saying whose it is. The others are
+        // the logs of full-text search and of external scripts.
+        let is_foreign = ["sqldump", "exception.log", "fdlaunch", "sqlft", "extlaunch"]
+            .iter()
+            .any(|start| name.starts_with(start));
+        (is_named_like_error_log(path) || has_extension(&name, &extensions)) && !is_foreign
     };
     files_below_where(folder, &may_be_log).iter().map(|path| portable_file_name(path)).collect()
+}
+
+pub(crate) fn is_named_like_error_log(path: &Path) -> bool {
+    path.file_name().is_some_and(|name| name.to_string_lossy().to_lowercase().contains("errorlog"))
 }
 
 /// Names the command for a folder of logs, which another command is about to refuse.

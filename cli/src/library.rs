@@ -19,6 +19,9 @@ const LIBRARY_FOLDER: &str = "scenarios";
 /// as a folder.
 const LESSONS_FOLDER: &str = "lessons/";
 
+/// The library's folder of example logs.
+pub(crate) const LOGS_FOLDER: &str = "logs/";
+
 /// Former folder names, each with the current path prefix of the files that it contained.
 const RENAMED_FOLDERS: [(&str, &str); 6] = [
     ("", "ssis/"),

@@ -1,5 +1,8 @@
 //! The part of `explain/1` that describes the incidents in logs.
 
+use std::sync::Arc;
+
+use callboard_validator::logs::Host;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -18,6 +21,27 @@ pub(crate) struct LogAnalysisV1 {
     pub(crate) notes: Vec<String>,
     /// The number of lines that were read.
     pub(crate) lines: usize,
+    /// The clock of each `time`; null if no record was recognized.
+    pub(crate) clock: Option<ClockV1>,
+    /// Whether all logs were read and understood. If not, an empty `incidents` says nothing.
+    pub(crate) understood: bool,
+    /// The questions about whole logs that stay open, such as their time zone. `notes` has them too.
+    pub(crate) unsettled: Vec<String>,
+    /// How the times of some logs were converted by the offsets that they state. `notes` has them too.
+    #[serde(skip)]
+    pub(crate) conversions: Vec<String>,
+}
+
+/// The clock on which an answer has its times.
+#[derive(Debug, Serialize, JsonSchema)]
+#[schemars(rename = "LogClockV1")]
+pub(crate) struct ClockV1 {
+    /// The clock in words, such as `local time of N1, UTC+01:00`.
+    pub(crate) name: String,
+    /// `utc`, `local`, or null if the logs do not say.
+    pub(crate) zone: Option<&'static str>,
+    /// The minutes by which it is ahead of UTC; null if that is unknown, or may have changed during the logs.
+    pub(crate) utc_offset_minutes: Option<i64>,
 }
 
 /// A group of log records that belong to one failure, with its first cause.
@@ -71,6 +95,9 @@ pub(crate) struct IncidentV1 {
     /// Whether only error logs show the incident. They would also show if it had touched a primary.
     #[serde(skip)]
     pub(crate) is_in_error_logs_only: bool,
+    /// A sentence that says how late the old primary wrote its part, if it stood still.
+    #[serde(skip)]
+    pub(crate) late_report: Option<String>,
 }
 
 /// A change of the primary of an availability group, or of the owner of another role.
@@ -80,6 +107,8 @@ pub(crate) struct ChangeV1 {
     /// The record in which the role arrives, or else the one in which it leaves.
     #[serde(flatten)]
     pub(crate) place: LogPositionV1,
+    /// The time zone of `time`: `utc`, `local`, or null if the logs do not say.
+    pub(crate) clock: Option<&'static str>,
     /// The role, availability group or failover cluster instance.
     pub(crate) role: String,
     /// The server or node that had the role; null if the logs do not name it.
@@ -99,6 +128,9 @@ pub(crate) struct ChangeV1 {
     /// The old holder, the new one, the time away and the reason, for a table.
     #[serde(skip)]
     pub(crate) cells: [String; 4],
+    /// The old holder and the new one, also where they have no name.
+    #[serde(skip)]
+    pub(crate) hosts: [Option<Host>; 2],
 }
 
 /// One log record, with its location and meaning.
@@ -113,14 +145,20 @@ pub(crate) struct LogRecordV1 {
     /// Whether the log record is evidence of a failure or of its cause, rather than background information.
     #[serde(skip)]
     pub(crate) is_sign: bool,
+    /// The beginning of the message as the log has it, for the page.
+    #[serde(skip)]
+    pub(crate) quote: Arc<str>,
 }
 
 /// The file, line and time of a log record.
 #[derive(Debug, Clone, Serialize, JsonSchema)]
 #[schemars(rename = "PlaceV1")]
 pub(crate) struct LogPositionV1 {
-    /// The time as the log has it, without a zone; null if the log gives no full date.
+    /// The time on the clock of the answer, without a zone; null if the log gives no full date.
     pub(crate) time: Option<String>,
+    /// The time as the log has it, if that differs.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) logged_time: Option<String>,
     /// The name of the log file; null for text on the command line.
     pub(crate) file: Option<String>,
     /// The line number in the log, from 1.
@@ -128,6 +166,13 @@ pub(crate) struct LogPositionV1 {
     /// The record's time of day, which is available even if the log gives no date.
     #[serde(skip)]
     pub(crate) time_of_day: String,
+}
+
+impl IncidentV1 {
+    /// Returns the time by which tables know the incident. A server that stood still logs its cause later.
+    pub(crate) fn position(&self) -> &LogPositionV1 {
+        self.changes.first().map_or(&self.first, |change| &change.place)
+    }
 }
 
 impl LogPositionV1 {

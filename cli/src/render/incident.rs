@@ -46,7 +46,11 @@ impl IncidentPrinter {
             self.print_incident_list(logs, layout)?;
         }
         if shown.is_empty() {
-            let nothing = "Nothing in these lines shows a failover or a failed role. That says nothing about other times or nodes.";
+            let nothing = if logs.understood {
+                "Nothing in these lines shows a failover or a failed role. That says nothing about other times or nodes."
+            } else {
+                "Whether a role failed over is unknown, because not all of these logs were understood."
+            };
             layout.print_paragraph("", Style::new().bold(), nothing)?;
         }
         if !logs.warnings.is_empty() && (shown.is_empty() || self.is_verbose) {
@@ -71,6 +75,9 @@ impl IncidentPrinter {
         layout.print_paragraph("", Style::new(), &incident.date)?;
         let timeline = self.tables.incident_timeline(incident, self.row_limit(MAX_LISTED_ROWS));
         layout.print_counted_table(&timeline)?;
+        if let Some(sentence) = &incident.late_report {
+            layout.print_paragraph("", Style::new(), sentence)?;
+        }
         let subject = if self.tables.has_several_log_files { "These logs" } else { "This log" };
         for question in &incident.cannot_tell {
             layout.print_paragraph("", Style::new(), &format!("{subject} can't tell {question}."))?;
@@ -104,7 +111,7 @@ impl IncidentPrinter {
         if incidents.is_empty() {
             return writeln!(layout.out, "-v shows each in full.");
         }
-        let table = TableV1 { columns: Vec::new(), ..self.tables.incident_list(&incidents) };
+        let table = TableV1 { columns: Vec::new(), ..self.tables.incident_list(&incidents, MAX_LISTED_ROWS) };
         let which = if table.more > 0 { "the latest" } else { "oldest first" };
         let other = if logs.history.is_empty() { "" } else { " without such a change" };
         let count = count_with_noun(incidents.len(), "incident");

@@ -33,6 +33,11 @@ impl<'a> LayoutWriter<'a> {
         LayoutWriter { out, terminal_width: None, use_color: false, is_complete: false }
     }
 
+    /// Creates a writer without colors for a terminal of this width.
+    pub(super) fn with_width(out: &'a mut dyn Write, columns: usize) -> Self {
+        LayoutWriter { terminal_width: Some(columns), ..Self::without_wrapping(out) }
+    }
+
     /// Creates a writer for `-v`, which cuts no list short. It does not wrap, because sentences have commands
     /// in them.
     pub(super) fn in_full(out: &'a mut dyn Write) -> Self {

@@ -46,6 +46,24 @@ pub(crate) fn print_answer(
     }
     io.shown.get_or_init(|| serde_json::json!(parts));
     let layout = &mut LayoutWriter::for_standard_output(io);
+    print_parts(parts, detail, layout)?;
+    if detail == Detail::Verbose {
+        writeln!(layout.out, "\nin whole sentences")?;
+        sentences(&mut LayoutWriter::in_full(layout.out))?;
+    }
+    Ok(())
+}
+
+/// Whether an answer fits the default console of Windows.
+pub(crate) fn fits_console(parts: &PartsV1) -> bool {
+    const COLUMNS: usize = 120;
+    const ROWS: usize = 30;
+    let mut text = Vec::new();
+    let printed = print_parts(parts, Detail::Short, &mut LayoutWriter::with_width(&mut text, COLUMNS));
+    printed.is_ok() && text.iter().filter(|byte| **byte == b'\n').count() <= ROWS
+}
+
+pub(crate) fn print_parts(parts: &PartsV1, detail: Detail, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
     print_headline(parts, layout)?;
     for block in &parts.blocks {
         writeln!(layout.out)?;
@@ -58,12 +76,7 @@ pub(crate) fn print_answer(
     print_lines([&parts.next], layout)?;
     let hint = if detail == Detail::Short { " More: -v" } else { "" };
     let dim = Style::new().dimmed();
-    layout.print_hanging(("", dim), (&format!("{}{hint}", parts.closing), dim), 0)?;
-    if detail == Detail::Verbose {
-        writeln!(layout.out, "\nin whole sentences")?;
-        sentences(&mut LayoutWriter::in_full(layout.out))?;
-    }
-    Ok(())
+    layout.print_hanging(("", dim), (&format!("{}{hint}", parts.closing), dim), 0)
 }
 
 /// Says the verdict on standard error, if the result goes to a file.

@@ -1,4 +1,4 @@
-//! HTML pages: the report of an estate, the page of a plan, and the replay of a what-if.
+//! HTML pages: the report of an estate, the page of a plan, the replay of a what-if, and the history in logs.
 //!
 //! Each file builds one part of the JSON format `report/1` from the results of `sweep`, `what-if`,
 //! `validate`, `hop` and `plan`. The files in `templates/` show that object and calculate nothing. [`html`]
@@ -16,6 +16,7 @@ mod drawing;
 pub(crate) mod estate;
 mod findings;
 mod first_action;
+pub(crate) mod history;
 pub(crate) mod html;
 pub(crate) mod lab;
 mod lanes;

@@ -70,6 +70,16 @@ impl Incident {
             .filter(|one| self.cause == Cause::Crashed && one.is_from_sql_server && !has_lost_node)
     }
 
+    /// Whether the node that the cluster lost logged its loss of quorum, so that it can't have crashed.
+    pub fn has_lost_node_survived(&self) -> bool {
+        let is_its_report = |one: &Observation| {
+            let nodes = one.logging_node.as_ref().zip(self.node.as_ref());
+            one.cause() == Some(Cause::QuorumLost)
+                && nodes.is_some_and(|(writer, lost)| writer.eq_ignore_ascii_case(lost))
+        };
+        self.cause == Cause::HeartbeatsLost && self.timeline.iter().any(is_its_report)
+    }
+
     /// Returns the time of the cause, or of the first change if a stalled server logged the cause later.
     pub(super) fn sort_time_ms(&self) -> i64 {
         let changes = self.changes.iter().map(|change| change.observation.millis());
@@ -381,6 +391,9 @@ mod tests {
                 line,
                 time: None,
                 time_zone: LogTimeZone::Utc,
+                clock: LogTimeZone::Utc,
+                utc_offset_minutes: 0,
+                text: "".into(),
                 log_kind: LogKind::ClusterLog,
                 summary_template: "",
                 mentioned_names: MentionedNames {

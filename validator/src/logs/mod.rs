@@ -1,17 +1,23 @@
 //! Finds the incidents in cluster.log, SQL Server's error log and event log exports. Begin with [`LogSet`].
 //!
 //! `read` splits text into records, `signs` matches them against known messages, `servers` finds who wrote
-//! them, and `clock` puts them in order. `history` makes an incident of each change of a primary, and
-//! `incident` groups the other records by time. Memory is bounded for logs of any length and number.
+//! them, `clock` puts them on one clock, and `copies` keeps one record of each event. `history` makes an
+//! incident of each change of a primary, and `incident` groups the other records by time. Memory is bounded
+//! for logs of any length and number.
 
 mod cause;
 mod clock;
+mod copies;
+mod file;
+mod head;
 mod history;
 mod incident;
+mod language;
 pub(crate) mod lines;
 mod moves;
 mod observation;
 mod pattern;
+mod quotes;
 mod read;
 mod room;
 mod servers;
@@ -21,15 +27,15 @@ mod timestamp;
 use std::io::{self, BufRead};
 
 pub use cause::Cause;
-pub use clock::{ClockShift, LogTimeZone};
+pub use clock::{Clock, ClockDoubt, ClockSetting, ClockShift, LogTimeZone};
 pub use history::{Change, Doubt, Downtime, Host, Outcome, RoleKind};
 pub use incident::Incident;
 pub use observation::Observation;
 pub use pattern::MentionedNames;
 pub use read::LogKind;
-pub use timestamp::{DateFormat, Timestamp};
+pub use timestamp::{DateFormat, Timestamp, parse_utc_offset};
 
-use observation::LogFile;
+use file::LogFile;
 use room::Room;
 use servers::Series;
 
@@ -54,9 +60,20 @@ pub struct LogSummary {
     pub has_section_headings: bool,
     /// The line at which the limit on recognized records was reached, if any. Later records are not analyzed.
     pub truncated_at_line: Option<usize>,
+    /// Whether it is an error log in another language than English. Only its states and error numbers are read.
+    pub is_translated: bool,
+    /// The first line that tells of a replica's state, but is cut off or has no time that could be read.
+    pub first_unread_line: Option<usize>,
+    /// The number of entries that begin with a date and a time, but are in no known format.
+    pub unknown_record_count: usize,
 }
 
 impl LogSummary {
+    /// Whether most entries of the file are in a format that is not known.
+    pub fn has_unknown_format(self) -> bool {
+        self.unknown_record_count > self.record_count
+    }
+
     /// Whether the file is a log or a piece of one: it has log records, or the section headings of
     /// cluster.log.
     pub fn is_log(self) -> bool {
@@ -73,12 +90,18 @@ pub struct LogDiagnosis {
     pub warnings: Vec<Observation>,
     /// Whether some logs were analyzed separately because the offset between their clocks is unknown.
     pub has_unknown_clock_offsets: bool,
-    /// The servers whose clocks are in another time zone than that of the first.
+    /// The logs whose times differ from the clock of the diagnosis.
     pub clock_shifts: Vec<ClockShift>,
     /// The indexes of the error logs whose predecessor is missing, although an older one was read.
     pub files_after_gaps: Vec<usize>,
     /// The number of older incidents that were left out because there are too many.
     pub omitted_incident_count: usize,
+    /// The clock of [`Observation::time_on_clock`]; `None` if no record was recognized.
+    pub clock: Option<Clock>,
+    /// The open questions about times, each with the index of its log.
+    pub clock_doubts: Vec<(usize, ClockDoubt)>,
+    /// The servers that have the name of their folder, because their translated logs state none.
+    pub servers_named_by_folder: Vec<String>,
 }
 
 impl LogDiagnosis {
@@ -119,28 +142,33 @@ impl LogSet {
     pub fn read_named(&mut self, path: &str, text: &mut dyn BufRead) -> io::Result<LogSummary> {
         let mut file = LogFile::read(text, self.files.len(), &mut self.room)?;
         file.series = Series::of(path, self.files.len());
+        file.folder = servers::folder_of_server(path);
         let summary = file.summary;
         self.files.push(file);
         Ok(summary)
     }
 
+    /// States how the times in a log that was read are meant.
+    pub fn set_clock(&mut self, file_index: usize, setting: ClockSetting) {
+        if let Some(file) = self.files.get_mut(file_index) {
+            file.setting = setting;
+        }
+    }
+
     /// Finds the incidents in all logs that were read.
     pub fn diagnose(mut self) -> LogDiagnosis {
+        file::name_only_group(&mut self.files);
         let files_after_gaps = servers::mark_gaps(&mut self.files);
-        let servers = servers::identify(&mut self.files);
-        let (timelines, clock_shifts) = clock::build_timelines(self.files, &servers);
-        let has_unknown_clock_offsets = timelines.len() > 1;
-        let mut diagnosis = LogDiagnosis {
-            has_unknown_clock_offsets,
-            clock_shifts,
-            files_after_gaps,
-            ..LogDiagnosis::default()
-        };
+        let mut servers = servers::identify(&mut self.files);
+        let mut diagnosis = LogDiagnosis { files_after_gaps, ..LogDiagnosis::default() };
+        let timelines = clock::build_timelines(self.files, &servers, &mut diagnosis);
         let mut reigns = Vec::new();
         for mut timeline in timelines {
+            copies::merge(&mut timeline.observations, &mut servers);
             reigns.extend(history::take_incidents(&mut timeline.observations, &servers, &mut diagnosis));
             incident::add_incidents(&timeline, &mut diagnosis);
         }
+        diagnosis.servers_named_by_folder = servers.into_iter().filter_map(|one| one.folder_name).collect();
         diagnosis.keep_latest();
         history::name_steady_roles(&mut diagnosis.incidents, &reigns);
         history::suspect_quarantine(&mut diagnosis.incidents);

@@ -1,22 +1,18 @@
-//! Reads one log, and keeps the records that match a known message of Windows or SQL Server.
+//! A record that matches a known message of Windows or SQL Server.
 
-use std::collections::BTreeSet;
-use std::io::{self, BufRead};
+use std::sync::Arc;
 
-use super::LogSummary;
 use super::cause::Cause;
-use super::clock::{LogTimeZone, TimeZoneHints};
+use super::clock::LogTimeZone;
 use super::history::{Step, parse_silence};
-use super::lines::for_each_line;
-use super::pattern::{MentionedNames, clean_name};
-use super::read::{LogKind, LogRecord, RecordReader};
-use super::room::Room;
-use super::servers::{Head, Series, ServerId};
-use super::signs::{self, CauseEvidence, Sighting};
-use super::timestamp::{DateFormat, Timestamp};
+use super::pattern::MentionedNames;
+use super::read::{LogKind, LogRecord, first_bytes};
+use super::servers::ServerId;
+use super::signs::{CauseEvidence, Sighting};
+use super::timestamp::{self, Timestamp};
 
-/// The limit on the pairs of replicas that are remembered from one log.
-const MAX_CONNECTIONS: usize = 256;
+/// The length of the text that is kept as proof. It reaches the reason of a change of state.
+const MAX_QUOTED_BYTES: usize = 260;
 
 /// A log record that matches a known message of Windows or SQL Server.
 #[derive(Debug, Clone)]
@@ -38,6 +34,12 @@ pub struct Observation {
     pub mentioned_names: MentionedNames,
     /// The node that wrote the record.
     pub logging_node: Option<String>,
+    /// The beginning of the record's message.
+    pub text: Arc<str>,
+    /// The time zone of [`Observation::time_on_clock`].
+    pub clock: LogTimeZone,
+    /// The minutes by which the timestamp says that it is ahead of its time zone.
+    pub(super) utc_offset_minutes: i16,
     pub(super) evidence: CauseEvidence,
     /// The time by which the record is sorted, in milliseconds. A record without a timestamp has that of its
     /// neighbor.
@@ -64,6 +66,9 @@ impl Observation {
             line: record.line,
             time: record.time,
             time_zone: LogTimeZone::Unknown,
+            text: quote(&record.text),
+            clock: LogTimeZone::Unknown,
+            utc_offset_minutes: record.utc_offset_minutes,
             log_kind,
             summary_template: sighting.summary_template,
             mentioned_names: sighting.names,
@@ -75,6 +80,17 @@ impl Observation {
             head: 0,
             server: None,
             is_on_secondary: false,
+        }
+    }
+
+    /// Returns the time of the record on the clock of its diagnosis.
+    pub fn time_on_clock(&self) -> Option<Timestamp> {
+        let logged = self.time?;
+        match self.sort_time_ms {
+            Some(millis) if logged.has_full_date() => {
+                Some(Timestamp { date_time: timestamp::from_millis(millis), ..logged })
+            }
+            _ => Some(logged),
         }
     }
 
@@ -125,108 +141,7 @@ impl Observation {
     }
 }
 
-/// The recognized records of one log file, with its statistics and time zone.
-#[derive(Debug, Default)]
-pub(super) struct LogFile {
-    pub(super) summary: LogSummary,
-    pub(super) observations: Vec<Observation>,
-    pub(super) time_zone_hints: TimeZoneHints,
-    pub(super) series: Series,
-    /// The heads of error logs in the file. The first stands for the lines before any head.
-    pub(super) heads: Vec<Head>,
-    /// The connections between replicas, each with its group, the local replica and the other one.
-    pub(super) connections: BTreeSet<(String, String, String)>,
-    file_index: usize,
-    local_node: Option<String>,
-    /// The order of day and month in this log's dates, once an unambiguous date has shown it.
-    date_format: Option<DateFormat>,
-    last_log_kind: Option<LogKind>,
-}
-
-impl LogFile {
-    pub(super) fn read(text: &mut dyn BufRead, index: usize, room: &mut Room) -> io::Result<LogFile> {
-        let mut file = LogFile { file_index: index, heads: vec![Head::default()], ..LogFile::default() };
-        let (mut lines, mut has_sections) = (0, false);
-        let mut add = |record| file.add_record(&record, room);
-        let mut reader = RecordReader::new(&mut add);
-        for_each_line(text, &mut |line| {
-            lines = line.number;
-            has_sections |= line.text.starts_with("[=== ");
-            reader.push_line(line);
-        })?;
-        reader.finish();
-        file.summary = LogSummary { line_count: lines, has_section_headings: has_sections, ..file.summary };
-        room.finish_file(&mut file.observations);
-        file.fill_in_time_and_node();
-        Ok(file)
-    }
-
-    fn add_record(&mut self, record: &LogRecord, room: &mut Room) {
-        // SQL Server writes the number of an error as a record of its own, before the text.
-        let is_error_number = record.text.starts_with("Error: ") && record.text.contains("Severity: ");
-        self.summary.record_count += usize::from(record.kind.is_some() && !is_error_number);
-        self.last_log_kind = record.kind.or(self.last_log_kind);
-        if let Some(format @ (DateFormat::DayFirst | DateFormat::MonthFirst)) =
-            record.time.map(|time| time.date_format)
-        {
-            self.date_format = Some(format);
-        }
-        if let Some(sighting) = signs::recognize(record) {
-            self.keep(
-                Observation::new(sighting, record, self.last_log_kind.unwrap_or(LogKind::Events)),
-                room,
-            );
-        }
-        if record.kind.is_none() || record.kind == Some(LogKind::SqlErrorLog) {
-            self.time_zone_hints.scan_text(&record.text);
-            self.local_node = self.local_node.take().or_else(|| parse_logging_node_name(&record.text));
-            self.heads.last_mut().into_iter().for_each(|head| head.scan(record));
-        }
-    }
-
-    fn keep(&mut self, mut observation: Observation, room: &mut Room) {
-        if observation.step == Some(Step::Connects) {
-            return self.add_connection(observation.mentioned_names);
-        }
-        let (line, is_head) = (observation.line, observation.step == Some(Step::Head));
-        (observation.file_index, observation.head) =
-            (self.file_index, self.heads.len() - usize::from(!is_head));
-        if !room.admit(observation, &mut self.observations) {
-            self.summary.truncated_at_line.get_or_insert(line);
-        } else if is_head {
-            self.heads.push(Head::default());
-        }
-    }
-
-    fn add_connection(&mut self, names: MentionedNames) {
-        let MentionedNames {
-            role: Some(group), node: Some(local), target_node_or_address: Some(other), ..
-        } = names
-        else {
-            return;
-        };
-        if let Some(head) = self.heads.last_mut() {
-            head.replica.get_or_insert_with(|| local.clone());
-        }
-        if self.connections.len() < MAX_CONNECTIONS {
-            self.connections.insert((group, local, other));
-        }
-    }
-
-    /// Fills in the details of each record that only the whole log reveals: the order of day and month, the
-    /// time zone and the node.
-    fn fill_in_time_and_node(&mut self) {
-        for observation in &mut self.observations {
-            if let Some((time, format)) = observation.time.as_mut().zip(self.date_format) {
-                time.resolve_ambiguous_date(format);
-            }
-            observation.time_zone = self.time_zone_hints.time_zone_for(observation.log_kind);
-            observation.logging_node = observation.logging_node.take().or_else(|| self.local_node.clone());
-        }
-    }
-}
-
-/// Extracts the name of the node that wrote cluster.log from its heading.
-fn parse_logging_node_name(text: &str) -> Option<String> {
-    text.split_once("Current node: name (")?.1.split(')').next().and_then(clean_name)
+fn quote(text: &str) -> Arc<str> {
+    let start = first_bytes(text, MAX_QUOTED_BYTES);
+    if start.len() < text.len() { format!("{start}...").into() } else { text.into() }
 }

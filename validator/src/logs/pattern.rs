@@ -5,6 +5,8 @@
 
 use memchr::memmem::Finder;
 
+use super::quotes::{leading_quoted_text, quoted_names};
+
 /// The length limit for a name that is extracted from a log message.
 const MAX_NAME_BYTES: usize = 128;
 
@@ -53,6 +55,15 @@ impl<'a> NormalizedText<'a> {
         let mut normalized = original.as_bytes().to_ascii_lowercase();
         normalized.retain(|byte| is_significant(*byte));
         NormalizedText { original, normalized }
+    }
+
+    pub(super) fn original(&self) -> &'a str {
+        self.original
+    }
+
+    /// Whether the text has some words, however they are wrapped.
+    pub(super) fn contains(&self, words: &str) -> bool {
+        memchr::memmem::find(&self.normalized, &NormalizedText::new(words).normalized).is_some()
     }
 
     /// Returns the original text between two positions of the normalized text, with the punctuation around
@@ -109,18 +120,17 @@ impl MessagePattern {
         Some(names)
     }
 
-    /// Extracts the first quoted name of a log message, as the value of the pattern's first placeholder (such
-    /// as `{node}`). This also works for translated and shortened events, where that name still comes first.
-    pub(super) fn extract_first_quoted_name(&self, text: &NormalizedText<'_>) -> MentionedNames {
+    pub(super) fn placeholder_count(&self) -> usize {
+        self.parts.iter().filter(|(_, placeholder)| placeholder.is_some()).count()
+    }
+
+    /// Takes the first quoted names of a message as the values of the first placeholders. This also works for
+    /// translated and shortened events.
+    pub(super) fn extract_quoted_names(&self, text: &str, count: usize) -> MentionedNames {
         let mut names = MentionedNames::default();
-        let name = text
-            .original
-            .find(['\'', '"', '\u{201e}'])
-            .and_then(|at| leading_quoted_text(&text.original[at..]));
-        names.set_placeholder(
-            self.parts.first().and_then(|(_, placeholder)| *placeholder),
-            name.unwrap_or_default(),
-        );
+        for ((_, placeholder), name) in self.parts.iter().zip(quoted_names(text)).take(count) {
+            names.set_placeholder(*placeholder, name);
+        }
         names
     }
 }
@@ -153,18 +163,6 @@ fn without_stray_parenthesis(text: &str) -> &str {
 pub(super) fn clean_name(text: &str) -> Option<String> {
     let name = text.trim_matches(|c: char| c.is_whitespace() || ",.:;".contains(c));
     (1..=MAX_NAME_BYTES).contains(&name.len()).then(|| name.to_owned())
-}
-
-/// Returns the text inside the quotes or angle brackets with which `text` begins.
-pub(super) fn leading_quoted_text(text: &str) -> Option<&str> {
-    const QUOTE_CHARS: [char; 8] =
-        ['\'', '"', '\u{2018}', '\u{2019}', '\u{201c}', '\u{201d}', '\u{201e}', '\u{2032}'];
-    let text = text.trim_start_matches([' ', ':']);
-    match text.strip_prefix('<') {
-        Some(rest) => rest.split_once('>'),
-        None => text.strip_prefix(QUOTE_CHARS)?.split_once(QUOTE_CHARS),
-    }
-    .map(|(name, _)| name)
 }
 
 #[cfg(test)]

@@ -1,5 +1,8 @@
 //! Limits the records that are kept from a set of logs, so that noise can't crowd out an incident.
 
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
 use super::history::Step;
 use super::incident::MAX_RECORD_GAP_MS;
 use super::observation::Observation;
@@ -14,6 +17,8 @@ const RECENT_RECORDS: usize = 8;
 /// The number of records at each end of a file that are never thinned out. The first are shown as warnings,
 /// and an incident may still follow the last.
 const RECORDS_AT_ENDS: usize = 100;
+/// The number of different texts among which an equal one is looked for.
+const RECENT_TEXTS: usize = 2_000;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Class {
@@ -42,31 +47,52 @@ fn class(record: &Observation) -> Class {
     }
 }
 
+/// The fate of a record.
+pub(super) enum Admission {
+    Kept,
+    /// It repeats another, or is background.
+    Needless,
+    NoRoom,
+}
+
 /// The number of records of each class that were kept.
 #[derive(Debug, Default)]
 pub(super) struct Room {
     counts: [usize; 3],
     /// Whether thinning out has stopped making room in the current file.
     is_crowded: bool,
+    texts: BTreeSet<Arc<str>>,
 }
 
 impl Room {
-    /// Adds a record to those of its file if it is worth keeping. Returns false if one that matters found no
-    /// room.
-    pub(super) fn admit(&mut self, record: Observation, kept: &mut Vec<Observation>) -> bool {
+    /// Adds a record to those of its file if it is worth keeping.
+    pub(super) fn admit(&mut self, mut record: Observation, kept: &mut Vec<Observation>) -> Admission {
         if is_repetition(&record, kept) {
-            return true;
+            return Admission::Needless;
         }
         let class = class(&record);
         if class == Class::Background && self.counts[class as usize] == class.limit() && !self.is_crowded {
             self.is_crowded = self.thin_out(kept) < RECORDS_AT_ENDS;
         }
         if self.counts[class as usize] == class.limit() {
-            return class == Class::Background;
+            return if class == Class::Background { Admission::Needless } else { Admission::NoRoom };
         }
         self.counts[class as usize] += 1;
+        record.text = self.share(record.text);
         kept.push(record);
-        true
+        Admission::Kept
+    }
+
+    /// Returns an equal text that is kept already, if there is one. Every failover writes the same lines.
+    pub(super) fn share(&mut self, text: Arc<str>) -> Arc<str> {
+        if let Some(known) = self.texts.get(&text) {
+            return known.clone();
+        }
+        if self.texts.len() == RECENT_TEXTS {
+            self.texts.clear();
+        }
+        self.texts.insert(text.clone());
+        text
     }
 
     /// Leaves room for the next file.
@@ -111,12 +137,13 @@ fn is_repetition(record: &Observation, kept: &[Observation]) -> bool {
         LogKind::ClusterLog => {
             !matches!(record.evidence, CauseEvidence::UnexplainedFailure | CauseEvidence::ErrorCode(_))
         }
-        LogKind::Events | LogKind::EventsXml => false,
+        LogKind::Events | LogKind::EventsXml | LogKind::ExtendedEvents => false,
     };
     let is_same = |earlier: &Observation| {
         let elapsed = local_millis(record).zip(local_millis(earlier)).map(|(now, then)| now - then);
         (earlier.summary_template, earlier.evidence) == (record.summary_template, record.evidence)
             && earlier.mentioned_names == record.mentioned_names
+            && earlier.head == record.head
             && elapsed.is_some_and(|elapsed| (0..REPETITION_MS).contains(&elapsed))
     };
     let mut recent = kept.iter().rev().take(RECENT_RECORDS).take_while(|earlier| earlier.step.is_none());

@@ -3,37 +3,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Index, IndexMut};
 
-use super::clock::parse_utc_adjustment;
+use super::file::LogFile;
+use super::head::{Head, StatedOffset};
 use super::history::{Host, Step};
-use super::observation::LogFile;
-use super::pattern::{clean_name, leading_quoted_text};
-use super::read::{LogKind, LogRecord};
-use super::timestamp::Timestamp;
+use super::read::LogKind;
 
-/// The facts that an error log states about its writer. A file has several heads if logs were joined.
-#[derive(Debug, Default)]
-pub(super) struct Head {
-    name: Option<String>,
-    /// The name of the local replica, which stands in for the name that a cycled log lacks.
-    pub(super) replica: Option<String>,
-    /// The node that runs a failover cluster instance.
-    node: Option<String>,
-    /// The time of the statement, and local time minus UTC in minutes.
-    utc_offset: Option<(Option<i64>, i64)>,
-}
-
-impl Head {
-    pub(super) fn scan(&mut self, record: &LogRecord) {
-        let name_after = |words| leading_quoted_text(record.text.split_once(words)?.1).and_then(clean_name);
-        self.name = self.name.take().or_else(|| name_after("Server name is"));
-        self.node = self.node.take().or_else(|| name_after("local node that is running the server is"));
-        let offset = || Some((record.time.map(Timestamp::to_millis), parse_utc_adjustment(&record.text)?));
-        self.utc_offset = self.utc_offset.or_else(offset);
-    }
-
-    fn stated_name(&self) -> Option<&String> {
-        self.name.as_ref().or(self.replica.as_ref())
-    }
+/// Returns the innermost folder of a path that may be named after a server.
+pub(super) fn folder_of_server(path: &str) -> Option<String> {
+    const MAX_COMPUTER_NAME_BYTES: usize = 15;
+    let is_general = |name: &&str| {
+        ["log", "logs", "errorlog", "errorlogs", "mssql"].iter().any(|word| name.eq_ignore_ascii_case(word))
+    };
+    let name = path.rsplit('/').skip(1).find(|name| !is_general(name))?;
+    let is_name = name.chars().all(|c| c.is_alphanumeric() || "-_".contains(c));
+    (is_name && (1..=MAX_COMPUTER_NAME_BYTES).contains(&name.len())).then(|| name.to_owned())
 }
 
 /// The place of a file among the error logs of one server: `a/ERRORLOG.2` is number 2 of `a/errorlog`.
@@ -58,10 +41,16 @@ impl Series {
 
 /// The place of a [`Server`] in the list of all servers.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct ServerId(pub(super) usize);
+pub(super) struct ServerId(usize);
 
 pub(super) fn ids(servers: &[Server]) -> impl Iterator<Item = ServerId> + use<> {
     (0..servers.len()).map(ServerId)
+}
+
+impl IndexMut<ServerId> for [Server] {
+    fn index_mut(&mut self, id: ServerId) -> &mut Server {
+        &mut self[id.0]
+    }
 }
 
 impl Index<ServerId> for [Server] {
@@ -101,32 +90,47 @@ pub(super) fn computer_of(name: &str) -> &str {
 }
 
 /// An instance of SQL Server whose log was read.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub(super) struct Server {
-    name: Option<String>,
+    /// The name that a log states.
+    pub(super) name: Option<String>,
+    /// The name of its computer in an SPN, for lack of a stated one.
+    spn_host: Option<String>,
+    /// The name of its folder, for lack of any other in a translated log.
+    pub(super) folder_name: Option<String>,
+    pub(super) has_error_log: bool,
+    /// Whether its error log is translated, so that a stop or a loss of quorum can't be seen in it.
+    pub(super) is_translated: bool,
     /// The first file that it wrote.
     pub(super) file_index: usize,
     /// Each statement of its offset from UTC, oldest first.
-    pub(super) utc_offsets: BTreeSet<(Option<i64>, i64)>,
+    pub(super) utc_offsets: BTreeSet<StatedOffset>,
     /// The other replicas that it connected to, by availability group in lower case.
     partners: BTreeMap<String, BTreeSet<String>>,
 }
 
 impl Server {
     pub(super) fn host(&self) -> Host {
-        self.name.clone().map_or(Host::WriterOf(self.file_index), Host::Named)
+        self.best_name().cloned().map_or(Host::WriterOf(self.file_index), Host::Named)
+    }
+
+    fn best_name(&self) -> Option<&String> {
+        self.name.as_ref().or(self.spn_host.as_ref()).or(self.folder_name.as_ref())
+    }
+
+    /// Returns the node that it runs on, by the best name that is known.
+    pub(super) fn node(&self) -> Option<&str> {
+        self.best_name().map(|name| computer_of(name))
     }
 
     /// Returns the name without the instance.
-    fn computer(&self) -> Option<&str> {
-        self.name.as_deref()?.split('\\').next()
+    pub(super) fn computer(&self) -> Option<&str> {
+        self.name.as_deref().or(self.spn_host.as_deref()).map(computer_of)
     }
 
     /// Returns the name of the instance if it is clustered, which shows in a node with another name.
     pub(super) fn clustered_name(&self, node: Option<&str>) -> Option<&str> {
-        self.name
-            .as_deref()
-            .filter(|_| node.zip(self.computer()).is_some_and(|(a, b)| !a.eq_ignore_ascii_case(b)))
+        if node?.eq_ignore_ascii_case(self.computer()?) { None } else { self.best_name().map(String::as_str) }
     }
 
     pub(super) fn has_name(&self, name: &str) -> bool {
@@ -150,8 +154,7 @@ impl Servers {
     fn index(&mut self, name: Option<&String>, series: &Series, file_index: usize) -> usize {
         let key = name.map(|name| name.to_uppercase()).ok_or_else(|| series.stem.clone());
         *self.indexes.entry(key).or_insert_with(|| {
-            let (utc_offsets, partners) = Default::default();
-            self.list.push(Server { name: name.cloned(), file_index, utc_offsets, partners });
+            self.list.push(Server { name: name.cloned(), file_index, ..Server::default() });
             self.list.len() - 1
         })
     }
@@ -160,26 +163,35 @@ impl Servers {
 /// Gives each record of SQL Server its server and its node, and returns the servers.
 pub(super) fn identify(files: &mut [LogFile]) -> Vec<Server> {
     let names = names_by_series(files);
-    let is_error_log = |kind| kind == LogKind::SqlErrorLog;
-    let has_error_log =
-        files.iter().flat_map(|file| &file.observations).any(|one| is_error_log(one.log_kind));
+    let folders = unshared_folders(files);
     let mut servers = Servers::default();
     for (file_index, file) in files.iter_mut().enumerate() {
         let name_of_series = names.get(&file.series.stem).and_then(Option::as_ref);
         for record in file.observations.iter_mut().filter(|record| record.is_from_sql_server) {
             let head = &file.heads[record.head];
-            if is_error_log(record.log_kind) {
-                let index = servers.index(head.stated_name().or(name_of_series), &file.series, file_index);
-                let server = &mut servers.list[index];
-                server.utc_offsets.extend(head.utc_offset);
-                let node = head.node.as_deref().or(server.computer()).map(str::to_owned);
-                (record.server, record.logging_node) =
-                    (Some(ServerId(index)), node.or(record.logging_node.take()));
-            } else if !has_error_log {
-                // The Application log repeats the error log, so it counts only in its place.
-                record.server =
-                    Some(ServerId(servers.index(record.logging_node.as_ref(), &file.series, file_index)));
+            let name = match record.log_kind {
+                LogKind::Events | LogKind::EventsXml => {
+                    head.instance.as_ref().or(record.logging_node.as_ref())
+                }
+                _ => head.stated_name().or(name_of_series).or(record.logging_node.as_ref()),
+            };
+            // Few extended events name their replica. Among those of several servers, the others are nobody's.
+            if name.is_none()
+                && record.log_kind == LogKind::ExtendedEvents
+                && names.contains_key(&file.series.stem)
+            {
+                continue;
             }
+            let index = servers.index(name, &file.series, file_index);
+            let server = &mut servers.list[index];
+            if record.log_kind == LogKind::SqlErrorLog {
+                server.has_error_log = true;
+                server.is_translated |= file.summary.is_translated;
+                server.utc_offsets.extend(head.utc_offset);
+                server.spn_host = server.spn_host.take().or_else(|| head.spn_host.clone());
+            }
+            record.server = Some(ServerId(index));
+            record.logging_node = head.node.as_deref().or(server.computer()).map(str::to_owned);
         }
         for (group, local, partner) in &file.connections {
             if let Some(index) = servers.indexes.get(&Ok(local.to_uppercase())) {
@@ -191,7 +203,28 @@ pub(super) fn identify(files: &mut [LogFile]) -> Vec<Server> {
             }
         }
     }
+    for server in servers.list.iter_mut().filter(|server| server.is_translated && server.computer().is_none())
+    {
+        server.folder_name =
+            files[server.file_index].folder.clone().filter(|folder| folders.contains(folder));
+    }
     servers.list
+}
+
+/// Returns the folders that tell one server's error logs from those of the others.
+fn unshared_folders(files: &[LogFile]) -> BTreeSet<String> {
+    let mut series: BTreeMap<&String, BTreeSet<&String>> = BTreeMap::new();
+    for file in
+        files.iter().filter(|file| file.observations.iter().any(|one| one.log_kind == LogKind::SqlErrorLog))
+    {
+        if let Some(folder) = &file.folder {
+            series.entry(folder).or_default().insert(&file.series.stem);
+        }
+    }
+    if series.len() == 1 {
+        return BTreeSet::new();
+    }
+    series.into_iter().filter(|(_, stems)| stems.len() == 1).map(|(folder, _)| folder.clone()).collect()
 }
 
 /// Returns the server of each series of files; `None` if its files name several.

@@ -43,6 +43,9 @@ pub(super) const PROCESS_CRASH: &str =
 /// The next step after such a crash.
 pub(super) const READ_DUMP: &str = "Open the newest SQLDump*.txt of that time in the LOG folder of that node: it names the statement and the module that failed. Keep the .mdmp file beside it for support. Event 7031 or 7034 in the System log confirms that Windows ran on.";
 
+/// The next step after [`Cause::HeartbeatsLost`], if the lost node has logged that too.
+pub(super) const CHECK_NETWORK: &str = "The log of {node} goes on, so it did not crash. Check its network, its load and its snapshots for that minute.";
+
 /// The next step where the error log of the old primary has the cause, and was not read.
 pub(super) const BRING_ERROR_LOGS: &str = "Copy the files ERRORLOG* of each replica into a folder of its own, and give these folders to `callboard explain`.";
 

@@ -3,7 +3,7 @@
 use callboard_sim::model::time::Millis;
 use callboard_validator::logs::{Cause, Change, Doubt, Downtime, Host, Incident, Outcome, RoleKind};
 
-use super::{LogFiles, log_location};
+use super::{LogFiles, clock, log_location};
 use crate::json::incident::ChangeV1;
 use crate::text::phrases::{display_duration, display_host, join_list, quoted_name};
 
@@ -26,6 +26,8 @@ pub(super) fn describe_change(change: &Change, incident: &Incident, files: &LogF
     };
     ChangeV1 {
         place: log_location(&change.observation, files),
+        clock: clock::zone_word(change.observation.clock),
+        hosts: [change.from.clone(), change.to.clone()],
         role: change.role.clone(),
         from: name(&change.from),
         to: name(&change.to),
@@ -74,6 +76,15 @@ pub(super) fn secondary_sentence(incident: &Incident, files: &LogFiles) -> Strin
     let roles = if names.len() == 1 { "role" } else { "roles" };
     let (names, primary) = (join_list(names, "and"), describe_host(Some(primary), files));
     format!("It was a secondary then, and {roles} {names} stayed online on {primary}.")
+}
+
+/// Explains why the logs seem to show two primaries at once.
+pub(super) fn late_report_sentence(incident: &Incident, files: &LogFiles) -> Option<String> {
+    let delay = display_duration(Millis(incident.report_delay_ms?));
+    let old = describe_host(incident.changes.first()?.from.as_ref(), files);
+    Some(format!(
+        "The loss of the role is logged {delay} late by {old}, as happens when a server stands still."
+    ))
 }
 
 fn describe_downtime(downtime: Downtime) -> String {
@@ -138,6 +149,7 @@ pub(super) fn open_questions(incident: &Incident, files: &LogFiles) -> Vec<Strin
             "when the other server took over, which can be minutes earlier: a server that stalls writes its log late".to_owned()
         }
         Doubt::NewLogMissing => "when the other server took over; that is in its error log".to_owned(),
+        Doubt::OldLogTranslated => format!("why {old} lost the role; its error log is not in English, so read its lines of that minute"),
         Doubt::Quarantine => {
             "whether the cluster has quarantined that node, which lost quorum 3 times within an hour; \
                               `Get-ClusterNode` and event 1672 can"

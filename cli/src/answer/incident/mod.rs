@@ -1,6 +1,8 @@
 //! Describes the incidents that were found in cluster, event and SQL Server logs.
 
 mod advice;
+pub(crate) mod caveats;
+mod clock;
 mod history;
 pub(crate) mod lines;
 mod rehearsal;
@@ -9,38 +11,53 @@ pub(crate) mod tables;
 
 use std::collections::BTreeSet;
 
-use callboard_sim::model::time::Millis;
 use callboard_validator::logs::{
-    Cause, DateFormat, Doubt, Incident, LogDiagnosis, LogKind, LogSummary, LogTimeZone, MentionedNames,
-    Observation,
+    Cause, Doubt, Incident, LogDiagnosis, LogKind, LogSummary, MentionedNames, Observation, Timestamp,
 };
 
-use crate::json::incident::{IncidentV1, LogAnalysisV1, LogPositionV1, LogRecordV1};
-use crate::text::count_with_noun;
-use crate::text::phrases::{display_duration, display_host, quoted_name, to_sentence};
+use crate::json::incident::{ClockV1, IncidentV1, LogAnalysisV1, LogPositionV1, LogRecordV1};
+
+use crate::text::phrases::{display_host, quoted_name, to_sentence};
 use advice::IncidentAdvice;
+use caveats::{Caveats, SkippedFile};
 use resource_error::ResourceError;
 
 /// The file name and summary of each log that was read.
 type LogFiles = [(String, LogSummary)];
 
 /// Converts the diagnosis of some log files to its JSON form, with a description of each incident.
-pub(crate) fn describe_diagnosis(diagnosis: &LogDiagnosis, files: &LogFiles) -> LogAnalysisV1 {
+pub(crate) fn describe_diagnosis(
+    diagnosis: &LogDiagnosis,
+    files: &LogFiles,
+    skipped: &[SkippedFile],
+) -> LogAnalysisV1 {
+    let clock = diagnosis.clock.as_ref().map(|one| clock::describe(one, files));
+    let Caveats { unread, open_times, conversions, remarks } = Caveats::of(diagnosis, files, skipped);
+    let understood = unread.is_empty();
+    let unsettled = [unread, open_times].concat();
     let mut seen = BTreeSet::new();
     let warnings = diagnosis.warnings.iter().filter(|warning| seen.insert(warning.summary_template));
     let history = diagnosis.history().into_iter();
     LogAnalysisV1 {
-        incidents: diagnosis.incidents.iter().map(|one| describe_incident(one, files)).collect(),
+        incidents: diagnosis
+            .incidents
+            .iter()
+            .map(|one| describe_incident(one, clock.as_ref(), files))
+            .collect(),
         history: history
             .map(|(change, incident)| history::describe_change(change, incident, files))
             .collect(),
         warnings: warnings.map(|warning| describe_observation(warning, files)).collect(),
-        notes: diagnosis_notes(diagnosis, files),
+        notes: [&unsettled[..], &conversions, &remarks].concat(),
+        clock,
+        understood,
+        unsettled,
+        conversions,
         lines: files.iter().map(|(_, summary)| summary.line_count).sum(),
     }
 }
 
-fn describe_incident(incident: &Incident, files: &LogFiles) -> IncidentV1 {
+fn describe_incident(incident: &Incident, clock: Option<&ClockV1>, files: &LogFiles) -> IncidentV1 {
     let error = ResourceError::find_in_incident(incident);
     let mut sentences = summary(incident, error.as_ref(), files);
     IncidentV1 {
@@ -48,11 +65,7 @@ fn describe_incident(incident: &Incident, files: &LogFiles) -> IncidentV1 {
         certain: incident.is_cause_certain,
         consequences: incident.consequences.iter().map(|cause| cause.name()).collect(),
         first: log_location(&incident.first_cause_observation, files),
-        clock: match incident.first_cause_observation.time_zone {
-            LogTimeZone::Unknown => None,
-            LogTimeZone::Utc => Some("utc"),
-            LogTimeZone::Local => Some("local"),
-        },
+        clock: clock::zone_word(incident.first_cause_observation.clock),
         node: incident.node.clone(),
         role: incident.role.clone(),
         changes: incident.changes.iter().map(|one| history::describe_change(one, incident, files)).collect(),
@@ -66,13 +79,17 @@ fn describe_incident(incident: &Incident, files: &LogFiles) -> IncidentV1 {
         rehearsal_caveat: rehearsal::caveat(incident),
         rehearse: rehearsal::command(incident),
         is_in_error_logs_only: is_in_error_logs_only(incident),
-        date: timeline_heading(&incident.first_cause_observation),
+        date: clock::timeline_heading(&incident.first_cause_observation, clock),
+        late_report: history::late_report_sentence(incident, files),
         is_fault: !incident.cause.is_planned() && incident.cause != Cause::Unknown,
     }
 }
 
 fn is_in_error_logs_only(incident: &Incident) -> bool {
-    incident.timeline.iter().all(|entry| entry.log_kind == LogKind::SqlErrorLog)
+    incident
+        .timeline
+        .iter()
+        .all(|entry| matches!(entry.log_kind, LogKind::SqlErrorLog | LogKind::ExtendedEvents))
 }
 
 /// Returns the cause of an incident, and what it did to the roles.
@@ -138,20 +155,26 @@ fn cause_sentence(incident: &Incident) -> String {
 
 fn next_step(incident: &Incident) -> String {
     let action = |cause| IncidentAdvice::for_cause(cause).recommended_action;
-    match incident.doubts.contains(&Doubt::OldLogMissing) {
-        true => advice::BRING_ERROR_LOGS.to_owned(),
-        false if incident.fatal_exception().is_some() => advice::READ_DUMP.to_owned(),
-        false if incident.consequences.contains(&Cause::Quarantined) => {
-            format!("{} {}", action(incident.cause), action(Cause::Quarantined))
-        }
-        false => action(incident.cause).to_owned(),
+    if incident.doubts.contains(&Doubt::OldLogMissing) {
+        advice::BRING_ERROR_LOGS.to_owned()
+    } else if incident.fatal_exception().is_some() {
+        advice::READ_DUMP.to_owned()
+    } else if incident.consequences.contains(&Cause::Quarantined) {
+        format!("{} {}", action(incident.cause), action(Cause::Quarantined))
+    } else if incident.has_lost_node_survived() {
+        let names = MentionedNames { node: incident.node.clone(), ..MentionedNames::default() };
+        fill_placeholders(advice::CHECK_NETWORK, &names, None)
+    } else {
+        action(incident.cause).to_owned()
     }
 }
 
 fn open_questions(incident: &Incident, has_error_code: bool, files: &LogFiles) -> Vec<String> {
     let cause = incident.cause;
-    let is_told =
-        incident.doubts.iter().any(|doubt| matches!(doubt, Doubt::OldLogMissing | Doubt::OldLogSilent));
+    let is_told = incident
+        .doubts
+        .iter()
+        .any(|doubt| matches!(doubt, Doubt::OldLogMissing | Doubt::OldLogSilent | Doubt::OldLogTranslated));
     let by_error_log = match cause {
         Cause::Unknown => Some("whether this was a planned move or a failed health check; cluster.log can"),
         Cause::AdminMove if !incident.is_cause_certain => Some(
@@ -174,6 +197,8 @@ fn open_questions(incident: &Incident, has_error_code: bool, files: &LogFiles) -
         questions = vec!["what raised the exception; the memory dump can"];
     } else if cause == Cause::Crashed && incident.consequences.iter().any(is_settled) {
         questions = vec!["why it ended"];
+    } else if incident.has_lost_node_survived() {
+        questions = vec!["whether that node was cut off or stood still"];
     }
     questions.into_iter().map(str::to_owned).chain(history::open_questions(incident, files)).collect()
 }
@@ -231,78 +256,20 @@ fn describe_observation(observation: &Observation, files: &LogFiles) -> LogRecor
         place: log_location(observation, files),
         text,
         is_sign: observation.shows_cause_or_failure(),
+        quote: observation.text.clone(),
     }
 }
 
 fn log_location(observation: &Observation, files: &LogFiles) -> LogPositionV1 {
-    let time = observation.time;
+    let time = observation.time_on_clock();
+    let format = |time: Option<Timestamp>| {
+        time.filter(|time| time.has_full_date()).map(|time| format!("{:.3}", time.date_time))
+    };
     LogPositionV1 {
-        time: time.filter(|time| time.has_full_date()).map(|time| format!("{:.3}", time.date_time)),
+        time: format(time),
+        logged_time: if time == observation.time { None } else { format(observation.time) },
         file: Some(files[observation.file_index].0.clone()).filter(|name| !name.is_empty()),
         line: observation.line,
         time_of_day: time.map(|time| format!("{:.0}", time.date_time.time())).unwrap_or_default(),
     }
-}
-
-/// Returns the heading of an incident's timeline: the date and time zone of its first log entry.
-fn timeline_heading(first: &Observation) -> String {
-    let Some(time) = first.time else {
-        return "The lines have no times, so their order is not certain".to_owned();
-    };
-    let day = match time.date_format {
-        DateFormat::NoDate => "Without a date".to_owned(),
-        DateFormat::NoYear => time.date_time.strftime("%B %-d").to_string(),
-        DateFormat::Ambiguous if time.date_time.day() != time.date_time.month() => {
-            format!("{} (if the log writes the month first)", time.date_time.date())
-        }
-        _ => time.date_time.date().to_string(),
-    };
-    let zone = match first.time_zone {
-        LogTimeZone::Unknown => "UTC unless made with -UseLocalTime",
-        LogTimeZone::Utc => "UTC",
-        LogTimeZone::Local => "local time",
-    };
-    format!("{day}, as the log has it ({zone})")
-}
-
-fn diagnosis_notes(diagnosis: &LogDiagnosis, files: &LogFiles) -> Vec<String> {
-    let mut notes = Vec::new();
-    if diagnosis.has_unknown_clock_offsets && !diagnosis.incidents.is_empty() {
-        notes.push(
-            "The offset between the clocks of these logs is unknown, so each kind of log is answered alone. \
-             Two incidents may be the same one."
-                .to_owned(),
-        );
-    }
-    let name = |index: usize| quoted_name(&files[index].0);
-    notes.extend(diagnosis.clock_shifts.iter().map(|shift| {
-        format!(
-            "The times in {} are {} {} those in {}. Each is shown as its log has it, in the true order.",
-            name(shift.file_index),
-            display_duration(Millis(shift.minutes.unsigned_abs() * 60_000)),
-            if shift.minutes > 0 { "ahead of" } else { "behind" },
-            name(shift.reference_file_index)
-        )
-    }));
-    notes.extend(diagnosis.files_after_gaps.iter().map(|index| {
-        format!("The error log before {} is missing, so the history has a gap there.", name(*index))
-    }));
-    if diagnosis.omitted_incident_count > 0 {
-        let count = count_with_noun(diagnosis.omitted_incident_count, "older incident");
-        notes.push(format!("Left out: {count}. Name fewer logs to see them."));
-    }
-    let mut truncated = files.iter().filter_map(|(file, summary)| Some((file, summary.truncated_at_line?)));
-    if let Some((file, line)) = truncated.next() {
-        let others = match truncated.count() {
-            0 => String::new(),
-            count => format!(", and others in {}", count_with_noun(count, "more file")),
-        };
-        notes.push(format!(
-            "The logs have too many failures. Those in {} from line {line} on are left out{others}. Name fewer logs.",
-            quoted_name(file)
-        ));
-    }
-    let empty = files.iter().filter(|(_, summary)| !summary.is_log() && files.len() > 1);
-    notes.extend(empty.map(|(file, _)| format!("{} has no log records.", quoted_name(file))));
-    notes
 }

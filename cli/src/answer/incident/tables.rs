@@ -31,14 +31,10 @@ impl LogTables {
         self.timeline(records, LogPositionV1::date_and_time, limit)
     }
 
-    /// Lists records. If they are too many, those that are only background are dropped first.
     fn timeline(self, records: &[LogRecordV1], time: fn(&LogPositionV1) -> String, limit: usize) -> TableV1 {
-        let mut kept: Vec<(usize, &LogRecordV1)> = records.iter().enumerate().collect();
-        kept.sort_by_key(|(position, record)| !record.is_sign && *position > 0);
-        kept.truncate(limit);
-        kept.sort_by_key(|(position, _)| *position);
+        let kept = most_telling(records, limit);
         let has_times = records.iter().any(|record| !time(&record.place).is_empty());
-        let row = |(_, record): &(usize, &LogRecordV1)| {
+        let row = |record: &&LogRecordV1| {
             let time = has_times.then(|| time(&record.place));
             time.into_iter().chain([self.format_position(&record.place), record.text.clone()]).collect()
         };
@@ -61,8 +57,8 @@ impl LogTables {
     }
 
     /// Lists the latest incidents, oldest first.
-    pub(crate) fn incident_list(self, incidents: &[&IncidentV1]) -> TableV1 {
-        let more = incidents.len().saturating_sub(MAX_LISTED_ROWS);
+    pub(crate) fn incident_list(self, incidents: &[&IncidentV1], limit: usize) -> TableV1 {
+        let more = incidents.len().saturating_sub(limit);
         let row = |incident: &&IncidentV1| {
             vec![
                 incident.first.date_and_time(),
@@ -72,13 +68,10 @@ impl LogTables {
             ]
         };
         let columns = ["WHEN", "LOG", "CAUSE", "INCIDENT WITHOUT A MOVE"];
-        TableV1 {
-            more,
-            ..TableV1::of(&columns, incidents[more..].iter().map(row).collect(), MAX_LISTED_ROWS)
-        }
+        TableV1 { more, ..TableV1::of(&columns, incidents[more..].iter().map(row).collect(), limit) }
     }
 
-    fn format_position(self, place: &LogPositionV1) -> String {
+    pub(crate) fn format_position(self, place: &LogPositionV1) -> String {
         match &place.file {
             Some(file) if self.has_several_log_files => {
                 format!("{} line {}", &file[self.common_folder_len..], place.line)
@@ -86,6 +79,15 @@ impl LogTables {
             _ => format!("line {}", place.line),
         }
     }
+}
+
+/// Returns some records in their order. If they are too many, those that are only background are dropped first.
+pub(crate) fn most_telling(records: &[LogRecordV1], limit: usize) -> Vec<&LogRecordV1> {
+    let mut kept: Vec<usize> = (0..records.len()).collect();
+    kept.sort_by_key(|position| !records[*position].is_sign && *position > 0);
+    kept.truncate(limit);
+    kept.sort_unstable();
+    kept.into_iter().map(|position| &records[position]).collect()
 }
 
 /// Chooses the incidents to print in full. The first is the answer: the latest that touched a primary.

@@ -8,15 +8,18 @@ use callboard_validator::rule::Rule;
 use callboard_validator::rules::{RULES, by_code, by_name};
 use callboard_validator::syntax::nearest::nearest;
 
+use super::clocks::ClockOptions;
 use super::input::{self, ExplainInput};
 use crate::answer;
-use crate::answer::incident::lines::log_parts;
+use crate::answer::incident::lines::{RowLimits, cause_parts, log_parts};
 use crate::answer::incident::tables::LogTables;
 use crate::commands::Format;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::explain::ExplainV1;
+use crate::json::incident::LogAnalysisV1;
+use crate::json::parts::PartsV1;
 use crate::json::write_json;
 use crate::library;
 use crate::reference::coverage::Source;
@@ -26,6 +29,7 @@ use crate::render;
 use crate::render::incident::IncidentPrinter;
 use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
+use crate::report;
 
 /// The arguments of `explain` without a subcommand.
 #[derive(Debug, clap::Args)]
@@ -43,7 +47,29 @@ pub struct Args {
     verbose: bool,
     /// Output format
     #[arg(long, value_enum, default_value_t)]
-    format: Format,
+    format: ExplainFormat,
+    #[command(flatten)]
+    clocks: ClockOptions,
+}
+
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, clap::ValueEnum)]
+enum ExplainFormat {
+    /// Text for people
+    #[default]
+    Text,
+    /// JSON for programs
+    Json,
+    /// The history in logs as one page; any other answer is text
+    Html,
+}
+
+impl ExplainFormat {
+    fn without_page(self) -> Format {
+        match self {
+            ExplainFormat::Text | ExplainFormat::Html => Format::Text,
+            ExplainFormat::Json => Format::Json,
+        }
+    }
 }
 
 /// The maximum size of a log in which `explain` also looks up individual error messages, besides finding
@@ -54,7 +80,7 @@ const MAX_SEARCHED_LOG_BYTES: usize = 16 << 10;
 /// known error messages in a text, or lists the incidents in logs.
 pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     if args.list {
-        match args.format {
+        match args.format.without_page() {
             Format::Json => write_json(&ExplainV1::matches("", entries()), io.out)?,
             Format::Text => render::message::list(io.out)?,
         }
@@ -62,11 +88,12 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     }
     let words = args.words.join(" ");
     let is_reserved = words.starts_with(BUILT_IN_FILE_PREFIX) || looks_like_rule_code(&words);
-    let input = match input::existing_files(&args.words).filter(|_| !is_reserved) {
+    let names = if is_reserved { input::shipped_logs(&words) } else { input::existing_files(&args.words) };
+    let input = match names {
         Some(names) => Some(ExplainInput::from_files(&names, io)?),
         None => None,
     };
-    let input = match input {
+    let mut input = match input {
         Some(input) if !input.file_summaries.is_empty() => input,
         Some(_) if words.contains(['/', '\\', '.']) => return Err(input::no_logs_error(&words)),
         // A word may happen to be the name of a folder that has no logs.
@@ -76,16 +103,17 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         return Ok(Exit::Ok);
     }
     if let Some(output) = describe_check(&input.query_text).filter(|_| !input.is_log()) {
-        super::checks::print_check(&input.query_text, &output, args.format, io)?;
+        super::checks::print_check(&input.query_text, &output, args.format.without_page(), io)?;
         return Ok(Exit::Ok);
     }
+    args.clocks.apply(&mut input)?;
     print_messages_and_incidents(input, args, io)
 }
 
 /// Prints the built-in example file, validation rule or cited source that a query names. Returns false if it
 /// names none.
 fn print_rule_source_or_file(query: &str, args: &Args, io: &mut Io<'_>) -> Result<bool, Error> {
-    let format = args.format;
+    let format = args.format.without_page();
     if let Some(name) = query.trim().strip_prefix(BUILT_IN_FILE_PREFIX) {
         match format {
             Format::Text => print_built_in_example(name, io)?,
@@ -136,8 +164,10 @@ fn print_messages_and_incidents(input: ExplainInput, args: &Args, io: &mut Io<'_
     } else {
         search_messages(&text)
     };
-    let mut logs = answer::incident::describe_diagnosis(&logs.diagnose(), &files);
-    logs.notes.extend(input::describe_skipped(&skipped));
+    let logs = answer::incident::describe_diagnosis(&logs.diagnose(), &files, &skipped);
+    let cause = Cause::ALL
+        .iter()
+        .find(|cause| **cause != Cause::Unknown && cause.name().eq_ignore_ascii_case(text.trim()));
     let has_incidents = !logs.incidents.is_empty();
     let shows_logs = is_log || found.matches.is_empty() && has_incidents;
     let tables =
@@ -145,7 +175,9 @@ fn print_messages_and_incidents(input: ExplainInput, args: &Args, io: &mut Io<'_
     let has_no_cause = logs.incidents.iter().all(|incident| incident.cause == Cause::Unknown.name());
     let in_log: &[&Entry] = if has_no_cause { &found.matches } else { &[] };
     let parts = if shows_logs {
-        Some(log_parts(&logs, tables, in_log.first().map(|entry| (*entry, text.as_str()))))
+        Some(fit_log_parts(&logs, tables, in_log.first().map(|entry| (*entry, text.as_str()))))
+    } else if let Some(cause) = cause {
+        Some(cause_parts(*cause))
     } else {
         answer::message::message_parts(&text, &found)
     };
@@ -163,7 +195,15 @@ fn print_messages_and_incidents(input: ExplainInput, args: &Args, io: &mut Io<'_
         }
         Ok(())
     };
-    match (args.format, parts) {
+    match (args.format.without_page(), parts) {
+        (_, Some(parts)) if shows_logs && args.format == ExplainFormat::Html => {
+            io.out.write_all(report::history::render_page(&logs, &parts, &files, tables).as_bytes())?;
+        }
+        (Format::Text, Some(parts)) if cause.is_some() => {
+            let same =
+                |layout: &mut LayoutWriter<'_>| render::parts::print_parts(&parts, Detail::Only, layout);
+            render::parts::print_answer(&parts, &same, Detail::Only, io)?;
+        }
         (Format::Text, Some(parts)) => {
             render::parts::print_answer(&parts, &sentences, Detail::of(args.verbose), io)?;
         }
@@ -178,10 +218,23 @@ fn print_messages_and_incidents(input: ExplainInput, args: &Args, io: &mut Io<'_
             write_json(&result, io.out)?;
         }
     }
-    if shows_logs || !found.matches.is_empty() {
+    if shows_logs || cause.is_some() || !found.matches.is_empty() {
         return Ok(Exit::Ok);
     }
-    Err(missing_file.or(foreign_file).unwrap_or(Error::NothingKnown { asked: text }))
+    let about_file = missing_file.or(foreign_file).or_else(|| input::folder_error(&args.words));
+    Err(about_file.unwrap_or(Error::NothingKnown { asked: text }))
+}
+
+/// Lays out what logs show, with as many rows in its tables as fit a console.
+fn fit_log_parts(logs: &LogAnalysisV1, tables: LogTables, known: Option<(&Entry, &str)>) -> PartsV1 {
+    let mut limits = RowLimits::FULL;
+    loop {
+        let parts = log_parts(logs, tables, known, limits);
+        match limits.shortened() {
+            Some(shorter) if !render::parts::fits_console(&parts) => limits = shorter,
+            _ => return parts,
+        }
+    }
 }
 
 /// Returns the length of the longest folder that contains all files, with its slash.

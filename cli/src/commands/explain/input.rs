@@ -1,20 +1,19 @@
 //! Reads the input of `explain`: the words of the command line, standard input, or files.
 
-use std::collections::BTreeMap;
 use std::io::{BufReader, Cursor, Read};
 use std::path::{Path, PathBuf};
 
-use callboard_validator::files::FileNameOrigin;
+use callboard_validator::files::{BUILT_IN_FILE_PREFIX, FileNameOrigin};
 use callboard_validator::import::{self, FileCommand};
 use callboard_validator::logs::{LogSet, LogSummary};
 use callboard_validator::source::input;
 
+use crate::answer::incident::caveats::SkippedFile;
 use crate::disk::{STANDARD_INPUT, path_from_portable_name, portable_file_name};
 use crate::error::Error;
 use crate::inputs;
 use crate::io::Io;
-use crate::text::count_with_noun;
-use crate::text::phrases::quoted_name;
+use crate::library::{self, BuiltInFileOrFolder};
 
 /// The maximum size of a pasted message. A longer file is read to its end only if a log record starts within
 /// this many bytes.
@@ -32,7 +31,7 @@ pub(super) struct ExplainInput {
     /// The name and size of each file. Text on the command line has an empty name.
     pub(super) file_summaries: Vec<(String, LogSummary)>,
     /// The files in folders that could not be read, each with the reason.
-    pub(super) skipped: Vec<(String, String)>,
+    pub(super) skipped: Vec<SkippedFile>,
 }
 
 impl ExplainInput {
@@ -61,7 +60,7 @@ impl ExplainInput {
             }
         }
         match input.skipped.first() {
-            Some((name, why)) if input.file_summaries.is_empty() => {
+            Some(SkippedFile { name, why, .. }) if input.file_summaries.is_empty() => {
                 Err(Error::Unreadable { name: name.clone(), why: why.clone() })
             }
             _ => Ok(input),
@@ -71,7 +70,7 @@ impl ExplainInput {
     fn append_folder(&mut self, folder: &str, io: &Io<'_>) {
         for name in inputs::list_possible_logs(&path_from_portable_name(folder)) {
             if let Err(why) = self.append_file(&name, FileNameOrigin::Named, io) {
-                self.skipped.push((name, why.to_string()));
+                self.skipped.push(SkippedFile { name, why: why.to_string(), is_binary: false });
             }
         }
     }
@@ -86,12 +85,24 @@ impl ExplainInput {
         let mut start = Vec::new();
         rest.by_ref().take(MAX_MESSAGE_BYTES as u64).read_to_end(&mut start)?;
         let text = String::from_utf8_lossy(&start);
+        let is_in_folder = origin == FileNameOrigin::Named;
         if let Some(why) = import::describe_binary_file(&text) {
-            return Err(why.into());
+            if !is_in_folder {
+                return Err(why.into());
+            }
+            self.skipped.push(SkippedFile { name: name.to_owned(), why, is_binary: true });
+            return Ok(());
         }
         let is_long = start.len() == MAX_MESSAGE_BYTES;
-        let is_log = (is_long || origin == FileNameOrigin::Named) && import::is_log(&text);
-        if origin == FileNameOrigin::Named && !is_log {
+
+        let preview = if is_long || is_in_folder {
+            LogSet::default().read(&mut text.as_bytes())?
+        } else {
+            LogSummary::default()
+        };
+        // A file that only looks like a log is read too, so that the answer can say that it was not understood.
+        let is_log = preview.is_log() || preview.has_unknown_format() || preview.first_unread_line.is_some();
+        if is_in_folder && !is_log && !inputs::is_named_like_error_log(Path::new(name)) {
             return Ok(());
         }
         if self.query_text.len() < MAX_MESSAGE_BYTES {
@@ -126,18 +137,12 @@ impl ExplainInput {
     }
 }
 
-/// Returns a note for each reason why files in folders were not read.
-pub(super) fn describe_skipped(skipped: &[(String, String)]) -> impl Iterator<Item = String> {
-    let mut by_reason: BTreeMap<&String, Vec<&String>> = BTreeMap::new();
-    skipped.iter().for_each(|(name, why)| by_reason.entry(why).or_default().push(name));
-    by_reason.into_iter().map(|(why, names)| match names.len() - 1 {
-        0 => format!("{} was not read: {why}.", quoted_name(names[0])),
-        more => format!(
-            "{} and {} like it were not read: {why}.",
-            quoted_name(names[0]),
-            count_with_noun(more, "file")
-        ),
-    })
+/// Returns the files of `shipped:logs`, or of a folder in it; `None` for any other word.
+pub(super) fn shipped_logs(word: &str) -> Option<Vec<String>> {
+    let name = word.trim().strip_prefix(BUILT_IN_FILE_PREFIX)?;
+    let Ok(BuiltInFileOrFolder::Folder(paths)) = library::find_built_in_entry(name) else { return None };
+    let are_logs = paths.iter().all(|path| path.starts_with(library::LOGS_FOLDER));
+    are_logs.then(|| paths.iter().map(|path| format!("{BUILT_IN_FILE_PREFIX}{path}")).collect())
 }
 
 /// Returns the files and folders that the arguments name; `None` unless all of them exist.
@@ -180,6 +185,17 @@ pub(super) fn missing_file_error(words: &[String]) -> Option<Error> {
     let name = words.iter().find(|word| !exists(word))?;
     let are_files = words.iter().all(|word| exists(word) || is_log_name(word));
     are_files.then(|| Error::NoSuchLog { name: name.clone(), why: "there is no such file" })
+}
+
+/// Returns an error if a word that is no known message is a folder, or seems to be meant as one.
+pub(super) fn folder_error(words: &[String]) -> Option<Error> {
+    if words.iter().all(|word| is_folder(word)) {
+        return Some(no_logs_error(words.first()?));
+    }
+    let [word] = words else { return None };
+    let is_path = word.ends_with(['/', '\\']) || word.to_lowercase().ends_with("logs");
+    let is_missing = is_path && !word.contains(char::is_whitespace) && !is_existing_file(word);
+    is_missing.then(|| Error::NoSuchLog { name: word.clone(), why: "there is no such file or folder" })
 }
 
 pub(super) fn no_logs_error(folder: &str) -> Error {

@@ -1,6 +1,7 @@
 //! The `explain` command and its subcommands.
 
 mod checks;
+mod clocks;
 pub mod code_or_message;
 mod input;
 pub mod moment;
@@ -21,15 +22,16 @@ pub use code_or_message::rule;
 /// Explain a message, a code or a rule, or find the first cause of a failover in logs
 ///
 /// A message may be a part of it or a whole pasted dialog; numbers may be events, Win32 errors, HRESULT or
-/// NTSTATUS values, decimal or hexadecimal. A log may be cluster.log, SQL Server's error log, or an export of
-/// the event log as CSV, XML or text. A folder with the logs of all servers gives every change of the primary.
+/// NTSTATUS values, decimal or hexadecimal. A log may be cluster.log, SQL Server's error log, or an event log
+/// or AlwaysOn_health as text. A folder with the logs of all servers gives every change of the primary.
 /// `explain placement` and `explain state` explain an estate instead.
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:
   callboard explain \"Cannot generate SSPI context\"
   callboard explain \"event 1069\"
   callboard explain SSIS010
-  callboard explain logs    # every failover in the logs of this folder")]
+  callboard explain logs                    # every failover in the logs of this folder
+  callboard explain logs -o history.html    # the same as a page; try it with shipped:logs")]
 #[command(args_conflicts_with_subcommands = true, subcommand_negates_reqs = true)]
 pub struct Args {
     #[command(subcommand)]
@@ -41,7 +43,9 @@ pub struct Args {
 impl Args {
     /// Returns true for `explain shipped:NAME`, whose result has only one format.
     pub(crate) fn prints_shipped_file(&self) -> bool {
-        self.words.words.first().is_some_and(|word| word.trim().starts_with(BUILT_IN_FILE_PREFIX))
+        self.words.words.first().is_some_and(|word| {
+            word.trim().starts_with(BUILT_IN_FILE_PREFIX) && input::shipped_logs(word).is_none()
+        })
     }
 }
 

@@ -205,3 +205,15 @@ fn an_error_code_without_a_failure_is_a_message_and_no_incident() {
     let answer = json_of(FAILED_START.lines().nth(1).unwrap().into());
     assert_eq!((&answer["matches"][0]["id"], &answer["incidents"]), (&json!("event 7038"), &json!([])));
 }
+
+#[test]
+fn a_refused_login_with_an_unknown_reason_gets_no_advice() {
+    let message =
+        "Error: 18456. Login failed for user 'app'. Reason: The moon is not full. [CLIENT: 192.0.2.9]";
+    let said = callboard(&["explain", message, "--format", "json"]);
+    let answer: Value = serde_json::from_str(&said.out).unwrap();
+    assert_eq!(
+        (said.code, &answer["matches"], &answer["guesses"][0]["id"]),
+        (4, &json!([]), &json!("delegation:D-43"))
+    );
+}

@@ -1,5 +1,7 @@
 //! `explain` of rules, messages and logs.
 
+mod clock_laws;
+mod day;
 mod explain;
 mod explain_answers;
 mod history;

@@ -184,8 +184,7 @@ fn an_answer_has_a_verdict_whole_commands_and_one_next_step_and_loses_nothing() 
 
 #[test]
 fn the_answer_about_logs_or_a_message_has_the_same_form() {
-    for question in ["explain docs/examples/logs", "explain docs/examples/cluster.log", "explain event 1069"]
-    {
+    for question in ["explain shipped:logs", "explain docs/examples/cluster.log", "explain event 1069"] {
         let mut json: Value = serde_json::from_str(&ask(question, &["--format", "json"], None)).unwrap();
         let answer =
             serde_json::json!({ "parts": json["parts"].take(), "sentences": [], "to_do": [], "unknown": [] });

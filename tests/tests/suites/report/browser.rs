@@ -8,6 +8,10 @@ fn what_if_page() -> String {
     callboard(&["what-if", CONTOSO, "drain", "SQL2", "--format", "html"]).out
 }
 
+fn history_page(logs: &str) -> String {
+    callboard(&["explain", logs, "--format", "html"]).out
+}
+
 /// Two estates; the second has markup and a right-to-left override in its names.
 fn hostile_page() -> String {
     let files = edited_example(&[
@@ -34,6 +38,24 @@ fn names_from_files_are_never_markup() {
 }
 
 #[test]
+fn lines_of_logs_are_never_markup() {
+    let line = |from, to| {
+        format!(
+            "2026-03-10 02:00:00.00 spid9s      group '<img src=x>\u{202e}' from '{from}' to '{to}' </samp><script>.\n"
+        )
+    };
+    let page = history_page(
+        &(line("SECONDARY_NORMAL", "RESOLVING_NORMAL") + &line("PRIMARY_PENDING", "PRIMARY_NORMAL")),
+    );
+    assert_eq!(page.matches("<script").count(), 1);
+    assert!(
+        page.contains("Who had role &lt;img src=x&gt;")
+            && !page.contains("<img")
+            && !page.contains('\u{202e}')
+    );
+}
+
+#[test]
 fn clicks_and_keys_work_without_a_request_or_a_script_error() {
     let pages = [
         ("report.html", page(&[CONTOSO])),
@@ -53,6 +75,7 @@ fn slow_every_page_is_accessible_and_prints() {
         ("calls.html", page(&["shipped:iis-to-sql-server", "shipped:linked-server"])),
         ("plan.html", page(&[&plan(&folder, &["shipped:k2-before", "shipped:k2"])])),
         ("what-if.html", what_if_page()),
+        ("history.html", history_page("shipped:logs")),
     ];
     browser::run("accessibility.test.js", &pages);
 }

@@ -208,7 +208,7 @@ callboard hop my.toml
 #> Simulated from my.toml; nothing was changed. Assumed: 16 values. More: -v
 
 ## Logs have every change in a table, and then one incident
-callboard explain "$PROJECT/docs/examples/logs"
+callboard explain shipped:logs
 #> 3 FAILOVERS  1 fault among them; at 2026-03-10 14:02:19: the lease between SQL Server and the cluster expired on N1
 #>
 #> WHEN                 ROLE   FROM  TO  AWAY          WHY
@@ -218,9 +218,10 @@ callboard explain "$PROJECT/docs/examples/logs"
 #>
 #> Effect   at 14:02:19, role Sales moved from N1 to N2, and was away for at least 9 s
 #> Unknown  why SQL Server, the Cluster service or the whole node stood still
-#> Note     to rehearse it on an example:
+#> Note     the loss of the role is logged 6 min 11 s late by N1, as happens when a server stands still
+#>          to rehearse it on an example:
 #>            callboard what-if shipped:replica-pair service-hang "Sales AG"
-#> Time     2026-03-10, as the log has it (local time)
+#> Time     2026-03-10, in local time of N1, UTC+01:00
 #>
 #> TIME      PROOF                WHAT THE LOG SHOWS
 #> 14:02:10  N2/ERRORLOG line 10  N2 stops being a secondary of role Sales

@@ -7,7 +7,7 @@ take scenarios/estates/ag2.toml
 for name in LOG/ERRORLOG LOG/*.xel patch.ps1 sizes.sql report.htm; do callboard report $name -o page.html; done
 #> callboard: cannot read `LOG/ERRORLOG`: it is an error log or event log; give it to `callboard explain`
 #> [exit 2]
-#> callboard: cannot read `LOG/AlwaysOn_health_0_1.xel`: it is an Extended Events file; open it in Management Studio, or give the files ERRORLOG* beside it to `callboard explain`
+#> callboard: cannot read `LOG/AlwaysOn_health_0_1.xel`: it is an Extended Events file; make text of it with `sqlcmd -S SERVER -y 0 -u -o health.txt -Q "SELECT event_data FROM sys.fn_xe_file_target_read_file('AlwaysOn_health*.xel', NULL, NULL, NULL)"`
 #> [exit 2]
 #> callboard: cannot read `patch.ps1`: it is a PowerShell script; callboard reads what a script prints: save that, and give it to `callboard import`
 #> [exit 2]
@@ -29,7 +29,7 @@ callboard validate LOG/ERRORLOG; callboard run - < LOG/ERRORLOG; callboard sweep
 #> callboard: cannot read `LOG`: it is a folder
 #> [exit 2]
 callboard import System.evtx -o out; callboard import LOG -o out; callboard import LOG/ERRORLOG ag2.toml -o out | grep Finding
-#> callboard: cannot read `System.evtx`: it is a binary event log; in Event Viewer, save it as XML or CSV
+#> callboard: cannot read `System.evtx`: it is a binary event log; make text of it with `wevtutil qe FILE.evtx /lf:true /f:RenderedXml > events.xml`
 #> [exit 2]
 #> callboard: `LOG` has logs; to read them, run: callboard explain LOG
 #> callboard: no export in `LOG`
@@ -37,9 +37,9 @@ callboard import System.evtx -o out; callboard import LOG -o out; callboard impo
 #> Finding at LOG/ERRORLOG:1: nothing was taken from it: it is an error log or event log; give it to `callboard explain`.
 #> Finding at ag2.toml:1: nothing was taken from it: it is an estate; give it to `callboard validate`.
 callboard explain LOG/*.xel; callboard explain - < System.evtx; callboard explain ag2.toml
-#> callboard: cannot read `LOG/AlwaysOn_health_0_1.xel`: it is an Extended Events file; open it in Management Studio, or give the files ERRORLOG* beside it to `callboard explain`
+#> callboard: cannot read `LOG/AlwaysOn_health_0_1.xel`: it is an Extended Events file; make text of it with `sqlcmd -S SERVER -y 0 -u -o health.txt -Q "SELECT event_data FROM sys.fn_xe_file_target_read_file('AlwaysOn_health*.xel', NULL, NULL, NULL)"`
 #> [exit 2]
-#> callboard: cannot read `-`: it is a binary event log; in Event Viewer, save it as XML or CSV
+#> callboard: cannot read `-`: it is a binary event log; make text of it with `wevtutil qe FILE.evtx /lf:true /f:RenderedXml > events.xml`
 #> [exit 2]
 #> callboard: nothing to explain in `ag2.toml`: it is an estate; give it to `callboard validate`
 #> [exit 4]
@@ -47,13 +47,14 @@ callboard explain LOG/*.xel; callboard explain - < System.evtx; callboard explai
 ## A folder of logs may have other files too
 file LOG/ERRORLOG; start 01:00:00 N1; stop 02:00:00; cp LOG/ERRORLOG LOG/SQLDump0001.log; cp LOG/ERRORLOG 'LOG/ERRORLOG - Copy'
 for number in 1 2 3; do printf 'Z7\253\357\n\0\0\2' > LOG/system_health_$number.xel; done; echo 'Ask Anna' > LOG/notes.txt
+echo '2026-03-10 01:00:00.10 The full-text daemon has started.' > LOG/FDLAUNCHERRORLOG
 callboard explain LOG | grep -v '^To \|what-if'
 #> sql-stopped: The SQL Server service stopped on N1.
-#> 2026-03-10, as the log has it (local time)
+#> 2026-03-10, in local time of N1, UTC+01:00
 #> 02:00:00  ERRORLOG line 5  SQL Server is told to stop on N1
 #> These logs can't tell who or what stopped it.
 #> No verb stops a replica's service in an orderly way. A crash ends alike, with other times.
-#> Note: "LOG/system_health_1.xel" and 2 files like it were not read: it is an Extended Events file; open it in Management Studio, or give the files ERRORLOG* beside it to `callboard explain`.
+#> Note: "LOG/system_health_1.xel" and 2 files like it were not read: it is an Extended Events file; make text of it with `sqlcmd -S SERVER -y 0 -u -o health.txt -Q "SELECT event_data FROM sys.fn_xe_file_target_read_file('AlwaysOn_health*.xel', NULL, NULL, NULL)"`.
 #> Read 10 lines; your cluster was not touched.
 
 ## A folder without logs is named as that, unless the word is a message

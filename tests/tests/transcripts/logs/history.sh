@@ -5,7 +5,7 @@ file b/ERRORLOG.1; start 01:00:00 N2; secondary 01:00:12; waits 22:30:00; primar
 file b/ERRORLOG; start 23:22:00 N2; secondary 23:22:05; stop 23:50:00
 callboard explain .
 #> admin-move: A person or a tool ordered a move. Role "Sales" moved from N2 to N1, and was away for 3 s.
-#> 2026-03-10, as the log has it (local time)
+#> 2026-03-10, in local time of N1, UTC+01:00
 #> 22:50:00  a/ERRORLOG line 6    a user fails role "Sales" over to N1
 #> 22:50:01  b/ERRORLOG.1 line 8  N2 stops being the primary of role "Sales": the cluster takes it offline
 #> 22:50:03  a/ERRORLOG line 7    N1 is the primary of role "Sales"
@@ -108,6 +108,7 @@ file b/ERRORLOG; day=2026-04-01; start 01:00:00 N2 2:00; day=2026-04-10; waits 1
 told
 #> admin-move: Probable cause, not certain: a person or a tool ordered a move. Role "Sales" moved from N1 to N2, and was away for 2 s.
 #> These logs can't tell whether a failed health check took the role offline instead, which reads alike; cluster.log can.
+#> Note: The offset of "./b/ERRORLOG" rests on one event that another log has too. If those are two events, add `--utc-offset './b/ERRORLOG=+HH:MM'`.
 
 ## Servers in different time zones are put in order
 file a/ERRORLOG; start 01:00:00 N1 1:00; primary 01:00:09; stop 10:00:00
@@ -115,7 +116,7 @@ file b/ERRORLOG; start 01:00:00 N2 -5:00; waits 04:00:00; primary 04:00:02
 told
 #> sql-stopped: The SQL Server service stopped on N1. Role "Sales" moved from N1 to N2, and was away for 2 s.
 #> These logs can't tell who or what stopped it.
-#> Note: The times in "./b/ERRORLOG" are 6 h behind those in "./a/ERRORLOG". Each is shown as its log has it, in the true order.
+#> Note: The times in "./b/ERRORLOG" are 6 h behind this clock, and were converted.
 
 ## Trouble before an orderly handover makes its cause unknown, and an error of the disk explains it
 file a/ERRORLOG; start 01:00:00 N1; primary 01:00:09; line 09:59:30 'Worker 0x1 appears to be non-yielding on Scheduler 3.'; leaves 10:00:00; secondary 10:00:05; waits 14:00:00; primary 14:00:02
@@ -169,6 +170,7 @@ told
 #> 2026-03-10 14:00:02  Sales  N2    N1  2 s           admin-move
 #>
 #> These logs can't tell why SQL Server froze.
+#> Note: The times in "./cluster.log" are 1 h behind this clock, and were converted.
 
 ## In cluster.log, a takeover and the move back are two incidents
 file N2_cluster.log

@@ -101,7 +101,7 @@ static FORMATS: &[InputFormat] = &[
             registry::read_registry_export(source, text, export);
             Ok(())
         }) },
-    InputFormat { name: "error log or event log", extensions: &["log", "txt", "csv", "xml"], commands: &[Explain],
+    InputFormat { name: "error log or event log", extensions: &["log", "txt", "csv", "tsv", "rpt", "xml"], commands: &[Explain],
         detect: |file| is_log(file.text), is_export: |_| false, reader: Reader::None },
     InputFormat { name: "cluster.log", extensions: &["log"], commands: &[Import, Explain],
         detect: |file| file.syntax == PlainText && log::is_cluster_log(file.text), is_export: |_| true,
@@ -135,11 +135,11 @@ static FORMATS: &[InputFormat] = &[
         reader: Reader::Binary { advice: "unpack it and name the logs" } },
     InputFormat { name: "binary event log", extensions: &["evtx"], commands: &[Explain],
         detect: |file| file.text.starts_with("ElfFile"), is_export: |_| false,
-        reader: Reader::Binary { advice: "in Event Viewer, save it as XML or CSV" } },
+        reader: Reader::Binary { advice: "make text of it with `wevtutil qe FILE.evtx /lf:true /f:RenderedXml > events.xml`" } },
     // Its first bytes are 5A 37 AB EF. The last two are no UTF-8.
     InputFormat { name: "Extended Events file", extensions: &["xel"], commands: &[Explain],
         detect: |file| file.text.starts_with("Z7\u{fffd}\u{fffd}"), is_export: |_| false,
-        reader: Reader::Binary { advice: "open it in Management Studio, or give the files ERRORLOG* beside it to `callboard explain`" } },
+        reader: Reader::Binary { advice: "make text of it with `sqlcmd -S SERVER -y 0 -u -o health.txt -Q \"SELECT event_data FROM sys.fn_xe_file_target_read_file('AlwaysOn_health*.xel', NULL, NULL, NULL)\"`" } },
     InputFormat { name: "memory dump", extensions: &[], commands: &[],
         detect: |file| ["MDMP\u{fffd}", "PAGEDU"].iter().any(|start| file.text.starts_with(start)), is_export: |_| false,
         reader: Reader::Binary { advice: "give the error log or the event log of that time to `callboard explain`" } },

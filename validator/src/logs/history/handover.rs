@@ -5,7 +5,7 @@ use super::presence::Presence;
 use super::records::{MAX_NEARBY_RECORDS, RecordId, Records};
 use super::starts::last_sign_of_life;
 use super::tenure::{MAX_STALL_MS, RoleHistory, Tenure};
-use super::{Change, Downtime, Host, Outcome, RoleKind, Step};
+use super::{Change, Doubt, Downtime, Host, Outcome, RoleKind, Step};
 use crate::logs::cause::Cause;
 use crate::logs::incident::MAX_RECORD_GAP_MS;
 use crate::logs::observation::Observation;
@@ -55,7 +55,11 @@ pub(super) fn pair(
                 handover.old = Some(suspect);
             }
             handover.add_cluster_move(role, records);
-            let finding = judge::find_cause(&handover, records, last_failure);
+            let mut finding = judge::find_cause(&handover, records, last_failure);
+            let is_translated = handover.old.as_ref().is_some_and(|old| servers[old.server].is_translated);
+            if is_translated && finding.cause == Cause::Unknown {
+                finding.doubt = Some(Doubt::OldLogTranslated);
+            }
             let has_failed = handover.outcome == Outcome::Restarted && finding.cause == Cause::Unknown;
             last_failure = has_failed.then(|| records.time(handover.pivot));
             all.push((handover, finding));

@@ -115,6 +115,8 @@ pub enum Doubt {
     NewLogMissing,
     /// The node has left the cluster often enough to be quarantined, which an error log does not show.
     Quarantine,
+    /// The error log of the old primary is translated, and may give the cause in words.
+    OldLogTranslated,
 }
 
 /// The part that a record has in the history of a role.
@@ -171,6 +173,11 @@ pub(super) enum Reason {
 }
 
 impl Step {
+    /// Whether a replica changes its state.
+    pub(super) fn is_of_replica(self) -> bool {
+        matches!(self, Step::TakesOver | Step::Leaves(_) | Step::Waits | Step::Follows | Step::Loads)
+    }
+
     /// Whether the other replicas log something at the same time.
     pub(super) fn is_seen_by_partners(self) -> bool {
         matches!(self, Step::TakesOver | Step::Leaves(_) | Step::Waits | Step::Follows | Step::Stops)
@@ -184,7 +191,6 @@ pub(super) fn take_incidents(
     servers: &[Server],
     diagnosis: &mut LogDiagnosis,
 ) -> Vec<Reign> {
-    drop_copies(timeline);
     let mut records = interpret(std::mem::take(timeline), servers);
     let presence = Presence::new(&records, servers);
     let mut roles = tenure::list(&mut records, servers);
@@ -210,18 +216,6 @@ fn interpret(timeline: Vec<Observation>, servers: &[Server]) -> Records {
         records[id].evidence = CauseEvidence::TimelineContext;
     }
     records
-}
-
-/// Drops the records that another file of the same server has too.
-fn drop_copies(records: &mut Vec<Observation>) {
-    let (mut now, mut files) = (None, BTreeMap::new());
-    records.retain(|record| {
-        if std::mem::replace(&mut now, record.sort_time_ms) != record.sort_time_ms {
-            files.clear();
-        }
-        let key = (record.server, record.summary_template, record.mentioned_names.role.clone());
-        record.server.is_none() || *files.entry(key).or_insert(record.file_index) == record.file_index
-    });
 }
 
 /// Whether a record names a role, or none.

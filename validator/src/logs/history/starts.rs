@@ -107,7 +107,7 @@ pub(super) fn find(records: &Records, servers: &[Server]) -> Vec<Start> {
                 let has_moved =
                     node.as_ref().zip(process.node.as_ref()).is_some_and(|(a, b)| !a.eq_ignore_ascii_case(b));
                 if has_moved || process.has_ended || shows_start(records, id) {
-                    let would_show_stop = record.step == Some(Step::Head);
+                    let would_show_stop = record.step == Some(Step::Head) && !servers[server].is_translated;
                     starts.push(Start {
                         head: id,
                         after_crash: process.is_running && would_show_stop,

@@ -21,7 +21,7 @@ pub(super) fn find_aftermath(records: &Records, servers: &[Server]) -> Vec<Recor
         match record.step {
             Some(Step::Stops) => stops[server] = Some(id),
             Some(Step::Starts { .. } | Step::Boots | Step::Loads | Step::Follows | Step::TakesOver) => {
-                stops[server] = None
+                stops[server] = None;
             }
             _ if is_stopping && is_loss => aftermath.push(id),
             _ => {}

@@ -2,12 +2,14 @@
 
 mod csv;
 mod fields;
+mod list;
 mod prefix;
 mod xml;
 
+use super::clock::LogTimeZone;
 use super::lines::LogLine;
 use super::timestamp::Timestamp;
-use fields::EventBuilder;
+use list::ListReader;
 
 /// The length at which the text of a log record is truncated. Every known message is recognizable by its
 /// start.
@@ -24,12 +26,17 @@ pub enum LogKind {
     Events,
     /// An event log as XML, with times in UTC.
     EventsXml,
+    /// Extended events as text, from AlwaysOn_health or SQLDIAG.
+    ExtendedEvents,
 }
 
-/// The source of a Windows event: the Cluster service, another program, or unknown.
+/// The source of a Windows event. Each has its own ids.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) enum EventProvider {
     Cluster,
+    SqlServer,
+    /// The parts of Windows that start and stop the computer and its services.
+    System,
     Other,
     #[default]
     Unknown,
@@ -41,6 +48,13 @@ impl EventProvider {
         let shortened = name.trim_end_matches(['.', '\u{2026}']);
         if ["failoverclu", "failover clu", "clussvc"].iter().any(|part| name.contains(part)) {
             EventProvider::Cluster
+        } else if name == "mssqlserver" || name.starts_with("mssql$") {
+            EventProvider::SqlServer
+        } else if ["user32", "eventlog", "kernel-power", "servicecontrolmanager"]
+            .iter()
+            .any(|end| name.replace(' ', "").ends_with(end))
+        {
+            EventProvider::System
         } else if "microsoft-windows-failoverclustering".starts_with(shortened) {
             EventProvider::Unknown
         } else {
@@ -62,29 +76,66 @@ pub(super) struct LogRecord {
     pub(super) kind: Option<LogKind>,
     pub(super) line: usize,
     pub(super) time: Option<Timestamp>,
+    /// The time zone, if the record itself tells it.
+    pub(super) time_zone: Option<LogTimeZone>,
+    /// The minutes by which `time` says that it is ahead of that zone.
+    pub(super) utc_offset_minutes: i16,
     /// Whether the record's level in cluster.log is `ERR`. `None` if the record has no level.
     pub(super) is_error: Option<bool>,
     pub(super) event_id: Option<u32>,
     pub(super) provider: EventProvider,
     pub(super) computer: Option<String>,
+    /// The instance of SQL Server that wrote the record, if the record names it.
+    pub(super) instance: Option<String>,
     pub(super) text: String,
 }
 
 impl LogRecord {
     fn append_text(&mut self, text: &str) {
-        let room = MAX_RECORD_BYTES.saturating_sub(self.text.len() + 1);
-        let end = (0..=room.min(text.len())).rev().find(|end| text.is_char_boundary(*end)).unwrap_or(0);
-        if end > 0 && !self.text.is_empty() {
-            self.text.push(' ');
-        }
-        self.text.push_str(&text[..end]);
+        append_line(&mut self.text, text);
     }
+
+    /// Returns the number in `Error: 19407, Severity: 16, State: 1.`, whatever the three words are. SQL Server
+    /// writes that as a record of its own, before the text.
+    pub(super) fn error_number(&self) -> Option<u32> {
+        const MAX_BYTES: usize = 120;
+        const MAX_SEVERITY: u32 = 25;
+        if self.text.len() > MAX_BYTES || !matches!(self.kind, Some(LogKind::SqlErrorLog) | None) {
+            return None;
+        }
+        let mut numbers =
+            self.text.split([':', '：']).skip(1).map(|part| {
+                part.trim_start().split(|c: char| !c.is_ascii_digit()).next()?.parse::<u32>().ok()
+            });
+        let [number, severity, _state] = [numbers.next()??, numbers.next()??, numbers.next()??];
+        // Times and log sequence numbers have colons too, but no words between them.
+        let has_labels = self
+            .text
+            .split([':', '：'])
+            .take(3)
+            .all(|part| part.trim_end().ends_with(|c: char| !c.is_ascii_digit()));
+        (has_labels && severity <= MAX_SEVERITY && numbers.next().is_none()).then_some(number)
+    }
+}
+
+/// Adds a line to the text of a record, as far as there is room.
+fn append_line(text: &mut String, line: &str) {
+    let start = first_bytes(line, MAX_RECORD_BYTES.saturating_sub(text.len() + 1));
+    if !start.is_empty() && !text.is_empty() {
+        text.push(' ');
+    }
+    text.push_str(start);
+}
+
+/// Returns the whole characters among the first bytes of a text.
+pub(super) fn first_bytes(text: &str, count: usize) -> &str {
+    (0..=count.min(text.len())).rev().find_map(|end| text.get(..end)).unwrap_or_default()
 }
 
 /// An unfinished log record, which further lines may extend.
 enum PendingRecord {
     FromLogLine(LogRecord),
-    FromEventFields(EventBuilder),
+    FromEventFields(ListReader),
 }
 
 /// Assembles the lines of a log into records, and passes each to a callback.
@@ -128,6 +179,14 @@ impl<'a> RecordReader<'a> {
             // Event Viewer repeats the event that it has just printed.
             return self.xml_reader.skip_next_event();
         }
+        if let Some(PendingRecord::FromEventFields(list)) = &mut self.pending_record
+            && list.take_aligned_line(line.text)
+        {
+            return;
+        }
+        if self.csv_reader.is_none() {
+            self.csv_reader = csv::CsvEventReader::from_event_viewer_row(text);
+        }
         match self.csv_reader.as_mut().map(|table| table.push_line(text, line.number)) {
             Some(csv::CsvLineResult::CompleteRow(record)) => {
                 self.flush();
@@ -149,12 +208,12 @@ impl<'a> RecordReader<'a> {
     }
 
     fn push_text(&mut self, text: &str, line: usize) {
-        if let Some(field) = fields::parse_field_line(text) {
+        if let Some(field) = list::parse_field_line(text) {
             match &mut self.pending_record {
                 Some(PendingRecord::FromEventFields(list)) if list.accepts_field(&field) => {
                     list.add_field(&field);
                 }
-                _ => self.start_record(PendingRecord::FromEventFields(EventBuilder::new(&field, line))),
+                _ => self.start_record(PendingRecord::FromEventFields(ListReader::new(&field, line))),
             }
         } else if let Some(record) = prefix::parse_record_start(text, line) {
             self.push_record(record);

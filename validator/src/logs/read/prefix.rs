@@ -57,9 +57,12 @@ pub(super) fn parse_record_start(text: &str, line: usize) -> Option<LogRecord> {
     } else if has_thread || starts_with_known_component_tag(rest) {
         record.kind = Some(LogKind::ClusterLog);
         rest
-    } else if is_sql_session_id(first) || time.is_some() && ["Server", "Logon", "Backup"].contains(&first) {
+    } else if is_sql_session_id(first) || time.is_some() && is_sql_source(first) {
         record.kind = Some(LogKind::SqlErrorLog);
         after_first
+    } else if let Some(message) = after_translated_source(text) {
+        record.kind = Some(LogKind::SqlErrorLog);
+        message
     } else if let Some((id, provider, message)) = time.and_then(|_| parse_event_row(before, rest)) {
         (record.kind, record.event_id, record.provider) = (Some(LogKind::Events), Some(id), provider);
         message
@@ -110,6 +113,23 @@ fn starts_with_known_component_tag(text: &str) -> bool {
     name.is_some_and(|name| CLUSTER_LOG_COMPONENTS.contains(&name))
 }
 
+/// Whether a word is the source of a record in an English error log.
+pub(super) fn is_sql_source(word: &str) -> bool {
+    is_sql_session_id(word) || ["Server", "Logon", "Backup"].contains(&word)
+}
+
+/// Returns the message of a line that has the columns of the error log: a time in hundredths of a second, and a
+/// source that is padded to 12 places.
+fn after_translated_source(line: &str) -> Option<&str> {
+    const TIME_FORM: &str = "0000-00-00 00:00:00.00 ";
+    const SOURCE_WIDTH: usize = 12;
+    let (time, rest) = line.split_at_checked(TIME_FORM.len())?;
+    let has_form =
+        time.bytes().map(|byte| if byte.is_ascii_digit() { b'0' } else { byte }).eq(TIME_FORM.bytes());
+    let (source, message) = rest.split_once("  ")?;
+    (has_form && source.chars().count() < SOURCE_WIDTH).then(|| message.trim_start())
+}
+
 /// Whether a word is a session of SQL Server, such as `spid23s`.
 fn is_sql_session_id(word: &str) -> bool {
     word.strip_prefix("spid").is_some_and(|number| number.starts_with(|c: char| c.is_ascii_digit()))
@@ -129,7 +149,7 @@ fn parse_event_row<'a>(before: &str, mut rest: &'a str) -> Option<(u32, EventPro
             let provider = EventProvider::from_name(&source);
             let is_event = has_level
                 || is_level(next)
-                || provider == EventProvider::Cluster
+                || !matches!(provider, EventProvider::Other | EventProvider::Unknown)
                 || source.is_empty() && id >= 1000;
             return is_event.then_some((
                 event_id_from_instance_id(id),

@@ -1,12 +1,14 @@
-//! Reads Windows events as XML. Event Viewer writes a whole log in one line, and pastes are seldom
+//! Reads Windows events and extended events as XML.
+//!
+//! Event Viewer writes a whole log in one line, and pastes are seldom
 //! well-formed documents, so each `<Event>` is cut out of the stream and searched on its own.
 
-use super::fields::EventField;
+use super::fields::{Field, Fields};
 use super::{LogKind, LogRecord};
 use crate::logs::lines::{LogLine, MAX_LINE_BYTES};
-use crate::logs::pattern::leading_quoted_text;
 
 const EVENT_END_TAG: &str = "</Event>";
+const EXTENDED_EVENT_END_TAG: &str = "</event>";
 
 /// Reads `<Event>` elements from a stream of lines, buffering the XML since the last complete one.
 #[derive(Default)]
@@ -19,7 +21,7 @@ pub(super) struct XmlEventReader {
 }
 
 fn has_event_start_tag(text: &str) -> bool {
-    text.contains("<Event ") || text.contains("<Event>")
+    text.contains("<Event ") || text.contains("<Event>") || text.contains("<event name=")
 }
 
 impl XmlEventReader {
@@ -37,6 +39,10 @@ impl XmlEventReader {
     }
 
     pub(super) fn push_line(&mut self, line: LogLine<'_>, emit: &mut dyn FnMut(LogRecord)) {
+        if self.has_unfinished_event_or_line && !line.is_continuation && line.text.contains("<event name=") {
+            // A grid cuts long values, so the event before may lack its end.
+            self.finish(emit);
+        }
         if !self.has_unfinished_event_or_line {
             self.buffer.clear();
             self.first_line = line.number;
@@ -44,9 +50,12 @@ impl XmlEventReader {
         self.buffer.push_str(line.text);
         // Only the new text can complete an event, possibly with an end tag that began in the piece before.
         let new = self.buffer.len().saturating_sub(line.text.len() + EVENT_END_TAG.len());
-        if let Some(last) = memchr::memmem::rfind(&self.buffer.as_bytes()[new..], EVENT_END_TAG.as_bytes()) {
-            let rest = self.buffer.split_off(new + last + EVENT_END_TAG.len());
-            for event in std::mem::replace(&mut self.buffer, rest).split_terminator(EVENT_END_TAG) {
+        let find = |tag: &'static str| {
+            Some((memchr::memmem::rfind(&self.buffer.as_bytes()[new..], tag.as_bytes())?, tag))
+        };
+        if let Some((last, tag)) = find(EVENT_END_TAG).or_else(|| find(EXTENDED_EVENT_END_TAG)) {
+            let rest = self.buffer.split_off(new + last + tag.len());
+            for event in std::mem::replace(&mut self.buffer, rest).split_terminator(tag) {
                 self.emit_event(event, emit);
                 self.first_line = line.number;
             }
@@ -68,8 +77,10 @@ impl XmlEventReader {
     }
 
     fn emit_event(&mut self, event: &str, emit: &mut dyn FnMut(LogRecord)) {
-        if let Some(record) =
-            parse_event_xml(event, self.first_line).filter(|_| !std::mem::take(&mut self.skips_next_event))
+        let record =
+            parse_extended_event(event, self.first_line).or_else(|| parse_event_xml(event, self.first_line));
+        if let Some(record) = record
+            && !std::mem::take(&mut self.skips_next_event)
         {
             emit(record);
         }
@@ -77,29 +88,56 @@ impl XmlEventReader {
 }
 
 fn parse_event_xml(event: &str, line: usize) -> Option<LogRecord> {
-    let mut record = LogRecord { kind: Some(LogKind::EventsXml), line, ..LogRecord::default() };
-    let attribute = |name: &str| leading_quoted_text(event.split_once(name)?.1);
-    let values = [
-        (EventField::Id, Some(element_texts(event, "<EventID").next()?)),
-        (EventField::Provider, attribute("<Provider Name=")),
-        (EventField::Date, attribute("SystemTime=")),
-        (EventField::Computer, element_texts(event, "<Computer").next()),
-    ];
-    for (column, value) in values {
-        column.store_in_record(value.unwrap_or_default(), &mut record);
-    }
-    let unescape =
-        |text: &str| quick_xml::escape::unescape(text).map_or_else(|_| text.to_owned(), Into::into);
+    let mut fields = Fields::default();
+    fields.set(Field::Id, element_texts(event, "<EventID").next()?);
+    fields.set(Field::Provider, attribute(event, "<Provider Name="));
+    fields.set(Field::UtcTimestamp, attribute(event, "SystemTime="));
+    fields.set(Field::Computer, element_texts(event, "<Computer").next().unwrap_or_default());
     match element_texts(event, "<Message").next() {
-        Some(message) => record.append_text(&unescape(message)),
+        Some(message) => fields.set(Field::Message, &unescape(message)),
         // An export without display information has only the values that the message would quote.
         None => element_texts(event, "<Data")
-            .for_each(|value| record.append_text(&format!("'{}'", unescape(value)))),
+            .for_each(|value| fields.append(Field::Message, &format!("'{}'", unescape(value)))),
     }
-    Some(record)
+    Some(LogRecord { kind: Some(LogKind::EventsXml), ..fields.into_record(line) })
+}
+
+fn parse_extended_event(text: &str, line: usize) -> Option<LogRecord> {
+    let event = &text[text.find("<event name=")?..];
+    let mut fields = Fields::default();
+    fields.set(Field::EventName, attribute(event, "name="));
+    fields.set(Field::UtcTimestamp, attribute(event, "timestamp="));
+    for data in event.split("<data").skip(1) {
+        // A state has its number as the value, and its name as the text.
+        let value =
+            element_texts(data, "<text").chain(element_texts(data, "<value")).find(|text| !text.is_empty());
+        if let (Some(field), Some(value)) = (Field::from_label(attribute(data, "name=")), value) {
+            fields.set(field, &unescape(value));
+        }
+    }
+    Some(fields.into_record(line))
+}
+
+/// Returns the value after `name=`; empty if there is none. In a cell of a CSV file, its quotes are doubled.
+fn attribute<'a>(xml: &'a str, name: &str) -> &'a str {
+    const QUOTES: [char; 4] = ['"', '\'', '“', '”'];
+    xml.split_once(name)
+        .and_then(|(_, rest)| rest.trim_start_matches(QUOTES).split(QUOTES).next())
+        .unwrap_or_default()
+}
+
+fn unescape(text: &str) -> String {
+    quick_xml::escape::unescape(text).map_or_else(|_| text.to_owned(), Into::into)
 }
 
 /// Iterates over the text of each XML element whose start tag begins with `start`.
 fn element_texts<'a>(xml: &'a str, start: &'a str) -> impl Iterator<Item = &'a str> {
-    xml.split(start).skip(1).filter_map(|rest| Some(rest.split_once('>')?.1.split('<').next()?.trim()))
+    xml.split(start).skip(1).filter_map(|rest| {
+        let (_, content) = rest.split_once('>')?;
+        let text = match content.strip_prefix("<![CDATA[") {
+            Some(literal) => literal.split("]]>").next(),
+            None => content.split('<').next(),
+        };
+        text.map(str::trim)
+    })
 }

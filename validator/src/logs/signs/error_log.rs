@@ -1,15 +1,15 @@
 //! The known messages in SQL Server's error log, which the Application log repeats.
+//!
+//! The number of an error is its event id too. `replica_state` has the changes of a replica's state.
 
 use super::CauseEvidence::*;
 use super::{LogSignature, log_signature};
 use crate::logs::cause::Cause::*;
-use crate::logs::history::{Reason, Step};
+use crate::logs::history::Step;
 
 #[rustfmt::skip]
 pub(super) const ERROR_LOG_SIGNATURES: &[LogSignature] = &[
-    log_signature(ProvenCause(AdminMove), "a user fails {role} over to {local}",
-        &["replica in availability group {role} has changed {} because of a user initiated failover", "because of a user initiated failover"])
-        .with_step(Step::Waits),
+    log_signature(ProvenCause(AdminMove), "a user fails {role} over to {local}", &["because of a user initiated failover"]).with_step(Step::Waits),
 
     log_signature(LikelyCause(QuorumLost), "SQL Server reports that {local} has lost quorum", &["(WSFC) node has lost quorum", "WSFC node has lost quorum"]),
     log_signature(EarlyWarning(QuorumLost), "SQL Server reports that {local} has left the cluster", &["Failover Clustering node is no longer online"]),
@@ -32,46 +32,28 @@ pub(super) const ERROR_LOG_SIGNATURES: &[LogSignature] = &[
           "replica of availability group {role} is going offline because either the lease expired",
           "SQL Server hosting availability group {role} did not receive a process event signal",
           "did not receive a process event signal from SQL Server hosting availability group {role}",
-          "The renewal of the lease between availability group {role} and the Windows"]).with_event_ids(&[19407, 19419, 19421, 19422]),
-    log_signature(ProvenCause(LeaseExpired), "the lease expires (error 19407)", &["Error: 19407, Severity"]),
+          "The renewal of the lease between availability group {role} and the Windows",
+          "availability_group_lease_expired availability_group_name={role}", "availability_group_lease_expired"]).with_event_ids(&[19407, 19419, 19421, 19422, 41091]),
 
     log_signature(ProvenCause(ReplicaNotSynchronized), "{local} is not synchronized and can't become the primary of {role}",
         &["availability replica for availability group {role} on this instance of SQL Server cannot become the primary"]).with_event_ids(&[41142]),
-    log_signature(ProvenCause(ReplicaNotSynchronized), "{local} can't become the primary (error 41142)", &["Error: 41142, Severity"]),
 
     log_signature(ProvenCause(SqlUnhealthy), "an error of a database{on} fails {role}", &["encountered an error {} causing failure of the availability group {role}"])
         .with_event_ids(&[41653]),
     log_signature(PossibleCause(StorageLost), "SQL Server can't read or write a database file{on}",
-        &["The operating system returned error {} to SQL Server during a", "LogWriter: Operating system error"]),
-    log_signature(EarlyWarning(StorageLost), "SQL Server reports I/O that takes longer than 15 s{on}", &["I/O requests taking longer than"]),
+        &["The operating system returned error {} to SQL Server during a", "LogWriter: Operating system error"]).with_event_ids(&[823]),
+    log_signature(EarlyWarning(StorageLost), "SQL Server reports I/O that takes longer than 15 s{on}", &["I/O requests taking longer than"]).with_event_ids(&[833]),
     log_signature(EarlyWarning(Unknown), "a scheduler of SQL Server is stuck{on}",
-        &["appears to be non-yielding on Scheduler", "have not been picked up by a worker thread", "appear deadlocked due to a large number"]),
+        &["appears to be non-yielding on Scheduler", "have not been picked up by a worker thread", "appear deadlocked due to a large number"]).with_event_ids(&[17883, 17884, 17888]),
     log_signature(EarlyWarning(Unknown), "SQL Server writes a memory dump{on}", &["BEGIN STACK DUMP", "Stack Dump being sent to"]),
-    log_signature(EarlyWarning(Unknown), "Windows has paged out memory of SQL Server{on}", &["process memory has been paged out"]),
+    log_signature(EarlyWarning(Unknown), "Windows has paged out memory of SQL Server{on}", &["process memory has been paged out"]).with_event_ids(&[17890]),
     log_signature(EarlyWarning(Unknown), "the connection from {local} to {peer} times out",
-        &["previously established connection to availability replica {peer}"]),
+        &["previously established connection to availability replica {peer}"]).with_event_ids(&[35206]),
     log_signature(TimelineContext, "a snapshot backup freezes I/O{on}", &["I/O is frozen on database"]),
 
-    log_signature(ProvenCause(LeaseExpired), "{local} stops being the primary of {role}: its lease has expired",
-        &["replica in availability group {role} has changed from 'PRIMARY_NORMAL' to {} because the lease"]).with_step(Step::Leaves(Reason::Lease)),
-    log_signature(UnexplainedFailure, "{local} stops being the primary of {role}: the cluster takes it offline",
-        &["replica in availability group {role} has changed from 'PRIMARY_NORMAL' to {} because the availability group is going offline"])
-        .with_step(Step::Leaves(Reason::Offline)),
-    log_signature(UnexplainedFailure, "{local} stops being the primary of {role}",
-        &["replica in availability group {role} has changed from 'PRIMARY_NORMAL' to {} because the local instance of SQL Server is shutting down"])
-        .with_step(Step::Leaves(Reason::Shutdown)),
-    log_signature(UnexplainedFailure, "{local} stops being the primary of {role}",
-        &["replica in availability group {role} has changed from 'PRIMARY_NORMAL' to 'RESOLVING"]).with_step(Step::Leaves(Reason::Unstated)),
-    log_signature(UnexplainedFailure, "{local} stops being a secondary of {role}",
-        &["replica in availability group {role} has changed from 'SECONDARY_NORMAL' to 'RESOLVING"]).with_step(Step::Waits),
     log_signature(UnexplainedFailure, "databases change their role{on}", &["is changing roles from PRIMARY to RESOLVING", "is changing roles from SECONDARY to RESOLVING"]),
     log_signature(UnexplainedFailure, "{role} can't be brought online{on}", &["Failed to bring availability group {role} online"]).with_event_ids(&[41131]),
-    log_signature(TimelineContext, "{local} is the primary of {role}",
-        &["replica in availability group {role} has changed from {} to 'PRIMARY_NORMAL'"]).with_step(Step::TakesOver),
-    log_signature(TimelineContext, "{local} is a secondary of {role}",
-        &["replica in availability group {role} has changed from {} to 'SECONDARY_NORMAL'"]).with_step(Step::Follows),
 
-    log_signature(Bookkeeping, "{local} loads {role}", &["replica in availability group {role} has changed from 'NOT_AVAILABLE'"]).with_step(Step::Loads),
     log_signature(Bookkeeping, "{local} connects to {peer}",
         &["A connection for availability group {role} from availability replica {node} with id {} to {peer}"]).with_step(Step::Connects),
     log_signature(Bookkeeping, "a new error log begins{on}", &["Microsoft SQL Server 20{}("]).with_step(Step::Head),

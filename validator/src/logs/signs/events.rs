@@ -91,14 +91,23 @@ pub(super) const EVENT_SIGNATURES: &[LogSignature] = &[
     log_signature(UnexplainedFailure, "the cluster fails {role} over", &["attempting to fail over the clustered role {role}"]).with_event_ids(&[1153]),
 
     log_signature(EarlyWarning(Unknown), "Windows has started after a crash or a loss of power",
-        &["The previous system shutdown at {} was unexpected", "has rebooted without cleanly shutting down", "has rebooted from a bugcheck"]),
+        &["The previous system shutdown at {} was unexpected", "has rebooted without cleanly shutting down", "has rebooted from a bugcheck"]).with_system_event_ids(&[41, 6008]),
     log_signature(EarlyWarning(Unknown), "the cluster ends a resource host process (RHS)",
         &["Resource Hosting Subsystem (RHS) process was terminated", "(RHS) stopped unexpectedly"]).with_event_ids(&[1146]),
     log_signature(EarlyWarning(Unknown), "{node} can't join the cluster", &["Cluster node {node} failed to join the cluster"]).with_event_ids(&[1653]),
     log_signature(EarlyWarning(NodeStopped), "a user or a program shuts Windows down or restarts it",
-        &["has initiated the {} of computer {} on behalf of user"]),
+        &["has initiated the {} of computer {} on behalf of user"]).with_system_event_ids(&[1074]),
     log_signature(TimelineContext, "{role} moves to {peer}",
-        &["Clustered role {role} is moving from cluster node {node} to cluster node {peer}", "Clustered role {role} is moving to cluster node {peer}"])
+        &["Clustered role {role} is moving from cluster node {node} to cluster node {peer}", "Clustered role {role} is moving to cluster node {peer}"]).with_event_ids(&[1641])
         .with_step(Step::Moves),
-    log_signature(TimelineContext, "{role} is online{on}", &["successfully brought the clustered role {role} online"]).with_step(Step::Online),
+    log_signature(TimelineContext, "{role} is online{on}", &["successfully brought the clustered role {role} online"]).with_event_ids(&[1201]).with_step(Step::Online),
+
+    // The SQLDIAG files have the view of the cluster too, as extended events.
+    log_signature(LikelyCause(AdminMove), "the cluster takes {role} offline without a failure",
+        &["availability_group_state_change availability_group_name={role} target_state=OfflinePending"]),
+    log_signature(UnexplainedFailure, "{role} fails{on}",
+        &["availability_group_state_change availability_group_name={role} target_state=Failed", "availability_group_is_alive_failure availability_group_name={role}"]),
+    log_signature(HarmlessMessage, "", &["availability_group_state_change {} target_state=OnlinePending"]),
+    log_signature(TimelineContext, "{role} is online{on}",
+        &["availability_group_state_change availability_group_name={role} target_state=Online"]).with_step(Step::Online),
 ];

@@ -6,14 +6,17 @@
 mod cluster_log;
 mod error_log;
 mod events;
+mod replica_state;
 mod resource_error;
 
 use std::sync::LazyLock;
 
 use super::cause::Cause;
 use super::history::Step;
-use super::pattern::{MentionedNames, MessagePattern, NormalizedText, clean_name, leading_quoted_text};
+use super::pattern::{MentionedNames, MessagePattern, NormalizedText, clean_name};
+use super::quotes::{leading_quoted_text, quoted_names};
 use super::read::{EventProvider, LogKind, LogRecord};
+pub(super) use replica_state::{StateChange, is_cut_state_change};
 
 /// The length that a message pattern needs to match text that has no log line prefix, such as a timestamp. A
 /// shorter pattern could match somebody's remark.
@@ -83,6 +86,8 @@ pub(super) struct LogSignature {
     /// The text patterns of the message. One must match, unless the record has one of the event ids.
     patterns: &'static [&'static str],
     event_ids: &'static [u32],
+    /// The ids under which Windows itself logs the message. The Cluster service gives them other meanings.
+    system_event_ids: &'static [u32],
     /// A text pattern that a log record must always match, in addition to one of `patterns` or `event_ids`.
     /// Empty if there is none.
     required_pattern: &'static str,
@@ -100,6 +105,7 @@ const fn log_signature(
         summary_template: description,
         patterns,
         event_ids: &[],
+        system_event_ids: &[],
         required_pattern: "",
         needs_error_level: false,
     }
@@ -114,6 +120,10 @@ impl LogSignature {
         LogSignature { event_ids: events, ..self }
     }
 
+    const fn with_system_event_ids(self, events: &'static [u32]) -> LogSignature {
+        LogSignature { system_event_ids: events, ..self }
+    }
+
     const fn with_required_pattern(self, subject: &'static str) -> LogSignature {
         LogSignature { required_pattern: subject, ..self }
     }
@@ -121,12 +131,34 @@ impl LogSignature {
     const fn requiring_error_level(self) -> LogSignature {
         LogSignature { needs_error_level: true, ..self }
     }
+
+    fn has_id(&self, id: u32, record: &LogRecord, is_of_sql_server: bool) -> bool {
+        match record.provider {
+            EventProvider::SqlServer => is_of_sql_server && self.event_ids.contains(&id),
+            EventProvider::System if id < FIRST_NON_CLUSTER_EVENT_ID => self.system_event_ids.contains(&id),
+            _ if !self.event_ids.contains(&id) => false,
+            _ => id >= FIRST_NON_CLUSTER_EVENT_ID || (!is_of_sql_server && is_cluster_event(record)),
+        }
+    }
 }
 
 struct CompiledSignature {
     sign: &'static LogSignature,
     patterns: Vec<MessagePattern>,
     required: Option<MessagePattern>,
+}
+
+impl CompiledSignature {
+    /// Takes the names of a message whose words do not match. Only the first has the same place in every form
+    /// of an event, but a move goes from one node to the other in any language.
+    fn names_in_any_language(&self, text: &str) -> MentionedNames {
+        let count = quoted_names(text).count();
+        let whole = self.patterns.iter().find(|pattern| pattern.placeholder_count() == count);
+        match whole {
+            Some(pattern) if self.sign.step == Some(Step::Moves) => pattern.extract_quoted_names(text, count),
+            _ => self.patterns[0].extract_quoted_names(text, 1),
+        }
+    }
 }
 
 static COMPILED_SIGNATURES: LazyLock<Vec<CompiledSignature>> = LazyLock::new(|| {
@@ -153,13 +185,17 @@ pub(super) struct Sighting {
 
 /// Returns the meaning of a record, if it is a known message or the error of a resource.
 pub(super) fn recognize(record: &LogRecord) -> Option<Sighting> {
+    if record.kind != Some(LogKind::ClusterLog)
+        && let Some(change) = StateChange::parse(&record.text)
+    {
+        return change.to_sighting();
+    }
     find_signature(record).or_else(|| resource_error::recognize_resource_error(record))
 }
 
 /// Finds the known message that a log record matches, and extracts the names in the record.
 fn find_signature(record: &LogRecord) -> Option<Sighting> {
     let text = NormalizedText::new(&record.text);
-    let event_id = record.event_id.filter(|id| *id >= FIRST_NON_CLUSTER_EVENT_ID || is_cluster_event(record));
     let has_prefix = matches!(record.kind, Some(LogKind::ClusterLog | LogKind::SqlErrorLog));
     let is_error = record.is_error.unwrap_or_else(|| contains_any_word(record, &["fail", "error", "unable"]));
     // Nearly all of a cluster.log is the trace of its components, which quotes other messages only as errors.
@@ -179,8 +215,11 @@ fn find_signature(record: &LogRecord) -> Option<Sighting> {
             let mut allowed = patterns.iter().filter(|pattern| pattern.literal_length() >= shortest);
             let by_text = allowed.find_map(|pattern| pattern.match_and_extract(&text));
             // The id also identifies an event whose text is translated or cut off.
-            let has_id = event_id.is_some_and(|id| sign.event_ids.contains(&id));
-            let by_id = || Some(patterns.first().filter(|_| has_id)?.extract_first_quoted_name(&text));
+
+            let by_id = || {
+                let has_id = sign.has_id(record.event_id?, record, of_sql_server.contains(&index));
+                has_id.then(|| compiled.names_in_any_language(&record.text))
+            };
             Some((index, *sign, by_text.or_else(by_id)?))
         })?;
     names.resource = names.resource.or_else(|| parse_reporting_resource_name(&record.text));
@@ -203,7 +242,7 @@ fn contains_any_word(record: &LogRecord, words: &[&str]) -> bool {
 fn is_cluster_event(record: &LogRecord) -> bool {
     match record.provider {
         EventProvider::Cluster => true,
-        EventProvider::Other => false,
+        EventProvider::SqlServer | EventProvider::System | EventProvider::Other => false,
         EventProvider::Unknown => {
             !record.text.contains(' ') || contains_any_word(record, &["clust", "witness"])
         }

@@ -1,0 +1,144 @@
+//! Says what was not read or not understood of whole logs, and what was assumed about them.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use callboard_validator::logs::{ClockDoubt, ClockShift, LogDiagnosis, LogSummary};
+
+use super::{LogFiles, clock};
+use crate::text::count_with_noun;
+use crate::text::phrases::{display_host, join_list, quoted_name};
+
+/// A file in a folder that was not read.
+pub(crate) struct SkippedFile {
+    pub(crate) name: String,
+    pub(crate) why: String,
+    /// Whether it is binary. Such files lie beside every error log, and do not make its answer unknown.
+    pub(crate) is_binary: bool,
+}
+
+/// The sentences about whole logs.
+#[derive(Default)]
+pub(super) struct Caveats {
+    /// The reasons why an incident may be missing.
+    pub(super) unread: Vec<String>,
+    /// The reasons why a time may be wrong.
+    pub(super) open_times: Vec<String>,
+    /// The conversions of times by stated offsets.
+    pub(super) conversions: Vec<String>,
+    pub(super) remarks: Vec<String>,
+}
+
+/// Names the first of some logs, and counts the others.
+pub(super) fn name_files(indexes: &[usize], files: &LogFiles) -> String {
+    let first = match files[indexes[0]].0.as_str() {
+        "" | "-" => "this text".to_owned(),
+        name => quoted_name(name),
+    };
+    match indexes.iter().filter(|index| **index != indexes[0]).count() {
+        0 => first,
+        more => format!("{first} and {}", count_with_noun(more, "more file")),
+    }
+}
+
+/// Groups the indexes of logs by something that has few values.
+fn group<K: PartialEq>(pairs: impl Iterator<Item = (usize, K)>) -> Vec<(K, Vec<usize>)> {
+    let mut groups: Vec<(K, Vec<usize>)> = Vec::new();
+    for (index, key) in pairs {
+        match groups.iter_mut().find(|(known, _)| *known == key) {
+            Some((_, indexes)) => indexes.push(index),
+            None => groups.push((key, vec![index])),
+        }
+    }
+    groups
+}
+
+impl Caveats {
+    pub(super) fn of(diagnosis: &LogDiagnosis, files: &LogFiles, skipped: &[SkippedFile]) -> Caveats {
+        let mut caveats = Caveats::default();
+        caveats.add_clocks(diagnosis, files);
+        caveats.add_unread_lines(files);
+        caveats.add_gaps(diagnosis, files);
+        caveats.add_skipped(skipped);
+        caveats
+    }
+
+    fn add_clocks(&mut self, diagnosis: &LogDiagnosis, files: &LogFiles) {
+        for (doubt, indexes) in group(diagnosis.clock_doubts.iter().copied()) {
+            let is_left_out = matches!(doubt, ClockDoubt::FitsTwoDates | ClockDoubt::FitsTwoOffsets);
+            let list = if is_left_out { &mut self.unread } else { &mut self.open_times };
+            list.push(clock::describe_doubt(doubt, &indexes, files));
+        }
+        // A log whose zone was only assumed has its sentence already.
+        let assumed = diagnosis.clock_doubts.iter().filter(|(_, doubt)| matches!(doubt, ClockDoubt::Zone(_)));
+        let assumed = BTreeSet::from_iter(assumed.map(|(index, _)| *index));
+        let shifts = diagnosis.clock_shifts.iter().filter(|shift| !assumed.contains(&shift.file_index));
+        for (shift, indexes) in
+            group(shifts.map(|shift| (shift.file_index, ClockShift { file_index: 0, ..*shift })))
+        {
+            let list = if shift.is_inferred { &mut self.remarks } else { &mut self.conversions };
+            list.push(clock::describe_shift(&shift, &indexes, files));
+        }
+    }
+
+    fn add_unread_lines(&mut self, files: &LogFiles) {
+        let names = |fits: fn(LogSummary) -> bool| {
+            let indexes = Vec::from_iter((0..files.len()).filter(|index| fits(files[*index].1)));
+            (!indexes.is_empty()).then(|| name_files(&indexes, files))
+        };
+        let first_line =
+            |line: fn(&LogSummary) -> Option<usize>| files.iter().find_map(|(_, summary)| line(summary));
+        if let Some(names) = names(|file| file.is_translated) {
+            self.unread.push(format!("The language of {names} is not English, so only states and error numbers were read, and no stop or crash. Add cluster.log or the Application log for those."));
+        }
+        if let Some((names, line)) =
+            names(|file| file.first_unread_line.is_some()).zip(first_line(|file| file.first_unread_line))
+        {
+            self.unread.push(format!("Some states of replicas in {names} are cut off or have no time, first in line {line}. Bring the files ERRORLOG* themselves, or use `Export-Csv`."));
+        }
+        if let Some(names) = names(LogSummary::has_unknown_format) {
+            self.unread.push(format!("Most lines of {names} have a form that callboard does not know."));
+        }
+        if let Some((names, line)) =
+            names(|file| file.truncated_at_line.is_some()).zip(first_line(|file| file.truncated_at_line))
+        {
+            self.unread.push(format!("The logs have too many failures. Those in {names} are left out, from line {line} on. Name fewer logs."));
+        }
+        if let Some(names) = names(|file| !file.is_log() && !file.has_unknown_format() && file.line_count > 0)
+            && files.len() > 1
+        {
+            self.unread.push(format!("There are no log records in {names}."));
+        }
+    }
+
+    fn add_gaps(&mut self, diagnosis: &LogDiagnosis, files: &LogFiles) {
+        if !diagnosis.files_after_gaps.is_empty() {
+            let names = name_files(&diagnosis.files_after_gaps, files);
+            self.remarks
+                .push(format!("The error log before {names} is missing, so the history has a gap there."));
+        }
+        if diagnosis.omitted_incident_count > 0 {
+            let count = count_with_noun(diagnosis.omitted_incident_count, "older incident");
+            self.remarks.push(format!("Left out: {count}. Name fewer logs to see them."));
+        }
+        if !diagnosis.servers_named_by_folder.is_empty() {
+            let names =
+                join_list(diagnosis.servers_named_by_folder.iter().map(|name| display_host(name)), "and");
+            self.remarks.push(format!(
+                "No log states these names of servers, which are those of their folders: {names}."
+            ));
+        }
+    }
+
+    fn add_skipped(&mut self, skipped: &[SkippedFile]) {
+        let mut by_reason: BTreeMap<&String, Vec<&SkippedFile>> = BTreeMap::new();
+        skipped.iter().for_each(|file| by_reason.entry(&file.why).or_default().push(file));
+        for (why, alike) in by_reason {
+            let name = quoted_name(&alike[0].name);
+            let list = if alike[0].is_binary { &mut self.remarks } else { &mut self.unread };
+            list.push(match alike.len() - 1 {
+                0 => format!("{name} was not read: {why}."),
+                more => format!("{name} and {} like it were not read: {why}.", count_with_noun(more, "file")),
+            });
+        }
+    }
+}

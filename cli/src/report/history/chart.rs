@@ -1,0 +1,125 @@
+//! The picture of a history: one lane for each server, and one column for each outage and for the time between two.
+//!
+//! Outages take seconds and lie hours apart, so the columns are not to scale.
+
+use std::collections::BTreeMap;
+
+use callboard_validator::logs::Host;
+use serde::Serialize;
+
+use super::{Intent, MAX_ROWS};
+use crate::json::incident::{ChangeV1, IncidentV1};
+
+/// The number of outages that fit side by side on a phone. Further ones get another chart.
+const MAX_OUTAGES: usize = 6;
+/// The limit on the charts of a page. Its table has every incident.
+const MAX_CHARTS: usize = 40;
+
+#[derive(Serialize)]
+pub(super) struct Chart<'a> {
+    role: &'a str,
+    is_continued: bool,
+    outages: Vec<Outage<'a>>,
+    lanes: Vec<Lane<'a>>,
+}
+
+#[derive(Clone, Serialize)]
+struct Outage<'a> {
+    /// The number of its incident.
+    number: usize,
+    intent: Intent,
+    day: Option<&'a str>,
+    time: &'a str,
+    away: &'a str,
+    #[serde(skip)]
+    change: &'a ChangeV1,
+}
+
+#[derive(Serialize)]
+struct Lane<'a> {
+    server: &'a str,
+    /// One for the time before each outage, and one for the time after the last.
+    holds: Vec<Hold>,
+}
+
+/// Whether a server had the role between two outages.
+#[derive(Clone, Copy, Serialize)]
+#[serde(rename_all = "kebab-case")]
+enum Hold {
+    Yes,
+    No,
+    Unknown,
+}
+
+/// Draws the changes of some numbered incidents, role by role.
+pub(super) fn draw<'a>(incidents: &[(usize, &'a IncidentV1)]) -> Vec<Chart<'a>> {
+    let mut by_role: BTreeMap<String, Vec<Outage<'a>>> = BTreeMap::new();
+    for &(number, incident) in incidents {
+        for change in incident.changes.iter().take(MAX_ROWS) {
+            let [_, _, away, _] = &change.cells;
+            let outage = Outage {
+                number,
+                intent: Intent::of(incident),
+                day: change.place.date(),
+                time: &change.place.time_of_day,
+                away,
+                change,
+            };
+            by_role.entry(change.role.to_lowercase()).or_default().push(outage);
+        }
+    }
+    by_role.values_mut().for_each(|outages| outages.sort_by_key(|outage| &outage.change.place.time));
+    let charts = by_role
+        .values()
+        .flat_map(|outages| (0..outages.len()).step_by(MAX_OUTAGES).map(|first| Chart::new(outages, first)));
+    charts.take(MAX_CHARTS).collect()
+}
+
+/// Whether two logs mean one server. cluster.log has the node where an error log has the instance.
+fn is_same(one: &Host, other: &Host) -> bool {
+    match (one, other) {
+        (Host::Named(a), Host::Named(b)) => a.eq_ignore_ascii_case(b) || one.is_on(b) || other.is_on(a),
+        _ => one == other,
+    }
+}
+
+impl<'a> Chart<'a> {
+    fn new(all: &[Outage<'a>], first: usize) -> Chart<'a> {
+        let end = all.len().min(first + MAX_OUTAGES);
+        let mut servers: Vec<(&Host, &'a str)> = Vec::new();
+        for (host, name) in
+            all[first..end].iter().flat_map(|one| one.change.hosts.iter().zip(&one.change.cells))
+        {
+            if let Some(host) = host
+                && !servers.iter().any(|(known, _)| is_same(known, host))
+            {
+                servers.push((host, name));
+            }
+        }
+        servers.sort_by_key(|(_, name)| name.to_lowercase());
+        let lane = |(host, server)| {
+            let holds = (first..=end).map(|next| Hold::between(all[..next].last(), all.get(next), host));
+            Lane { server, holds: holds.collect() }
+        };
+        Chart {
+            role: &all[first].change.role,
+            is_continued: first > 0,
+            outages: all[first..end].to_vec(),
+            lanes: servers.into_iter().map(lane).collect(),
+        }
+    }
+}
+
+impl Hold {
+    /// If the role went to one server and then left another, a change in between is missing from the logs.
+    fn between(previous: Option<&Outage<'_>>, next: Option<&Outage<'_>>, server: &Host) -> Hold {
+        let is_it = |host: &Option<Host>| host.as_ref().is_some_and(|host| is_same(host, server));
+        let got_it = previous.map(|outage| is_it(&outage.change.hosts[1]));
+        let lost_it = next.map(|outage| is_it(&outage.change.hosts[0]));
+        match (got_it, lost_it) {
+            (Some(got), Some(lost)) if got != lost => Hold::Unknown,
+            (Some(true), _) | (_, Some(true)) => Hold::Yes,
+            _ => Hold::No,
+        }
+    }
+}

@@ -1,0 +1,173 @@
+//! The page of `explain` about logs: who was the primary, each outage with its cause, and the lines that prove it.
+
+mod chart;
+
+use callboard_validator::logs::LogSummary;
+use serde::Serialize;
+
+use super::html::PageTemplate;
+use crate::answer::incident::tables::{LogTables, most_telling};
+use crate::json::incident::{ChangeV1, IncidentV1, LogAnalysisV1, LogRecordV1};
+use crate::json::parts::PartsV1;
+use chart::Chart;
+
+const TEMPLATE: PageTemplate = PageTemplate {
+    template: include_str!("../templates/history.html"),
+    styles: &[include_str!("../assets/history.css")],
+    scripts: &[],
+};
+
+/// The limits of a page. The latest incidents are shown, and the first rows of each list.
+const MAX_INCIDENTS: usize = 100;
+const MAX_ROWS: usize = 25;
+const MAX_FILES: usize = 100;
+
+#[derive(Serialize)]
+struct Page<'a> {
+    parts: &'a PartsV1,
+    clock: Option<&'a str>,
+    first_day: Option<&'a str>,
+    last_day: Option<&'a str>,
+    charts: Vec<Chart<'a>>,
+    incidents: Vec<Entry<'a>>,
+    older_count: usize,
+    warnings: Vec<Proof<'a>>,
+    unsettled: &'a [String],
+    remarks: Vec<&'a String>,
+    files: Vec<(&'a str, usize)>,
+    file_count: usize,
+}
+
+/// Whether somebody wanted an incident.
+#[derive(Clone, Copy, Serialize)]
+#[serde(rename_all = "kebab-case")]
+enum Intent {
+    Planned,
+    ProbablyPlanned,
+    Fault,
+    Unknown,
+}
+
+/// One incident.
+#[derive(Serialize)]
+struct Entry<'a> {
+    number: usize,
+    intent: Intent,
+    day: Option<&'a str>,
+    time: &'a str,
+    /// The date and the clock of the proof.
+    heading: &'a str,
+    cause: &'a str,
+    effects: &'a [String],
+    moves: Vec<Move<'a>>,
+    more_moves: usize,
+    late_report: Option<&'a str>,
+    cannot_tell: &'a [String],
+    to_do: &'a str,
+    rehearse: Option<&'a str>,
+    proof: Vec<Proof<'a>>,
+    more_proof: usize,
+}
+
+#[derive(Serialize)]
+struct Move<'a> {
+    role: &'a str,
+    from: &'a str,
+    to: &'a str,
+    outcome: &'a str,
+    away: &'a str,
+}
+
+/// One line of a log.
+#[derive(Serialize)]
+struct Proof<'a> {
+    day: Option<&'a str>,
+    time: &'a str,
+    logged_time: Option<&'a str>,
+    place: String,
+    text: &'a str,
+    quote: &'a str,
+}
+
+pub(crate) fn render_page(
+    logs: &LogAnalysisV1,
+    parts: &PartsV1,
+    files: &[(String, LogSummary)],
+    tables: LogTables,
+) -> String {
+    let older_count = logs.incidents.len().saturating_sub(MAX_INCIDENTS);
+    let shown = Vec::from_iter((1..).zip(&logs.incidents).skip(older_count));
+    let days = || shown.iter().filter_map(|(_, incident)| incident.position().date());
+    TEMPLATE.render(&Page {
+        parts,
+        clock: logs.clock.as_ref().map(|clock| clock.name.as_str()),
+        first_day: days().min(),
+        last_day: days().max(),
+        charts: chart::draw(&shown),
+        incidents: shown.iter().map(|(number, incident)| Entry::new(*number, incident, tables)).collect(),
+        older_count,
+        warnings: logs.warnings.iter().map(|record| Proof::new(record, tables)).collect(),
+        unsettled: &logs.unsettled,
+        remarks: logs.notes.iter().filter(|note| !logs.unsettled.contains(note)).collect(),
+        files: files
+            .iter()
+            .take(MAX_FILES)
+            .map(|(name, file)| (&name[tables.common_folder_len..], file.line_count))
+            .collect(),
+        file_count: files.len(),
+    })
+}
+
+impl Intent {
+    fn of(incident: &IncidentV1) -> Intent {
+        match incident {
+            IncidentV1 { is_fault: true, .. } => Intent::Fault,
+            IncidentV1 { is_planned: false, .. } => Intent::Unknown,
+            IncidentV1 { certain: true, .. } => Intent::Planned,
+            IncidentV1 { certain: false, .. } => Intent::ProbablyPlanned,
+        }
+    }
+}
+
+impl<'a> Entry<'a> {
+    fn new(number: usize, incident: &'a IncidentV1, tables: LogTables) -> Entry<'a> {
+        let proof = most_telling(&incident.timeline, MAX_ROWS);
+        Entry {
+            number,
+            intent: Intent::of(incident),
+            day: incident.position().date(),
+            time: &incident.position().time_of_day,
+            heading: &incident.date,
+            cause: &incident.cause_text,
+            effects: &incident.effects,
+            moves: incident.changes.iter().take(MAX_ROWS).map(Move::new).collect(),
+            more_moves: incident.changes.len().saturating_sub(MAX_ROWS),
+            late_report: incident.late_report.as_deref(),
+            cannot_tell: &incident.cannot_tell,
+            to_do: &incident.to_do,
+            rehearse: incident.rehearse.as_deref(),
+            more_proof: incident.timeline.len() - proof.len(),
+            proof: proof.into_iter().map(|record| Proof::new(record, tables)).collect(),
+        }
+    }
+}
+
+impl<'a> Move<'a> {
+    fn new(change: &'a ChangeV1) -> Move<'a> {
+        let [from, to, away, _] = &change.cells;
+        Move { role: &change.role, from, to, outcome: change.outcome, away }
+    }
+}
+
+impl<'a> Proof<'a> {
+    fn new(record: &'a LogRecordV1, tables: LogTables) -> Proof<'a> {
+        Proof {
+            day: record.place.date(),
+            time: &record.place.time_of_day,
+            logged_time: record.place.logged_time.as_deref(),
+            place: tables.format_position(&record.place),
+            text: &record.text,
+            quote: &record.quote,
+        }
+    }
+}
