@@ -13,7 +13,7 @@ use callboard_validator::files::FileNameOrigin;
 use callboard_validator::files::Files;
 use callboard_validator::finding::Report;
 use callboard_validator::import::{ESTATE_FILE_NAME, Options, import};
-use callboard_validator::logs::{Cause, LogSet, Outcome};
+use callboard_validator::logs::{Cause, LogSet, Observation, Outcome};
 use callboard_validator::source::Place;
 
 use crate::{Overlay, workspace};
@@ -41,11 +41,15 @@ pub enum Target {
     ExportZip,
     /// T-SQL: it is read, and its queries are run.
     Tsql,
+    /// Several logs, separated by form feeds, which are put on one clock.
+    Logs,
+    /// The result of the query of `import --query`, without any other export.
+    QueryResult,
 }
 
 impl Target {
     /// Every one.
-    pub const ALL: [Target; 10] = [
+    pub const ALL: [Target; 12] = [
         Target::Estate,
         Target::Scenario,
         Target::IniXml,
@@ -56,6 +60,8 @@ impl Target {
         Target::ExportLog,
         Target::ExportZip,
         Target::Tsql,
+        Target::Logs,
+        Target::QueryResult,
     ];
 
     /// The name of the fuzz target and of the folder with its kept inputs.
@@ -71,6 +77,8 @@ impl Target {
             Target::ExportLog => "export_log",
             Target::ExportZip => "export_zip",
             Target::Tsql => "tsql",
+            Target::Logs => "logs",
+            Target::QueryResult => "query_result",
         }
     }
 
@@ -95,6 +103,8 @@ impl Target {
             }
             Target::ExportZip => hold_export(&[b"PK\x03\x04", bytes.get(4..).unwrap_or_default()].concat()),
             Target::Tsql => crate::tsql::hold(&String::from_utf8_lossy(bytes)),
+            Target::Logs => hold_incidents(&Vec::from_iter(bytes.split(|byte| *byte == b'\x0c'))),
+            Target::QueryResult => hold_query_result(bytes),
             Target::Commands => drop(crate::command_sequences::hold(bytes)),
         }
     }
@@ -199,27 +209,53 @@ fn hold_facts(bytes: &[u8]) {
     }
 }
 
-/// For any bytes, each incident points at lines that exist and has no cause twice, and `explain` prints only text.
-fn hold_log(bytes: &[u8]) {
+/// Any bytes give a refusal or an estate that is TOML.
+fn hold_query_result(bytes: &[u8]) {
+    let files = |_: &str| Ok(bytes.to_vec());
+    let names = [("result.txt".to_owned(), FileNameOrigin::Typed)];
+    let Ok(imported) = import(&files, &names, &Options::default(), &|_| Ok(None)) else { return };
+    let Some(estate) = imported.files.0.get(ESTATE_FILE_NAME) else { return };
+    let text = std::str::from_utf8(estate).expect("an estate is UTF-8");
+    assert!(text.parse::<toml::Table>().is_ok(), "{text}");
+}
+
+/// For any bytes, each incident points at lines that exist and has no cause twice.
+fn hold_incidents(files: &[&[u8]]) {
     let mut logs = LogSet::default();
-    let summary = logs.read(&mut &*bytes).expect("memory can be read");
+    let mut line_counts = Vec::new();
+    for (number, mut bytes) in files.iter().copied().enumerate() {
+        let summary =
+            logs.read_named(&format!("N{number}/ERRORLOG"), &mut bytes).expect("memory can be read");
+        line_counts.push(summary.line_count);
+    }
+    let exists = |record: &Observation| (1..=line_counts[record.file_index]).contains(&record.line);
     for incident in logs.diagnose().incidents {
         let mut records = incident.timeline.iter().chain([&incident.first_cause_observation]);
-        assert!(records.all(|record| (1..=summary.line_count).contains(&record.line)), "{incident:?}");
+        assert!(records.all(exists), "{incident:?}");
         assert!(
             !incident.timeline.is_empty() && !incident.consequences.contains(&incident.cause),
             "{incident:?}"
         );
         assert!(incident.cause != Cause::Unknown || !incident.is_cause_certain, "{incident:?}");
         for change in &incident.changes {
-            assert!((1..=summary.line_count).contains(&change.observation.line), "{change:?}");
+            assert!(exists(&change.observation), "{change:?}");
             assert!(change.from.is_some() || change.to.is_some(), "{change:?}");
             assert!(change.outcome != Outcome::Restarted || change.from == change.to, "{change:?}");
         }
     }
+}
+
+/// For any bytes, `explain` prints only text, also as a page.
+fn hold_log(bytes: &[u8]) {
+    hold_incidents(&[bytes]);
+    hold_explain(bytes, "-v");
+    hold_explain(bytes, "--format=html");
+}
+
+fn hold_explain(bytes: &[u8], option: &str) {
     let (mut out, mut err) = (Vec::new(), Vec::new());
     let files = Box::new(Overlay(BTreeMap::from([("-".to_owned(), bytes.to_vec())])));
-    let arguments = ["callboard", "explain", "-", "-v"].map(Into::into);
+    let arguments = ["callboard", "explain", "-", option].map(Into::into);
     callboard::run(arguments, &mut Io { files, ..Io::captured(&mut out, &mut err) });
     let text = String::from_utf8([out, err].concat()).expect("the program prints UTF-8");
     assert!(
