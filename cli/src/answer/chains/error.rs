@@ -197,7 +197,7 @@ fn fill(template: &str, value: &dyn Fn(&str) -> String) -> String {
     for piece in pieces {
         match piece.split_once('}') {
             Some((placeholder, rest)) if !placeholder.contains(' ') => {
-                text.extend([&value(placeholder), rest])
+                text.extend([&value(placeholder), rest]);
             }
             _ => text.extend(["{", piece]),
         }

@@ -166,7 +166,7 @@ impl Trials<'_> {
         for suffix in suffixes.into_iter().filter(|_| row.spn_suffix != SpnSuffix::NoSuffix) {
             match suffix.parse() {
                 Ok(port) => attempt(Fact::Port, if lacks_port { Expected } else { Common }, &|one| {
-                    one.port = Some(port)
+                    one.port = Some(port);
                 }),
                 Err(_) => {
                     attempt(Fact::Instance, Occasional, &|one| one.instance_name = Some(suffix.clone()));

@@ -133,7 +133,7 @@ impl Frame {
         all.extend(
             self.records.into_iter().flatten().map(|record| Observation { clock: self.clock.zone, ..record }),
         );
-        all.sort_by_cached_key(|record| (record.sort_time_ms, record.file_index));
+        all.sort_by_cached_key(|record| (record.millis(), record.file_index));
         all
     }
 }

@@ -26,7 +26,7 @@ impl Parser<'_> {
         }
         match self.rest {
             [first, variable, ..] if first.is("DECLARE") && variable.kind == Kind::Variable => {
-                self.rest = &self.rest[2..];
+                self.skip(2);
                 self.data_type()?;
                 if !self.eat("=") {
                     return Err(self.unsupported("variables without a value"));
@@ -39,7 +39,7 @@ impl Parser<'_> {
                     && plus.is("+")
                     && equals.is("=") =>
             {
-                self.rest = &self.rest[4..];
+                self.skip(4);
                 Ok(Some(Control::Append(variable.text.to_uppercase(), self.rest_of_select(true)?)))
             }
             _ => Ok(None),

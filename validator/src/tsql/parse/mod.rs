@@ -132,6 +132,12 @@ impl<'a> Parser<'a> {
         Some(token)
     }
 
+    fn skip(&mut self, count: usize) {
+        for _ in 0..count {
+            self.next();
+        }
+    }
+
     fn next_if(&mut self, fits: impl FnOnce(&Token) -> bool) -> Option<&'a Token> {
         self.peek().filter(|token| fits(token)).and_then(|_| self.next())
     }
