@@ -63,7 +63,7 @@ pub(super) fn describe_shift(shift: &ClockShift, indexes: &[usize], files: &LogF
         name_files(indexes, files),
         display_duration(Millis(shift.minutes.unsigned_abs() * 60_000)),
         if shift.minutes > 0 { "ahead of" } else { "behind" },
-        if shift.is_inferred { "; only shared events show that" } else { "" },
+        if shift.is_inferred { "; that is inferred from events in both logs" } else { "" },
     )
 }
 

@@ -119,7 +119,7 @@ fn each_chain_starts_with_an_anonymous_logon() {
 fn the_tgt_is_seen_to_stay_behind_with_the_reason() {
     let web = &DATA["experiments"][0]["states"];
     for (key, reason) in [
-        ("WS1.computer.none.none", Some("only her ticket")),
+        ("WS1.computer.none.none", Some("only the ticket")),
         ("WS1.computer.unconstrained.credential-guard", Some("Credential Guard")),
         ("WS1.computer.unconstrained.sensitive", Some("not forwardable")),
         ("WS1.missing.unconstrained.none", Some("password")),

@@ -71,7 +71,7 @@ sed -i 's/databases =/required-synchronized-secondaries-to-commit = 1, &/' sites
 to_do what-if sites.toml lose Main
 #> To do: Bring A1 and A2 back. Simulated: "AG1" is then online, and no committed data is lost.
 #>        If you can't, force quorum on DR1, then force a failover of "AG1" to DR1, then set REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT of "AG1" to 0. Simulated: "AG1" is then online, but committed data can be lost. To fail over, run on DR1: ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS
-#>        Your decision: Set REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT of "AG1" to 0. Simulated: "AG1" then works again within about 30 s. The price: a commit is then sure of fewer copies.
+#>        Your decision: Set REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT of "AG1" to 0. Simulated: "AG1" then recovers from that failure within about 30 s. The price: a commit is then sure of fewer copies.
 
 ## A sweep gives the same ways
 two_sites

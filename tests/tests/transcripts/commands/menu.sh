@@ -27,12 +27,12 @@ first alma.collected.json ALMA1_cluster.log --newest 2
 first alma.collected.json ALMA1_cluster.log --newest 1
 first alma.collected.json linked-server.toml --newest 1
 first linked-server.toml alma.collected.json --newest 1
-#> "explain","pasted.txt"]]"questions":
-#> "report","estate/estate.toml","-o","report.html"]]"questions":
-#> "report","estate/estate.toml","-o","report.html"]]"questions":
-#> "explain","ALMA1_cluster.log","-o","history.html"]]"questions":
-#> "hop","linked-server.toml","-o","hop.html"]]"questions":
-#> "report","estate/estate.toml","-o","report.html"]]"questions":
+#> "explain","pasted.txt"]]
+#> "report","estate/estate.toml","-o","report.html"]]
+#> "report","estate/estate.toml","-o","report.html"]]
+#> "explain","ALMA1_cluster.log","-o","history.html"]]
+#> "hop","linked-server.toml","-o","hop.html"]]
+#> "report","estate/estate.toml","-o","report.html"]]
 
 ## Accounts add to the estate that the user gave, in whatever form they come
 callboard example linked-server >/dev/null 2>&1

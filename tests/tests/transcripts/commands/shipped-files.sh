@@ -18,11 +18,11 @@ callboard explain shipped:two-subnet
 #> callboard: no shipped file is named `shipped:two-subnet`; did you mean `shipped:two-subnets`?
 #> [exit 2]
 callboard explain shipped:xyzzyplugh
-#> callboard: no shipped file is named `shipped:xyzzyplugh`; these folders ship with callboard: shipped:availability-groups, shipped:delegation, shipped:estates, shipped:failures-and-recovery, shipped:lessons, shipped:observed, shipped:ssis, shipped:tutorial, shipped:validation, shipped:windows-clustering
+#> callboard: no shipped file is named `shipped:xyzzyplugh`; these folders ship with callboard: shipped:availability-groups, shipped:delegation, shipped:estates, shipped:failures-and-recovery, shipped:lessons, shipped:logs, shipped:observed, shipped:ssis, shipped:tutorial, shipped:validation, shipped:windows-clustering
 #> [exit 2]
 # Lessons have a command of their own.
 callboard explain shipped:checkpoint-ordr
-#> callboard: no shipped file is named `shipped:checkpoint-ordr`; these folders ship with callboard: shipped:availability-groups, shipped:delegation, shipped:estates, shipped:failures-and-recovery, shipped:lessons, shipped:observed, shipped:ssis, shipped:tutorial, shipped:validation, shipped:windows-clustering
+#> callboard: no shipped file is named `shipped:checkpoint-ordr`; these folders ship with callboard: shipped:availability-groups, shipped:delegation, shipped:estates, shipped:failures-and-recovery, shipped:lessons, shipped:logs, shipped:observed, shipped:ssis, shipped:tutorial, shipped:validation, shipped:windows-clustering
 #> [exit 2]
 
 ## The name `shipped:` alone is the whole library

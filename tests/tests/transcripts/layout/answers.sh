@@ -55,7 +55,7 @@ callboard what-if shipped:contoso patch SQL1
 #> Problem  "Import service" starts on SQL2 with the wrong configuration, yet shows Online
 #> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
-#>          Finance then works again within about 50 s (simulated)
+#>          Finance then recovers from that failure within about 50 s (simulated)
 #> Outage   Finance is offline for about 30 s, SQL1 -> SQL2; 2 roles stay online
 #> Risk     until SQL1 is back, SQL2 must not fail: Documents and Finance would stay offline and a forced failover could lose data
 #>          automatic failover is off meanwhile: if the primary fails, Orders stays offline until somebody acts
@@ -71,10 +71,10 @@ callboard what-if shipped:contoso patch SQL1
 callboard report shipped:contoso
 #> FIX NEEDED  Contoso does not survive the loss of SQL1
 #>
-#> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; that breaks a promise of the estate
+#> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; the file promises that this works
 #> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
-#>          Finance then works again within about 50 s (simulated)
+#>          Finance then recovers from that failure within about 50 s (simulated)
 #> Data     if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
 #>          if network "Head office LAN" fails: a failover to SQL3 can lose about 24.6 s of data in Orders
 #> Note     not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group; to read them, run the query of `callboard import --query` on each replica, and name the folder of the results
@@ -102,7 +102,7 @@ callboard report shipped:replica-pair
 #> any one server or the witness is lost  back within about 30 s
 #> network "Cluster Network 1" fails      needs a person, by design
 #>
-#> Next     open the page; it has the steps for when a person must act
+#> Next     open the HTML report; it has the steps for when a person must act
 #> Simulated from shipped:estates/replica-pair.toml; your cluster was not touched. More: -v
 #> Wrote replica-pair.html; open it in a browser.
 
@@ -113,7 +113,7 @@ callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
 #> Problem  in step 6, Import service comes online on SQL2 with a wrong configuration
 #> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
-#>          Finance then works again within about 50 s (simulated)
+#>          Finance then recovers from that failure within about 50 s (simulated)
 #> Outage   "Import service" is offline 2 times, for about 60 s in all
 #>          "Finance SQL Server" is offline 2 times, for about 50 s in all
 #>          3 more are interrupted (--show steps)
@@ -135,11 +135,11 @@ callboard import "$PROJECT/tests/tests/exports/alma.collected.json" -o prod
 #> IMPORTED, WITH GAPS  cluster ALMA: 3 nodes, 5 roles, 28 resources and 3 accounts
 #>
 #> Unknown  the possible owners, the services and the SSIS settings, at least in part
-#>          to read it, write the collector, run it on a node, and import its file:
+#>          to read it, get the collector, run it on a node, and import its file:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
 #> Note     the replicas of the availability group `Orders` are not known, and its owners are left out because SQL Server sets them at each failover; add the result of `callboard import --query`
-#> Skipped  2 items in the files are not in the estate (--show not-understood)
+#> Skipped  1 item in the files is not in the estate (--show not-understood)
 #> Wrote    prod/estate.toml and 3 more files
 #>
 #> Next     see whether it would survive a failure:
@@ -149,7 +149,7 @@ callboard what-if prod lose ALMA1
 #> UNKNOWN  whether the cluster survives if ALMA1 loses power
 #>
 #> Unknown  where Orders may fail over to, and whether that loses data; the state of the replicas of Orders
-#> Caution  it is unknown whether role Orders can go to another node: the estate states no replicas; what follows assumes that every node has a synchronized replica with automatic failover
+#> Caution  it is unknown whether role Orders can go to another node: the replicas were not read; what follows assumes that every node has a synchronized replica with automatic failover
 #>          this answer assumes the defaults of Windows for what was not read
 #> Outage   3 roles are back by themselves within about 45 s; 2 roles stay online
 #> Risk     until ALMA1 is back, ALMA2 and the witness must not fail: the whole cluster would stop
@@ -160,7 +160,7 @@ callboard what-if prod lose ALMA1
 #> ALMADTC                     about 35 s  ALMA1 -> ALMA2
 #> Orders                      about 30 s  ALMA1 -> ALMA2
 #>
-#> Next     to read what is unknown, write the query, run it on the primary, and import its result:
+#> Next     to read what is unknown, get the query, run it on the primary, and import its result:
 #>            callboard import --query -o replicas.sql
 #> Simulated from prod/estate.toml; your cluster was not touched. Assumed: 13 values. More: -v
 
@@ -168,7 +168,7 @@ callboard what-if prod lose ALMA1
 callboard validate shipped:contoso | cut -c 1-100
 #> 2 ERRORS  in shipped:estates/contoso.toml, and 6 notes
 #>
-#> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; that breaks
+#> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; the file pr
 #> Error    SSIS010 shipped:estates/contoso.toml:155: `Import service` has no registry checkpoint for i
 #> Fix      set the path on every node, then add a checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Ser
 #> Error    SSIS018 shipped:estates/contoso/default.reg:6: the configuration path on `SQL2` is `C:\Prog
@@ -257,7 +257,7 @@ callboard what-if shipped:k2d lose N2 --format brief
 ## The commands of the next step of a plan lead to its script, and the stored plan has no unhashed lines
 callboard plan shipped:k2-before shipped:k2 | sed -n '/^Next/,$s/^ *callboard /callboard /p' > next.sh
 . ./next.sh | grep -e '^READY' -e '^WRITTEN'
-#> READY  9 steps, with an outage, about 35 s, can be undone
+#> READY  9 steps, with an outage, about 35 s in all, can be undone
 #> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
 grep -c '"parts"' plan.json
 #> 0

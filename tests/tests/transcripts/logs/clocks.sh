@@ -59,7 +59,7 @@ file cluster.log; trace 07:00:05 '[RCM] move of group SQL Server (A) from N1(1) 
 told
 #> admin-move: A person or a tool ordered a move. Role "SQLV1\A" moved from N1 to N2, and was away for at least 20 s.
 #> These logs can't tell who ordered the move: a person or a patch tool.
-#> Note: The times in "./cluster.log" are 1 h behind this clock, and were converted; only shared events show that.
+#> Note: The times in "./cluster.log" are 1 h behind this clock, and were converted; that is inferred from events in both logs.
 
 ## A translated restart is neither a crash nor "nothing"
 file a/ERRORLOG.1; head_at 01:00:00; line 02:00:00 'SQL Server wird beendet, weil das System heruntergefahren wird.'

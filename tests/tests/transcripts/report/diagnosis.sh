@@ -49,7 +49,7 @@ diagnose
 #> Not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group. To read them, run the query of `callboard import --query` on each replica, and name the folder of the results.
 #> By design, a person must act if network "Cluster Network 1" fails or if disk "Disk" is lost. The report has the steps.
 #> To do: Find out why N2 is down, and start it. Not simulated.
-#>        Let N2 own "IP". Simulated: "Files" then works again within about 40 s.
+#>        Let N2 own "IP". Simulated: "Files" then recovers from that failure within about 40 s.
 #>        Plan it: callboard plan e.toml --change fix
 
 ## A failed witness is broken now
@@ -69,7 +69,7 @@ diagnose
 pair '/group = "Files" }/s/ }/, possible-owners = ["N1"] }/' '/Witness/d'
 diagnose | grep 'mistake\|To do'
 #> 1 mistake: the whole cluster can stop if N1 or N2 fails, because too few votes are left, and there is no witness.
-#> To do: Your decision: Set up a file share or cloud witness that fails with no server or site of the cluster. Simulated: the cluster then keeps quorum.
+#> To do: Your decision: Set up a file share or cloud witness outside the servers and sites of the cluster. Simulated: the cluster then keeps quorum.
 
 ## Manual failover is a mistake until it is acknowledged
 pair '/server-name = "N2"/s/AUTOMATIC/MANUAL/'
@@ -77,7 +77,7 @@ diagnose | grep 'mistake\|To do'
 echo 'acknowledge = [{ rule = "CLU042", reason = "the DBA decides" }]' >> e.toml
 diagnose
 #> 1 mistake: "Sales" stays offline if N1 fails, because replica N2 has manual failover.
-#> To do: Set replica N2 of "Sales" to automatic failover. Simulated: "Sales" then works again within about 30 s.
+#> To do: Set replica N2 of "Sales" to automatic failover. Simulated: "Sales" then recovers from that failure within about 30 s.
 #> Nothing to fix. It survives the loss of N2 or the witness.
 #> Not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group. To read them, run the query of `callboard import --query` on each replica, and name the folder of the results.
 #> By design, a person must act if N1 loses power, if network "Cluster Network 1" fails, if disk "Disk" is lost or if "AG" crashes. The report has the steps.
@@ -87,7 +87,7 @@ pair 's/{ name = "N2" }/{ name = "N2", subnet = "far" }/' '/server-name = "N2"/s
 callboard plan e.toml --change fix | head -n 3
 #> No step to plan: what is wrong needs a person.
 #> It leaves 1 mistake: "Sales" stays offline if N1 fails, because replica N2 is asynchronous.
-#> To do: Your decision: Set replica N2 of "Sales" to synchronous commit. Set replica N2 of "Sales" to automatic failover. Simulated: "Sales" then works again within about 30 s. The price: commits wait for the secondary, and get slower.
+#> To do: Your decision: Set replica N2 of "Sales" to synchronous commit. Set replica N2 of "Sales" to automatic failover. Simulated: "Sales" then recovers from that failure within about 30 s. The price: commits wait for the secondary, and get slower.
 
 ## Quorum counts in a cluster without roles
 printf 'node = [{ name = "N1" }, { name = "N2" }]\nwindows-server = "2022"\n' > e.toml
@@ -109,7 +109,7 @@ callboard plan e.toml --change fix --format brief | head -n 2
 pair 's/"IP Address"/&, possible-owners = ["N1"]/'
 echo 'promise = [{ group = "Files", is = "Online", after = "any-one-loss" }]' >> e.toml
 callboard sweep e.toml | grep -A 1 'Let N2'
-#>        Let N2 own "IP". Simulated: "Files" then works again within about 40 s.
+#>        Let N2 own "IP". Simulated: "Files" then recovers from that failure within about 40 s.
 #>        Plan it: callboard plan e.toml --change fix
 
 ## A chain of calls that fails on the present owner is broken now
