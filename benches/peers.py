@@ -23,7 +23,10 @@ import ordinary
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 PROGRAM = os.path.join(ROOT, "target", "release", "callboard")
-BENCHES = ["what_if", "every_loss", "queue", "states", "lives", "rare", "polls"]
+PROBLEM = os.path.join(ROOT, "target", "release", "examples", "problem")
+BENCHES = ["what_if", "every_loss", "queue", "lives", "rare", "polls", "validate"]
+# As in .ci/full. Another selection would compile the program again.
+PACKAGES = ["--workspace", "--features", "thorough"]
 LARGEST = "64x1000"
 
 lines = []
@@ -177,7 +180,7 @@ def kernels(folder, built, python, rounds):
     rates = {}
     for _ in range(rounds):
         for bench, pattern in ours.items():
-            said = cargo("bench", "-q", "-p", "callboard-tests", "--features", "peers", "--bench", bench, "--", "1")
+            said = cargo("bench", "-q", *PACKAGES, "--bench", bench, "--", "1")
             rates.setdefault(bench, []).append(rate(said, pattern) * (1e6 if bench == "queue" else 1))
         for peer, command, pattern, _, unit in peers:
             done = subprocess.run(command, cwd=folder, capture_output=True, text=True)
@@ -217,7 +220,7 @@ def main():
     parser.add_argument("--report", help="write what is printed to this file, as Markdown")
     asked = parser.parse_args()
     tell(machine())
-    cargo("build", "--release", "-q", "-p", "callboard")
+    cargo("build", "--release", "-q", *PACKAGES, "--bin", "callboard", "--example", "problem")
     peer = shutil.which("crm_simulate") is not None
     if peer:
         said = subprocess.run(["crm_simulate", "--version"], capture_output=True, text=True).stdout
@@ -226,8 +229,7 @@ def main():
         skip("crm_simulate", "not installed (apt-get install pacemaker-cli-utils)")
     with tempfile.TemporaryDirectory() as problem:
         for size in ("4x10", "16x100", LARGEST):
-            cargo("run", "--release", "-q", "-p", "callboard-tests", "--example", "problem", "--", size,
-                  os.path.join(problem, size))
+            subprocess.run([PROBLEM, size, os.path.join(problem, size)], check=True, capture_output=True)
             tell()
             turns = (1 if asked.large else 0) if size == LARGEST else asked.rounds
             of_peer = what_if(size, problem, asked.rounds, turns if peer else 0)
@@ -238,7 +240,7 @@ def main():
     for bench in BENCHES:
         tell()
         tell(f"cargo bench --bench {bench}")
-        tell(cargo("bench", "-q", "-p", "callboard-tests", "--features", "peers", "--bench", bench).rstrip())
+        tell(cargo("bench", "-q", *PACKAGES, "--bench", bench).rstrip())
     tell()
     built = asked.built or os.path.join(asked.kernels, "kernels", "target", "release", "kernels")
     kernels(asked.kernels, built, asked.python, asked.rounds)

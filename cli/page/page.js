@@ -21,6 +21,7 @@ import { Workspace, decode, filesBelow } from "./workspace.js";
  * @property {string[]} files
  * @property {string | null} estate
  * @property {Action | null} import
+ * @property {boolean} hides_import
  * @property {Action[]} questions
  * @property {{ start: string[], between: string[], end: string[], groups: Group<{ label: string, words: string[] }>[] } | null} what_if
  * @property {{ label: string, option: string, choices: string[] } | null} missing
@@ -158,8 +159,8 @@ async function describe(command, message) {
   if (message.trim()) entries.push(["message.txt", new Blob([message])]);
   workspace = new Workspace();
   await addFiles(entries);
-  const summary = element("summary", {}, "This is about what you described; nothing was read from your servers. See what was assumed");
-  part("imported").append(element("details", {}, summary, ...(await answers([outcome], runLine))));
+  const summary = element("summary", {}, "This is about what you described; nothing was read from your servers.");
+  part("imported").append(element("details", { open: true }, summary, ...(await answers([outcome], runLine))));
 }
 
 /** @param {Action} example */
@@ -285,8 +286,9 @@ async function answerFiles() {
     const outcomes = await runInTurn(menu.import.commands, workspace.files);
     const texts = await answers(outcomes, runLine);
     const open = outcomes.some(({ exit }) => exit !== 0);
-    part("imported").append(element("details", { open }, element("summary", {}, menu.import.label), ...texts));
+    const read = element("details", { open }, element("summary", {}, menu.import.label), ...texts);
     await readMenu();
+    if (!menu.hides_import) part("imported").append(read);
   }
   const estate = workspace.files.get(menu.estate ?? "");
   editor.value = estate ? await decode(estate) : "";

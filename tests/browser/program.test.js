@@ -129,6 +129,14 @@ test("a folder of logs becomes its history", () =>
     assert.match(await shown(page).innerText(), /FAILOVERS/);
   }));
 
+test("a piece of cluster.log is explained, with no complaint that it describes no cluster", () =>
+  usePage(async (page) => {
+    const line = "00000a1c.00000b2c::2026/02/10-08:17:45.000 ERR   [RCM] rcm::RcmResource::HandleFailure: (Orders)\n";
+    await page.locator("#choose").setInputFiles({ name: "cluster.log", mimeType: "text/plain", buffer: Buffer.from(line) });
+    assert.match(await shown(page).innerText(), /Orders/);
+    assert.equal(await page.locator("#imported").innerText(), "");
+  }));
+
 test("an export becomes a report, in which two servers can be failed", () =>
   usePage(async (page) => {
     await give(page, EXPORT);
@@ -197,7 +205,7 @@ test("an anonymous logon leads to a chain with one's own names, to which pasted 
     await press(page, "Run callboard example iis-to-sql-server -o my.toml");
     await page.locator("#editor").fill((await page.locator("#editor").inputValue()).replaceAll("Orders", "Mine"));
     await paste("Registered ServicePrincipalNames for CN=svc-sql,DC=contoso,DC=example:\n\tMSSQLSvc/DB1.contoso.example:1433\n");
-    assert.match(await shown(page).innerText(), /Anna reaches "?Mine"? as /);
+    assert.match(await shown(page).innerText(), /Shop reaches Mine without the user's credentials/);
   }));
 
 test("a mistake becomes a saved script", () =>

@@ -5,11 +5,13 @@ use std::cmp::Reverse;
 use callboard_sim::call_chain::{
     ChainAnswer, ChainFault, ErrorTrace, FailureCause, Odds, ReportedError, TracedCause,
 };
-use callboard_sim::model::call::short_host_name;
+use callboard_sim::model::call::{CalledService, short_host_name};
 use callboard_sim::model::fact::{ChainFact, FactOwner};
+use callboard_sim::model::service_type::TicketDecryptionAccount;
 use callboard_validator::document::keys::Key;
 
 use super::cmdlets::{account_cmdlet, sql_address};
+use super::facts::describe_assumed_account;
 use super::fixes::fix_to_json;
 use super::wording::{CallChainDescriber, format_account, truncate_identifier};
 use crate::answer::line::restyle;
@@ -60,13 +62,31 @@ impl CallChainDescriber<'_> {
         };
         let describe = |cause: &FailureCause| {
             let (owner, fact) = self.fact_behind(cause)?;
-            let text = restyle(&self.describe_cause(cause));
+            let mut text = restyle(&self.describe_cause(cause));
+            if let Some(service) = self.assumed_user_of(&owner) {
+                text += &format!("; assumed: {}", describe_assumed_account(service));
+            }
             Some(ErrorCauseV1 {
                 is_stated: !self.rests_on_default(cause),
                 ..self.cause_from_fact(&owner, fact, hop, text)
             })
         };
         faults.iter().filter_map(describe).collect()
+    }
+
+    /// Returns the service that has this account only by default. The check of a wrong account would confirm the cause.
+    fn assumed_user_of(&self, owner: &FactOwner) -> Option<&CalledService> {
+        let FactOwner::Account(account) = owner else { return None };
+        let has_account = |hop| {
+            let to = self.call_route.endpoint(hop, self.role_placement);
+            to.service.service_type.properties().ticket_decryption_account
+                != TicketDecryptionAccount::Computer
+                && to.network_account().is_some_and(|own| own.eq_ignore_ascii_case(account))
+        };
+        let mut services = self.call_route.legs.iter().map(|leg| &leg.service).enumerate();
+        services
+            .find(|(hop, service)| service.identity_is_assumed && has_account(*hop))
+            .map(|(_, service)| service)
     }
 
     fn drops_user(self) -> bool {

@@ -34,6 +34,11 @@ impl CallChainDescriber<'_> {
     }
 
     pub(super) fn describe_default(self, default: &DecidingDefault) -> ChainDefaultV1 {
+        let plain = self.describe_default_without_key(default);
+        ChainDefaultV1 { assumed: format!("{} (`{}`)", plain.assumed, plain.key), ..plain }
+    }
+
+    pub(super) fn describe_default_without_key(self, default: &DecidingDefault) -> ChainDefaultV1 {
         let Row { mut assumed, check, .. } = self.describe_fact(&default.owner, default.fact);
         let (table, name, number) = self.locate_table(&default.owner);
         if let Some(name) = &name
@@ -50,8 +55,7 @@ impl CallChainDescriber<'_> {
             name,
             number,
             key,
-            assumed: format!("{assumed} (`{key}`)"),
-            doubt: default.is_doubtful.then_some(assumed),
+            assumed,
             otherwise: default.otherwise.name(),
             changes_verdict: default.changes_verdict,
             command: check.command,

@@ -116,12 +116,11 @@ pub(super) fn collect(file: &str, purpose: &str) -> LineV1 {
 /// Shows the defaults that decide the result and are often wrong, each with its check.
 pub(super) fn show_defaults(answer: &mut Answer, file: &str, chain: &ChainV1) {
     let is_asked = |key: &str| chain.question.as_ref().is_some_and(|question| question.key == key);
-    let open = chain.defaults.iter().flatten().filter(|default| !is_asked(default.key));
-    let defaults: Vec<_> = open.filter_map(|default| Some((default, default.doubt.as_ref()?))).collect();
+    let defaults: Vec<_> = chain.doubtful_defaults.iter().filter(|default| !is_asked(default.key)).collect();
     let shown =
         if chain.arrival.is_success() && chain.kerberos_fix.is_none() { LIKELIEST_DEFAULTS } else { 1 };
-    for (default, assumed) in defaults.iter().take(shown) {
-        let text = format!("{assumed}; check{}", place(default.run_on.as_deref()));
+    for default in defaults.iter().take(shown) {
+        let text = format!("{}; check{}", default.assumed, place(default.run_on.as_deref()));
         answer.show(
             LineV1::new(LabelV1::Assumed, text).with_commands([CommandV1::on_server(&default.command)]),
         );

@@ -103,9 +103,11 @@ pub(crate) fn from_answer(estate: &Estate, answer: &ChainAnswer) -> ChainV1 {
             assumed.push(text);
         }
     }
+    let doubtful = answer.deciding_defaults.iter().flatten().filter(|one| one.is_doubtful);
     ChainV1 {
         assumed,
         defaults,
+        doubtful_defaults: doubtful.map(|one| wording.describe_default_without_key(one)).collect(),
         suspects: wording.list_suspects(),
         after_failover: !answer.is_placement_from_estate,
         fixes: answer.fixes.iter().flatten().map(|fix| fix_to_json(answer, fix)).collect(),
@@ -198,6 +200,7 @@ fn from_outcome(estate: &Estate, wording: CallChainDescriber<'_>) -> ChainV1 {
         question: None,
         error: None,
         doubts,
+        doubtful_defaults: Vec::new(),
         before: None,
         arrival: outcome.verdict,
         opens_no_session: wording.rejects_anonymous_session(),

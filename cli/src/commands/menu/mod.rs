@@ -49,6 +49,8 @@ struct Menu {
     estate: Option<String>,
     /// What makes an estate from the files. The page runs it whenever they change.
     import: Option<Action>,
+    /// Whether to say nothing of an import that made no estate.
+    hides_import: bool,
     /// What can be asked, the likeliest first.
     questions: Vec<Action>,
     what_if: Option<faults::WhatIf>,
@@ -108,6 +110,10 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let estate =
         imported.or_else(|| sorted.estate().map(str::to_owned)).filter(|name| io.files.read(name).is_ok());
     let report = estate.as_ref().map(|name| check::estate(io.files.as_ref(), name));
+    // A cluster.log may have no description of its cluster, and nobody who asks for a cause misses it.
+    let hides_import = estate.is_none()
+        && inputs.iter().all(|name| sorted.is_log(name))
+        && !matches!(args.goal, Some(Goal::Survive | Goal::Patch));
     let missing = report.as_ref().filter(|report| import.is_some() && lacks_release(report)).map(|_| Missing {
         label: "Your files do not say which release of Windows Server this is. Quorum and heartbeats depend on it.",
         option: RELEASE_OPTION,
@@ -156,6 +162,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         files: sorted.descriptions,
         estate,
         import,
+        hides_import,
         questions,
         what_if,
         missing,

@@ -11,7 +11,7 @@ use crate::error::Error;
 
 #[derive(Debug, Default, PartialEq, clap::Args)]
 pub(crate) struct ChainAnswers {
-    /// What is the DNS name of your domain?
+    /// What is the DNS name of your domain? `echo %USERDNSDOMAIN%` shows it
     #[arg(long, value_name = "corp.example", help_heading = NEEDED)]
     domain: Option<String>,
     /// Which user gets the error?
@@ -23,7 +23,7 @@ pub(crate) struct ChainAnswers {
     /// Which system does that computer have?
     #[arg(long, value_parser = [PossibleValue::new("windows").help("Windows"), PossibleValue::new("linux").help("Linux or macOS")])]
     system: Option<String>,
-    /// Which service, if any, is in the middle?
+    /// Which service, if any, is in the middle? For a linked server, it is the first SQL Server
     #[arg(long, value_enum, value_name = "KIND")]
     via: Option<ServiceKind>,
     /// On which server is the service in the middle?
@@ -108,6 +108,9 @@ impl ChainAnswers {
             draft.assume(
                 "the user works on none of these servers, but on a computer that is called CLIENT here",
             );
+        }
+        if self.user.is_none() {
+            draft.assume("the user has an ordinary domain account, which is called User here");
         }
         let mut caller = client;
         for service in &services {

@@ -67,6 +67,9 @@ pub struct ChainV1 {
     /// The assumptions against which the estate or a source speaks.
     #[serde(skip)]
     pub(crate) doubts: Vec<String>,
+    /// The defaults that are often wrong, worded without their keys.
+    #[serde(skip)]
+    pub(crate) doubtful_defaults: Vec<ChainDefaultV1>,
     /// The chain's result without the domain change of `--kdc-update` or `--ntlm`; missing without those
     /// options.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -151,9 +154,6 @@ pub struct ChainDefaultV1 {
     pub key: &'static str,
     /// The default, as it is listed in `assumed`.
     pub assumed: String,
-    /// The default without its key, if it is often wrong.
-    #[serde(skip)]
-    pub(crate) doubt: Option<String>,
     /// The verdict with the likeliest other value.
     pub otherwise: &'static str,
     /// Whether another value changes the verdict. If not, it removes a cause or changes a protocol.

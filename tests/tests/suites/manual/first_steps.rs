@@ -65,6 +65,29 @@ fn a_server_is_read_as_people_write_it() {
 }
 
 #[test]
+fn a_cause_in_an_account_says_if_that_account_is_a_guess() {
+    let hop = ["hop", "--error", r"Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'."];
+    for (middle, is_guess) in [
+        ("sql-server", true),
+        ("report-server", true),
+        (r"sql-server --via-account FIR\svc", false),
+        ("winrm", false),
+    ] {
+        let said = ask(&format!("chain --domain fir.example --server B --via-server A --via {middle}"), &hop);
+        let cause = said["chains"][0]["error"]["causes"][0]["text"].as_str().unwrap();
+        assert_eq!(cause.ends_with("runs as the computer"), is_guess, "{middle}: {cause}");
+    }
+}
+
+#[test]
+fn the_page_of_a_plan_without_steps_says_what_a_person_must_do() {
+    let change = Change::between("", "");
+    assert_eq!(change.run("new cluster --servers A,B --witness none -o @pair.toml").code, 0);
+    change.run("plan @pair.toml --change fix -o @plan.html");
+    assert!(change.read("plan.html").contains("file share or cloud witness"));
+}
+
+#[test]
 fn answers_that_contradict_each_other_are_refused_with_the_reason() {
     for (answers, reason) in [
         ("cluster", "name the servers"),
