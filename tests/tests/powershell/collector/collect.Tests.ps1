@@ -45,6 +45,14 @@ Describe 'The script changes nothing' {
     It 'and a query with <_>' -ForEach 'INTO x FROM', 'DROP DATABASE x SELECT 1 FROM', '; USE x; SELECT 1 FROM' {
         Find-Change $Source.Replace('SELECT * FROM', "SELECT * $_") | Should -Not -BeNullOrEmpty
     }
+    It 'and dynamic SQL with <New>' -ForEach @(
+        @{ Old = 'FROM msdb.dbo.sysjobs j'; New = 'INTO x FROM msdb.dbo.sysjobs j' }
+        @{ Old = 'AND sid IS NOT NULL'; New = 'DROP TABLE x' }
+        @{ Old = 'Read-Result $Server $objects'; New = 'Read-Result $Server $Folder' }
+        @{ Old = '$results = New-Object'; New = '$Text = $Folder; $results = New-Object' }
+        @{ Old = 'QUOTENAME(d.name)'; New = 'd.name' }
+        @{ Old = 'sp_executesql @users'; New = 'sp_executesql @other' }
+    ) { Find-Change $Source.Replace($Old, $New) | Should -Not -BeNullOrEmpty }
     It 'on the made-up cluster' {
         function Get-All { Get-ClusterGroup; Get-ClusterResource; Get-ClusterNode; Get-Cluster; Get-ChildItem HKLM:\ -Recurse; Get-ChildItem $Alma.Disk -Recurse | Select-Object FullName, LastWriteTime }
         $before = Get-All | Out-String -Width 300
