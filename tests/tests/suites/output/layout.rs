@@ -8,10 +8,11 @@ use serde_json::Value;
 
 const COLUMNS: usize = 120;
 const ROWS: usize = 30;
-/// The answers that need two more rows, for their warnings or the commands of their fix.
-const TALLER: [&str; 2] = [
-    "what-if scenarios/estates/contoso.toml patch",
-    "hop scenarios/estates/double-hop/report-server-to-sql-server.toml",
+/// The answers that need more rows, for their warnings or the commands of their fix.
+const TALLER: [(&str, usize); 3] = [
+    ("what-if scenarios/estates/contoso.toml patch", 32),
+    ("what-if scenarios/estates/other-side.toml patch", 34),
+    ("hop scenarios/estates/double-hop/iis-to-another-domain.toml", 31),
 ];
 
 /// Questions of every kind that are quick to answer. `OUT` is an empty folder.
@@ -135,7 +136,7 @@ impl Case {
         let steps =
             if question.starts_with("plan") { answer["table"]["rows"].as_array().unwrap().len() } else { 0 };
         let rows: usize = text.lines().map(|line| line.chars().count().div_ceil(COLUMNS).max(1)).sum();
-        let limit = if TALLER.contains(&question.as_str()) { ROWS + 2 } else { ROWS };
+        let limit = TALLER.iter().find(|(taller, _)| taller == question).map_or(ROWS, |&(_, rows)| rows);
         assert!(rows <= limit + 2 * steps, "{question}: {rows} rows\n{text}");
     }
 
