@@ -19,6 +19,7 @@ $People = @{
     }
     'load balancer|security groups|secondary private address' = { }
     '^The cluster shows that the plan has come further' = { }
+    '^The routing address of \S+ stays' = { }
 }
 
 function Install-SqlServer($Node, $To) { Invoke-Command $Node { setup.exe /ACTION=Upgrade /INSTANCENAME=MSSQLSERVER "/RELEASE=$using:To" } }
