@@ -41,6 +41,10 @@ function Open-Trip([string] $State) {
 function Invoke-Person($Result) {
     foreach ($one in $Result.statements) {
         if ($one.awaits) { Start-Sleep 60 }
+        if ($Result.message -match 'use the name that (SUSER_SNAME\(\w+\))') {
+            $login = Invoke-Sqlcmd -ServerInstance $one.server -Query "SELECT $($Matches[1]) AS name"
+            $one.statement = $one.statement.Replace('NT AUTHORITY\SYSTEM', $login.name)
+        }
         Invoke-Sqlcmd -ServerInstance $one.server -Database master -Query $one.statement
     }
     if ($Result.statements) { return }
