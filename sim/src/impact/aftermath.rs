@@ -23,6 +23,8 @@ use crate::world::{ResourceState, World};
 
 /// The time for which the simulation continues after a run, to see whether the cluster's own retries succeed.
 const LATE_RECOVERY_WINDOW: Millis = Millis::hours(6);
+/// The retry periods for which one resource is followed. At one a second, the window would have 21,600.
+const MAX_RETRY_PERIODS: u64 = 1_000;
 
 /// The consequences of a run: broken promises, wrong configurations, overloads and later recovery.
 #[derive(Debug, Clone, Default)]
@@ -137,9 +139,18 @@ impl RunConsequences {
             .filter(|outage| outage.to.is_none() && is_needed_by_clients(estate, outage.resource))
             .map(|outage| outage.resource)
             .collect();
+        if offline.is_empty() {
+            return;
+        }
+        let cutoffs = retry_cutoffs(estate, run.last.now);
         for _ in 0..step_limit(world.resources.len()) {
-            if offline.is_empty() || !step_into(scenario, &mut world, &mut Nominal, &mut output) {
+            if !step_into(scenario, &mut world, &mut Nominal, &mut output) {
                 break;
+            }
+            for &(resource, cutoff) in &cutoffs {
+                if world.now > cutoff {
+                    world.queue.cancel_all(|event| event == Event::RetryDue(resource));
+                }
             }
             for resource in &offline {
                 if world.serving(estate, *resource) {
@@ -150,6 +161,16 @@ impl RunConsequences {
             }
         }
     }
+}
+
+/// Lists the resources that retry too often to be followed through the whole window, each with its last moment.
+fn retry_cutoffs(estate: &Estate, start: SimTime) -> Vec<(ResourceId, SimTime)> {
+    let cutoff = |resource: ResourceId| {
+        let period = estate.resources[resource].retry_period_on_failure?;
+        let span = Millis(period.0.saturating_mul(MAX_RETRY_PERIODS));
+        (span < LATE_RECOVERY_WINDOW).then(|| (resource, start + span))
+    };
+    estate.resources.ids().filter_map(cutoff).collect()
 }
 
 fn unknown_ssis_configurations(estate: &Estate, world: &World) -> Vec<(ResourceId, MissingInformation)> {
