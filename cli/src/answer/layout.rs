@@ -149,11 +149,13 @@ impl Layout {
             detach_command(line, &self.known_commands);
         }
         let next = self.take_next_step(headline.tone);
+        self.hide_repeated_fixes();
         let mut groups: Vec<Vec<LineV1>> = self.groups.into_iter().map(|group| group.lines).collect();
         // Two roles with one cause say the same.
         let mut seen = BTreeSet::new();
         groups.retain(|lines| seen.insert(lines.clone()));
-        let lines = groups.concat();
+        let mut lines = groups.concat();
+        lines.dedup_by(|cause, problem| repeats_problem(cause, problem));
 
         let mut blocks = Vec::from_iter(self.overview.and_then(to_block));
         if !lines.is_empty() {
@@ -180,6 +182,14 @@ impl Layout {
                 how => self.show_together([what].into_iter().chain(how.map(|how| to_read("it", how)))),
             }
         }
+    }
+
+    /// Removes the advice whose commands a fix shows already.
+    fn hide_repeated_fixes(&mut self) {
+        let lines = self.groups.iter().flat_map(|group| &group.lines);
+        let fixes = lines.filter(|line| line.label == LabelV1::Fix && !line.commands.is_empty());
+        let shown: Vec<Vec<CommandV1>> = fixes.map(|fix| fix.commands.clone()).collect();
+        self.hide(|line| line.label == LabelV1::ToDo && shown.contains(&line.commands));
     }
 
     /// Chooses the next step, and removes the advice that only repeats it.
@@ -211,6 +221,13 @@ impl Group {
             _ => None,
         }
     }
+}
+
+fn repeats_problem(cause: &LineV1, problem: &LineV1) -> bool {
+    (cause.label, problem.label) == (LabelV1::Cause, LabelV1::Problem)
+        && cause.commands.is_empty()
+        && cause.steps.is_empty()
+        && problem.text.contains(&cause.text)
 }
 
 /// Returns the place of a label in an answer. Where the verdict waits for facts, they are its reason.

@@ -64,7 +64,7 @@ pub const KINDS: [KindInfo; 5] = [
         harm: "it can't use the databases",
         copy: Some(CopyCommand { name: "Copy-DbaLogin", parameter: "Login", switches: &[] }),
         caution: "The copy must keep the SID.",
-        caution_to_replace: "That gives its databases and jobs there to sa, and orphans its users in that instance's own databases.",
+        caution_to_replace: "That gives its databases and jobs there to sa, and orphans its users in databases of no group.",
     },
     KindInfo {
         kind: ServerObjectKind::Job,

@@ -115,7 +115,10 @@ impl MessagePattern {
         let tail = text.between(position, text.normalized.len());
         names.set_placeholder(
             open,
-            leading_quoted_text(tail).or_else(|| tail.split_whitespace().next()).unwrap_or_default(),
+            leading_quoted_text(tail)
+                .or_else(|| in_parentheses(tail))
+                .or_else(|| tail.split_whitespace().next())
+                .unwrap_or_default(),
         );
         Some(names)
     }
@@ -149,6 +152,10 @@ impl MentionedNames {
         };
         *field = name.and_then(clean_name);
     }
+}
+
+fn in_parentheses(text: &str) -> Option<&str> {
+    text.trim_start_matches([':', ' ']).trim_end().strip_prefix('(')?.strip_suffix(')')
 }
 
 /// Drops the `)` that closes the pattern around a name. One that belongs to the name stays.

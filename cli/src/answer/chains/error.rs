@@ -74,7 +74,7 @@ impl CallChainDescriber<'_> {
         faults.iter().filter_map(describe).collect()
     }
 
-    /// Returns the service that has this account only by default. The check of a wrong account would confirm the cause.
+    /// Returns the service that has this account only by default. If that guess is wrong, so is the check.
     fn assumed_user_of(&self, owner: &FactOwner) -> Option<&CalledService> {
         let FactOwner::Account(account) = owner else { return None };
         let has_account = |hop| {

@@ -7,6 +7,7 @@ use callboard_sim::model::server_object::{Cost, Difference, ServerObjectKind};
 use callboard_validator::finding::Finding;
 
 use crate::analysis::checkup::Edit;
+use crate::answer::line::restyle;
 use crate::answer::validation::finding_clause;
 use crate::answer::wording::format_role;
 use crate::json::checkup::ProblemV1;
@@ -53,12 +54,21 @@ pub(super) fn add_command_and_price(estate: &Estate, edits: &[Edit], described: 
     if let ([only], [_]) = (&gaps[..], edits) {
         described.command = Cure::of(only).command;
     }
-    let has = |kind, difference| gaps.iter().any(|gap| gap.kind == kind && gap.difference == difference);
-    if has(ServerObjectKind::Login, Difference::Differs) {
-        described.price.push("to drop a login orphans its users in that instance's own databases".to_owned());
+    for price in gaps.iter().filter_map(describe_price) {
+        if !described.price.contains(&price) {
+            described.price.push(price);
+        }
     }
-    if has(ServerObjectKind::Job, Difference::Missing) {
-        described.price.push("a job is copied disabled, and must be enabled after a failover".to_owned());
+}
+
+fn describe_price(gap: &Gap) -> Option<String> {
+    match (gap.kind, gap.difference) {
+        // dbatools keeps the SID by itself.
+        (ServerObjectKind::Login, Difference::Missing) => None,
+        (ServerObjectKind::Job, Difference::Missing) => {
+            Some("a job is copied disabled, and must be enabled after a failover".to_owned())
+        }
+        _ => Cure::of(gap).caution.map(restyle),
     }
 }
 

@@ -149,7 +149,7 @@ fn headline(logs: &LogAnalysisV1, shown: &IncidentV1) -> Headline {
     }
     let cause = restyle(&shown.cause_text);
     let count = if faults == 0 { "no known fault".to_owned() } else { count_with_noun(faults, "fault") };
-    headline.saying(format!("{count}; the one at {}: {cause}", shown.position().date_and_time()))
+    headline.saying(format!("{count} among them; at {}: {cause}", shown.position().date_and_time()))
 }
 
 fn show_incident(answer: &mut Answer, incident: &IncidentV1, is_one_of_several: bool) {

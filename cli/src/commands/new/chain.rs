@@ -11,7 +11,7 @@ use crate::error::Error;
 
 #[derive(Debug, Default, PartialEq, clap::Args)]
 pub(crate) struct ChainAnswers {
-    /// What is the DNS name of your domain? `echo %USERDNSDOMAIN%` shows it
+    /// What is the DNS name of your domain? `cmd /c echo %USERDNSDOMAIN%` shows it
     #[arg(long, value_name = "corp.example", help_heading = NEEDED)]
     domain: Option<String>,
     /// Which user gets the error?

@@ -8,12 +8,8 @@ use serde_json::Value;
 
 const COLUMNS: usize = 120;
 const ROWS: usize = 30;
-/// The answers that need more rows, for their warnings or the commands of their fix.
-const TALLER: [(&str, usize); 3] = [
-    ("what-if scenarios/estates/contoso.toml patch", 32),
-    ("what-if scenarios/estates/other-side.toml patch", 34),
-    ("hop scenarios/estates/double-hop/iis-to-another-domain.toml", 31),
-];
+/// The answer that needs two more rows for its warnings.
+const TALLER: &str = "what-if scenarios/estates/contoso.toml patch";
 
 /// Questions of every kind that are quick to answer. `OUT` is an empty folder.
 const QUESTIONS: &[&str] = &[
@@ -136,7 +132,7 @@ impl Case {
         let steps =
             if question.starts_with("plan") { answer["table"]["rows"].as_array().unwrap().len() } else { 0 };
         let rows: usize = text.lines().map(|line| line.chars().count().div_ceil(COLUMNS).max(1)).sum();
-        let limit = TALLER.iter().find(|(taller, _)| taller == question).map_or(ROWS, |&(_, rows)| rows);
+        let limit = if question == TALLER { ROWS + 2 } else { ROWS };
         assert!(rows <= limit + 2 * steps, "{question}: {rows} rows\n{text}");
     }
 
@@ -180,6 +176,16 @@ fn an_answer_has_a_verdict_whole_commands_and_one_next_step_and_loses_nothing() 
         case.assert_laws();
         case.keeps_commands_whole(20);
         case.has_every_sentence_when_verbose();
+    }
+}
+
+#[test]
+fn a_cure_stands_once_with_all_of_its_harm() {
+    for question in ["what-if shipped:other-side patch", "report shipped:other-side -o OUT/report.html"] {
+        let text = ask(question, &[], None);
+        let counts =
+            ["Copy-DbaLogin", "jobs there to sa", "orphans"].map(|words| text.matches(words).count());
+        assert_eq!(counts, [1; 3], "{text}");
     }
 }
 

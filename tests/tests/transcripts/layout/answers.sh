@@ -209,7 +209,7 @@ callboard hop my.toml
 
 ## Logs have every change in a table, and then one incident
 callboard explain shipped:logs
-#> 3 FAILOVERS  1 fault; the one at 2026-03-10 14:02:19: the lease between SQL Server and the cluster expired on N1
+#> 3 FAILOVERS  1 fault among them; at 2026-03-10 14:02:19: the lease between SQL Server and the cluster expired on N1
 #>
 #> WHEN                 ROLE   FROM  TO  AWAY          WHY
 #> 2026-03-10 02:10:04  Sales  N1    N2  4 s           node-stopped

@@ -78,7 +78,7 @@ pub(super) const CLUSTER_LOG_SIGNATURES: &[LogSignature] = &[
 
     log_signature(UnexplainedFailure, "{resource} fails",
         &["[RHS] Resource {resource} IsAlive has indicated failure", "IsAlive has indicated failure", "FAILURENOTIFICATION for {resource}, gen(",
-          "Online for resource {resource} failed"]),
+          "RcmResource::HandleFailure: {resource}", "Online for resource {resource} failed"]),
     log_signature(UnexplainedFailure, "the availability group fails its health check", &["not healthy with given HealthCheckTimeout", "[hadrag] Resource Alive result 0"]),
     log_signature(TimelineContext, "somebody simulates a failure", &["RcmApi::FailResource"]),
     log_signature(TimelineContext, "somebody takes a role or a resource offline", &["RcmApi::OfflineResource", "RcmApi::OfflineGroup"]),
