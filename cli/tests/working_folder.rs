@@ -139,7 +139,7 @@ fn exports_and_states_are_never_replaced_and_the_gate_rejects_ambiguous_exports(
         r#"
         samples=$ESTATES/../../tests/tests/exports; mkdir ex; cp "$samples/alma.collected.json" ex/a.json
         ends 0 import ex -o now; sed '0,/priority = 2000/s//priority = 3000/' now/estate.toml >now/new.toml
-        ends 0 plan now/estate.toml now/new.toml -o plan.json; gate="gate plan.json --approved $(sed -n 's/^Hash to approve: //p' out)"
+        ends 0 plan now/estate.toml now/new.toml -o plan.json; gate="gate plan.json --approved $(sed -n 's/^Approve  *//p' out)"
         ends 2 gate plan.json --approved wrong --current ex/a.json -o ex/a.json
         ends 2 $gate --current ex -o ex/a.json; cmp ex/a.json "$samples/alma.collected.json"
         for again in 1 2; do ends 0 what-if ex lose ALMA1 -o ex/result.txt; done
