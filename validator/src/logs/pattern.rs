@@ -154,8 +154,19 @@ impl MentionedNames {
     }
 }
 
+/// Returns what the leading parentheses enclose. A name can have its own, as `SQL Server (SALES)` does.
 fn in_parentheses(text: &str) -> Option<&str> {
-    text.trim_start_matches([':', ' ']).trim_end().strip_prefix('(')?.strip_suffix(')')
+    let inner = text.trim_start_matches([':', ' ']).strip_prefix('(')?;
+    let mut depth = 0;
+    for (at, character) in inner.char_indices() {
+        match character {
+            '(' => depth += 1,
+            ')' if depth == 0 => return Some(&inner[..at]),
+            ')' => depth -= 1,
+            _ => {}
+        }
+    }
+    None
 }
 
 /// Drops the `)` that closes the pattern around a name. One that belongs to the name stays.

@@ -246,7 +246,7 @@ fn describe_risks(fix: &CallChainFix) -> Vec<String> {
         .any(is_resource_based)
     {
         Some(
-            "That account can then act as any user, without a logon, at every service of the target's account.",
+            "The account that delegates can then act as any user, without a logon, at every service of the target's account.",
         )
     } else {
         (weakness.is_none() && fix.outcome_after_fix.uses_forwarded_tgt()).then_some(

@@ -129,13 +129,16 @@ fn each_end_of_a_clustered_instance_has_its_cause() {
 
 #[test]
 fn a_failure_that_the_cluster_handles_is_an_incident_of_that_resource() {
-    for name in ["Orders", "Cluster Disk 1", "SQL Server (SALES)"] {
+    let names = ["Orders", "Cluster Disk 1", "SQL Server (SALES)"];
+    for (name, rest) in
+        names.into_iter().flat_map(|name| ["", ".", " again", " (2)"].map(|rest| (name, rest)))
+    {
         let line = format!(
-            "00000a1c.00000b2c::2026/02/10-08:17:45.000 ERR   [RCM] rcm::RcmResource::HandleFailure: ({name})"
+            "00000a1c.00000b2c::2026/02/10-08:17:45.000 ERR   [RCM] rcm::RcmResource::HandleFailure: ({name}){rest}"
         );
         let mut set = LogSet::default();
         set.read(&mut line.as_bytes()).expect("memory can be read");
         let failed = Vec::from_iter(set.diagnose().incidents.into_iter().map(|one| one.resource));
-        assert_eq!(failed, [Some(name.to_owned())]);
+        assert_eq!(failed, [Some(name.to_owned())], "{line}");
     }
 }
