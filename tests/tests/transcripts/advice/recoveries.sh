@@ -1,15 +1,24 @@
 # The advice after a failure is simulated before it is shown.
 
 ## A replica whose network is down is not the one to go on with
-callboard what-if shipped:contoso network-cut "Head office LAN" | grep -i '^a failover to'
-#> A failover to SQL3 can lose data of Orders: it is asynchronous, and is about 24.6 s behind, with the time in which the primary worked without it.
+callboard what-if shipped:contoso network-cut "Head office LAN" | labelled Data
+#> Data     a failover to SQL3 can lose data of Orders: it is asynchronous, and is about 24.6 s behind, with the time in which the primary worked without it
 
 ## After the loss of a site with the witness, two votes must come back; the forced way goes on to the way back
 two_sites
 to_do what-if sites.toml lose Main
 callboard what-if sites.toml lose Main --show recovery | sed -n '/^recovery 1/,$p'
-#> To do: Bring A1 and A2 back. Simulated: "AG1" is then online, and no committed data is lost.
-#>        If you can't, force quorum on DR1, then force a failover of "AG1" to DR1. Simulated: "AG1" is then online, but committed data can be lost. To fail over, run on DR1: ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS
+#> Recover  bring A1 and A2 back; then AG1 is online, and no committed data is lost (simulated)
+#> Or       if you can't, after these steps AG1 is online, but committed data can be lost (simulated):
+#>          1 make sure that no other node still runs these roles, and keep clients away from those that are lost (not simulated)
+#>          2 force quorum on DR1; run there:
+#>              Stop-Service ClusSvc; Start-ClusterNode -Name 'DR1' -FixQuorum
+#>          3 force a failover of AG1 to DR1; run there:
+#>              ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS
+#>          4 give DR1 a vote (not simulated); run on DR1:
+#>              (Get-ClusterNode -Name 'DR1').NodeWeight = 1
+#>          5 take the vote from A1 and A2 (not simulated); run on DR1:
+#>              (Get-ClusterNode -Name 'A1').NodeWeight = 0; (Get-ClusterNode -Name 'A2').NodeWeight = 0
 #> recovery 1
 #>    1. Bring A1 back.
 #>    2. Bring A2 back.
@@ -56,22 +65,46 @@ callboard what-if sites.toml lose Main --show recovery | sed -n '/^recovery 1/,$
 ## With the witness elsewhere, one node is enough
 two_sites
 sed -i '/^share/s/"Main"/"DR"/' sites.toml
-to_do what-if sites.toml lose Main | head -1
-#> To do: Bring A1 back. Simulated: "AG1" is then online, and no committed data is lost.
+callboard what-if sites.toml lose Main | labelled Recover
+#> Recover  bring A1 back; then AG1 is online, and no committed data is lost (simulated)
 
 ## If only a node with all data is back, quorum is forced there and nothing is lost
 two_sites
 to_do what-if sites.toml lose Main then start A2
-#> To do: Bring A1 back. Simulated: "AG1" is then online, and no committed data is lost.
-#>        If you can't, force quorum on A2, then force a failover of "AG1" to A2, then resume data movement of "AG1" to DR1. Simulated: "AG1" is then online, and no committed data is lost. To fail over, run on A2: ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS
+#> Recover  bring A1 back; then AG1 is online, and no committed data is lost (simulated)
+#> Or       if you can't, after these steps AG1 is online, and no committed data is lost (simulated):
+#>          1 make sure that no other node still runs these roles, and keep clients away from those that are lost (not simulated)
+#>          2 force quorum on A2; run there:
+#>              Stop-Service ClusSvc; Start-ClusterNode -Name 'A2' -FixQuorum
+#>          3 force a failover of AG1 to A2; run there:
+#>              ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS
+#>          4 resume data movement of AG1 to DR1; run there:
+#>              ALTER DATABASE [Shop] SET HADR RESUME
+#>          5 give DR1 a vote (not simulated); run on A2:
+#>              (Get-ClusterNode -Name 'DR1').NodeWeight = 1
+#>          6 take the vote from A1 (not simulated); run on A2:
+#>              (Get-ClusterNode -Name 'A1').NodeWeight = 0
 
 ## A lone replica can commit only after the required secondaries are given up
 two_sites
 sed -i 's/databases =/required-synchronized-secondaries-to-commit = 1, &/' sites.toml
 to_do what-if sites.toml lose Main
-#> To do: Bring A1 and A2 back. Simulated: "AG1" is then online, and no committed data is lost.
-#>        If you can't, force quorum on DR1, then force a failover of "AG1" to DR1, then set REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT of "AG1" to 0. Simulated: "AG1" is then online, but committed data can be lost. To fail over, run on DR1: ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS
-#>        Your decision: Set REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT of "AG1" to 0. Simulated: "AG1" then recovers from that failure within about 30 s. The price: a commit is then sure of fewer copies.
+#> Fix      your decision: set REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT of AG1 to 0
+#>          AG1 then recovers from that failure within about 30 s (simulated)
+#>          the price: a commit is then sure of fewer copies
+#> Recover  bring A1 and A2 back; then AG1 is online, and no committed data is lost (simulated)
+#> Or       if you can't, after these steps AG1 is online, but committed data can be lost (simulated):
+#>          1 make sure that no other node still runs these roles, and keep clients away from those that are lost (not simulated)
+#>          2 force quorum on DR1; run there:
+#>              Stop-Service ClusSvc; Start-ClusterNode -Name 'DR1' -FixQuorum
+#>          3 force a failover of AG1 to DR1; run there:
+#>              ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS
+#>          4 set REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT of AG1 to 0; run on DR1:
+#>              ALTER AVAILABILITY GROUP [AG1] SET (REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT = 0)
+#>          5 give DR1 a vote (not simulated); run on DR1:
+#>              (Get-ClusterNode -Name 'DR1').NodeWeight = 1
+#>          6 take the vote from A1 and A2 (not simulated); run on DR1:
+#>              (Get-ClusterNode -Name 'A1').NodeWeight = 0; (Get-ClusterNode -Name 'A2').NodeWeight = 0
 
 ## A sweep gives the same ways
 two_sites
@@ -83,23 +116,46 @@ callboard sweep sites.toml --show groups | grep -A 4 '^  If site'
 #>            If you can't, force quorum on DR1, then force a failover of "AG1" to DR1. Simulated: "AG1" is then online, but committed data can be lost. To fail over, run on DR1: ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS
 
 ## Forced quorum alone brings nothing of Contoso back, and two roles can't run in the branch
-to_do what-if shipped:contoso lose "Head office" | head -2
-#> To do: Bring SQL1 back. Simulated: "Documents", "Finance" and "Orders" are then online, and no committed data is lost.
-#>        If you can't, force quorum on SQL3, then force a failover of "Orders" to SQL3. Simulated: "Orders" is then online, but committed data can be lost. "Documents" and "Finance" stay offline. To fail over, run on SQL3\SHOP: ALTER AVAILABILITY GROUP [Orders availability group] FORCE_FAILOVER_ALLOW_DATA_LOSS
+callboard what-if shipped:contoso lose "Head office" | labelled Recover Or
+#> Recover  bring SQL1 back; then Documents, Finance and Orders are online, and no committed data is lost (simulated)
+#> Or       if you can't, after these steps Orders is online, but committed data can be lost (simulated). Documents and Finance stay offline:
+#>          1 make sure that no other node still runs these roles, and keep clients away from those that are lost (not simulated)
+#>          2 force quorum on SQL3; run there:
+#>              Stop-Service ClusSvc; Start-ClusterNode -Name 'SQL3' -FixQuorum
+#>          3 force a failover of Orders to SQL3; run on SQL3\SHOP:
+#>              ALTER AVAILABILITY GROUP [Orders availability group] FORCE_FAILOVER_ALLOW_DATA_LOSS
+#>          4 take the vote from SQL1 and SQL2 (not simulated); run on SQL3:
+#>              (Get-ClusterNode -Name 'SQL1').NodeWeight = 0; (Get-ClusterNode -Name 'SQL2').NodeWeight = 0
 
 ## A repair names what failed
 to_do what-if shipped:k2 network-cut "Cluster Network 1"
 to_do what-if shipped:k2 disk-path-loss "Disk S"
 to_do what-if shipped:k2 ad-loss then restart SQLV1
-#> To do: Repair network "Cluster Network 1", then bring "SQLG" online. Simulated: "SQLG" is then online.
-#> To do: Reconnect disk "Disk S", then bring "SQLG" online. Simulated: "SQLG" is then online.
-#> To do: Bring a domain controller back, then bring "SQLG" online. Simulated: "SQLG" is then online.
+#> Recover  after these steps SQLG is online (simulated):
+#>          1 repair network "Cluster Network 1"
+#>          2 bring SQLG online; run on N2:
+#>              Start-ClusterGroup -Name 'SQLG'
+#> Recover  after these steps SQLG is online (simulated):
+#>          1 reconnect disk "Disk S"
+#>          2 bring SQLG online; run on N2:
+#>              Start-ClusterGroup -Name 'SQLG'
+#> Recover  after these steps SQLG is online (simulated):
+#>          1 bring a domain controller back
+#>          2 bring SQLG online; run on N2:
+#>              Start-ClusterGroup -Name 'SQLG'
 
 ## A role that no repair brings back gets no recovery
 two_sites
 sed -i 's/failover-mode = "[A-Z]*"/&, granted-to-system = []/' sites.toml
-to_do what-if sites.toml restart AG1 | head -1
-#> To do: Remove the cause first: callboard found no repair or start that brings "AG1" back.
+to_do what-if sites.toml restart AG1
+#> Fix      grant NT AUTHORITY\SYSTEM its three permissions on replica A2 of AG1:
+#>            GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
+#>          AG1 then recovers from that failure within about 30 s (simulated)
+#> Fix      grant NT AUTHORITY\SYSTEM its three permissions on replica DR1 of AG1:
+#>            GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM]
+#>          DR1 can then run AG1 (simulated)
+#> Fix      run this on that instance, with the name from SUSER_SNAME(0x010100000000000512000000) if Windows is not English: GRANT ALTER ANY AVAILABILITY GROUP, CONNECT SQL, VIEW SERVER STATE TO [NT AUTHORITY\SYSTEM] (not simulated)
+#> To do    remove the cause first: callboard found no repair or start that brings AG1 back
 
 ## A repair takes only what its fault takes
 callboard what-if shipped:k2 repair N1 fault=node-power-off
@@ -111,14 +167,16 @@ callboard what-if shipped:k2 repair "Disk S" fault=disk-corrupt node=N1
 
 ## A group whose primary is a clustered instance moves with that instance
 clustered_primary
-callboard what-if hr.toml drain N1 | grep '^If\|^To do'
-callboard what-if hr.toml move AG1 to=N2 | grep '^If\|^To do'
+callboard what-if hr.toml drain N1 | labelled Verdict Problem Cause 'To do' Next
+callboard what-if hr.toml move AG1 to=N2 | labelled Verdict Problem Cause 'To do' Next
 callboard explain placement hr.toml AG1 | head -6
-#> If you drain N1, the drain fails: role "AG1" can't move, because "AG1" goes only with its instance "HR SQL".
-#> To do: First move role "HR": "AG1" follows its instance.
-#> If you move role "AG1" to N2, the cluster refuses `move`, because "AG1" goes only with its instance "HR SQL".
-#> To do: Move role "HR" to N2: "AG1" follows its instance.
-#> If its owner is lost, role "AG1" goes with its instance "HR SQL" to N2. Until then it is Online on N1.
+#> NO  you can't drain N1
+#> Problem  the drain fails: role AG1 can't move, because AG1 goes only with its instance "HR SQL"
+#> Next     first move role HR: AG1 follows its instance
+#> NO  you can't move role AG1 to N2
+#> Problem  the cluster refuses `move`, because AG1 goes only with its instance "HR SQL"
+#> Next     move role HR to N2: AG1 follows its instance
+#> PLACEMENT  if its owner is lost, role AG1 goes with its instance "HR SQL" to N2; until then it is Online on N1
 #>
 #> NODE  CHOICE   WHY
 #> N2    skipped  it gets the role only with the instance HR SQL
@@ -128,14 +186,21 @@ callboard explain placement hr.toml AG1 | head -6
 ## Without both nodes of that instance, the far replica can be forced
 clustered_primary
 to_do what-if hr.toml lose N1 N2
-#> To do: Bring N1 back. Simulated: "AG1" and "HR" are then online, and no committed data is lost.
-#>        If you can't, force quorum on DR1, then force a failover of "AG1" to DR1. Simulated: "AG1" is then online, but committed data can be lost. "HR" stays offline. To fail over, run on DR1: ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS
+#> Recover  bring N1 back; then AG1 and HR are online, and no committed data is lost (simulated)
+#> Or       if you can't, after these steps AG1 is online, but committed data can be lost (simulated). HR stays offline:
+#>          1 make sure that no other node still runs these roles, and keep clients away from those that are lost (not simulated)
+#>          2 force quorum on DR1; run there:
+#>              Stop-Service ClusSvc; Start-ClusterNode -Name 'DR1' -FixQuorum
+#>          3 force a failover of AG1 to DR1; run there:
+#>              ALTER AVAILABILITY GROUP [AG1] FORCE_FAILOVER_ALLOW_DATA_LOSS
+#>          4 take the vote from N1 and N2 (not simulated); run on DR1:
+#>              (Get-ClusterNode -Name 'N1').NodeWeight = 0; (Get-ClusterNode -Name 'N2').NodeWeight = 0
 
 ## Placement names the mode of a replica, not the list of owners that SQL Server keeps
 two_sites
 sed -i '/"A2"/s/AUTOMATIC/MANUAL/' sites.toml
 callboard explain placement sites.toml AG1 | head -6
-#> If its owner is lost, role "AG1" has no node to go to. Until then it is Online on A1.
+#> PLACEMENT  if its owner is lost, role AG1 has no node to go to; until then it is Online on A1
 #>
 #> NODE  CHOICE   WHY
 #> A2    skipped  its replica has manual failover

@@ -13,17 +13,18 @@ title = 'All is down'
 estate = 'shipped:m3'
 expect.final = { N1 = 'Down', N2 = 'Down', N3 = 'Down', G = 'Failed', App = 'Failed', 'Cluster Group' = 'Failed' }
 END
-callboard run wrong.toml --format brief
+callboard run wrong.toml | without_basis
 #> FAIL  All is down: 6 of 6 expectations not met
-#> wrong.toml:3 expects that N1 is Down at the end. Found: Up
-#> wrong.toml:3 expects that N2 is Down at the end. Found: Up
-#> wrong.toml:3 expects that N3 is Down at the end. Found: Up
-#> wrong.toml:3 expects that G is Failed at the end. Found: Online on N1
-#> wrong.toml:3 expects that App is Failed at the end. Found: Online on N1
-#> 1 more (--show expectations)
-#> As the cluster is set up, no role is interrupted.
-#> To do: The file and the simulation disagree: correct the expectation, or the cluster's settings.
-#> Simulated from wrong.toml; your cluster was not touched.
+#>
+#> Problem  wrong.toml:3 expects that N1 is Down at the end. Found: Up
+#>          wrong.toml:3 expects that N2 is Down at the end. Found: Up
+#>          wrong.toml:3 expects that N3 is Down at the end. Found: Up
+#>          wrong.toml:3 expects that G is Failed at the end. Found: Online on N1
+#>          wrong.toml:3 expects that App is Failed at the end. Found: Online on N1
+#>          1 more (--show expectations)
+#> Outage   no role is interrupted
+#>
+#> Next     the file and the simulation disagree: correct the expectation, or the cluster's settings
 #> [exit 1]
 
 ## An error is called expected only if the scenario lists it
@@ -32,12 +33,12 @@ title = 'A name without an address'
 estate = 'shipped:m3'
 change.resource = [{ name = 'SHOP', type = 'Network Name', group = 'G' }]
 END
-callboard run scenario.toml | grep -e '^FAIL' -e '^PASS' -e '^Expected'
+callboard run scenario.toml | grep -i -e ^FAIL -e ^PASS -e 'expected error'
 #> FAIL  A name without an address: 1 of 1 expectation not met
 echo "expect.validate = ['CLU016']" >> scenario.toml
-callboard run scenario.toml | grep -e '^FAIL' -e '^PASS' -e '^Expected'
+callboard run scenario.toml | grep -i -e ^FAIL -e ^PASS -e 'expected error'
 #> PASS  A name without an address: 1 of 1 expectation met
-#> Expected error CLU016: Network Name `SHOP` cannot come online, because it depends on no IP Address
+#> Note     expected error CLU016: Network Name `SHOP` cannot come online, because it depends on no IP Address
 
 ## Notes are counted, except those that the scenario expects or the estate accepts
 printf "title = 'Notes'\nestate = 'shipped:k2d'\n" > scenario.toml
@@ -57,13 +58,13 @@ printf "title = 'Down'\nestate = 'shipped:m3'\nexpect.final = { N1 = 'Down', N2 
 printf "title = 'Typo'\nestate = 'shipped:m3'\nexpect.final.N9 = 'Up'\n" > typo.toml
 callboard run up.toml down.toml --show expectations
 #> FAIL  2 scenarios: 1 passed, 1 failed
-#> To do: Run the failed scenario alone to see what happens.
 #>
 #> RESULT  SCENARIO
 #> fail    down.toml:3 expects that N1 is Down at the end. Found: Up
 #> pass    Up
 #>
-#> Simulated from 2 files; your cluster was not touched.
+#> Next     run the failed scenario alone to see what happens
+#> Simulated from 2 files; your cluster was not touched. More: -v
 #>
 #> pass          Up
 #> fail          Down
@@ -84,23 +85,19 @@ callboard run up.toml down.toml --format json | grep -e '"passed"' -e '"failed"'
 
 ## The scenarios that pass are listed up to 18
 for n in $(seq 18); do printf "title = 'Day $n'\nestate = 'shipped:m3'\n" > day-$n.toml; done
-callboard run . --format brief | grep -c '^pass'
+callboard run . | grep -c '^pass'
 #> 18
 cp day-1.toml day-19.toml
-callboard run . --format brief
+callboard run . | without_next
 #> PASS  19 scenarios: 19 passed, 0 failed
-#> Simulated from 19 files; your cluster was not touched.
 
-## A brief answer has at most 2,000 characters: the ends of long sentences give way
-brief() {
-  printf "title = 'Long'\nestate = 'shipped:m3'\nlesson.text = '%s'\n" "$(printf 'x%.0s' $(seq $1))" > long.toml
-  callboard run long.toml --format brief > answer
-  echo "$(wc -m < answer) characters, $(grep -c '\.\.\.$' answer) cut"
-}
-brief 1848
-#> 2000 characters, 0 cut
-brief 1849
-#> 1644 characters, 1 cut
+## A brief answer has at most 2,000 characters: the ends of long lines give way
+name=$(printf 'x%.0s' $(seq 240))
+folder=$name/$name/$name/$name && mkdir -p $folder
+printf "windows-server = '2019'\nnmae = 1\n" > $folder/estate.toml
+callboard validate $folder/estate.toml --format brief | grep -v ^.exit > answer
+[ "$(wc -m < answer)" -le 2000 ] && grep -c '\.\.\.$' answer
+#> 3
 
 ## The last line of a suite counts every scenario
 printf "title = 'Up'\nestate = 'shipped:m3'\n" > up.toml

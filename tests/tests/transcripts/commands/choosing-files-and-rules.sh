@@ -9,70 +9,71 @@ resource = [{ name = 'SHOP', type = 'Network Name', group = 'Shop' }]
 acknowledge = [{ rule = 'CLU009', reason = 'a lab' }, { rule = 'CLU016', reason = 'a lab' }]
 END
 callboard validate estate.toml --only CLU009,CLU016 --hide-acknowledged
-#> 1 error, 0 warnings, 0 notes in estate.toml.
+#> 1 ERROR  in estate.toml
 #>
-#> error   CLU016   estate.toml:4: Network Name `SHOP` cannot come online, because it depends on no IP Address
-#>         fix      add an IP Address of the same role to its dependencies
+#> Error    CLU016 estate.toml:4: Network Name `SHOP` cannot come online, because it depends on no IP Address
+#> Fix      add an IP Address of the same role to its dependencies
 #>
-#> Only files were checked, not your cluster. More: -v, --show skipped, `callboard explain CODE`.
+#> Next     fix the first finding; its page says why and how:
+#>            callboard explain CLU016
+#> Only files were checked, not your cluster. More: -v
 #> [exit 1]
 
 ## A mistake that keeps the chosen rule from being checked is reported with it
 printf "windows-server = '2019'\nnmae = 'Shop'\n" > estate.toml
 callboard validate estate.toml --only CLU009 --format brief
 #> 2 errors, 0 warnings, 0 notes in estate.toml.
-#> FINDING       PLACE          PROBLEM
-#> error SYN005  estate.toml:1  the estate has no node
-#> error SYN002  estate.toml:2  unknown key `nmae`
-#> Only files were checked, not your cluster. More: -v, --show skipped, `callboard explain CODE`.
+#> Error    SYN005 estate.toml:1: the estate has no node
+#>          SYN002 estate.toml:2: unknown key `nmae`
+#> Next     fix the first finding; its page says why and how:
+#>            callboard explain SYN005
 #> [exit 1]
 take scenarios/estates/k2/unclosed.ini.xml
 callboard validate unclosed.ini.xml --only SSIS015 --format brief
 #> 1 error, 0 warnings, 0 notes in unclosed.ini.xml.
-#> FINDING        PLACE               PROBLEM
-#> error SSIS021  unclosed.ini.xml:8  `<ServerName>` is not closed
-#> Unknown: whether the file fits its cluster; check the estate that names it
-#> Only files were checked, not your cluster. More: -v, --show skipped, `callboard explain CODE`.
+#> Error    SSIS021 unclosed.ini.xml:8: `<ServerName>` is not closed
+#> Next     fix the first finding; its page says why and how:
+#>            callboard explain SSIS021
 #> [exit 1]
 
 ## Other errors stay hidden when one rule about the configuration file is chosen
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
 sed -i '/^\[\[checkpoint/,/^key/d' k2d.toml
 callboard validate k2d.toml --only SSIS010 | head -1
-#> 1 error, 0 warnings, 0 notes in k2d.toml.
+#> 1 ERROR  in k2d.toml
 callboard validate k2d.toml --only SSIS015 | head -1
-#> No errors. 0 warnings, 1 note in k2d.toml.
+#> NO ERRORS  in k2d.toml, and 1 note
 
 ## A pattern of files ignores letter case, and has at most 64 pairs of braces
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > Lab.toml
 callboard validate Lab.toml --only CLU009 --per-file-ignore 'LAB.*:CLU009' | head -1
-#> No errors. 0 warnings, 0 notes in Lab.toml.
+#> NO ERRORS  in Lab.toml
 braces() { for n in $(seq $1); do printf '{'; done; printf Lab; for n in $(seq $1); do printf '}'; done; }
 callboard validate Lab.toml --only CLU009 --per-file-ignore "$(braces 64).toml:CLU009" | head -1
-#> No errors. 0 warnings, 0 notes in Lab.toml.
+#> NO ERRORS  in Lab.toml
 callboard validate Lab.toml --per-file-ignore "$(braces 65).toml:CLU009" | grep -o 'a pattern has.*'
 #> a pattern has at most 64 pairs of braces
 
 ## A file that is named twice is checked once
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > estate.toml
 callboard validate estate.toml ./estate.toml --only CLU009 | head -1
-#> No errors. 1 warning, 0 notes in estate.toml.
+#> 1 WARNING  in estate.toml
 
 ## A configuration file alone leaves open whether it fits its cluster
 take scenarios/estates/k2d/MsDtsSrvr.ini.xml
 callboard validate MsDtsSrvr.ini.xml
-#> No errors. 0 warnings, 0 notes in MsDtsSrvr.ini.xml.
+#> NO ERRORS  in MsDtsSrvr.ini.xml
 #>
-#> Unknown: whether the file fits its cluster; check the estate that names it
-#> Only files were checked, not your cluster. More: -v, --show skipped, `callboard explain CODE`.
+#> Unknown  whether the file fits its cluster; check the estate that names it
+#>
+#> Next     nothing to do
+#> Only files were checked, not your cluster. More: -v
 
 ## A section is found in any letter case, and an empty one says so
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }, { name = 'N2' }]\n" > estate.toml
 callboard validate estate.toml --only CLU009 --show sources | tail -1
 #> This result has no sources.
-callboard validate estate.toml --only CLU007 --show SOURCES | tail -n +6
-#> Only files were checked, not your cluster. More: -v, --show skipped, `callboard explain CODE`.
-#>
+callboard validate estate.toml --only CLU007 --show SOURCES | sed -n '/^warning\[/,$p'
 #> warning[CLU007]: there are 2 voting nodes and no witness: the cluster can stop if N1 or N2 fails
 #>  --> estate.toml:1:1
 #>   |
@@ -163,11 +164,12 @@ callboard validate estate.toml --only SYN002 --show sources | grep '^3 |'
 #> 3 | nmae = 'Zürich�'
 
 ## `--show-harm` says what the rule asks for, and then simulates the opposite
-callboard validate --show-harm SSIS010 | sed -n '1,4p;/^before/p;/^timeline/p;/^.exit/p'
+callboard validate --show-harm SSIS010 | sed -n '1,3p;/^Problem/p;/^Cause/p;/^before/p;/^timeline/p;/^.exit/p'
 #> SSIS010 asks that SSIS must have a registry checkpoint for the path of its configuration file. This is what happens otherwise:
 #>
 #> PASS  Without a registry checkpoint, the second node loads its local configuration: 4 of 4 expectations met
-#> If N1 loses power, "SSIS" comes online on N2 with the wrong configuration: it reads another configuration file.
+#> Problem  SSIS starts on N2 with the wrong configuration, yet shows Online
+#> Cause    it reads another configuration file
 #> timeline, with [rules] and {events}
 
 ## A file in another encoding is refused with the way to save it
@@ -178,7 +180,7 @@ callboard validate estate.toml | sed 's/.* is not text/... is not text/'
 
 ## An estate can come from standard input
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" | callboard validate - --only CLU009 | head -1
-#> No errors. 1 warning, 0 notes in -.
+#> 1 WARNING  in -
 
 ## A path through a file is not called a folder
 touch notes
@@ -190,7 +192,7 @@ callboard validate notes/estate.toml
 mkdir prod
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > prod/estate.toml
 callboard validate 'prod\estate.toml' --only CLU009 | head -1
-#> No errors. 1 warning, 0 notes in prod/estate.toml.
+#> 1 WARNING  in prod/estate.toml
 
 ## Help and the version go to standard output, and a usage error to standard error
 "$PROGRAM" --help 2> /dev/null | head -1
@@ -200,5 +202,5 @@ callboard validate 'prod\estate.toml' --only CLU009 | head -1
 
 ## The answer names a profile that the estate chooses
 { echo "profile = 'seed-strict'"; callboard explain shipped:k2d; } | callboard validate - --only CLU009 | head -2
-#> No errors. 0 warnings, 0 notes in -.
-#> - is checked against the names and keys of profile seed-strict.
+#> NO ERRORS  in -
+#>

@@ -48,7 +48,7 @@ callboard import "$PROJECT/tests/tests/exports/alma.collected.json" -o prod | he
 callboard report prod | tail -n 1
 callboard what-if prod/ lose ALMA3 | tail -n 1 | cut -d ';' -f 1
 callboard plan shipped:k2d patch --format json | grep -c '"since"'
-#> Wrote prod/estate.toml and 3 more files.
+#> IMPORTED, WITH GAPS  cluster ALMA: 3 nodes, 5 roles, 28 resources and 3 accounts
 #> Wrote prod.html; open it in a browser.
 #> Simulated from prod/estate.toml
 #> 1
@@ -74,9 +74,13 @@ callboard plan shipped:k2d --change patch -o b.html
 callboard explain placement shipped:k2 SQLG -o c.json
 callboard what-if shipped:k2 lose N1 --format json -o d.html
 head -q -n 1 a.JSON b.html c.json d.html
+#> 2 WARNINGS  in shipped:estates/k2.toml, and 3 notes
 #> Wrote a.JSON.
+#> READY  6 steps, with an outage, can't be fully undone
 #> Wrote b.html; open it in a browser.
+#> PLACEMENT  if its owner is lost, role SQLG goes to N2; until then it is Online on N1
 #> Wrote c.json.
+#> YES, IF  nothing else fails: the cluster survives when N1 loses power
 #> Wrote d.html.
 #> warning: `d.html` is not HTML; --help lists the formats of the command
 #> {
@@ -93,6 +97,7 @@ callboard validate shipped:k2 --format csv --bom -o findings.csv
 callboard validate shipped:k2 --format junit -o findings.xml
 #> Wrote report.pdf.
 #> warning: `report.pdf` is not PDF; write a page with -o NAME.html, and print it from a browser
+#> 2 ERRORS  in shipped:estates/contoso.toml, and 6 notes
 #> Wrote findings.xlsx.
 #> warning: `findings.xlsx` is not what its name says; --help lists the formats of the command
 #> [exit 1]
@@ -100,5 +105,7 @@ callboard validate shipped:k2 --format junit -o findings.xml
 #> warning: `quorum.html` is not HTML; --help lists the formats of the command
 #> Wrote estate.json.
 #> warning: `estate.json` is not JSON; --help lists the formats of the command
+#> 2 WARNINGS  in shipped:estates/k2.toml, and 3 notes
 #> Wrote findings.csv.
+#> 2 WARNINGS  in shipped:estates/k2.toml, and 3 notes
 #> Wrote findings.xml.

@@ -48,7 +48,7 @@ callboard explain ssis:D-10 | cut -c1-100
 callboard explain 'what about SSIS006 here' | head -1
 #> # SSIS006 · sql-server-not-required
 callboard explain 'Login failed for user SSIS006' | head -1
-#> SQL Server received the account name, and refused the login
+#> KNOWN  SQL Server received the account name, and refused the login
 
 ## Only a word that looks like a rule's code is answered with the nearest rule
 callboard explain CLU999
@@ -75,19 +75,19 @@ callboard explain "$(printf 'z%.0s' $(seq 61))" | cut -d';' -f1
 ## An error number is found in each way that tools print it
 found() { callboard explain "$1" | grep -e ' · ' -e 'no match' | cut -d';' -f1; }
 found 'it ended with 80070005'
-#> error 5 · Windows denied access
+#> KNOWN  error 5 · Windows denied access
 found 'it ended with -2147024891'
-#> error 5 · Windows denied access
+#> KNOWN  error 5 · Windows denied access
 found 'it ended with 2147942405'
-#> error 5 · Windows denied access
+#> KNOWN  error 5 · Windows denied access
 found 'it ended with 0x5'
-#> error 5 · Windows denied access
+#> KNOWN  error 5 · Windows denied access
 found 'stopped 0x9e'
-#> stop 0x9E · Windows stopped because a cluster process hung
+#> KNOWN  stop 0x9E · Windows stopped because a cluster process hung
 found 'stopped 158'
 #> callboard: no match for `stopped 158`
 found 'it ended with error5'
-#> error 5 · Windows denied access
+#> KNOWN  error 5 · Windows denied access
 
 ## A hexadecimal number is never an event
 callboard explain 0x46f | cut -d';' -f1
@@ -95,91 +95,97 @@ callboard explain 0x46f | cut -d';' -f1
 #> [exit 4]
 
 ## A word such as `error` holds for a list of numbers, and ends with it
-found() { callboard explain "$1" | grep -e ' · ' -e 'no match' | cut -d';' -f1; }
+found() { callboard explain "$1" | labelled Verdict Table | cut -d';' -f1; }
 found 'errors 53 or 2'
-#> error 2 · a file was not found
-#> error 53 · the computer of a network path was not found
+#> 2 MATCHES  the likeliest is error 2 · a file was not found
+#> OR EXPLAIN  IF IT MEANS
+#> error 53    the computer of a network path was not found
 found 'error 53 in line 2'
-#> error 53 · the computer of a network path was not found
+#> KNOWN  error 53 · the computer of a network path was not found
 
 ## Zeros or a hyphen before a small number change nothing
 callboard explain 00001135 | head -1
-#> event 1135 · a node was removed from cluster membership
+#> KNOWN  event 1135 · a node was removed from cluster membership
 callboard explain SQLV1-1135 | head -1
-#> event 1135 · a node was removed from cluster membership
+#> KNOWN  event 1135 · a node was removed from cluster membership
 
 ## A message with a slip is found from three words on, and a word of under four letters is taken as it is
-found() { callboard explain "$1" | grep -e ' · ' -e 'no match' | cut -d';' -f1; }
+found() { callboard explain "$1" | labelled Verdict Table | cut -d';' -f1; }
 found 'anonymus logon'
 #> callboard: no match for `anonymus logon`
 found 'anonymus logon authority'
-#> anonymous logon · double hop: SQL Server sees an anonymous logon instead of the user
-#> M-3 · double hop: SSIS could not pass on the user's credentials
-#> anonymous logon: IIS · double hop: a web site could not pass on the user's credentials
-#> anonymous logon: report server · double hop: a report server could not pass on the user's credentials
-#> anonymous logon: remoting · double hop: a remote session has no credentials for SQL Server
-#> SQL error 7413 · double hop: a linked server could not pass on the user's credentials
+#> 6 MATCHES  the likeliest is anonymous logon · double hop: SQL Server sees an anonymous logon instead of the user
+#> OR EXPLAIN                      IF IT MEANS
+#> M-3                             double hop: SSIS could not pass on the user's credentials
+#> anonymous logon: IIS            double hop: a web site could not pass on the user's credentials
+#> anonymous logon: report server  double hop: a report server could not pass on the user's credentials
+#> anonymous logon: remoting       double hop: a remote session has no credentials for SQL Server
+#> SQL error 7413                  double hop: a linked server could not pass on the user's credentials
 found 'access iz denied'
 #> callboard: no match for `access iz denied`
 
 ## One word alone finds the titles that have it, unless there are too many
-found() { callboard explain "$1" | grep -e ' · ' -e 'no match' | cut -d';' -f1; }
+found() { callboard explain "$1" | labelled Verdict Table | cut -d';' -f1; }
 found quorum
-#> SQL error 41125 · after forced quorum, only a forced failover is possible
-#> error 5925 · this node has no quorum
-#> event 1177 · the Cluster service stopped because quorum was lost
-#> event 5396 · the Cluster service stopped because other nodes were started with forced quorum
+#> 4 MATCHES  the likeliest is SQL error 41125 · after forced quorum, only a forced failover is possible
+#> OR EXPLAIN  IF IT MEANS
+#> error 5925  this node has no quorum
+#> event 1177  the Cluster service stopped because quorum was lost
+#> event 5396  the Cluster service stopped because other nodes were started with forced quorum
 found cluster
 #> callboard: no match for `cluster`
 
 ## A few words find a title only if it has all of them
-found() { callboard explain "$1" | grep -e ' · ' -e 'no match' | cut -d';' -f1; }
+found() { callboard explain "$1" | labelled Verdict Table | cut -d';' -f1; }
 found 'file share witness'
-#> event 1559 · the file share witness is on a node of the cluster
-#> event 1562 · the file share witness failed
-#> share witness setup · the file share witness could not be set up
+#> 3 MATCHES  the likeliest is event 1559 · the file share witness is on a node of the cluster
+#> OR EXPLAIN           IF IT MEANS
+#> event 1562           the file share witness failed
+#> share witness setup  the file share witness could not be set up
 found 'file share witness printer'
 #> callboard: no match for `file share witness printer`
 
 ## Of several messages in one text each is found once, and a whole one makes guessing needless
-found() { callboard explain "$1" | grep ' · '; }
+found() { callboard explain "$1" | labelled Verdict Table; }
 found "Class not registered. Login failed for user 'NT AUTHORITY\\ANONYMOUS LOGON'"
-#> anonymous logon · double hop: SQL Server sees an anonymous logon instead of the user
-#> REGDB_E_CLASSNOTREG · a COM component is not installed
+#> 2 MATCHES  the likeliest is anonymous logon · double hop: SQL Server sees an anonymous logon instead of the user
+#> OR EXPLAIN           IF IT MEANS
+#> REGDB_E_CLASSNOTREG  a COM component is not installed
 found 'Access is denied. Class not registred'
-#> error 5 · Windows denied access
+#> KNOWN  error 5 · Windows denied access
 found 'error 5: Acess is denied'
-#> error 5 · Windows denied access
+#> KNOWN  error 5 · Windows denied access
 
 ## A percent sign before a word is no placeholder
 callboard explain '%Access is denied' | head -1
-#> error 5 · Windows denied access
+#> 12 MATCHES  the likeliest is error 5 · Windows denied access
 
 ## Slips are put right only in a text of up to 64 words
 found() { callboard explain "Class not registred $(seq -s ' ' -f 'x%g' $1)" | grep -o -e '.* · .*' -e 'no match'; }
 found 61
-#> REGDB_E_CLASSNOTREG · a COM component is not installed
+#> KNOWN  REGDB_E_CLASSNOTREG · a COM component is not installed
 found 62
 #> no match
 
 ## The event that only says that something failed comes after the error that says why
-callboard explain 'event 1069 error 1060' | grep ' · '
-#> error 1060 · the computer has no service with this name
-#> event 1069 · a resource failed
+callboard explain 'event 1069 error 1060' | labelled Verdict Table
+#> 2 MATCHES  the likeliest is error 1060 · the computer has no service with this name
+#> OR EXPLAIN  IF IT MEANS
+#> event 1069  a resource failed
 
 ## A misspelled Kerberos name is put right
 callboard explain KDC_ERR_BADOPTON | grep ' · '
-#> KDC_ERR_BADOPTION · the domain controller refused delegation
+#> KNOWN  KDC_ERR_BADOPTION · the domain controller refused delegation
 
 ## An entry is found by its source in any letter case
 callboard explain DELEGATION:d-43 | grep 'received the account'
-#> SQL Server received the account name, and refused the login
+#> KNOWN  SQL Server received the account name, and refused the login
 callboard explain d-43 | grep 'received the account'
-#> SQL Server received the account name, and refused the login
+#> KNOWN  SQL Server received the account name, and refused the login
 
 ## The remark about commands stands only on pages that have commands
 for asked in CLU027 SYN001 M-4 M-1; do
-  echo "$asked: $(callboard explain $asked | grep -c 'The commands use example names')"
+  echo "$asked: $(callboard explain $asked | grep -c 'example names')"
 done
 #> CLU027: 1
 #> SYN001: 0
@@ -200,4 +206,4 @@ callboard man validate | grep -e '^.TH' -e 'fB.-.-confine' | tail -1
 
 ## A text of more than a megabyte is read up to there, also where that is inside a character
 { printf 'Access is denied.'; yes 'é' | tr -d '\n' | head -c 1100000; } | callboard explain - | head -1
-#> error 5 · Windows denied access
+#> 12 MATCHES  the likeliest is error 5 · Windows denied access

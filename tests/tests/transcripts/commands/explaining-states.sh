@@ -42,7 +42,7 @@ group = [{ name = 'DC1', owner-node = 'N1', anti-affinity-class-names = ['DC'] }
          { name = 'DC2', owner-node = 'N2', anti-affinity-class-names = ['DC'] }]
 END
 callboard explain placement estate.toml DC1 | head -1
-#> If its owner is lost, role "DC1" has no node to go to: anti-affinity rules them all out. Until then it is Online on N1.
+#> PLACEMENT  if its owner is lost, role DC1 has no node to go to: anti-affinity rules them all out; until then it is Online on N1
 
 ## A role and a resource of one name are explained one after the other
 cat > estate.toml <<'END'
@@ -51,18 +51,13 @@ node = [{ name = 'N1' }]
 group = [{ name = 'Shop' }]
 resource = [{ name = 'Shop', type = 'Physical Disk', group = 'Shop' }]
 END
-callboard explain state estate.toml Shop -v | without_basis
-#> At 0 s, role "Shop" would be Online on N1: no problem found.
-#> At 0 s, resource "Shop" would be Online on N1: no problem found.
-#>
-#>
+callboard explain state estate.toml Shop --show rules | without_next
+#> STATE  at 0 s, role Shop would be Online on N1: no problem found
+#> Result   at 0 s, resource Shop would be Online on N1: no problem found
 #> role Shop at 0 s: Online on N1
-#>
 #> because
 #>   no problem found
-#>
 #> resource Shop at 0 s: Online on N1
-#>
 #> because
 #>   no problem found
 

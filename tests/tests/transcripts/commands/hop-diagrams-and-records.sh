@@ -43,16 +43,17 @@ group = [{ name = 'DB' }]
 resource = [{ name = 'SQL', type = 'SQL Server', group = 'DB', virtual-server-name = 'SQLV' }]
 END
 callboard hop estate.toml --show dcom | without_basis
-#> The estate describes no call and has no SSIS service, so there is no hop to show.
-#> To do: Add a [[client]], a [[service]] for each server, and a [[call]] with `from` and `to` for each connection. For an example: callboard explain shipped:listener-with-two-accounts
+#> NO HOP  the estate describes no call and has no SSIS service, so there is no hop to show
 #>
+#> Next     add a [[client]], a [[service]] for each server, and a [[call]] with `from` and `to` for each connection; for an example:
+#>            callboard explain shipped:listener-with-two-accounts
 #>
 #> This result has no dcom.
 
 ## A client that Microsoft's rule allows and Kerberos refuses is told so
 callboard explain shipped:k2d > estate.toml
-callboard hop estate.toml --client N1 --target msdb --as-stated --format brief | without_basis
-#> A user on N1 can't manage packages in msdb of SQLV1 (Kerberos refuses it).
+callboard hop estate.toml --client N1 --target msdb --as-stated | without_next
+#> FAILS  a user on N1 can't manage packages in msdb of SQLV1 (Kerberos refuses it)
 #> FROM     msdb of SQLV1
 #> node N1  expect no (Kerberos)
 

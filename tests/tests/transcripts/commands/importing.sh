@@ -13,17 +13,18 @@ Name State
 Shop Online
 END
 callboard import groups.txt
-#> Wrote imported/estate.toml and imported/last-import.state.
-#> Imported a cluster with 1 role into imported/estate.toml.
-#> To do: No file names a node. Import the output of this into the same folder: Get-ClusterNode | Format-List *
-#>        No file names the release of Windows Server. Import again with it, as in --windows-server 2019
-#> Unknown: `anti-affinity-class-names`, `checkpoint`, `cross-subnet-threshold`, `directory`, `network` and 7 more, where the estate says so. Most is read by running this script on a node, with -All: callboard import --collector -o collect.ps1
+#> IMPORTED, WITH GAPS  a cluster: 1 role
 #>
-#> FILE        READ AS
-#> groups.txt  console output
+#> To do    no file names the release of Windows Server; import again with it, as in --windows-server 2019
+#> Unknown  some settings of the cluster, the quorum settings, the nodes, the networks, the roles and 5 more, at least in part
+#>          to read it, get the collector, run it on a node, and import its file:
+#>            callboard import --collector -o collect.ps1
+#>            .\collect.ps1 -All
+#> Wrote    imported/estate.toml and 1 more file
 #>
-#> More: -v, or --show files,findings,not-understood
-#> Only files were read; your cluster was not touched.
+#> Next     no file names a node; import the output of this into the same folder:
+#>            Get-ClusterNode | Format-List *
+#> Only files were read; your cluster was not touched. More: -v
 callboard what-if groups.txt move Shop
 #> callboard: cannot read `groups.txt`: it lists no nodes; put it into a folder with the output of Get-ClusterNode, and name the folder
 #> [exit 2]
@@ -31,16 +32,17 @@ callboard what-if groups.txt move Shop
 ## A file of no known format fails the import
 echo 'Milk, eggs, bread' > list.txt
 callboard import list.txt
-#> No estate was written: the files describe no cluster.
-#> Finding at list.txt:1: nothing was taken from it: it is no known export.
-#> 1 item in the files is not in the estate (--show not-understood).
-#> To do: Add the output of Get-ClusterNode and Get-ClusterResource, or the file that this script writes on a node: callboard import --collector -o collect.ps1
+#> NOT IMPORTED  no estate was written: the files describe no cluster
+#>
+#> Warning  list.txt:1: nothing was taken from it: it is no known export
+#> Skipped  1 item in the files is not in the estate (--show not-understood)
 #>
 #> FILE      READ AS
 #> list.txt  no known export
 #>
-#> More: -v, or --show files,findings,not-understood
-#> Only files were read; your cluster was not touched.
+#> Next     add the output of Get-ClusterNode and Get-ClusterResource, or the file that this script writes on a node:
+#>            callboard import --collector -o collect.ps1
+#> Only files were read; your cluster was not touched. More: -v
 #> [exit 2]
 
 ## A folder without exports is named
@@ -65,19 +67,13 @@ callboard import . prod/files/of-alma2.reg -o prod --show files | sed -n '/^file
   printf 'PS C:\\> Get-ClusterNode\n\nName State\n---- -----\nN1   Up\n'
   for n in 2 3 4 5 6 7 8; do echo "N$n   Paused"; done
 } > nodes.txt
-callboard import nodes.txt --windows-server 2019 --format brief
-#> Wrote imported/estate.toml and imported/last-import.state.
-#> Imported a cluster with 8 nodes into imported/estate.toml.
-#> Finding at nodes.txt:6: node `N2` is Paused.
-#> Finding at nodes.txt:7: node `N3` is Paused.
-#> Finding at nodes.txt:8: node `N4` is Paused.
-#> Finding at nodes.txt:9: node `N5` is Paused.
-#> 3 more findings (--show findings).
-#> FILE       READ AS
-#> nodes.txt  console output
-#> To do: Check it: callboard validate imported/estate.toml
-#> Unknown: `checkpoint`, `cross-subnet-threshold`, `directory`, `network`, `node-id` and 5 more, where the estate says so. Most is read by running this script on a node, with -All: callboard import --collector -o collect.ps1
-#> Only files were read; your cluster was not touched.
+callboard import nodes.txt --windows-server 2019 | labelled Verdict Warning Note
+#> IMPORTED, WITH GAPS  a cluster: 8 nodes
+#> Warning  nodes.txt:6: node `N2` is Paused
+#>          nodes.txt:7: node `N3` is Paused
+#>          nodes.txt:8: node `N4` is Paused
+#>          nodes.txt:9: node `N5` is Paused
+#>          3 more findings (--show findings)
 callboard import nodes.txt --windows-server 2019 --show findings,not-understood | sed -n '/^findings/,$p' | sed -n '1,2p;$p'
 #> findings
 #>   nodes.txt:6: node `N2` is Paused
@@ -93,26 +89,26 @@ callboard what-if nodes.txt --windows-server 2019 pause N1 | grep '^warning'
 ## An export can come from standard input, and the name of its estate works as an argument
 printf 'PS C:\\> Get-ClusterNode\n\nName State\n---- -----\nN1   Up\nN2   Up\n' > nodes.txt
 callboard validate - --windows-server 2019 --only CLU009 < nodes.txt | head -1
-#> No errors. 0 warnings, 0 notes in -/as-imported.
+#> NO ERRORS  in -/as-imported
 callboard validate nodes.txt/as-imported --windows-server 2019 --only CLU009 | head -1
-#> No errors. 0 warnings, 0 notes in nodes.txt/as-imported.
+#> NO ERRORS  in nodes.txt/as-imported
 
 ## An estate of one's own may be named `as-imported`
 mkdir prod
 printf 'PS C:\\> Get-ClusterNode\n\nName State\n---- -----\nN1   Up\nN2   Up\n' > prod/nodes.txt
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > prod/as-imported
 callboard validate prod/as-imported --only CLU009 | head -1
-#> No errors. 1 warning, 0 notes in prod/as-imported.
+#> 1 WARNING  in prod/as-imported
 
 ## In a folder of exports, configuration files are checked by themselves, and the cluster's own exports are not
 mkdir exports && cd exports
 take tests/tests/exports/cluster.reg scenarios/estates/k2/unclosed.ini.xml
 echo '<project/>' > pom.xml
 callboard validate . --windows-server 2019 --only SSIS021 | grep -v '^warning' | head -4
-#> 1 error, 0 warnings, 0 notes in 2 files.
+#> 1 ERROR  in 2 files
 #>
-#> error   SSIS021  ./unclosed.ini.xml:8: `<ServerName>` is not closed
-#>         fix      write `</ServerName>` before `</Folder>`
+#> Error    SSIS021 ./unclosed.ini.xml:8: `<ServerName>` is not closed
+#> Fix      write `</ServerName>` before `</Folder>`
 
 ## An export that makes no cluster is refused, unless other files beside it can be checked
 mkdir exports && cd exports
@@ -122,20 +118,20 @@ callboard validate .
 #> [exit 2]
 take scenarios/estates/k2d/MsDtsSrvr.ini.xml
 callboard validate . | head -3
-#> No errors. 1 warning, 0 notes in 2 files.
+#> 1 WARNING  in 2 files
 #>
-#> warning CLU041   .:1: `.` is not checked as a cluster: it does not name the release of Windows Server; add it, as in --windows-server 2019
+#> Warning  CLU041 .:1: `.` is not checked as a cluster: it does not name the release of Windows Server; add it, as in --windows-server 2019
 
 ## A file in a folder of exports that can't be read does not stop the others
 mkdir exports && cd exports
 printf 'PS C:\\> Get-ClusterNode\n\nName State\n---- -----\nN1   Up\n' > nodes.txt
 printf 'Windows Registry Editor Version 5.00\n\0\0\0' > n1.reg
 printf '<DtsServiceConfiguration>\377' > MsDtsSrvr.ini.xml
-callboard validate . --windows-server 2019 --only SYN,SSIS021 | grep -o -e '^[0-9].*' -e '^error *[A-Z0-9]* *[^ ]*' -e '^.exit.*'
-#> 3 errors, 0 warnings, 0 notes in 3 files.
-#> error   SYN004   ./n1.reg:
-#> error   SSIS021  ./MsDtsSrvr.ini.xml:1:
-#> error   SSIS021  ./MsDtsSrvr.ini.xml:1:
+callboard validate . --windows-server 2019 --only SYN,SSIS021 | grep -o -e '^[0-9].*' -e '[A-Z]*[0-9]\{3\} [^ ]*' -e '^.exit.*'
+#> 3 ERRORS  in 3 files
+#> SYN004 ./n1.reg:
+#> SSIS021 ./MsDtsSrvr.ini.xml:1:
+#> SSIS021 ./MsDtsSrvr.ini.xml:1:
 #> [exit 2]
 
 ## An import without findings says so when they are asked for

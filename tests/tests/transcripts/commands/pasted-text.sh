@@ -16,7 +16,7 @@ callboard diff a.toml b.toml --format json | grep only_in
 printf '%s\n\n' 'Windows Registry Editor Version 5.00' '[HKEY_LOCAL_MACHINE\SOFTWARE\Quay]' '"Seal"=hex:01,\' '  02' > spaced.reg
 callboard validate spaced.reg | head -1
 
-#> No errors. 0 warnings, 1 note in spaced.reg.
+#> NO ERRORS  in spaced.reg, and 1 note
 ## The XML declaration has a fixed order, and only yes or no for standalone
 for rest in 'standalone="true"' 'standalone="yes" encoding="utf-8"' 'encoding="utf-8" standalone="no"'; do
     printf '<?xml version="1.0" %s?><DtsServiceConfiguration/>' "$rest" > MsDtsSrvr.ini.xml
@@ -32,8 +32,8 @@ for page in windows-1252 iso-8859-2; do
     callboard validate MsDtsSrvr.ini.xml | grep 'saved as'
 done
 
-#> warning SSIS021  MsDtsSrvr.ini.xml:1: the file declares the encoding `windows-1252`, but is saved as UTF-8, so the service reads `é` as `Ã©`
-#> warning SSIS021  MsDtsSrvr.ini.xml:1: the file declares the encoding `iso-8859-2`, but is saved as UTF-8, so the service reads `é` as `ĂŠ`
+#> Warning  SSIS021 MsDtsSrvr.ini.xml:1: the file declares the encoding `windows-1252`, but is saved as UTF-8, so the service reads `é` as `Ã©`
+#> Warning  SSIS021 MsDtsSrvr.ini.xml:1: the file declares the encoding `iso-8859-2`, but is saved as UTF-8, so the service reads `é` as `ĂŠ`
 ## A cell of CSV with a semicolon is quoted, and a SARIF result always has a line
 printf 'windows-server = "2019"\n"a;=1" = 1\n[[node]]\nname = "N1"\n' > estate.toml
 callboard validate estate.toml --format csv | grep -o '"unknown key[^"]*"'

@@ -47,10 +47,10 @@ callboard plan shipped:m3 --change patch --format checklist | sed -n '/^## The u
 ## A plan without steps says when something is left for a person
 callboard explain shipped:k2d > now.toml
 sed 's/"CleanUp"/&, "Archive"/' now.toml > desired.toml
-callboard plan now.toml desired.toml --format brief
-#> yes-if: Nothing to change by script; the rest is for a person.
-#> To do: Copy the packages that you need to P:\Packages.
-#> Simulated: each step, its failures and its undo; your cluster was not touched.
+callboard plan now.toml desired.toml | without_basis
+#> NO STEPS  nothing to change by script; the rest is for a person
+#>
+#> Next     copy the packages that you need to P:\Packages
 
 ## A promise about a configuration that the estate does not show is unknown in a plan, not kept
 take scenarios/estates/k2.toml scenarios/estates/k2
@@ -71,9 +71,9 @@ resource = [{ name = 'Data', type = 'Physical Disk', group = 'Shop', state = 'Of
 promise = [{ resource = 'Data', is = 'Offline', after = 'any-losses' }]
 END
 sed 's/threshold = 1/threshold = 2/' now.toml > desired.toml
-callboard plan now.toml desired.toml --format brief | grep -e '^[a-z-]*:' -e '^Unknown'
-#> unknown: Uncertain: 1 step. Set FailoverThreshold of Shop to 2. Nothing is interrupted.
-#> Unknown: whether this holds after all that it covers: Data is Offline once at rest after any-losses; run `callboard sweep` on the desired estate
+callboard plan now.toml desired.toml | labelled Verdict Unknown
+#> UNKNOWN  whether the plan is safe: 1 step, no outage, about 1 s in all, can be undone
+#> Unknown  whether this holds after all that it covers: Data is Offline once at rest after any-losses; run `callboard sweep` on the desired estate
 
 ## Steps that an export shows as done are reported as done already
 cat > now.toml <<'END'
@@ -115,21 +115,22 @@ resource = [{ name = 'Data', type = 'Physical Disk', group = 'Shop' }]
 rates = { mttf = '100years', mttr = '1h' }
 END
 callboard sample estate.toml --runs 2 --threads 1 --shard 0/1 -o shard.json
-callboard merge shard.json --format brief
+callboard merge shard.json | without_next
 #> Wrote shard.json.
-#> Estimated 0 s of downtime a year for "Shop": 100 % available.
-#> There was no outage in 2.0 simulated years. For rarer ones, raise --runs or use --rare.
-#> Simulated from the failure rates in estate.toml, not measured. Planned work, and faults without a rate, are not included.
+#> SAMPLED  estimated 0 s of downtime a year for Shop: 100 % available
+#> Outage   there was no outage in 2.0 simulated years; for rarer ones, raise --runs or use --rare
 
 ## A redacted copy comes with what to keep, what to check, and how to translate back
 callboard redact shipped:m3 -o copy
 #> Wrote copy and copy.private.json.
-#> The folder copy has the copy to hand on: 1 file with 8 names replaced.
-#> It has the same 1 finding as the original.
-#> To do: Keep copy.private.json to yourself: it has the real names.
-#>        Read the copy before you send it. Releases, layout, settings and times are still in it.
-#>        Translate an answer back: callboard redact --restore copy.private.json ANSWER
+#> REDACTED  the folder copy has the copy to hand on: 1 file with 8 names replaced
 #>
+#> To do    read the copy before you send it. Releases, layout, settings and times are still in it
+#>          translate an answer back:
+#>            callboard redact --restore copy.private.json ANSWER
+#> Note     it has the same 1 finding as the original
+#>
+#> Next     keep copy.private.json to yourself: it has the real names
 #> Your own files were not changed.
 
 ## A step of a check list has a box for what changes, the menu path and the command
@@ -150,14 +151,15 @@ callboard plan now.toml desired.toml --format checklist | sed -n '/^### 1/,/^```
 #> Get-ClusterGroup -Name 'Shop' | Remove-ClusterGroup -Force
 #> ```
 
-## A brief answer gives up rows until it has 30 lines
+## A brief answer leaves out the steps of a long plan
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > now.toml
 printf "[[group]]\nname = 'R%s'\npriority = 1000\n" $(seq 26) >> now.toml
 sed 's/1000/3000/' now.toml > desired.toml
-callboard plan now.toml desired.toml --format brief > answer
-wc -l < answer; grep 'more row' answer
-#> 30
-#> ... and 3 more rows (-v)
+callboard plan now.toml desired.toml --format brief
+#> yes: Ready: 26 steps. Change 26 settings. Nothing is interrupted.
+#> Next     keep the plan, and write its script:
+#>            callboard plan now.toml desired.toml -o plan.json
+#>            callboard apply plan.json --backend script
 
 ## Merged shards keep the confidence that they were sampled with
 callboard sample shipped:k2d-rates --runs 3 --threads 1 --confidence 99 --shard 0/1 -o shard.json

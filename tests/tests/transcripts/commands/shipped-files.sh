@@ -43,20 +43,20 @@ callboard explain shipped:k2d/MsDtsSrvr.ini.xml | cmp - "$PROJECT/scenarios/esta
 ## A path of the project that is not on the disk is read from the library, with a remark
 callboard validate scenarios/estates/m3.toml --only CLU009 | head -2
 #> callboard: `scenarios/estates/m3.toml` is not there; reading `shipped:estates/m3.toml` instead
-#> No errors. 0 warnings, 0 notes in shipped:estates/m3.toml.
+#> NO ERRORS  in shipped:estates/m3.toml
 callboard validate scenarios/estates/k2d --only SSIS021 | head -2
 #> callboard: `scenarios/estates/k2d` is not there; reading 3 shipped files instead
-#> No errors. 0 warnings, 0 notes in 3 files.
+#> NO ERRORS  in 3 files
 callboard validate scenarios/conformance/estates/m3.toml --only CLU009 | head -2
 #> callboard: `scenarios/conformance/estates/m3.toml` is not there; reading `shipped:estates/m3.toml` instead
-#> No errors. 0 warnings, 0 notes in shipped:estates/m3.toml.
+#> NO ERRORS  in shipped:estates/m3.toml
 
 ## A moved file is read from the disk where the project's folder is at hand
 mkdir -p scenarios/estates
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > scenarios/estates/m3.toml
 callboard validate scenarios/conformance/estates/m3.toml --only CLU009 | head -2
 #> callboard: `scenarios/conformance/estates/m3.toml` is not there; reading `scenarios/estates/m3.toml` instead
-#> No errors. 1 warning, 0 notes in scenarios/estates/m3.toml.
+#> 1 WARNING  in scenarios/estates/m3.toml
 
 ## A folder whose name only contains `scenarios` is not the project's
 callboard validate my-scenarios/estates/m3.toml
@@ -68,7 +68,7 @@ callboard validate scenariosestates/m3.toml
 
 ## A shipped folder leaves out the files that `validate` does not read
 callboard validate shipped:lessons --only CLU009 | head -1
-#> No errors. 0 warnings, 0 notes in 6 files.
+#> NO ERRORS  in 6 files
 
 ## A folder of the project stands for its files, also under an earlier name
 callboard sweep scenarios | sed -E 's/[0-9]+ shipped/N shipped/; s/; name one.*//'

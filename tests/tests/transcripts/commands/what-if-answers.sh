@@ -19,21 +19,27 @@ callboard what-if prod.toml lose other.toml
 #> callboard: cannot read `prod.toml`: there is no such file
 #> [exit 2]
 callboard explain shipped:m3 > drain
-callboard what-if drain pause N3 | head -1
-#> If you pause N3, no role is interrupted.
+callboard what-if drain pause N3 | labelled Verdict Outage
+#> YES  you can pause N3
+#> Outage   no role is interrupted
 
 ## `--fail-on at-risk` fails for a risk, for a lost role and for a wrong configuration
-ask() { callboard what-if "$@" --fail-on at-risk --format brief | sed -n '1p;/^.exit/p'; }
+ask() { callboard what-if "$@" --fail-on at-risk | labelled Verdict Problem Outage Exit; }
 ask shipped:m3 pause N3
-#> yes: If you pause N3, no role is interrupted.
+#> YES  you can pause N3
+#> Outage   no role is interrupted
 ask shipped:k2d lose N2
-#> yes-if: If N2 loses power, role "ISG" ("SSIS") is offline for 26.6 s and then runs on N1. Role "SQLG" stays online.
+#> YES, IF  nothing else fails: the cluster survives when N2 loses power
+#> Outage   ISG is offline for about 30 s, N2 -> N1; 1 role stays online
 #> [exit 1]
 ask shipped:m3 offline G
-#> no: If you take role "G" offline, role "G" ("App") stays offline until somebody acts.
+#> NO  do not take role G offline yet
+#> Problem  role G (App) stays offline until somebody acts
 #> [exit 1]
 ask shipped:k2d file-edit 'P:\SSIS\MsDtsSrvr.ini.xml' then restart SSIS
-#> no: If you delete "P:\SSIS\MsDtsSrvr.ini.xml" and you restart "SSIS", "SSIS" comes online on N2 with the wrong configuration: it can't read its configuration file and uses defaults.
+#> NO  a service comes back wrong if you delete "P:\SSIS\MsDtsSrvr.ini.xml" and you restart SSIS
+#> Problem  SSIS starts on N2 with the wrong configuration, yet shows Online
+#> Outage   ISG is offline for about 10 s, back on N2; 1 role stays online
 #> [exit 1]
 
 ## `--fail-on` holds for the format `lines` too
@@ -41,8 +47,9 @@ callboard what-if shipped:k2d lose N2 --fail-on at-risk --format lines | tail -1
 #> [exit 1]
 
 ## Steps on different nodes are no patch
-callboard what-if shipped:m5 drain N1 then reboot N2 then resume N1 | head -1
-#> If you drain N1, you restart N2 and you resume N1, role "G" ("App") is offline for 4 s and then runs on N3.
+callboard what-if shipped:m5 drain N1 then reboot N2 then resume N1 | labelled Verdict Outage
+#> YES  the cluster survives if you drain N1, you restart N2 and you resume N1
+#> Outage   G is offline for about 4 s in 2 outages, N1 -> N3
 
 ## Each mistake in the steps has a line of its own
 callboard what-if shipped:m3 drain N7 then move H
@@ -57,11 +64,11 @@ node = [{ name = 'N1' }, { name = 'N2' }]
 group = [{ name = 'Shop' }]
 resource = [{ name = 'Shop', type = 'Generic Application', group = 'Shop', online-time = '1s' }]
 END
-callboard what-if estate.toml set Shop property=persistent-state value=0 --format brief | grep -e '^yes' -e means
-#> yes: If you set persistent-state of "Shop" to 0, no role is interrupted.
-#> "Shop" means the role here. For the resource of that name, write resource:Shop
-callboard what-if estate.toml set Shop property=failover-threshold value=3 --format brief | grep -e '^yes' -e means
-#> yes: If you set failover-threshold of "Shop" to 3, no role is interrupted.
+callboard what-if estate.toml set Shop property=persistent-state value=0 | labelled Verdict Caution Note
+#> YES  you can set persistent-state of Shop to 0
+#> Note     Shop means the role here; for the resource of that name, write resource:Shop
+callboard what-if estate.toml set Shop property=failover-threshold value=3 | labelled Verdict Caution Note
+#> YES  you can set failover-threshold of Shop to 3
 
 ## Risks are told for three steps and counted for the others
 cat > estate.toml <<'END'
@@ -71,50 +78,53 @@ node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }, { name = 'N4' }, { na
 group = [{ name = 'Shop' }]
 resource = [{ name = 'Data', type = 'Physical Disk', group = 'Shop' }]
 END
-callboard what-if estate.toml lose N5 then patch N1 N2 N3 N4 | grep -e 'must not' -e 'such risks'
-#> Until N1 and N5 are back, N2, N3 and N4 must not fail: the whole cluster would stop.
-#> Until N2 and N5 are back, N1, N3 and N4 must not fail: the whole cluster would stop.
-#> Until N3 and N5 are back, N1, N2 and N4 must not fail: the whole cluster would stop.
-#> There are such risks at 1 more of the steps (--show risks).
+callboard what-if estate.toml lose N5 then patch N1 N2 N3 N4 | labelled Risk
+#> Risk     until N1 and N5 are back, N2, N3 and N4 must not fail: the whole cluster would stop
+#>          until N2 and N5 are back, N1, N3 and N4 must not fail: the whole cluster would stop
+#>          until N3 and N5 are back, N1, N2 and N4 must not fail: the whole cluster would stop
+#>          there are such risks at 1 more of the steps (--show risks)
 
 ## A coin toss says which of its two outcomes follows
-callboard what-if shipped:m2 lose N1 | head -2
-#> If N1 loses power, a coin toss decides whether the whole cluster stops. What follows is the lucky case.
-#> Role "G" ("App") is offline for 6.6 s and then runs on N2.
-callboard what-if shipped:m2 lose N2 | head -2
-#> If N2 loses power, a coin toss decides whether the whole cluster stops. What follows is the unlucky case.
-#> The whole cluster stops: role "G" ("App") stays offline until somebody acts.
+callboard what-if shipped:m2 lose N1 | labelled Verdict Caution Problem Outage
+#> UNKNOWN  whether the cluster survives if N1 loses power
+#> Caution  a coin toss decides whether the whole cluster stops; what follows is the lucky case
+#> Outage   G is offline for about 7 s, N1 -> N2
+callboard what-if shipped:m2 lose N2 | labelled Verdict Caution Problem Outage
+#> UNKNOWN  whether the cluster survives if N2 loses power
+#> Caution  a coin toss decides whether the whole cluster stops; what follows is the unlucky case
+#> Problem  the whole cluster stops: role G (App) stays offline until somebody acts
 
 ## A cluster without roles can stop too
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > estate.toml
-callboard what-if estate.toml lose N1 --format brief | head -1
-#> no: If N1 loses power, the whole cluster stops.
+callboard what-if estate.toml lose N1 | labelled Verdict Unknown Caution Problem Cause Outage
+#> NO  the cluster does not survive if N1 loses power
+#> Problem  the whole cluster stops
+#> Cause    it has no other server
 
 ## A broken promise is named
 { callboard explain shipped:m3; printf "[[promise]]\ngroup = 'G'\nis = 'Online'\nwithin = '2s'\nafter = 'any-one-loss'\n"; } > estate.toml
-callboard what-if estate.toml lose N1 | grep -e '^If' -e promise
-#> If N1 loses power, role "G" ("App") is offline for 6.6 s and then runs on N2.
-#> Broken promise: G is Online within 2s after losing a node.
+callboard what-if estate.toml lose N1 | labelled Verdict Outage Impact
+#> YES, IF  nothing else fails: the cluster survives when N1 loses power
+#> Outage   G is offline for about 7 s, N1 -> N2
+#> Effect   broken promise: G is Online within 2s after losing a node
 
 ## No reason for a lost role is given while the cluster is still changing
-callboard what-if shipped:k2d lose N2 --horizon 15s --format brief | without_basis
-#> no: If N2 loses power, role "ISG" ("SSIS") stays offline until the cluster brings it back, 26.6 s after the start.
-#> Until N2 is back, N1 and the witness must not fail: the whole cluster would stop.
-#>    0 s  N2 loses power
-#>    5 s  N1 loses contact with N2
-#> 11.6 s  N1 wins the witness and keeps quorum
-#> 11.6 s  role "ISG" moves to N1
-#> 26.6 s  the cluster brings role "ISG" back
-#> To do: Bring N2 back.
-#> Unknown: how it ends; the cluster is still changing when the simulation stops
+callboard what-if shipped:k2d lose N2 --horizon 15s | without_basis
+#> NO  something stops working if N2 loses power
+#>
+#> Problem  role ISG (SSIS) stays offline until the cluster brings it back, 26.6 s after the start
+#> Risk     until N2 is back, N1 and the witness must not fail: the whole cluster would stop
+#> Unknown  how it ends; the cluster is still changing when the simulation stops
+#>
+#> Next     bring N2 back
 
 ## A lost witness share may hang other roles only where it shares their process
 take scenarios/estates/ag2w.toml
-callboard what-if ag2w.toml witness-loss | grep '^Unknown'
-#> Unknown: whether the lost share hangs its health check, which restarts other roles on that node; try `dll-hang` on the witness
+callboard what-if ag2w.toml witness-loss -v | grep -o -m 1 dll-hang
+#> dll-hang
 sed -i 's/^type = "File Share Witness"/&\nseparate-monitor = 1/' ag2w.toml
-callboard what-if ag2w.toml witness-loss | grep -e '^If' -e '^Unknown'
-#> If the witness fails, no role is interrupted.
+callboard what-if ag2w.toml witness-loss -v | grep -o -m 1 dll-hang
+#>
 
 ## The health check of SQL Server is unknown before 2012, and only matters when it hangs
 estate() {
@@ -126,14 +136,17 @@ group = [{ name = 'DB' }]
 resource = [{ name = 'SQL', type = 'SQL Server', group = 'DB', failure-condition-level = 1 }]
 END
 }
-ask() { callboard what-if - "$@" | grep -e '^If' -e '^Unknown'; }
+ask() { callboard what-if - "$@" | labelled Verdict Unknown Problem Outage; }
 estate 2008 | ask service-hang SQL
-#> If "SQL" hangs, role "DB" ("SQL") stays offline until somebody acts.
-#> Unknown: whether the cluster detects that "SQL" hangs; callboard does not know the health check of SQL Server 2008
+#> NO  a person must act if SQL hangs
+#> Problem  role DB (SQL) stays offline until somebody acts
+#> Unknown  whether the cluster detects that SQL hangs; callboard does not know the health check of SQL Server 2008
 estate 2008 | ask move DB
-#> If you move role "DB", role "DB" ("SQL") is offline for 16 s and then runs on N2.
+#> YES  you can move role DB
+#> Outage   DB is offline for about 20 s, N1 -> N2
 estate 2012 | ask service-hang SQL
-#> If "SQL" hangs, role "DB" ("SQL") stays offline until somebody acts.
+#> NO  a person must act if SQL hangs
+#> Problem  role DB (SQL) stays offline until somebody acts
 
 ## A refused move names the resources that bar it, and not an address that has an alternative
 cat > estate.toml <<'END'
@@ -147,9 +160,10 @@ resource = [
   { name = 'Data', type = 'Physical Disk', group = 'Shop', possible-owners = ['N1', 'N2'] },
 ]
 END
-callboard what-if estate.toml move Shop to=N3 | head -2
-#> If you move role "Shop" to N3, the cluster refuses, because N3 is not a possible owner of "Data".
-#> 1 mistake: "Shop" stays offline if N1 fails, because no node can own role "Shop", because its resources have no possible owner in common (CLU002).
+callboard what-if estate.toml move Shop to=N3 | labelled Verdict Problem Cause
+#> NO  you can't move role Shop to N3
+#> Problem  the cluster refuses, because N3 is not a possible owner of Data
+#> Cause    no node can own role Shop, because its resources have no possible owner in common (CLU002)
 
 ## Each lost role gets the failure of its own resource as the reason
 cat > estate.toml <<'END'
@@ -161,10 +175,10 @@ resource = [
   { name = 'Post', type = 'Physical Disk', group = 'Mail', restart-action = 0 },
 ]
 END
-callboard what-if estate.toml fail Till then fail Post | grep -e '^If' -e '^Reason'
-#> If "Till" fails and "Post" fails, roles "Mail" and "Shop" stay offline until somebody acts.
-#> Reason: "Post" fails on N2 (simulated failure).
-#> Reason: "Till" fails on N1 (simulated failure).
+callboard what-if estate.toml fail Till then fail Post | labelled Problem Cause
+#> Problem  roles Mail and Shop stay offline until somebody acts
+#> Cause    Post fails on N2 (simulated failure)
+#>          Till fails on N1 (simulated failure)
 
 ## A role that lands in a subnet without an address is told so, and one that has an address there is not
 cat > estate.toml <<'END'
@@ -179,21 +193,30 @@ resource = [
 #2 { name = 'Data', type = 'Physical Disk', group = 'Shop' },
 ]
 END
-callboard what-if estate.toml lose N1 | grep -e '^If' -e '^Reason' -e '^To do'
-#> If N1 loses power, role "Shop" ("IP East" and "SHOP") stays offline until somebody acts.
-#> Reason: a role can't run on N2 without an address in that node's subnet.
-#> To do: Bring N1 back, then move "Shop" to N1. Simulated: "Shop" is then online.
+callboard what-if estate.toml lose N1 | labelled Problem Cause Recover
+#> Problem  role Shop ("IP East" and SHOP) stays offline until somebody acts
+#> Cause    it has no address in the subnet of N2
+#> Recover  after these steps Shop is online (simulated):
+#>          1 bring N1 back
+#>          2 move Shop to N1; run on N2:
+#>              Move-ClusterGroup -Name 'Shop' -Node 'N1'
 sed -i 's/^#2//; s/\[IP East\]/& or [IP West]/' estate.toml
-callboard what-if estate.toml disk-corrupt Data then lose N1 | grep -e '^If' -e '^Reason' -e '^To do'
-#> If "Data" is damaged and N1 loses power, "Data" in "Shop" stays offline until somebody acts.
-#> Reason: "Data" fails on N3 (the file system on the disk is damaged).
-#> To do: Repair or restore disk "Data", then bring "Shop" online. Simulated: "Shop" is then online; what the damage has destroyed is unknown.
+callboard what-if estate.toml disk-corrupt Data then lose N1 | labelled Problem Cause Recover
+#> Problem  Data in Shop stays offline until somebody acts
+#> Cause    Data fails on N3 (the file system on the disk is damaged)
+#> Recover  after these steps Shop is online; what the damage has destroyed is unknown (simulated):
+#>          1 repair or restore disk Data
+#>          2 bring Shop online; run on N3:
+#>              Start-ClusterGroup -Name 'Shop'
 
 ## A client's request is unknown where nobody stated the DCOM access
 callboard explain shipped:k2d | sed '/^dcom-access/d' > estate.toml
-callboard what-if estate.toml client-list C1 store=file-system --format brief | grep -e '^unknown' -e '^Unknown'
-#> unknown: As the cluster is set up, client C1 can list packages in the package folder.
-#> Unknown: who has DCOM access on N2; state it as `dcom-access`, or run collect.ps1 (callboard import --collector) on N2, and import the output
+callboard what-if estate.toml client-list C1 store=file-system | labelled Verdict Unknown Caution Next
+#> UNKNOWN  whether it works as the cluster is set up
+#> Unknown  who has DCOM access on N2
+#> Next     to read what is unknown, get the collector, run it on a node, and import its file:
+#>            callboard import --collector -o collect.ps1
+#>            .\collect.ps1 -All
 callboard what-if estate.toml client-list C1 store=file-system --format json | grep -i dcom
 #>         "detail": "dcom-access",
 #>       "who has DCOM access on N2; state it as `dcom-access`, or run collect.ps1 (callboard import --collector) on N2, and import the output"
@@ -202,22 +225,26 @@ callboard what-if estate.toml client-list C1 store=file-system --format json | g
 
 ## A client's request is unknown where the configuration file is
 callboard explain shipped:k2d | sed '/^\[\[resource.file/,/^from/d; s/^volumes = \["P:"\]/&\nunknown = ["file"]/' > estate.toml
-callboard what-if estate.toml client-list C1 store=file-system --format brief | grep -e '^[a-z-]*:' -e '^Unknown'
-#> unknown: As the cluster is set up, it is unknown whether client C1 can list packages in the package folder.
-#> Unknown: which configuration "SSIS" reads; add a copy of "P:\SSIS\MsDtsSrvr.ini.xml" to the estate as `file`, or run collect.ps1 (callboard import --collector) on each node, and import the output
+callboard what-if estate.toml client-list C1 store=file-system | labelled Verdict Unknown Caution Next
+#> UNKNOWN  whether it works as the cluster is set up
+#> Unknown  which configuration SSIS reads
+#> Next     to read what is unknown, get the collector, run it on a node, and import its file:
+#>            callboard import --collector -o collect.ps1
+#>            .\collect.ps1 -All
 
 ## A lost access is told even when another role is lost as well
 callboard explain shipped:k2d | sed '0,/^dcom-access.*/s//dcom-access = []/' > estate.toml
-callboard what-if estate.toml move ISG then offline SQLG --format brief | head -4
-#> no: If you move role "ISG" and you take role "SQLG" offline, role "SQLG" ("SQL Server") stays offline until somebody acts.
-#> Reason: for "SQLG", it is set to stay offline (PersistentState 0).
-#> Afterwards client C1 can't list packages in the package folder (no DCOM access).
-#> Role "ISG" ("SSIS") is offline for 22 s and then runs on N1.
+callboard what-if estate.toml move ISG then offline SQLG | labelled Verdict Problem Cause Outage
+#> NO  a person must act if you move role ISG and you take role SQLG offline
+#> Problem  role SQLG ("SQL Server") stays offline until somebody acts
+#>          afterwards client C1 can't list packages in the package folder (no DCOM access)
+#> Cause    for SQLG, it is set to stay offline (PersistentState 0)
+#> Outage   ISG is offline for about 25 s, N2 -> N1
 
 ## The status tells when a restart would load another configuration
-callboard what-if shipped:k2d file-edit 'P:\SSIS\MsDtsSrvr.ini.xml' --show after | grep -e '^If' -e restart
-#> If you delete "P:\SSIS\MsDtsSrvr.ini.xml", no role is interrupted.
-#> "SSIS" would load a different configuration at its next restart.
+callboard what-if shipped:k2d file-edit 'P:\SSIS\MsDtsSrvr.ini.xml' --show after | grep -e ^Outage -e restart
+#> Outage   no role is interrupted
+#> Effect   SSIS would load a different configuration at its next restart
 #>   service SSIS Online on N2, P:\SSIS\MsDtsSrvr.ini.xml: ServerName SQLV1, StorePath P:\Packages; a restart loads a different configuration
 
 ## `--diff` shows a change of the votes alone
@@ -266,11 +293,11 @@ callboard what-if estate.toml pause N2 | grep '^warning'
 #> warning: 2 more; `callboard validate` shows them
 
 ## The name of a node is quoted from 32 characters on
-for name in NODE-WITH-A-NAME-OF-31-LETTERS1 NODE-WITH-A-NAME-OF-32-LETTERS12; do
+for name in node-with-a-name-of-31-LETTERS1 node-with-a-name-of-32-LETTERS12; do
   printf "windows-server = '2019'\nnode = [{ name = 'N1' }, { name = '$name' }]\n" | callboard what-if - pause $name | head -1
 done
-#> If you pause NODE-WITH-A-NAME-OF-31-LETTERS1, no role is interrupted.
-#> If you pause "NODE-WITH-A-NAME-OF-32-LETTERS12", no role is interrupted.
+#> YES  you can pause node-with-a-name-of-31-LETTERS1
+#> YES  you can pause "node-with-a-name-of-32-LETTERS12"
 
 ## The limits name the times that were assumed, also where nothing else was
 cat > estate.toml <<'END'
@@ -298,9 +325,10 @@ state = 'Offline'
 restart-delay = 0
 restart-threshold = 4294967295
 END
-callboard what-if estate.toml online Till --show after | grep -e '^If' -e '^Unknown' -e '^stopped'
-#> If you bring "Till" online, "Till" does not come online, because it keeps failing, and no threshold ends that.
+callboard what-if estate.toml online Till --show after | grep -e ^NO -e ^Problem -e '^Unknown' -e '^stopped'
+#> NO  you can't bring Till online
+#> Problem  Till does not come online, because it keeps failing, and no threshold ends that
 
 ## A failure after a patch does not read like one during it
-callboard what-if shipped:k2 patch N1 --then lose N2 | grep -o '^If [^,]*'
-#> If you patch N1 and afterwards N2 loses power
+callboard what-if shipped:k2 patch N1 --then lose N2 | labelled Verdict
+#> YES, IF  nothing else fails: the cluster survives when you patch N1 and afterwards N2 loses power

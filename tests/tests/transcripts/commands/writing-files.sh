@@ -64,7 +64,7 @@ callboard plan now.toml desired.toml -o plan.json > /dev/null
 callboard apply plan.json --backend script > /dev/null
 touch -t 200101010000 apply.ps1 marker
 callboard apply plan.json --backend script | head -1
-#> The script is apply.ps1, with checklist.md and ansible.yml beside it.
+#> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
 [ apply.ps1 -nt marker ] && echo rewritten || echo untouched
 #> untouched
 echo 'Ask Pat first.' >> checklist.md
@@ -206,7 +206,7 @@ mkdir build elsewhere
 ln -s ../elsewhere build/prod
 take tests/tests/exports/alma.collected.json
 callboard import alma.collected.json -o build/prod --confine-to build | head -1
-#> Wrote build/prod/estate.toml and 3 more files.
+#> IMPORTED, WITH GAPS  cluster ALMA: 3 nodes, 5 roles, 28 resources and 3 accounts
 rm -r elsewhere/files && ln -s .. elsewhere/files
 callboard import alma.collected.json -o build/prod --confine-to build | head -1
 #> callboard: cannot write `build/prod/files/of-alma2.reg`: a link leads out of the folder of `--confine-to`
@@ -224,9 +224,11 @@ callboard validate estate.toml --only CLU012 --suggest | grep '^delta'
 
 ## A what-if that is saved under the name of a page is a page, unless a format is given
 callboard what-if shipped:k2d lose N2 -o answer.HTML; head -1 answer.HTML
+#> YES, IF  nothing else fails: the cluster survives when N2 loses power
 #> Wrote answer.HTML; open it in a browser.
 #> <!doctype html>
 callboard what-if shipped:k2d lose N2 -o answer.html --format brief; cut -d: -f1 answer.html | head -1
+#> YES, IF  nothing else fails: the cluster survives when N2 loses power
 #> Wrote answer.html.
 #> warning: `answer.html` is not HTML; --help lists the formats of the command
 #> yes-if

@@ -37,19 +37,19 @@ END
 estate 10s 1 > a.toml
 estate 40s 0 > b.toml
 callboard diff a.toml b.toml | without_basis
-#> b.toml is worse than a.toml in 12 of 28 simulated cases, and better in none.
-#> 3 settings differ:
-#> - resource Agent: restart-action = 1 -> 0
-#> - resource Backup disk: restart-action = 1 -> 0
-#> - resource SQL: online-time = 10s -> 40s
-#> To do: Check the rows marked worse before you make this change.
+#> WORSE  b.toml is worse than a.toml in 12 of 28 simulated cases, and better in none
+#>
+#> Change   3 settings differ:
+#>          resource Agent: restart-action = 1 -> 0
+#>          resource Backup disk: restart-action = 1 -> 0
+#>          resource SQL: online-time = 10s -> 40s
 #>
 #>        WHAT           BEFORE          AFTER           WHEN
-#> worse  "Agent"        Online on N1    Failed on N1    dll-hang SQL, and 4 more
+#> worse  Agent          Online on N1    Failed on N1    dll-hang SQL, and 4 more
 #> worse  "Backup disk"  Online on N1    Failed on N1    dll-hang SQL, and 3 more
-#> worse  "SQL"          offline 30.6 s  offline 60.6 s  node-power-off N1, and 8 more
+#> worse  SQL            offline 30.6 s  offline 60.6 s  node-power-off N1, and 8 more
 #>
-#> More: -v, or --show settings,differences
+#> Next     check the rows marked worse before you make this change
 
 ## An instance without its dependency on the disks is not compared, and the answer says so
 cat > a.toml <<'END'
@@ -63,14 +63,16 @@ resource = [
 END
 sed "s/, depends-on = .*\]//; /Disk S/s/group = 'Data'/group = 'Available Storage'/; s/^group = \[/&{ name = 'Available Storage' }, /" a.toml > b.toml
 callboard diff a.toml b.toml --show differences | without_basis
-#> b.toml is worse at a failover: "SQL" depends on no disk, and disks with volumes outside its role do not move with it: Disk S (CLU027).
-#> Apart from that: b.toml has other settings than a.toml, and the same results in 20 simulated cases.
-#> 3 settings differ:
-#> - resource Disk S: group = Data -> Available Storage
-#> - resource SQL: depends-on = Disk S -> not stated
-#> - role Available Storage is added
-#> Not compared, because one estate lacks the dependency on the disks: "Disk S" and "SQL".
+#> WORSE  b.toml is worse at a failover: SQL depends on no disk, and disks with volumes outside its role do not move with it: Disk S (CLU027)
 #>
+#> Change   3 settings differ:
+#>          resource Disk S: group = Data -> Available Storage
+#>          resource SQL: depends-on = Disk S -> not stated
+#>          role Available Storage is added
+#> Result   apart from that: b.toml has other settings than a.toml, and the same results in 20 simulated cases
+#> Note     not compared, because one estate lacks the dependency on the disks: "Disk S" and SQL
+#>
+#> Next     read the details, with -v
 #>
 #> a  a.toml
 #> b  b.toml
@@ -88,10 +90,12 @@ REGEDIT4
 END
 done
 callboard diff old.toml new.toml --show settings | without_basis
-#> new.toml has other settings than old.toml, and the same results in 40 simulated cases.
-#> 1 setting differs:
-#> - node N2: registry key 130\ssis\serviceconfigfile = S:/SSIS/old.ini.xml -> S:/SSIS/new.ini.xml
+#> DIFFERENT  new.toml has other settings than old.toml, and the same results in 40 simulated cases
 #>
+#> Change   1 setting differs:
+#>          node N2: registry key 130\ssis\serviceconfigfile = S:/SSIS/old.ini.xml -> S:/SSIS/new.ini.xml
+#>
+#> Next     nothing to do
 #>
 #> node N2: registry key 130\ssis\serviceconfigfile = S:/SSIS/old.ini.xml -> S:/SSIS/new.ini.xml
 
@@ -114,6 +118,6 @@ group = "Files"
 volumes = ["L:"]
 END
 sed "s/svc-sql2/svc-sql1/; s/\"L:\"/'E:\\\\Log'/" a.toml > b.toml
-callboard diff a.toml b.toml | grep '^Chains\|at a failover\|same results'
-#> Chains of calls differ between a.toml and b.toml in 1 case, and 0 are worse.
-#> b.toml is worse at a failover: "Log" is mounted at "E:\Log" on "Root", but does not depend on it, so its path can be missing while it is online (CLU037).
+callboard diff a.toml b.toml | labelled Verdict Result
+#> WORSE  Chains of calls differ between a.toml and b.toml in 1 case, and 0 are worse
+#> Result   b.toml is worse at a failover: Log is mounted at "E:\Log" on Root, but does not depend on it, so its path can be missing while it is online (CLU037)

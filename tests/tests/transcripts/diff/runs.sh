@@ -90,10 +90,10 @@ cat > a.json <<'END'
 END
 sed 's/Online/Offline/' a.json > b.json
 callboard diff a.json b.json | awk '$2 ~ /West/ { print $1, $2 }'
-#> differs "West"
+#> differs West
 
 ## The standby address of another subnet is neither better nor worse in stored runs
 callboard what-if shipped:two-subnets witness-loss --format json > a.json
 callboard what-if shipped:two-subnets move 'SQL Server (MSSQLSERVER)' --format json > b.json
-callboard diff a.json b.json -v | awk '/^(better|worse) +"Cluster IP/ { n++ } END { print n + 0 }'
+callboard diff a.json b.json -v | awk '/^(better|worse) +"?Cluster IP/ { n++ } END { print n + 0 }'
 #> 0

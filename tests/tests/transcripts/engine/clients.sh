@@ -64,9 +64,12 @@ asked set 'Disk P' property=maintenance-mode value=2
 ## A configuration file on a disk whose content is not listed is unknown, not wrong
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
 sed -i '/^\[\[resource.file/,/^rights = \["Modify/d' k2d.toml
-callboard what-if k2d.toml move ISG --format brief | grep -i '^unknown'
-#> unknown: If you move role "ISG", role "ISG" ("SSIS") is offline for 22 s and then runs on N1. Role "SQLG" stays online.
-#> Unknown: which configuration "SSIS" reads; add a copy of "P:\SSIS\MsDtsSrvr.ini.xml" to the estate as `file`, or run collect.ps1 (callboard import --collector) on each node, and import the output
+callboard what-if k2d.toml move ISG | labelled Verdict Unknown Caution Next
+#> UNKNOWN  whether you can safely move role ISG
+#> Unknown  which configuration SSIS reads
+#> Next     to read what is unknown, get the collector, run it on a node, and import its file:
+#>            callboard import --collector -o collect.ps1
+#>            .\collect.ps1 -All
 callboard what-if k2d.toml move ISG --format lines | grep configuration-read
 #> t=17000 service=MsDtsServer130 node=N1 action=configuration-read to="P:\\SSIS\\MsDtsSrvr.ini.xml: no known folder" rule=wsfc:W-GS-02,tension:T14
 # `hop` asks about a store, whatever the file says.
@@ -76,12 +79,18 @@ callboard hop k2d.toml --client C1 --target msdb | grep '^client'
 ## Where nobody has read the checkpoints, a wrong entry on the next owner is unknown
 take scenarios/estates/k2.toml scenarios/estates/k2
 sed -i 's/n2.reg/default.reg/; /^\[\[checkpoint/,+2d' k2.toml
-callboard what-if k2.toml move SQLG --format brief | head -1
-#> no: If you move role "SQLG", "SSIS" comes online on N2 with the wrong configuration: it reads another configuration file.
+callboard what-if k2.toml move SQLG | labelled Verdict Unknown Caution Problem Cause Outage
+#> NO  do not move role SQLG yet
+#> Problem  SSIS starts on N2 with the wrong configuration, yet shows Online
+#> Cause    SSIS has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
+#> Outage   SQLG is offline for about 55 s, N1 -> N2
 sed -i "1a unknown = ['checkpoint']" k2.toml
-callboard what-if k2.toml move SQLG --format brief | grep -i '^unknown'
-#> unknown: If you move role "SQLG", role "SQLG" ("SQL Server" and "SSIS") is offline for 52 s and then runs on N2.
-#> Unknown: which configuration "SSIS" reads; add what `Get-ClusterCheckpoint` shows as `[[checkpoint]]`, or run collect.ps1 (callboard import --collector) on any node, and import the output
+callboard what-if k2.toml move SQLG | labelled Verdict Unknown Caution Next
+#> UNKNOWN  whether you can safely move role SQLG
+#> Unknown  which configuration SSIS reads
+#> Next     to read what is unknown, get the collector, run it on a node, and import its file:
+#>            callboard import --collector -o collect.ps1
+#>            .\collect.ps1 -All
 
 ## A checkpoint with a copy of its own is known without the registry of any node
 take scenarios/estates/k2.toml scenarios/estates/k2

@@ -66,14 +66,14 @@ resource = [
 group-set = [{ name = 'First', groups = ['Storage'], startup-setting = 'Online' }, { name = 'Then', groups = ['DC1'], depends-on = ['First'] }]
 END
 callboard explain placement estate.toml DC2 --then lose N1 --at 30s | without_basis
-#> If its owner is lost, role "DC2" goes to N2, but a coin toss decides whether the whole cluster stops. Until then it is Online on N3.
+#> PLACEMENT  if its owner is lost, role DC2 goes to N2, but a coin toss decides whether the whole cluster stops; until then it is Online on N3
 #>
 #> NODE  CHOICE   WHY
 #> N1    skipped  it is not a member of the cluster
 #> N2    1        anti-affinity with a role on this node
 #> N3    skipped  it owns the role already
 #>
-#> More: -v, or --show rules
+#> Next     nothing to do
 
 ## A move whose target is lost goes back to its source, or elsewhere if the source is paused
 story() { callboard what-if shipped:n3 move A to=N2 then pause "$@" at=1s --format lines | grep -E 'group=A.*action=(group-moved|move-|online )'; }
@@ -209,9 +209,9 @@ callboard what-if m5.toml lose N1 then lose N2 at=1min --seed 1 --horizon 20min 
 #> t=64776 group=G node=N3 action=group-held
 #> t=605575 group=G node=N3 action=online-attempted rule=wsfc:W-GRP-04
 #> t=606575 group=G node=N3 action=online rule=wsfc:W-GRP-01
-callboard explain state m5.toml App --then lose N1 --seed 1 --at 1min --format brief | without_basis
-#> At 60 s, resource "App" would be Offline on N2: its role did not fail over (`coverage` in `[rates]`), so an administrator must bring it online.
-#> Next, at 10 min 6 s: an administrator brings G online.
+callboard explain state m5.toml App --then lose N1 --seed 1 --at 1min | without_next
+#> STATE  at 60 s, resource App would be Offline on N2: its role did not fail over (`coverage` in `[rates]`), so an administrator must bring it online
+#> Result   Next, at 10 min 6 s: an administrator brings G online
 #> 5.6 s  App Online -> Offline: its owner node is down
 #> 5.6 s  G failed over N1 -> N2: its owner node left the cluster
 #> 5.6 s  G stays offline: the failover did not work and needs an administrator (`coverage` in `[rates]`)

@@ -83,8 +83,8 @@ network = [{ name = 'Public' }, { name = 'Private', role = 1 }]
 group = [{ name = 'Files' }]
 resource = [{ name = 'IP', type = 'IP Address', group = 'Files', network = 'Private' }]
 END
-callboard explain state estate.toml IP --format brief | without_basis
-#> At 0 s, resource "IP" would be Failed on N1: it waits for a retry, a move to another node or an administrator.
+callboard explain state estate.toml IP | without_next
+#> STATE  at 0 s, resource IP would be Failed on N1: it waits for a retry, a move to another node or an administrator
 
 ## A node that loses power while it asks for the witness does not go on when its cable is back
 callboard what-if shipped:m2w network-cut N2 lasts=12s then lose N2 at=3s --format lines | grep -E 'arbitration|heal|power'

@@ -108,8 +108,9 @@ callboard what-if estate.toml lose N3 lasts=30s --format lines | grep -E 'Web|VM
 #> t=91900 resource=VM node=N3 action=online rule=wsfc:W-RES-02
 #> t=91900 group=Web node=N3 action=online rule=wsfc:W-GRP-01
 # Here it runs on, cut off, until the power fails.
-callboard what-if estate.toml network-cut between=N1+N2,N3 lasts=100s then lose N3 lasts=5s at=60s --format brief | grep '^yes\|^no'
-#> yes-if: If the network from N1 and N2 to N3 fails, N3 loses power for 5 s and the network from N1 and N2 to N3 is back, role "Web" ("VM") is offline for 66.9 s and then runs on N3.
+callboard what-if estate.toml network-cut between=N1+N2,N3 lasts=100s then lose N3 lasts=5s at=60s | labelled Verdict Unknown Caution Problem Cause Outage
+#> YES, IF  nothing else fails: the cluster survives when the network from N1 and N2 to N3 fails, N3 loses power for 5 s and the network from N1 and N2 to N3 is back
+#> Outage   Web is offline for about 70 s, back on N3
 
 ## A node stays isolated until the last of its virtual machines has failed over
 cat > estate.toml <<'END'

@@ -124,9 +124,15 @@ node = [{ name = 'N1' }]
 group = [{ name = 'G' }]
 resource = [{ name = 'S', type = 'Generic Service', group = 'G', service-name = 'Feed' }]
 END
-callboard what-if estate.toml service-kill S --format brief | head -2
-#> no: If "S" crashes, the cluster refuses `service-kill`, because the service is not running.
-#> "S" is offline from the start.
+callboard what-if estate.toml service-kill S | without_next
+#> NO  something stops working if S crashes
+#> Problem  the cluster refuses `service-kill`, because the service is not running
+#> Cause    the service Feed of S is not installed on N1 (CLU021)
+#> Fix      install it there, correct the name, or remove those nodes from the possible owners (not simulated)
+#> To do    see what is wrong:
+#>            callboard report estate.toml
+#> Note     S is offline from the start
+#>          the setup has 1 more mistake that has no part in this
 
 ## A service that crashes on the side that has lost does not harm its successor
 callboard what-if shipped:k2d node-hang N2 then service-kill MsDtsServer130 node=N2 at=1min --horizon 3min --format lines | tail -3
@@ -220,8 +226,9 @@ callboard what-if app3.toml fail App --seed 1 --format lines | grep resource=App
 #> t=900 resource=App node=N2 action=online rule=wsfc:W-RES-02
 
 ## A new service account stops no resource but SQL Server
-callboard what-if shipped:k2 set SSIS property=service-account 'value=CONTOSO\svc' --format brief | head -1
-#> yes: If you set service-account of "SSIS" to "CONTOSO\svc", no role is interrupted.
+callboard what-if shipped:k2 set SSIS property=service-account 'value=CONTOSO\svc' | labelled Verdict Unknown Caution Problem Cause Outage
+#> YES  you can set service-account of SSIS to "CONTOSO\svc"
+#> Outage   no role is interrupted
 
 ## Resources that fail with their monitor on a paused node start once their role has arrived
 cat > estate.toml <<'END'

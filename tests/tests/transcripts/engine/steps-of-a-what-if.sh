@@ -31,9 +31,9 @@ resource = [
     { name = 'Counts', type = 'Generic Application', group = 'Stock', load = { cpu = 6 } },
 ]
 END
-callboard what-if estate.toml lose N1 then offline Prices then online Audit --format brief | grep -i 'cpu\|memory'
-#> N2 is overloaded: "Orders", "Prices" and "Counts" need 12 cpu, and its capacity is 8.
-#> N1 is overloaded: "Cache" needs 80 memory, and its capacity is 64.
+callboard what-if estate.toml lose N1 then offline Prices then online Audit | grep -i 'cpu\|memory'
+#> Effect   N2 is overloaded: Orders, Prices and Counts need 12 cpu, and its capacity is 8
+#>          N1 is overloaded: Cache needs 80 memory, and its capacity is 64
 
 ## Two outages of a role that touch are one
 cat > estate.toml <<'END'
@@ -50,10 +50,9 @@ outages 2001ms
 
 ## One more failure that would bring up a wrong configuration is a risk
 key='SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile'
-callboard what-if shipped:k2 checkpoint-remove SSIS "key=$key" then registry-edit N2 "key=$key" --format brief | head -3
-#> yes-if: If you run `checkpoint-remove` and you change the registry of N2, no role is interrupted.
-#> Afterwards, N1 must not fail: "SSIS" would come back with the wrong configuration.
-#> 0 s  you run `checkpoint-remove`
+callboard what-if shipped:k2 checkpoint-remove SSIS "key=$key" then registry-edit N2 "key=$key" | labelled Verdict Risk
+#> YES, IF  nothing else fails: the cluster survives when you run `checkpoint-remove` and you change the registry of N2
+#> Risk     afterwards, N1 must not fail: SSIS would come back with the wrong configuration
 
 ## An address is taken for an alternative only where nobody has read the dependencies of its role
 estate() {
@@ -68,16 +67,21 @@ resource = [
     { name = 'WEB', type = 'Network Name', group = 'Web', $1 },
 ]
 END
-    callboard what-if estate.toml offline 'IP West' --format brief | head -1
+    callboard what-if estate.toml offline 'IP West' | labelled Verdict Unknown Caution Problem Cause Outage
 }
 estate "unknown = ['depends-on']"
-#> unknown: If you take "IP West" offline, the result depends on a fact that was not read (`depends-on` of "WEB"). What follows assumes the defaults.
+#> UNKNOWN  whether you can safely take "IP West" offline
+#> Unknown  the dependencies of WEB
+#> Caution  this answer assumes the defaults of Windows for what was not read
+#> Outage   no role is interrupted
 estate "depends-on = ['IP East']"
-#> no: If you take "IP West" offline, "IP West" in "Web" stays offline until somebody acts.
+#> NO  do not take "IP West" offline yet
+#> Problem  "IP West" in Web stays offline until somebody acts
+#> Cause    for Web, it is set to stay offline (PersistentState 0)
 
 ## A file on a disk that is offline is refused for that reason
-callboard what-if shipped:k2 offline SQLG then file-edit 'S:\SSIS\MsDtsSrvr.ini.xml' --format brief | grep refuses
-#> The cluster refuses `file-edit`, because no node has the disk online.
+callboard what-if shipped:k2 offline SQLG then file-edit 'S:\SSIS\MsDtsSrvr.ini.xml' | grep refuses
+#>          the cluster refuses `file-edit`, because no node has the disk online
 
 ## A step with a time does not overtake the step before it that begins at the same second
 callboard what-if shipped:n3 move A to=N2 then pause N2 then resume N2 at=13s --format brief

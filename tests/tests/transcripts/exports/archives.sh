@@ -3,7 +3,7 @@
 ## Its files are named by their paths in it, and other types are passed over
 cp "$PROJECT/tests/tests/fuzzed/export_zip/deflated" support.zip
 import support.zip
-callboard validate support.zip --windows-server 2019 | grep -c support.zip/as-imported
+callboard validate support.zip --windows-server 2019 | labelled Verdict | grep -c support.zip/as-imported
 
 #>   support.zip/../b.json: JSON
 #>   support.zip/dir/a.txt: console output
@@ -32,11 +32,11 @@ import changed.zip
 #> [[node]]  name = "ALMA1"  node-weight = 1
 ## The limits on size are checked before anything is unpacked
 cp "$PROJECT/tests/tests/fuzzed/export_zip/declares-600-mib" file.zip
-callboard import file.zip | grep -e ^Finding -e exit
+callboard import file.zip | labelled Warning Exit
 cp "$PROJECT/tests/tests/fuzzed/export_zip/declares-4500-mib" all.zip
 notes_of all.zip
 
-#> Finding at file.zip/a.log: it was not read: it unpacks to more than 512 MiB; unpack the files that you need, and name their folder.
+#> Warning  file.zip/a.log: it was not read: it unpacks to more than 512 MiB; unpack the files that you need, and name their folder
 #> [exit 2]
 #> callboard: cannot read `all.zip`: the ZIP archive unpacks to more than 4096 MiB; unpack the files that you need, and name their folder
 #> [exit 2]

@@ -127,7 +127,7 @@ mkdir exports
 printf '%s\n' Name,Id,State,NodeWeight,BuildNumber N1,1,Up,1,17763 N2,2,Up,1,17763 N3,3,Up > exports/nodes.csv
 import exports
 unknown
-callboard validate exports
+callboard validate exports | labelled Verdict Warning Unknown
 #>   exports/nodes.csv: CSV
 #> findings
 #>   exports/nodes.csv:4: a row was not read, so the estate may lack what it names; export this list as CSV
@@ -137,10 +137,11 @@ callboard validate exports
 #> [[node]]  name = "N1"  node-id = 1  node-weight = 1
 #> [[node]]  name = "N2"  node-id = 2  node-weight = 1
 #> unknown = ["checkpoint", "directory", "network", "node", "resource"]
-#> No errors. 1 warning, 0 notes in exports/as-imported.
-#>
-#> warning CLU041   exports/nodes.csv:4: a row was not read, so the estate may lack what it names; export this list as CSV
-#>         fix      repair the cluster or complete its exports, then export again
-#>
-#> Unknown: `quorum-resource` was not read (needed by CLU007)
-#> Only files were checked, not your cluster. More: -v, --show skipped, `callboard explain CODE`.
+#> 1 WARNING  in exports/as-imported
+#> Warning  CLU041 exports/nodes.csv:4: a row was not read, so the estate may lack what it names; export this list as CSV
+#> Unknown  1 rule could not be checked in full, for lack of facts (--show skipped)
+#>          to read it, get the collector, run it on a node, and import its file:
+#>            callboard import --collector -o collect.ps1
+#>            .\collect.ps1 -All
+callboard validate exports --show skipped | grep CLU007
+#>   CLU007   unknown          : `quorum-resource` was not read

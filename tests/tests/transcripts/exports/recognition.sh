@@ -103,9 +103,9 @@ callboard validate nodes.json | head -1
 #> callboard: cannot read `nodes.json`: it does not name the release of Windows Server; add it, as in --windows-server 2019
 echo '{"schema": "answer/1", "NodeWeight": 1}' > result.json
 callboard validate result.json | head -3
-#> 1 error, 0 warnings, 0 notes in result.json.
+#> 1 ERROR  in result.json
 #>
-#> error   SYN001   result.json:1: `result.json` is JSON; estates and scenarios are TOML
+#> Error    SYN001 result.json:1: `result.json` is JSON; estates and scenarios are TOML
 echo '{"schema": "collected/1", "nodes": [{"Name": "N1", "State": "Up"}]}' > collected.json
 callboard validate collected.json | head -1
 #> callboard: cannot read `collected.json`: it does not name the release of Windows Server; add it, as in --windows-server 2019
@@ -122,10 +122,10 @@ callboard validate cluster.log | head -1
 quoted() { printf '%s\n' '# Name NodeWeight' '# ---- ----------' '# N1   1' '' "$@"; }
 quoted "windows-server = '2019'" "node = [{ name = 'N1' }]" > inline.txt
 callboard validate inline.txt | head -1
-#> No errors. 1 warning, 0 notes in inline.txt.
+#> FIX NEEDED  the setup has 1 mistake to fix; no errors and 1 warning in inline.txt
 quoted "'windows-server' = '2019'" '[[node]]' "name = 'N1'" > tables.txt
 callboard validate tables.txt | head -1
-#> No errors. 1 warning, 0 notes in tables.txt.
+#> FIX NEEDED  the setup has 1 mistake to fix; no errors and 1 warning in tables.txt
 
 ## JSON that quotes a line of the log is no log
 echo '{"Description": "2026/03/14-09:15:02.957 moved", "Name": "Sales", "OwnerNode": "N1"}' > role.json

@@ -19,8 +19,8 @@ State            : Online
 END
 import paste.txt | grep -v '^\[\[node'
 callboard validate imported/estate.toml | head -1
-callboard what-if imported/estate.toml lose N2 | grep '^Not simulated'
-callboard what-if imported/estate.toml lose N3 | grep -c '^Not simulated'
+callboard what-if imported/estate.toml lose N2 | grep 'Shared Volume'
+callboard what-if imported/estate.toml lose N3 | grep -c 'Shared Volume'
 
 #>   paste.txt: CSV
 #> findings
@@ -32,8 +32,8 @@ callboard what-if imported/estate.toml lose N3 | grep -c '^Not simulated'
 #> [[resource]]  name = "Cluster Disk 2"  type = "Physical Disk"  group = "Cluster Disk 2"  state = "Failed"  volumes = ['C:\ClusterStorage']
 #> [[group]]  name = "Cluster Disk 3"  owner-node = "N1"
 #> [[resource]]  name = "Cluster Disk 3"  type = "Physical Disk"  group = "Cluster Disk 3"  volumes = ['C:\ClusterStorage\Volume3']
-#> No errors. 1 warning, 0 notes in imported/estate.toml.
-#> Not simulated: the paused or redirected I/O of the roles that use Cluster Shared Volume "Cluster Disk 1".
+#> BROKEN NOW  Something is broken now; no errors and 1 warning in imported/estate.toml
+#>          not simulated: the paused or redirected I/O of the roles that use Cluster Shared Volume "Cluster Disk 1"
 #> 0
 ## A disk leaves Available Storage when a transcript makes it a shared volume
 cat > transcript.txt <<'END'
@@ -52,7 +52,7 @@ collected ', "shared_volumes": [{"Name": "VMs", "OwnerNode": "N1", "FriendlyVolu
 grep ^volumes imported/estate.toml
 collected ''
 collected ', "shared_volumes": []'
-#> Imported a cluster with 1 node and 1 resource into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 1 resource
 #> volumes = ['C:\ClusterStorage\VMs']
-#> Imported a cluster with 1 node and 1 resource into imported/estate.toml.
-#> Imported a cluster with 1 node into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 1 resource
+#> IMPORTED, WITH GAPS  a cluster: 1 node

@@ -24,18 +24,28 @@ import all-results.txt
 #> [[replica]]  availability-group = "Sales EU"  replica-server-name = 'FCI1\DR'  availability-mode = "ASYNCHRONOUS_COMMIT"  failover-mode = "MANUAL"  endpoint-url = "TCP://fci1.alma.example:5022"  estimated-data-loss = 4  seeding-mode = "AUTOMATIC"  session-timeout = 10  synchronization-state = "SYNCHRONIZING"
 #> [[replica]]  availability-group = "Sales EU"  replica-server-name = "N1"  availability-mode = "SYNCHRONOUS_COMMIT"  failover-mode = "AUTOMATIC"  endpoint-url = "TCP://n1.alma.example:5022"  seeding-mode = "AUTOMATIC"  session-timeout = 10  synchronization-state = "SYNCHRONIZED"
 #> [[replica]]  availability-group = "Sales EU"  replica-server-name = "N2"  availability-mode = "SYNCHRONOUS_COMMIT"  failover-mode = "AUTOMATIC"  endpoint-url = "TCP://n2.alma.example:5022"  seeding-mode = "AUTOMATIC"  session-timeout = 10  synchronization-state = "SYNCHRONIZED"
-callboard what-if imported/estate.toml lose N1 --format brief | head -3
-#> yes-if: If N1 loses power, role "Sales EU" is offline for 33.6 s and then runs on N2. Role "SQL Server (DR)" stays online.
-#> No committed data is lost: N2 was synchronized.
-#> callboard knows no other roles of this cluster: SQL Server shows only availability groups, and not whether a node is paused.
-callboard report imported/estate.toml -o report.html | sed -n 2p
-#> No mistake found, but not everything is known. It survives the loss of any one server or the witness. Roles are back within about 40 s. callboard knows no other roles of this cluster: SQL Server shows only availability groups, and not whether a node is paused.
+callboard what-if imported/estate.toml lose N1 | labelled Verdict Data Outage Caution Note
+#> YES, IF  nothing else fails: the cluster survives when N1 loses power
+#> Data     no committed data is lost: N2 was synchronized
+#> Outage   "Sales EU" is offline for about 35 s, N1 -> N2; 1 role stays online
+#> Note     the log can't be truncated, and grows on N2 until N1 is back in "Sales EU" or removed
+#>          not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group; to read them, run the query of `callboard import --query` on each replica, and name the folder of the results
+#>          callboard knows no other roles of this cluster: SQL Server shows only availability groups, and not whether a node is paused
+callboard report imported/estate.toml -o report.html | labelled Verdict Caution Unknown Note Table
+#> UNKNOWN  no mistake found in CLU1, but not everything is known
+#> Caution  unknown for subnet "198.51.100.0/24" only: `callboard what-if` says what is missing
+#> Note     not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group; to read them, run the query of `callboard import --query` on each replica, and name the folder of the results
+#>          callboard knows no other roles of this cluster: SQL Server shows only availability groups, and not whether a node is paused
+#> IF                                                               RESULT
+#> any one server or the witness is lost                            back within about 40 s
+#> subnet "192.0.2.0/24" or "198.51.100.0/24" is lost               needs a person, by design
+#> network "192.0.2.0/24" fails or network "198.51.100.0/24" fails  needs a person, by design
 
 ## Each form in which the results are saved gives the same estate
 take tests/tests/replicas/all-results.txt
 callboard import all-results.txt -o plain > /dev/null
 cells() { sed "s/Sales EU/Sales~EU/; s/Old bills/Old~bills/; s/File Share Witness/File~Share~Witness/; s/ /$1/g; s/~/ /g"; }
-same() { callboard import "$1" -o "as-$1" | grep Finding; diff plain/estate.toml "as-$1/estate.toml" && echo same; }
+same() { callboard import "$1" -o "as-$1" | labelled Warning; diff plain/estate.toml "as-$1/estate.toml" && echo same; }
 cells , < all-results.txt | as_powershell_saves > commas.txt && same commas.txt
 #> same
 grep -v '^---' all-results.txt | cells '\t' | sed '1i Friday, before the patch\n' > tabs.txt && same tabs.txt
@@ -49,7 +59,7 @@ cells '     ' < all-results.txt | sed 's/^[a-z]*_name /\n(2 Zeilen betroffen)\n\
 take tests/tests/replicas/all-results.txt
 grep -v '^---\|_name \|FCI1' all-results.txt > bare.txt
 callboard import bare.txt | head -1
-#> Imported cluster CLU1 with 4 nodes, 1 role and 5 resources into imported/estate.toml.
+#> IMPORTED, WITH GAPS  cluster CLU1: 4 nodes, 1 role and 5 resources
 tables | grep -e quorum -e dns-name -e '^name'
 #> [quorum]  quorum-resource = "File Share Witness"
 #> [[resource]]  name = "Sales EU_saleslsn"  type = "Network Name"  group = "Sales EU"  depends-on = "[Sales EU_192.0.2.40] or [Sales EU_198.51.100.40]"  dns-name = "saleslsn"
@@ -57,14 +67,19 @@ tables | grep -e quorum -e dns-name -e '^name'
 ## A listener without an address in the subnet of the partner does not fail over
 take tests/tests/replicas/all-results.txt
 sed -i 's/^N2 192.0.2.0/N2 203.0.113.0/' all-results.txt
-callboard what-if all-results.txt lose N1 --format brief | grep '^\(yes\|no\|unknown\)'
-#> no: If N1 loses power, role "Sales EU" stays offline until somebody acts.
+callboard what-if all-results.txt lose N1 | labelled Verdict Unknown Caution Problem Cause Outage
+#> NO  a person must act if N1 loses power
+#> Problem  role "Sales EU" stays offline until somebody acts
+#> Cause    its listener has no address in the subnet of N2
 
 ## Without the result for the listeners, a failover is unknown
 take tests/tests/replicas/all-results.txt
 sed -i '/^group_name/,/OFFLINE$/d' all-results.txt
-callboard what-if all-results.txt lose N1 --format brief | grep -o '^\(yes\|no\|unknown\)[^.]*'
-#> unknown: If N1 loses power, the result depends on a list that was not read (`[[resource]]`)
+callboard what-if all-results.txt lose N1 | labelled Verdict Unknown Caution Problem Cause Outage
+#> UNKNOWN  whether the cluster survives if N1 loses power
+#> Unknown  the resources; DynamicQuorum of the cluster
+#> Caution  this answer assumes the defaults of Windows for what was not read
+#> Outage   "Sales EU" is offline for about 30 s, N1 -> N2; 1 role stays online
 
 ## The current votes decide which loss stops two nodes without a witness
 members() { echo member_name,member_type_desc,member_state_desc,number_of_quorum_votes,number_of_current_votes; printf '%s\n' "$@"; }
@@ -73,9 +88,10 @@ votes N1,CLUSTER_NODE,UP,1,0 N2,CLUSTER_NODE,UP,1,1
 #>   members.csv: the query for replicas
 #> [cluster]  dynamic-quorum = 1
 #> [[node]]  name = "N1"  dynamic-weight = 0  node-weight = 1
-for node in N1 N2; do callboard what-if members.csv --windows-server 2019 lose $node | grep -c 'whole cluster stops'; done
-#> 0
-#> 1
+for node in N1 N2; do callboard what-if members.csv --windows-server 2019 lose $node | labelled Verdict Problem; done
+#> UNKNOWN  whether the cluster survives if N1 loses power
+#> NO  the cluster does not survive if N2 loses power
+#> Problem  the whole cluster stops
 # An even total shows that dynamic quorum is off.
 votes N1,CLUSTER_NODE,UP,1,1 N2,CLUSTER_NODE,UP,1,1
 #>   members.csv: the query for replicas
@@ -98,15 +114,15 @@ Listener,Online,Sales EU,Network Name
 File Share Witness,Online,Cluster Group,File Share Witness
 END
 callboard import resources.csv | head -1
-#> Imported cluster CLU1 with 4 nodes, 1 role and 3 resources into imported/estate.toml.
+#> IMPORTED, WITH GAPS  cluster CLU1: 4 nodes, 1 role and 3 resources
 tables | grep -c -e saleslsn -e only-availability
 #> 0
 
 ## SQL Server shows a paused node as UP, which does not resume it
 take tests/tests/replicas/all-results.txt
 printf '%s\n' Name,State,Id N1,Up,1 N2,Paused,2 N3,Up,3 N4,Up,4 > nodes.csv
-callboard import nodes.csv all-results.txt | grep Finding
-#> Finding at nodes.csv:3: node `N2` is Paused.
+callboard import nodes.csv all-results.txt | labelled Warning
+#> Warning  nodes.csv:3: node `N2` is Paused
 callboard import all-results.txt > /dev/null && grep -c Paused imported/estate.toml
 #> 1
 
@@ -117,9 +133,9 @@ second 's/CONNECTED 0 1/CONNECTED NULL 0/'
 #>   changed.txt: the query for replicas
 #>   changed.txt:6: replica `N2` of `Sales EU` has not joined database `Old bills`
 #> [[replica]]    estimated-data-loss = 0  missing-databases = ["Old bills"]  synchronization-state = "NOT SYNCHRONIZING"
-callboard validate imported/estate.toml | grep -A 1 CLU040
-#> warning CLU040   imported/estate.toml:158: replica `N2` of `Sales EU` has not joined the database `Old bills`
-#>         fix      seed or restore each database there, and join it to the group
+callboard validate imported/estate.toml | without_next | grep -A 1 CLU040
+#> Warning  CLU040 imported/estate.toml:158: replica `N2` of `Sales EU` has not joined the database `Old bills`
+#> Fix      seed or restore each database there, and join it to the group
 second 's/CONNECTED 0 1/CONNECTED 1 1/'
 #>   changed.txt: the query for replicas
 #>   changed.txt:6: on replica `N2` of `Sales EU`, data movement is suspended for database `Old bills`
@@ -137,24 +153,24 @@ second d
 #> [[replica]]    missing-databases = ["Old bills"]  synchronization-state = "NOT SYNCHRONIZING"
 
 ## A query that failed, or came back empty, is told with its cause
-failed() { printf '%s\n' "$@" > result.txt && callboard import result.txt | grep -e Finding -e exit; }
+failed() { printf '%s\n' "$@" > result.txt && callboard import result.txt | labelled Warning Exit; }
 failed 'Meldung 300, Ebene 14, Status 1, Server N1, Zeile 3' 'Die Berechtigung wurde verweigert.'
-#> Finding at result.txt:1: the query failed: the login lacks a permission; it needs VIEW SERVER STATE and VIEW ANY DEFINITION.
+#> Warning  result.txt:1: the query failed: the login lacks a permission; it needs VIEW SERVER STATE and VIEW ANY DEFINITION
 #> [exit 2]
 failed 'Sqlcmd: Error: Microsoft ODBC Driver 18 for SQL Server : SSL Provider: The certificate chain was issued by an authority that is not trusted.'
-#> Finding at result.txt:1: the query failed: the server's certificate is not trusted; if you trust the server, add -C to sqlcmd, or -TrustServerCertificate to Invoke-Sqlcmd.
+#> Warning  result.txt:1: the query failed: the server's certificate is not trusted; if you trust the server, add -C to sqlcmd, or -TrustServerCertificate to Invoke-Sqlcmd
 #> [exit 2]
 failed "Invoke-Sqlcmd : Login failed for user 'ALMA\\ann'." 'At line:1 char:1'
-#> Finding at result.txt:1: the query failed: SQL Server refused the login.
+#> Warning  result.txt:1: the query failed: SQL Server refused the login
 #> [exit 2]
 failed 'Sqlcmd: Error: Microsoft ODBC Driver 17 for SQL Server : Login timeout expired.'
-#> Finding at result.txt:1: the query failed: the instance was not reached; check its name, and that it runs.
+#> Warning  result.txt:1: the query failed: the instance was not reached; check its name, and that it runs
 #> [exit 2]
 failed 'member_name member_type_desc' '----------- ----------------' '' '(0 rows affected)'
-#> Finding at result.txt:1: the query returned no rows for the cluster: the node has no quorum or is in no cluster, or Always On is not enabled; run it on the primary.
+#> Warning  result.txt:1: the query returned no rows for the cluster: the node has no quorum or is in no cluster, or Always On is not enabled; run it on the primary
 #> [exit 2]
-callboard import --query -o replicas.sql && callboard import replicas.sql | grep Finding
-#> Finding at replicas.sql:1: nothing was taken from it: it is a copy of the query itself; run it, and import its result.
+callboard import --query -o replicas.sql && callboard import replicas.sql | labelled Warning
+#> Warning  replicas.sql:1: nothing was taken from it: it is a copy of the query itself; run it, and import its result
 
 ## A script gives the group as its statements leave it, without states
 cat > create.sql <<'END'
@@ -195,7 +211,7 @@ sed 1,4d create.sql > add.sql && notes_of add.sql | grep add.sql:
 take tests/tests/replicas/all-results.txt
 echo "CREATE AVAILABILITY GROUP [Sales EU] FOR REPLICA ON 'N3' WITH (ENDPOINT_URL = 'TCP://n3:5022', FAILOVER_MODE = MANUAL,
 AVAILABILITY_MODE = ASYNCHRONOUS_COMMIT) LISTENER 'old' (WITH IP (('192.0.2.9', '255.255.255.0')))" > create.sql
-callboard import all-results.txt -o alone > /dev/null && callboard import create.sql all-results.txt -o both | grep Finding
+callboard import all-results.txt -o alone > /dev/null && callboard import create.sql all-results.txt -o both | labelled Warning
 diff alone/estate.toml both/estate.toml && echo same
 #> same
 
@@ -234,7 +250,7 @@ quorum Q NodeAndDiskMajority
 quorum 'Cloud Witness' Majority
 #> [[resource]]  name = "Cloud Witness"  type = "Cloud Witness"  group = "Cluster Group"
 quorum Arbiter Majority
-#> Assumed: the witness `Arbiter` is a file share; the output of Get-ClusterResource tells.
+#> Note     Assumed: the witness `Arbiter` is a file share; the output of Get-ClusterResource tells
 #> [[resource]]  name = "Arbiter"  type = "File Share Witness"  group = "Cluster Group"
 
 ## sqlcmd without -u writes the code page of the console

@@ -4,16 +4,15 @@ chain | sed 's/^account = .*/instance = "SALES"/' > my.toml
 callboard import my.toml sqlcheck.txt -o shop
 sed -n '/^name = "Orders"/,/^$/p; /^name = "svc-sql"/,/^$/p' shop/estate.toml
 causes shop
-#> Imported 3 accounts and 3 settings into shop/estate.toml.
-#> To do: Follow the calls: callboard hop shop/estate.toml
-#> Unknown: the settings of WS1 and WEB1. Run this script there, and import its file into the same folder: callboard hop shop/estate.toml --collector -o collect-chain.ps1
+#> IMPORTED  3 accounts and 3 settings
 #>
-#> FILE          READ AS
-#> my.toml       chain file
-#> sqlcheck.txt  SQLCHECK
+#> Unknown  the settings of WS1 and WEB1
+#>          to read it, run this script there, and import its file into the same folder:
+#>            callboard hop shop/estate.toml --collector -o collect-chain.ps1
 #>
-#> More: -v, or --show files,findings,not-understood
-#> Only files were read; your cluster was not touched.
+#> Next     follow the calls:
+#>            callboard hop shop/estate.toml
+#> Only files were read; your cluster was not touched. More: -v
 #> name = "Orders"
 #> kind = "sql-server"
 #> computer = "DB1"
@@ -36,9 +35,9 @@ causes shop
 ## A fact replaces what the chain file says, and the import reports it
 take tests/tests/fixtures/sqlcheck.txt
 chain | sed 's/svc-sql/svc-old/' > my.toml
-callboard import my.toml sqlcheck.txt -o shop | grep Finding
+callboard import my.toml sqlcheck.txt -o shop | labelled Warning
 grep -h '^account' my.toml shop/estate.toml
-#> Finding at sqlcheck.txt: `account` of service "Orders" is CONTOSO\svc-sql, not CONTOSO\svc-old.
+#> Warning  sqlcheck.txt: `account` of service "Orders" is CONTOSO\svc-sql, not CONTOSO\svc-old
 #> account = 'CONTOSO\svc-old'
 #> account = 'CONTOSO\svc-sql'
 
@@ -46,16 +45,16 @@ grep -h '^account' my.toml shop/estate.toml
 take tests/tests/fixtures/sqlcheck.txt
 chain > my.toml
 sed -i '/example:1433  False/s/False/True/' sqlcheck.txt
-callboard import my.toml sqlcheck.txt -o shop | grep Finding
+callboard import my.toml sqlcheck.txt -o shop | labelled Warning
 causes shop
 collected "$(account 'WEB1$' '"HOST/WEB1.contoso.example"' "$SQL"), $(account svc-sql "$SQL"), $(account svc-old "$SQL")" > dup.json
 callboard import dup.json -o shop > /dev/null
 causes shop
 grep -c OTHER-ACCOUNT shop/estate.toml
 collected "$(account 'WEB1$' '"HOST/WEB1.contoso.example"' "$SQL"), $(account svc-sql "$SQL")" > good.json
-callboard import my.toml good.json -o shop | grep Finding
+callboard import my.toml good.json -o shop | labelled Warning
 causes shop
-#> Finding at sqlcheck.txt: an account that the report does not name has MssqlSvc/db1.contoso.example:1433. The estate calls it OTHER-ACCOUNT; setspn -Q MssqlSvc/db1.contoso.example:1433 shows its name.
+#> Warning  sqlcheck.txt: an account that the report does not name has MssqlSvc/db1.contoso.example:1433. The estate calls it OTHER-ACCOUNT; setspn -Q MssqlSvc/db1.contoso.example:1433 shows its name
 #>       "verdict": "anonymous",
 #>       "causes": [
 #>         "\"Shop\" cannot use Kerberos for \"Orders\", because the SPN MSSQLSvc/DB1.contoso.example:1433 is a duplicate: CONTOSO\\svc-sql and CONTOSO\\OTHER-ACCOUNT have it.",
@@ -66,20 +65,18 @@ causes shop
 #>         "\"Shop\" cannot use Kerberos for \"Orders\", because the SPN MSSQLSvc/DB1.contoso.example:1433 is a duplicate: CONTOSO\\svc-sql and CONTOSO\\svc-old have it."
 #>       ],
 #> 0
-#> Finding at good.json: `service-principal-name` of account svc-old does not have MSSQLSvc/DB1.contoso.example:1433.
+#> Warning  good.json: `service-principal-name` of account svc-old does not have MSSQLSvc/DB1.contoso.example:1433
 #>       "verdict": "as-user",
 
 ## SQLCHECK alone gives the instances, also as PowerShell saves it
 as_powershell_saves < "$PROJECT/tests/tests/fixtures/sqlcheck.txt" > db1.txt
 callboard import db1.txt -o db1 | without_basis
 sed -n '/^\[\[service/,/^$/p' db1/estate.toml
-#> Imported 3 accounts and 6 settings into db1/estate.toml.
-#> To do: Add a [[client]] and its [[call]], or import your chain file with these files. Then: callboard hop db1/estate.toml
+#> IMPORTED  3 accounts and 6 settings
 #>
-#> FILE     READ AS
-#> db1.txt  SQLCHECK
 #>
-#> More: -v, or --show files,findings,not-understood
+#> Next     add a [[client]] and its [[call]], or import your chain file with these files; then:
+#>            callboard hop db1/estate.toml
 #> [[service]]
 #> name = 'DB1\SALES'
 #> kind = "sql-server"
@@ -106,9 +103,9 @@ callboard import my.toml cut.json -o shop
 callboard import my.toml -o shop
 #> callboard: cannot read `pasted.txt`: the tables of SQLCHECK have lost their layout; import the file that it wrote, not a pasted copy
 #> [exit 2]
-#> Imported no new fact into shop/estate.toml.
-#> Finding at other.txt: the accounts of fabrika.example were left out, because the estate's domain is contoso.example and no trust names the other.
-#> Finding at other.txt: no client or service has `computer = "DB7"`, so the settings of that computer were left out.
+#> IMPORTED, WITH GAPS  no new fact
+#> Warning  other.txt: the accounts of fabrika.example were left out, because the estate's domain is contoso.example and no trust names the other
+#>          other.txt: no client or service has `computer = "DB7"`, so the settings of that computer were left out
 #> callboard: cannot read `cut.json`: the file of collect-chain.ps1 is cut off at line 3; copy it again
 #> [exit 2]
 #> callboard: nothing was imported: `my.toml` describes a chain, but no file has facts about it; `callboard hop my.toml --collector` prints a script that reads the facts
@@ -134,10 +131,10 @@ causes shop
 chain > my.toml
 printf '\n[[directory.account]]\nname = "svc-old"\nservice-principal-name = [%s]\n' "$SQL" >> my.toml
 collected "$(account svc-sql "$SQL")" | sed 's/"spn_searches.*/"not_read": [{ "Part": "spn_searches", "Subject": "contoso.example", "Reason": "no logon" }] }/' > part.json
-callboard import my.toml part.json -o shop | grep Finding
+callboard import my.toml part.json -o shop | labelled Warning
 grep -c "searched-spns" shop/estate.toml
 grep -A 1 svc-old shop/estate.toml
-#> Finding at part.json: `contoso.example` could not be read: no logon.
+#> Warning  part.json: `contoso.example` could not be read: no logon
 #> 0
 #> name = "svc-old"
 #> service-principal-name = ["MSSQLSvc/DB1.contoso.example:1433"]
@@ -153,7 +150,7 @@ callboard import my.toml two.json -o shop | head -1
 grep '^user =' shop/estate.toml
 sed -n '/^\[\[directory.trust/,/^$/p' shop/estate.toml
 causes shop
-#> Imported 4 accounts and 9 settings into shop/estate.toml.
+#> IMPORTED  4 accounts and 9 settings
 #> user = 'west.example\anna'
 #> [[directory.trust]]
 #> trusted = "contoso.example"
@@ -184,14 +181,14 @@ printf 'net_transport auth_scheme\n------------- -----------\nTCP           NTLM
 callboard import my.toml result.txt -o shop | head -1
 causes shop
 printf '"net_transport";"auth_scheme"\r\n"Shared memory";"NTLM"\r\n' > local.csv
-callboard import my.toml local.csv -o local | head -2
-#> Imported 1 setting into shop/estate.toml.
+callboard import my.toml local.csv -o local | labelled Verdict Warning
+#> IMPORTED  1 setting
 #>       "verdict": "unknown",
 #>       "causes": [
 #>         "The call was seen to use NTLM, but by the estate it uses Kerberos. So MSSQLSvc/DB1.contoso.example:1433 is missing or on two accounts, or the caller uses another name. After a repair, remove `observed-authentication`."
 #>       ],
-#> Imported no new fact into local/estate.toml.
-#> Finding at local.csv: nothing was taken from it: a local connection or a SQL login says nothing about Kerberos. Connect from another computer with Windows authentication.
+#> IMPORTED, WITH GAPS  no new fact
+#> Warning  local.csv: nothing was taken from it: a local connection or a SQL login says nothing about Kerberos. Connect from another computer with Windows authentication
 
 ## klist: a ticket with ok_as_delegate shows unconstrained delegation, and one for another name is reported
 chain > my.toml
@@ -199,14 +196,14 @@ klist HTTP/web1.contoso.example 0x40a50000 > klist.txt
 callboard import my.toml klist.txt -o shop | head -1
 causes shop
 klist HTTP/web1 0x40a10000 > short.txt
-callboard import my.toml short.txt -o short | grep Finding
+callboard import my.toml short.txt -o short | labelled Warning
 klist HTTP/web1 0x40a10000 | sed 's/anna/admin/' > admin.txt
-callboard import my.toml admin.txt -o admin | grep Finding
+callboard import my.toml admin.txt -o admin | labelled Warning
 callboard import klist.txt -o alone
-#> Imported 2 settings into shop/estate.toml.
+#> IMPORTED  2 settings
 #>       "verdict": "as-user",
-#> Finding at short.txt: klist has a ticket for HTTP/web1, but the call from "Anna" to "Shop" asks for HTTP/WEB1.contoso.example; correct its `host` or the `port`.
-#> Finding at admin.txt: nothing was taken from it: the tickets belong to admin@contoso.example, who must be the `user` of exactly one client.
+#> Warning  short.txt: klist has a ticket for HTTP/web1, but the call from "Anna" to "Shop" asks for HTTP/WEB1.contoso.example; correct its `host` or the `port`
+#> Warning  admin.txt: nothing was taken from it: the tickets belong to admin@contoso.example, who must be the `user` of exactly one client
 #> callboard: nothing was imported: the files say nothing without a chain; name the file with your client, services and calls too. `callboard explain FILE` says what klist or a query shows
 #> [exit 2]
 
@@ -261,7 +258,7 @@ callboard hop shop/estate.toml -v | grep -c 'setspn -D'
 collected "$(account 'WEB1$' '"HOST/WEB1.contoso.example"' "$SQL"), $(account svc-sql "$SQL")" > facts.json
 callboard import facts.json -o shop > /dev/null
 causes shop
-callboard hop shop/estate.toml -v | grep -o '"Orders" runs as.*SPN' | sort -u
+callboard hop shop/estate.toml -v | tr -d '"' | grep -o 'Orders runs as.*SPN' | sort -u
 #> 0
 #>       "verdict": "as-user",
-#> "Orders" runs as svc-sql, which has its SPN
+#> Orders runs as svc-sql, which has its SPN

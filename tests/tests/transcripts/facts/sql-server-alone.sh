@@ -1,68 +1,75 @@
 # What a DBA has: the result of the query, the listings of dbatools, and the script of a group.
 
 ## A database that dbatools lists on the primary is missing on a replica whose listing lacks it
-answer() { { dba_replicas; cat; } > dba.txt && callboard what-if dba.txt --windows-server 2019 lose N1 | grep -e ^warning -e ^Reason -e 'data is lost:'; }
+answer() { { dba_replicas; cat; } > dba.txt && callboard what-if dba.txt --windows-server 2019 lose N1 | grep -e ^warning -e ^Cause -e ^Data; }
 { dba_database N1 Orders Audit; dba_database N2 orders; } | answer
 #> warning: dba.txt:29: replica `N2` of `Sales` has no state for database `Audit`, which it has probably not joined
-#> Reason: N1 is down, and no replica takes over: N2 is NOT SYNCHRONIZING.
+#> Cause    N1 is down, and no replica takes over: N2 is NOT SYNCHRONIZING
+#> Data     a failover to N2 can lose data of Sales: it has not joined Audit, so all of it would be missing
 { dba_database N1 Orders Audit; dba_database N2 Audit Orders; } | answer
-#> No committed data is lost: N2 was synchronized.
+#> Data     no committed data is lost: N2 was synchronized
 # An instance that was not asked lacks nothing.
 dba_database N1 Orders Audit | answer
-#> No committed data is lost: N2 was synchronized.
+#> Data     no committed data is lost: N2 was synchronized
 # Without the listing of the primary, that of another replica tells.
 { dba_replica N3 Secondary; dba_database N3 Orders Audit; dba_database N2 Orders; } | answer | grep ^warning
 #> warning: dba.txt:37: replica `N2` of `Sales` has no state for database `Audit`, which it has probably not joined
 
 ## A database that is suspended on the primary reaches no secondary
 results '/^N1 .*Old bills/ s/CONNECTED 0 1/CONNECTED 1 1/'
-callboard report results.txt -o page.html | grep -e ^warning -e ^Broken -e 'Nothing to fix'
+callboard report results.txt -o page.html | grep -e ^warning -e ^Problem -e '^NOTHING TO FIX'
 #> warning: results.txt:4: on replica `N1` of `Sales EU`, data movement is suspended for database `Old bills`
-#> Broken now: replica "FCI1\DR" of "Sales EU" gets no data, is at least 4 s behind, and falls further behind.
-#> Broken now: replica N2 of "Sales EU" gets no data.
+#> Problem  broken now: replica "FCI1\DR" of "Sales EU" gets no data, is at least 4 s behind, and falls further behind
+#> Problem  broken now: replica N2 of "Sales EU" gets no data
 verdict results.txt
 #> no
 
 ## A warning of the import that the estate cannot show leaves open whether there is anything to fix
-headline() { results "$1" && callboard report results.txt -o page.html | grep -o -e '^No [^.]*' -e '^Broken now.*' -e '^The import.*'; }
+headline() { results "$1" && callboard report results.txt -o page.html | labelled Verdict Caution Problem Warning; }
 headline ''
-#> No mistake found, but not everything is known
+#> UNKNOWN  no mistake found in CLU1, but not everything is known
+#> Caution  unknown for subnet "198.51.100.0/24" only: `callboard what-if` says what is missing
 headline '/^N1 .*Old bills/ s/SYNCHRONIZED/NOT SYNCHRONIZING/'
-#> No mistake found, but not everything is known
-#> The import warns at results.txt:4: the primary replica `N1` of `Sales EU` shows database `Old bills` as NOT SYNCHRONIZING.
+#> UNKNOWN  no mistake found in CLU1, but not everything is known
+#> Caution  the import warns at results.txt:4: the primary replica `N1` of `Sales EU` shows database `Old bills` as NOT SYNCHRONIZING
+#>          unknown for subnet "198.51.100.0/24" only: `callboard what-if` says what is missing
 headline s/NORMAL_QUORUM/FORCED_QUORUM/
-#> Broken now: the cluster runs with forced quorum.
+#> BROKEN NOW  CLU1 has 1 fault today
+#> Caution  unknown for subnet "198.51.100.0/24" only: `callboard what-if` says what is missing
+#> Problem  broken now: the cluster runs with forced quorum
 grep -q 'forced quorum' page.html && echo 'The page says so.'
 #> The page says so.
-callboard plan results.txt --change fix | grep -e '^No' -e '^The import'
-#> No step to plan: what is wrong needs a person.
+callboard plan results.txt --change fix | labelled Verdict Caution Problem
+#> NO STEPS  no step to plan: what is wrong needs a person
+#> Caution  unknown for subnet "198.51.100.0/24" only: `callboard what-if` says what is missing
+#> Problem  broken now: the cluster runs with forced quorum
 
 ## A listener without an address that is online is a finding, and what a failover does to it is unknown
 for state in OFFLINE FAILED; do
     results "s/ ONLINE\$/ $state/"
     callboard validate results.txt | grep -o 'CLU040.*'
-    callboard report results.txt -o page.html | grep -e ^warning -e ^Broken
+    callboard report results.txt -o page.html | grep -e ^warning -e ^Problem
     verdict results.txt
 done
-#> CLU040   results.txt/as-imported:111: `Sales EU_saleslsn` of role `Sales EU` is Offline, but is meant to be online
+#> CLU040 results.txt/as-imported:111: `Sales EU_saleslsn` of role `Sales EU` is Offline, but is meant to be online
 #> warning: results.txt:29: no address of the listener `saleslsn` of `Sales EU` is online, so clients cannot use it
-#> Broken now: "Sales EU_saleslsn" of role "Sales EU" is offline.
+#> Problem  broken now: "Sales EU_saleslsn" of role "Sales EU" is offline
 #> unknown
-#> CLU040   results.txt/as-imported:90: `Sales EU_192.0.2.40` of role `Sales EU` is Failed
+#> CLU040 results.txt/as-imported:90: `Sales EU_192.0.2.40` of role `Sales EU` is Failed
 #> warning: results.txt:29: no address of the listener `saleslsn` of `Sales EU` is online, so clients cannot use it
-#> Broken now: "Sales EU_saleslsn" of role "Sales EU" is offline.
+#> Problem  broken now: "Sales EU_saleslsn" of role "Sales EU" is offline
 #> unknown
 
 ## A distributed listener is named as its port, and only the port of the instance is unfit
 for port in 6789 1433; do
     results "/198.51.100.40/d; s/saleslsn 1433 .*/saleslsn $port NULL NULL NULL/"
-    callboard validate results.txt | grep -o -e '^No errors[^,]*' -e 'CLU051.*'
+    callboard validate results.txt | labelled Verdict Warning
     verdict results.txt
 done
-#> No errors. 0 warnings
+#> NO ERRORS  in results.txt/as-imported, and 1 note
 #> yes-if
-#> No errors. 1 warning
-#> CLU051   results.txt/as-imported:74: the distributed network name `1433` is not named as a free port, which SQL Server reads from its name
+#> 1 WARNING  in results.txt/as-imported, and 1 note
+#> Warning  CLU051 results.txt/as-imported:74: the distributed network name `1433` is not named as a free port, which SQL Server reads from its name
 #> unknown
 
 ## SQL Server does not show probe ports, which decides only in one subnet of Azure
@@ -71,7 +78,7 @@ printf '%s\n' Name,OwnerNode,State 'Sales EU,N1,Online' > roles.csv
 callboard import results.txt -o alone > /dev/null && callboard import results.txt roles.csv -o with-roles > /dev/null
 for estate in alone with-roles; do for platform in on-premises azure aws; do
     sed "1a platform = '$platform'" $estate/estate.toml > cloud.toml
-    echo $estate $platform $(verdict cloud.toml) $(callboard validate cloud.toml | grep -o 'CLU05.')
+    echo $estate $platform $(verdict cloud.toml) $(callboard validate cloud.toml | without_next | grep -o 'CLU05.')
 done; done
 #> alone on-premises yes-if
 #> alone azure unknown CLU052
@@ -102,30 +109,30 @@ probe 59999 1433
 ## A replica is on the node that has the first 15 characters of its name, or the other way round
 replica_on() {
     results "s/^N2 SYNC/$1 SYNC/; s/^N2 N2 N2/$1 $2 $2/; s/^N2 /$2 /; ${3:-}"
-    rm -rf imported && callboard import results.txt | grep '^Assumed: replica'
+    rm -rf imported && callboard import results.txt | labelled Note Assumed | grep 'replica `'
     grep -e ^replica-server -e ^virtual-server imported/estate.toml | grep -v -e FCI1 -e '"N1"'
     callboard validate imported/estate.toml | head -1 && verdict imported/estate.toml
 }
 replica_on SQL-PRODUCTION-02 SQL-PRODUCTION-
 #> replica-server-name = "SQL-PRODUCTION-02"
-#> No errors. 0 warnings, 1 note in imported/estate.toml.
+#> NO ERRORS  in imported/estate.toml, and 1 note
 #> yes-if
 replica_on SQL-PRODUCTION- SQL-PRODUCTION-02
 #> replica-server-name = "SQL-PRODUCTION-"
-#> No errors. 0 warnings, 1 note in imported/estate.toml.
+#> NO ERRORS  in imported/estate.toml, and 1 note
 #> yes-if
 
 ## A replica with one node and another name was renamed, if its failover mode or its endpoint shows that
 replica() {
     results "s/^N2 SYNC/OLD\\\\A SYNC/; s/^N2 N2 N2/OLD\\\\A N2 N2/; $1"
-    rm -rf imported && callboard import results.txt | grep '^Assumed: replica'
+    rm -rf imported && callboard import results.txt | labelled Note Assumed | grep 'replica `'
     grep -e ^replica-server -e ^virtual-server imported/estate.toml | grep -v -e FCI1 -e '"N1"'
-    callboard validate imported/estate.toml | grep -o '^[^.,]*errors\?' && verdict imported/estate.toml
+    callboard validate imported/estate.toml | labelled Verdict && verdict imported/estate.toml
 }
 replica 's/n2.alma/other.alma/'
-#> Assumed: replica `OLD\A` of `Sales EU` has an earlier name of its node; the estate calls it `N2\A`, but REPLICA ON needs `OLD\A`.
+#>          Assumed: replica `OLD\A` of `Sales EU` has an earlier name of its node; the estate calls it `N2\A`, but REPLICA ON needs `OLD\A`
 #> replica-server-name = 'N2\A'
-#> No errors
+#> NO ERRORS  in imported/estate.toml, and 1 note
 #> yes-if
 replica '/^OLD/ s/COMMIT AUTOMATIC/COMMIT MANUAL/' | grep ^replica
 #> replica-server-name = 'N2\A'
@@ -135,19 +142,19 @@ replica '/^OLD/ s/COMMIT AUTOMATIC/COMMIT MANUAL/; s/n2.alma/old.alma/' | grep -
 #> replica-server-name = 'OLD\A'
 
 ## The replica on which a script creates the group is assumed to be the primary, and no rule relies on that
-first() { rm -rf imported && callboard import create.sql --windows-server 2019 | grep '^Assumed: the primary'; grep -m 1 ^replica-server imported/estate.toml; }
-check() { callboard validate imported/estate.toml | grep -o -e 'because.*' -e '^Unknown.*CLU042.*'; }
+first() { rm -rf imported && callboard import create.sql --windows-server 2019 | labelled Note Assumed | grep 'the primary of'; grep -m 1 ^replica-server imported/estate.toml; }
+check() { callboard validate imported/estate.toml --show skipped | without_next | grep CLU042; }
 { echo ':Connect n2.alma.example,51433'; create_script; } > create.sql && first && check
-#> Assumed: the primary of `Sales` is still `N2`, on which the script creates it.
+#>          Assumed: the primary of `Sales` is still `N2`, on which the script creates it
 #> replica-server-name = "N2"
-#> Unknown: `owner-node` was not read (needed by CLU042)
+#>   CLU042   unknown          Sales: `owner-node` was not read
 create_script > create.sql && first && check
 #> replica-server-name = "DR1"
-#> Unknown: `owner-node` was not read (needed by CLU042)
+#>   CLU042   unknown          Sales: `owner-node` was not read
 # Whichever is the primary, one automatic replica has no partner.
 create_script | sed '/N2/ s/AUTOMATIC/MANUAL/' > create.sql && first > /dev/null && check
-#> because no two of its replicas have the failover mode AUTOMATIC (CLU042).
-#> because no two of its replicas have the failover mode AUTOMATIC
+#> Warning  CLU042 imported/estate.toml:39: `Sales` cannot fail over automatically, because no two of its replicas have the failover mode AUTOMATIC
+#> Fix      in SQL Server, give the primary and one secondary SYNCHRONOUS_COMMIT and AUTOMATIC; if manual failover is intended, acknowledge CLU042
 
 ## A script whose lines end in CR alone is read like any other
 { printf '%s\n' '-- By the wizard' ':Connect N2'; create_script; } > plain.sql && callboard import plain.sql -o plain > /dev/null
@@ -159,15 +166,15 @@ for name in cr edited; do callboard import $name.sql -o $name > /dev/null && cmp
 ## A replica that gets no data is not called suspended, because the estate states no cause
 for change in 's/ CONNECTED/ DISCONNECTED/' 's/SYNCHRONIZED/REVERTING/' 's/CONNECTED 0 1/CONNECTED NULL 0/'; do
     results "/^FCI1/d; /^N2 .*Old bills/ $change"
-    callboard what-if results.txt lose N1 | grep ^Reason
-    callboard what-if results.txt failover 'Sales EU' to N2 | grep '^To do'
+    callboard what-if results.txt lose N1 | labelled Cause
+    callboard what-if results.txt failover 'Sales EU' to N2 | labelled 'To do' Next
 done
-#> Reason: N1 is down, and no replica takes over: N2 is NOT SYNCHRONIZING.
-#> To do: Reconnect N2 or resume data movement to it, and wait until it is synchronized. Not simulated.
-#> Reason: N1 is down, and no replica takes over: N2 is NOT SYNCHRONIZING.
-#> To do: Reconnect N2 or resume data movement to it, and wait until it is synchronized. Not simulated.
-#> Reason: N1 is down, and no replica takes over: N2 is NOT SYNCHRONIZING.
-#> To do: Join the missing databases on N2, and wait until it is synchronized. Not simulated.
+#> Cause    N1 is down, and no replica takes over: N2 is NOT SYNCHRONIZING
+#> Next     reconnect N2 or resume data movement to it, and wait until it is synchronized; not simulated
+#> Cause    N1 is down, and no replica takes over: N2 is NOT SYNCHRONIZING
+#> Next     reconnect N2 or resume data movement to it, and wait until it is synchronized; not simulated
+#> Cause    N1 is down, and no replica takes over: N2 is NOT SYNCHRONIZING
+#> Next     join the missing databases on N2, and wait until it is synchronized; not simulated
 
 ## Every command says what the result of a failed query is, and explain knows the missing permission
 printf '%s\n' 'Msg 300, Level 14, State 1, Line 4' \
@@ -184,16 +191,16 @@ done
 #> it is a result of a query that failed
 #> it is a result of a query that failed
 callboard explain denied.txt | grep ' · '
-#> SQL error 300 · the login lacks a permission on the server
+#> KNOWN  SQL error 300 · the login lacks a permission on the server
 echo 'Meldung 300, Ebene 14, Status 1, Zeile 4' | callboard explain - | grep ' · '
-#> SQL error 300 · the login lacks a permission on the server
+#> KNOWN  SQL error 300 · the login lacks a permission on the server
 
 ## Access that is denied to a witness gets the advice for its kind
 for kind in 'Cloud Witness' 'File Share Witness'; do
     callboard explain "Cluster resource '$kind' of type '$kind' in clustered role 'Cluster Group' failed. The error code was '0x5' ('Access is denied.')." | grep -m 1 ' · '
 done
-#> cloud witness denied · the cloud witness is denied access to its storage account
-#> share witness setup · the file share witness could not be set up
+#> 2 MATCHES  the likeliest is cloud witness denied · the cloud witness is denied access to its storage account
+#> 2 MATCHES  the likeliest is share witness setup · the file share witness could not be set up
 
 ## Replicas of which a secondary knows nothing have an unknown state, and only the primary can say that one has not joined
 rows() {

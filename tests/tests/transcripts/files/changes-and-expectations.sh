@@ -26,9 +26,9 @@ title = 'A third node'
 estate = 'shipped:bare'
 change.node = [{ name = 'N1' }, 'N3']
 END
-callboard validate scenario.toml | grep '^error *SYN'
-#> error   SYN003   scenario.toml:3: expected a table, found a string
-#> error   SYN006   shipped:bare:28: no node is named `N2`
+callboard validate scenario.toml | labelled Error | grep SYN
+#> Error    SYN003 scenario.toml:3: expected a table, found a string
+#>          SYN006 shipped:bare:28: no node is named `N2`
 
 ## A scenario about a refused estate passes only if it asks for no run
 with() {

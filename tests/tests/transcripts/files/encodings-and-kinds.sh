@@ -21,7 +21,7 @@ printf 'REGEDIT4\n[HKEY_LOCAL_MACHINE\\SOFTWARE\\Caf\351]\n' > ansi.reg
 { cat ansi.reg; printf 'x\000'; } > appended.reg
 { printf '\357\273\277'; cat ansi.reg; } > marked.reg
 for file in ansi appended marked; do callboard validate $file.reg | head -1; done
-#> No errors. 0 warnings, 1 note in ansi.reg.
+#> NO ERRORS  in ansi.reg, and 1 note
 #> callboard: cannot read `appended.reg`: it is not text at byte 41: byte 0xe9 in line 2 is not UTF-8; save it as UTF-8, or export it again
 #> callboard: cannot read `marked.reg`: it is not text at byte 44: byte 0xe9 in line 2 is not UTF-8; save it as UTF-8, or export it again
 
@@ -29,14 +29,14 @@ for file in ansi appended marked; do callboard validate $file.reg | head -1; don
 declare() { printf '<?xml version="1.0" encoding="%s"?>\n<DtsServiceConfiguration/>\n' $1 > $1.xml; }
 declare UTF8; declare IBM850; declare utf-16
 echo '<DtsServiceConfiguration/>' | as_powershell_saves > undeclared.xml
-callboard validate *.xml | grep '^error'
-#> error   SSIS021  UTF8.xml:1: .NET does not know the encoding `UTF8`
-#> error   SSIS021  utf-16.xml:1: the file declares the encoding `utf-16`, but is not saved as UTF-16
+callboard validate *.xml | labelled Error
+#> Error    SSIS021 UTF8.xml:1: .NET does not know the encoding `UTF8`
+#> Error    SSIS021 utf-16.xml:1: the file declares the encoding `utf-16`, but is not saved as UTF-16
 
 ## A file in ANSI that declares UTF-8, or nothing, is refused at its first accent
 printf '<DtsServiceConfiguration><!-- Caf\351 --></DtsServiceConfiguration>\n' > undeclared.xml
 echo '<?xml version="1.0" encoding="utf-8"?>' | cat - undeclared.xml > declared.xml
-callboard validate declared.xml undeclared.xml --format github | grep SSIS021 | sed 's/%0A.*//'
+callboard validate declared.xml undeclared.xml --format github | without_next | grep SSIS021 | sed 's/%0A.*//'
 #> ::error file=declared.xml,line=2,col=34,title=SSIS021 unreadable-configuration::this character is saved as ANSI, but the service reads the file as UTF-8
 #> ::error file=undeclared.xml,line=1,col=34,title=SSIS021 unreadable-configuration::this character is saved as ANSI, but the service reads the file as UTF-8
 
@@ -44,7 +44,7 @@ callboard validate declared.xml undeclared.xml --format github | grep SSIS021 | 
 : > empty.reg
 printf '\nHKEY_LOCAL_MACHINE\\SOFTWARE\n    Name    REG_SZ    x\n' > query.reg
 echo 'Ask Ines for the export.' > note.reg
-callboard validate empty.reg query.reg note.reg --format github | grep SYN010
+callboard validate empty.reg query.reg note.reg --format github | without_next | grep SYN010
 #> ::error file=empty.reg,line=1,col=1,title=SYN010 registry-export-syntax::`empty.reg` is not a registry export: it is empty%0Ahelp: create one with `reg export "KEY" FILE.reg`
 #> ::error file=query.reg,line=1,col=1,title=SYN010 registry-export-syntax::`query.reg` is not a registry export: it looks like the output of `reg query`%0Ahelp: create one with `reg export "KEY" FILE.reg`
 #> ::error file=note.reg,line=1,col=1,title=SYN010 registry-export-syntax::`note.reg` is not a registry export%0Ahelp: create one with `reg export "KEY" FILE.reg`
@@ -55,9 +55,8 @@ cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1', file = [{ path = 'C:\MsDtsSrvr.ini.xml', from = 'empty.xml' }] }]
 END
-callboard validate estate.toml | grep SSIS021
-#> - The file has no XML element (SSIS021).
-#> error   SSIS021  empty.xml:1: the file has no XML element
+callboard validate estate.toml | without_next | grep SSIS021
+#> Error    SSIS021 empty.xml:1: the file has no XML element
 
 ## A file that a scenario names as its estate is not quoted if it belongs to another program
 cat > scenario.toml <<'END'
@@ -65,15 +64,15 @@ title = 'The estate is all in the change'
 estate = 'other.toml'
 change = { windows-server = '2019', node = [{ name = 'N1' }] }
 END
-with() { printf "$1" > other.toml; callboard validate scenario.toml | grep error; }
+with() { printf "$1" > other.toml; callboard validate scenario.toml | labelled Verdict Error; }
 with "[client]\npassword = 'tide'\n"
-#> 1 error, 0 warnings, 0 notes in scenario.toml.
-#> error   SYN001   scenario.toml:2: `other.toml` is not an estate
+#> 1 ERROR  in scenario.toml
+#> Error    SYN001 scenario.toml:2: `other.toml` is not an estate
 with 'tide\n'
-#> 1 error, 0 warnings, 0 notes in scenario.toml.
-#> error   SYN001   scenario.toml:2: `other.toml` is not an estate
+#> 1 ERROR  in scenario.toml
+#> Error    SYN001 scenario.toml:2: `other.toml` is not an estate
 with "[cluster]\nname = 'HARBOR'\n"
-#> No errors. 1 warning, 0 notes in scenario.toml.
+#> FIX NEEDED  the setup has 1 mistake to fix; no errors and 1 warning in scenario.toml
 
 ## A path with a drive letter is not taken to be relative to the estate
 mkdir prod
@@ -81,14 +80,14 @@ cat > prod/estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1', registry = 'D:\Exports\n1.reg' }]
 END
-callboard validate prod/estate.toml | grep '^error'
-#> error   SYN007   prod/estate.toml:2: `D:/Exports/n1.reg` cannot be read: there is no such file
+callboard validate prod/estate.toml | labelled Error
+#> Error    SYN007 prod/estate.toml:2: `D:/Exports/n1.reg` cannot be read: there is no such file
 
 ## Outside Windows, a backslash in the name of an estate is no folder
 printf "windows-server = '2019'\nnode = [{ name = 'N1', registry = 'n1.reg' }]\n" > 'prod\estate.toml'
 echo REGEDIT4 > n1.reg
 callboard validate 'prod\estate.toml' | head -1
-#> No errors. 1 warning, 0 notes in prod\estate.toml.
+#> FIX NEEDED  the setup has 1 mistake to fix; no errors and 1 warning in prod\estate.toml
 
 ## An export in the place of an estate is named, and none of it is quoted
 printf 'REGEDIT4\n[HKLM\\SOFTWARE\\Harbor]\n"Password"="tide"\n' > n1.reg

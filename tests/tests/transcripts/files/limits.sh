@@ -10,10 +10,10 @@ callboard validate estate.toml --format github | grep '^::error' | tail -2 | sed
 long=$(printf '%8192s' | tr ' ' x)
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\ngroup = [{ name = '$long' }]\n" > estate.toml
 callboard validate estate.toml | head -1
-#> No errors. 1 warning, 0 notes in estate.toml.
+#> FIX NEEDED  the setup has 1 mistake to fix; no errors and 1 warning in estate.toml
 echo "resource = [{ name = 'Disk', type = 'Physical Disk', group = '${long}y' }]" >> estate.toml
-callboard validate estate.toml | grep '^error'
-#> error   SYN003   estate.toml:4: this text has 8193 bytes; the limit is 8192
+callboard validate estate.toml | labelled Error
+#> Error    SYN003 estate.toml:4: this text has 8193 bytes; the limit is 8192
 
 ## A long message is cut between two characters
 # "no node is named `" takes 18 of the 1000 bytes.
@@ -41,8 +41,8 @@ callboard redact estate.toml | grep -e error -e help -e exit
   echo 'node = ['; yes '# éééééééééééééééééééééééééééééé' | head -600; yes '1,' | head -25000; echo ']'
   echo 'last = 1'
 } > estate.toml
-callboard validate estate.toml --only SYN002 | grep SYN002
-#> error   SYN002   estate.toml:25605: unknown key `last`
+callboard validate estate.toml --only SYN002 | without_next | grep SYN002
+#>          SYN002 estate.toml:25605: unknown key `last`
 
 ## A file of exactly 32 MiB is read, and a larger one is refused unread
 # Zeros follow the comment, so a file that is read turns out to be no text.
@@ -55,6 +55,6 @@ for size in 33554432 33554433; do truncate -s $size estate.toml; callboard valid
 yes '#' | head -600 > 1.reg; truncate -s 32M 1.reg
 for node in 2 3 4; do ln 1.reg $node.reg; done
 { echo "windows-server = '2019'"; for node in 1 2 3 4; do printf "[[node]]\nname = 'N$node'\nregistry = '$node.reg'\n"; done; } > estate.toml
-callboard validate estate.toml | grep -A1 SYN008
-#> error   SYN008   estate.toml:13: with `4.reg`, the files total more than four times the size limit for one file
-#>         fix      describe one cluster per estate
+callboard validate estate.toml | without_next | grep -A1 SYN008
+#> Error    SYN008 estate.toml:13: with `4.reg`, the files total more than four times the size limit for one file
+#> Fix      describe one cluster per estate

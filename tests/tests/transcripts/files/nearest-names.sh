@@ -26,10 +26,10 @@ node = [{ name = 'EAST-DOCK-01' }, { name = 'WEST-DOCK-01' }]
 group = [{ name = 'G', owner-node = 'dock' }, { name = 'H', owner-node = 'doc' }]
 END
 callboard validate estate.toml | grep -e 'is named' -e 'did you' -e known:
-#> error   SYN006   estate.toml:3: no node is named `dock`
-#>         fix      did you mean `EAST-DOCK-01`?
-#> error   SYN006   estate.toml:3: no node is named `doc`
-#>         fix      known: EAST-DOCK-01, WEST-DOCK-01
+#> Error    SYN006 estate.toml:3: no node is named `dock`
+#> Fix      did you mean `EAST-DOCK-01`?
+#> Error    SYN006 estate.toml:3: no node is named `doc`
+#> Fix      known: EAST-DOCK-01, WEST-DOCK-01
 
 ## Letters count, not bytes
 cat > estate.toml <<'END'
@@ -37,9 +37,9 @@ windows-server = '2019'
 node = [{ name = 'ГАВАНЬ' }]
 group = [{ name = 'G', owner-node = 'гаван1' }]
 END
-callboard validate estate.toml | grep -A1 SYN006
-#> error   SYN006   estate.toml:3: no node is named `гаван1`
-#>         fix      did you mean `ГАВАНЬ`?
+callboard validate estate.toml | without_next | grep -A1 SYN006
+#> Error    SYN006 estate.toml:3: no node is named `гаван1`
+#> Fix      did you mean `ГАВАНЬ`?
 
 ## Names of more than 128 letters are not compared
 for length in 128 129; do
@@ -50,10 +50,10 @@ node = [{ name = 'N1' }]
 group = [{ name = '${name}a' }]
 resource = [{ name = 'Disk', type = 'Physical Disk', group = '${name}b' }]
 END
-  callboard validate estate.toml | grep -A1 SYN006 | tail -1 | tr -s x
+  callboard validate estate.toml | without_next | grep -A1 SYN006 | tail -1 | tr -s x
 done
-#>         fix      did you mean `xa`?
-#>         fix      known: xa
+#> Fix      did you mean `xa`?
+#> Fix      known: xa
 
 ## Of many names the first 64 are listed, and the others counted
 for roles in 64 65 70; do
@@ -78,8 +78,8 @@ resource = [{ name = 'Disk', type = 'Physical Disk', group = 'Wages' }]
 END
   callboard validate estate.toml | grep known: | tr -s B
 done
-#>         fix      known: A1, B…
-#>         fix      known: A1 and 2 more
+#> Fix      known: A1, B…
+#> Fix      known: A1 and 2 more
 
 ## A name of more than 512 bytes is not searched for a part
 for length in 508 509; do
@@ -89,7 +89,7 @@ node = [{ name = 'N1' }]
 group = [{ name = 'Dock$(printf "%${length}s" | tr ' ' z)' }]
 resource = [{ name = 'Disk', type = 'Physical Disk', group = 'Dock' }]
 END
-  callboard validate estate.toml | grep -A1 SYN006 | tail -1 | tr -s z
+  callboard validate estate.toml | without_next | grep -A1 SYN006 | tail -1 | tr -s z
 done
-#>         fix      did you mean `Dockz`?
-#>         fix      known: Dockz
+#> Fix      did you mean `Dockz`?
+#> Fix      known: Dockz

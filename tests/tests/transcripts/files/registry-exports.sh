@@ -30,7 +30,7 @@ tide"
 "Last"="x" ; a comment
 END
 callboard validate n1.reg | head -1
-#> No errors. 0 warnings, 1 note in n1.reg.
+#> NO ERRORS  in n1.reg, and 1 note
 
 ## The entry of SSIS is found in any letter case, and its text ends at the first NUL
 take scenarios/estates/k2.toml scenarios/estates/k2
@@ -43,17 +43,17 @@ REGEDIT4
 END
 sed 's/.ServiceConfigFile//' k2.toml > estate.toml
 cp k2/n2.reg k2/n1.reg
-callboard validate estate.toml | grep -e '^error' -e '^warning' -e errors
-#> No errors. 2 warnings, 3 notes in estate.toml.
-#> warning SSIS001  estate.toml:106: `SSIS` runs SSIS as a cluster resource. Microsoft does not recommend this.
-#> warning SSIS027  estate.toml:106: `SSIS` has no network name of its own. Microsoft asks for one in the role of `SQL Server`.
+callboard validate estate.toml | labelled Verdict Error Warning
+#> 2 WARNINGS  in estate.toml, and 3 notes
+#> Warning  SSIS001 estate.toml:106: `SSIS` runs SSIS as a cluster resource. Microsoft does not recommend this.
+#> Warning  SSIS027 estate.toml:106: `SSIS` has no network name of its own. Microsoft asks for one in the role of `SQL Server`.
 
 ## A key exists if the export has only a key below it
 take scenarios/estates/k2.toml scenarios/estates/k2
 printf 'REGEDIT4\n[HKLM\\SOFTWARE\\Microsoft\\SQL Server Cryptographic Provider\\Vault]\n' > k2/n1.reg
 printf 'REGEDIT4\n[HKLM\\SOFTWARE\\Microsoft]\n' > k2/n2.reg
 callboard validate k2.toml | grep 'encryption provider'
-#> warning CLU029   k2.toml:29: the registry key of the encryption provider is on `N1` but not on `N2`, and no checkpoint of `SQL Server` covers it
+#> Warning  CLU029 k2.toml:29: the registry key of the encryption provider is on `N1` but not on `N2`, and no checkpoint of `SQL Server` covers it
 
 ## `diff` shows the path of the configuration file from an export, and no other value
 for side in old new; do
@@ -72,12 +72,12 @@ REGEDIT4
 @="$side-secret"
 END
 done
-callboard diff old.toml new.toml | grep -e differs -e '^- '
-#> 1 setting differs:
-#> - node N1: registry key 150\ssis\serviceconfigfile = S:/old.ini.xml -> S:/new.ini.xml
+callboard diff old.toml new.toml | labelled Change
+#> Change   1 setting differs:
+#>          node N1: registry key 150\ssis\serviceconfigfile = S:/old.ini.xml -> S:/new.ini.xml
 
 ## A backslash at the end of a line is quoted alone
 printf 'REGEDIT4\n[HKLM\\SOFTWARE\\Harbor]\n"Path"="S:\\\n' > n1.reg
-callboard validate n1.reg | grep SYN010
-#> error   SYN010   n1.reg:3: `"S:\` has no closing `"`
-#> warning SYN010   n1.reg:3: `\` is not a valid escape, so an import drops the backslash
+callboard validate n1.reg | without_next | grep SYN010
+#> Error    SYN010 n1.reg:3: `"S:\` has no closing `"`
+#> Warning  SYN010 n1.reg:3: `\` is not a valid escape, so an import drops the backslash

@@ -23,9 +23,9 @@ resource = [
   { name = 'SQL', group = 'G', type = 'SQL Server', instance-name = 'MSSQLSERVER', packages = ['Load'] },
 ]
 END
-callboard diff old.toml new.toml | grep -e differs -e '^- '
-#> 1 setting differs:
-#> - resource App: command-line changes
+callboard diff old.toml new.toml | labelled Change
+#> Change   1 setting differs:
+#>          resource App: command-line changes
 
 ## Only what is a mere spelling is taken off a value
 cat > old.toml <<'END'
@@ -47,12 +47,13 @@ instance-name = 'SQLV1\DWH'
 virtual-server-name = '.harbor'
 packages = 'Load.v2'
 END
-callboard diff old.toml new.toml | grep '^- '
-#> - estate: sql-server = not stated -> 2016
-#> - node N1: dcom-access = not stated -> harbor\Lee, Otto, ines@harbor.example, HARBOR\eva
-#> - resource SQL: instance-name = not stated -> DWH
-#> - resource SQL: packages = not stated -> Load.v2
-#> - resource SQL: virtual-server-name = not stated -> .harbor
+callboard diff old.toml new.toml | labelled Change
+#> Change   5 settings differ:
+#>          estate: sql-server = not stated -> 2016
+#>          node N1: dcom-access = not stated -> harbor\Lee, Otto, ines@harbor.example, HARBOR\eva
+#>          resource SQL: instance-name = not stated -> DWH
+#>          resource SQL: packages = not stated -> Load.v2
+#>          resource SQL: virtual-server-name = not stated -> .harbor
 
 ## A node is found by its DNS name, but not by the start of an address or of another text
 cat > estate.toml <<'END'
@@ -67,8 +68,8 @@ preferred-owners = [
 ]
 END
 callboard validate estate.toml | grep 'is named'
-#> error   SYN006   estate.toml:7: no node is named `10.1.2.7`
-#> error   SYN006   estate.toml:8: no node is named `DOCK-1.old (retired)`
+#> Error    SYN006 estate.toml:7: no node is named `10.1.2.7`
+#> Error    SYN006 estate.toml:8: no node is named `DOCK-1.old (retired)`
 
 ## Names are the same whatever the case of their accented letters and the kind of their blanks
 cat > estate.toml <<'END'
@@ -81,7 +82,7 @@ resource = [
 ]
 END
 callboard validate estate.toml | head -1
-#> No errors. 1 warning, 0 notes in estate.toml.
+#> FIX NEEDED  the setup has 1 mistake to fix; no errors and 1 warning in estate.toml
 
 ## A joiner is part of a name, and other invisible characters get a warning
 cat > estate.toml <<'END'
@@ -89,8 +90,8 @@ windows-server = '2019'
 node = [{ name = 'N1' }]
 group = [{ name = "می\u200cرود" }, { name = "Dock\u200b" }]
 END
-callboard validate estate.toml | grep SYN003
-#> warning SYN003   estate.toml:3: this value has the invisible character U+200B
+callboard validate estate.toml | without_next | grep SYN003
+#> Warning  SYN003 estate.toml:3: this value has the invisible character U+200B
 
 ## A fraction has at most nine digits
 cat > estate.toml <<'END'
@@ -100,8 +101,8 @@ node = [{ name = 'N1' }]
 same-subnet-delay = '1.500000000s'
 cross-subnet-delay = '1.5000000000s'
 END
-callboard validate estate.toml | grep '^error'
-#> error   SYN003   estate.toml:5: `1.5000000000s` is not a duration
+callboard validate estate.toml | labelled Error
+#> Error    SYN003 estate.toml:5: `1.5000000000s` is not a duration
 
 ## Twelve o'clock begins its half of the day
 callboard what-if shipped:bare clock 'time-of-day=12:30 AM' then clock 'time-of-day=12 p.m.' then clock 'time-of-day=9 a.m.' \
@@ -124,9 +125,9 @@ resource = [
   { group = 'G', type = 'Physical Disk', name = 'C', depends-on = 'Tapes, old' },
 ]
 END
-callboard validate estate.toml | grep '^error'
-#> error   CLU001   estate.toml:8: the dependency expression of `B` is invalid: names need square brackets; found `Data, Logs`
-#> error   CLU001   estate.toml:9: the dependency expression of `C` is invalid: names need square brackets; found `Tapes, old`
+callboard validate estate.toml | labelled Error
+#> Error    CLU001 estate.toml:8: the dependency expression of `B` is invalid: names need square brackets; found `Data, Logs`
+#> Error    CLU001 estate.toml:9: the dependency expression of `C` is invalid: names need square brackets; found `Tapes, old`
 
 ## Two spellings of a service account are one account, and two names in one domain are two
 accounts() {
@@ -137,9 +138,9 @@ accounts() {
 accounts HARBOR/etl etl@harbor.example
 #> no finding
 accounts HARBOR/etl HARBOR/load
-#> warning SSIS036  k2.toml:37: SSIS runs as `HARBOR\load` on `N2`, but as `HARBOR\etl` on `N1`
+#> Warning  SSIS036 k2.toml:37: SSIS runs as `HARBOR\load` on `N2`, but as `HARBOR\etl` on `N1`
 accounts etl etl@.example
-#> warning SSIS036  k2.toml:37: SSIS runs as `etl@.example` on `N2`, but as `etl` on `N1`
+#> Warning  SSIS036 k2.toml:37: SSIS runs as `etl@.example` on `N2`, but as `etl` on `N1`
 
 ## An access list admits a user by name, or as a user of the domain, and nobody else
 admits() {
@@ -180,5 +181,6 @@ admits "$pasted" 'Night Shift'; admits 'Night Shift' "$pasted"
 #> Client C1 can manage the packages in every store listed below.
 
 ## A property may be named as Microsoft writes it
-callboard what-if shipped:bare set G property=FailoverThreshold value=3 --format brief | head -1
-#> yes: If you set failover-threshold of "G" to 3, no role is interrupted.
+callboard what-if shipped:bare set G property=FailoverThreshold value=3 | labelled Verdict Unknown Caution Problem Cause Outage
+#> YES  you can set failover-threshold of G to 3
+#> Outage   no role is interrupted

@@ -65,9 +65,9 @@ check "<$root note=\"R & D; IT\"/>"
 
 ## A character that XML forbids is reported where reading reaches it, after earlier mistakes
 printf 'x<DtsServiceConfiguration>\n\001</DtsServiceConfiguration>\n' > ssis.xml
-callboard validate ssis.xml | grep SSIS021
-#> error   SSIS021  ssis.xml:1: unexpected `x` before the root element
-#> error   SSIS021  ssis.xml:2: XML does not allow the character `\u{1}`
+callboard validate ssis.xml | without_next | grep SSIS021
+#> Error    SSIS021 ssis.xml:1: unexpected `x` before the root element
+#> Error    SSIS021 ssis.xml:2: XML does not allow the character `\u{1}`
 
 ## References are replaced in attributes, names may have digits, and an empty default namespace is none
 cat > ssis.xml <<'END'
@@ -78,7 +78,7 @@ cat > ssis.xml <<'END'
 </DtsServiceConfiguration>
 END
 callboard validate ssis.xml | head -1
-#> No errors. 0 warnings, 0 notes in ssis.xml.
+#> NO ERRORS  in ssis.xml
 
 ## A misspelled element is an error only if the folder has no location without it
 cat > ssis.xml <<'END'
@@ -114,10 +114,10 @@ System</Name>
   </Folder></TopLevelFolders>
 </DtsServiceConfiguration>
 END
-callboard validate ssis.xml | grep SSIS021
-#> error   SSIS021  ssis.xml:7: `<StorePath>` has a line break or a tab, which the service reads as part of the value
-#> warning SSIS021  ssis.xml:3: the service ignores a second `<StopExecutingPackagesOnShutdown>`
-#> warning SSIS021  ssis.xml:5: the folder name contains `\u{a}`
+callboard validate ssis.xml | without_next | grep SSIS021
+#> Error    SSIS021 ssis.xml:7: `<StorePath>` has a line break or a tab, which the service reads as part of the value
+#> Warning  SSIS021 ssis.xml:3: the service ignores a second `<StopExecutingPackagesOnShutdown>`
+#> Warning  SSIS021 ssis.xml:5: the folder name contains `\u{a}`
 
 ## Text between elements is reported once for each gap, and marked as it is written
 cat > ssis.xml <<'END'
@@ -143,5 +143,5 @@ callboard validate ssis.xml -v | grep -e '^warning\[' -e '^[0-9] |' -e '\^' -e '
 ## The reason why the service rejects its file is the error in it, and not a warning above that
 take scenarios/estates/k2.toml scenarios/estates/k2
 sed -i 's|<StopExecutingPackagesOnShutdown>true|<Owner/>&ish|' k2/MsDtsSrvr.ini.xml
-callboard what-if k2.toml restart SSIS -v | grep -i 'boolean\|<owner'
-#> 1 mistake: "SSIS" comes back on N2 with the wrong configuration if N1 fails, because "trueish" is not a boolean (SSIS021).
+callboard what-if k2.toml restart SSIS | grep -i 'boolean\|<owner'
+#> Cause    "trueish" is not a boolean (SSIS021)

@@ -39,8 +39,9 @@ done
 ## Without a trust, the import says that it takes two domains for one
 across 'EAST\ben' WS1
 ad_user svc-sql DC=east,DC=example 'PrincipalsAllowedToDelegateToAccount : {CN=WEB1,DC=child,DC=east,DC=example}' > sql.txt
-imported sql.txt | grep Finding
-#> Finding at sql.txt: the accounts of east.example and child.east.example are taken for those of one domain, so namesakes count as one. Add a [[directory.trust]] to the estate, and import again.
+imported sql.txt
+#> Warning  sql.txt: the accounts of east.example and child.east.example are taken for those of one domain, so namesakes count as one. Add a [[directory.trust]] to the estate, and import again
+#> as-user
 
 ## A user's domain that no trust names is unknown, and another prefix is that of the computer
 ask() { across "$@" west.example forest && account 'WEB1$' "$UNCONSTRAINED" && verdict my.toml; }
@@ -54,7 +55,7 @@ ask 'north.example\ben' WS1
 #> unknown
 ask ben@westcorp.test WS1.west.example
 ask 'WESTCORP\ben' WS1.west.example
-callboard hop my.toml | grep -o 'the domain WESTCORP[^;]*'
+callboard hop my.toml -v | grep -o -m 1 'the domain WESTCORP[^;]*'
 #> anonymous
 #> anonymous
 #> the domain WESTCORP is west.example, like the computer of its account (if not, write the account with the DNS name of its domain)
@@ -81,14 +82,14 @@ across 'EAST\ben' WS1
 account WEB1 "$UNCONSTRAINED"
 tickets EAST 0x40e10000 EAST 0x40a10000
 imported klist.txt
-#> Finding at klist.txt: the ticket for HTTP/WEB1.east.example does not allow unconstrained delegation, so TRUSTED_FOR_DELEGATION was removed from WEB1$. If the ticket is older than a change, run klist purge and try again.
+#> Warning  klist.txt: the ticket for HTTP/WEB1.east.example does not allow unconstrained delegation, so TRUSTED_FOR_DELEGATION was removed from WEB1$. If the ticket is older than a change, run klist purge and try again
 #> anonymous
 across 'EAST\ben' WS1
 account 'WEB1$' "$LIST"
 account ben 'user-account-control = ["DONT_EXPIRE_PASSWORD"]'
 tickets EAST 0x00e10000 EAST 0x00a10000
 imported klist.txt
-#> Finding at klist.txt: `user-account-control` of account ben also has NOT_DELEGATED.
+#> Warning  klist.txt: `user-account-control` of account ben also has NOT_DELEGATED
 #> anonymous
 
 ## A ticket that has lost ok_as_delegate at a trust says nothing about the account
@@ -104,16 +105,17 @@ grep TRUSTED out/estate.toml
 across 'EAST\ben' WS1
 tickets WEST 0x40e10000 EAST 0x40a50000
 imported klist.txt
-#> Finding at klist.txt: its tickets were left out: they belong to ben@west.example, but the estate's domain is east.example and no trust names the other. If that is the user, correct `user` and add the [[directory.trust]].
+#> Warning  klist.txt: its tickets were left out: they belong to ben@west.example, but the estate's domain is east.example and no trust names the other. If that is the user, correct `user` and add the [[directory.trust]]
 #> anonymous
 across 'WEST\ben' WS1 west.example forest
 account 'WEB1$' "$LIST"
 tickets WEST 0x40e10000 WEST 0x40a10000
 imported klist.txt
-callboard hop out/estate.toml | sed -n 2p
-#> Finding at klist.txt: the ticket for HTTP/WEB1.east.example comes from west.example, but by the estate the account of "Shop" is in another domain.
+callboard hop out/estate.toml | labelled Verdict Cause Unknown
+#> Warning  klist.txt: the ticket for HTTP/WEB1.east.example comes from west.example, but by the estate the account of "Shop" is in another domain
 #> unknown
-#> The ticket for HTTP/WEB1.east.example was seen to come from west.example, but by the estate the account of "Shop" is in another domain. So its `account` or `computer` is wrong, or another account has the SPN: setspn -T west.example -Q HTTP/WEB1.east.example shows which. After a repair, remove `observed-realm`.
+#> UNKNOWN  callboard cannot tell whether Ben reaches Orders: the call from Ben to Shop is uncertain
+#> Cause    the ticket for HTTP/WEB1.east.example was seen to come from west.example, but by the estate the account of Shop is in another domain; so its `account` or `computer` is wrong, or another account has the SPN: setspn -T west.example -Q HTTP/WEB1.east.example shows which; after a repair, remove `observed-realm`
 
 ## Only a suffix that the server's forest can claim is routed; otherwise the host gets another name
 for host in shop.west.example shop.com shop.co.uk www.shop.test; do
@@ -143,8 +145,8 @@ across 'EAST\ben' WS1 west.example forest
 account 'WEB1$' "$LIST"
 account 'WEST\old' 'service-principal-name = ["MSSQLSvc/DB1.east.example:1433"]'
 callboard hop my.toml | grep 'setspn -[DS]'
-#>          setspn -D 'MSSQLSvc/DB1.east.example:1433' 'west.example\old'
-#>          setspn -S 'MSSQLSvc/DB1.east.example:1433' 'EAST\svc-sql'
+#>              setspn -D 'MSSQLSvc/DB1.east.example:1433' 'west.example\old'
+#>              setspn -S 'MSSQLSvc/DB1.east.example:1433' 'EAST\svc-sql'
 
 ## Windows Authorization Access Group counts in the user's domain
 for group in '' 'WEST\'; do
@@ -153,13 +155,14 @@ for group in '' 'WEST\'; do
     account 'WEST\ben' 'token-groups-readable = false'
     account 'WEB1$' "$LIST" 'user-account-control = ["TRUSTED_TO_AUTH_FOR_DELEGATION"]' \
         "member-of = ['${group}Windows Authorization Access Group']"
-    callboard hop my.toml | grep -e ^Ben -e Add-AD -e 'Who may'
+    callboard hop my.toml --show fixes | sed -n '1p; /^Fixes /,${/Add-AD/p; /administrator/p;}'
 done
-#> Ben reaches "Orders" as NT AUTHORITY\ANONYMOUS LOGON: "Shop" cannot pass the user's credentials on (double hop).
+#> FAILS AT HOP 2  Ben reaches Orders as NT AUTHORITY\ANONYMOUS LOGON: Shop cannot pass the user's credentials on (double hop)
 #>          Add-ADGroupMember -Identity 'S-1-5-32-560' -Members (Get-ADComputer -Identity 'WEB1' -Server 'east.example') -Server 'west.example'
 #>        Who may do this: a domain administrator of west.example.
-#> Ben reaches "Orders" as WEST\ben.
-#>        Who may do this: whoever sets up the program of Ben.
+#>        Who may do this: an administrator of "Shop", with an administrator of "Orders".
+#>        Who may do this: an administrator of "Shop", with an administrator of "Orders".
+#> WORKS  Ben reaches Orders as WEST\ben
 
 ## The proxy of a job is in a domain that both ends trust, and is proposed once
 for direction in '' 's/^trusted = .*/trusted = "east.example"\ntrusting = "west.example"/'; do
@@ -177,8 +180,8 @@ for kind in forest external; do
     account 'WEB1$' "$UNCONSTRAINED"
     callboard hop my.toml | grep 'no constrained'
 done
-#> The computer account WEB1$ has no constrained delegation, as far as the file says. That would work without the TGT.
-#> The computer account WEB1$ has no constrained delegation, as far as the file says.
+#>          the computer account WEB1$ has no constrained delegation, as far as the file says; that would work without the TGT
+#>          the computer account WEB1$ has no constrained delegation, as far as the file says
 
 ## An observed protocol settles a short name and an external trust, but not delegation over the latter
 ask() {
@@ -197,6 +200,7 @@ ask external WEB1.east.example ntlm
 #> anonymous
 
 ## An estate without calls or SSIS is told how to describe a call
-callboard hop shipped:replica-pair | head -2
-#> The estate describes no call and has no SSIS service, so there is no hop to show.
-#> To do: Add a [[client]], a [[service]] for each server, and a [[call]] with `from` and `to` for each connection. For an example: callboard explain shipped:listener-with-two-accounts
+callboard hop shipped:replica-pair | labelled Verdict Next
+#> NO HOP  the estate describes no call and has no SSIS service, so there is no hop to show
+#> Next     add a [[client]], a [[service]] for each server, and a [[call]] with `from` and `to` for each connection; for an example:
+#>            callboard explain shipped:listener-with-two-accounts

@@ -9,31 +9,28 @@ callboard hop my.toml --fail-on broken --format brief | sed -n '1p;$p'
 cp my.toml fixed.toml
 sed -i 's/^# \(\[\[directory\|name\|ms-ds\)/\1/' fixed.toml
 callboard hop fixed.toml --fail-on broken
-#> Anna reaches "Stock" as CONTOSO\anna.
-#> To do: If it fails all the same, check what is assumed, in that order. Then suspect: tickets from before a change (run klist purge on WS1, and restart the services in the middle); a SQL alias or named pipes on WS1 or DB1, which change the SPN; a missing permission of CONTOSO\anna at "Stock".
+#> WORKS  Anna reaches Stock as CONTOSO\anna
 #>
-#> HOP  FROM           TO             ASKS FOR                           OVER      ARRIVES AS
-#> 1    Anna on WS1    Orders on DB1  MSSQLSvc/DB1.contoso.example:1433  Kerberos  CONTOSO\anna
-#> 2    Orders on DB1  Stock on DB2   MSSQLSvc/DB2.contoso.example:1433  Kerberos  CONTOSO\anna
-#>
-#> Assumed: CONTOSO\svc-sql has the SPNs of "Orders" (`service-principal-name`). Check:
+#> Path     Anna (WS1) --Kerberos--> Orders (DB1) --Kerberos--> Stock (DB2)
+#> To do    if it fails all the same, give callboard the message:
+#>            callboard hop fixed.toml --error "MESSAGE"
+#> Assumed  CONTOSO\svc-sql has the SPNs of Orders; check:
 #>            setspn -L 'CONTOSO\svc-sql'
-#>          CONTOSO\svc-sql2 has the SPNs of "Stock" (`service-principal-name`). Check:
+#>          CONTOSO\svc-sql2 has the SPNs of Stock; check:
 #>            setspn -L 'CONTOSO\svc-sql2'
-#>          Anna calls "Orders" as DB1.contoso.example, not by an alias, a short name or an address (`host`). Check on WS1:
-#>            klist
-#>          -v lists 20 more defaults. This writes a script that reads the facts:
-#>            callboard hop fixed.toml --collector -o collect-chain.ps1
-#> More: -v, or --show chains,fixes,exchanges
-#> Simulated from fixed.toml; nothing was changed.
-callboard diff fixed.toml my.toml | without_basis
-#> Chains of calls differ between fixed.toml and my.toml in 1 case, and 1 is worse.
-#> - worse: Anna > Orders > Stock: as user -> anonymous
-#> 1 setting differs:
-#> - directory, account svc-sql is removed
-#> To do: See why before you make this change: callboard hop my.toml
 #>
-#> More: -v, or --show settings,differences
+#> Next     check what is assumed first; this writes a script that reads the facts:
+#>            callboard hop fixed.toml --collector -o collect-chain.ps1
+#> Simulated from fixed.toml; nothing was changed. Assumed: 23 values. More: -v
+callboard diff fixed.toml my.toml | without_basis
+#> WORSE  Chains of calls differ between fixed.toml and my.toml in 1 case, and 1 is worse
+#>
+#> Change   worse: Anna > Orders > Stock: as user -> anonymous
+#>          1 setting differs:
+#>          directory, account svc-sql is removed
+#>
+#> Next     see why before you make this change:
+#>            callboard hop my.toml
 
 ## Commands that need a cluster say so
 for command in 'what-if shipped:linked-server node-power-off DB1' 'sweep shipped:linked-server' 'sample shipped:linked-server' 'plan shipped:linked-server shipped:linked-server'; do
@@ -62,21 +59,21 @@ call = [
     { from = "Shop", to = "Orders", host = 'DB1\SALES', as = "stored-login" },
 ]
 END
-callboard validate my.toml | grep -E '^error|fix '
-#> error   SYN003   my.toml:3: `IIS server` is not a valid value for this key
-#>         fix      one of: iis, aspnet-core, winrm, sql-server, file-share, report-server, analysis-services, reverse-proxy, ldap, other, ssis-catalog
-#> error   SYN005   my.toml:4: the service `Orders` has no `computer`
-#>         fix      set `computer` to where it runs, or `resource` to a resource of the cluster
-#> error   SYN005   my.toml:5: the service `Logic` has no `service-class`
-#>         fix      set it to the part of its SPN before the slash
-#> error   SYN003   my.toml:6: more than one client or service is named `anna`
-#>         fix      give each a name of its own
-#> error   SYN006   my.toml:9: no service is named `Ordres`
-#>         fix      did you mean `Orders`?
-#> error   SYN003   my.toml:10: `DB1\SALES` is not a host name
-#>         fix      write only the name or the address; `port` and `instance` are keys of the service
-#> error   SYN005   my.toml:10: the call has no `login`
-#>         fix      set `login` to a SQL login, or to 'DOMAIN\user'
+callboard validate my.toml | labelled Error Fix
+#> Error    SYN003 my.toml:3: `IIS server` is not a valid value for this key
+#> Fix      one of: iis, aspnet-core, winrm, sql-server, file-share, report-server, analysis-services, reverse-proxy, ldap, other, ssis-catalog
+#> Error    SYN005 my.toml:4: the service `Orders` has no `computer`
+#> Fix      set `computer` to where it runs, or `resource` to a resource of the cluster
+#> Error    SYN005 my.toml:5: the service `Logic` has no `service-class`
+#> Fix      set it to the part of its SPN before the slash
+#> Error    SYN003 my.toml:6: more than one client or service is named `anna`
+#> Fix      give each a name of its own
+#> Error    SYN006 my.toml:9: no service is named `Ordres`
+#> Fix      did you mean `Orders`?
+#> Error    SYN003 my.toml:10: `DB1\SALES` is not a host name
+#> Fix      write only the name or the address; `port` and `instance` are keys of the service
+#> Error    SYN005 my.toml:10: the call has no `login`
+#> Fix      set `login` to a SQL login, or to 'DOMAIN\user'
 
 ## A circle of calls is a finding
 cat > my.toml <<'END'
@@ -84,14 +81,14 @@ client = [{ name = "Anna" }]
 service = [{ name = "A", kind = "sql-server", computer = "DB1" }, { name = "B", kind = "sql-server", computer = "DB2" }]
 call = [{ from = "Anna", to = "A" }, { from = "A", to = "B" }, { from = "B", to = "A" }]
 END
-callboard validate my.toml | grep -E '^error|fix '
-#> error   SYN003   my.toml:3: the calls form a circle: A > B > A
-#>         fix      remove one of these calls; for a call back, add the service again under another name
+callboard validate my.toml | labelled Error Fix
+#> Error    SYN003 my.toml:3: the calls form a circle: A > B > A
+#> Fix      remove one of these calls; for a call back, add the service again under another name
 
 ## A computer account without its dollar sign means the computer
 callboard explain shipped:iis-to-sql-server | sed 's/^# \(\[\[directory\|ms-ds\)/\1/; s/^# name = .*/name = "WEB1"/' > my.toml
 callboard hop my.toml | head -1
-#> Anna reaches "Orders" as CONTOSO\anna.
+#> WORKS  Anna reaches Orders as CONTOSO\anna
 
 ## Blocking NTLM lists only what changes
 cat > my.toml <<'END'
@@ -100,54 +97,54 @@ client = [{ name = "Anna", user = 'CONTOSO\anna' }]
 service = [{ name = "Shop", kind = "iis", computer = "WEB1" }, { name = "Wiki", kind = "iis", computer = "WEB2" }]
 call = [{ from = "Anna", to = "Shop", host = "shop.contoso.example" }, { from = "Anna", to = "Wiki" }]
 END
-callboard hop my.toml | head -2
-#> Both chains work.
-#> The call to "Shop" uses NTLM, not Kerberos, because no account has the SPN HTTP/shop.contoso.example, as far as the file says.
+callboard hop my.toml | labelled Verdict Path Result Problem Caution Cause
+#> WORKS  both chains work
+#> Result   the call to Shop uses NTLM, not Kerberos, because no account has the SPN HTTP/shop.contoso.example, as far as the file says
 callboard hop my.toml --ntlm blocked --fail-on broken | without_basis
-#> With NTLM blocked, 1 of 2 chains stops working.
-#> Anna cannot log on to "Shop".
-#> Anna cannot use Kerberos for "Shop", because no account has the SPN HTTP/shop.contoso.example, as far as the file says.
-#> The domain blocks NTLM.
-#> To do: Register HTTP/shop.contoso.example and HTTP/shop for WEB1$.
-#>          setspn -S 'HTTP/shop.contoso.example' 'CONTOSO\WEB1$'
-#>          setspn -S 'HTTP/shop' 'CONTOSO\WEB1$'
-#>        Then run klist purge on Anna. Simulated: Anna then arrives as CONTOSO\anna.
-#>        Who may do this: a domain administrator, or whoever may write the SPNs of the account.
-#>        Confirm first that "Shop" uses the key of WEB1$. An SPN on the wrong account stops logons that work with NTLM today.
+#> FAILS AT HOP 1  with NTLM blocked, 1 of 2 chains stops working
 #>
-#> HOP  FROM          TO            ASKS FOR                   OVER  ARRIVES AS
-#> 1    Anna on Anna  Shop on WEB1  HTTP/shop.contoso.example  NTLM  refused
-#>
-#> You would see: HTTP Error 401.1 - Unauthorized
-#> Assumed: shop.contoso.example is an A record in DNS, not a CNAME (`cname-of`). Check on Anna:
+#> Path     Anna (Anna) --NTLM, refused--> Shop (WEB1)
+#> Problem  Anna cannot log on to Shop
+#> Cause    Anna cannot use Kerberos for Shop, because no account has the SPN HTTP/shop.contoso.example, as far as the file says
+#>          the domain blocks NTLM
+#> Message  HTTP Error 401.1 - Unauthorized
+#> Fix      after these steps Anna arrives as CONTOSO\anna (simulated):
+#>          1 register HTTP/shop.contoso.example and HTTP/shop for WEB1$:
+#>              setspn -S 'HTTP/shop.contoso.example' 'CONTOSO\WEB1$'
+#>              setspn -S 'HTTP/shop' 'CONTOSO\WEB1$'
+#>          2 renew the tickets on Anna:
+#>              klist purge
+#> Warning  confirm first that Shop uses the key of WEB1$; an SPN on the wrong account stops logons that work with NTLM today
+#> Assumed  shop.contoso.example is an A record in DNS, not a CNAME; check on Anna:
 #>            Resolve-DnsName 'shop.contoso.example'
-#>          WEB1$ has its HOST/ SPNs, and nobody has added an SPN to it (`service-principal-name`). Check:
-#>            setspn -L 'CONTOSO\WEB1$'
-#>          Anna works on a computer of its own (`computer`). Check on Anna:
-#>            hostname
-#>          -v lists 3 more defaults. This writes a script that reads the facts:
+#>
+#> Next     check what is assumed first; this writes a script that reads the facts:
 #>            callboard hop my.toml --collector -o collect-chain.ps1
-#> More: -v, or --show chains,fixes,exchanges
 #> [exit 1]
 
 ## An update is compared with the state before April 2026, and says what it had to assume
 callboard explain shipped:aspnet-core-to-sql-server > my.toml
-callboard hop my.toml --kdc-update 2026-04 | head -2
-#> With the update of 2026-04 on the domain controllers, no chain stops working.
-#> Unknown: whether svc-sql has AES keys; that is assumed until you state `has-aes-keys`
+callboard hop my.toml --kdc-update 2026-04 | labelled Verdict Unknown
+#> NO CHANGE  with the update of 2026-04 on the domain controllers, no chain stops working
+#> Unknown  whether svc-sql has AES keys; that is assumed until you state `has-aes-keys`
 printf '[[directory.account]]\nname = "svc-sql"\nhas-aes-keys = false\n' >> my.toml
-callboard hop my.toml --kdc-update 2026-04 | head -6
-#> With the update of 2026-04 on the domain controllers, the chain stops working.
-#> Anna does not reach "Orders": "Shop" cannot log on to "Orders".
-#> The account CONTOSO\svc-sql has no AES keys, because its password is too old, and RC4 is not used (KDC_ERR_ETYPE_NOSUPP). Some clients continue with NTLM, and the next server then sees ANONYMOUS LOGON.
-#> To do: Set the password of CONTOSO\svc-sql again, which creates its AES keys. Its services need the password too.
-#>          Set-ADAccountPassword -Identity 'svc-sql' -Reset -NewPassword (Read-Host -AsSecureString -Prompt 'Password')
-#>        Then wait 15 minutes, until WEB1 has forgotten the refusal, restart the service "Orders" (its databases are offline meanwhile) and run klist purge on WS1. Simulated: Anna then arrives as CONTOSO\WEB1$.
+callboard hop my.toml --kdc-update 2026-04 | labelled Verdict Problem Cause Fix
+#> FAILS AT HOP 2  with the update of 2026-04 on the domain controllers, the chain stops working
+#> Problem  Anna does not reach Orders: Shop cannot log on to Orders
+#> Cause    the account CONTOSO\svc-sql has no AES keys, because its password is too old, and RC4 is not used (KDC_ERR_ETYPE_NOSUPP); some clients continue with NTLM, and the next server then sees ANONYMOUS LOGON
+#> Fix      after these steps Anna arrives as CONTOSO\WEB1$ (simulated):
+#>          1 set the password of CONTOSO\svc-sql again, which creates its AES keys; its services need the password too:
+#>              Set-ADAccountPassword -Identity 'svc-sql' -Reset -NewPassword (Read-Host -AsSecureString -Prompt 'Password')
+#>          2 wait 15 minutes, until WEB1 has forgotten the refusal
+#>          3 restart the service Orders (its databases are offline meanwhile)
+#>          4 renew the tickets on WS1:
+#>              klist purge
 
 ## A sweep names the faults after which a chain is broken
-callboard sweep shipped:listener-with-two-accounts | grep chain
-#> If N1 loses power (or after 8 other faults), a chain of calls breaks: with "Sales" on N2, Anna cannot log on to "Orders".
-#> To do: Fix the chain before a failover happens: callboard hop shipped:estates/double-hop/listener-with-two-accounts.toml
+callboard sweep shipped:listener-with-two-accounts | labelled Problem Next
+#> Problem  if N1 loses power (or after 8 other faults), a chain of calls breaks: with Sales on N2, Anna cannot log on to Orders
+#> Next     fix the chain before a failover happens:
+#>            callboard hop shipped:estates/double-hop/listener-with-two-accounts.toml
 
 ## A client that only makes calls is no user of SSIS
 take scenarios/estates/k2.toml scenarios/estates/k2
@@ -163,11 +160,9 @@ from = "Anna"
 to = "Shop"
 END
 callboard hop k2.toml | grep -i 'anna\|manage'
-#> Anna reaches "Shop" as Anna.
-#> To do: If it fails all the same, check what is assumed, in that order. Then suspect: tickets from before a change (run klist purge on Anna); a missing permission of Anna at "Shop".
-#> 1    Anna on Anna  Shop on WEB1  HTTP/WEB1  Kerberos  Anna
-#> Assumed: Anna calls "Shop" as WEB1, not by an alias, a short name or an address (`host`). Check on Anna:
-#> Client C1 can manage the packages in every store listed below.
+#> WORKS  Anna reaches Shop as Anna
+#> Path     Anna (Anna) --Kerberos--> Shop (WEB1)
+#> Result   client C1 can manage the packages in every store listed below
 ## Mistakes in trusts are findings
 cat > my.toml <<'END'
 [directory]
@@ -181,15 +176,17 @@ trust = [
     { trusted = "east.example", trusting = "north.example", kind = "external" },
 ]
 END
-callboard validate my.toml | grep ^error
+callboard validate my.toml | labelled Error
 sed -i /^domain/d my.toml
-callboard validate my.toml | grep trust
-#> error   SYN005   my.toml:4: a trust has no `kind`
-#> error   SYN003   my.toml:5: `child` is not a kind of trust
-#> error   SYN003   my.toml:6: both ends of the trust are `east.example`
-#> error   SYN003   my.toml:8: the trust of `east.example` in `north.example` is listed twice
-#> error   SYN003   my.toml:9: the two directions between `east.example` and `north.example` differ in `kind`
-#> error   SYN005   my.toml:3: a trust needs `directory.domain`
+callboard validate my.toml | labelled Error
+#> Error    SYN005 my.toml:4: a trust has no `kind`
+#> Error    SYN003 my.toml:5: `child` is not a kind of trust
+#> Error    SYN003 my.toml:6: both ends of the trust are `east.example`
+#> Error    SYN003 my.toml:8: the trust of `east.example` in `north.example` is listed twice
+#> Error    SYN003 my.toml:9: the two directions between `east.example` and `north.example` differ in `kind`
+#> Error    SYN005 my.toml:1: the estate has no `windows-server`
+#> Error    SYN005 my.toml:1: the estate has no node
+#> Error    SYN005 my.toml:3: a trust needs `directory.domain`
 ## A fix registers its SPN before it connects, and a service without IIS can give its SPN to the computer
 callboard hop shipped:remoting-spn-conflict | grep -e setspn.-S -e Enter-PSSession
 cat > my.toml <<'END'
@@ -200,16 +197,16 @@ service = [{ name = "Deploy", kind = "aspnet-core", computer = "APP1", account =
 call = [{ from = "Ben", to = "Deploy", host = "deploy.corp.example" }]
 END
 callboard hop my.toml --show fixes | grep 'setspn -[SD]'
-#>          setspn -S 'HTTP/APP1.contoso.example:5985' 'CONTOSO\APP1$'
-#>          setspn -S 'HTTP/APP1:5985' 'CONTOSO\APP1$'
-#>          Enter-PSSession -ComputerName 'APP1.contoso.example' -SessionOption (New-PSSessionOption -IncludePortInSPN)
+#>              setspn -S 'HTTP/APP1.contoso.example:5985' 'CONTOSO\APP1$'
+#>              setspn -S 'HTTP/APP1:5985' 'CONTOSO\APP1$'
+#>              Enter-PSSession -ComputerName 'APP1.contoso.example' -SessionOption (New-PSSessionOption -IncludePortInSPN)
 #>          setspn -D 'HTTP/deploy.corp.example' 'CORP\svc-app'
 #>          setspn -S 'HTTP/deploy.corp.example' 'CORP\APP1$'
 #>          setspn -S 'HTTP/deploy' 'CORP\APP1$'
 ## A result that rests on DefaultDomainSupportedEncTypes after April 2026 says that the sources differ
 callboard explain shipped:linked-server --output my.toml > /dev/null
 sed -i 's/^domain = .*/&\ndefault-domain-supported-enc-types = 39\naccount = [{ name = "svc-sql", has-aes-keys = false }]/' my.toml
-callboard hop my.toml --kdc-update 2026-04 | head -n 3
-#> With the update of 2026-04 on the domain controllers, no chain stops working. 1 is broken already.
-#> Unknown: whether DefaultDomainSupportedEncTypes keeps RC4 for CONTOSO\svc-sql after the update of 2026-04; Microsoft says so, and one published measurement found the opposite
-#> Unknown: whether svc-sql2 has AES keys; that is assumed until you state `has-aes-keys`
+callboard hop my.toml --kdc-update 2026-04 | labelled Verdict Unknown
+#> NO CHANGE  with the update of 2026-04 on the domain controllers, no chain stops working. 1 is broken already
+#> Unknown  whether DefaultDomainSupportedEncTypes keeps RC4 for CONTOSO\svc-sql after the update of 2026-04; Microsoft says so, and one published measurement found the opposite
+#>          whether svc-sql2 has AES keys; that is assumed until you state `has-aes-keys`

@@ -41,6 +41,6 @@ fixes() { callboard hop my.toml --show fixes | sed -n '/^Fixes /,$p'; }
 # Imports my.toml and a file into a new folder, and prints the findings and the verdict.
 imported() {
     rm -rf out
-    callboard import my.toml "$1" -o out | grep -e ^Finding -e '^\[exit'
+    callboard import my.toml "$1" -o out | labelled Warning Exit
     verdict out/estate.toml
 }

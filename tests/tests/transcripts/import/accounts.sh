@@ -8,11 +8,11 @@ svc-sql,MSSQLSvc/sql.corp.example:1433,,,512
 END
 printf 'SamAccountName,ServicePrincipalName\nsvc-web,HTTP/web.corp.example\n' > part.csv
 callboard import nodes.csv whole.csv | head -1
-#> Imported a cluster with 1 node and 1 account into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 1 account
 grep -m1 ^unknown imported/estate.toml
 #> unknown = ["checkpoint", "network", "resource", "windows-server"]
 callboard import part.csv | head -1
-#> Imported a cluster with 1 node and 2 accounts into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 2 accounts
 grep -m1 ^unknown imported/estate.toml
 #> unknown = ["checkpoint", "directory", "network", "resource", "windows-server"]
 
@@ -35,8 +35,8 @@ SamAccountName      : gmsa-ssis$
 ObjectClass         : {top, computer, msDS-GroupManagedServiceAccount}
 AccountNotDelegated : True
 END
-callboard import cluster.txt | sed '/^To do/,$d'
-#> Imported a cluster with 1 node and 3 accounts into imported/estate.toml.
+callboard import cluster.txt | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 3 accounts
 sed -n '/^\[\[directory/,$p' imported/estate.toml
 #> [[directory.account]]
 #> name = "gmsa-ssis$"
@@ -72,7 +72,7 @@ dn: CN=Operators,OU=Groups,DC=corp,DC=example
 objectClass: group
 END
 callboard import nodes.csv accounts.ldf | head -1
-#> Imported a cluster with 1 node and 4 accounts into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 4 accounts
 grep ^name imported/estate.toml
 #> name = "N1"
 #> name = "APP1$"
@@ -91,8 +91,8 @@ cat > accounts.json <<'END'
  { "SamAccountName": "jdoe", "DistinguishedName": "CN=Doe\\, Jo,OU=Staff,DC=corp,DC=example" },
  { "DistinguishedName": "CN=APP1,OU=Servers,DC=corp,DC=example", "ObjectClass": "computer", "SID": "S-1-5-21-1-2-3-1102" }]
 END
-callboard import nodes.csv accounts.json | sed '/^To do/,$d'
-#> Imported a cluster with 1 node and 4 accounts into imported/estate.toml.
+callboard import nodes.csv accounts.json | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 4 accounts
 sed -n '/"svc-sql"/,/^$/p' imported/estate.toml
 #> name = "svc-sql"
 #> member-of = ["Database Services"]
@@ -107,10 +107,10 @@ Registered ServicePrincipalNames for CN=Doe\, Jo,OU=Staff,DC=corp,DC=example:
 Registered ServicePrincipalNames for CN=Doe\, Max,OU=Staff,DC=corp,DC=example:
         HTTP/max.corp.example
 END
-callboard import nodes.csv setspn.txt | sed '/^To do/,$d'
-#> Imported a cluster with 1 node and 2 accounts into imported/estate.toml.
-#> Assumed: the logon name of `Doe, Jo` is the same as its common name (CN), which is all that the file has. If not, import the output with its command.
-#> Assumed: the logon name of `Doe, Max` is the same as its common name (CN), which is all that the file has. If not, import the output with its command.
+callboard import nodes.csv setspn.txt | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 2 accounts
+#> Note     Assumed: the logon name of `Doe, Jo` is the same as its common name (CN), which is all that the file has; if not, import the output with its command
+#>          Assumed: the logon name of `Doe, Max` is the same as its common name (CN), which is all that the file has; if not, import the output with its command
 
 ## Of more than 500 accounts, those of the cluster and of SQL Server stay, and those that delegate
 cat > n1.json <<'END'
@@ -128,13 +128,13 @@ svc-sql,HTTP/reports;MSSQLSvc/sql:1433,
 svc-web,,cifs/files
 END
 seq -f 'user%g,,' 495 >> accounts.csv
-callboard import n1.json accounts.csv -o all | sed '/^To do/,$d'
-#> Imported a cluster with 1 node, 1 role, 1 resource and 500 accounts into all/estate.toml.
+callboard import n1.json accounts.csv -o all | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 1 node, 1 role, 1 resource and 500 accounts
 grep -c '^\[\[directory.account' all/estate.toml
 #> 500
 echo 'svc-mail,SMTP/mail,' >> accounts.csv
 callboard import n1.json accounts.csv -o some --show not-understood | grep -e 'items in' -e 'csv:502'
-#> 496 items in the files are not in the estate (--show not-understood).
+#> Skipped  496 items in the files are not in the estate (--show not-understood)
 #>   accounts.csv:502: an account that has nothing to do with the estate
 sed -n '/^\[\[directory/,$p' some/estate.toml | grep ^name
 #> name = "N1$"
@@ -146,6 +146,6 @@ sed -n '/^\[\[directory/,$p' some/estate.toml | grep ^name
 ## A group of the directory is no account, and a comma in a name loses its escape
 printf 'Name,Id,State\nN1,1,Up\n' > nodes.csv
 printf 'dn: CN=Operators,DC=corp\nobjectClass: group\n\ndn: CN=Doe\\, Jo,DC=corp\nobjectClass: user\n' > accounts.ldf
-callboard import nodes.csv accounts.ldf --show not-understood | grep '^  '; grep Doe imported/estate.toml
+callboard import nodes.csv accounts.ldf --show not-understood | grep '^  [^ ]'; grep Doe imported/estate.toml
 #>   accounts.ldf:1: an object of the directory that is no account
 #> name = "Doe, Jo"

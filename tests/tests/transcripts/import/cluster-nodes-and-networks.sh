@@ -7,10 +7,14 @@ Name ID State
 N1   1  Up
 N2   2  Down
 END
-callboard import nodes.txt | head -3
-#> Imported a cluster with 2 nodes into imported/estate.toml.
-#> Finding at nodes.txt:4: node `N2` is Down.
-#> To do: No file names the release of Windows Server. Import again with it, as in --windows-server 2019
+callboard import nodes.txt | labelled Verdict Warning Unknown Next
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes
+#> Warning  nodes.txt:4: node `N2` is Down
+#> Unknown  some settings of the cluster, the quorum settings, the nodes, the networks, the resources and 4 more, at least in part
+#>          to read it, get the collector, run it on a node, and import its file:
+#>            callboard import --collector -o collect.ps1
+#>            .\collect.ps1 -All
+#> Next     no file names the release of Windows Server; import again with it, as in --windows-server 2019
 cat imported/estate.toml
 #> # Written by `callboard import`. Correct it and add to it: the next import into this folder keeps your changes.
 #> unknown = ["checkpoint", "directory", "network", "resource", "windows-server"]
@@ -40,9 +44,10 @@ SameSubnetThreshold       : 20
 LowerQuorumPriorityNodeId : 0
 ResiliencyLevel           : AlwaysIsolate
 END
-callboard import cluster.txt --windows-server 2019 | head -2
-#> Imported cluster PROD into imported/estate.toml.
-#> To do: No file names a node. Import the output of this into the same folder: Get-ClusterNode | Format-List *
+callboard import cluster.txt --windows-server 2019 | labelled Verdict Next
+#> IMPORTED, WITH GAPS  cluster PROD
+#> Next     no file names a node; import the output of this into the same folder:
+#>            Get-ClusterNode | Format-List *
 sed 1d imported/estate.toml
 #> name = "PROD"
 #> windows-server = "2019"
@@ -71,7 +76,7 @@ Windows Registry Editor Version 5.00
 "NodeName"="N1"
 END
 callboard import hive.reg | head -1
-#> Imported cluster PROD with 1 node into imported/estate.toml.
+#> IMPORTED, WITH GAPS  cluster PROD: 1 node
 sed -n '/^\[cluster/,$p' imported/estate.toml
 #> [cluster]
 #> name = "PROD"
@@ -92,12 +97,12 @@ release() {
     grep '^windows-server' "$1-$2-$3/estate.toml"
 }
 release 20348 17763 10
-#> An upgrade from Windows Server 2019 to 2022 is not finished.
+#> Note     an upgrade from Windows Server 2019 to 2022 is not finished
 #> windows-server = "2019"
 #> windows-server = "2022"
 # Both nodes are done, but nobody has run Update-ClusterFunctionalLevel.
 release 17763 17763 9
-#> An upgrade from Windows Server 2016 to 2019 is not finished.
+#> Note     an upgrade from Windows Server 2016 to 2019 is not finished
 #> windows-server = "2016"
 #> windows-server = "2019"
 #> windows-server = "2019"
@@ -105,7 +110,7 @@ release 17763 17763 10
 #> windows-server = "2019"
 # A level above that of the oldest node does not hide that node.
 release 14393 17763 10
-#> An upgrade from Windows Server 2016 to 2019 is not finished.
+#> Note     an upgrade from Windows Server 2016 to 2019 is not finished
 #> windows-server = "2016"
 #> windows-server = "2019"
 
@@ -113,7 +118,7 @@ release 14393 17763 10
 printf 'Name,Id,State,BuildNumber\nN1,1,Up,99999\n' > nodes.csv
 printf 'Name : PROD\nClusterFunctionalLevel : 10\n' > cluster.txt
 callboard import nodes.csv cluster.txt --show not-understood | grep -i -e release -e upgrade
-#> To do: No file names the release of Windows Server. Import again with it, as in --windows-server 2019
+#> Next     no file names the release of Windows Server; import again with it, as in --windows-server 2019
 #>   nodes.csv:2: the build 99999, which is no known release of Windows Server
 
 ## Of the types of quorum only "disk only" is written, and no witness is a fact too
@@ -124,21 +129,21 @@ quorum() {
     grep quorum- "$2/estate.toml"
 }
 quorum 'Disk Q' DiskOnly
-#> Imported cluster PROD with 1 resource into DiskOnly/estate.toml.
+#> IMPORTED, WITH GAPS  cluster PROD: 1 resource
 #> quorum-resource = "Disk Q"
 #> quorum-type = "DiskOnly"
 quorum 'Disk Q' NodeAndDiskMajority
-#> Imported cluster PROD with 1 resource into NodeAndDiskMajority/estate.toml.
+#> IMPORTED, WITH GAPS  cluster PROD: 1 resource
 #> quorum-resource = "Disk Q"
 quorum '' Majority
-#> Imported cluster PROD with 1 resource into Majority/estate.toml.
+#> IMPORTED, WITH GAPS  cluster PROD: 1 resource
 
 ## A type of quorum that is a number contradicts no other file, because the numbers differ between releases
 echo '{ "Cluster": "PROD", "QuorumResource": "Disk Q", "QuorumType": 3 }' > quorum.json
 printf 'Cluster,QuorumResource,QuorumType\nPROD,Disk Q,DiskOnly\n' > quorum.csv
 printf 'Name,State,OwnerGroup,ResourceType\nDisk Q,Online,Cluster Group,Physical Disk\n' > resources.csv
-callboard import quorum.json quorum.csv resources.csv | sed '/^To do/,$d'
-#> Imported cluster PROD with 1 resource into imported/estate.toml.
+callboard import quorum.json quorum.csv resources.csv | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  cluster PROD: 1 resource
 grep '^quorum' imported/estate.toml
 #> quorum-resource = "Disk Q"
 #> quorum-type = "DiskOnly"
@@ -146,7 +151,7 @@ grep '^quorum' imported/estate.toml
 ## Nodes are written in the order of their ids, which may have gaps
 printf 'Name,Id,State\nEAST,4,Up\nWEST,2,Up\n' > nodes.csv
 callboard import nodes.csv | head -1
-#> Imported a cluster with 2 nodes into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes
 grep -E '^(name|node-id) ' imported/estate.toml
 #> name = "WEST"
 #> node-id = 2
@@ -157,7 +162,7 @@ grep -E '^(name|node-id) ' imported/estate.toml
 printf 'Name,State,OwnerNode\nSales,Online,N3\n' > roles.csv
 printf 'Name,Id,State\nN1,1,Up\nN2,2,Up\n' > first-two.csv
 callboard import first-two.csv roles.csv -o kept | head -1
-#> Imported a cluster with 3 nodes and 1 role into kept/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 3 nodes and 1 role
 grep -E '^(name = "N|node-id)' kept/estate.toml
 #> name = "N1"
 #> node-id = 1
@@ -182,10 +187,10 @@ N2,2,Up,1,0
 N3,3,Joining,1,0
 N4,4,Up,0,0
 END
-callboard import nodes.csv | sed '/^To do/,$d'
-#> Imported a cluster with 4 nodes into imported/estate.toml.
-#> Finding at nodes.csv:4: node `N3` is Joining.
-#> Dynamic quorum had taken the vote of `N2`; answers start from that, but the vote can move.
+callboard import nodes.csv | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 4 nodes
+#> Warning  nodes.csv:4: node `N3` is Joining
+#> Note     Dynamic quorum had taken the vote of `N2`; answers start from that, but the vote can move
 sed -n '/"N3"/,/^$/p' imported/estate.toml
 #> name = "N3"
 #> node-id = 3
@@ -199,9 +204,9 @@ cat > n1.json <<'END'
   "nodes": [{ "Name": "N1", "Id": "1", "State": "Up" }],
   "computer": [{ "Name": "N1", "RestartPending": "WindowsUpdate" }] }
 END
-callboard import n1.json | sed '/^To do/,$d'
-#> Imported a cluster with 1 node into imported/estate.toml.
-#> Finding at n1.json:3: node `N1` waits for a restart.
+callboard import n1.json | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 1 node
+#> Warning  n1.json:3: node `N1` waits for a restart
 
 ## The subnet of a node is that of its network for clients, or the name of that network
 cat > networks.csv <<'END'
@@ -217,7 +222,7 @@ N2,Backup
 N2,West
 END
 callboard import networks.csv | head -1
-#> Imported a cluster with 2 nodes into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes
 grep -E '^(name|nodes|role|subnet) ' imported/estate.toml
 #> name = "Backup"
 #> nodes = ["N1", "N2"]
@@ -239,7 +244,7 @@ printf 'Name,State,Metric,Role\nLAN,Up,70000,3\nSpare,Up,30000,1\n' > networks.c
 printf 'Node,Network\nN1,LAN\n' > first.csv
 printf 'Node,Network\nN2,LAN\n' > second.csv
 callboard import nodes.csv networks.csv first.csv -o some | head -1
-#> Imported a cluster with 2 nodes into some/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes
 sed -n '/^\[\[network/,/^$/p' some/estate.toml
 #> [[network]]
 #> name = "LAN"
@@ -252,7 +257,7 @@ sed -n '/^\[\[network/,/^$/p' some/estate.toml
 #> unknown = ["nodes"]
 #>
 callboard import nodes.csv networks.csv first.csv second.csv -o all | head -1
-#> Imported a cluster with 2 nodes into all/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes
 sed -n '/^\[\[network/,/^$/p' all/estate.toml
 #> [[network]]
 #> name = "LAN"
@@ -268,14 +273,14 @@ sed -n '/^\[\[network/,/^$/p' all/estate.toml
 ## A list of adapters, or one of networks, tells which networks there are
 printf 'Node,Network\nN1,LAN\n' > adapters.csv
 callboard import adapters.csv -o adapters | head -1
-#> Imported a cluster with 1 node into adapters/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 node
 grep -e '^name' -e '^unknown.*windows-server' adapters/estate.toml
 #> unknown = ["checkpoint", "directory", "node", "resource", "windows-server"]
 #> name = "LAN"
 #> name = "N1"
 printf 'Name,State,Metric,Role\nLAN,Up,70000,3\n' > networks.csv
 callboard import networks.csv -o networks | head -1
-#> Imported a cluster into networks/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster
 grep -e '^name' -e '^unknown.*windows-server' networks/estate.toml
 #> unknown = ["checkpoint", "directory", "node", "resource", "windows-server"]
 #> name = "LAN"
@@ -292,8 +297,8 @@ NodeWeight  : 1
 Networks    : {LAN}
 FaultDomain : {Site:, Rack:, Chassis:}
 END
-callboard import nodes.txt | sed '/^To do/,$d'
-#> Imported a cluster with 2 nodes into imported/estate.toml.
+callboard import nodes.txt | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes
 grep -E '^(name|nodes|site) ' imported/estate.toml
 #> name = "Heartbeat"
 #> nodes = ["N1"]
@@ -318,7 +323,7 @@ N2,Node,R2
 R2,Rack,
 END
 callboard import domains.csv | head -1
-#> Imported a cluster with 2 nodes into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes
 grep -E '^(name|site) ' imported/estate.toml
 #> name = "N1"
 #> site = "Paris"
@@ -328,7 +333,7 @@ grep -E '^(name|site) ' imported/estate.toml
 nodes() { echo Name,State,NodeWeight; seq -f 'N%g,Up,1' "$1"; }
 nodes 256 > most.csv
 callboard import most.csv -o most | head -1
-#> Imported a cluster with 256 nodes into most/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 256 nodes
 nodes 257 > more.csv
 callboard import more.csv -o more
 #> callboard: nothing was imported: the files have more than 256 nodes

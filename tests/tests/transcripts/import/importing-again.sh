@@ -4,12 +4,12 @@
 printf 'Name : PROD\nSameSubnetDelay : 1000\nSameSubnetThreshold : 10\nCrossSubnetThreshold : 20\n' > march.txt
 printf 'Name : PROD\nSameSubnetDelay : 2000\nSameSubnetThreshold : 15\nCrossSubnetThreshold : 40\n' > april.txt
 callboard import march.txt | head -1
-#> Imported cluster PROD into imported/estate.toml.
+#> IMPORTED, WITH GAPS  cluster PROD
 sed -i -e 's/^same-subnet-delay.*/& # ticket 4711/' -e 's/^\(same-subnet-threshold =\).*/\1 30/' \
     -e 's/^\(cross-subnet-threshold =\).*/\1 40/' imported/estate.toml
-callboard import april.txt | sed '/^To do/,$d'
-#> Imported cluster PROD into imported/estate.toml.
-#> Finding at april.txt:3: in estate.toml, `same-subnet-threshold` of [cluster] stays 30, but the export has 15.
+callboard import april.txt | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  cluster PROD
+#> Warning  april.txt:3: in estate.toml, `same-subnet-threshold` of [cluster] stays 30, but the export has 15
 sed -n '/^\[cluster/,/^$/p' imported/estate.toml
 #> [cluster]
 #> name = "PROD"
@@ -22,10 +22,10 @@ sed -n '/^\[cluster/,/^$/p' imported/estate.toml
 printf 'Name,Id,State\nN1,1,Up\n' > nodes.csv
 printf 'Cluster : PROD\nQuorumResource :\n' > quorum.txt
 callboard import nodes.csv | head -1
-#> Imported a cluster with 1 node into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 node
 echo '# Checked by Jo.' >> imported/estate.toml
-callboard import quorum.txt | sed '/^To do/,$d'
-#> Imported cluster PROD with 1 node into imported/estate.toml.
+callboard import quorum.txt | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  cluster PROD: 1 node
 sed 1d imported/estate.toml
 #> unknown = ["checkpoint", "directory", "network", "resource", "windows-server"]
 #> name = "PROD"
@@ -44,12 +44,12 @@ sed 1d imported/estate.toml
 printf 'Name,OwnerGroup,ResourceType\nDisk,Sales,Physical Disk\n' > march.csv
 printf 'Name,State,OwnerGroup,PendingTimeout\nDisk,Online,Sales,180000\n' > april.csv
 callboard import march.csv | head -1
-#> Imported a cluster with 1 role and 1 resource into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 role and 1 resource
 tail -1 imported/estate.toml
 #> unknown = ["depends-on", "possible-owners", "restart-action", "state", "volumes"]
 sed -i '$s/"depends-on"/"restart-period"/' imported/estate.toml
-callboard import april.csv | sed '/^To do/,$d'
-#> Imported a cluster with 1 role and 1 resource into imported/estate.toml.
+callboard import april.csv | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 1 role and 1 resource
 sed -n '/^\[\[resource/,$p' imported/estate.toml
 #> [[resource]]
 #> name = "Disk"
@@ -61,10 +61,10 @@ sed -n '/^\[\[resource/,$p' imported/estate.toml
 ## A list of what is unknown stays as people wrote it while the files change nothing in it
 printf 'Name,State,OwnerNode\nSales,Online,N1\n' > roles.csv
 callboard import roles.csv | head -1
-#> Imported a cluster with 1 node and 1 role into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 1 role
 sed -i '$s/.*/unknown = ["preferred-owners", "anti-affinity-class-names"] # ask Jo/' imported/estate.toml
-callboard import roles.csv | sed '/^To do/,$d'
-#> Imported a cluster with 1 node and 1 role into imported/estate.toml.
+callboard import roles.csv | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 1 role
 tail -1 imported/estate.toml
 #> unknown = ["preferred-owners", "anti-affinity-class-names"] # ask Jo
 
@@ -81,8 +81,8 @@ name = "Sales"
 owner-node = "N1"
 END
 printf 'Name,Id,State\nN1,1,Up\nN2,2,Up\n' > nodes.csv
-callboard import nodes.csv -o prod --windows-server 2019 | sed '/^To do/,$d'
-#> Imported a cluster with 2 nodes into prod/estate.toml.
+callboard import nodes.csv -o prod --windows-server 2019 | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes
 cat prod/estate.toml
 #> windows-server = "2019"
 #>
@@ -111,14 +111,14 @@ collected '{ "Name": "Edited" }, { "Name": "Gone" }, { "Name": "Kept" }, { "Name
 collected '{ "Name": "Kept" }, { "Name": "Struck" }' > april.json
 printf 'Name,State,OwnerNode\nKept,Online,N1\n' > filtered.csv
 callboard import march.json | head -1
-#> Imported a cluster with 4 roles into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 4 roles
 callboard import filtered.csv | head -1
-#> Imported a cluster with 1 node and 4 roles into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 4 roles
 sed -i -e '/"Edited"/a priority = 3000' -e 's/"Struck"/"Planned"/' imported/estate.toml
-callboard import april.json | sed '/^To do/,$d'
-#> Imported a cluster with 1 node and 2 roles into imported/estate.toml.
-#> Finding at estate.toml: in estate.toml, group `Edited` stays because it was changed by hand, but the export does not have it.
-#> Finding at april.json:1: in estate.toml, group `Struck` stays removed, but the export has it.
+callboard import april.json | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 2 roles
+#> Warning  estate.toml: in estate.toml, group `Edited` stays because it was changed by hand, but the export does not have it
+#>          april.json:1: in estate.toml, group `Struck` stays removed, but the export has it
 sed -n '/^\[\[group/,$p' imported/estate.toml | grep -E '^(name|priority|owner-node) '
 #> name = "Edited"
 #> priority = 3000
@@ -138,12 +138,12 @@ Windows Registry Editor Version 5.00
 @="S:\\SSIS\\MsDtsSrvr.ini.xml"
 END
 callboard import n1.json | head -1
-#> Imported a cluster with 1 node into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 node
 grep -m1 ^unknown imported/estate.toml
 #> unknown = ["directory", "windows-server"]
 cp imported/estate.toml before.toml
-callboard import N1.reg | sed '/^To do/,$d'
-#> Imported a cluster with 1 node into imported/estate.toml.
+callboard import N1.reg | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 1 node
 diff before.toml imported/estate.toml
 #> 13c13,14
 #> < unknown = ["node-weight", "service", "state"]
@@ -156,7 +156,7 @@ mkdir prod
 printf 'windows-server = "2019"\n\n[[node]]\nname = "N1"\n' > prod/estate.toml
 printf 'SamAccountName,ServicePrincipalName\nsvc-sql,MSSQLSvc/sales:1433\n' > accounts.csv
 callboard import accounts.csv -o prod --windows-server 2019 | head -1
-#> Imported 1 account into prod/estate.toml.
+#> IMPORTED  1 account
 grep -A2 '^\[\[directory' prod/estate.toml
 #> [[directory.account]]
 #> name = "svc-sql"
@@ -179,10 +179,10 @@ Windows Registry Editor Version 5.00
 [HKEY_LOCAL_MACHINE\SOFTWARE\Microsoft\Microsoft SQL Server\Instance Names\SQL]
 "SALES"="MSSQL15.SALES"
 END
-callboard import n1.json n2.json N1.reg | sed '/^To do/,$d'
-#> Imported a cluster with 2 nodes into imported/estate.toml.
-callboard import n1-upgraded.json | sed '/^To do/,$d'
-#> Imported a cluster with 2 nodes into imported/estate.toml.
+callboard import n1.json n2.json N1.reg | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes
+callboard import n1-upgraded.json | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes
 grep ^name imported/estate.toml
 #> name = "N1"
 #> name = "MsDtsServer150"
@@ -203,25 +203,25 @@ collected() { printf '{ "schema": "collected/1", "nodes": [%s] }\n' "$1"; }
 collected '{ "Name": "N1", "Id": "1" }, { "Name": "N2", "Id": "2" }' > march.json
 collected '{ "Name": "N1", "Id": "1" }' > april.json
 printf 'Name : Spooler\nStartType : Manual\n' > N2.txt
-for file in march.json april.json N2.txt; do callboard import $file | grep -e ^Imported -e ^Finding; done
-#> Imported a cluster with 2 nodes into imported/estate.toml.
-#> Imported a cluster with 1 node into imported/estate.toml.
-#> Imported a cluster with 1 node into imported/estate.toml.
-#> Finding at N2.txt:1: the file does not say which node it is from; name it after the node, or add --node NAME.
+for file in march.json april.json N2.txt; do callboard import $file | labelled Verdict Warning; done
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes
+#> IMPORTED, WITH GAPS  a cluster: 1 node
+#> IMPORTED, WITH GAPS  a cluster: 1 node
+#> Warning  N2.txt:1: the file does not say which node it is from; name it after the node, or add --node NAME
 
 ## A file beside the estate follows the export until people change it
 collected() {
     printf '{ "schema": "collected/1", "computer": [{ "Name": "N1" }], "nodes": [{ "Name": "N1", "Id": "1" }],\n'
     printf '  "ssis_files": [{ "Path": "C:\\\\SSIS\\\\ssis.xml", "Exists": "True", "Content": "<%s/>\\n" }] }\n' "$1"
 }
-again() { collected "$1" > n1.json; callboard import n1.json | grep ^Finding; cat imported/files/of-n1.ini.xml; }
+again() { collected "$1" > n1.json; callboard import n1.json | labelled Warning; cat imported/files/of-n1.ini.xml; }
 again march
 #> <march/>
 again april
 #> <april/>
 echo '<may/>' > imported/files/of-n1.ini.xml
 again april
-#> Finding at files/of-n1.ini.xml: it was changed by hand and stays, but the export differs.
+#> Warning  files/of-n1.ini.xml: it was changed by hand and stays, but the export differs
 #> <may/>
 # The change has been made on the node, too.
 again may
@@ -235,10 +235,10 @@ collected() {
 collected N2 > n2.json
 collected N1 > n1.json
 callboard import n2.json | head -1
-#> Imported a cluster with 1 node and 1 role into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 1 role
 printf '\n[[node]]\nname = "Planned"\n' >> imported/estate.toml
-callboard import n1.json | sed '/^To do/,$d'
-#> Imported a cluster with 2 nodes and 1 role into imported/estate.toml.
+callboard import n1.json | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes and 1 role
 grep -A1 '^\[\[' imported/estate.toml | grep -v '^--' | paste - -
 #> [[node]]	name = "N2"
 #> [[node.service]]	name = "On-N2"
@@ -258,10 +258,10 @@ log() {
 log 2 > march.log
 log 5 > april.log
 callboard import resources.csv march.log | head -1
-#> Imported a cluster with 1 role and 2 resources into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 role and 2 resources
 sed -i 's/# measured: march.log:4/# slow since the new array/' imported/estate.toml
-callboard import april.log | sed '/^To do/,$d'
-#> Imported a cluster with 1 role and 2 resources into imported/estate.toml.
+callboard import april.log | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 1 role and 2 resources
 grep ^online-time imported/estate.toml
 #> online-time = "5000ms" # measured: april.log:2
 #> online-time = "5000ms" # slow since the new array
@@ -270,13 +270,13 @@ grep ^online-time imported/estate.toml
 printf 'Name,Id,State\nN1,1,Up\n' > first.csv
 printf 'Name,Id,State\nN2,2,Up\n' > second.csv
 callboard import first.csv -o unix | head -1
-#> Imported a cluster with 1 node into unix/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 node
 cp -R unix windows
 echo '# Checked by Jo.' >> unix/estate.toml
 as_powershell_saves < unix/estate.toml > windows/estate.toml
 for folder in unix windows; do callboard import second.csv -o $folder | head -1; done
-#> Imported a cluster with 2 nodes into unix/estate.toml.
-#> Imported a cluster with 2 nodes into windows/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes
 as_powershell_saves < unix/estate.toml | cmp - windows/estate.toml && echo 'the same but for the form'
 #> the same but for the form
 
@@ -284,7 +284,7 @@ as_powershell_saves < unix/estate.toml | cmp - windows/estate.toml && echo 'the 
 printf 'Name : PROD\nSameSubnetDelay : 1000\n' > prod.txt
 printf 'Name : TEST\nSameSubnetDelay : 1000\n' > test.txt
 callboard import prod.txt | head -1
-#> Imported cluster PROD into imported/estate.toml.
+#> IMPORTED, WITH GAPS  cluster PROD
 sed -i 's/"PROD"/"TEST"/' imported/estate.toml
 callboard import test.txt
 #> callboard: nothing was imported: the files describe TEST, but the folder holds PROD; choose another folder with -o
@@ -293,7 +293,7 @@ callboard import test.txt
 ## A state file of a later version, or an estate that is no TOML, stops the import
 printf 'Name,Id,State\nN1,1,Up\n' > nodes.csv
 callboard import nodes.csv -o later | head -1
-#> Imported a cluster with 1 node into later/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 node
 cp -R later broken
 sed -i 's|import-state/1|import-state/2|' later/last-import.state
 callboard import nodes.csv -o later
@@ -309,9 +309,9 @@ printf 'Name,Id,State\nN1,1,Up\n' > nodes.csv
 printf 'SamAccountName : svc-ssis\nSID : S-1-5-21-1-2-3-1101\n' > first.txt
 printf 'SamAccountName : svc-sql\nPrincipalsAllowedToDelegateToAccount : {S-1-5-21-1-2-3-1101}\n' > second.txt
 callboard import nodes.csv first.txt | head -1
-#> Imported a cluster with 1 node and 1 account into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 1 account
 callboard import second.txt | head -1
-#> Imported a cluster with 1 node and 2 accounts into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 2 accounts
 grep other-identity imported/estate.toml
 #> ms-ds-allowed-to-act-on-behalf-of-other-identity = ["svc-ssis"]
 
@@ -324,12 +324,12 @@ collected ', { "Name": "App", "OwnerNode": "N1" }' '{ "Name": "Data", "OwnerGrou
 collected > april.json
 callboard import march.json | head -1
 sed -i -e '/^name = "Data"/a online-time = "40s"' -e 's/^name = "App"/& # until April/' imported/estate.toml
-callboard import april.json | sed '/^To do/,$d'
+callboard import april.json | labelled Verdict Warning Note Assumed Skipped
 grep '^#' imported/estate.toml | sed 1d
 callboard validate imported/estate.toml | head -1
-#> Imported a cluster with 1 node, 2 roles and 1 resource into imported/estate.toml.
-#> Imported a cluster with 1 node and 1 role into imported/estate.toml.
-#> Finding at estate.toml:21: resource `Data` is now a comment, because after this import no role is named `App`.
+#> IMPORTED, WITH GAPS  a cluster: 1 node, 2 roles and 1 resource
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 1 role
+#> Warning  estate.toml:21: resource `Data` is now a comment, because after this import no role is named `App`
 #> # [[resource]]
 #> # name = "Data"
 #> # online-time = "40s"
@@ -338,7 +338,7 @@ callboard validate imported/estate.toml | head -1
 #> # unknown = ["depends-on", "possible-owners", "restart-action", "state", "volumes"]
 #> # Comments on things that the exports no longer have:
 #> # name = "App" # until April
-#> No errors. 1 warning, 0 notes in imported/estate.toml.
+#> 1 WARNING  in imported/estate.toml
 
 ## A folder is not shared by clusters without names, and a file of no known format does not count as imported
 printf 'Name,Id,State\nP1,1,Up\nP2,2,Up\n' > prod.csv
@@ -347,7 +347,7 @@ callboard import prod.csv | head -1
 callboard import test.csv
 echo 'Dear Jo' > mail.txt
 callboard import mail.txt | tail -1
-#> Imported a cluster with 2 nodes into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes
 #> callboard: nothing was imported: the files describe a cluster with T1, T2, but the folder holds one with P1, P2; choose another folder with -o
 #> [exit 2]
 #> [exit 2]

@@ -7,9 +7,9 @@ Name,State,OwnerGroup,OwnerNode,ResourceType
 Data,Online,Sales,N2,Physical Disk
 Logs,Online,Sales,N2,Physical Disk
 END
-callboard import roles.csv resources.csv | sed '/^To do/,$d'
-#> Imported a cluster with 2 nodes, 1 role and 2 resources into imported/estate.toml.
-#> Finding at resources.csv:2: `owner-node` of `Sales` is "N2" here, but "N1" at roles.csv:2, which the estate has.
+callboard import roles.csv resources.csv | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes, 1 role and 2 resources
+#> Warning  resources.csv:2: `owner-node` of `Sales` is "N2" here, but "N1" at roles.csv:2, which the estate has
 grep ^owner-node imported/estate.toml
 #> owner-node = "N1"
 
@@ -20,9 +20,9 @@ collected() {
 }
 collected N1 2026-03-14T15:00:00.0000000+01:00 > older.json
 collected N2 2026-03-14T10:00:00.0000000-05:00 > newer.json
-callboard import older.json newer.json | sed '/^To do/,$d'
-#> Imported a cluster with 2 nodes and 1 role into imported/estate.toml.
-#> Finding at older.json:2: `owner-node` of `Sales` is "N1" here, but "N2" at newer.json:2, which the estate has.
+callboard import older.json newer.json | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes and 1 role
+#> Warning  older.json:2: `owner-node` of `Sales` is "N1" here, but "N2" at newer.json:2, which the estate has
 
 ## Files agree whatever their case, their order of a set, and their way to write a name or a list
 cat > first.json <<'END'
@@ -37,8 +37,8 @@ AntiAffinityClassNames : {etl, Big SQL}
 PreferredOwners        : {N2, N1}
 END
 printf 'Name,Id,State\nN1,1,Up\nN2,2,Up\n' > nodes.csv
-callboard import first.json second.txt nodes.csv | sed '/^To do/,$d'
-#> Imported a cluster with 2 nodes and 1 role into imported/estate.toml.
+callboard import first.json second.txt nodes.csv | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes and 1 role
 sed -n '/^\[\[group/,$p' imported/estate.toml
 #> [[group]]
 #> name = "Sales"
@@ -122,17 +122,17 @@ Name          State  OwnerGroup ResourceType
 Disk          Online Sales      Physical Disk
 SQL Networ... Online Sales      Network Name
 END
-callboard import resources.txt --show not-understood | grep -e ^Finding -e '^  [^ ]'
-#> Finding at resources.txt:4: a name is cut; export with `| Format-Table -AutoSize | Out-String -Width 999`, or as CSV.
+callboard import resources.txt --show not-understood | grep -e ^Warning -e '^  [^ ]'
+#> Warning  resources.txt:4: a name is cut; export with `| Format-Table -AutoSize | Out-String -Width 999`, or as CSV
 #>   resources.txt:4: a row whose name is cut
 grep -m1 ^unknown imported/estate.toml
 #> unknown = ["checkpoint", "directory", "network", "node", "resource", "windows-server"]
 
 ## A question mark in a name may be a letter that the export has lost
 printf 'Name,State,OwnerNode\nB?ro,Online,N1\nK?che,Online,N1\n' > roles.csv
-callboard import roles.csv | sed '/^To do/,$d'
-#> Imported a cluster with 1 node and 2 roles into imported/estate.toml.
-#> Finding at roles.csv:2: a name has `?`: the export may have lost a letter; export with -Encoding UTF8.
+callboard import roles.csv | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 2 roles
+#> Warning  roles.csv:2: a name has `?`: the export may have lost a letter; export with -Encoding UTF8
 
 ## A private property that is called like a common one does not replace it
 cat > cluster.csv <<'END'
@@ -144,7 +144,7 @@ Loader,State,3
 Loader,Type,16
 Loader,ServiceName,AcmeLoader
 END
-callboard import cluster.csv --show not-understood | grep -e ^Finding -e '^  [^ ]'
+callboard import cluster.csv --show not-understood | grep -e ^Warning -e '^  [^ ]'
 #>   cluster.csv:5: `State`, which has no key in an estate (here and further down)
 #>   cluster.csv:6: `Type`, which has no key in an estate (here and further down)
 sed -n '/^\[\[resource/,$p' imported/estate.toml
@@ -216,8 +216,8 @@ PS C:\> Get-ClusterGroup | Format-List Name, OwnerNode
 Name      : Sales
 OwnerNode : N1
 END
-callboard import cluster.txt --show not-understood | grep -e ^Imported -e '^  [^ ]'
-#> Imported a cluster with 1 node and 1 role into imported/estate.toml.
+callboard import cluster.txt --show not-understood | grep -e ^IMPORTED -e '^  [^ ]'
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 1 role
 #>   cluster.txt:4: an object of no kind that an estate has
 #>   cluster.txt:6: an object without its name; export it with `| Format-List *`
 #>   cluster.txt:9: a checkpoint that is not of the registry
@@ -239,8 +239,8 @@ ClusterObject OwnerNodes
 Disk          {N1, N3}
 Orders        {N2, N1, N3}
 END
-callboard import cluster.txt | sed '/^To do/,$d'
-#> Imported a cluster with 3 nodes, 2 roles and 2 resources into imported/estate.toml.
+callboard import cluster.txt | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 3 nodes, 2 roles and 2 resources
 sed -n '/^\[\[group/,$p' imported/estate.toml | grep -E '^(name|p.*-owners) '
 #> name = "Files"
 #> preferred-owners = ["N1", "N2"]
@@ -283,7 +283,7 @@ Network,Path,Local,String
 Network,Address,192.0.2.10,String
 END
 callboard import cluster.csv | head -1
-#> Imported a cluster with 1 role and 3 resources into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 role and 3 resources
 grep -E '^(name|address|restart-threshold) ' imported/estate.toml
 #> name = "Cluster"
 #> name = "Disk"
@@ -311,7 +311,7 @@ callboard import both.txt accounts.csv --cluster DEV
 #> callboard: nothing was imported: the files describe PROD and TEST; choose one cluster with `callboard import --cluster NAME`
 #> [exit 2]
 callboard import both.txt accounts.csv --cluster prod.corp.example | head -1
-#> Imported cluster PROD with 1 node, 1 role and 1 account into imported/estate.toml.
+#> IMPORTED, WITH GAPS  cluster PROD: 1 node, 1 role and 1 account
 grep ^name imported/estate.toml
 #> name = "PROD"
 #> name = "PROD"
@@ -326,19 +326,19 @@ echo '[{ "Name": "Sales", "OwnerNode":' > exports/roles.json
 callboard import exports/nodes.csv exports/roles.json
 #> callboard: cannot read `exports/roles.json`: the JSON is damaged or cut off at line 2
 #> [exit 2]
-callboard import exports | sed '/^To do/,$d'
-#> Imported a cluster with 1 node into imported/estate.toml.
-#> Finding at exports/roles.json: it was not read: the JSON is damaged or cut off at line 2.
+callboard import exports | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 1 node
+#> Warning  exports/roles.json: it was not read: the JSON is damaged or cut off at line 2
 
 ## One known file is enough for the exit code 0
 printf 'Name,Id,State\nN1,1,Up\n' > nodes.csv
 echo 'Ask Jo about the second node.' > notes.txt
-callboard import nodes.csv notes.txt | grep -e ^Imported -e ^Finding -e exit
-#> Imported a cluster with 1 node into imported/estate.toml.
-#> Finding at notes.txt:1: nothing was taken from it: it is no known export.
-callboard import notes.txt -o other | grep -e ^No -e ^Finding -e exit
-#> No estate was written: the files describe no cluster.
-#> Finding at notes.txt:1: nothing was taken from it: it is no known export.
+callboard import nodes.csv notes.txt | labelled Verdict Warning Exit
+#> IMPORTED, WITH GAPS  a cluster: 1 node
+#> Warning  notes.txt:1: nothing was taken from it: it is no known export
+callboard import notes.txt -o other | labelled Verdict Warning Exit
+#> NOT IMPORTED  no estate was written: the files describe no cluster
+#> Warning  notes.txt:1: nothing was taken from it: it is no known export
 #> [exit 2]
 
 ## Of one file, 50,000 lines that are not understood are listed and the rest is counted
@@ -353,8 +353,8 @@ cat > inventory.json <<'END'
   "ClusterGroups": [{ "Name": "Sales", "OwnerNode": "N1" }],
   "ClusterVM": { "Name": "Guest", "OwnerNode": "N1" } }
 END
-callboard import inventory.json --show not-understood | grep -e ^Imported -e '^  [^ ]'
-#> Imported cluster PROD with 1 node and 1 role into imported/estate.toml.
+callboard import inventory.json --show not-understood | grep -e ^IMPORTED -e '^  [^ ]'
+#> IMPORTED, WITH GAPS  cluster PROD: 1 node and 1 role
 #>   inventory.json:3: an object of no kind that an estate has
 
 ## A name after -Cluster that only a role has is that of a cluster, and one that a node has is not
@@ -369,7 +369,7 @@ Name  OwnerNode State
 Sales N1        Online
 END
 callboard import cluster.txt | head -1
-#> Imported cluster SALES with 1 node and 1 role into imported/estate.toml.
+#> IMPORTED, WITH GAPS  cluster SALES: 1 node and 1 role
 
 ## An empty dependency expression says that there is none, but an empty name names nothing
 cat > cluster.csv <<'END'
@@ -380,8 +380,8 @@ Loader,Online,Sales,Generic Application
 Resource,DependencyExpression
 Loader,
 END
-callboard import cluster.csv --show not-understood | grep -e ^Imported -e '^  [^ ]'
-#> Imported a cluster with 1 role and 1 resource into imported/estate.toml.
+callboard import cluster.csv --show not-understood | grep -e ^IMPORTED -e '^  [^ ]'
+#> IMPORTED, WITH GAPS  a cluster: 1 role and 1 resource
 #>   cluster.csv:3: an object without its name
 tail -1 imported/estate.toml
 #> unknown = ["possible-owners", "restart-action"]
@@ -389,15 +389,15 @@ tail -1 imported/estate.toml
 ## The node on which collect.ps1 ran is no list of the nodes
 echo '{ "schema": "collected/1", "computer": [{ "Name": "N1" }], "groups": [{ "Name": "Sales" }] }' > n1.json
 callboard import n1.json | head -1
-#> Imported a cluster with 1 node and 1 role into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 1 role
 grep -m1 ^unknown imported/estate.toml
 #> unknown = ["checkpoint", "directory", "network", "node", "resource", "windows-server"]
 
 ## A node that is only named as an owner gives its name to a file
 printf 'Name,State,OwnerNode\nSales,Online,N1\n' > roles.csv
 printf 'Name : Spooler\nStartType : Manual\n' > N1.txt
-callboard import roles.csv N1.txt | sed '/^To do/,$d'
-#> Imported a cluster with 1 node and 1 role into imported/estate.toml.
+callboard import roles.csv N1.txt | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 1 role
 grep -A2 node.service imported/estate.toml
 #> [[node.service]]
 #> name = "Spooler"
@@ -408,11 +408,15 @@ mkdir exports
 printf 'Name,Id,State,BuildNumber\nN1,1,Up,17763\nN2,2,Up,17763\n' > exports/nodes.csv
 printf 'Name,State,OwnerNode,Priority\nSales,Online,N1,2000\n' > exports/monday.csv
 callboard import exports -o prod | head -1
-#> Imported a cluster with 2 nodes and 1 role into prod/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes and 1 role
 sed 's/^priority.*/priority = 3000/' prod/estate.toml > wanted.toml
 callboard plan prod/estate.toml wanted.toml -o plan.json > /dev/null
 sed 's/N1/N2/' exports/monday.csv > exports/tuesday.csv
 callboard apply plan.json --current exports
-#> The exports leave open how the cluster stands. Export again, into an empty folder.
-#>   exports/tuesday.csv:2: `owner-node` of `Sales` is "N2" here, but "N1" at exports/monday.csv:2, which the estate has
+#> STALE  the exports leave open how the cluster stands. Export again, into an empty folder
+#>
+#> Problem  exports/tuesday.csv:2: `owner-node` of `Sales` is N2 here, but N1 at exports/monday.csv:2, which the estate has
+#>
+#> Next     do not run it; look at the differences, and make a new plan
+#> The plan was simulated again; your cluster was not touched.
 #> [exit 3]

@@ -5,7 +5,7 @@ printf 'SamAccountName,ServicePrincipalName\nsvc-sql,MSSQLSvc/sql.corp.example:1
 callboard import accounts.csv | head -1
 sed 1d imported/estate.toml
 
-#> Imported 1 account into imported/estate.toml.
+#> IMPORTED  1 account
 #>
 #> [[directory.account]]
 #> name = "svc-sql"
@@ -36,15 +36,19 @@ Registered ServicePrincipalNames for CN=WEB1,OU=Servers,DC=corp,DC=example:
 PS C:\> setspn.exe -l gmsa-etl
 Registered ServicePrincipalNames for CN=gmsa-etl,CN=Managed Service Accounts,DC=corp,DC=example:
 END
-callboard import setspn.txt -o shop | sed '/^$/,$d'
+callboard import setspn.txt -o shop | without_basis
 cat shop/estate.toml
 sed -i 's/:1433/:1500/' setspn.txt
-callboard import setspn.txt -o shop | grep -c Finding; grep MSSQLSvc shop/estate.toml
+callboard import setspn.txt -o shop | labelled Warning | wc -l; grep MSSQLSvc shop/estate.toml
 
-#> Imported 3 accounts into shop/estate.toml.
-#> Assumed: no account may delegate, unless the estate says so. The files do not show it; the output of `Get-ADUser NAME -Properties *` or `Get-ADComputer NAME -Properties *` does.
-#> To do: Check the SPNs: callboard validate shop/estate.toml
-#>        Follow the calls that it describes: callboard hop shop/estate.toml
+#> IMPORTED  3 accounts
+#>
+#> To do    follow the calls that it describes:
+#>            callboard hop shop/estate.toml
+#> Note     Assumed: no account may delegate, unless the estate says so; the files do not show it; the output of `Get-ADUser NAME -Properties *` or `Get-ADComputer NAME -Properties *` does
+#>
+#> Next     check the SPNs:
+#>            callboard validate shop/estate.toml
 #> # The shop, as Anna describes it.
 #> directory.domain = "corp.example" # our only domain
 #>
@@ -70,7 +74,7 @@ callboard import setspn.txt -o shop | grep -c Finding; grep MSSQLSvc shop/estate
 printf 'Registered ServicePrincipalNames for CN=SQL Service,DC=corp,DC=example:\n\tMSSQLSvc/db1:1433\n' > setspn.txt
 callboard import setspn.txt | grep CN
 
-#> Assumed: the logon name of `SQL Service` is the same as its common name (CN), which is all that the file has. If not, import the output with its command.
+#> Note     Assumed: the logon name of `SQL Service` is the same as its common name (CN), which is all that the file has; if not, import the output with its command
 ## The duplicates of `setspn -X` are on both accounts
 cat > x.txt <<'END'
 Checking domain DC=corp,DC=example
@@ -89,7 +93,7 @@ callboard import x.txt | head -1
 grep -e ^name -e ^service imported/estate.toml
 callboard validate imported/estate.toml --format json | grep -c '"DEL004"'
 
-#> Imported 2 accounts into imported/estate.toml.
+#> IMPORTED, WITH GAPS  2 accounts
 #> name = "DB1$"
 #> service-principal-name = ["HOST/DB1", "HOST/DB1.corp.example", "MSSQLSvc/db1.corp.example", "MSSQLSvc/db1.corp.example:1433"]
 #> name = "svc-sql"
@@ -120,7 +124,7 @@ printf 'version:1\ndn:CN=Lee\\2C Kim,DC=corp,DC=example\nchangetype: Add\nobject
 callboard import ad.txt ad.ldf | head -1
 sed -n '/^\[directory/,$p' imported/estate.toml | grep .
 
-#> Imported 4 accounts into imported/estate.toml.
+#> IMPORTED  4 accounts
 #> [directory]
 #> domain = "corp.example"
 #> [[directory.account]]
@@ -146,7 +150,7 @@ SamAccountName                           : svc-web
 msDS-AllowedToActOnBehalfOfOtherIdentity : {System.Security.AccessControl.RawSecurityDescriptor}
 PrincipalsAllowedToDelegateToAccount     : {}
 END
-callboard import ad.txt | grep -c Finding
+callboard import ad.txt | labelled Warning | wc -l
 grep -e ^name -e ^ms-ds imported/estate.toml
 
 #> 0
@@ -174,13 +178,13 @@ END
 callboard hop shop/estate.toml | head -1
 printf 'setspn -L svc-old\nRegistered ServicePrincipalNames for CN=Old,DC=corp,DC=example:\n\tMSSQLSvc/db1.corp.example:1433\n\tMSSQLSvc/db1.corp.example:1500\n' > setspn.txt
 callboard import setspn.txt -o shop | head -1
-callboard validate shop/estate.toml | grep -e '^warning' -e '^No errors'
+callboard validate shop/estate.toml | labelled Verdict Warning
 callboard hop shop/estate.toml | head -1
-#> Anna reaches "Orders" as CORP\anna.
-#> Imported 1 account into shop/estate.toml.
-#> No errors. 1 warning, 0 notes in shop/estate.toml.
-#> warning DEL005   shop/estate.toml:14: the SPN `MSSQLSvc/db1.corp.example:1433` is registered on `svc-old`, but service `Orders` uses the key of `svc-sql`, so it cannot decrypt the tickets of its clients
-#> Anna does not reach "Orders": "Shop" cannot log on to "Orders".
+#> WORKS  Anna reaches Orders as CORP\anna
+#> IMPORTED  1 account
+#> 1 WARNING  in shop/estate.toml
+#> Warning  DEL005 shop/estate.toml:14: the SPN `MSSQLSvc/db1.corp.example:1433` is registered on `svc-old`, but service `Orders` uses the key of `svc-sql`, so it cannot decrypt the tickets of its clients
+#> FAILS AT HOP 2  Anna does not reach Orders: Shop cannot log on to Orders
 ## A list that PowerShell has cut off keeps its entries, and proves nothing about the rest
 mkdir shop
 callboard explain shipped:linked-server --output shop/estate.toml > /dev/null
@@ -188,16 +192,16 @@ cat > ad.txt <<'END'
 SamAccountName           : svc-sql
 msDS-AllowedToDelegateTo : {cifs/A.contoso.example, cifs/B.contoso.example, cifs/C.contoso.example, cifs/D.contoso.example...}
 END
-callboard import ad.txt -o shop | grep Finding
+callboard import ad.txt -o shop | labelled Warning
 grep -e ^ms-ds -e ^unknown shop/estate.toml
-callboard hop shop/estate.toml | head -n 2
+callboard hop shop/estate.toml | labelled Verdict Cause Unknown
 sed -i 's/\.\.\.}/}/' ad.txt
 callboard import ad.txt -o shop > /dev/null
-callboard hop shop/estate.toml | head -n 2
-#> Finding at ad.txt:2: the export shows `ms-ds-allowed-to-delegate-to` of `svc-sql` only in part, so it is listed under `unknown`. To get all of it, end the command with `| ConvertTo-Json`.
+callboard hop shop/estate.toml | labelled Verdict Cause Unknown
+#> Warning  ad.txt:2: the export shows `ms-ds-allowed-to-delegate-to` of `svc-sql` only in part, so it is listed under `unknown`. To get all of it, end the command with `| ConvertTo-Json`
 #> ms-ds-allowed-to-delegate-to = ["cifs/A.contoso.example", "cifs/B.contoso.example", "cifs/C.contoso.example", "cifs/D.contoso.example"]
 #> unknown = ["ms-ds-allowed-to-delegate-to"]
-#> callboard cannot tell whether Anna reaches "Stock": the call from "Orders" to "Stock" is uncertain.
-#> The list `ms-ds-allowed-to-delegate-to` of CONTOSO\svc-sql was not read in full, and the entry that this call needs may be in the rest. To read it: (Get-ADUser -Identity 'svc-sql' -Properties msDS-AllowedToDelegateTo).'msDS-AllowedToDelegateTo'
-#> Anna reaches "Stock" as NT AUTHORITY\ANONYMOUS LOGON: "Orders" cannot pass the user's credentials on (double hop).
-#> The account CONTOSO\svc-sql is allowed to delegate, but MSSQLSvc/DB2.contoso.example:1433 is not on its list.
+#> UNKNOWN  callboard cannot tell whether Anna reaches Stock: the call from Orders to Stock is uncertain
+#> Cause    the list `ms-ds-allowed-to-delegate-to` of CONTOSO\svc-sql was not read in full, and the entry that this call needs may be in the rest; to read it: (Get-ADUser -Identity 'svc-sql' -Properties msDS-AllowedToDelegateTo).'msDS-AllowedToDelegateTo'
+#> FAILS AT HOP 2  Anna reaches Stock as NT AUTHORITY\ANONYMOUS LOGON: Orders cannot pass the user's credentials on (double hop)
+#> Cause    the account CONTOSO\svc-sql is allowed to delegate, but MSSQLSvc/DB2.contoso.example:1433 is not on its list

@@ -43,8 +43,8 @@ sed 's|^|00000e1c.00001a40::2026/03/14-|' > N2_cluster.log <<'END'
 09:20:00.000 INFO  [RCM] TransitionToState(Loader) Offline-->OnlineCallIssued.
 09:20:28.000 INFO  [RCM] TransitionToState(Loader) OnlinePending-->Online.
 END
-callboard import cluster.csv N2_cluster.log | grep Compare
-#>        Compare a recorded failover with the simulation: callboard run imported/failover-20260314-091500-saleseu.toml
+callboard import cluster.csv N2_cluster.log | grep -o 'callboard run .*'
+#> callboard run imported/failover-20260314-091500-saleseu.toml
 cat imported/failover-*.toml
 #> # Recorded in "N2_cluster.log", line 1.
 #> title = "Sales (EU) goes from N1 to N2 as on 2026-03-14 09:15"
@@ -92,7 +92,7 @@ sed 's|^|00000e1c.00001a40::2026/03/14-|' > N2_cluster.log <<'END'
 09:15:03.000 INFO  [RCM] TransitionToState(Stopped Since) OnlinePending-->Online.
 END
 callboard import cluster.csv N2_cluster.log | head -1
-#> Imported a cluster with 3 nodes, 1 role and 5 resources into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 3 nodes, 1 role and 5 resources
 sed -n '/^\[\[change/,/^validate/p' imported/failover-*.toml
 #> [[change.group]]
 #> name = "Sales"
@@ -143,8 +143,8 @@ sed 's|^|00000e1c.00001a40::2026/03/14-|' > N2_cluster.log <<'END'
 09:15:01.000 INFO  [RCM] TransitionToState(Disk) Offline-->OnlineCallIssued.
 09:15:03.000 INFO  [RCM] TransitionToState(Disk) OnlinePending-->Online.
 END
-callboard import cluster.txt N2_cluster.log | grep Compare
-#>        Compare a recorded failover with the simulation: callboard run imported/failover-20260314-091500-nightlyloadsofthewarehouseforeuropeandaf.toml
+callboard import cluster.txt N2_cluster.log | grep -o 'callboard run .*'
+#> callboard run imported/failover-20260314-091500-nightlyloadsofthewarehouseforeuropeandaf.toml
 grep object imported/failover-*.toml
 #>     { object = "Disk", state = "Online@N2", at = "2000ms", tolerance = "1000ms" },
 callboard run imported/failover-*.toml | grep -e ^FAIL -e exit

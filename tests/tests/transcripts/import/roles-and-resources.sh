@@ -7,10 +7,10 @@ Archive,Online,Sales,Acme Archiver
 Disk,Online,Billing,Physical Disk
 Queue,Failed,Sales,Acme Queue
 END
-callboard import resources.csv | sed '/^To do/,$d'
-#> Imported a cluster with 2 roles and 3 resources into imported/estate.toml.
-#> Finding at resources.csv:4: resource `Queue` is Failed.
-#> These types are simulated as plain resources, with their dependencies, times and policies: Acme Archiver, Acme Queue.
+callboard import resources.csv | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 2 roles and 3 resources
+#> Warning  resources.csv:4: resource `Queue` is Failed
+#> Note     these types are simulated as plain resources, with their dependencies, times and policies: Acme Archiver, Acme Queue
 sed -n '/^\[\[group/,$p' imported/estate.toml
 #> [[group]]
 #> name = "Billing"
@@ -52,8 +52,8 @@ Resource,Name
 Loader,SOFTWARE\Acme\Loader
 Disk,SOFTWARE\Acme\Disk
 END
-callboard import cluster.csv --show not-understood | grep -e ^Imported -e '^  [^ ]'
-#> Imported a cluster with 1 role and 2 resources into imported/estate.toml.
+callboard import cluster.csv --show not-understood | grep -e ^IMPORTED -e '^  [^ ]'
+#> IMPORTED, WITH GAPS  a cluster: 1 role and 2 resources
 #>   cluster.csv:6: the resource `Loader`, whose role is in no file; add the output of Get-ClusterResource
 #>   cluster.csv:6: `depends-on = "([Disk])"` of the resource `Loader`, whose role is in no file; add the output of Get-ClusterResource
 #>   cluster.csv:9: a checkpoint of `Loader`, which is not in the estate
@@ -79,7 +79,7 @@ callboard import part.reg --show not-understood | grep Loader
 ## The core group of a German server is found by its type, or by its witness, and keeps its real name
 printf 'Name,State,GroupType\nAblage,Online,FileServer\nClustergruppe,Online,Cluster\n' > roles.csv
 callboard import roles.csv -o by-type | head -1
-#> Imported a cluster with 1 role into by-type/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 role
 grep name\ = by-type/estate.toml
 #> name = "Ablage"
 #> name = "Cluster Group"
@@ -93,7 +93,7 @@ Cluster,QuorumResource
 PROD,Zeuge
 END
 callboard import witness.csv -o by-witness | head -1
-#> Imported cluster PROD with 2 roles and 2 resources into by-witness/estate.toml.
+#> IMPORTED, WITH GAPS  cluster PROD: 2 roles and 2 resources
 sed -n '/^\[\[group/,$p' by-witness/estate.toml | grep -E '^(name|real-name|group) '
 #> name = "Ablage"
 #> name = "Cluster Group"
@@ -110,7 +110,7 @@ Cluster Name,Online,Cluster Group,Network Name
 Old Witness,Offline,Leftovers,File Share Witness
 END
 callboard import resources.csv | head -1
-#> Imported a cluster with 1 role and 2 resources into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 role and 2 resources
 grep -E '^(name|real-name|group) ' imported/estate.toml
 #> name = "Cluster Group"
 #> name = "Leftovers"
@@ -127,7 +127,7 @@ Running,Online,N1,
 Waiting,Offline,N1,1
 END
 callboard import roles.csv | head -1
-#> Imported a cluster with 1 node and 3 roles into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 3 roles
 grep -E '^(name|persistent-state) ' imported/estate.toml
 #> name = "N1"
 #> name = "Retired"
@@ -143,7 +143,7 @@ Retired,Sales,Generic Application,0
 Wanted,Sales,Generic Application,1
 END
 callboard import resources.csv | head -1
-#> Imported a cluster with 1 role and 2 resources into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 role and 2 resources
 sed -n '/^\[\[resource/,$p' imported/estate.toml
 #> [[resource]]
 #> name = "Retired"
@@ -179,7 +179,7 @@ Listener,([East] or [West] or [Stopped])
 Alias,([East])
 END
 callboard import cluster.csv | head -1
-#> Imported a cluster with 3 roles and 10 resources into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 3 roles and 10 resources
 sed -n '/^\[\[resource/,$p' imported/estate.toml | grep -E '^(name|persistent-state) '
 #> name = "Alias"
 #> name = "East"
@@ -206,7 +206,7 @@ ClusterObject OwnerNodes
 Disk          {N2, N1}
 END
 callboard import owners.txt -o alone | head -1
-#> Imported a cluster with 2 nodes, 1 role and 1 resource into alone/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes, 1 role and 1 resource
 sed -n '/^\[\[resource/,$p' alone/estate.toml
 #> [[resource]]
 #> name = "Disk"
@@ -216,7 +216,7 @@ sed -n '/^\[\[resource/,$p' alone/estate.toml
 #> unknown = ["depends-on", "restart-action", "volumes"]
 printf 'Name,Id,State\nN1,1,Up\nN2,2,Up\n' > nodes.csv
 callboard import owners.txt nodes.csv -o both | head -1
-#> Imported a cluster with 2 nodes, 1 role and 1 resource into both/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes, 1 role and 1 resource
 sed -n '/^\[\[resource/,$p' both/estate.toml
 #> [[resource]]
 #> name = "Disk"
@@ -244,7 +244,7 @@ cat > n1.json <<'END'
     { "Name": "MSSQL$LOCAL", "StartMode": "Auto", "StartName": "CORP\\svc-local" }] }
 END
 callboard import n1.json | head -1
-#> Imported a cluster with 1 node, 3 roles and 3 resources into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 node, 3 roles and 3 resources
 sed -n '/^\[\[node.service/,/^$/p' imported/estate.toml
 #> [[node.service]]
 #> name = "MSSQL$LOCAL"
@@ -274,9 +274,9 @@ ClusterObject OwnerNodes
 ------------- ----------
 Orders        {N1}
 END
-callboard import cluster.txt | sed '/^To do/,$d'
-#> Imported a cluster with 2 nodes, 2 roles and 2 resources into imported/estate.toml.
-#> The replicas of the availability group `Orders` are not known, and its owners are left out because SQL Server sets them at each failover; add the result of `callboard import --query`.
+callboard import cluster.txt | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes, 2 roles and 2 resources
+#> Note     the replicas of the availability group `Orders` are not known, and its owners are left out because SQL Server sets them at each failover; add the result of `callboard import --query`
 sed -n '/^\[\[group/,$p' imported/estate.toml
 #> [[group]]
 #> name = "Files"
@@ -310,19 +310,19 @@ printf 'Name,Id,State\nN1,1,Up\nN2,2,Up\nN3,3,Up\n' > nodes.csv
 with_primary() {
     echo Name,State,OwnerGroup,OwnerNode,ResourceType > group.csv
     echo "Orders,Online,Orders,$1,SQL Server Availability Group" >> group.csv
-    callboard import nodes.csv group.csv replicas.csv --windows-server 2019 -o "$1" | sed '/^To do/,$d'
+    callboard import nodes.csv group.csv replicas.csv --windows-server 2019 -o "$1" | labelled Verdict Warning Note Assumed Skipped
     grep -c -e possible-owners -e '^failover-mode' "$1/estate.toml"
-    callboard validate "$1/estate.toml" | grep CLU042
+    callboard validate "$1/estate.toml" --show skipped | without_next | grep CLU042
 }
 with_primary N2
-#> Imported a cluster with 3 nodes, 1 role and 1 resource into N2/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 3 nodes, 1 role and 1 resource
 #> 3
-#> Unknown: `synchronization-state` was not read (needed by CLU042)
+#>   CLU042   unknown          Orders: `synchronization-state` was not read
 with_primary N3
-#> Imported a cluster with 3 nodes, 1 role and 1 resource into N3/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 3 nodes, 1 role and 1 resource
 #> 3
-#> warning CLU042   N3/estate.toml:55: `Orders` cannot fail over automatically, because its primary `N3\SQL` has the failover mode MANUAL
-#>         fix      in SQL Server, give the primary and one secondary SYNCHRONOUS_COMMIT and AUTOMATIC; if manual failover is intended, acknowledge CLU042
+#> Warning  CLU042 N3/estate.toml:55: `Orders` cannot fail over automatically, because its primary `N3\SQL` has the failover mode MANUAL
+#> Fix      in SQL Server, give the primary and one secondary SYNCHRONOUS_COMMIT and AUTOMATIC; if manual failover is intended, acknowledge CLU042
 
 ## The owners of an availability group stay unknown while a mode of any replica is missing
 cat > cluster.csv <<'END'
@@ -337,7 +337,7 @@ Stock,N1,,AUTOMATIC
 Stock,N2,SYNCHRONOUS_COMMIT,AUTOMATIC
 END
 callboard import cluster.csv | head -1
-#> Imported a cluster with 2 nodes, 2 roles and 2 resources into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes, 2 roles and 2 resources
 grep possible-owners imported/estate.toml
 #> unknown = ["depends-on", "lease-timeout", "possible-owners", "restart-action"]
 #> unknown = ["depends-on", "lease-timeout", "possible-owners", "restart-action"]
@@ -353,8 +353,8 @@ cat > n1.json <<'END'
     { "Name": "Generic Service", "LooksAlivePollInterval": "5000", "IsAlivePollInterval": "30000" },
     { "Name": "Generic Script", "LooksAlivePollInterval": "1000", "IsAlivePollInterval": "60000" }] }
 END
-callboard import n1.json | sed '/^To do/,$d'
-#> Imported a cluster with 1 role and 2 resources into imported/estate.toml.
+callboard import n1.json | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 1 role and 2 resources
 sed -n '/^\[\[resource-type/,$p' imported/estate.toml
 #> [[resource-type]]
 #> name = "Generic Service"
@@ -379,8 +379,8 @@ RuleType : DifferentNode
 Groups   : {Web, Sales DB}
 Enabled  : 1
 END
-callboard import cluster.txt --windows-server 2022 | sed '/^To do/,$d'
-#> Imported a cluster with 1 node and 2 roles into imported/estate.toml.
+callboard import cluster.txt --windows-server 2022 | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 1 node and 2 roles
 sed -n '/^\[\[group-set/,$p' imported/estate.toml
 #> [[group-set]]
 #> name = "Databases"
@@ -404,8 +404,8 @@ Data,S:,,NTFS
 Data,T:,,ReFS
 Logs,\\?\Volume{5d1c}\,S:\Logs\,NTFS
 END
-callboard import disks.csv | sed '/^To do/,$d'
-#> Imported a cluster with 1 role and 2 resources into imported/estate.toml.
+callboard import disks.csv | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 1 role and 2 resources
 grep -E '^(name|volumes|file-system) ' imported/estate.toml
 #> name = "Sales"
 #> name = "Data"
@@ -457,8 +457,8 @@ Sales Name,Offline,Sales,N1,Network Name
 Resource,DependencyExpression
 Sales Name,([Disk])
 END
-callboard import cluster.csv | sed '/^To do/,$d'
-#> Imported a cluster with 1 node, 1 role and 2 resources into imported/estate.toml.
-callboard validate imported/estate.toml | grep -e '^error' -e exit
-#> error   CLU016   imported/estate.toml:31: Network Name `Sales Name` cannot come online, because it depends on no IP Address
+callboard import cluster.csv | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 1 node, 1 role and 2 resources
+callboard validate imported/estate.toml | labelled Error Exit
+#> Error    CLU016 imported/estate.toml:31: Network Name `Sales Name` cannot come online, because it depends on no IP Address
 #> [exit 1]

@@ -13,7 +13,7 @@ Windows Registry Editor Version 5.00
 "SP"=dword:0000001a
 END
 callboard import nodes.csv N1.reg | head -1
-#> Imported a cluster with 2 nodes into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes
 sed -n '/^\[\[node/,$p' imported/estate.toml
 #> [[node]]
 #> name = "N1"
@@ -44,7 +44,7 @@ cat > n1.json <<'END'
   "ssis_registry": [] }
 END
 callboard import n1.json | head -1
-#> Imported a cluster with 2 nodes into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes
 sed -n '/^\[\[node/,$p' imported/estate.toml
 #> [[node]]
 #> name = "SQL_N1"
@@ -69,7 +69,7 @@ Windows Registry Editor Version 5.00
 @="S:\\SSIS\\MsDtsSrvr.ini.xml"
 END
 for name in N1_ssis.reg N2/ssis.reg N2/old/ssis.reg ssis_2.reg; do cp ssis.reg $name; done
-owner() { rm -rf imported; callboard import nodes.csv "$@" | grep ^Finding; grep ^registry imported/estate.toml; }
+owner() { rm -rf imported; callboard import nodes.csv "$@" | labelled Warning; grep ^registry imported/estate.toml; }
 owner N1_ssis.reg --node N2
 #> registry = "files/of-n1.reg"
 owner N2/ssis.reg
@@ -77,10 +77,10 @@ owner N2/ssis.reg
 owner ssis.reg --node N2
 #> registry = "files/of-n2.reg"
 owner N2/old/ssis.reg
-#> Finding at N2/old/ssis.reg:1: the file does not say which node it is from; name it after the node, or add --node NAME.
+#> Warning  N2/old/ssis.reg:1: the file does not say which node it is from; name it after the node, or add --node NAME
 # The id of a node is not its name.
 owner ssis_2.reg
-#> Finding at ssis_2.reg:1: the file does not say which node it is from; name it after the node, or add --node NAME.
+#> Warning  ssis_2.reg:1: the file does not say which node it is from; name it after the node, or add --node NAME
 
 ## A file belongs to the disk with the longest path above it, and each copy gets a name of its own
 cat > n1.json <<'END'
@@ -97,8 +97,8 @@ cat > n1.json <<'END'
     { "Path": "S:\\Mount\\MsDtsSrvr.ini.xml", "Exists": "True", "Content": "<third/>\n" },
     { "Path": "D:\\SSIS\\MsDtsSrvr.ini.xml", "Exists": "True", "Content": "<local/>\n" }] }
 END
-callboard import n1.json | sed '/^To do/,$d'
-#> Imported a cluster with 1 node, 1 role and 3 resources into imported/estate.toml.
+callboard import n1.json | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 1 node, 1 role and 3 resources
 grep -E '^(sql-server|name|path|from) ' imported/estate.toml
 #> sql-server = "2019"
 #> name = "N1"
@@ -133,13 +133,13 @@ collected '' > no-resources.json
 collected '"resources": [{ "Name": "Offline Disk", "OwnerGroup": "ETL", "ResourceType": "Physical Disk" },
     { "Name": "Name", "OwnerGroup": "ETL", "ResourceType": "Network Name" }],' > no-letter.json
 for name in no-resources no-letter; do
-    callboard import $name.json -o $name | grep ^Finding
+    callboard import $name.json -o $name | labelled Warning
     grep -B1 ^path $name/estate.toml
 done
-#> Finding at no-resources.json:4: no file says on which node or disk `D:\SSIS` lies; run collect.ps1 on the node that owns SSIS.
+#> Warning  no-resources.json:4: no file says on which node or disk `D:\SSIS` lies; run collect.ps1 on the node that owns SSIS
 #> [[node.folder]]
 #> path = 'C:\SSIS'
-#> Finding at no-letter.json:5: no file says on which node or disk `D:\SSIS` lies; run collect.ps1 on the node that owns SSIS.
+#> Warning  no-letter.json:5: no file says on which node or disk `D:\SSIS` lies; run collect.ps1 on the node that owns SSIS
 #> [[node.folder]]
 #> path = 'C:\SSIS'
 
@@ -159,8 +159,8 @@ cat > n1.json <<'END'
     { "Path": "O:\\MsDtsSrvr.ini.xml", "Exists": "False" },
     { "Path": "T:\\MsDtsSrvr.ini.xml", "Exists": "False" }] }
 END
-callboard import n1.json | sed '/^To do/,$d'
-#> Imported a cluster with 2 nodes, 2 roles and 3 resources into imported/estate.toml.
+callboard import n1.json | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes, 2 roles and 3 resources
 grep -E '^(name|file) ' imported/estate.toml
 #> name = "N1"
 #> file = []
@@ -182,8 +182,8 @@ cat > n1.json <<'END'
     { "Path": "C:\\ClusterStorage\\Volume1\\SSIS\\Packages", "Exists": "True" }] }
 END
 sed '/computer/s/N1/N2/' n1.json > n2.json
-callboard import n1.json n2.json | sed '/^To do/,$d'
-#> Imported a cluster with 2 nodes into imported/estate.toml.
+callboard import n1.json n2.json | labelled Verdict Warning Note Assumed Skipped
+#> IMPORTED, WITH GAPS  a cluster: 2 nodes
 grep -m1 ^unknown imported/estate.toml
 #> unknown = ["checkpoint", "directory", "network", "resource", "share", "windows-server"]
 sed -n '/^\[\[share/,$p' imported/estate.toml
@@ -241,20 +241,20 @@ registry N3 'C:\\SSIS\\MsDtsSrvr.ini.xml'
 echo '<DtsServiceConfiguration/>' > MsDtsSrvr.ini.xml
 place() {
     rm -rf imported
-    callboard import nodes.csv MsDtsSrvr.ini.xml "$@" | grep ^Finding
+    callboard import nodes.csv MsDtsSrvr.ini.xml "$@" | labelled Warning
     grep -B1 '^path.*xml' imported/estate.toml
 }
 place N1.reg N2.reg
 #> [[share.file]]
 #> path = '\\FS1\etl\MsDtsSrvr.ini.xml'
 place N1.reg N2.reg N3.reg
-#> Finding at MsDtsSrvr.ini.xml:1: no file says on which node or disk `MsDtsSrvr.ini.xml` lies; run collect.ps1 on the node that owns SSIS.
+#> Warning  MsDtsSrvr.ini.xml:1: no file says on which node or disk `MsDtsSrvr.ini.xml` lies; run collect.ps1 on the node that owns SSIS
 place N1.reg N2.reg N3.reg --node N3
 #> [[node.file]]
 #> path = 'C:\SSIS\MsDtsSrvr.ini.xml'
 # Every node has a drive C:.
 place N3.reg
-#> Finding at MsDtsSrvr.ini.xml:1: no file says on which node or disk `MsDtsSrvr.ini.xml` lies; run collect.ps1 on the node that owns SSIS.
+#> Warning  MsDtsSrvr.ini.xml:1: no file says on which node or disk `MsDtsSrvr.ini.xml` lies; run collect.ps1 on the node that owns SSIS
 
 ## The name of a copy has at most 60 characters of the name of its disk
 cat > n1.json <<'END'
@@ -265,6 +265,6 @@ cat > n1.json <<'END'
   "ssis_files": [{ "Path": "S:\\MsDtsSrvr.ini.xml", "Exists": "True", "Content": "<first/>" }] }
 END
 callboard import n1.json | head -1
-#> Imported a cluster with 1 role and 1 resource into imported/estate.toml.
+#> IMPORTED, WITH GAPS  a cluster: 1 role and 1 resource
 ls imported/files
 #> of-packages-and-configuration-of-the-nightly-loads-for-europe-a.ini.xml

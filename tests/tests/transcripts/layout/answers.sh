@@ -179,7 +179,7 @@ callboard validate shipped:contoso | cut -c 1-100
 #>            callboard plan shipped:estates/contoso.toml --change fix
 #> Only files were checked, not your cluster. More: -v
 #> [exit 1]
-callboard validate shipped:contoso --ignore SSIS | grep -A 1 CLU007
+callboard validate shipped:contoso --ignore SSIS | without_next | grep -A 1 CLU007
 #> Note     CLU007 shipped:estates/contoso.toml:14: the cluster can stop if it loses site `Head office`
 #> Accepted the branch is for disasters only, and quorum is forced there by hand
 

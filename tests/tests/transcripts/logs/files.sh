@@ -16,26 +16,28 @@ for name in LOG/ERRORLOG LOG/*.xel patch.ps1 sizes.sql report.htm; do callboard 
 #> callboard: cannot read `report.htm`: it is a validation report; it has no roles and no votes, so run the script of `callboard import --collector` on a node
 #> [exit 2]
 callboard validate LOG/ERRORLOG; callboard run - < LOG/ERRORLOG; callboard sweep LOG
-#> 1 error, 0 warnings, 0 notes in LOG/ERRORLOG.
+#> 1 ERROR  in LOG/ERRORLOG
 #>
-#> error   SYN001   LOG/ERRORLOG:1: it is an error log or event log
-#>         fix      give it to `callboard explain`
+#> Error    SYN001 LOG/ERRORLOG:1: it is an error log or event log
+#> Fix      give it to `callboard explain`
 #>
-#> Only files were checked, not your cluster. More: -v, --show skipped, `callboard explain CODE`.
+#> Next     fix the first finding; its page says why and how:
+#>            callboard explain SYN001
+#> Only files were checked, not your cluster. More: -v
 #> [exit 1]
 #> callboard: cannot read `-`: it is an error log or event log; give it to `callboard explain`
 #> [exit 2]
 #> callboard: `LOG` has logs; to read them, run: callboard explain LOG
 #> callboard: cannot read `LOG`: it is a folder
 #> [exit 2]
-callboard import System.evtx -o out; callboard import LOG -o out; callboard import LOG/ERRORLOG ag2.toml -o out | grep Finding
+callboard import System.evtx -o out; callboard import LOG -o out; callboard import LOG/ERRORLOG ag2.toml -o out | labelled Warning
 #> callboard: cannot read `System.evtx`: it is a binary event log; make text of it with `wevtutil qe FILE.evtx /lf:true /f:RenderedXml > events.xml`
 #> [exit 2]
 #> callboard: `LOG` has logs; to read them, run: callboard explain LOG
 #> callboard: no export in `LOG`
 #> [exit 4]
-#> Finding at LOG/ERRORLOG:1: nothing was taken from it: it is an error log or event log; give it to `callboard explain`.
-#> Finding at ag2.toml:1: nothing was taken from it: it is an estate; give it to `callboard validate`.
+#> Warning  LOG/ERRORLOG:1: nothing was taken from it: it is an error log or event log; give it to `callboard explain`
+#>          ag2.toml:1: nothing was taken from it: it is an estate; give it to `callboard validate`
 callboard explain LOG/*.xel; callboard explain - < System.evtx; callboard explain ag2.toml
 #> callboard: cannot read `LOG/AlwaysOn_health_0_1.xel`: it is an Extended Events file; make text of it with `sqlcmd -S SERVER -y 0 -u -o health.txt -Q "SELECT event_data FROM sys.fn_xe_file_target_read_file('AlwaysOn_health*.xel', NULL, NULL, NULL)"`
 #> [exit 2]
@@ -48,21 +50,23 @@ callboard explain LOG/*.xel; callboard explain - < System.evtx; callboard explai
 file LOG/ERRORLOG; start 01:00:00 N1; stop 02:00:00; cp LOG/ERRORLOG LOG/SQLDump0001.log; cp LOG/ERRORLOG 'LOG/ERRORLOG - Copy'
 for number in 1 2 3; do printf 'Z7\253\357\n\0\0\2' > LOG/system_health_$number.xel; done; echo 'Ask Anna' > LOG/notes.txt
 echo '2026-03-10 01:00:00.10 The full-text daemon has started.' > LOG/FDLAUNCHERRORLOG
-callboard explain LOG | grep -v '^To \|what-if'
-#> sql-stopped: The SQL Server service stopped on N1.
-#> 2026-03-10, in local time of N1, UTC+01:00
+callboard explain LOG | without_next
+#> 1 INCIDENT  the SQL Server service stopped on N1
+#> Unknown  who or what stopped it
+#> Note     to rehearse it on an example:
+#>            callboard what-if shipped:replica-pair service-kill "Sales AG"
+#>          no verb stops a replica's service in an orderly way; a crash ends alike, with other times
+#>          "LOG/system_health_1.xel" and 2 files like it were not read: it is an Extended Events file; make text of it with `sqlcmd -S SERVER -y 0 -u -o health.txt -Q "SELECT event_data FROM sys.fn_xe_file_target_read_file('AlwaysOn_health*.xel', NULL, NULL, NULL)"`
+#> Time     2026-03-10, in local time of N1, UTC+01:00
+#> TIME      PROOF            WHAT THE LOG SHOWS
 #> 02:00:00  ERRORLOG line 5  SQL Server is told to stop on N1
-#> These logs can't tell who or what stopped it.
-#> No verb stops a replica's service in an orderly way. A crash ends alike, with other times.
-#> Note: "LOG/system_health_1.xel" and 2 files like it were not read: it is an Extended Events file; make text of it with `sqlcmd -S SERVER -y 0 -u -o health.txt -Q "SELECT event_data FROM sys.fn_xe_file_target_read_file('AlwaysOn_health*.xel', NULL, NULL, NULL)"`.
-#> Read 10 lines; your cluster was not touched.
 
 ## A folder without logs is named as that, unless the word is a message
 mkdir empty KDC_ERR_BADOPTION
-callboard explain empty/; callboard explain KDC_ERR_BADOPTION | head -1 | cut -c 1-17
+callboard explain empty/; callboard explain KDC_ERR_BADOPTION | head -1 | cut -c 1-24
 #> callboard: cannot read `empty/`: it is a folder without logs; put ERRORLOG, cluster.log or an export of the event log into it
 #> [exit 4]
-#> KDC_ERR_BADOPTION
+#> KNOWN  KDC_ERR_BADOPTION
 
 ## A scenario that quotes a log is still a scenario
 printf '# 2026-03-10 02:00:00.12 spid7s      Recovery is complete.\ntitle = "t"\nestate = "shipped:ag2"\n' | callboard validate - | grep -c 'cannot read'

@@ -4,8 +4,8 @@
 : > plan.json
 callboard plan shipped:ag2 shipped:ag2 -o plan.json | head -n 1
 callboard plan shipped:ag2 shipped:ag2 -o plan.json | head -n 1
-#> Nothing to change: the cluster is as desired.
-#> Nothing to change: the cluster is as desired.
+#> NOTHING TO DO  nothing to change: the cluster is as desired
+#> NOTHING TO DO  nothing to change: the cluster is as desired
 echo '[{"Name":"N1"}]' > nodes.json
 callboard plan shipped:ag2 shipped:ag2 -o nodes.json
 #> callboard: cannot write `nodes.json`: it is not a plan, and may be an export: name another file
@@ -14,10 +14,12 @@ callboard plan shipped:ag2 shipped:ag2 -o nodes.json
 ## With a format, or another ending, the file gets what the screen would
 callboard plan shipped:ag2 shipped:ag2 -o plan.txt
 head -n 1 plan.txt
+#> NOTHING TO DO  nothing to change: the cluster is as desired
 #> Wrote plan.txt.
-#> Nothing to change: the cluster is as desired.
+#> NOTHING TO DO  nothing to change: the cluster is as desired
 callboard plan shipped:ag2 shipped:ag2 -o plan.json --format brief
 head -n 1 plan.json
+#> NOTHING TO DO  nothing to change: the cluster is as desired
 #> Wrote plan.json.
 #> warning: `plan.json` is not JSON; --help lists the formats of the command
 #> yes: Nothing to change: the cluster is as desired.
@@ -35,7 +37,10 @@ callboard plan test.toml test.toml --override '...' | head -n 1
 callboard plan shipped:ag2 shipped:ag2 -o plan.json > /dev/null
 callboard apply plan.json --backend script
 ls
-#> Nothing to do: the plan has no steps.
+#> NO STEPS  nothing to do: the plan has no steps
+#>
+#> Next     nothing to do
+#> The plan was simulated again; your cluster was not touched.
 #> plan.json
 
 ## A file that is no plan, or was edited, is refused
@@ -55,10 +60,14 @@ sed '/^type = /a restart-delay = 100' m2w.toml > new.toml
 callboard plan m2w.toml new.toml -o plan.json > /dev/null
 callboard apply plan.json --current m2w.toml
 ls
-#> Rehearsed again, and the gate is open: 2 steps. Change the role Cluster Group and the role G.
-#> The export fits the plan. Next is step 1 of 2: Set RestartDelay of App to 100.
-#> Nothing is interrupted.
-#> Your cluster was not touched. To write the script: callboard apply plan.json --backend script
+#> READY  rehearsed again, and the gate is open: 2 steps; change the role Cluster Group and the role G
+#>
+#> Note     the export fits the plan. Next is step 1 of 2: Set RestartDelay of App to 100
+#>          nothing is interrupted
+#>
+#> Next     write the script and the check list:
+#>            callboard apply plan.json --backend script
+#> The plan was simulated again; your cluster was not touched.
 #> m2w.toml
 #> new.toml
 #> plan.json
@@ -74,8 +83,11 @@ sed -i 's/^- \[ \] Node/- [x] Node/' checklist.md
 callboard apply plan.json --backend script
 tail -n 1 apply.ps1 | tr -d '\r'
 grep -m 1 -F '[x]' checklist.md
-#> The script is apply.ps1, with checklist.md and ansible.yml beside it.
-#> Copy it to a node, and start in Windows PowerShell with: .\apply.ps1 -WhatIf
+#> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
+#>
+#> Next     copy it to a node, and start it in Windows PowerShell:
+#>            .\apply.ps1 -WhatIf
+#> The plan was simulated again; your cluster was not touched.
 #> # SIG # End signature block
 #> - [x] Node N2: Up -> Paused
 echo 'Restart-Computer' >> apply.ps1
@@ -86,9 +98,12 @@ callboard apply plan.json --backend script
 ## The gate takes the approved hash in capitals too, and no other
 take scenarios/estates/m2w.toml
 sed '/^type = /a restart-delay = 100' m2w.toml > new.toml
-hash=$(callboard plan m2w.toml new.toml -o plan.json | sed -n 's/^Hash to approve: //p' | tr a-f A-F)
+hash=$(callboard plan m2w.toml new.toml -o plan.json | sed -n 's/^Approve  *//p' | tr a-f A-F)
 callboard gate plan.json --approved "$hash" --current new.toml
-#> Go. The export fits the end of the plan: nothing is left to do.
+#> GO  the export fits the end of the plan: nothing is left to do
+#>
+#> Next     run the script of the plan
+#> The plan was simulated again; your cluster was not touched.
 callboard gate plan.json --approved 0123abcd --current new.toml
 #> No go. The approved hash is not that of this plan. Ask a person to review it.
 #> [exit 2]
@@ -146,10 +161,18 @@ END
 sed s/Automatic/Disabled/ now.toml > new.toml
 callboard plan now.toml new.toml -o plan.json > /dev/null
 callboard apply plan.json --backend script
-#> The gate of this plan is closed.
-#> With the start type Disabled, ClusSvc on N1 does not start when the cluster needs it. To take a node out of service, change its `state` or remove it.
+#> REFUSED  the gate of this plan is closed
+#>
+#> Problem  with the start type Disabled, ClusSvc on N1 does not start when the cluster needs it; to take a node out of service, change its `state` or remove it
+#>
+#> Next     remove the problem, and make a new plan
+#> The plan was simulated again; your cluster was not touched.
 #> [exit 1]
-hash=$(callboard plan now.toml new.toml --override 'a drill' -o plan.json | sed -n 's/^Hash to approve: //p')
+hash=$(callboard plan now.toml new.toml --override 'a drill' -o plan.json | sed -n 's/^Approve  *//p')
 callboard gate plan.json --approved "$hash" --current now.toml
-#> Go. The export fits the plan. Next is step 1 of 1: Set the start type of ClusSvc on N1 to Disabled.
-#> The gate is overridden: a drill
+#> GO  the export fits the plan. Next is step 1 of 1: Set the start type of ClusSvc on N1 to Disabled
+#>
+#> Note     the gate is overridden: a drill
+#>
+#> Next     run the script of the plan
+#> The plan was simulated again; your cluster was not touched.

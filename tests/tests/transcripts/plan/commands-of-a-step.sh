@@ -7,8 +7,8 @@ node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }, { name = 'N4' }]
 END
 sed "s/'N3'/&, state = 'Paused'/; s/'N4'/&, state = 'Down'/" now.toml > new.toml
 callboard plan now.toml new.toml -o plan.json | grep '^[0-9]'
-#> 1 Drain N3                        script  -           back to Up
-#> 2 Stop the Cluster service on N4  script  -           back to Up
+#> 1  Drain N3                        script  -           back to Up
+#> 2  Stop the Cluster service on N4  script  -           back to Up
 callboard apply plan.json --backend script > /dev/null
 grep -E '^ +(Do|Undo) += \{ Find-Node' apply.ps1 | tr -d '\r'
 #>                 Do   = { Find-Node -Name 'N3' | Suspend-ClusterNode -Drain -Wait }
@@ -27,27 +27,26 @@ grep -e '^Failover' -e '^Get-' checklist.md
 
 ## A person drains the nodes of an availability group, and fails it over
 take scenarios/estates/ag3.toml
-callboard plan ag3.toml --change patch --update KB1 | sed '/^Hash/d; /^More/,$d'
-#> Ready: 9 steps. Update the nodes one after the other. "AG" is offline for 2 s.
-#> Warning: While N2 is paused or down, N1 and N3 must not fail: the whole cluster could stop.
-#> Warning: While N3 is paused or down, N1 and N2 must not fail: the whole cluster could stop.
-#> Warning: While N1 is paused or down, N2 and N3 must not fail: the whole cluster could stop.
-#> Time: about 8 s, plus however long steps 2, 5 and 8 take, plus a person's time in steps 1, 4 and 7.
-#> To do: Keep the plan with -o plan.json, then: callboard apply plan.json --backend script
-#>        Afterwards Role runs on N2. The plan does not move it back.
-#>        Before each drain, check that the replicas are synchronized, and fail availability groups over in SQL Server.
-#>
-#> STEP                     WHO     INTERRUPTS  UNDO
-#> 1 Drain N2               person  -           back to Up
-#> 2 Update and restart N2  person  -           remove it, by hand
-#> 3 Resume N2              script  -           back to Paused, by hand
-#> 4 Drain N3               person  -           back to Up
-#> 5 Update and restart N3  person  -           remove it, by hand
-#> 6 Resume N3              script  -           back to Paused, by hand
-#> 7 Drain N1               person  AG (2 s)    back to Up
-#> 8 Update and restart N1  person  -           remove it, by hand
-#> 9 Resume N1              script  -           back to Paused, by hand
-#>
+callboard plan ag3.toml --change patch --update KB1 | without_next | grep -v ^Approve
+#> READY  9 steps, with an outage, can be undone
+#> Change   update the nodes one after the other
+#> Outage   AG is offline for about 2 s
+#> Risk     while N2 is paused or down, N1 and N3 must not fail: the whole cluster could stop
+#>          while N3 is paused or down, N1 and N2 must not fail: the whole cluster could stop
+#>          while N1 is paused or down, N2 and N3 must not fail: the whole cluster could stop
+#> To do    afterwards Role runs on N2; the plan does not move it back
+#>          before each drain, check that the replicas are synchronized, and fail availability groups over in SQL Server
+#> Time     about 8 s, plus however long steps 2, 5 and 8 take, plus a person's time in steps 1, 4 and 7
+#> #  STEP                   WHO     INTERRUPTS  UNDO
+#> 1  Drain N2               person  -           back to Up
+#> 2  Update and restart N2  person  -           remove it, by hand
+#> 3  Resume N2              script  -           back to Paused, by hand
+#> 4  Drain N3               person  -           back to Up
+#> 5  Update and restart N3  person  -           remove it, by hand
+#> 6  Resume N3              script  -           back to Paused, by hand
+#> 7  Drain N1               person  AG (2 s)    back to Up
+#> 8  Update and restart N1  person  -           remove it, by hand
+#> 9  Resume N1              script  -           back to Paused, by hand
 sed '/^name = "Role"/,/^$/s/owner-node.*/owner-node = "N2"\npreferred-owners = ["N2"]/' ag3.toml > new.toml
 callboard plan ag3.toml new.toml --format checklist | grep -e 'SQL Server' -e FAILOVER -e '^Failover'
 #> Failover Cluster Manager: Roles, Role, Properties, General.
@@ -89,12 +88,10 @@ resource = [
 ]
 END
 sed "s/depends-on = 'A'/depends-on = 'B'/" now.toml > new.toml
-callboard plan now.toml new.toml | sed '/^Hash/d; /^$/,$d'
-#> Ready: 1 step. Set the dependencies of Name to B. Nothing is interrupted.
-#> Broken afterwards: "Name" of role "G" is offline.
-#> Afterwards the setup has 1 mistake: the whole cluster can stop if N1 fails, because it has no other server.
-#> Time: about 1 s.
-#> To do: Keep the plan with -o plan.json, then: callboard apply plan.json --backend script
+callboard plan now.toml new.toml | labelled Verdict Change Problem Warning 'To do'
+#> READY  1 step, no outage, about 1 s in all, can be undone
+#> Warning  broken afterwards: Name of role G is offline
+#>          a mistake afterwards: the whole cluster can stop if N1 fails, because it has no other server
 
 ## A file keeps its encoding, a right is taken away, a value is named, and a text is emptied
 echo '<DtsServiceConfiguration/>' | as_powershell_saves > a.xml
@@ -112,11 +109,11 @@ END
 sed '/^cluster/d; s/old.reg/new.reg/; s/ops/dba/' now.toml > new.toml
 printf '%s\n' "file = [{ path = 'C:\\Store\\a.xml', from = 'a.xml' }]" >> new.toml
 callboard plan now.toml new.toml -o plan.json | grep '^[0-9]'
-#> 1 Set PreferredSite of the cluster to none         script  -           add it again
-#> 2 Set the rights of CONTOSO\dba in C:\Store on N1  script  -           remove it
-#> 3 Write C:\Store\a.xml on N1                       script  -           remove it
-#> 4 Set the rights of CONTOSO\ops in C:\Store on N1  script  -           add it again
-#> 5 Set the registry value Mode on N1                script  -           the old value
+#> 1  Set PreferredSite of the cluster to none         script  -           add it again
+#> 2  Set the rights of CONTOSO\dba in C:\Store on N1  script  -           remove it
+#> 3  Write C:\Store\a.xml on N1                       script  -           remove it
+#> 4  Set the rights of CONTOSO\ops in C:\Store on N1  script  -           add it again
+#> 5  Set the registry value Mode on N1                script  -           the old value
 callboard apply plan.json --backend script > /dev/null
 grep -E '^ +Do += \{' apply.ps1 | tr -d '\r'
 #>                 Do   = { Get-Cluster | Set-Property -Name 'PreferredSite' -Value '' }
@@ -164,12 +161,15 @@ checkpoint = [{ resource = 'App', key = 'SOFTWARE\App' }]
 END
 echo '<DtsServiceConfiguration/>' > a.xml
 callboard plan now.toml new.toml --override 'SSIS is configured later' --show order | sed -n '/^[0-9]/p; /^order/,$p'
-#> 1 Install Agent on N1                                 person  -           remove it, by hand
-#> 2 Create the resource App in the role Other, offline  script  -           remove it
-#> 3 Create the resource SSIS in the role ETL, offline   script  -           remove it
-#> 4 Bring SSIS online                                   script  -           stop it
-#> 5 Add a registry checkpoint to App                    script  -           remove it
-#> 6 Bring App online                                    script  -           stop it
+#> 1  Install Agent on N1                                 person  -           remove it, by hand
+#> 2  Create the resource App in the role Other, offline  script  -           remove it
+#> 3  Create the resource SSIS in the role ETL, offline   script  -           remove it
+#> 4  Bring SSIS online                                   script  -           stop it
+#> 5  Add a registry checkpoint to App                    script  -           remove it
+#> 6  Bring App online                                    script  -           stop it
+#> 7  Create the folder T:\In, with its rights            script  -           delete it if it is empty
+#> 8  Write T:\a.xml                                      script  -           remove it
+#> 9  Set the registry value Mode on N1                   script  -           the old value
 #> order
 #>   Install Integration Services on each node: done before.
 #>   Configure the cluster resource: step 3.
@@ -179,8 +179,10 @@ callboard plan now.toml new.toml --override 'SSIS is configured later' --show or
 ## Names are sorted as PowerShell sorts them, for which ß is no SS
 printf '%s\n' "windows-server = '2019'" "node = [{ name = 'N1' }]" "group = [{ name = 'G' }]" > now.toml
 sed "s/'G'/&, anti-affinity-class-names = ['Straße', 'strategy']/" now.toml > new.toml
-callboard plan now.toml new.toml | head -n 1
-#> Ready: 1 step. Set AntiAffinityClassNames of G to strategy, Straße. Nothing is interrupted.
+callboard plan now.toml new.toml | labelled Verdict Table
+#> READY  1 step, no outage, about 1 s in all, can be undone
+#> #  STEP                                                 WHO     INTERRUPTS  UNDO
+#> 1  Set AntiAffinityClassNames of G to strategy, Straße  script  -           back to none
 
 ## The script does not expect to read what only a person confirms, even if a new node changes it
 cat > now.toml <<'END'

@@ -12,7 +12,7 @@ resource = [
 END
 sed -E "s/, unknown = [^}]*/ /; s/probe-port = 1/&, restart-delay = 100/" now.toml > new.toml
 callboard plan now.toml new.toml --override 'in a hurry' --show gate | sed -n '1p; /^gate/,$p' | grep -vE 'Period|Time|Interval|Action|Threshold|Monitor'
-#> Not ready: the gate is closed, for 14 reasons.
+#> NOT READY  the gate is closed until a missing fact is read
 #> gate
 #>   Priority of G [1]: not read. Put the value into the current estate; this reads it: Get-ClusterGroup | Where-Object { $_.Name.Equals('G [1]') } | Format-List *
 #>   RestartDelay of IP: not read. Put the value into the current estate; this reads it: Get-ClusterResource -Name 'IP' | Format-List *
@@ -169,7 +169,7 @@ resource = [
 END
 sed 's/192.0.2.2/0.0.0.0/; s/192.0.2.4/192.0.2.3/; s/192.0.2.5//' now.toml > new.toml
 callboard plan now.toml new.toml | head -n 1
-#> Ready: 5 steps. Change the role G. "Leased 2" is offline for 4 s; all else stays online.
+#> READY  5 steps, with an outage, about 7 s in all, can be undone
 
 ## SQL Server may lose one disk with a warning, and all only with an override
 cat > now.toml <<'END'
@@ -185,11 +185,11 @@ resource = [
 ]
 END
 sed "s/'Data', 'Logs', /'Data', /" now.toml > one.toml
-callboard plan now.toml one.toml | sed '/^Hash/,$d'
-#> Ready: 5 steps. Change the role G. "SQL" is offline for as long as a person's work takes.
-#> Warning CLU036: `SQL` does not depend on `Logs`, so a move can take that disk away while SQL Server writes to it.
-#> Afterwards the setup has 1 mistake: the whole cluster can stop if N1 fails, because it has no other server.
-#> Time: about 20 s, plus however long step 4 takes, plus a person's time in step 1.
+callboard plan now.toml one.toml | labelled Verdict Outage Warning
+#> READY  5 steps, with an outage, can be undone
+#> Outage   SQL is offline for as long as a person's work takes
+#> Warning  `SQL` does not depend on `Logs`, so a move can take that disk away while SQL Server writes to it (CLU036)
+#>          a mistake afterwards: the whole cluster can stop if N1 fails, because it has no other server
 sed "s/'Data', 'Logs', //" now.toml > none.toml
 callboard plan now.toml none.toml --show gate | sed -n '/^gate/,$p'
 #> gate
@@ -220,8 +220,8 @@ resource = [
 END
 sed "s/, depends-on = 'IP'//" now.toml > new.toml
 echo "acknowledge = [{ rule = 'CLU016', reason = 'change 4711' }]" >> new.toml
-callboard plan now.toml new.toml | grep -e '^Unknown' -e '^The plan brings'
-#> The plan brings the error CLU016: Network Name `Name` cannot come online, because it depends on no IP Address.
+callboard plan now.toml new.toml | labelled Unknown Problem
+#> Problem  the plan brings the error CLU016: Network Name `Name` cannot come online, because it depends on no IP Address
 
 ## A role that fails on a node already today closes no gate
 cat > now.toml <<'END'
@@ -232,7 +232,7 @@ resource = [{ name = 'Web', type = 'Generic Service', group = 'G', service-name 
 END
 sed s/100/200/ now.toml > new.toml
 callboard plan now.toml new.toml | head -n 1
-#> Ready: 1 step. Set RestartDelay of Web to 200. Nothing is interrupted.
+#> READY  1 step, no outage, about 1 s in all, can be undone
 
 ## A promise about two faults is tried with two, and one about any number stays open
 cat > now.toml <<'END'
@@ -249,8 +249,8 @@ callboard plan now.toml new.toml --show gate | sed -n '/^gate/,$p'
 #> [exit 1]
 sed s/any-two-losses/any-losses/ now.toml > any.toml
 sed "s/'N3'\]/'N3', 'N4']/" any.toml > new.toml
-callboard plan any.toml new.toml | grep -e '^Unknown' -e '^The plan brings'
-#> Unknown: whether this holds after all that it covers: G is Online once at rest after any-losses; run `callboard sweep` on the desired estate
+callboard plan any.toml new.toml | labelled Unknown Problem
+#> Unknown  whether this holds after all that it covers: G is Online once at rest after any-losses; run `callboard sweep` on the desired estate
 
 ## A promise about any fault is also tried with the failure of a resource, even if only the desired estate makes it
 cat > now.toml <<'END'
@@ -281,9 +281,9 @@ callboard plan now.toml new.toml
 # One setting fewer. A cluster that is down refuses the first step, so nothing long is rehearsed.
 sed -i "s/'N1'/&, state = 'Down'/" now.toml new.toml
 sed -i '$d' new.toml
-callboard plan now.toml new.toml | head -n 2
-#> Not ready: the gate is closed, for 1 reason.
-#> The step "Change 7 settings of G1" cannot be done: the cluster is down.
+callboard plan now.toml new.toml | labelled Verdict Problem
+#> NOT READY  the gate is closed: do not run this plan
+#> Problem  the step "Change 7 settings of G1" cannot be done: the cluster is down
 
 ## Unread class names say nothing against a role whose other properties were read
 cat > now.toml <<'END'
@@ -293,7 +293,7 @@ group = [{ name = 'G', failover-period = 6, unknown = ['anti-affinity-class-name
 END
 sed 's/= 6/&, priority = 3000/' now.toml > new.toml
 callboard plan now.toml new.toml | head -n 1
-#> Ready: 1 step. Set Priority of G to 3000. Nothing is interrupted.
+#> READY  1 step, no outage, about 1 s in all, can be undone
 
 ## A role is not moved to where none of its addresses can be online
 cat > now.toml <<'END'
@@ -344,7 +344,7 @@ take scenarios/estates/k2.toml scenarios/estates/k2
 cp k2/server-is-dot.ini.xml k2/MsDtsSrvr.ini.xml
 { cat k2.toml; printf '%s\n' '[[group]]' "name = 'Reports'"; } > new.toml
 callboard plan k2.toml new.toml | head -n 1
-#> Ready: 1 step. Create the role Reports on N1. Nothing is interrupted.
+#> READY  1 step, no outage, about 1 s in all, can be undone
 
 ## A step in the role of SSIS that breaks a promise to a client says so
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
@@ -362,13 +362,13 @@ windows-server = '2019'
 node = [{ name = 'N1', file = [{ path = 'C:\Store\a.xml', from = 'a.xml' }] }]
 END
 callboard plan current.toml new.toml | grep SSIS021
-#> The plan brings the error SSIS021: `C:\Store\a.xml` is not a configuration file of the SSIS service.
+#> Problem  the plan brings the error SSIS021: `C:\Store\a.xml` is not a configuration file of the SSIS service
 
 ## A step that breaks a chain of calls gets a warning that names the client
 take scenarios/estates/double-hop/listener-with-two-accounts.toml
 # Step 7 fails over to N2, whose account does not have the listener's SPN.
 callboard plan listener-with-two-accounts.toml --change patch | grep 'is refused'
-#> Warning: After step 6, Anna is refused what it can do today.
+#> Warning  after step 6, Anna is refused what it can do today
 sed 's/svc-sql2/svc-sql1/' listener-with-two-accounts.toml > one-account.toml
 callboard plan one-account.toml --change patch --format json | awk '/"client-refused"/ { n++ } END { print n + 0 }'
 #> 0

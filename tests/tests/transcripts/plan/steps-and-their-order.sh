@@ -17,12 +17,12 @@ resource = [
 ]
 END
 callboard plan now.toml new.toml | without_basis
-#> Nothing to change by script; the rest is for a person.
-#> To do: Check `default-owner` of G afterwards: no step sets it to "N2".
-#>        Check `persistent-state` of B afterwards: no step sets it to 0. To stop or start a resource, change its `state`.
-#>        Set the recovery of the services on N1 yourself: no step changes `restart-service-after`.
+#> NO STEPS  nothing to change by script; the rest is for a person
 #>
-#> More: -v, or --show steps,failures,order,gate,limits
+#> To do    check `persistent-state` of B afterwards: no step sets it to 0; to stop or start a resource, change its `state`
+#>          set the recovery of the services on N1 yourself: no step changes `restart-service-after`
+#>
+#> Next     check `default-owner` of G afterwards: no step sets it to N2
 
 ## The same share under another name is the same witness
 cat > now.toml <<'END'
@@ -34,13 +34,12 @@ resource = [{ name = 'FSW', type = 'File Share Witness', group = 'Cluster Group'
 END
 sed s/FSW/Witness/ now.toml > renamed.toml
 callboard plan now.toml renamed.toml | without_basis
-#> Nothing to change by script; the rest is for a person.
-#> To do: Rename the witness FSW to Witness, if you want that name.
+#> NO STEPS  nothing to change by script; the rest is for a person
 #>
-#> More: -v, or --show steps,failures,order,gate,limits
+#> Next     Rename the witness FSW to Witness, if you want that name
 sed s/old/new/ renamed.toml > moved.toml
 callboard plan now.toml moved.toml --show steps | sed -n '1p; /^steps/,$p'
-#> Ready: 1 step. Make the share \\FS1\new the witness. Nothing is interrupted.
+#> READY  1 step, no outage, about 1 s in all, can be undone
 #> steps
 #>   1. Make the share \\FS1\new the witness (script, 1 s)
 #>      Witness: the share \\FS1\old -> the share \\FS1\new
@@ -57,10 +56,10 @@ quorum = { quorum-resource = 'Q' }
 resource = [{ name = 'Q', type = 'Physical Disk', group = 'Cluster Group' }]
 END
 callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
-#> Ready: 3 steps. Change the available storage and the witness. Nothing is interrupted.
-#> 1 Create the resource Q in the role Available Storage, offline  person  -           remove it
-#> 2 Bring Q online                                                script  -           stop it
-#> 3 Make the disk Q the witness                                   script  -           remove it
+#> READY  3 steps, no outage, can be undone
+#> 1  Create the resource Q in the role Available Storage, offline  person  -           remove it
+#> 2  Bring Q online                                                script  -           stop it
+#> 3  Make the disk Q the witness                                   script  -           remove it
 echo "resource = [{ name = 'Q', type = 'Physical Disk', group = 'Available Storage' }]" >> now.toml
 sed -i "/^quorum/s/ }/, quorum-type = 'DiskOnly' }/" new.toml
 callboard plan now.toml new.toml --show steps | sed -n '/^steps/,$p'
@@ -77,10 +76,10 @@ network = [{ name = 'LAN', nodes = ['N1', 'N2'] }, { name = 'Old' }]
 END
 sed "s/Old/New/; s/'N2'\]/'N2', 'N3']/; s/{ name = 'N2' }/&, { name = 'N3', service = [{ name = 'Agent' }] }/" now.toml > new.toml
 callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
-#> Uncertain: 3 steps. Change the cluster and the node N3. Step 3 is not simulated: what it interrupts is unknown.
-#> 1 Connect the network New     person  -              remove it, by hand
-#> 2 Add the node N3             script  -              evict it
-#> 3 Disconnect the network Old  person  not simulated  add it again, by hand
+#> UNKNOWN  whether the plan is safe: 3 steps, outage unknown, can be undone
+#> 1  Connect the network New     person  -              remove it, by hand
+#> 2  Add the node N3             script  -              evict it
+#> 3  Disconnect the network Old  person  not simulated  add it again, by hand
 
 ## A role without a stated owner stays on a node that was paused, and leaves one that is to be
 cat > up.toml <<'END'
@@ -92,14 +91,14 @@ END
 sed s/Up/Paused/ up.toml > paused.toml
 sed "s/, owner-node = 'N1'//" paused.toml > anywhere.toml
 callboard plan paused.toml anywhere.toml | head -n 1
-#> Nothing to change: the cluster is as desired.
+#> NOTHING TO DO  nothing to change: the cluster is as desired
 callboard plan up.toml anywhere.toml | grep '^[0-9]'
-#> 1 Move the role G to N2  script  Disk (4 s)  back to N1
-#> 2 Drain N1               script  -           back to Up
+#> 1  Move the role G to N2  script  Disk (4 s)  back to N1
+#> 2  Drain N1               script  -           back to Up
 sed s/Paused/Down/ anywhere.toml > down.toml
 callboard plan paused.toml down.toml | grep '^[0-9]'
-#> 1 Move the role G to N2           script  Disk (4 s)  no way back
-#> 2 Stop the Cluster service on N1  script  -           back to Paused
+#> 1  Move the role G to N2           script  Disk (4 s)  no way back
+#> 2  Stop the Cluster service on N1  script  -           back to Paused
 
 ## A role on a node that may not own it is not moved unasked
 cat > now.toml <<'END'
@@ -110,7 +109,7 @@ resource = [{ name = 'Disk', type = 'Physical Disk', group = 'G', possible-owner
 END
 sed "s/, owner-node = 'N1'//" now.toml > new.toml
 callboard plan now.toml new.toml | head -n 1
-#> Nothing to change: the cluster is as desired.
+#> NOTHING TO DO  nothing to change: the cluster is as desired
 
 ## Patching skips a node that is down, and without a named update has no way back
 cat > now.toml <<'END'
@@ -119,29 +118,29 @@ node = [{ name = 'N1' }, { name = 'N2' }, { name = 'N3' }, { name = 'N4', state 
 group = [{ name = 'G', owner-node = 'N1' }]
 resource = [{ name = 'Disk', type = 'Physical Disk', group = 'G' }]
 END
-callboard plan now.toml --change patch --since 2026-03-14T20:00Z | sed '/^Hash/d; /^More/,$d'
-#> Ready: 9 steps. Update the nodes one after the other. "Disk" is offline for 4 s.
-#> Broken now: server N4 is down.
-#> There is no way back from steps 2, 5 and 8.
-#> Warning: While N2 is paused or down, N1 and N3 must not fail: the whole cluster could stop.
-#> Warning: While N3 is paused or down, N1 and N2 must not fail: the whole cluster could stop.
-#> Warning: While N1 is paused or down, N2 and N3 must not fail: the whole cluster could stop.
-#> Time: about 10 s, plus however long steps 2, 5 and 8 take.
-#> To do: Find out why N4 is down, and start it. Not simulated.
-#>        Keep the plan with -o plan.json, then: callboard apply plan.json --backend script
-#>        Update N4 yourself: it is down.
-#>        Afterwards G runs on N2. The plan does not move it back.
-#>
-#> STEP                     WHO     INTERRUPTS  UNDO
-#> 1 Drain N2               script  -           back to Up
-#> 2 Update and restart N2  person  -           no way back
-#> 3 Resume N2              script  -           back to Paused
-#> 4 Drain N3               script  -           back to Up
-#> 5 Update and restart N3  person  -           no way back
-#> 6 Resume N3              script  -           back to Paused
-#> 7 Drain N1               script  Disk (4 s)  back to Up
-#> ... and 2 more rows (-v)
-#>
+callboard plan now.toml --change patch --since 2026-03-14T20:00Z | without_next | grep -v ^Approve
+#> READY  9 steps, with an outage, can't be fully undone
+#> Change   update the nodes one after the other
+#> Problem  broken now: server N4 is down
+#> Fix      find out why N4 is down, and start it (not simulated)
+#> Outage   Disk is offline for about 4 s
+#> Risk     while N2 is paused or down, N1 and N3 must not fail: the whole cluster could stop
+#>          while N3 is paused or down, N1 and N2 must not fail: the whole cluster could stop
+#>          while N1 is paused or down, N2 and N3 must not fail: the whole cluster could stop
+#> To do    update N4 yourself: it is down
+#>          afterwards G runs on N2; the plan does not move it back
+#> Undo     there is no way back from steps 2, 5 and 8
+#> Time     about 10 s, plus however long steps 2, 5 and 8 take
+#> #  STEP                   WHO     INTERRUPTS  UNDO
+#> 1  Drain N2               script  -           back to Up
+#> 2  Update and restart N2  person  -           no way back
+#> 3  Resume N2              script  -           back to Paused
+#> 4  Drain N3               script  -           back to Up
+#> 5  Update and restart N3  person  -           no way back
+#> 6  Resume N3              script  -           back to Paused
+#> 7  Drain N1               script  Disk (4 s)  back to Up
+#> 8  Update and restart N1  person  -           no way back
+#> 9  Resume N1              script  -           back to Paused
 
 ## A folder with packages is never deleted, and an empty one goes with its rights
 cat > now.toml <<'END'
@@ -155,16 +154,13 @@ folder = [
 ]
 END
 printf '%s\n' "windows-server = '2019'" "node = [{ name = 'N1', folder = [{ path = 'C:\\Parent\\Child' }] }]" > new.toml
-callboard plan now.toml new.toml | sed '/^Hash/d; /^More/,$d'
-#> Ready: 2 steps. Change the node N1. Nothing is interrupted.
-#> Time: about 2 s.
-#> To do: Keep the plan with -o plan.json, then: callboard apply plan.json --backend script
-#>        Delete C:\Store on N1 when nobody needs it.
-#>
-#> STEP                                                        WHO     INTERRUPTS  UNDO
-#> 1 Create the folder C:\Parent\Child on N1, with its rights  script  -           delete it if it is empty
-#> 2 Delete the empty folder C:\Empty on N1                    script  -           add it again
-#>
+callboard plan now.toml new.toml | without_next | grep -v ^Approve
+#> READY  2 steps, no outage, about 2 s in all, can be undone
+#> Change   change the node N1
+#> To do    delete C:\Store on N1 when nobody needs it
+#> #  STEP                                                      WHO     INTERRUPTS  UNDO
+#> 1  Create the folder C:\Parent\Child on N1, with its rights  script  -           delete it if it is empty
+#> 2  Delete the empty folder C:\Empty on N1                    script  -           add it again
 
 ## Missing folders are made from the top down, but not a mount point
 cat > now.toml <<'END'
@@ -193,13 +189,14 @@ resource = [
 ]
 END
 sed 's/monitor = 0/monitor = 1/' now.toml > new.toml
-callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
-#> Ready: 5 steps. Change the role G. "Name" is offline for 13 s.
-#> 1 Take Name offline              script  Name (1 s)  start it
-#> 2 Take A offline                 script  Name (2 s)  start it
-#> 3 Set SeparateMonitor of A to 1  script  Name (1 s)  back to 0
-#> 4 Bring A online                 script  Name (2 s)  stop it
-#> 5 Bring Name online              script  Name (7 s)  stop it
+callboard plan now.toml new.toml | sed -n '1p; /^Outage/p; /^[0-9]/p'
+#> READY  5 steps, with an outage, about 15 s in all, can be undone
+#> Outage   Name is offline for about 15 s
+#> 1  Take Name offline              script  Name (1 s)  start it
+#> 2  Take A offline                 script  Name (2 s)  start it
+#> 3  Set SeparateMonitor of A to 1  script  Name (1 s)  back to 0
+#> 4  Bring A online                 script  Name (2 s)  stop it
+#> 5  Bring Name online              script  Name (7 s)  stop it
 
 ## An alternative goes without an outage only while another one that stays is online
 cat > now.toml <<'END'
@@ -212,33 +209,35 @@ resource = [
     { name = 'Name', type = 'Network Name', group = 'G', depends-on = '[A] or [B]' },
 ]
 END
-steps() { callboard plan "$@" | sed -n '1p; /DNS/p; /^[0-9]/p'; }
+steps() { callboard plan "$@" | sed -n '1p; /^Outage/p; /DNS/p; /^[0-9]/p'; }
 sed "/name = 'A'/d; s/\[A\] or //" now.toml > only-b.toml
 steps now.toml only-b.toml
-#> Ready: 3 steps. Change the role G. Nothing is interrupted.
-#>        Check that DNS has the addresses of Name; Update-ClusterNetworkNameResource registers them.
-#> 1 Take A offline                     script  -           start it
-#> 2 Set the dependencies of Name to B  script  -           back to (A or B)
-#> 3 Remove the resource A              script  -           add it again
+#> READY  3 steps, no outage, about 4 s in all, can be undone
+#> To do    check that DNS has the addresses of Name; Update-ClusterNetworkNameResource registers them
+#> 1  Take A offline                     script  -           start it
+#> 2  Set the dependencies of Name to B  script  -           back to (A or B)
+#> 3  Remove the resource A              script  -           add it again
 sed s/Online/Offline/ now.toml > b-offline.toml
 steps b-offline.toml only-b.toml
-#> Ready: 6 steps. Change the role G. "Name" is offline for 8 s.
-#> 1 Bring B online                     script  -           stop it
-#> 2 Take Name offline                  script  Name (1 s)  start it
-#> 3 Set the dependencies of Name to B  script  Name (1 s)  back to (A or B)
-#> 4 Bring Name online                  script  Name (6 s)  stop it
-#> 5 Take A offline                     script  -           start it
-#> 6 Remove the resource A              script  -           add it again
+#> READY  6 steps, with an outage, about 15 s in all, can be undone
+#> Outage   Name is offline for about 8 s
+#> 1  Bring B online                     script  -           stop it
+#> 2  Take Name offline                  script  Name (1 s)  start it
+#> 3  Set the dependencies of Name to B  script  Name (1 s)  back to (A or B)
+#> 4  Bring Name online                  script  Name (6 s)  stop it
+#> 5  Take A offline                     script  -           start it
+#> 6  Remove the resource A              script  -           add it again
 sed "s/^]/{ name = 'C', type = 'IP Address', group = 'G', address = '192.0.2.3' }]/; s/\[B\]/[C]/" only-b.toml > c.toml
 steps now.toml c.toml
-#> Ready: 7 steps. Change the role G. "Name" is offline for 8 s.
-#> 1 Create the resource C in the role G, offline  script  -           remove it
-#> 2 Bring C online                                script  -           stop it
-#> 3 Take Name offline                             script  Name (1 s)  start it
-#> 4 Set the dependencies of Name to C             script  Name (1 s)  back to (A or B)
-#> 5 Bring Name online                             script  Name (6 s)  stop it
-#> 6 Take A offline                                script  -           start it
-#> 7 Remove the resource A                         script  -           add it again
+#> READY  7 steps, with an outage, about 20 s in all, can be undone
+#> Outage   Name is offline for about 8 s
+#> 1  Create the resource C in the role G, offline  script  -           remove it
+#> 2  Bring C online                                script  -           stop it
+#> 3  Take Name offline                             script  Name (1 s)  start it
+#> 4  Set the dependencies of Name to C             script  Name (1 s)  back to (A or B)
+#> 5  Bring Name online                             script  Name (6 s)  stop it
+#> 6  Take A offline                                script  -           start it
+#> 7  Remove the resource A                         script  -           add it again
 
 ## A resource that would drag a provider along is removed before the provider changes its role
 cat > now.toml <<'END'
@@ -251,11 +250,12 @@ resource = [
 ]
 END
 sed "/App/d; s/group = 'G'/group = 'H'/" now.toml > new.toml
-callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
-#> Ready: 3 steps. Change the role G and the role H. "App" is offline from step 1 on.
-#> 1 Take App offline           script  App (1 s)   start it
-#> 2 Remove the resource App    script  App (1 s)   add it again
-#> 3 Move Disk into the role H  script  -           move it back
+callboard plan now.toml new.toml | sed -n '1p; /^Outage/p; /^[0-9]/p'
+#> READY  3 steps, with an outage, about 4 s in all, can be undone
+#> Outage   App is offline from step 1 on
+#> 1  Take App offline           script  App (1 s)   start it
+#> 2  Remove the resource App    script  App (1 s)   add it again
+#> 3  Move Disk into the role H  script  -           move it back
 
 ## A resource whose type was not read is not made anew
 cat > new.toml <<'END'
@@ -265,8 +265,13 @@ group = [{ name = 'G' }]
 resource = [{ name = 'App', type = 'Generic Application', group = 'G', command-line = 'app' }]
 END
 sed "s/type = .*/group = 'G', unknown = ['type'] }]/" new.toml > now.toml
-callboard plan now.toml new.toml | grep -e '^Resource' -e Remove -e Create
-#> Resource App: not read. Put the value into the current estate; this reads it: Get-ClusterResource -Name 'App' | Format-List *
+callboard plan now.toml new.toml | labelled Problem Unknown Table
+#> Problem  CommandLine of App: not read; put the value into the current estate; this reads it: Get-ClusterResource -Name 'App' | Get-ClusterParameter -Name CommandLine | Format-List *
+#>          Resource App: not read; put the value into the current estate; this reads it: Get-ClusterResource -Name 'App' | Format-List *
+#>          the step "Move App into the role G" cannot be done: the resource App already exists
+#> #  STEP                    WHO     INTERRUPTS  UNDO
+#> 1  Take App offline        script  App (1 s)   start it
+#> 2  Set CommandLine of App  script  App (1 s)   no way back
 
 ## The undo of a removal sets again only what is no default
 cat > now.toml <<'END'
@@ -300,18 +305,18 @@ estate() {
 estate old "account = 'LocalSystem'" old "account = 'LocalSystem'" old "account = 'LocalSystem'" > now.toml
 estate new "account = 'LocalSystem'" new "account = 'NetworkService'" noted "account = 'LocalService'" > new.toml
 callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
-#> Ready: 11 steps. Change the node N1, the node N2 and the node N3. Nothing is interrupted.
-#> 1 Stop MsDtsServer130 on N1                                 script  -           start it
-#> 2 Stop MsDtsServer130 on N2                                 script  -           start it
-#> 3 Run MsDtsServer130 on N2 as NT AUTHORITY\NETWORK SERVICE  person  -           back to LocalSystem, by hand
-#> 4 Point SSIS on N1 to C:\new.xml                            script  -           the old value
-#> 5 Start MsDtsServer130 on N1                                script  -           stop it
-#> 6 Point SSIS on N2 to C:\new.xml                            script  -           the old value
-#> 7 Start MsDtsServer130 on N2                                script  -           stop it
-#> 8 Set the registry value Note on N3                         script  -           remove it
-#> 9 Stop MsDtsServer130 on N3                                 script  -           start it
-#> 10 Run MsDtsServer130 on N3 as NT AUTHORITY\LOCAL SERVICE   person  -           back to LocalSystem, by hand
-#> 11 Start MsDtsServer130 on N3                               script  -           stop it
+#> READY  11 steps, no outage, can be undone
+#> 1   Stop MsDtsServer130 on N1                                 script  -           start it
+#> 2   Stop MsDtsServer130 on N2                                 script  -           start it
+#> 3   Run MsDtsServer130 on N2 as NT AUTHORITY\NETWORK SERVICE  person  -           back to LocalSystem, by hand
+#> 4   Point SSIS on N1 to C:\new.xml                            script  -           the old value
+#> 5   Start MsDtsServer130 on N1                                script  -           stop it
+#> 6   Point SSIS on N2 to C:\new.xml                            script  -           the old value
+#> 7   Start MsDtsServer130 on N2                                script  -           stop it
+#> 8   Set the registry value Note on N3                         script  -           remove it
+#> 9   Stop MsDtsServer130 on N3                                 script  -           start it
+#> 10  Run MsDtsServer130 on N3 as NT AUTHORITY\LOCAL SERVICE    person  -           back to LocalSystem, by hand
+#> 11  Start MsDtsServer130 on N3                                script  -           stop it
 
 ## A plan carries the registry keys of SSIS and of checkpoints, and no others
 cat > node.reg <<'END'
@@ -342,7 +347,7 @@ network = [{ name = 'LAN', nodes = ['N1', 'N2', 'N3'] }]
 END
 sed "s/, { name = 'N3' }//; s/, 'N3'//" now.toml > new.toml
 callboard plan now.toml new.toml | grep '^[0-9]'
-#> 1 Evict the node N3  script  -           add it again
+#> 1  Evict the node N3  script  -           add it again
 
 ## A service that the plan installs gets the account of the desired estate
 printf '%s\n' "windows-server = '2019'" "node = [{ name = 'N1' }]" > current.toml

@@ -30,7 +30,7 @@ ls
 
 ## An estate can come from standard input
 printf "windows-server = '2019'\nnode = [{ name = 'ALDER' }]\n" | callboard redact - | grep finding; cat redacted/estate.toml
-#> It has the same 1 finding as the original.
+#> Note     it has the same 1 finding as the original
 #> windows-server = "2019"
 #> node = [{ name = "node-1" }]
 
@@ -81,4 +81,4 @@ windows-server = '2019'
 node = [{ name = "AL\\u200bDER" }]
 END
 callboard redact estate.toml | grep SYN
-#> Its findings differ from the original's in SYN003: run `callboard validate` on both.
+#> Note     its findings differ from the original's in SYN003: run `callboard validate` on both

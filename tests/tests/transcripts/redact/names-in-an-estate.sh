@@ -10,12 +10,14 @@ node = [{ name = 'ALDER' }, { name = 'BIRCH' }]
 END
 callboard redact estate.toml
 #> Wrote redacted and redacted.private.json.
-#> The folder redacted has the copy to hand on: 1 file with 10 names replaced.
-#> It has the same 1 finding as the original.
-#> To do: Keep redacted.private.json to yourself: it has the real names.
-#>        Read the copy before you send it. Releases, layout, settings and times are still in it.
-#>        Translate an answer back: callboard redact --restore redacted.private.json ANSWER
+#> REDACTED  the folder redacted has the copy to hand on: 1 file with 10 names replaced
 #>
+#> To do    read the copy before you send it. Releases, layout, settings and times are still in it
+#>          translate an answer back:
+#>            callboard redact --restore redacted.private.json ANSWER
+#> Note     it has the same 1 finding as the original
+#>
+#> Next     keep redacted.private.json to yourself: it has the real names
 #> Your own files were not changed.
 cat redacted/estate.toml
 #> windows-server = "2019"
@@ -124,7 +126,7 @@ resource = [
 checkpoint = [{ resource = 'Loader', key = 'SOFTWARE\Microsoft\Microsoft SQL Sever\150\SSIS\ServiceConfigFiles' }]
 END
 callboard redact estate.toml | grep -i finding; tail -6 redacted/estate.toml
-#> It has the same 10 findings as the original.
+#> Note     it has the same 10 findings as the original
 #> resource = [
 #>   { name = "a3-service", group = "a1-role", type = "Generic Service", service-name = "MsDtServer150" },
 #>   { name = "a2-resource", group = "a1-role", type = "Physical Dsik" },
@@ -270,7 +272,7 @@ group = [
 ]
 END
 callboard redact estate.toml | grep -e order -e finding; grep -o '".*"' redacted/estate.toml | tail -7
-#> It has the same 1 finding as the original.
+#> Note     it has the same 1 finding as the original
 #> "a1-role"
 #> "Available Storage"
 #> "b2-role"
@@ -305,8 +307,8 @@ order_of() {
   callboard redact $1.toml -o $1 | grep -i 'order\|sort'
 }
 order_of network
-#> Its names sort differently, so a run can break a tie the other way.
+#>          its names sort differently, so a run can break a tie the other way
 order_of node.service
-#> Its names sort differently, so a run can break a tie the other way.
+#>          its names sort differently, so a run can break a tie the other way
 order_of resource "type = 'Physical Disk'\ngroup = 'G'\n"
-#> Its names sort differently, so a run can break a tie the other way.
+#>          its names sort differently, so a run can break a tie the other way

@@ -5,7 +5,7 @@ callboard what-if estate.toml service-hang "SQL Server" --format json | grep -m 
 callboard sweep estate.toml --only hangs | grep '"SQL Server" hangs'
 row "SQL Server"
 #>         "offline_ms": 170500,
-#> "SQL Server" hangs                                   "Sales"              offline for 2 min 51 s
+#> "SQL Server" hangs                                 Sales            offline for 2 min 51 s
 #> SQL Server "SQL Server" hangs, or 3 other failures about 3 min
 
 ## A fact that was not read leaves only the rows unknown that it can change
@@ -40,17 +40,19 @@ sales '{ name = "N1", read-at = "last week" }, { name = "N2" }'
 callboard report estate.toml -o - | grep -o 'The file does not say.*'
 #> <b>Facts read on 2026-03-14 to 2026-03-16</b>, on N1 and N2.
 #> <b>Facts read on 2026-03-14 to 2026-03-16</b>, on N1 and N2.</p>
-#> No difference between estate.toml and later.toml in 28 simulated cases.
+#> SAME  no difference between estate.toml and later.toml in 28 simulated cases
 #> The file does not say when its facts were read.
 
 ## A resource that fails on an isolated node is not restarted there
 sales '{ name = "N1" }, { name = "N2" }' '{ name = "VM", type = "Virtual Machine", group = "Sales" }'
-callboard what-if estate.toml network-cut N1 lasts=60s then fail IP at=40s | grep '^If'
+callboard what-if estate.toml network-cut N1 lasts=60s then fail IP at=40s | labelled Verdict Outage
 callboard sweep estate.toml --only nodes,networks,resources --faults 2 --max-states 300 | grep -c panicked
-#> If the network of N1 fails, "IP" fails and the network of N1 is back, role "Sales" ("SQL Server" and "VM") is offline for 61.5 s and then runs on N2.
+#> YES, IF  nothing else fails: the cluster survives when the network of N1 fails, IP fails and the network of N1 is back
+#> Outage   Sales is offline for about 65 s, N1 -> N2
 #> 0
 
 ## A role with a virtual machine fails over if its address is being restarted when its node is cut off
 sales '{ name = "N1" }, { name = "N2" }' '{ name = "VM", type = "Virtual Machine", group = "Sales" }'
-callboard what-if estate.toml network-cut N1 | grep '^If'
-#> If the network of N1 fails, role "Sales" ("SQL Server" and "VM") is offline for 44.6 s and then runs on N2.
+callboard what-if estate.toml network-cut N1 | labelled Verdict Outage
+#> YES, IF  nothing else fails: the cluster survives when the network of N1 fails
+#> Outage   Sales is offline for about 45 s, N1 -> N2

@@ -16,7 +16,7 @@ callboard sample estate.toml --runs 1 --years 0.04 --show causes | sed -n '/^cau
 #> causes of downtime:
 #>   100.0 %  N1: 3 outages of 1 h 1 min on average
 callboard sample estate.toml --run 0 --years 0.04 | head -1
-#> Simulated run 0 has 3 h 3 min of downtime in 3 outages, over 14 days 14 h.
+#> RESULT  simulated run 0 has 3 h 3 min of downtime in 3 outages, over 14 days 14 h
 
 ## A recovery that is under way at the end of a run counts only up to the end
 cat > estate.toml <<'END'
@@ -41,8 +41,8 @@ failure = [
 ]
 package-run = [{ target = 'SSIS', package = 'Load', every = '1d', lasts = '1d' }]
 END
-callboard sample k2.toml --runs 1 | grep '^Package'
-#> Package runs that are aborted or can't start, per year: 1.0 of "Load".
+callboard sample k2.toml --runs 1 | labelled Note
+#> Note     Package runs that are aborted or can't start, per year: 1.0 of Load
 
 ## Packages find the service down for as long after many repairs as after the first
 cat > estate.toml <<'END'

@@ -109,7 +109,7 @@ resource = [{ name = 'Site', type = 'Generic Application', group = 'Web' }]
 rates = { failure = [{ do = 'fail', target = 'Site', mttf = { fixed = '100d' }, repair = 'each' }] }
 END
 callboard sample estate.toml --run 0 | head -1
-#> Simulated run 0 has 4.5 s of downtime in 3 outages, over 365 days.
+#> RESULT  simulated run 0 has 4.5 s of downtime in 3 outages, over 365 days
 
 ## A failure at the last moment of a run is part of it, and an outage is cut at the end
 cat > estate.toml <<'END'

@@ -16,9 +16,9 @@ failure = [
 ]
 END
 callboard sample estate.toml --runs 1 --of Blue,Green | head -1
-#> Estimated 50.5 s of downtime a year for "Blue" or "Green": 99.99984 % available.
+#> SAMPLED  estimated 50.5 s of downtime a year for Blue or Green: 99.99984 % available
 callboard sample estate.toml --runs 1 --of Blue,Green --any | head -1
-#> Estimated 20.5 s of downtime a year for "Blue" and "Green" at once: 99.999935 % available.
+#> SAMPLED  estimated 20.5 s of downtime a year for Blue and Green at once: 99.999935 % available
 
 ## The cluster is down while it has no quorum, and a node while its machine is off
 cat > estate.toml <<'END'
@@ -31,9 +31,9 @@ failure = [
 ]
 END
 callboard sample estate.toml --runs 1 --of quorum | head -1
-#> Estimated 3 h 1 min of downtime a year for the cluster: 99.966 % available.
+#> SAMPLED  estimated 3 h 1 min of downtime a year for the cluster: 99.966 % available
 callboard sample estate.toml --runs 1 --of nodes | head -1
-#> Estimated 12 h 1 min of downtime a year for a node: 99.86 % available.
+#> SAMPLED  estimated 12 h 1 min of downtime a year for a node: 99.86 % available
 
 ## Without --of, empty roles and roles that are switched off are left out, and more than three are not listed
 cat > estate.toml <<'END'
@@ -49,10 +49,10 @@ resource = [
 rates = { mttf = { fixed = '200d' }, mttr = { fixed = '4h' } }
 END
 callboard sample estate.toml --runs 1 | head -1
-#> Estimated 4 h 1 min of downtime a year for "Mail", "Print" or "Web": 99.954 % available.
+#> SAMPLED  estimated 4 h 1 min of downtime a year for Mail, Print or Web: 99.954 % available
 sed -i "s/, state = 'Offline'//" estate.toml
 callboard sample estate.toml --runs 1 | head -1
-#> Estimated 4 h 1 min of downtime a year in which at least one role is offline: 99.954 % available.
+#> SAMPLED  estimated 4 h 1 min of downtime a year in which at least one role is offline: 99.954 % available
 
 ## Where every role is switched off, they are down from the start
 cat > estate.toml <<'END'
@@ -62,11 +62,10 @@ group = [{ name = 'Fax' }, { name = 'Available Storage' }]
 resource = [{ name = 'Modem', type = 'Generic Application', group = 'Fax', state = 'Offline' }]
 rates = { mttf = { fixed = '200d' }, mttr = { fixed = '4h' } }
 END
-callboard sample estate.toml --runs 1 | head -6
-#> Estimated 365 days of downtime a year for "Fax": 0.0 % available.
-#> About 1.0 outages a year, half of them 365 days or less. The longest in 1.0 simulated years took 365 days.
-#> "Modem" is offline from the start.
-#>
+callboard sample estate.toml --runs 1 | without_next
+#> SAMPLED  estimated 365 days of downtime a year for Fax: 0.0 % available
+#> Outage   about 1.0 outages a year, half of them 365 days or less; the longest in 1.0 simulated years took 365 days
+#> Note     Modem is offline from the start
 #> WHAT FAILS                  SHARE OF DOWNTIME  OUTAGES A YEAR  AVERAGE LENGTH
 #> not working from the start  100 %              1.0             365 days
 
@@ -79,11 +78,11 @@ cat >> k2.toml <<'END'
 failure = [{ do = 'node-power-off', target = 'N1', mttf = { fixed = '292d' }, mttr = { fixed = '1h' } }]
 END
 callboard sample k2.toml --runs 1 --show statistics | grep 'downtime a year\|wrong configuration'
-#> Estimated 73 days of downtime a year for "SQLG": 80.0 % available.
-#> For 73 days a year SSIS is online with the wrong configuration, which counts as downtime.
+#> SAMPLED  estimated 73 days of downtime a year for SQLG: 80.0 % available
+#> Note     for 73 days a year SSIS is online with the wrong configuration, which counts as downtime
 #> wrong configuration    0.2000 of the time: online with the wrong configuration
 callboard sample k2.toml --runs 1 --of SSIS,'SQL Server' --any | head -1
-#> Estimated 41.3 s of downtime a year for "SSIS" and "SQL Server" at once: 99.99987 % available.
+#> SAMPLED  estimated 41.3 s of downtime a year for SSIS and "SQL Server" at once: 99.99987 % available
 
 ## With --any, a wrong configuration shows when nothing else is left to serve
 take scenarios/estates/k2.toml scenarios/estates/k2
@@ -98,8 +97,8 @@ state = 'Offline'
 failure = [{ do = 'node-power-off', target = 'N1', mttf = { fixed = '292d' }, mttr = { fixed = '1h' } }]
 END
 callboard sample k2.toml --runs 1 --of SSIS,'Old loader' --any | grep 'downtime a year\|wrong configuration'
-#> Estimated 73 days of downtime a year for "SSIS" and "Old loader" at once: 80.0 % available.
-#> For 73 days a year SSIS is online with the wrong configuration, which counts as downtime.
+#> SAMPLED  estimated 73 days of downtime a year for SSIS and "Old loader" at once: 80.0 % available
+#> Note     for 73 days a year SSIS is online with the wrong configuration, which counts as downtime
 
 ## A failure that costs no time is no outage
 cat > estate.toml <<'END'
@@ -110,10 +109,12 @@ resource = [{ name = 'Site', type = 'Generic Application', group = 'Web', restar
 rates = { failure = [{ do = 'fail', target = 'Site', mttf = { fixed = '100d' } }] }
 END
 callboard sample estate.toml --runs 10 --show statistics --show causes
-#> Estimated 0 s of downtime a year for "Web": 100 % available.
-#> There was no outage in 10 simulated years. For rarer ones, raise --runs or use --rare.
+#> SAMPLED  estimated 0 s of downtime a year for Web: 100 % available
 #>
-#> Simulated from the failure rates in estate.toml, not measured. Planned work, and faults without a rate, are not included.
+#> Outage   there was no outage in 10 simulated years; for rarer ones, raise --runs or use --rare
+#>
+#> Next     nothing to do
+#> Simulated from the failure rates in estate.toml, not measured. Planned work, and faults without a rate, are not included. More: -v
 #>
 #> estate (estate.toml): Web
 #> 10 runs of a year each, seed 0
@@ -191,9 +192,9 @@ windows-server = '2019'
 node = [{ name = 'N1' }]
 rates = { mttf = { fixed = '2years' }, mttr = '4h' }
 END
-callboard sample estate.toml --runs 600 --threads 1 --precision 50 | head -2
-#> Estimated 0 s of downtime a year for a node: 100 % available.
-#> There was no outage in 600 simulated years. For rarer ones, raise --runs or use --rare.
+callboard sample estate.toml --runs 600 --threads 1 --precision 50 | labelled Verdict Result Outage Note
+#> SAMPLED  estimated 0 s of downtime a year for a node: 100 % available
+#> Outage   there was no outage in 600 simulated years; for rarer ones, raise --runs or use --rare
 
 ## Runs that all come to the same are precise enough even for --precision 0
 cat > estate.toml <<'END'
@@ -221,10 +222,10 @@ node = [{ name = 'N1' }, { name = 'N2' }]
 rates = { mttf = { fixed = '200d' }, mttr = { fixed = '2h' } }
 END
 callboard sample estate.toml --run 0 --of nodes | head -4
-#> Simulated run 0 has 2 h 1 min of downtime in 1 outage, over 365 days.
+#> RESULT  simulated run 0 has 2 h 1 min of downtime in 1 outage, over 365 days
 #>
 #> CAUSE  OUTAGE
-#> "N2"   2 h 1 min
+#> N2     2 h 1 min
 
 ## A name that looks like a list or a keyword stays one name
 cat > estate.toml <<'END'
@@ -243,6 +244,6 @@ subject() { callboard sample estate.toml --runs 1 "$@" | sed -n '1s/.* a year \(
 subject --of 'Sales and HR'
 #> for "Sales and HR"
 subject --of 'Red or Blue,A' --any
-#> for "Red or Blue" and "A" at once
+#> for "Red or Blue" and A at once
 subject
 #> for "nodes", "Red or Blue" or "Sales and HR"

@@ -30,8 +30,9 @@ group = [{ name = 'Web' }]
 resource = [{ name = 'Site', type = 'Generic Application', group = 'Web', state = 'Offline' }]
 promise = [{ group = 'Web', is = 'Online', after = 'any-one-fault' }]
 END
-callboard sweep estate.toml --only directory --show promises | sed -n '/^- /p; /^promises/,$p'
-#> - Web is Online in the end after one fault: not even without a fault.
+callboard sweep estate.toml --only directory --show promises | sed -n '/^Problem/,/^[^ ]/{/^Problem/p; /^ /p;}; /^promises/,$p'
+#> Problem  1 of 1 promise is broken:
+#>          Web is Online in the end after one fault: not even without a fault
 #> promises
 #>   BROKEN Web is Online once at rest after any-one-fault
 #>          60 s  fault: dns-loss [wsfc:W-NN-01]
@@ -65,8 +66,8 @@ take scenarios/estates/k2.toml scenarios/estates/k2
 # Without the checkpoint N2 keeps the configuration that setup installed.
 sed -i '/^\[\[checkpoint/,/^key/d; s|k2/n2.reg|k2/default.reg|' k2.toml
 callboard sweep k2.toml --only nodes --show outages | grep -i 'wrong'
-#> After 2 faults SSIS is online with the wrong configuration.
-#> N1 loses power, or 1 other fault  "SSIS" in "SQLG"  online, wrong configuration
+#> Problem  after 2 faults SSIS is online with the wrong configuration
+#> N1 loses power, or 1 other fault  SSIS in SQLG  online, wrong configuration
 #>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 [wsfc:W-HB-02]
 #>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 lasts 1s [wsfc:W-HB-02]
 
@@ -92,7 +93,7 @@ group = [{ name = 'Files' }]
 resource = [{ name = 'Disk F', type = 'Physical Disk', group = 'Files' }]
 END
 callboard sweep estate.toml --only disks | grep what-if
-#>        Start with the first fault that needs a person: callboard what-if estate.toml disk-path-loss 'Disk F' node=N1
+#>            callboard what-if estate.toml disk-path-loss 'Disk F' node=N1
 
 ## Three roles are "all 3" only if there is no fourth
 cat > estate.toml <<'END'
@@ -107,7 +108,7 @@ resource = [
 ]
 END
 callboard sweep estate.toml --only nodes --textbook | grep 'N1 loses power'
-#> N1 loses power, or 1 other fault  "Mail", "Print" and "Web"  offline for up to 21.6 s
+#> N1 loses power, or 1 other fault  Mail, Print and Web  offline for up to 21.6 s
 sed -i "/Modem/d; s/, { name = 'Fax'.*/]/" estate.toml
 callboard sweep estate.toml --only nodes --textbook | grep 'N1 loses power'
 #> N1 loses power, or 1 other fault  all 3  offline for up to 21.6 s
@@ -117,12 +118,8 @@ cat > estate.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1' }]
 END
-callboard sweep estate.toml --only directory --textbook -v | sed 's/ in [0-9]* kB//'
-#> 0 of 4 single faults would interrupt a role.
-#> To do: To test recovery times and double faults, add [[promise]] to the estate.
-#>
-#> Simulated from estate.toml; your cluster was not touched.
-#>
+callboard sweep estate.toml --only directory --textbook -v | sed '2,/^promises/{/^promises/!d;}; s/ in [0-9]* kB//'
+#> SWEPT  0 of 4 single faults would interrupt a role
 #> promises
 #>   no promises to test: add [[promise]] to the file
 #>
@@ -151,7 +148,7 @@ resource = [{ name = 'Site', type = 'Generic Application', group = 'Web' }]
 promise = [{ group = 'Web', is = 'Online', after = 'any-faults' }, { group = 'Web', is = 'Online', after = 'any-losses' }]
 END
 callboard sweep estate.toml --only directory --show promises | grep 'kept\|tried'
-#> 1 of 2 promises in the file kept; 1 could not be fully tested; each covers only the faults that it names.
+#> Result   1 of 2 promises in the file kept; 1 could not be fully tested; each covers only the faults that it names
 #>   kept   Web is Online once at rest after any-faults
 #>   not tried (it covers none of these faults) Web is Online once at rest after any-losses
 
@@ -161,8 +158,8 @@ windows-server = '2019'
 node = [{ name = 'N1' }]
 END
 callboard sweep estate.toml --only directory --faults 2 --max-states 1 --show outages | grep 'tried\|INCOMPLETE'
-#> INCOMPLETE: so far, 0 of 4 single faults would interrupt a role.
-#> Not tried: 9 states or faults beyond the limit.
+#> INCOMPLETE  0 of 4 single faults would interrupt a role
+#> Caution  not tried: 9 states or faults beyond the limit
 #>   none: no single fault that was tried interrupts anything
 
 ## --assumptions names the assumption that decides one promise, though another is always broken
@@ -177,8 +174,8 @@ promise = [
 ]
 END
 callboard sweep estate.toml --only services --assumptions --show limits | grep -i 'assum\|changes the result'
-#> Whether a promise is kept depends on what is assumed for cluster-service-restart.
-#> Simulated from estate.toml; your cluster was not touched. Assumed: 1 value.
+#> Note     whether a promise is kept depends on what is assumed for cluster-service-restart
+#> Simulated from estate.toml; your cluster was not touched. Assumed: 1 value. More: -v
 #> assumed
 #>   cluster-service-restart = 15 s: how long Windows waits before it restarts a Cluster service that crashed or lost quorum [wsfc:W-NODE-12]; another value changes the result
 #>   3 combinations of assumptions tried

@@ -1,7 +1,7 @@
 # What validate says of roles, resources, the witness and the registry of a cluster, whatever it runs.
 
 ## A failback window needs hours from 0 to 23, and failback counts however it is allowed
-check CLU006 shipped:bare <<'END' | grep -v '^ *fix'
+check CLU006 shipped:bare <<'END' | grep -v ^Fix
 change.group = [
     { name = 'G', failback-window-start = 22, failback-window-end = 24 },
     { name = 'H', auto-failback-type = 'allow' },
@@ -9,9 +9,9 @@ change.group = [
     { name = 'J', auto-failback-type = 'Prevent' },
 ]
 END
-#> warning CLU006   s.toml:4: role `G` has the hour 24 in its failback window, which is not from 0 to 23
-#> warning CLU006   s.toml:5: role `H` allows failback, which has no effect because it has no preferred owners
-#> warning CLU006   s.toml:6: role `I` allows failback, which has no effect because it has no preferred owners
+#> Warning  CLU006 s.toml:4: role `G` has the hour 24 in its failback window, which is not from 0 to 23
+#> Warning  CLU006 s.toml:5: role `H` allows failback, which has no effect because it has no preferred owners
+#> Warning  CLU006 s.toml:6: role `I` allows failback, which has no effect because it has no preferred owners
 
 ## A failback window with the hour 24 is no window, so the role fails back at once
 scenario shipped:n3 <<'END'
@@ -26,9 +26,9 @@ callboard run s.toml | head -1
 for mode in 0 1; do
     check CLU023 shipped:k2 "change.resource = [{ name = 'SQL Server', failure-condition-level = 0, maintenance-mode = $mode }]"
 done
-#> warning CLU023   s.toml:3: the cluster never restarts `SQL Server` or fails it over when it fails, because its FailureConditionLevel is 0
-#>         fix      set FailureConditionLevel back to 3 (the default) after the maintenance
-#> No errors. 0 warnings, 0 notes
+#> Warning  CLU023 s.toml:3: the cluster never restarts `SQL Server` or fails it over when it fails, because its FailureConditionLevel is 0
+#> Fix      set FailureConditionLevel back to 3 (the default) after the maintenance
+#> NO ERRORS
 
 ## A role with one owner gets the advice for availability groups only if the group itself is the limit
 with_owners() {
@@ -36,11 +36,11 @@ with_owners() {
         "{ name = 'IP', type = 'IP Address', group = 'G', possible-owners = ['N1'] }]"
 }
 with_owners "'N1'"
-#> warning CLU003   shipped:bare: only `N1` can own role `G`: if that node fails, the role cannot fail over
-#>         fix      in SQL Server, give it a synchronous replica with automatic failover, or acknowledge CLU003
+#> Warning  CLU003 shipped:bare: only `N1` can own role `G`: if that node fails, the role cannot fail over
+#> Fix      in SQL Server, give it a synchronous replica with automatic failover, or acknowledge CLU003
 with_owners "'N1', 'N2'"
-#> warning CLU003   shipped:bare: only `N1` can own role `G`: if that node fails, the role cannot fail over
-#>         fix      allow its listener and addresses on the node of every replica, as SQL Server does
+#> Warning  CLU003 shipped:bare: only `N1` can own role `G`: if that node fails, the role cannot fail over
+#> Fix      allow its listener and addresses on the node of every replica, as SQL Server does
 
 ## A role without any owner shows which resource has none
 scenario shipped:bare "change.resource = [{ name = 'App', type = 'Generic Application', group = 'G', possible-owners = ['N7'] }]"
@@ -58,10 +58,10 @@ change.resource = [
     { name = 'Back', type = 'Generic Application', group = 'G', depends-on = ['Front'] },
 ]
 END
-#> error   CLU001   s.toml:4: `Disk` depends on itself
-#>         fix      remove one dependency of the cycle
-#> error   CLU001   s.toml:7: `Front` and `Back` depend on each other, so none of them can come online
-#>         fix      remove one dependency of the cycle
+#> Error    CLU001 s.toml:4: `Disk` depends on itself
+#> Fix      remove one dependency of the cycle
+#> Error    CLU001 s.toml:7: `Front` and `Back` depend on each other, so none of them can come online
+#> Fix      remove one dependency of the cycle
 
 ## A role that overloads the only other node that is up is reported once
 check CLU008 shipped:n3 <<'END'
@@ -69,8 +69,8 @@ change.nodes.capacity.cpu = 4
 change.node = [{ name = 'N3', state = 'Down' }, { name = 'N2', capacity.cpu = 2 }]
 change.resource = [{ name = 'a1', load.cpu = 3 }]
 END
-#> warning CLU008   s.toml:4: if `N1` fails, the load of a1 is 3 cpu on `N2`, which has only 2
-#>         fix      add capacity to the node, lower the load, or keep a role off this node
+#> Warning  CLU008 s.toml:4: if `N1` fails, the load of a1 is 3 cpu on `N2`, which has only 2
+#> Fix      add capacity to the node, lower the load, or keep a role off this node
 
 ## A network name in the core group is foreign only if the cluster's own name is there too
 names() {
@@ -79,20 +79,20 @@ names() {
     findings s.toml --only CLU026 | head -3
 }
 names bare 'Cluster Group'
-#> warning CLU026   s.toml:3: `Files` is in the core group `Cluster Group`, so its failure can move the cluster name and the witness
-#>         fix      move the resource to another role
+#> Warning  CLU026 s.toml:3: `Files` is in the core group `Cluster Group`, so its failure can move the cluster name and the witness
+#> Fix      move the resource to another role
 names other 'Cluster Group'
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 names bare G
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 
 ## PendingTimeout is compared with the DeadlockTimeout of the resource's own type
 check CLU013 shipped:bare <<'END'
 change.resource-type = [{ name = 'Physical Disk', deadlock-timeout = '1min' }]
 change.resource = [{ name = 'App', type = 'Generic Service', service-name = 'App', group = 'G', pending-timeout = '4min' }]
 END
-#> warning CLU013   s.toml:3: PendingTimeout of `Witness` is 3 min, but DeadlockTimeout limits it to 1 min
-#>         fix      raise DeadlockTimeout to the same value, or lower PendingTimeout
+#> Warning  CLU013 s.toml:3: PendingTimeout of `Witness` is 3 min, but DeadlockTimeout limits it to 1 min
+#> Fix      raise DeadlockTimeout to the same value, or lower PendingTimeout
 
 ## A retry period of 0 is always too short, and one of "never" is long enough for any restart period
 check CLU014 shipped:k2 <<'END'
@@ -102,10 +102,10 @@ change.resource = [
     { name = 'SQLV1', retry-period-on-failure = -1, restart-period = '60d' },
 ]
 END
-#> error   SYN003   s.toml:6: `60d` is outside the range of `restart-period`
-#>         fix      0 to 4294967295 milliseconds, or a text with a unit such as "15min"
-#> warning CLU014   s.toml:4: RetryPeriodOnFailure of `SSIS` (0 s) is too short for its RestartPeriod (0 s)
-#>         fix      set RetryPeriodOnFailure to at least RestartPeriod, in whole minutes
+#> Error    SYN003 s.toml:6: `60d` is outside the range of `restart-period`
+#> Fix      0 to 4294967295 milliseconds, or a text with a unit such as "15min"
+#> Warning  CLU014 s.toml:4: RetryPeriodOnFailure of `SSIS` (0 s) is too short for its RestartPeriod (0 s)
+#> Fix      set RetryPeriodOnFailure to at least RestartPeriod, in whole minutes
 
 ## A distributed network name serves a transaction coordinator as its name
 check CLU016 shipped:bare <<'END'
@@ -114,8 +114,8 @@ change.resource = [
     { name = 'DTC', type = 'Distributed Transaction Coordinator', group = 'G', depends-on = ['DNN'] },
 ]
 END
-#> error   CLU016   s.toml:5: Distributed Transaction Coordinator `DTC` cannot come online, because it depends on no Physical Disk
-#>         fix      add a Physical Disk of the same role to its dependencies
+#> Error    CLU016 s.toml:5: Distributed Transaction Coordinator `DTC` cannot come online, because it depends on no Physical Disk
+#> Fix      add a Physical Disk of the same role to its dependencies
 
 ## An address without a network counts unless it is stated to be offline
 with_state() {
@@ -123,14 +123,14 @@ with_state() {
         "change.resource = [{ name = 'IP', type = 'IP Address', group = 'G', state = '$1' }]"
 }
 with_state Online
-#> warning CLU028   s.toml:4: role `G` cannot come online on N2, because `N2` has no client network for `IP`
-#>         fix      give the role an address in a client network of each owner, joined by `or`, or remove those possible owners
+#> Warning  CLU028 s.toml:4: role `G` cannot come online on N2, because `N2` has no client network for `IP`
+#> Fix      give the role an address in a client network of each owner, joined by `or`, or remove those possible owners
 with_state Offline
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 
 ## An unused disk in the role of SQL Server is not said to stay behind
 check CLU027 shipped:stand-alone "change.resource = [{ name = 'SQL Server', depends-on = ['SQLV1'] }]"
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 
 ## A service that SQL Server depends on is no side service
 check CLU030 shipped:stand-alone <<'END'
@@ -140,8 +140,8 @@ change.resource = [
     { name = 'SQL Server', depends-on = ['Disk S', 'SQLV1', 'Keys'] },
 ]
 END
-#> warning CLU030   s.toml:5: by default, repeated failures of `Backup` fail over its whole role and interrupt `SQL Server`
-#>         fix      set its RestartAction to 1 (`restart-action = 1`), or give it a separate role
+#> Warning  CLU030 s.toml:5: by default, repeated failures of `Backup` fail over its whole role and interrupt `SQL Server`
+#> Fix      set its RestartAction to 1 (`restart-action = 1`), or give it a separate role
 
 ## Only enabled rules for different nodes keep roles apart, and only roles with resources count, each once
 check CLU018 shipped:bare <<'END'
@@ -155,19 +155,19 @@ change.affinity-rule = [
     { name = 'Together', type = 'SameNode', groups = ['G', 'H'] },
 ]
 END
-#> warning CLU018   s.toml:8: anti-affinity `Apart` needs a separate node for each of G, H and has only 2, so one stays offline if a node fails (event 1639)
-#>         fix      add a node, or set ClusterEnforcedAntiAffinity to 0 so that they can share one
+#> Warning  CLU018 s.toml:8: anti-affinity `Apart` needs a separate node for each of G, H and has only 2, so one stays offline if a node fails (event 1639)
+#> Fix      add a node, or set ClusterEnforcedAntiAffinity to 0 so that they can share one
 
 ## A disk witness must be in the core group, have NTFS or ReFS, and hold no files
 check CLU017 shipped:k2 <<'END'
 change.resource = [{ name = 'Witness', group = 'SQLG', file-system = 'FAT32', folder = [{ path = 'Q:\Packages' }] }]
 END
-#> warning CLU017   s.toml:3: the witness `Witness` is in role `SQLG`, not in the core group
-#>         fix      use a witness in `Cluster Group` that no role uses
-#> warning CLU017   s.toml:3: the witness `Witness` is formatted with FAT32
-#>         fix      use a disk with NTFS, or with ReFS on Windows Server 2012 and later
-#> warning CLU017   s.toml:3: the witness `Witness` holds files of a role
-#>         fix      move the files to a disk of their role
+#> Warning  CLU017 s.toml:3: the witness `Witness` is in role `SQLG`, not in the core group
+#> Fix      use a witness in `Cluster Group` that no role uses
+#> Warning  CLU017 s.toml:3: the witness `Witness` is formatted with FAT32
+#> Fix      use a disk with NTFS, or with ReFS on Windows Server 2012 and later
+#> Warning  CLU017 s.toml:3: the witness `Witness` holds files of a role
+#> Fix      move the files to a disk of their role
 
 ## The site of a witness is that of its own share, and matters to a cluster of two sites
 with_sites() {
@@ -179,13 +179,13 @@ change.resource = [{ name = 'Witness', share-path = '\\\\FS2\\witness' }]
 END
 }
 with_sites West
-#> warning CLU017   s.toml:6: the witness `Witness` is in site `East`, so it fails together with the nodes there
-#>         fix      if roles must fail over between the sites by themselves, move the witness to a third site; otherwise it belongs in the main site
-#> warning CLU007   shipped:m4w: the cluster can stop if it loses site `East` with the witness in it
-#>         fix      move the witness to a separate site
+#> Warning  CLU017 s.toml:6: the witness `Witness` is in site `East`, so it fails together with the nodes there
+#> Fix      if roles must fail over between the sites by themselves, move the witness to a third site; otherwise it belongs in the main site
+#> Warning  CLU007 shipped:m4w: the cluster can stop if it loses site `East` with the witness in it
+#> Fix      move the witness to a separate site
 with_sites South
-#> warning CLU007   shipped:m4w: the cluster can stop if it loses site `East` with the witness in it
-#>         fix      move the witness to a separate site
+#> Warning  CLU007 shipped:m4w: the cluster can stop if it loses site `East` with the witness in it
+#> Fix      move the witness to a separate site
 
 ## The loss of quorum is reported at the step that causes it, not at a client's request in between
 check CLU007 shipped:k2 <<'END'
@@ -195,8 +195,8 @@ script = [
     { at = '61s', do = 'client-list', target = 'C1', store = 'msdb' },
 ]
 END
-#> error   CLU007   s.toml:5: at 1 min 5.6 s the cluster stops: the remaining nodes have 0 of 1 votes and need 1
-#>         fix      add a witness, reorder the steps, or leave more time between them
+#> Error    CLU007 s.toml:5: at 1 min 5.6 s the cluster stops: the remaining nodes have 0 of 1 votes and need 1
+#> Fix      add a witness, reorder the steps, or leave more time between them
 
 ## Registry settings that differ are shown only if both are numbers, because text may be a secret
 key='SYSTEM\CurrentControlSet\Services\App\Parameters'
@@ -206,17 +206,17 @@ registry n2.reg "$key" '@="b"' "$key" '"Port"=dword:51' "$key" '"Pin"=dword:1' "
     "$key" '"Key"=hex:0a,0c' "$key" '"Host"="WEB"'
 with_checkpoint_of() {
     check CLU029 shipped:bare "$OWN_EXPORTS" "change.checkpoint = [{ resource = '$1', key = '$key' }]" \
-        "change.resource = [{ name = 'App', type = 'Generic Service', service-name = 'App', group = 'G' }]" | grep -v '^ *fix'
+        "change.resource = [{ name = 'App', type = 'Generic Service', service-name = 'App', group = 'G' }]" | grep -v ^Fix
 }
 # The checkpoint of another role does not help.
 with_checkpoint_of Witness
-#> warning CLU029   s.toml:3: the registry value `(Default)` differs between `N1` and `N2`, and no checkpoint of `App` covers it
-#> warning CLU029   s.toml:3: the registry value `Code` differs between `N1` and `N2`, and no checkpoint of `App` covers it
-#> warning CLU029   s.toml:3: the registry value `Key` differs between `N1` and `N2`, and no checkpoint of `App` covers it
-#> warning CLU029   s.toml:3: the registry value `Pin` differs between `N1` and `N2`, and no checkpoint of `App` covers it
-#> warning CLU029   s.toml:3: the registry value `Port` is 80 on `N1` but 81 on `N2`, and no checkpoint of `App` covers it
+#> Warning  CLU029 s.toml:3: the registry value `(Default)` differs between `N1` and `N2`, and no checkpoint of `App` covers it
+#> Warning  CLU029 s.toml:3: the registry value `Code` differs between `N1` and `N2`, and no checkpoint of `App` covers it
+#> Warning  CLU029 s.toml:3: the registry value `Key` differs between `N1` and `N2`, and no checkpoint of `App` covers it
+#> Warning  CLU029 s.toml:3: the registry value `Pin` differs between `N1` and `N2`, and no checkpoint of `App` covers it
+#> Warning  CLU029 s.toml:3: the registry value `Port` is 80 on `N1` but 81 on `N2`, and no checkpoint of `App` covers it
 with_checkpoint_of App
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 
 ## The key of an instance is found under any instance ID, and one that nothing names is not dropped
 sql='SOFTWARE\Microsoft\Microsoft SQL Server'
@@ -226,15 +226,15 @@ with_key() {
     check CLU029 shipped:stand-alone "$OWN_EXPORTS" | head -1
 }
 with_key "$sql\\MSSQL13.PROD07" "$sql\\Instance Names\\SQL" '"MSSQLSERVER"="MSSQL13.PROD07"'
-#> warning CLU029   s.toml:3: the registry value `LoginMode` is 1 on `N1` but 2 on `N2`, and no checkpoint of `SQL Server` covers it
+#> Warning  CLU029 s.toml:3: the registry value `LoginMode` is 1 on `N1` but 2 on `N2`, and no checkpoint of `SQL Server` covers it
 with_key "$sql\\MSSQL.1" "$sql\\MSSQL.1" '@="MSSQLSERVER"'
-#> warning CLU029   s.toml:3: the registry value `LoginMode` is 1 on `N1` but 2 on `N2`, and no checkpoint of `SQL Server` covers it
+#> Warning  CLU029 s.toml:3: the registry value `LoginMode` is 1 on `N1` but 2 on `N2`, and no checkpoint of `SQL Server` covers it
 with_key 'SOFTWARE\Wow6432Node\Microsoft\Microsoft SQL Server\MSSQL10_50.MSSQLSERVER'
-#> warning CLU029   s.toml:3: the registry value `LoginMode` is 1 on `N1` but 2 on `N2`, and no checkpoint of `SQL Server` covers it
+#> Warning  CLU029 s.toml:3: the registry value `LoginMode` is 1 on `N1` but 2 on `N2`, and no checkpoint of `SQL Server` covers it
 with_key "$sql\\MSSQL13.PROD07"
-#> warning CLU029   s.toml:3: the registry value `LoginMode` is 1 on `N1` but 2 on `N2`, and the exports do not say whether its key belongs to `SQL Server`
+#> Warning  CLU029 s.toml:3: the registry value `LoginMode` is 1 on `N1` but 2 on `N2`, and the exports do not say whether its key belongs to `SQL Server`
 with_key "$sql\\MSSQL13.PROD07" "$sql\\Instance Names\\SQL" '"OTHER"="MSSQL13.PROD07"'
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 
 ## Of the registry of SQL Server only settings are compared, not what it records
 key='SOFTWARE\Microsoft\Microsoft SQL Server\MSSQL13.MSSQLSERVER'
@@ -243,8 +243,8 @@ for node in 1 2; do
     registry n$node.reg "$key\\MSSQLServer" "\"LoginMode\"=dword:$node" "$key\\MSSQLServer\\CurrentVersion" "$value" "$key\\Setup" "$value"
 done
 check CLU029 shipped:stand-alone "$OWN_EXPORTS"
-#> warning CLU029   s.toml:3: the registry value `LoginMode` is 1 on `N1` but 2 on `N2`, and no checkpoint of `SQL Server` covers it
-#>         fix      make `SOFTWARE\Microsoft\Microsoft SQL Server\MSSQL13.MSSQLSERVER\MSSQLServer` the same on every possible owner, or add it as a registry checkpoint
+#> Warning  CLU029 s.toml:3: the registry value `LoginMode` is 1 on `N1` but 2 on `N2`, and no checkpoint of `SQL Server` covers it
+#> Fix      make `SOFTWARE\Microsoft\Microsoft SQL Server\MSSQL13.MSSQLSERVER\MSSQLServer` the same on every possible owner, or add it as a registry checkpoint
 
 ## A rule is explained by its name in any letter case
 callboard explain Double-Hop | head -1
@@ -261,18 +261,22 @@ change.acknowledge = [
     { reason = 'no rule' },
 ]
 END
-#> error   SYN006   s.toml:8: no rule is named `CLU999`
-#>         fix      did you mean `CLU009`?
-#> error   SYN005   s.toml:9: an acknowledgment has no `rule`
-#>         fix      name the rule: `rule = "SSIS001"`
-#> error   CLU016   s.toml:3: Network Name `Files` cannot come online, because it depends on no IP Address
-#>         fix      add an IP Address of the same role to its dependencies
-#> note    SYN012   s.toml:6: the acknowledgment of CLU016 does not apply to an error
-#>         fix      you can acknowledge only warnings; fix the error, or skip the rule with --ignore
-#> note    SYN012   s.toml:7: the acknowledgment of CLU009 matches no finding
-#>         fix      remove it if you no longer need it
-#> note    CLU003   shipped:bare: only `N1` can own role `G`: if that node fails, the role cannot fail over
-#>         accepted a test system
+#> Error    SYN006 s.toml:8: no rule is named `CLU999`
+#> Fix      did you mean `CLU009`?
+#> Error    SYN005 s.toml:9: an acknowledgment has no `rule`
+#> Fix      name the rule: `rule = "SSIS001"`
+#> Error    CLU016 s.toml:3: Network Name `Files` cannot come online, because it depends on no IP Address
+#> Fix      add an IP Address of the same role to its dependencies
+#> Note     CLU003 and SYN012 (-v)
+notes SYN012,CLU009,CLU016,CLU003
+#> info[SYN012]: the acknowledgment of CLU016 does not apply to an error
+#>  --> s.toml:6:14
+#>   = help: you can acknowledge only warnings; fix the error, or skip the rule with --ignore
+#> info[SYN012]: the acknowledgment of CLU009 matches no finding
+#>  --> s.toml:7:14
+#>   = help: remove it if you no longer need it
+#> info[CLU003]: only `N1` can own role `G`: if that node fails, the role cannot fail over
+#>    = help: acknowledged: a test system
 
 ## An address without a network fails a scenario only with a stricter --fail-on, because the run shows it
 scenario shipped:bare "change.network = [{ name = 'Private', role = 1 }]" "expect.final = { N1 = 'Up' }" \
@@ -281,21 +285,21 @@ callboard run s.toml | head -1
 #> PASS  A test: 1 of 1 expectation met
 callboard run s.toml --fail-on warning | grep -e ^FAIL -e CLU028
 #> FAIL  A test: 1 of 2 expectations not met
-#> s.toml expects that `validate` finds no errors beyond those it lists. Found: CLU028: role `G` cannot come online on any node, because `N1` has no client network for `IP`
+#> Problem  s.toml expects that `validate` finds no errors beyond those it lists. Found: CLU028: role `G` cannot come online on any node, because `N1` has no client network for `IP`
 
 ## The default RestartPeriod is that of the release
 check CLU014 shipped:k2 "change.windows-server = '2025'" "change.resource = [{ name = 'SSIS', retry-period-on-failure = '10min' }]"
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 
 ## A witness on an address of the cluster itself is reported
 for host in 192.0.2.10 127.0.0.1; do
     check CLU017 shipped:k2 "change.quorum = { quorum-type = 'Majority', quorum-resource = 'W' }" \
         "change.resource = [{ name = 'W', type = 'File Share Witness', group = 'Cluster Group', share-path = '\\\\$host\\w' }]"
 done
-#> warning CLU017   s.toml:4: the witness `W` is a share on `192.0.2.10`, which is online only while this cluster runs
-#>         fix      use a share on a file server outside the cluster
-#> warning CLU017   s.toml:4: the witness `W` is a share on the node `localhost`, so it fails together with that node
-#>         fix      use a share on a file server outside the cluster
+#> Warning  CLU017 s.toml:4: the witness `W` is a share on `192.0.2.10`, which is online only while this cluster runs
+#> Fix      use a share on a file server outside the cluster
+#> Warning  CLU017 s.toml:4: the witness `W` is a share on the node `localhost`, so it fails together with that node
+#> Fix      use a share on a file server outside the cluster
 
 ## The site of a witness is not that of a share whose name begins alike
 check CLU007,CLU017 shipped:m4w <<'END'
@@ -304,10 +308,10 @@ change.node = [{ name = 'N1', site = 'East' }, { name = 'N2', site = 'East' }, {
 change.share = [{ path = '\\FS1\witness', site = 'North' }, { path = '\\FS1\witness2', site = 'East' }]
 change.resource = [{ name = 'Witness', share-path = '\\FS1\witness2' }]
 END
-#> warning CLU017   s.toml:6: the witness `Witness` is in site `East`, so it fails together with the nodes there
-#>         fix      if roles must fail over between the sites by themselves, move the witness to a third site; otherwise it belongs in the main site
-#> warning CLU007   shipped:m4w: the cluster can stop if it loses site `East` with the witness in it
-#>         fix      move the witness to a separate site
+#> Warning  CLU017 s.toml:6: the witness `Witness` is in site `East`, so it fails together with the nodes there
+#> Fix      if roles must fail over between the sites by themselves, move the witness to a third site; otherwise it belongs in the main site
+#> Warning  CLU007 shipped:m4w: the cluster can stop if it loses site `East` with the witness in it
+#> Fix      move the witness to a separate site
 
 ## Each repeated checkpoint is reported, also after another resource has taken the key
 cat > k.toml <<'END'
@@ -324,7 +328,7 @@ checkpoint = [
 ]
 END
 callboard validate k.toml | grep -o 'CLU0\(19\|25\) *k.toml:[0-9]*'
-#> CLU019   k.toml:7
-#> CLU019   k.toml:9
-#> CLU025   k.toml:8
-#> CLU025   k.toml:9
+#> CLU019 k.toml:7
+#> CLU019 k.toml:9
+#> CLU025 k.toml:8
+#> CLU025 k.toml:9

@@ -10,15 +10,18 @@ service = [{ start-type = 'Manual' }, { name = 'W3SVC' }, { name = 'w3svc ' }]
 [[change.node]]
 name = ' '
 END
-#> error   SYN003   s.toml:6: NodeID 2 is given twice
-#> error   SYN005   s.toml:7: a service has no `name`
-#>         fix      set `name` to the service name, not the display name
-#> error   SYN003   s.toml:7: the service `w3svc` is listed twice on this node
-#>         fix      list a service once per node
-#> error   CLU011   s.toml:9: a node has no name
-#>         fix      add `name = "..."`
-#> note    CLU022   s.toml:7: service `W3SVC` on `N3` has no `start-type` in the file, and may be set to Automatic
-#>         fix      set the startup type to Manual on every possible owner
+#> Error    SYN003 s.toml:6: NodeID 2 is given twice
+#>          SYN005 s.toml:7: a service has no `name`
+#> Fix      set `name` to the service name, not the display name
+#> Error    SYN003 s.toml:7: the service `w3svc` is listed twice on this node
+#> Fix      list a service once per node
+#> Error    CLU011 s.toml:9: a node has no name
+#> Fix      add `name = "..."`
+#> Note     CLU022 (-v)
+notes CLU022
+#> info[CLU022]: service `W3SVC` on `N3` has no `start-type` in the file, and may be set to Automatic
+#>  --> s.toml:7:48
+#>   = help: set the startup type to Manual on every possible owner
 
 ## Names that refer to nothing get the nearest name
 check SYN shipped:k2 <<'END'
@@ -31,34 +34,34 @@ change.group = [{ name = 'SQLG', default-owner = 'N3' }]
 change.cluster.lower-quorum-priority-node-id = 3
 change.assumptions = { or-wiat = 'first', retry-mode = 'twice' }
 END
-#> error   SYN006   s.toml:3: no resource is named `SISS`
-#>         fix      did you mean `SSIS`?
-#> error   SYN006   s.toml:4: no resource is named `SSIS2`
-#>         fix      did you mean `SSIS`?
-#> error   SYN006   s.toml:4: no role is named `SQLH`
-#>         fix      did you mean `SQLG`?
-#> error   SYN006   s.toml:5: no role is named `SQL`
-#>         fix      did you mean `SQLG`?
-#> error   SYN006   s.toml:5: no client is named `C2`
-#>         fix      did you mean `C1`?
-#> error   SYN006   s.toml:6: no network is named `Cluster Network 2`
-#>         fix      did you mean `Cluster Network 1`?
-#> error   SYN006   s.toml:7: no resource type is named `Physical Disc`
-#>         fix      did you mean `Physical Disk`?
-#> error   SYN006   s.toml:8: no node is named `N3`
-#>         fix      did you mean `N1`?
-#> error   SYN006   s.toml:9: no node has the NodeID 3
-#>         fix      without `node-id`, a node's NodeID is its position in the file
-#> error   SYN006   s.toml:10: no assumption is named `or-wiat`
-#>         fix      did you mean `or-wait`?
-#> error   SYN003   s.toml:10: `twice` is not a valid value for `retry-mode`
-#>         fix      use one of series, once
-#> warning SYN006   s.toml:6: `Generic Aplication` is not a resource type that callboard simulates
-#>         fix      did you mean `Generic Application`?
+#> Error    SYN006 s.toml:3: no resource is named `SISS`
+#> Fix      did you mean `SSIS`?
+#> Error    SYN006 s.toml:4: no resource is named `SSIS2`
+#> Fix      did you mean `SSIS`?
+#> Error    SYN006 s.toml:4: no role is named `SQLH`
+#> Fix      did you mean `SQLG`?
+#> Error    SYN006 s.toml:5: no role is named `SQL`
+#> Fix      did you mean `SQLG`?
+#> Error    SYN006 s.toml:5: no client is named `C2`
+#> Fix      did you mean `C1`?
+#> Error    SYN006 s.toml:6: no network is named `Cluster Network 2`
+#> Fix      did you mean `Cluster Network 1`?
+#> Error    SYN006 s.toml:7: no resource type is named `Physical Disc`
+#> Fix      did you mean `Physical Disk`?
+#> Error    SYN006 s.toml:8: no node is named `N3`
+#> Fix      did you mean `N1`?
+#> Error    SYN006 s.toml:9: no node has the NodeID 3
+#> Fix      without `node-id`, a node's NodeID is its position in the file
+#> Error    SYN006 s.toml:10: no assumption is named `or-wiat`
+#> Fix      did you mean `or-wait`?
+#> Error    SYN003 s.toml:10: `twice` is not a valid value for `retry-mode`
+#> Fix      use one of series, once
+#> Warning  SYN006 s.toml:6: `Generic Aplication` is not a resource type that callboard simulates
+#> Fix      did you mean `Generic Application`?
 
 ## Values that Windows shows for "none" are no mistake
 check SYN shipped:k2 "change.cluster.lower-quorum-priority-node-id = 0" "change.group = [{ name = 'SQLG', default-owner = -1 }]"
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 
 ## A file must have a copy, and lie on a volume of the disk that lists it
 check SYN shipped:bare <<'END'
@@ -68,12 +71,12 @@ change.resource = [
     { name = 'CSV 2', type = 'Physical Disk', group = 'G', volumes = ['t', '1'], folder = [{ path = 'C:\ClusterStorage\V1\Packages' }] },
 ]
 END
-#> error   SYN003   s.toml:4: `Q:\a.xml` is listed under `Witness`, whose volumes are: none
-#>         fix      correct the path, or list its drive letter or mount point under the disk's `volumes`
-#> error   SYN005   s.toml:4: the file `Q:\a.xml` has no local copy to read
-#>         fix      add `from = "..."`, relative to this file
-#> error   SYN003   s.toml:6: `C:\ClusterStorage\V1\Packages` is listed under `CSV 2`, whose volumes are: `1`, `T:`
-#>         fix      correct the path, or list its drive letter or mount point under the disk's `volumes`
+#> Error    SYN003 s.toml:4: `Q:\a.xml` is listed under `Witness`, whose volumes are: none
+#> Fix      correct the path, or list its drive letter or mount point under the disk's `volumes`
+#> Error    SYN005 s.toml:4: the file `Q:\a.xml` has no local copy to read
+#> Fix      add `from = "..."`, relative to this file
+#> Error    SYN003 s.toml:6: `C:\ClusterStorage\V1\Packages` is listed under `CSV 2`, whose volumes are: `1`, `T:`
+#> Fix      correct the path, or list its drive letter or mount point under the disk's `volumes`
 
 ## A configuration file on a Cluster Shared Volume is read on every node, whoever owns the disk
 configuration c.xml server=SQLV1 'store=S:\Packages'
@@ -96,21 +99,21 @@ callboard run s.toml | head -1
 ## The quorum type must fit the witness, and Majority fits every one
 quorum() { check SYN shipped:"$1" "change.quorum = { $2 }"; }
 quorum k2 "quorum-type = 'Majority'"
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 quorum m2w "quorum-type = 'Majority'"
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 quorum m2w "quorum-type = 'DiskOnly'"
-#> error   SYN003   s.toml:3: quorum type `DiskOnly` does not match this `quorum-resource`
-#>         fix      remove `quorum-type`; callboard derives it from the witness
+#> Error    SYN003 s.toml:3: quorum type `DiskOnly` does not match this `quorum-resource`
+#> Fix      remove `quorum-type`; callboard derives it from the witness
 quorum m2w "quorum-type = 'Unanimous'"
-#> error   SYN003   s.toml:3: `Unanimous` is not a valid value for this key
-#>         fix      one of: NodeMajority, NodeAndDiskMajority, NodeAndFileShareMajority, NodeAndCloudMajority, Majority, DiskOnly
+#> Error    SYN003 s.toml:3: `Unanimous` is not a valid value for this key
+#> Fix      one of: NodeMajority, NodeAndDiskMajority, NodeAndFileShareMajority, NodeAndCloudMajority, Majority, DiskOnly
 quorum m2w "unset = ['quorum-resource']"
-#> error   SYN005   shipped:m2w: this quorum type needs a `quorum-resource`
-#>         fix      add `quorum-resource = "..."`, a resource of `Cluster Group`
+#> Error    SYN005 shipped:m2w: this quorum type needs a `quorum-resource`
+#> Fix      add `quorum-resource = "..."`, a resource of `Cluster Group`
 quorum m2w "quorum-resource = 'App'"
-#> error   SYN003   s.toml:3: `App` cannot be a witness
-#>         fix      a witness is a Physical Disk, a File Share Witness or a Cloud Witness
+#> Error    SYN003 s.toml:3: `App` cannot be a witness
+#> Fix      a witness is a Physical Disk, a File Share Witness or a Cloud Witness
 
 ## Keys of a later release are reported and do nothing
 scenario shipped:m2 <<'END'
@@ -118,12 +121,12 @@ change.windows-server = '2008 R2'
 change.cluster = { cluster-group-wait-delay = 5, group-dependency-timeout = 5, hang-recovery-action = 5 }
 END
 findings s.toml --only SYN011
-#> warning SYN011   s.toml:4: `cluster-group-wait-delay` has no effect on Windows Server 2008 R2
-#>         fix      it needs Windows Server 2012 or later; remove it, or correct `windows-server`
-#> warning SYN011   s.toml:4: `group-dependency-timeout` has no effect on Windows Server 2008 R2
-#>         fix      it needs Windows Server 2016 or later; remove it, or correct `windows-server`
-#> warning SYN011   s.toml:4: `hang-recovery-action = 5` has no effect on Windows Server 2008 R2
-#>         fix      it needs Windows Server 2012 or later; remove it, or correct `windows-server`
+#> Warning  SYN011 s.toml:4: `cluster-group-wait-delay` has no effect on Windows Server 2008 R2
+#> Fix      it needs Windows Server 2012 or later; remove it, or correct `windows-server`
+#> Warning  SYN011 s.toml:4: `group-dependency-timeout` has no effect on Windows Server 2008 R2
+#> Fix      it needs Windows Server 2016 or later; remove it, or correct `windows-server`
+#> Warning  SYN011 s.toml:4: `hang-recovery-action = 5` has no effect on Windows Server 2008 R2
+#> Fix      it needs Windows Server 2012 or later; remove it, or correct `windows-server`
 # The default of this release applies, which stops the machine; with 5 nothing would end the hang.
 scenario shipped:m3 "change.windows-server = '2008 R2'" "change.cluster.hang-recovery-action = 5" \
     "script = [{ at = '0s', do = 'service-hang', target = 'ClusSvc', node = 'N1' }]" "expect.by = [{ object = 'N1', state = 'Down', within = '80s' }]"
@@ -134,9 +137,9 @@ callboard run s.toml | head -1
 for release in '2008 R2' 2012; do
     check SYN011 shipped:stand-alone "change.sql-server = '$release'" "change.resource = [{ name = 'SQL Server', failure-condition-level = 3 }]"
 done
-#> warning SYN011   s.toml:4: `failure-condition-level` has no effect on SQL Server 2008 R2
-#>         fix      it needs SQL Server 2012 or later; remove it, or correct `sql-server`
-#> No errors. 0 warnings, 0 notes
+#> Warning  SYN011 s.toml:4: `failure-condition-level` has no effect on SQL Server 2008 R2
+#> Fix      it needs SQL Server 2012 or later; remove it, or correct `sql-server`
+#> NO ERRORS
 scenario shipped:stand-alone "change.sql-server = '2012'" "script = [{ at = '1s', do = 'service-hang', target = 'SQL Server' }]" \
     "expect.by = [{ object = 'SQL Server', state = 'Failed', at = '65s' }]"
 callboard run s.toml | head -1
@@ -150,18 +153,18 @@ change.timings.online = { 'Physical Disk' = '366d', 'IP Address' = '367d' }
 change.transfer = { package-size = '2 TB', link-speed = 10 }
 change.resource = [{ name = 'Disk S', folder = [{ path = 'S:\Packages', grant = [{ to = 'Everyone', rights = ['Wirte'] }] }] }]
 END
-#> error   SYN003   s.toml:3: `2` is not a valid value for `role`
-#>         fix      one of: 0 (None), 1 (Cluster), 3 (ClusterAndClient)
-#> error   SYN003   s.toml:5: this is not a valid timing
-#>         fix      a number of milliseconds, "5s", { uniform = ["3s", "8s"] } or { exponential = "5s" }, at most a year
-#> error   SYN003   s.toml:6: `2 TB` is not a valid amount
-#>         fix      1 to 1099511627776 B, or a text with one of the units B, KB, MB, GB
-#> error   SYN003   s.toml:6: `10` is outside the range of this key
-#>         fix      1000 to 10000000000000 bps, or a text with one of the units bps, Kbps, Mbps, Gbps
-#> error   SYN003   s.toml:7: `Wirte` is not a folder permission
-#>         fix      did you mean `Write`?
-#> error   SYN003   shipped:k2: `SQLG` is owned by `N1`, which is down
-#>         fix      set `owner-node` to a node that is up
+#> Error    SYN003 s.toml:3: `2` is not a valid value for `role`
+#> Fix      one of: 0 (None), 1 (Cluster), 3 (ClusterAndClient)
+#> Error    SYN003 s.toml:5: this is not a valid timing
+#> Fix      a number of milliseconds, "5s", { uniform = ["3s", "8s"] } or { exponential = "5s" }, at most a year
+#> Error    SYN003 s.toml:6: `2 TB` is not a valid amount
+#> Fix      1 to 1099511627776 B, or a text with one of the units B, KB, MB, GB
+#> Error    SYN003 s.toml:6: `10` is outside the range of this key
+#> Fix      1000 to 10000000000000 bps, or a text with one of the units bps, Kbps, Mbps, Gbps
+#> Error    SYN003 s.toml:7: `Wirte` is not a folder permission
+#> Fix      did you mean `Write`?
+#> Error    SYN003 shipped:k2: `SQLG` is owned by `N1`, which is down
+#> Fix      set `owner-node` to a node that is up
 
 ## Accounts need different names and known flags
 check SYN shipped:bare <<'END'
@@ -171,12 +174,12 @@ change.directory.account = [
     { name = 'CONTOSO\SVC-SQL' },
 ]
 END
-#> error   SYN005   s.toml:4: an account of the directory has no `name`
-#>         fix      set `name` to its sAMAccountName
-#> error   SYN003   s.toml:5: `TRUSTED_FOR_DELEGATON` is not a userAccountControl flag that callboard knows
-#>         fix      did you mean `TRUSTED_FOR_DELEGATION`?
-#> error   SYN003   s.toml:6: the account `SVC-SQL` is listed twice
-#>         fix      list each account once
+#> Error    SYN005 s.toml:4: an account of the directory has no `name`
+#> Fix      set `name` to its sAMAccountName
+#> Error    SYN003 s.toml:5: `TRUSTED_FOR_DELEGATON` is not a userAccountControl flag that callboard knows
+#> Fix      did you mean `TRUSTED_FOR_DELEGATION`?
+#> Error    SYN003 s.toml:6: the account `SVC-SQL` is listed twice
+#> Fix      list each account once
 
 ## Group sets need different names and roles, and must not wait for themselves
 cat > e.toml <<'END'
@@ -192,24 +195,24 @@ group-set = [
 affinity-rule = [{ name = 'Apart', type = 'DifferentNode' }, { name = 'apart' }]
 END
 findings e.toml --only SYN
-#> error   SYN005   e.toml:5: this group set has no `name`
-#>         fix      add `name = "..."`
-#> error   SYN003   e.toml:6: `Data` depends on itself
-#>         fix      remove one `depends-on` to break the cycle
-#> error   SYN003   e.toml:6: `g` is listed twice, but a role can be in only one group set
-#>         fix      remove one of the entries
-#> error   SYN003   e.toml:7: `Front` depends on itself
-#>         fix      remove one `depends-on` to break the cycle
-#> error   SYN006   e.toml:7: no group set is named `Cache`
-#>         fix      known: Data, Front, Alone
-#> error   SYN003   e.toml:8: `Alone` depends on itself
-#>         fix      remove one `depends-on` to break the cycle
-#> error   SYN003   e.toml:10: more than one affinity rule is named `Apart`
-#>         fix      give each a different name
-#> error   SYN005   e.toml:10: an affinity rule has no `type`
-#>         fix      one of: SameNode, DifferentNode, SameFaultDomain, DifferentFaultDomain
-#> error   SYN003   e.toml:10: more than one affinity rule is named `apart`
-#>         fix      give each a different name
+#> Error    SYN005 e.toml:5: this group set has no `name`
+#> Fix      add `name = "..."`
+#> Error    SYN003 e.toml:6: `Data` depends on itself
+#> Fix      remove one `depends-on` to break the cycle
+#> Error    SYN003 e.toml:6: `g` is listed twice, but a role can be in only one group set
+#> Fix      remove one of the entries
+#> Error    SYN003 e.toml:7: `Front` depends on itself
+#> Fix      remove one `depends-on` to break the cycle
+#> Error    SYN006 e.toml:7: no group set is named `Cache`
+#> Fix      known: Data, Front, Alone
+#> Error    SYN003 e.toml:8: `Alone` depends on itself
+#> Fix      remove one `depends-on` to break the cycle
+#> Error    SYN003 e.toml:10: more than one affinity rule is named `Apart`
+#> Fix      give each a different name
+#> Error    SYN005 e.toml:10: an affinity rule has no `type`
+#> Fix      one of: SameNode, DifferentNode, SameFaultDomain, DifferentFaultDomain
+#> Error    SYN003 e.toml:10: more than one affinity rule is named `apart`
+#> Fix      give each a different name
 
 ## A promise must say what holds and after what
 check SYN shipped:k2 <<'END' | grep -v 'see docs'
@@ -220,11 +223,11 @@ change.promise = [
     { client = 'C1', can = 'list-msdb', after = 'any-one-los' },
 ]
 END
-#> error   SYN005   s.toml:4: a promise needs `is` with either `resource` or `group`
-#> error   SYN005   s.toml:5: a promise needs `client` and `can` together
-#> error   SYN005   s.toml:6: a promise needs a `package` to load-msdb
-#> error   SYN003   s.toml:7: `any-one-los` is not a valid value for this key
-#>         fix      did you mean `any-one-loss`?
+#> Error    SYN005 s.toml:4: a promise needs `is` with either `resource` or `group`
+#> Error    SYN005 s.toml:5: a promise needs `client` and `can` together
+#> Error    SYN005 s.toml:6: a promise needs a `package` to load-msdb
+#> Error    SYN003 s.toml:7: `any-one-los` is not a valid value for this key
+#> Fix      did you mean `any-one-loss`?
 
 ## Rates need both times, a crew, and verbs that are faults
 check SYN shipped:k2 <<'END'
@@ -238,35 +241,35 @@ failure = [
     { do = 'fail', target = 'SSIS', mttf = '1h', mttr = '1h' },
 ]
 END
-#> error   SYN005   s.toml:4: the rates of nodes have only one of `mttf` and `mttr`
-#>         fix      set both the mean time to failure (`mttf`) and the mean time to repair (`mttr`)
-#> error   SYN003   s.toml:5: repairs need at least one crew
-#>         fix      set 1 or more, or remove the key so that every repair starts immediately
-#> error   SYN005   s.toml:7: the failure `dns-loss` has no `mttf`
-#>         fix      set its mean time to failure
-#> error   SYN003   s.toml:8: `singly` is not a repair mode
-#>         fix      use "together" to repair all targets at once, or "each" to repair them separately
-#> error   SYN003   s.toml:9: `pause` is not a fault
-#>         fix      one of: node-power-off, network-cut, witness-loss, service-kill, service-hang, dll-hang, disk-path-loss, disk-corrupt, ip-conflict, dns-loss, ad-loss, fail
-#> error   SYN002   s.toml:10: `fail` needs no repair, because it ends immediately
-#>         fix      remove `mttr`
+#> Error    SYN005 s.toml:4: the rates of nodes have only one of `mttf` and `mttr`
+#> Fix      set both the mean time to failure (`mttf`) and the mean time to repair (`mttr`)
+#> Error    SYN003 s.toml:5: repairs need at least one crew
+#> Fix      set 1 or more, or remove the key so that every repair starts immediately
+#> Error    SYN005 s.toml:7: the failure `dns-loss` has no `mttf`
+#> Fix      set its mean time to failure
+#> Error    SYN003 s.toml:8: `singly` is not a repair mode
+#> Fix      use "together" to repair all targets at once, or "each" to repair them separately
+#> Error    SYN003 s.toml:9: `pause` is not a fault
+#> Fix      one of: node-power-off, network-cut, witness-loss, service-kill, service-hang, dll-hang, disk-path-loss, disk-corrupt, ip-conflict, dns-loss, ad-loss, fail
+#> Error    SYN002 s.toml:10: `fail` needs no repair, because it ends immediately
+#> Fix      remove `mttr`
 check SYN shipped:k2 "change.rates = { mttf = 0, mttr = '1h' }"
-#> error   SYN003   s.toml:3: this is not a valid rate
-#>         fix      a mean such as "1000h", or { fixed = "4h" }, { uniform = ["3h", "8h"] }, { exponential = "4h" }, from a millisecond to ten thousand years
+#> Error    SYN003 s.toml:3: this is not a valid rate
+#> Fix      a mean such as "1000h", or { fixed = "4h" }, { uniform = ["3h", "8h"] }, { exponential = "4h" }, from a millisecond to ten thousand years
 
 ## A recurring package needs a schedule within the limits
 runs() { check SYN shipped:k2 "change.rates.package-run = [" "$@" "]"; }
 load="target = 'SSIS', package = 'Load'"
 runs "{ $load, lasts = { uniform = ['1d', '31d'] } },"
-#> error   SYN005   s.toml:4: a recurring package needs `every`
-#>         fix      set how often it starts (`every`) and how long it runs (`lasts`)
-#> error   SYN003   s.toml:4: this is not a valid duration for `lasts`
-#>         fix      a duration such as "1h", or { uniform = ["20min", "2h"] }, { exponential = "1h" }, from a millisecond to 30 days
+#> Error    SYN005 s.toml:4: a recurring package needs `every`
+#> Fix      set how often it starts (`every`) and how long it runs (`lasts`)
+#> Error    SYN003 s.toml:4: this is not a valid duration for `lasts`
+#> Fix      a duration such as "1h", or { uniform = ["20min", "2h"] }, { exponential = "1h" }, from a millisecond to 30 days
 runs "{ $load, every = '1s', lasts = '30d' }," "{ $load, every = '1s', lasts = '408000s' },"
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 runs "{ $load, every = '1s', lasts = '30d' }," "{ $load, every = '1s', lasts = '408001s' },"
-#> error   SYN008   s.toml:4: 3000001 packages would run at the same time; the limit is 3000000
-#>         fix      remove those that matter least
+#> Error    SYN008 s.toml:4: 3000001 packages would run at the same time; the limit is 3000000
+#> Fix      remove those that matter least
 
 ## A question of a lesson needs 2 to 8 choices, one explanation, and something to simulate
 # Writes a lesson whose question has the keys $1 and $2 choices.
@@ -277,15 +280,15 @@ lesson() {
     findings l.toml
 }
 for choices in 1 2 8 9; do lesson "scenario = 's.toml'\nclient = 'C1'" $choices; done
-#> error   SYN003   l.toml:5: a question needs 2 to 8 choices, each with a different result
-#> No errors. 0 warnings, 0 notes
-#> No errors. 0 warnings, 0 notes
-#> error   SYN003   l.toml:5: a question needs 2 to 8 choices, each with a different result
+#> Error    SYN003 l.toml:5: a question needs 2 to 8 choices, each with a different result
+#> NO ERRORS
+#> NO ERRORS
+#> Error    SYN003 l.toml:5: a question needs 2 to 8 choices, each with a different result
 lesson "scenario = 's.toml'\nclient = 'C1'\nat = '1s'" 2 none
-#> error   SYN003   l.toml:5: a question needs `scenario` with `client` or `state-of` (and `at`), or `table` with `case`
-#> error   SYN003   l.toml:5: exactly one choice must have `because`
+#> Error    SYN003 l.toml:5: a question needs `scenario` with `client` or `state-of` (and `at`), or `table` with `case`
+#>          SYN003 l.toml:5: exactly one choice must have `because`
 lesson "scenario = 's.toml'\nstate-of = 'N1'\nat = 'soon'" 2
-#> error   SYN003   l.toml:5: a question needs `scenario` with `client` or `state-of` (and `at`), or `table` with `case`
+#> Error    SYN003 l.toml:5: a question needs `scenario` with `client` or `state-of` (and `at`), or `table` with `case`
 
 ## A wrong timing that no resource uses gets a warning
 cat > estate.toml <<'END'
@@ -295,11 +298,12 @@ node = [{ name = 'N1' }]
 'Network Name' = 'nonsense'
 'SQL Server' = { uniform = ['2s', '1s'] }
 END
-callboard validate estate.toml | grep -E 'errors|SYN003'
-#> No errors. 3 warnings, 0 notes in estate.toml.
-#> warning SYN003   estate.toml:4: this is not a valid timing
-#> warning SYN003   estate.toml:5: this is not a valid timing
+callboard validate estate.toml | labelled Verdict Error Warning
+#> FIX NEEDED  the setup has 1 mistake to fix; no errors and 3 warnings in estate.toml
+#> Warning  SYN003 estate.toml:4: this is not a valid timing
+#> Warning  SYN003 estate.toml:5: this is not a valid timing
+#> Warning  CLU009 estate.toml:2: `N1` is the only node, so nothing can fail over
 sed -i "2a group = [{ name = 'G' }]\nresource = [{ name = 'R', type = 'network name', group = 'G' }]" estate.toml
-callboard validate estate.toml | grep SYN003
-#> error   SYN003   estate.toml:6: this is not a valid timing
-#> warning SYN003   estate.toml:7: this is not a valid timing
+callboard validate estate.toml | without_next | grep SYN003
+#> Error    SYN003 estate.toml:6: this is not a valid timing
+#> Warning  SYN003 estate.toml:7: this is not a valid timing

@@ -10,8 +10,8 @@ callboard validate a.toml b.toml --format github | grep ^::error | cut -d% -f1
 
 ## A scenario that says `step` for `script` is still read as a scenario
 check SYN shipped:bare "step = [{ at = '0s', do = 'witness-loss' }]"
-#> error   SYN002   s.toml:3: unknown key `step`
-#>         fix      allowed here: id, title, uses, sources, estate, horizon, script, choice, expect, lesson
+#> Error    SYN002 s.toml:3: unknown key `step`
+#> Fix      allowed here: id, title, uses, sources, estate, horizon, script, choice, expect, lesson
 
 ## An estate is not taken for a scenario, nor a scenario for an estate
 scenario shipped:bare
@@ -52,24 +52,24 @@ script = [
     { at = '0s', do = 'set', target = 'SQLH', property = 'priority', value = 1000 },
 ]
 END
-#> error   SYN003   s.toml:4: `soon` is not a duration
-#>         fix      for example "60s", "1.5s", "15min"
-#> error   SYN003   s.toml:4: `long` is not a duration
-#>         fix      for example "10min"
-#> error   SYN003   s.toml:5: `quickly` is not a way to start a node
-#>         fix      one of: normal, force-quorum, prevent-quorum, clear-quarantine
-#> error   SYN003   s.toml:6: `gently` is not a way to stop a node
-#>         fix      one of: cluster-service, shutdown
-#> error   SYN003   s.toml:7: `later` is not a failback option
-#>         fix      one of: no, immediate, policy
-#> error   SYN003   s.toml:8: `25:00` is not a time of day
-#>         fix      use "00:00" to "23:59", or add seconds as in "21:59:59.999"
-#> error   SYN003   s.toml:9: `mdsb` is not a package store
-#>         fix      did you mean `msdb`?
-#> error   SYN006   s.toml:10: no node, role or resource is named `SQLH`
-#>         fix      did you mean `SQLG`?
+#> Error    SYN003 s.toml:4: `soon` is not a duration
+#> Fix      for example "60s", "1.5s", "15min"
+#> Error    SYN003 s.toml:4: `long` is not a duration
+#> Fix      for example "10min"
+#> Error    SYN003 s.toml:5: `quickly` is not a way to start a node
+#> Fix      one of: normal, force-quorum, prevent-quorum, clear-quarantine
+#> Error    SYN003 s.toml:6: `gently` is not a way to stop a node
+#> Fix      one of: cluster-service, shutdown
+#> Error    SYN003 s.toml:7: `later` is not a failback option
+#> Fix      one of: no, immediate, policy
+#> Error    SYN003 s.toml:8: `25:00` is not a time of day
+#> Fix      use "00:00" to "23:59", or add seconds as in "21:59:59.999"
+#> Error    SYN003 s.toml:9: `mdsb` is not a package store
+#> Fix      did you mean `msdb`?
+#> Error    SYN006 s.toml:10: no node, role or resource is named `SQLH`
+#> Fix      did you mean `SQLG`?
 check SYN shipped:k2 "script = [{ at = '0s', target = 'N1' }]" | tail -1
-#>         fix      say what happens, for example `do = "node-power-off"`
+#> Fix      say what happens, for example `do = "node-power-off"`
 
 ## A cut needs a target or two known sides, and only sides can be cut one way
 check SYN shipped:k2 <<'END'
@@ -83,20 +83,20 @@ script = [
     { at = '0s', do = 'network-cut', between = ['N1', 'West'] },
 ]
 END
-#> error   SYN005   s.toml:4: `network-cut` needs the key `target`
-#>         fix      name a network, a node, or the two sides in `between`
-#> error   SYN006   s.toml:5: no network or node is named `N3`
-#>         fix      did you mean `N1`?
-#> error   SYN006   s.toml:6: no network is named `Private`
-#>         fix      known: Cluster Network 1
-#> error   SYN003   s.toml:7: `one-way` does not fit this cut
-#>         fix      with `between`, `one-way` means that only the first side stops hearing the second
-#> error   SYN003   s.toml:8: `both-ways` does not fit this cut
-#>         fix      with `between`, `one-way` means that only the first side stops hearing the second
-#> error   SYN003   s.toml:9: `between` names 3 sides
-#>         fix      name two sides: `between = ["N1", ["N2", "N3"]]`
-#> error   SYN006   s.toml:10: no node or site is named `West`
-#>         fix      known: N1, N2
+#> Error    SYN005 s.toml:4: `network-cut` needs the key `target`
+#> Fix      name a network, a node, or the two sides in `between`
+#> Error    SYN006 s.toml:5: no network or node is named `N3`
+#> Fix      did you mean `N1`?
+#> Error    SYN006 s.toml:6: no network is named `Private`
+#> Fix      known: Cluster Network 1
+#> Error    SYN003 s.toml:7: `one-way` does not fit this cut
+#> Fix      with `between`, `one-way` means that only the first side stops hearing the second
+#> Error    SYN003 s.toml:8: `both-ways` does not fit this cut
+#> Fix      with `between`, `one-way` means that only the first side stops hearing the second
+#> Error    SYN003 s.toml:9: `between` names 3 sides
+#> Fix      name two sides: `between = ["N1", ["N2", "N3"]]`
+#> Error    SYN006 s.toml:10: no node or site is named `West`
+#> Fix      known: N1, N2
 
 ## A service is named by its resource, or with a node that has it
 check SYN shipped:k2 <<'END'
@@ -107,12 +107,12 @@ script = [
     { at = '0s', do = 'service-hang', target = 'Spooler', node = 'N2' },
 ]
 END
-#> error   SYN005   s.toml:5: `service-kill` needs the key `node`
-#>         fix      add the node that runs the service, or name its cluster resource instead
-#> error   SYN006   s.toml:6: no resource is named `SISS`
-#>         fix      did you mean `SSIS`?
-#> error   SYN006   s.toml:7: no service is named `Spooler`
-#>         fix      known: MsDtsServer130
+#> Error    SYN005 s.toml:5: `service-kill` needs the key `node`
+#> Fix      add the node that runs the service, or name its cluster resource instead
+#> Error    SYN006 s.toml:6: no resource is named `SISS`
+#> Fix      did you mean `SSIS`?
+#> Error    SYN006 s.toml:7: no service is named `Spooler`
+#> Fix      known: MsDtsServer130
 
 ## An edit needs a key without a leading backslash, or a full path with a node only if it is local
 check SYN shipped:k2 <<'END'
@@ -122,12 +122,12 @@ script = [
     { at = '0s', do = 'file-edit', target = 'a.xml' },
 ]
 END
-#> error   SYN003   s.toml:4: the key begins with a backslash
-#>         fix      write it relative to HKEY_LOCAL_MACHINE
-#> error   SYN003   s.toml:5: a file on shared storage does not belong to a node
-#>         fix      remove `node`
-#> error   SYN003   s.toml:6: `a.xml` is not the full path of a file
-#>         fix      start with the drive letter
+#> Error    SYN003 s.toml:4: the key begins with a backslash
+#> Fix      write it relative to HKEY_LOCAL_MACHINE
+#> Error    SYN003 s.toml:5: a file on shared storage does not belong to a node
+#> Fix      remove `node`
+#> Error    SYN003 s.toml:6: `a.xml` is not the full path of a file
+#> Fix      start with the drive letter
 
 ## A script has at most eight settings
 cat > e.toml <<'END'
@@ -137,8 +137,8 @@ END
 set -- $(seq 9)
 for seconds; do shift && set -- "$@" "do = 'set', target = 'cluster', property = 'quarantine-duration', value = $seconds"; done
 check SYN e.toml "$(steps "$@")"
-#> error   SYN008   s.toml:12: the script has more than 8 `set` steps
-#>         fix      split the scenario
+#> Error    SYN008 s.toml:12: the script has more than 8 `set` steps
+#> Fix      split the scenario
 
 ## An expected state must be one that its object can have
 check SYN shipped:k2 <<'END'
@@ -153,22 +153,22 @@ expect.never = [
     { object = 'N1', state = 'Paused (Drained)' },
 ]
 END
-#> error   SYN005   s.toml:4: an expectation of `never` needs an `object` and a `state`
-#>         fix      see docs/scenario.md
-#> error   SYN006   s.toml:5: no node, role or resource is named `SQLH`
-#>         fix      did you mean `SQLG`?
-#> error   SYN003   s.toml:6: `Up` is not a valid state for this object
-#>         fix      one of: Online, PartialOnline, Offline, Failed, Pending
-#> error   SYN006   s.toml:7: no node is named `N3`
-#>         fix      did you mean `N1`?
-#> error   SYN003   s.toml:8: only a clustered SSIS service has a configuration to check
-#>         fix      remove the part in parentheses
-#> error   SYN003   s.toml:9: `broken` is not a configuration status
-#>         fix      one of: wrong configuration, any configuration, as-intended, wrong-file, wrong-values, defaults, default-file, unknown
-#> error   SYN003   s.toml:10: the node state `Up` cannot have an owner node
-#>         fix      remove the `@` and the name after it
-#> error   SYN003   s.toml:11: `Drained` is not a node status
-#>         fix      one of: Normal, Isolated, Quarantined, DrainInProgress, DrainCompleted, DrainFailed, AvoidPlacement
+#> Error    SYN005 s.toml:4: an expectation of `never` needs an `object` and a `state`
+#> Fix      see docs/scenario.md
+#> Error    SYN006 s.toml:5: no node, role or resource is named `SQLH`
+#> Fix      did you mean `SQLG`?
+#> Error    SYN003 s.toml:6: `Up` is not a valid state for this object
+#> Fix      one of: Online, PartialOnline, Offline, Failed, Pending
+#> Error    SYN006 s.toml:7: no node is named `N3`
+#> Fix      did you mean `N1`?
+#> Error    SYN003 s.toml:8: only a clustered SSIS service has a configuration to check
+#> Fix      remove the part in parentheses
+#> Error    SYN003 s.toml:9: `broken` is not a configuration status
+#> Fix      one of: wrong configuration, any configuration, as-intended, wrong-file, wrong-values, defaults, default-file, unknown
+#> Error    SYN003 s.toml:10: the node state `Up` cannot have an owner node
+#> Fix      remove the `@` and the name after it
+#> Error    SYN003 s.toml:11: `Drained` is not a node status
+#> Fix      one of: Normal, Isolated, Quarantined, DrainInProgress, DrainCompleted, DrainFailed, AvoidPlacement
 
 ## Other expectations need their keys, and names and words that exist
 check SYN shipped:k2 <<'END' | grep -v 'see docs'
@@ -186,22 +186,22 @@ outage = [
 event = [{ id = 1135 }]
 votes = ['N1', 'N3']
 END
-#> error   SYN005   s.toml:4: an expectation of `by` needs either `at` or `within`
-#> error   SYN005   s.toml:6: an expectation of `client` needs `at`, `client` and `verdict`
-#> error   SYN006   s.toml:7: no client is named `C2`
-#>         fix      did you mean `C1`?
-#> error   SYN003   s.toml:7: `alowed` is not a valid value for this key
-#>         fix      did you mean `allowed`?
-#> error   SYN005   s.toml:10: an expectation of `outage` needs an `object`
-#> error   SYN006   s.toml:11: no resource is named `SISS`
-#>         fix      did you mean `SSIS`?
-#> error   SYN003   s.toml:11: `soon` is not a duration
-#>         fix      for example "60s", "1.5s", "15min"
-#> error   SYN005   s.toml:12: an expectation of `outage` needs a `from` with its `to`
-#> error   SYN005   s.toml:14: an expectation of `event` needs an `id` and a `node`
-#>         fix      for example { id = 1135, node = "N1" }
-#> error   SYN006   s.toml:15: no node is named `N3`
-#>         fix      did you mean `N1`?
+#> Error    SYN005 s.toml:4: an expectation of `by` needs either `at` or `within`
+#> Error    SYN005 s.toml:6: an expectation of `client` needs `at`, `client` and `verdict`
+#> Error    SYN006 s.toml:7: no client is named `C2`
+#> Fix      did you mean `C1`?
+#> Error    SYN003 s.toml:7: `alowed` is not a valid value for this key
+#> Fix      did you mean `allowed`?
+#> Error    SYN005 s.toml:10: an expectation of `outage` needs an `object`
+#> Error    SYN006 s.toml:11: no resource is named `SISS`
+#> Fix      did you mean `SSIS`?
+#> Error    SYN003 s.toml:11: `soon` is not a duration
+#> Fix      for example "60s", "1.5s", "15min"
+#> Error    SYN005 s.toml:12: an expectation of `outage` needs a `from` with its `to`
+#> Error    SYN005 s.toml:14: an expectation of `event` needs an `id` and a `node`
+#> Fix      for example { id = 1135, node = "N1" }
+#> Error    SYN006 s.toml:15: no node is named `N3`
+#> Fix      did you mean `N1`?
 
 ## A node may be called Witness, and is then the one that `votes` means
 cat > e.toml <<'END'
@@ -214,36 +214,37 @@ callboard run s.toml | head -1
 
 ## A choice needs all its keys and a known kind
 check SYN shipped:bare "choice = [{ number = 0, what = 'placement' }, { number = 1, what = 'placment', takes = 0 }]"
-#> error   SYN005   s.toml:3: a choice needs `number`, `what` and `takes`
-#>         fix      see docs/scenario.md
-#> error   SYN003   s.toml:3: no random choice is named `placment`
-#>         fix      did you mean `placement`?
+#> Error    SYN005 s.toml:3: a choice needs `number`, `what` and `takes`
+#> Fix      see docs/scenario.md
+#> Error    SYN003 s.toml:3: no random choice is named `placment`
+#> Fix      did you mean `placement`?
 
 ## The horizon is a time from the last step up to 100 years
 for horizon in 1min 59s 100years soon; do
     check SYN shipped:bare "horizon = '$horizon'" "script = [{ at = '1min', do = 'pause', target = 'N1' }]"
 done
-#> No errors. 0 warnings, 0 notes
-#> error   SYN003   s.toml:3: a step or expectation at 60 s is after the horizon (59 s)
-#>         fix      set `horizon` to a time after the last step and expectation
-#> No errors. 0 warnings, 0 notes
-#> error   SYN003   s.toml:3: `soon` is not a duration
-#>         fix      for example "10min"
+#> NO ERRORS
+#> Error    SYN003 s.toml:3: a step or expectation at 60 s is after the horizon (59 s)
+#> Fix      set `horizon` to a time after the last step and expectation
+#> NO ERRORS
+#> Error    SYN003 s.toml:3: `soon` is not a duration
+#> Fix      for example "10min"
 
 ## Healing one network leaves another cut
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }, { name = 'N2' }]\nnetwork = [{ name = 'Public' }, { name = 'Private', role = 1 }]\n" > e.toml
-callboard what-if e.toml network-cut Public then network-heal on=Private | head -1
-#> If network "Public" fails and network "Private" is back, no role is interrupted.
+callboard what-if e.toml network-cut Public then network-heal on=Private | labelled Verdict Caution Problem Outage
+#> YES  the cluster survives if network Public fails and network Private is back
+#> Outage   no role is interrupted
 
 ## `target` beside `targets` gets a warning
 check SYN shipped:k2 "change.rates.failure = [{ do = 'fail', target = 'Nonsense', targets = ['SSIS'], mttf = '1h' }]"
-#> warning SYN002   s.toml:3: `target` is ignored, because the failure has `targets`
-#>         fix      put every name into `targets`
+#> Warning  SYN002 s.toml:3: `target` is ignored, because the failure has `targets`
+#> Fix      put every name into `targets`
 
 ## An acknowledgment in small letters is told that it does not apply to an error
 check SYN shipped:bare "change.resource = [{ name = 'Files', type = 'Network Name', group = 'G' }]" "change.acknowledge = [{ rule = 'clu016', reason = 'x' }]"
-#> note    SYN012   s.toml:4: the acknowledgment of clu016 does not apply to an error
-#>         fix      you can acknowledge only warnings; fix the error, or skip the rule with --ignore
+#> Note     SYN012 s.toml:4: the acknowledgment of clu016 does not apply to an error
+#> Fix      you can acknowledge only warnings; fix the error, or skip the rule with --ignore
 
 ## A failure without a rate, a step without a verb and a cut with one side are each named for what they lack
 check SYN shipped:k2 <<'END'
@@ -251,9 +252,9 @@ change.rates.failure = [{ do = 'fail', target = 'SSIS' }]
 script = [{ at = 0, target = 'N1' }, { at = 0, do = 'network-cut', between = ['N1'] }]
 expect.by = [{ object = 'N1', state = 'Up', within = 'soon' }]
 END
-#> error   SYN005   s.toml:3: the failure `fail SSIS` has no `mttf`
-#>         fix      set its mean time to failure
-#> error   SYN005   s.toml:4: a step needs the key `do`
-#>         fix      say what happens, for example `do = "node-power-off"`
-#> error   SYN003   s.toml:4: `between` names only one side
-#>         fix      name two sides: `between = ["N1", ["N2", "N3"]]`
+#> Error    SYN005 s.toml:3: the failure `fail SSIS` has no `mttf`
+#> Fix      set its mean time to failure
+#> Error    SYN005 s.toml:4: a step needs the key `do`
+#> Fix      say what happens, for example `do = "node-power-off"`
+#> Error    SYN003 s.toml:4: `between` names only one side
+#> Fix      name two sides: `between = ["N1", ["N2", "N3"]]`

@@ -2,8 +2,8 @@
 
 # The findings of `validate` with their fixes, without the summary. Lines of shipped files move, so they are left out.
 findings() {
-    callboard validate "$@" | sed -e '1{/^No errors. 0 warnings, 0 notes/{s/ in .*//;b};/^[0-9N].* notes\? in /d}' \
-        -e '/^$/d; /^To do:/d; /^Only files were checked/d; /^\[exit 1\]/d; s/\(shipped:[^: ]*\):[0-9]*/\1/'
+    callboard validate "$@" | without_next | sed -e '1{/^NO ERRORS  [^,]*$/{s/  .*//;b};/^[0-9A-Z ]*  /d}' \
+        -e '/^\[exit 1\]/d; s/\(shipped:[^: ]*\):[0-9]*/\1/'
 }
 
 # Writes s.toml, a scenario about an estate. Its lines, from line 3 on, are the further arguments, or else standard input.
@@ -14,6 +14,9 @@ scenario() {
 
 # What some rules find in such a scenario: `check RULES ESTATE [LINE...]`.
 check() { rules=$1 && shift && scenario "$@" && findings s.toml --only "$rules"; }
+
+# The notes of some rules in s.toml with their fixes. Beside a warning or an error, the answer only lists their codes.
+notes() { callboard validate s.toml --only "$1" --show sources | sed -n '/^info\[/,/^$/{/^info/p; /--> s.toml/p; /= help/p;}'; }
 
 # The other places that the findings of some rules in s.toml point to.
 labels() { callboard validate s.toml --only "$1" -v | sed -n 's/^ *| *[-^][-^]* //p'; }

@@ -3,8 +3,8 @@
 ## Only a package folder on another server is a double hop, not one on a node or on the role's own name
 configuration c.xml server=SQLV1 'store=\\N1\ssis' 'store=\\isv1.contoso.example\ssis' 'store=\\SQLV1\ssis'
 check DEL002 shipped:k2d "change.resource = [{ name = 'Disk P', file = [{ path = 'P:\SSIS\MsDtsSrvr.ini.xml', from = 'c.xml' }] }]"
-#> warning DEL002   c.xml:6: users on C1 cannot open the packages in `\\SQLV1\ssis`: `SSIS` cannot pass credentials to `sqlv1` (double hop)
-#>         fix      use a folder on a shared disk of the role, or run Management Studio on the node that owns SSIS
+#> Warning  DEL002 c.xml:6: users on C1 cannot open the packages in `\\SQLV1\ssis`: `SSIS` cannot pass credentials to `sqlv1` (double hop)
+#> Fix      use a folder on a shared disk of the role, or run Management Studio on the node that owns SSIS
 
 ## Outside the cluster, only a remote client of a node with SSIS meets the double hop
 check DEL001 shipped:stand-alone <<'END'
@@ -15,23 +15,23 @@ change.client = [
     { name = 'Astray', connects-to = 'N3' },
 ]
 END
-#> warning DEL001   s.toml:5: users on C1 cannot manage packages in msdb: SSIS on `N1` cannot pass credentials to `SQL Server` (double hop)
-#>         fix      run Management Studio on that node, or connect to an SSIS service on the client computer
+#> Warning  DEL001 s.toml:5: users on C1 cannot manage packages in msdb: SSIS on `N1` cannot pass credentials to `SQL Server` (double hop)
+#> Fix      run Management Studio on that node, or connect to an SSIS service on the client computer
 
 ## Beside the right server, other servers are allowed, but not a node, the computer itself or an empty name
 configuration c.xml 'server=TCP:sqlv1.contoso.example' server=REPORTS server=192.0.2.10 server=N2 'server=(local)' 'server= '
-check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'SQL Server', instance-name = 'mssqlserver' }]" | grep -v '^ *fix'
-#> error   SSIS015  c.xml:6: `ServerName` `N2` is the node `N2`, which does not move with SQL Server; expected `SQLV1`
-#> error   SSIS015  c.xml:7: `ServerName` `(local)` means the node that runs SSIS; expected `SQLV1`
-#> error   SSIS015  c.xml:8: `ServerName` is empty; expected `SQLV1`
+check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'SQL Server', instance-name = 'mssqlserver' }]" | grep -v ^Fix
+#> Error    SSIS015 c.xml:6: `ServerName` `N2` is the node `N2`, which does not move with SQL Server; expected `SQLV1`
+#> Error    SSIS015 c.xml:7: `ServerName` `(local)` means the node that runs SSIS; expected `SQLV1`
+#> Error    SSIS015 c.xml:8: `ServerName` is empty; expected `SQLV1`
 
 ## The address of SQL Server is a warning, any other address of the cluster an error
 configuration c.xml server=192.0.2.10 server=192.0.2.11
 check SSIS015 shipped:k2 "change.resource = [$OWN_FILE, { name = 'Backup IP', type = 'IP Address', group = 'SQLG', address = '192.0.2.11' }]"
-#> error   SSIS015  c.xml:4: `ServerName` `192.0.2.11` is not the SQL Server that SSIS serves; expected `SQLV1`
-#>         fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
-#> warning SSIS015  c.xml:3: `ServerName` `192.0.2.10` is the IP address of SQL Server, not its name; expected `SQLV1`
-#>         fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
+#> Error    SSIS015 c.xml:4: `ServerName` `192.0.2.11` is not the SQL Server that SSIS serves; expected `SQLV1`
+#> Fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
+#> Warning  SSIS015 c.xml:3: `ServerName` `192.0.2.10` is the IP address of SQL Server, not its name; expected `SQLV1`
+#> Fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
 
 ## UseNetworkName helps a dot only if the name is that of SQL Server
 configuration c.xml server=.
@@ -42,14 +42,14 @@ change.resource = [
     { name = 'SSIS', use-network-name = 1 },
 ]
 END
-#> error   SSIS015  c.xml:3: `ServerName` `.` means the node that runs SSIS; expected `SQLV1`
-#>         fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
+#> Error    SSIS015 c.xml:3: `ServerName` `.` means the node that runs SSIS; expected `SQLV1`
+#> Fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
 
 ## A configuration without a folder for SQL Server is an error
 configuration c.xml 'store=S:\Packages'
 check SSIS015 shipped:k2 "change.resource = [$OWN_FILE]"
-#> error   SSIS015  c.xml:1: the configuration file has no `SqlServerFolder`, so nobody can reach msdb through SSIS
-#>         fix      add a folder whose `ServerName` is `SQLV1`
+#> Error    SSIS015 c.xml:1: the configuration file has no `SqlServerFolder`, so nobody can reach msdb through SSIS
+#> Fix      add a folder whose `ServerName` is `SQLV1`
 
 ## Outside the cluster, a local name is corrected to the clustered instance that it names
 configuration c.xml 'server=.\DWH' 'server=.\TEST'
@@ -61,41 +61,47 @@ change.node = [
 ]
 change.resource = [{ name = 'DWH', type = 'SQL Server', group = 'SQLG', virtual-server-name = 'SQLV2', instance-name = 'DWH' }]
 END
-#> error   SSIS015  c.xml:3: `ServerName` `.\DWH` points to `N1`, which has no service `MSSQL$DWH`
-#>         fix      set `ServerName` to `SQLV2\DWH`, then restart the SSIS service
-#> error   SSIS015  c.xml:4: `ServerName` `.\TEST` points to `N1`, which has no service `MSSQL$TEST`
-#>         fix      list one folder for each instance, with its network name, then restart the SSIS service
-#> Unknown: `service` was not read (needed by SSIS002)
+#> Error    SSIS015 c.xml:3: `ServerName` `.\DWH` points to `N1`, which has no service `MSSQL$DWH`
+#> Fix      set `ServerName` to `SQLV2\DWH`, then restart the SSIS service
+#> Error    SSIS015 c.xml:4: `ServerName` `.\TEST` points to `N1`, which has no service `MSSQL$TEST`
+#> Fix      list one folder for each instance, with its network name, then restart the SSIS service
+#> Unknown  1 rule could not be checked in full, for lack of facts (--show skipped)
+#>          to read it, get the collector, run it on a node, and import its file:
+#>            callboard import --collector -o collect.ps1
+#>            .\collect.ps1 -All
 findings s.toml --only SSIS002 --show skipped
-#> No errors. 0 warnings, 0 notes
-#> Unknown: `service` was not read (needed by SSIS002)
+#> NO ERRORS
+#> Unknown  1 rule could not be checked in full, for lack of facts (--show skipped)
+#>          to read it, get the collector, run it on a node, and import its file:
+#>            callboard import --collector -o collect.ps1
+#>            .\collect.ps1 -All
 #> not checked:
 #>   SSIS002  unknown          N3: `service` was not read
 
 ## Outside the cluster, an empty entry and other values leave SSIS with the file that setup installed
 registry n1.reg "$SSIS_KEY" '"Log"="S:\\Logs\\ssis.log"' "$ENTRY" '@=""'
-check SSIS012,SSIS015 shipped:k2-before "change.node = [{ name = 'N1', registry = 'n1.reg' }]" | grep -v '^ *fix'
-#> error   SSIS015  shipped:k2/shipped-default.ini.xml: `ServerName` `.` points to `N1`, which has no service `MSSQLSERVER`
-#> error   SSIS015  shipped:k2/shipped-default.ini.xml: `ServerName` `.` points to `N2`, which has no service `MSSQLSERVER`
+check SSIS012,SSIS015 shipped:k2-before "change.node = [{ name = 'N1', registry = 'n1.reg' }]" | grep -v ^Fix
+#> Error    SSIS015 shipped:k2/shipped-default.ini.xml: `ServerName` `.` points to `N1`, which has no service `MSSQLSERVER`
+#> Error    SSIS015 shipped:k2/shipped-default.ini.xml: `ServerName` `.` points to `N2`, which has no service `MSSQLSERVER`
 
 ## A wrong store path beside a right one is only a warning
 configuration c.xml server=SQLV1 'store=S:\Packages' 'store=S:Packages' 'store="S:\Packages"' 'store= ' 'store=\\?\UNC\FS1\ssis' 'store=C:\ClusterStorage'
 check SSIS016 shipped:k2 "change.resource = [$OWN_FILE]"
-#> warning SSIS016  c.xml:5: `StorePath` `S:Packages` is relative, because it has no backslash after the drive letter
-#>         fix      set `StorePath` to `S:\Packages`, then restart the SSIS resource
-#> warning SSIS016  c.xml:6: `StorePath` `"S:\Packages"` contains quotation marks
-#>         fix      set `StorePath` to `S:\Packages`, then restart the SSIS resource
-#> warning SSIS016  c.xml:7: `StorePath` is empty
-#>         fix      set `StorePath` to a full path on a shared disk of the role, then restart the SSIS resource
-#> warning SSIS016  c.xml:8: `StorePath` `\\?\UNC\FS1\ssis` is a network path, which Microsoft's procedure does not cover
-#>         fix      set `StorePath` to `S:\Packages`, then restart the SSIS resource
+#> Warning  SSIS016 c.xml:5: `StorePath` `S:Packages` is relative, because it has no backslash after the drive letter
+#> Fix      set `StorePath` to `S:\Packages`, then restart the SSIS resource
+#> Warning  SSIS016 c.xml:6: `StorePath` `"S:\Packages"` contains quotation marks
+#> Fix      set `StorePath` to `S:\Packages`, then restart the SSIS resource
+#> Warning  SSIS016 c.xml:7: `StorePath` is empty
+#> Fix      set `StorePath` to a full path on a shared disk of the role, then restart the SSIS resource
+#> Warning  SSIS016 c.xml:8: `StorePath` `\\?\UNC\FS1\ssis` is a network path, which Microsoft's procedure does not cover
+#> Fix      set `StorePath` to `S:\Packages`, then restart the SSIS resource
 
 ## A folder without a store path is reported once, as a damaged file
 configuration c.xml server=SQLV1 store=
 sed -i 's|<StorePath></StorePath>||' c.xml
 check SSIS016,SSIS021 shipped:k2 "change.resource = [$OWN_FILE]"
-#> error   SSIS021  c.xml:4: a folder has no `<StorePath>`
-#>         fix      add `<StorePath>`
+#> Error    SSIS021 c.xml:4: a folder has no `<StorePath>`
+#> Fix      add `<StorePath>`
 
 ## The package folder is found in any letter case, and proposed only if there is just one
 configuration c.xml server=SQLV1 'store=D:\Packages' 'store=S:\PACKAGES'
@@ -104,22 +110,27 @@ with_folders() {
         "folder = [{ path = 's:\packages' }, $1]"
 }
 with_folders
-#> warning SSIS016  c.xml:4: `StorePath` `D:\Packages` is on a local disk (no clustered disk has `D:` among its volumes), so the packages do not fail over
-#>         fix      set `StorePath` to `s:\packages`, then restart the SSIS resource
+#> Warning  SSIS016 c.xml:4: `StorePath` `D:\Packages` is on a local disk (no clustered disk has `D:` among its volumes), so the packages do not fail over
+#> Fix      set `StorePath` to `s:\packages`, then restart the SSIS resource
 with_folders "{ path = 'S:\Old\Packages' }"
-#> warning SSIS016  c.xml:4: `StorePath` `D:\Packages` is on a local disk (no clustered disk has `D:` among its volumes), so the packages do not fail over
-#>         fix      set `StorePath` to a full path on a shared disk of the role, then restart the SSIS resource
+#> Warning  SSIS016 c.xml:4: `StorePath` `D:\Packages` is on a local disk (no clustered disk has `D:` among its volumes), so the packages do not fail over
+#> Fix      set `StorePath` to a full path on a shared disk of the role, then restart the SSIS resource
 
 ## A package folder is not called missing on a disk that lists no folders
 configuration c.xml server=SQLV1 'store=T:\Packages'
 check SSIS013 shipped:k2 "change.resource = [{ name = 'Disk T', type = 'Physical Disk', group = 'SQLG', volumes = ['T'] }," \
     "{ name = 'Disk S', file = [{ path = 'S:\SSIS\MsDtsSrvr.ini.xml', from = 'c.xml' }], unset = ['folder'] }]"
-#> No errors. 0 warnings, 0 notes
-#> Unknown: the estate lists no folders on the disks of its role (needed by SSIS013)
+#> NO ERRORS
+#> Unknown  1 rule could not be checked in full, for lack of facts (--show skipped)
+#>          to read it, get the collector, run it on a node, and import its file:
+#>            callboard import --collector -o collect.ps1
+#>            .\collect.ps1 -All
 configuration c.xml server=SQLV1 'store=T:\Packages' 'store=T:\Archive'
 findings s.toml --only SSIS007,SSIS016
-#> error   SSIS007  shipped:k2: `SSIS` can start before `Disk T`, which holds its packages
-#>         fix      add `Disk T` to the dependencies of SSIS
+#> Error    SSIS007 shipped:k2: `SSIS` can start before `Disk T`, which holds its packages
+#> Fix      add `Disk T` to the dependencies of SSIS
+findings s.toml --only SSIS013 --show skipped | tail -1
+#>   SSIS013  unknown          SSIS: the estate lists no folders on the disks of its role
 
 ## With two SSIS services in one role, neither is pointed at the other's file or folder
 configuration c.xml server=SQLV1 'store=D:\Old'
@@ -130,11 +141,14 @@ check SSIS016,SSIS017 shipped:k2 <<END
 change.node = [{ name = 'N1', registry = 'n1.reg', $services }, { name = 'N2', registry = 'n2.reg', $services }]
 change.resource = [$OWN_FILE, { name = 'SSIS 2014', type = 'Generic Service', group = 'SQLG', service-name = 'MsDtsServer120' }]
 END
-#> error   SSIS017  n1.reg:3: no node has the registry entry `SOFTWARE\Microsoft\Microsoft SQL Server\120\SSIS\ServiceConfigFile`, so SSIS loads each node's local configuration file
-#>         fix      set the entry to the full path of the file on the shared disk on every node
-#> error   SSIS016  c.xml:4: `StorePath` `D:\Old` is on a local disk (no clustered disk has `D:` among its volumes), so the packages do not fail over
-#>         fix      set `StorePath` to a full path on a shared disk of the role, then restart the SSIS resource
-#> Unknown: its configuration file is not in the estate (needed by SSIS016)
+#> Error    SSIS017 n1.reg:3: no node has the registry entry `SOFTWARE\Microsoft\Microsoft SQL Server\120\SSIS\ServiceConfigFile`, so SSIS loads each node's local configuration file
+#> Fix      set the entry to the full path of the file on the shared disk on every node
+#> Error    SSIS016 c.xml:4: `StorePath` `D:\Old` is on a local disk (no clustered disk has `D:` among its volumes), so the packages do not fail over
+#> Fix      set `StorePath` to a full path on a shared disk of the role, then restart the SSIS resource
+#> Unknown  1 rule could not be checked in full, for lack of facts (--show skipped)
+#>          to read it, get the collector, run it on a node, and import its file:
+#>            callboard import --collector -o collect.ps1
+#>            .\collect.ps1 -All
 findings s.toml --only SSIS016 --show skipped | tail -1
 #>   SSIS016  unknown          SSIS 2014: its configuration file is not in the estate
 
@@ -144,32 +158,33 @@ with_rights() {
         "grant = [{ to = 'CONTOSO\OPS', rights = [$1] }, { to = 'NT SERVICE\MsDtsServer130', rights = ['Read'] }]" | grep -v 'service account\|grant both'
 }
 with_rights "'List Folders', 'Write'"
-#> note    SSIS014  s.toml:7: `CONTOSO\dba` can list and save packages in `S:\Packages`, but cannot open them
-#>         fix      grant Read too, although Microsoft's procedure does not mention it
+#> Note     SSIS014 s.toml:7: `CONTOSO\dba` can list and save packages in `S:\Packages`, but cannot open them
+#> Fix      grant Read too, although Microsoft's procedure does not mention it
 with_rights "'List Folders', 'Read'" "change.client = [{ name = 'C1', remove = true }]"
-#> error   SSIS014  s.toml:7: nobody can save packages in `S:\Packages`: no account has both List Folders and Write
-#>         fix      grant List Folders, Read and Write on the folder to a domain group of the users
+#> Error    SSIS014 s.toml:7: nobody can save packages in `S:\Packages`: no account has both List Folders and Write
+#> Fix      grant List Folders, Read and Write on the folder to a domain group of the users
+#> Note     SSIS014 (-v)
 
 ## Configuration files side by side are compared without the one that can't be read, which is reported once
 configuration a.ini.xml server=SQLV1
 configuration b.ini.xml server=SQLV1 server=SQLV2
 echo '<DtsServiceConfiguration>' > c.ini.xml
-findings a.ini.xml b.ini.xml c.ini.xml | grep -v '^ *fix'
-#> error   SSIS021  c.ini.xml:1: `<DtsServiceConfiguration>` is not closed
-#> warning SSIS032  a.ini.xml:1: the SSIS configuration of `a.ini.xml` does not list `SQLV2`, but that of `b.ini.xml` does
-#> Unknown: whether the file fits its cluster; check the estate that names it
+findings a.ini.xml b.ini.xml c.ini.xml | grep -v ^Fix
+#> Error    SSIS021 c.ini.xml:1: `<DtsServiceConfiguration>` is not closed
+#> Warning  SSIS032 a.ini.xml:1: the SSIS configuration of `a.ini.xml` does not list `SQLV2`, but that of `b.ini.xml` does
+#> Unknown  whether the file fits its cluster; check the estate that names it
 registry a.reg "$SSIS_KEY" 'Version=13'
 findings a.ini.xml a.reg --only SYN
-#> error   SYN010   a.reg:3: `Version=13` is neither a key nor a value
-#>         fix      write a key as `[HKEY_LOCAL_MACHINE\...]`, and a value as `"name"=data` or `@=data`
+#> Error    SYN010 a.reg:3: `Version=13` is neither a key nor a value
+#> Fix      write a key as `[HKEY_LOCAL_MACHINE\...]`, and a value as `"name"=data` or `@=data`
 
 ## An instance in the connect box is reported, but not a node written with two backslashes
 check SSIS030 shipped:k2 "change.client = [{ name = 'C1', connects-to = 'SQLV1\DWH' }, { name = 'C2', connects-to = '\\\\N1' }]" | grep SSIS030
-#> error   SSIS030  s.toml:3: client `C1` cannot connect to SSIS as `SQLV1\DWH`, because SSIS has no instances (0xC00060AB)
+#> Error    SSIS030 s.toml:3: client `C1` cannot connect to SSIS as `SQLV1\DWH`, because SSIS has no instances (0xC00060AB)
 
 ## SSIS in the core group needs no network name of its own
 check SSIS026 shipped:k2 "change.resource = [{ name = 'SSIS', group = 'Cluster Group', depends-on = [] }]"
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 
 ## RestartAction counts by name as by number
 check SSIS028,CLU004 shipped:k2 <<'END'
@@ -178,10 +193,13 @@ change.resource = [
     { name = 'SQL Server Agent', restart-action = 'restartnotify' },
 ]
 END
-#> warning CLU004   s.toml:4: with RestartAction 2, repeated failures of `SSIS` fail over its whole role and interrupt `SQL Server`
-#>         fix      set `restart-action = 1` for SSIS, or acknowledge CLU004 if you want the failover
-#> note    SSIS028  s.toml:5: `SQL Server Agent` fails over the whole role when it reaches its restart threshold
-#>         fix      set `restart-action = 1` for Agent (restart, but do not fail over), as Microsoft recommends
+#> Warning  CLU004 s.toml:4: with RestartAction 2, repeated failures of `SSIS` fail over its whole role and interrupt `SQL Server`
+#> Fix      set `restart-action = 1` for SSIS, or acknowledge CLU004 if you want the failover
+#> Note     SSIS028 (-v)
+notes SSIS028
+#> info[SSIS028]: `SQL Server Agent` fails over the whole role when it reaches its restart threshold
+#>  --> s.toml:5:51
+#>   = help: set `restart-action = 1` for Agent (restart, but do not fail over), as Microsoft recommends
 
 ## Two resources for one SSIS service collide only on a common node, and less badly if neither fails over
 second() {
@@ -189,32 +207,35 @@ second() {
         "{ name = 'SSIS 2', type = 'Generic Service', group = 'SQLG', $1 }]" | head -1
 }
 second "service-name = 'MsDtsServer130', restart-action = 'restartnonotify'"
-#> warning SSIS023  s.toml:4: `SSIS` and `SSIS 2` use the same service and can both run on N1, where the second one would fail
+#> Warning  SSIS023 s.toml:4: `SSIS` and `SSIS 2` use the same service and can both run on N1, where the second one would fail
 second "service-name = 'MsDtsServer130', possible-owners = ['N2']"
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 second "command-line = 'MsDtsSrvr.exe'"
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 
 ## Dependencies that can't be understood are not judged further
 scenario shipped:k2 "change.resource = [{ name = 'SSIS', depends-on = '[SQL Server] and' }]"
 findings s.toml --only CLU001,SSIS006,SSIS007 --show skipped
-#> error   CLU001   s.toml:3: the dependency expression of `SSIS` is invalid: expected a name in square brackets or `(`, found the end
-#>         fix      write a list of names, or an expression such as `([a] or [b]) and [c]`
-#> Unknown: its dependencies are invalid (CLU001) (needed by SSIS006 and SSIS007)
+#> Error    CLU001 s.toml:3: the dependency expression of `SSIS` is invalid: expected a name in square brackets or `(`, found the end
+#> Fix      write a list of names, or an expression such as `([a] or [b]) and [c]`
+#> Unknown  2 rules could not be checked in full, for lack of facts (--show skipped)
+#>          to read it, get the collector, run it on a node, and import its file:
+#>            callboard import --collector -o collect.ps1
+#>            .\collect.ps1 -All
 #> not checked:
 #>   SSIS006  unknown          SSIS: its dependencies are invalid (CLU001)
 #>   SSIS007  unknown          SSIS: its dependencies are invalid (CLU001)
 
 ## What is intended must be on shared storage and name an instance of the estate
 check SYN shipped:k2 "change.ssis.intended = { configuration-file = 'C:\a.xml', store-path = 'C:\Packages', server-name = 'SQLV2' }"
-#> error   SYN003   s.toml:3: `C:\a.xml` is not on shared storage, so each node has its own
-#>         fix      use a path on a clustered disk or a share
-#> error   SYN003   s.toml:3: `C:\Packages` is not on shared storage, so each node has its own
-#>         fix      use a path on a clustered disk or a share
-#> error   SYN006   s.toml:3: no SQL Server failover cluster instance is named `SQLV2`
-#>         fix      did you mean `SQLV1`?
+#> Error    SYN003 s.toml:3: `C:\a.xml` is not on shared storage, so each node has its own
+#> Fix      use a path on a clustered disk or a share
+#> Error    SYN003 s.toml:3: `C:\Packages` is not on shared storage, so each node has its own
+#> Fix      use a path on a clustered disk or a share
+#> Error    SYN006 s.toml:3: no SQL Server failover cluster instance is named `SQLV2`
+#> Fix      did you mean `SQLV1`?
 
 ## Without an SSIS resource only the intended server counts
 check SYN shipped:stand-alone "change.ssis.intended = { store-path = 'S:\Packages', server-name = 'SQLV1' }"
-#> note    SYN003   s.toml:3: `S:\Packages` is not checked, because no resource runs SSIS
-#>         fix      for SSIS outside the cluster, state only `server-name`, with a failover cluster instance of the estate
+#> Note     SYN003 s.toml:3: `S:\Packages` is not checked, because no resource runs SSIS
+#> Fix      for SSIS outside the cluster, state only `server-name`, with a failover cluster instance of the estate

@@ -4,15 +4,15 @@
 edit="do = 'registry-edit', target = 'N1', key = 'software\microsoft\microsoft sql server\130\ssis\serviceconfigfile', data = 'S:\b.xml'"
 after() { check SSIS025 shipped:k2 "change.resource = [{ name = 'SSIS', state = 'Online' }]" "$(steps "$@" "$edit")" | head -1; }
 after
-#> warning SSIS025  s.toml:5: `software\microsoft\microsoft sql server\130\ssis\serviceconfigfile` changes while `SSIS` runs, and takes effect only at the next restart or failover
+#> Warning  SSIS025 s.toml:5: `software\microsoft\microsoft sql server\130\ssis\serviceconfigfile` changes while `SSIS` runs, and takes effect only at the next restart or failover
 after "do = 'offline', target = 'SQL Server Agent'" "do = 'offline', target = 'Cluster Group'"
-#> warning SSIS025  s.toml:7: `software\microsoft\microsoft sql server\130\ssis\serviceconfigfile` changes while `SSIS` runs, and takes effect only at the next restart or failover
+#> Warning  SSIS025 s.toml:7: `software\microsoft\microsoft sql server\130\ssis\serviceconfigfile` changes while `SSIS` runs, and takes effect only at the next restart or failover
 after "do = 'offline', target = 'SQLG'" "do = 'online', target = 'SQLG'"
-#> warning SSIS025  s.toml:7: `software\microsoft\microsoft sql server\130\ssis\serviceconfigfile` changes while `SSIS` runs, and takes effect only at the next restart or failover
+#> Warning  SSIS025 s.toml:7: `software\microsoft\microsoft sql server\130\ssis\serviceconfigfile` changes while `SSIS` runs, and takes effect only at the next restart or failover
 after "do = 'offline', target = 'Disk S'"
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 after "do = 'offline', target = 'SSIS'" "do = 'online', target = 'SQL Server Agent'" "do = 'online', target = 'Cluster Group'"
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 
 ## SSIS must be online at the end only if the steps configure it or start it
 # Its disk stays offline in each run, and so does SSIS.
@@ -21,27 +21,27 @@ after() {
 }
 after "do = 'restart', target = 'SQL Server Agent'" "do = 'online', target = 'Cluster Group'" \
     "do = 'checkpoint-add', target = 'SQL Server', key = 'SOFTWARE\Shop'"
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 after "do = 'checkpoint-add', target = 'SSIS', key = 'SOFTWARE\Shop'"
-#> error   SSIS019  s.toml:6: `SSIS` is Offline at the end, because no step brings it online
+#> Error    SSIS019 s.toml:6: `SSIS` is Offline at the end, because no step brings it online
 after "do = 'registry-edit', target = 'N1', key = 'SOFTWARE\Shop', data = '1'"
-#> error   SSIS019  s.toml:6: `SSIS` is Offline at the end, because no step brings it online
+#> Error    SSIS019 s.toml:6: `SSIS` is Offline at the end, because no step brings it online
 after "do = 'online', target = 'SQLG'"
-#> error   SSIS019  s.toml:6: `SSIS` is Offline at the end, because no step brings it online
+#> Error    SSIS019 s.toml:6: `SSIS` is Offline at the end, because no step brings it online
 
 ## An edit while SSIS is offline is lost, unless it writes what the checkpoint holds
 edit() { printf "do = 'registry-edit', target = 'N1', key = '%s', data = '%s'" "$(printf %s "$ENTRY" | tr A-Z a-z)" "$1"; }
 offline="do = 'offline', target = 'SSIS'" online="do = 'online', target = 'SSIS'"
 lost() { check SSIS018 shipped:k2 "change.resource = [{ name = 'SSIS', state = 'Online' }]" "$(steps "$@")" | grep 'is offline' || echo kept; }
 lost "$offline" "$(edit 'S:\b.xml')" "$online"
-#> error   SSIS018  s.toml:6: `SSIS` is offline, so the cluster will overwrite this registry change with its checkpoint
+#> Error    SSIS018 s.toml:6: `SSIS` is offline, so the cluster will overwrite this registry change with its checkpoint
 lost "$offline" "$(edit 's:\ssis\msdtssrvr.ini.xml')" "$online"
 #> kept
 lost "do = 'offline', target = 'Cluster Group'" "$(edit 'S:\b.xml')" "do = 'restart', target = 'SSIS'"
 #> kept
 # Another checkpoint goes, and the one of the entry stays.
 lost "$offline" "do = 'checkpoint-remove', target = 'SSIS', key = 'SOFTWARE\Shop'" "$(edit 'S:\b.xml')" "$online"
-#> error   SSIS018  s.toml:7: `SSIS` is offline, so the cluster will overwrite this registry change with its checkpoint
+#> Error    SSIS018 s.toml:7: `SSIS` is offline, so the cluster will overwrite this registry change with its checkpoint
 
 ## A file that a script puts in place is checked like a listed one, and leaves the others alone
 configuration c.xml server=N1 'store=S:\Packages'
@@ -49,16 +49,19 @@ entry n1.reg 'S:\New\MsDtsSrvr.ini.xml'
 cp n1.reg n2.reg
 put="do = 'file-edit', target = 'S:\New\MsDtsSrvr.ini.xml', from = 'c.xml'"
 check SSIS015,SSIS017 shipped:k2 "$OWN_EXPORTS" "$(steps "$put")"
-#> error   SSIS015  c.xml:3: `ServerName` `N1` is the node `N1`, which does not move with SQL Server; expected `SQLV1`
-#>         fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
+#> Error    SSIS015 c.xml:3: `ServerName` `N1` is the node `N1`, which does not move with SQL Server; expected `SQLV1`
+#> Fix      set `ServerName` to `SQLV1`, then restart the SSIS resource
 check SSIS015,SSIS017 shipped:k2 "$(steps "$put")"
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 check SSIS015,SSIS017 shipped:k2 "$(steps "do = 'file-edit', target = 'S:\SSIS\MsDtsSrvr.ini.xml'")"
-#> error   SSIS017  shipped:k2/n1.reg: the ServiceConfigFile entry on `N1` names the missing file `S:\SSIS\MsDtsSrvr.ini.xml`, so SSIS uses its defaults (event 272)
-#>         fix      copy the file there, or correct the path
-#> error   SSIS017  shipped:k2/n2.reg: the ServiceConfigFile entry on `N2` names the missing file `S:\SSIS\MsDtsSrvr.ini.xml`, so SSIS uses its defaults (event 272)
-#>         fix      copy the file there, or correct the path
-#> Unknown: its configuration file is not in the estate (needed by SSIS015)
+#> Error    SSIS017 shipped:k2/n1.reg: the ServiceConfigFile entry on `N1` names the missing file `S:\SSIS\MsDtsSrvr.ini.xml`, so SSIS uses its defaults (event 272)
+#> Fix      copy the file there, or correct the path
+#> Error    SSIS017 shipped:k2/n2.reg: the ServiceConfigFile entry on `N2` names the missing file `S:\SSIS\MsDtsSrvr.ini.xml`, so SSIS uses its defaults (event 272)
+#> Fix      copy the file there, or correct the path
+#> Unknown  1 rule could not be checked in full, for lack of facts (--show skipped)
+#>          to read it, get the collector, run it on a node, and import its file:
+#>            callboard import --collector -o collect.ps1
+#>            .\collect.ps1 -All
 
 ## An edit in a run changes the value and the file that it names, and no other
 configuration c.xml server=N1
@@ -100,25 +103,25 @@ findings s.toml --only SSIS018 | grep 'is offline' || echo kept
 ## A fault that ends is a fault too
 check SSIS019 shipped:k2 "change.resource = [{ name = 'SSIS', possible-owners = ['N1'] }]" \
     "$(steps "do = 'restart', target = 'SSIS'" "do = 'node-power-off', target = 'N1', lasts = '1h'")" "horizon = '61min'"
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 
 ## An edit of another value of the key SSIS is no edit of the entry
 edit="do = 'registry-edit', target = 'N1', key = '$SSIS_KEY', value-name = 'Other', data = '1'"
 check SSIS018 shipped:k2 "$(steps "do = 'offline', target = 'SSIS'" "$edit" "do = 'online', target = 'SSIS'")"
 check SSIS025 shipped:k2 "$(steps "$edit")"
-#> No errors. 0 warnings, 0 notes
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
+#> NO ERRORS
 
 ## SSIS comes back with its disk, so a later edit is saved and waits for a restart
 edit="do = 'registry-edit', target = 'N1', key = '$ENTRY', data = 'S:\b.xml'"
 check SSIS018 shipped:k2 "$(steps "do = 'offline', target = 'Disk S'" "do = 'online', target = 'Disk S'" "$edit" "do = 'restart', target = 'SSIS'")"
 check SSIS025 shipped:k2 "$(steps "do = 'offline', target = 'Disk S'" "do = 'online', target = 'Disk S'" "$edit")"
-#> warning SSIS018  shipped:k2/n2.reg: the configuration path on `N2` is `S:\SSIS\MsDtsSrvr.ini.xml`, but on `N1` it is `S:\b.xml`
-#>         fix      set the same path on this node, although the checkpoint restores it at the next failover
-#> warning SSIS025  s.toml:6: `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile` changes while `SSIS` runs, and takes effect only at the next restart or failover
-#>         fix      restart the resource right after the change
+#> Warning  SSIS018 shipped:k2/n2.reg: the configuration path on `N2` is `S:\SSIS\MsDtsSrvr.ini.xml`, but on `N1` it is `S:\b.xml`
+#> Fix      set the same path on this node, although the checkpoint restores it at the next failover
+#> Warning  SSIS025 s.toml:6: `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile` changes while `SSIS` runs, and takes effect only at the next restart or failover
+#> Fix      restart the resource right after the change
 
 ## An edit on the new owner waits for a restart
 check SSIS025 shipped:k2 "$(steps "do = 'move', target = 'SQLG', to = 'N2'" "do = 'registry-edit', target = 'N2', key = '$ENTRY', data = 'S:\b.xml'")"
-#> warning SSIS025  s.toml:5: `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile` changes while `SSIS` runs, and takes effect only at the next restart or failover
-#>         fix      restart the resource right after the change
+#> Warning  SSIS025 s.toml:5: `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile` changes while `SSIS` runs, and takes effect only at the next restart or failover
+#> Fix      restart the resource right after the change

@@ -4,17 +4,19 @@
 entry n1.reg '\\FS1\ssis\MsDtsSrvr.ini.xml'
 entry n2.reg '\\n2.contoso.example\ssis\MsDtsSrvr.ini.xml'
 check SSIS012 shipped:k2 "$OWN_EXPORTS"
-#> error   SSIS012  n2.reg:3: the configuration file `\\n2.contoso.example\ssis\MsDtsSrvr.ini.xml` is on a node's share, which is lost when that node fails
-#>         fix      copy the file to a shared disk of the role, and point the registry entry to `S:\SSIS\MsDtsSrvr.ini.xml`
-#> warning SSIS012  n1.reg:3: the configuration file `\\FS1\ssis\MsDtsSrvr.ini.xml` is on a file share, which the cluster does not monitor
-#>         fix      copy the file to a shared disk of the role, or accept that SSIS needs the file server when it starts
+#> Error    SSIS012 n2.reg:3: the configuration file `\\n2.contoso.example\ssis\MsDtsSrvr.ini.xml` is on a node's share, which is lost when that node fails
+#> Fix      copy the file to a shared disk of the role, and point the registry entry to `S:\SSIS\MsDtsSrvr.ini.xml`
+#> Warning  SSIS012 n1.reg:3: the configuration file `\\FS1\ssis\MsDtsSrvr.ini.xml` is on a file share, which the cluster does not monitor
+#> Fix      copy the file to a shared disk of the role, or accept that SSIS needs the file server when it starts
 
 ## Rules that need the release of SQL Server say that they were skipped without it
 scenario shipped:k2 "change.unset = ['sql-server']" "change.resource = [{ name = 'SSIS', service-name = 'MsDtsSvc' }]"
 findings s.toml --only SSIS002,SSIS009,SSIS010,SSIS022 --show skipped
-#> No errors. 0 warnings, 0 notes
-#> Unknown: the SQL Server release is not known (needed by SSIS002, SSIS009, SSIS010 and SSIS022)
-#> Unknown: the estate has no `sql-server` (needed by SSIS022)
+#> NO ERRORS
+#> Unknown  4 rules could not be checked in full, for lack of facts (--show skipped)
+#>          to read it, get the collector, run it on a node, and import its file:
+#>            callboard import --collector -o collect.ps1
+#>            .\collect.ps1 -All
 #> not checked:
 #>   SSIS002  unknown          SSIS: the SQL Server release is not known
 #>   SSIS009  unknown          SSIS: the SQL Server release is not known
@@ -24,50 +26,50 @@ findings s.toml --only SSIS002,SSIS009,SSIS010,SSIS022 --show skipped
 
 ## A resource counts as SSIS by its checkpoint, its display name or a misspelled service name
 check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', unset = ['service-name'] }]"
-#> error   SSIS009  s.toml:3: `SSIS` has no `service-name`, so it cannot start SSIS
-#>         fix      set `service-name` to `MsDtsServer130`
+#> Error    SSIS009 s.toml:3: `SSIS` has no `service-name`, so it cannot start SSIS
+#> Fix      set `service-name` to `MsDtsServer130`
 check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', service-name = 'SQL Server Integration Services 13.0' }]"
-#> error   SSIS009  s.toml:3: the SSIS resource has the service name `SQL Server Integration Services 13.0`, but profile sql2016 expects `MsDtsServer130`
-#>         fix      set `service-name` to `MsDtsServer130`
+#> Error    SSIS009 s.toml:3: the SSIS resource has the service name `SQL Server Integration Services 13.0`, but profile sql2016 expects `MsDtsServer130`
+#> Fix      set `service-name` to `MsDtsServer130`
 check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', service-name = 'MsDstServer130' }]"
-#> error   SSIS009  s.toml:3: the SSIS resource has the service name `MsDstServer130`, but profile sql2016 expects `MsDtsServer130`
-#>         fix      set `service-name` to `MsDtsServer130`
+#> Error    SSIS009 s.toml:3: the SSIS resource has the service name `MsDstServer130`, but profile sql2016 expects `MsDtsServer130`
+#> Fix      set `service-name` to `MsDtsServer130`
 check SSIS009 shipped:k2 "change.resource = [{ name = 'SSIS', service-name = 'Spooler' }]"
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 
 ## A checkpoint key that only resembles the right one is told apart from one that Windows refuses
 with_key() {
     check SSIS010,SSIS011,SSIS022 shipped:k2 "change.checkpoint = [{ resource = 'SSIS', key = '$ENTRY', remove = true }," \
-        "{ resource = 'SSIS', key = '$1' }]" | grep -v '^ *fix'
+        "{ resource = 'SSIS', key = '$1' }]" | grep -v ^Fix
 }
 with_key 'SOFTWARE\Microsoft\ServiceConfigFile'
-#> error   SSIS011  s.toml:4: the checkpoint key `SOFTWARE\Microsoft\ServiceConfigFile` does not hold the configuration path of this SSIS release
+#> Error    SSIS011 s.toml:4: the checkpoint key `SOFTWARE\Microsoft\ServiceConfigFile` does not hold the configuration path of this SSIS release
 with_key 'SOFTWARE\Microsoft\MSDTS\Setup'
-#> error   SSIS011  s.toml:4: the checkpoint key `SOFTWARE\Microsoft\MSDTS\Setup` does not hold the configuration path of this SSIS release
+#> Error    SSIS011 s.toml:4: the checkpoint key `SOFTWARE\Microsoft\MSDTS\Setup` does not hold the configuration path of this SSIS release
 with_key 'software\microsoft\microsoft sql server\120\ssis\serviceconfigfile'
-#> error   SSIS022  s.toml:4: the checkpoint key `software\microsoft\microsoft sql server\120\ssis\serviceconfigfile` belongs to SQL Server 2014, but the estate has 2016
+#> Error    SSIS022 s.toml:4: the checkpoint key `software\microsoft\microsoft sql server\120\ssis\serviceconfigfile` belongs to SQL Server 2014, but the estate has 2016
 with_key 'SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS'
-#> note    SSIS011  s.toml:4: the checkpoint key `SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS` has doubled backslashes
+#> Note     SSIS011 s.toml:4: the checkpoint key `SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS` has doubled backslashes
 with_key "Registry::HKEY_CURRENT_USER\\$ENTRY"
-#> error   SSIS011  s.toml:4: the checkpoint key `Registry::HKEY_CURRENT_USER\SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile` begins with a hive, but must be below HKEY_LOCAL_MACHINE and relative to it
+#> Error    SSIS011 s.toml:4: the checkpoint key `Registry::HKEY_CURRENT_USER\SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile` begins with a hive, but must be below HKEY_LOCAL_MACHINE and relative to it
 with_key 'Registry\Settings'
-#> error   SSIS010  shipped:k2: `SSIS` has no registry checkpoint for its configuration path, so each node can load a different file
+#> Error    SSIS010 shipped:k2: `SSIS` has no registry checkpoint for its configuration path, so each node can load a different file
 with_key ''
-#> error   SSIS011  s.toml:4: the checkpoint key `` is empty
-#> error   SSIS010  shipped:k2: `SSIS` has no registry checkpoint for its configuration path, so each node can load a different file
+#> Error    SSIS011 s.toml:4: the checkpoint key `` is empty
+#> Error    SSIS010 shipped:k2: `SSIS` has no registry checkpoint for its configuration path, so each node can load a different file
 
 ## Further checkpoints beside the right one are no mistake, even with a copy that lacks the entry
 registry setup.reg "$SSIS_KEY\\Setup" '"Edition"="Standard"'
 check SSIS011,SSIS018 shipped:k2 "change.checkpoint = [{ resource = 'SSIS', key = '$SSIS_KEY\\Setup', copy = 'setup.reg' }]"
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 
 ## Where the entry is a named value, only the checkpoint of the installed release is said to miss it
 registry n1.reg "$SSIS_KEY" '"ServiceConfigFile"="S:\\SSIS\\MsDtsSrvr.ini.xml"'
 cp n1.reg n2.reg
 check SSIS011 shipped:k2 "$OWN_EXPORTS" \
     "change.checkpoint = [{ resource = 'SSIS', key = 'SOFTWARE\Microsoft\MSDTS\ServiceConfigFile' }]"
-#> error   SSIS011  shipped:k2: the checkpoint key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile` does not exist on `N1`, where the entry is the value `ServiceConfigFile` of `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS`
-#>         fix      add the checkpoint for the parent key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS` instead
+#> Error    SSIS011 shipped:k2: the checkpoint key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile` does not exist on `N1`, where the entry is the value `ServiceConfigFile` of `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS`
+#> Fix      add the checkpoint for the parent key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS` instead
 callboard validate s.toml --only SSIS011 --format json | grep '"grade"'
 #>       "grade": "derived",
 
@@ -75,16 +77,16 @@ callboard validate s.toml --only SSIS011 --format json | grep '"grade"'
 entry n1.reg 'S:\SSIS\MsDtsSrvr.ini.xml'
 entry n2.reg ''
 check SSIS018 shipped:k2 "$OWN_EXPORTS" "change.checkpoint = [{ resource = 'SSIS', key = '$ENTRY', copy = 'n1.reg' }]"
-#> error   SSIS018  n2.reg:3: the configuration path on `N2` is an empty value (event 274), but the checkpoint will overwrite it with `S:\SSIS\MsDtsSrvr.ini.xml`
-#>         fix      remove the checkpoint, set the path on every node, and add the checkpoint again
+#> Error    SSIS018 n2.reg:3: the configuration path on `N2` is an empty value (event 274), but the checkpoint will overwrite it with `S:\SSIS\MsDtsSrvr.ini.xml`
+#> Fix      remove the checkpoint, set the path on every node, and add the checkpoint again
 
 ## When no node has the entry, look-alikes are pointed out in any letter case
 registry n1.reg 'software\wow6432node\microsoft\microsoft sql server\130\ssis\serviceconfigfile' '@="S:\\a.xml"' \
     'software\microsoft\microsoft sql server\120\ssis\serviceconfigfile' '@="S:\\b.xml"'
 registry n2.reg 'software\microsoft\microsoft sql server\130\ssis\serviceconfigfile' '"Path"="S:\\c.xml"'
 check SSIS017 shipped:k2 "$OWN_EXPORTS"
-#> error   SSIS017  n1.reg:3: no node has the registry entry `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`, so SSIS loads each node's local configuration file
-#>         fix      set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node
+#> Error    SSIS017 n1.reg:3: no node has the registry entry `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`, so SSIS loads each node's local configuration file
+#> Fix      set the entry to `S:\SSIS\MsDtsSrvr.ini.xml` on every node
 labels SSIS017
 #> the entry of another release
 #> a value with that name, but the entry must be the key's default value
@@ -93,18 +95,18 @@ labels SSIS017
 entry n1.reg 'S:\SSIS.2016'
 cp n1.reg n2.reg
 check SSIS017 shipped:k2 "$OWN_EXPORTS" "change.resource = [{ name = 'Disk S', folder = [{ path = 'S:\SSIS.2016' }] }]" | head -2
-#> error   SSIS017  n1.reg:3: the ServiceConfigFile entry on `N1` names a folder, not a file: `S:\SSIS.2016`
-#>         fix      set the entry to `S:\SSIS\MsDtsSrvr.ini.xml`
+#> Error    SSIS017 n1.reg:3: the ServiceConfigFile entry on `N1` names a folder, not a file: `S:\SSIS.2016`
+#> Fix      set the entry to `S:\SSIS\MsDtsSrvr.ini.xml`
 
 ## A file is called missing only where the estate shows what the volume holds
 entry n1.reg 'D:\SSIS\MsDtsSrvr.ini.xml'
 entry n2.reg 'C:\ClusterStorage\Volume1\MsDtsSrvr.ini.xml'
 check SSIS017 shipped:k2 "$OWN_EXPORTS"
-#> error   SSIS017  n1.reg:3: the ServiceConfigFile entry on `N1` names the missing file `D:\SSIS\MsDtsSrvr.ini.xml`, so SSIS uses its defaults (event 272)
-#>         fix      set the entry to `S:\SSIS\MsDtsSrvr.ini.xml`
+#> Error    SSIS017 n1.reg:3: the ServiceConfigFile entry on `N1` names the missing file `D:\SSIS\MsDtsSrvr.ini.xml`, so SSIS uses its defaults (event 272)
+#> Fix      set the entry to `S:\SSIS\MsDtsSrvr.ini.xml`
 # D: may be a volume of the witness disk.
 check SSIS017 shipped:k2 "$OWN_EXPORTS" "change.resource = [{ name = 'Witness', unset = ['volumes'], unknown = ['volumes'] }]"
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 
 ## A file on a node whose files were not read is not taken to be missing
 entry n1.reg 'C:\SSIS\MsDtsSrvr.ini.xml'
@@ -117,47 +119,47 @@ callboard run s.toml | head -1
 entry n1.reg 'C:\Program Files\Microsoft SQL Server\120\DTS\Binn\MsDtsSrvr.ini.xml'
 entry n2.reg 'C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml'
 check SSIS022 shipped:k2 "$OWN_EXPORTS"
-#> error   SSIS022  n1.reg:3: the ServiceConfigFile entry on `N1` is the default path of SQL Server 2014, but the estate has 2016
-#>         fix      set the entry to the configuration file on the shared disk
+#> Error    SSIS022 n1.reg:3: the ServiceConfigFile entry on `N1` is the default path of SQL Server 2014, but the estate has 2016
+#> Fix      set the entry to the configuration file on the shared disk
 
 ## A profile is found in any letter case, and decides the service name
 check SSIS009 shipped:k2 "change.profile = 'SQL2014'"
-#> s.toml is checked against the names and keys of profile sql2014.
-#> error   SSIS009  shipped:k2: the SSIS resource has the service name `MsDtsServer130`, but profile sql2014 expects `MsDtsServer120`
-#>         fix      set `service-name` to `MsDtsServer120`; `MsDtsServer130` is the service of SQL Server 2016
+#> Error    SSIS009 shipped:k2: the SSIS resource has the service name `MsDtsServer130`, but profile sql2014 expects `MsDtsServer120`
+#> Fix      set `service-name` to `MsDtsServer120`; `MsDtsServer130` is the service of SQL Server 2016
+#> Note     s.toml is checked against the names and keys of profile sql2014
 
 ## An export alone is checked for an entry that is empty, quoted or a folder
 for path in '' '"S:\SSIS\MsDtsSrvr.ini.xml"' 'S:\SSIS'; do entry n.reg "$path" && findings n.reg | grep SSIS017; done
-#> error   SSIS017  n.reg:3: the configuration path (default value of the key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`) is ``: it is empty, so SSIS loads its default file (event 274)
-#> error   SSIS017  n.reg:3: the configuration path (default value of the key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`) is `"S:\SSIS\MsDtsSrvr.ini.xml"`: it contains quotation marks
-#> error   SSIS017  n.reg:3: the configuration path (default value of the key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`) is `S:\SSIS`: it names a folder, not a file
+#> Error    SSIS017 n.reg:3: the configuration path (default value of the key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`) is ``: it is empty, so SSIS loads its default file (event 274)
+#> Error    SSIS017 n.reg:3: the configuration path (default value of the key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`) is `"S:\SSIS\MsDtsSrvr.ini.xml"`: it contains quotation marks
+#> Error    SSIS017 n.reg:3: the configuration path (default value of the key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`) is `S:\SSIS`: it names a folder, not a file
 
 ## An export alone is told when it has no entry, or has it only in the 32-bit registry
 wow='SOFTWARE\WOW6432Node\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile'
 registry none.reg "$SSIS_KEY" '"Version"="13.0"'
 findings none.reg
-#> note    SSIS017  none.reg:2: the export has no ServiceConfigFile entry, so SSIS loads its default file (event 274, normal after setup)
-#>         fix      check that you exported the SSIS key, for SQL Server 2016 `HKLM\SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS`
-#> Unknown: whether the file fits its cluster; check the estate that names it
+#> Unknown  whether the file fits its cluster; check the estate that names it
+#> Note     SSIS017 none.reg:2: the export has no ServiceConfigFile entry, so SSIS loads its default file (event 274, normal after setup)
+#> Fix      check that you exported the SSIS key, for SQL Server 2016 `HKLM\SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS`
 entry only.reg 'S:\a.xml' "$wow"
 findings only.reg
-#> warning SSIS017  only.reg:3: the ServiceConfigFile entry is only in the 32-bit registry, which the 64-bit service does not read
-#>         fix      set the entry in `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`
-#> Unknown: whether the file fits its cluster; check the estate that names it
+#> Warning  SSIS017 only.reg:3: the ServiceConfigFile entry is only in the 32-bit registry, which the 64-bit service does not read
+#> Fix      set the entry in `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`
+#> Unknown  whether the file fits its cluster; check the estate that names it
 registry both.reg "$wow" '@="S:\\a.xml"' "$SSIS_KEY" '"serviceconfigfile"="S:\\a.xml"'
 findings both.reg
-#> note    SSIS017  both.reg:5: the configuration path (value `serviceconfigfile` of the key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS`) is `S:\a.xml`
-#>         fix      add the registry checkpoint for the parent key, because a checkpoint cannot name a value
-#> Unknown: whether the file fits its cluster; check the estate that names it
+#> Unknown  whether the file fits its cluster; check the estate that names it
+#> Note     SSIS017 both.reg:5: the configuration path (value `serviceconfigfile` of the key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS`) is `S:\a.xml`
+#> Fix      add the registry checkpoint for the parent key, because a checkpoint cannot name a value
 
 ## Exports side by side are compared by their entries alone
 registry n1.reg "$SSIS_KEY" '"Installed"="Monday"' "$ENTRY" '@="S:\\a.xml"'
 registry n2.reg "$SSIS_KEY" '"Installed"="Friday"' "$ENTRY" '@="s:\\A.XML"'
 entry n3.reg 'S:\b.xml'
 findings n1.reg n2.reg n3.reg --only SSIS018
-#> warning SSIS018  n3.reg:3: the configuration path in `n3.reg` is `S:\b.xml`, but in `n1.reg` it is `S:\a.xml`
-#>         fix      set the same path on every node, unless a registry checkpoint restores it at failover
-#> Unknown: whether the file fits its cluster; check the estate that names it
+#> Warning  SSIS018 n3.reg:3: the configuration path in `n3.reg` is `S:\b.xml`, but in `n1.reg` it is `S:\a.xml`
+#> Fix      set the same path on every node, unless a registry checkpoint restores it at failover
+#> Unknown  whether the file fits its cluster; check the estate that names it
 
 ## Each role's SSIS resource may have left its own entry on the node that it runs on
 entry n1.reg 'S:\SSIS\MsDtsSrvr.ini.xml'
@@ -168,37 +170,37 @@ change.checkpoint = [{ resource = 'SSIS 2', key = '$ENTRY' }]
 change.resource = [$OWN_FILE, { name = 'SSIS 2', type = 'Generic Service', group = 'SQLG', service-name = 'MsDtsServer130' }]
 change.ssis = { resource = 'SSIS', intended.server-name = 'SQLV1' }
 END
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 # Without a checkpoint SSIS would read the other role's file on N1, which has no package folder to share.
 check SSIS016 shipped:k2d <<END
 change.node = [{ name = 'N1', registry = 'n1.reg' }]
 change.checkpoint = [{ resource = 'SSIS', key = '$ENTRY', remove = true }, { resource = 'SSIS 2', key = '$ENTRY' }]
 change.resource = [$OWN_FILE, { name = 'SSIS 2', type = 'Generic Service', group = 'SQLG', service-name = 'MsDtsServer130' }]
 END
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 
 ## A key that SSIS shares with a resource of another kind is reported
 check CLU025 shipped:k2 "change.checkpoint = [{ resource = 'SQL Server', key = '$ENTRY' }]"
-#> warning CLU025   s.toml:3: `SSIS` and `SQL Server` both have a checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`, and can overwrite each other's values
-#>         fix      remove the checkpoint from one of the two resources
+#> Warning  CLU025 s.toml:3: `SSIS` and `SQL Server` both have a checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`, and can overwrite each other's values
+#> Fix      remove the checkpoint from one of the two resources
 scenario shipped:k2 "change.checkpoint = [{ resource = 'SQL Server', key = 'SOFTWARE\Shop' }, { resource = 'SSIS', key = 'software\shop' }]"
 findings s.toml --only CLU025
-#> warning CLU025   s.toml:3: `SQL Server` and `SSIS` both have a checkpoint for `software\shop`, and can overwrite each other's values
-#>         fix      remove the checkpoint from one of the two resources
+#> Warning  CLU025 s.toml:3: `SQL Server` and `SSIS` both have a checkpoint for `software\shop`, and can overwrite each other's values
+#> Fix      remove the checkpoint from one of the two resources
 
 ## Removing a checkpoint in a script removes that one alone, in any letter case
-remove() { check SSIS010 shipped:k2 "$(steps "do = 'checkpoint-remove', target = '$1', key = '$2'")" | grep -v '^ *fix'; }
+remove() { check SSIS010 shipped:k2 "$(steps "do = 'checkpoint-remove', target = '$1', key = '$2'")" | grep -v ^Fix; }
 remove SSIS 'software\microsoft\microsoft sql server\130\ssis\serviceconfigfile'
-#> error   SSIS010  shipped:k2: `SSIS` has no registry checkpoint for its configuration path, so each node can load a different file
+#> Error    SSIS010 shipped:k2: `SSIS` has no registry checkpoint for its configuration path, so each node can load a different file
 remove SSIS 'SOFTWARE\Shop'
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 remove 'SQL Server' "$ENTRY"
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 
 ## A key that two releases share is reported once, and a named value counts in any letter case
 registry n.reg 'SOFTWARE\Microsoft\Microsoft SQL Server\100\SSIS' '"serviceconfigfile"="S:\\a.xml"'
 findings n.reg | grep SSIS017
-#> note    SSIS017  n.reg:3: the configuration path (value `serviceconfigfile` of the key `SOFTWARE\Microsoft\Microsoft SQL Server\100\SSIS`) is `S:\a.xml`
+#> Note     SSIS017 n.reg:3: the configuration path (value `serviceconfigfile` of the key `SOFTWARE\Microsoft\Microsoft SQL Server\100\SSIS`) is `S:\a.xml`
 
 ## A checkpoint that is listed twice in different letter case is reported
 cat > e.toml <<'END'
@@ -209,8 +211,8 @@ resource = [{ name = 'App', type = 'Generic Application', group = 'G' }]
 checkpoint = [{ resource = 'App', key = 'SOFTWARE\Shop' }, { resource = 'App', key = 'software\shop' }]
 END
 findings e.toml --only CLU019
-#> error   CLU019   e.toml:5: `App` has two checkpoints for `software\shop`, which Windows rejects (error 183)
-#>         fix      remove one of the two checkpoints
+#> Error    CLU019 e.toml:5: `App` has two checkpoints for `software\shop`, which Windows rejects (error 183)
+#> Fix      remove one of the two checkpoints
 # The cluster has it once, so the second removal finds nothing.
 callboard what-if e.toml checkpoint-remove App 'key=SOFTWARE\Shop' then checkpoint-remove App 'key=SOFTWARE\Shop' --format lines | grep -o 'action=[a-z-]*'
 #> action=votes-counted
@@ -223,19 +225,22 @@ for key in "$ENTRY\\" " $ENTRY" 'SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\
     check SSIS010,SSIS011,SSIS018 shipped:k2 "change.node = [{ name = 'N2', registry = 'default.reg' }]" \
         "change.checkpoint = [{ resource = 'SSIS', key = '$ENTRY', remove = true }, { resource = 'SSIS', key = '$key' }]" \
         "$(steps "do = 'move', target = 'SQLG'")" "expect.final = { SSIS = 'Online@N2' }"
-    callboard run s.toml | head -2
+    callboard run s.toml | labelled Verdict Problem Outage
 done
-#> warning SSIS018  default.reg:6: the configuration path on `N2` is `C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml`, but on `N1` it is `S:\SSIS\MsDtsSrvr.ini.xml`
-#>         fix      set the same path on this node, although the checkpoint restores it at the next failover
+#> Warning  SSIS018 default.reg:6: the configuration path on `N2` is `C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml`, but on `N1` it is `S:\SSIS\MsDtsSrvr.ini.xml`
+#> Fix      set the same path on this node, although the checkpoint restores it at the next failover
 #> PASS  A test: 1 of 1 expectation met
-#> If you move role "SQLG", role "SQLG" ("SQL Server" and "SSIS") is offline for 52 s and then runs on N2.
-#> warning SSIS018  default.reg:6: the configuration path on `N2` is `C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml`, but on `N1` it is `S:\SSIS\MsDtsSrvr.ini.xml`
-#>         fix      set the same path on this node, although the checkpoint restores it at the next failover
+#> Outage   SQLG is offline for about 55 s, N1 -> N2
+#> Warning  SSIS018 default.reg:6: the configuration path on `N2` is `C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml`, but on `N1` it is `S:\SSIS\MsDtsSrvr.ini.xml`
+#> Fix      set the same path on this node, although the checkpoint restores it at the next failover
 #> PASS  A test: 1 of 1 expectation met
-#> If you move role "SQLG", role "SQLG" ("SQL Server" and "SSIS") is offline for 52 s and then runs on N2.
-#> warning SSIS018  default.reg:6: the configuration path on `N2` is `C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml`, but on `N1` it is `S:\SSIS\MsDtsSrvr.ini.xml`
-#>         fix      set the same path on this node, although the checkpoint restores it at the next failover
-#> note    SSIS011  s.toml:4: the checkpoint key `SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile` has doubled backslashes
-#>         fix      write it as `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`
+#> Outage   SQLG is offline for about 55 s, N1 -> N2
+#> Warning  SSIS018 default.reg:6: the configuration path on `N2` is `C:\Program Files\Microsoft SQL Server\130\DTS\Binn\MsDtsSrvr.ini.xml`, but on `N1` it is `S:\SSIS\MsDtsSrvr.ini.xml`
+#> Fix      set the same path on this node, although the checkpoint restores it at the next failover
+#> Note     SSIS011 (-v)
 #> PASS  A test: 1 of 1 expectation met
-#> If you move role "SQLG", role "SQLG" ("SQL Server" and "SSIS") is offline for 52 s and then runs on N2.
+#> Outage   SQLG is offline for about 55 s, N1 -> N2
+notes SSIS011
+#> info[SSIS011]: the checkpoint key `SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile` has doubled backslashes
+#>  --> s.toml:4:163
+#>   = help: write it as `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`

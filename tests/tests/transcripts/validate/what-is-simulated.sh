@@ -21,7 +21,7 @@ END
 callboard run s.toml | head -1
 #> PASS  A test: 3 of 3 expectations met
 findings s.toml --only SYN
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 
 ## A server name reaches a local instance in any letter case, and a clustered one only by its instance name
 answer() {
@@ -59,9 +59,9 @@ change.resource = [{ name = 'a1', type = 'Virtual Machine' }]
 script = [{ at = '0s', do = 'node-power-off', target = 'N1' }]
 expect.by = [{ object = 'A', state = 'Online@N2', at = '255.6s' }]
 END
-callboard run s.toml | head -2
+callboard run s.toml | labelled Verdict Problem Outage
 #> PASS  A test: 1 of 1 expectation met
-#> If N1 loses power, role "A" ("a1") is offline for 4 min 16 s and then runs on N2.
+#> Outage   A is offline for about 4 min 30 s, N1 -> N2
 
 ## An empty site is no site, so the heartbeats within a subnet apply
 scenario shipped:n3 "change.node = [{ name = 'N1', site = '' }, { name = 'N2', site = 'East' }, { name = 'N3', site = 'East' }]" \
@@ -81,7 +81,7 @@ assumed 'same-subnet-threshold = 5, cross-subnet-threshold = 5'
 
 ## A service that is stated on a node whose other services were not read is not listed twice
 check SYN shipped:k2 "change.node = [{ name = 'N1', unknown = ['service'] }]"
-#> No errors. 0 warnings, 0 notes
+#> NO ERRORS
 
 ## SQL Server runs under the account that a possible owner states for its service, not that of another node
 take scenarios/estates/k2d.toml scenarios/estates/k2 scenarios/estates/k2d

@@ -6,14 +6,16 @@ printf '[package\n' > d/damaged.toml
 printf '[package]\nname = "shop"\n' > d/Cargo.toml
 printf '\377\376<' > d/MsDtsSrvr.ini.xml
 printf '\377\376<' > d/pom.xml
-callboard validate d | grep -v '^ *fix'
+callboard validate d | grep -v ^Fix
 #> callboard: skipped 2 files of other programs, such as `d/Cargo.toml`
-#> 2 errors, 0 warnings, 0 notes in 2 files.
+#> 2 ERRORS  in 2 files
 #>
-#> error   SYN001   d/damaged.toml:1: unclosed table, expected `]`
-#> error   SYN004   d/MsDtsSrvr.ini.xml: `d/MsDtsSrvr.ini.xml` is not text at byte 2: the UTF-16 text is cut in the middle of a character
+#> Error    SYN001 d/damaged.toml:1: unclosed table, expected `]`
+#> Error    SYN004 d/MsDtsSrvr.ini.xml: `d/MsDtsSrvr.ini.xml` is not text at byte 2: the UTF-16 text is cut in the middle of a character
 #>
-#> Only files were checked, not your cluster. More: -v, --show skipped, `callboard explain CODE`.
+#> Next     fix the first finding; its page says why and how:
+#>            callboard explain SYN001
+#> Only files were checked, not your cluster. More: -v
 #> [exit 2]
 
 ## A scenario that is not valid TOML fails its suite instead of being skipped

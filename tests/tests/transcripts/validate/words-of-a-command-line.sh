@@ -1,11 +1,13 @@
 # How the words after `what-if` are read as the steps of a script.
 
 ## The sides of a cut may be written as lists without quotes, as Windows PowerShell hands them over
-cut_between() { callboard what-if shipped:m4w network-cut "between=$1" | head -1; }
+cut_between() { callboard what-if shipped:m4w network-cut "between=$1" | labelled Verdict Caution Problem Outage; }
 cut_between '[[N1,N2],[N3,N4]]'
-#> If the network from N1 and N2 to N3 and N4 fails, no role is interrupted.
+#> YES  the cluster survives if the network from N1 and N2 to N3 and N4 fails
+#> Outage   no role is interrupted
 cut_between '[N1,[N2,N3,N4]]'
-#> If the network from N1 to N2, N3 and N4 fails, role "G" ("App") is offline for 1 s and then runs on N2.
+#> YES  the cluster survives if the network from N1 to N2, N3 and N4 fails
+#> Outage   G is offline for about 1 s, N1 -> N2
 
 ## Words are one name only if they aren't each a name already
 cat > e.toml <<'END'
@@ -36,23 +38,23 @@ node = [{ name = 'N1' }, { name = 'Web' }]
 group = [{ name = 'G' }]
 resource = [{ name = 'Web', type = 'Generic Application', group = 'G' }]
 END
-callboard what-if e.toml fail Web | head -1
-#> If "Web" fails, role "G" ("Web") is offline for 1.5 s and then runs on N1.
+callboard what-if e.toml fail Web | labelled Verdict Caution Problem Outage
+#> YES  the cluster survives if Web fails
+#> Outage   G is offline for about 2 s, back on N1
 
 ## Before Windows Server 2012 a node is patched without a drain
 take scenarios/estates/m2w.toml
 sed -i 's/2012 R2/2008 R2/' m2w.toml
-callboard what-if m2w.toml patch N1 | grep ' s  you '
-#>    0 s  you pause N1
-#>    1 s  you restart N1
-#>   63 s  you resume N1
+key_events m2w.toml patch N1 | grep ' you '
+#> 0 s you pause N1
+#> 1 s you restart N1
+#> 63 s you resume N1
 
 ## A key of the quorum is set on the cluster, also if a role has the cluster's name
 take scenarios/estates/m2w.toml
 sed -i 's/"G"/"CLU"/' m2w.toml
-callboard what-if m2w.toml set CLU property=arbitration-delay value=20 then lose N1 | grep witness
-#> Until N1 is back, N2 and the witness must not fail: the whole cluster would stop.
-#> 26.6 s  N2 wins the witness and keeps quorum
+key_events m2w.toml set CLU property=arbitration-delay value=20 then lose N1 | grep witness
+#> 26.6 s N2 wins the witness and keeps quorum
 
 ## A warning about a step is not listed with the errors
 take scenarios/estates/m2w.toml
@@ -64,7 +66,7 @@ callboard what-if m2w.toml drain N3
 ## Steps and the horizon may lie up to 100 years ahead
 ask() { callboard what-if shipped:m2 pause N1 "$@" | head -1; }
 ask --at 100years --horizon 100years
-#> If you pause N1, no role is interrupted.
+#> YES  you can pause N1
 ask --at 101years
 #> callboard: `--at` or `lasts` is more than 100 years; check its unit
 ask --horizon 101years

@@ -22,15 +22,15 @@ done
 ## The answer says that the role is Online, and the way back is simulated
 take scenarios/estates/replica-pair.toml
 sed -i '1i platform = "azure"' replica-pair.toml
-callboard what-if replica-pair.toml failover Sales to=N2 | sed '/^$/,$d'
-#> If you fail "Sales" over to N2, role "Sales" is Online, but not working, until somebody acts.
-#> Reason: Azure does not follow the address of "Sales" to N2, so other computers time out.
-#> No committed data is lost: N2 was synchronized.
-#> Not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group. To read them, run the query of `callboard import --query` on each replica, and name the folder of the results.
-#> 1 mistake: "Sales" is Online, but not working, if N1 fails, because Azure does not follow its address to N2.
-#> To do: Fail "Sales" over to N1. Simulated: "Sales" is then online, and no committed data is lost. To fail over, run on N1: ALTER AVAILABILITY GROUP [Sales AG] FAILOVER
-#>        To prevent this, use a load balancer with a probe port, a distributed network name, or a subnet for each node. Not simulated.
-#>        Set up a load balancer with a probe port, a distributed network name, or a subnet for each node. Not simulated.
+callboard what-if replica-pair.toml failover Sales to=N2 | labelled Verdict Problem Cause Recover Fix
+#> NO  do not fail Sales over to N2 yet
+#> Problem  role Sales is Online, but not working, until somebody acts
+#> Cause    Azure does not follow its address to N2
+#> Fix      set up a load balancer with a probe port, a distributed network name, or a subnet for each node (not simulated)
+#> Recover  after these steps Sales is online, and no committed data is lost (simulated):
+#>          1 fail Sales over to N1; run there:
+#>              ALTER AVAILABILITY GROUP [Sales AG] FAILOVER
+#> Fix      to prevent this, use a load balancer with a probe port, a distributed network name, or a subnet for each node; not simulated
 
 ## A failover cluster instance needs an address for each node, or a distributed name
 cat > fci.toml <<'END'
@@ -46,23 +46,25 @@ resource = [
     { name = "SQL Server", type = "SQL Server", group = "SQL", depends-on = ["SQLV1"] },
 ]
 END
-callboard validate fci.toml | grep CLU05
+callboard validate fci.toml | without_next | grep CLU05
 sed 's/depends-on = \["SQLV1"\]/&, possible-owners = ["N1", "N2"]/' fci.toml > two.toml
-callboard what-if two.toml node-power-off N1 | grep -E '^If|^Clients'
+callboard what-if two.toml node-power-off N1 | grep -i -e ^Outage -e clients
 sed '$i { name = "DNN", type = "Distributed Network Name", group = "SQL", dns-name = "SQLDNN" },' fci.toml > dnn.toml
-callboard what-if dnn.toml move SQL to=N3 | grep -E '^If|^Clients'
-#> warning CLU050   fci.toml:8: clients cannot reach `SQLV1` after a failover to N2 or N3: `IP B` belongs to one machine, and AWS does not move it
-#> If N1 loses power, role "SQL" is offline for 41.6 s and then runs on N2.
-#> Clients follow "SQL" only if AWS has assigned its address to the new node. That is not checked.
-#> If you move role "SQL" to N3, role "SQL" is offline for 24 s and then runs on N3.
-#> Clients follow "SQL" only by its distributed network name, with MultiSubnetFailover=True.
+callboard what-if dnn.toml move SQL to=N3 | grep -i -e ^Outage -e clients
+#> Warning  CLU050 fci.toml:8: clients cannot reach `SQLV1` after a failover to N2 or N3: `IP B` belongs to one machine, and AWS does not move it
+#> Outage   SQL is offline for about 45 s, N1 -> N2
+#> Effect   SQLV1 gets another address; clients find it at once only with RegisterAllProvidersIP 1 and MultiSubnetFailover=True
+#> Note     clients follow SQL only if AWS has assigned its address to the new node; that is not checked
+#> Outage   SQL is offline for about 25 s, N1 -> N3
+#> Effect   SQLV1 gets another address; clients find it at once only with RegisterAllProvidersIP 1 and MultiSubnetFailover=True
+#> Note     clients follow SQL only by its distributed network name, with MultiSubnetFailover=True
 
 ## Patch day is refused while the listener works on one node only, and planned once it has a probe port
 take scenarios/estates/replica-pair.toml
 sed -i '1i platform = "azure"' replica-pair.toml
-callboard plan replica-pair.toml --change patch | head -n 2
+callboard plan replica-pair.toml --change patch | labelled Verdict Problem
 sed -i 's/^address = .*/&\nprobe-port = 59999/' replica-pair.toml
-callboard plan replica-pair.toml --change patch | head -n 1 | cut -d : -f 1
-#> Not ready: the gate is closed, for 1 reason.
-#> The plan leaves Sales AG offline, which the desired estate does not ask for.
-#> Ready
+callboard plan replica-pair.toml --change patch | head -n 1
+#> NOT READY  the gate is closed: do not run this plan
+#> Problem  the plan leaves Sales AG offline, which the desired estate does not ask for
+#> READY  11 steps, with an outage, can't be fully undone

@@ -2,79 +2,86 @@
 pair
 sed -i 's/^windows-server = .*/windows-server = "2016"/' estate.toml
 callboard what-if estate.toml service-hang ClusSvc node=N1 | without_basis
-#> If the Cluster service hangs on N1, role "Sales" ("SQL Server") is offline for 34.6 s and then runs on N2.
-#> After 60 s, Windows stops N1 with a bugcheck (0x9E) and restarts it: all that runs there outside the cluster stops too.
-#> Until N1 is back, N2 and the witness must not fail: the whole cluster would stop.
+key_events estate.toml service-hang ClusSvc node=N1
+#> YES, IF  nothing else fails: the cluster survives when the Cluster service hangs on N1
 #>
-#>       0 s  the Cluster service hangs on N1
-#>      60 s  Windows stops N1 with a bugcheck (0x9E) and restarts it
-#>      70 s  N2 loses contact with N1
-#>    70.6 s  N2 takes over role "Sales"
-#>    94.6 s  "SQL Server" is online
-#> 2 min 1 s  N1 is back in the cluster
+#> Outage   Sales is offline for about 35 s, N1 -> N2
+#> Effect   after 60 s, Windows stops N1 with a bugcheck (0x9E) and restarts it: all that runs there outside the cluster stops too
+#> Risk     until N1 is back, N2 and the witness must not fail: the whole cluster would stop
 #>
-#> More: -v, or --show before,timeline,after,risks,limits
-verdict estate.toml service-hang ClusSvc node=N2 | head -2
-#> yes-if: If the Cluster service hangs on N2, no role is interrupted.
-#> After 60 s, Windows stops N2 with a bugcheck (0x9E) and restarts it: all that runs there outside the cluster stops too.
+#> Next     try every single failure:
+#>            callboard report estate.toml
+#> 0 s the Cluster service hangs on N1
+#> 60 s Windows stops N1 with a bugcheck (0x9E) and restarts it
+#> 70 s N2 loses contact with N1
+#> 70.6 s N2 takes over role "Sales"
+#> 94.6 s "SQL Server" is online
+#> 2 min 1 s N1 is back in the cluster
+verdict estate.toml service-hang ClusSvc node=N2
+#> YES, IF  nothing else fails: the cluster survives when the Cluster service hangs on N2
+#> Outage   no role is interrupted
+#> Effect   after 60 s, Windows stops N2 with a bugcheck (0x9E) and restarts it: all that runs there outside the cluster stops too
+#> Risk     until N2 is back, N1 and the witness must not fail: the whole cluster would stop
 
 ## The end of a Resource Hosting Subsystem is named
 pair
-verdict estate.toml dll-hang IP | head -2
-#> yes: If the resource DLL of "IP" hangs, role "Sales" ("SQL Server") is offline for 21.5 s and then runs on N1.
-#> After 6 min, the cluster ends a Resource Hosting Subsystem (RHS) on N1, with all resources in it.
+verdict estate.toml dll-hang IP
+#> YES  the cluster survives if the resource DLL of IP hangs
+#> Outage   Sales is offline for about 25 s, back on N1
+#> Effect   after 6 min, the cluster ends a Resource Hosting Subsystem (RHS) on N1, with all resources in it
+#> Risk     none that the cluster does not have today
 
 ## A node that does not rejoin has its reason
 pair
 sed -i 's/{ name = "N2" }/{ name = "N2", service = [{ name = "ClusSvc", start-type = "Manual" }] }/' estate.toml
 callboard what-if estate.toml patch N2 | without_basis
-#> If you patch N2, the cluster refuses `resume`, because its Cluster service has the startup type Manual, so Windows does not start it at boot.
-#> Until N2 is back, N1 and the witness must not fail: the whole cluster would stop.
-#> The setup has 1 mistake that has no part in this.
-#> To do: Bring N2 back.
-#>        Plan the cure: callboard plan estate.toml --change fix
-#> Unknown: how long updates take; here a restart takes 60 s
+#> NO  you can't patch N2
 #>
-#>  0 s  you drain N2
-#>  3 s  you restart N2
-#> 63 s  N2 has booted, without its Cluster service
-#> 64 s  you resume N2
-#> 64 s  `resume` is refused
+#> Problem  the cluster refuses `resume`, because its Cluster service has the startup type Manual, so Windows does not start it at boot
+#> Risk     until N2 is back, N1 and the witness must not fail: the whole cluster would stop
+#> Assumed  a restart takes 60 s, without the time of updates
+#> Note     the setup has 1 mistake that has no part in this
 #>
-#> More: -v, or --show before,timeline,after,risks,limits
+#> Next     bring N2 back
+key_events estate.toml patch N2
+#> 0 s you drain N2
+#> 3 s you restart N2
+#> 63 s N2 has booted, without its Cluster service
+#> 64 s you resume N2
+#> 64 s `resume` is refused
 
 ## So have nodes behind a broken link
 two_sites
-verdict estate.toml network-cut between=Near,Far | head -2
-#> yes-if: If the network from A1, A2 and A3 to B1 and B2 fails, no role is interrupted.
-#> B1 and B2 stay out of the cluster: they cannot reach all other nodes.
+verdict estate.toml network-cut between=Near,Far
+#> YES, IF  nothing else fails: the cluster survives when the network from A1, A2 and A3 to B1 and B2 fails
+#> Outage   no role is interrupted
+#> Effect   B1 and B2 stay out of the cluster: they cannot reach all other nodes
+#> Risk     until B1 and B2 are back, A1, A2 and A3 must not fail: the whole cluster would stop
 
 ## So has a replica whose instance does not start at boot
 replica_with_startup Manual
 callboard what-if estate.toml reboot N2 | without_basis
-callboard validate estate.toml | grep -A 1 CLU048
-#> If you restart N2, no role is interrupted.
-#> Replica N2 gets no data: its SQL Server is not running, and does not start at boot (startup type Manual).
-#> Afterwards, N1 and site "Main" must not fail: "Orders" could stay offline and a forced failover could lose data.
-#> Until N2 is back, N1 must not fail: "Orders" would stay offline.
-#> The log can't be truncated, and grows on N1 until N2 is back in "Orders" or removed.
-#> The setup has 1 mistake that has no part in this.
-#> To do: Start SQL Server on N2: the cluster does not do that.
-#>        Plan the cure: callboard plan estate.toml --change fix
-#> Unknown: how long updates and catching up take; here a restart takes 60 s
+callboard validate estate.toml | without_next | grep -A 1 CLU048
+#> YES, IF  nothing else fails: you can restart N2
 #>
-#>    0 s  you restart N2
-#> 61.9 s  N2 is back in the cluster, without its replica
+#> Outage   no role is interrupted
+#> Effect   replica N2 gets no data: its SQL Server is not running, and does not start at boot (startup type Manual)
+#> Risk     afterwards, N1 and site Main must not fail: Orders could stay offline and a forced failover could lose data
+#>          until N2 is back, N1 must not fail: Orders would stay offline
+#> Assumed  a restart takes 60 s, without the time of updates and catching up
+#> Note     the log can't be truncated, and grows on N1 until N2 is back in Orders or removed
+#>          the setup has 1 mistake that has no part in this
 #>
-#> More: -v, or --show before,timeline,after,risks,limits
-#> 1 mistake: service "MSSQLSERVER" on "N2" has the startup type Manual, so replica "N2" stays down after a restart (CLU048).
-#>
-#> warning CLU048   estate.toml:17: service `MSSQLSERVER` on `N2` has the startup type Manual, so replica `N2` stays down after a restart
-#>         fix      set its startup type to Automatic: the cluster does not start a stand-alone instance
+#> Next     start SQL Server on N2: the cluster does not do that
+#> Warning  CLU048 estate.toml:17: service `MSSQLSERVER` on `N2` has the startup type Manual, so replica `N2` stays down after a restart
+#> Fix      set its startup type to Automatic: the cluster does not start a stand-alone instance
+key_events estate.toml reboot N2
+#> 0 s you restart N2
+#> 61.9 s N2 is back in the cluster, without its replica
 
 ## An instance that starts at boot needs no word
 replica_with_startup Automatic
-verdict estate.toml reboot N2 | grep -c Replica
+verdict estate.toml reboot N2 | grep -ci replica
 callboard validate estate.toml | grep -c CLU048
 #> 0
 #> 0
@@ -82,30 +89,35 @@ callboard validate estate.toml | grep -c CLU048
 ## A witness that is reachable again waits for its retry
 pair
 callboard what-if estate.toml witness-loss lasts=1m | without_basis
-#> If the witness fails for 60 s, no role is interrupted.
-#> The witness stays offline until the cluster retries it, 15 min after the start.
-#> Until that is repaired, N1 and N2 must not fail: the whole cluster would stop.
+#> YES, IF  nothing else fails: the cluster survives when the witness fails for 60 s
 #>
-#>    0 s  the witness fails
-#>    0 s  the cluster marks "Quorum" as failed
-#>   60 s  the witness is back
-#> 15 min  the cluster retries the witness
+#> Outage   no role is interrupted
+#> Effect   the witness stays offline until the cluster retries it, 15 min after the start
+#> Risk     until that is repaired, N1 and N2 must not fail: the whole cluster would stop
 #>
-#> More: -v, or --show before,timeline,after,risks,limits
+#> Next     try every single failure:
+#>            callboard report estate.toml
+key_events estate.toml witness-loss lasts=1m
+#> 0 s the witness fails
+#> 0 s the cluster marks "Quorum" as failed
+#> 60 s the witness is back
+#> 15 min the cluster retries the witness
 
 ## A damaged witness says so
-verdict shipped:k2 disk-corrupt Witness | head -2
-#> yes-if: If "Witness" is damaged, no role is interrupted.
-#> The witness stays offline: the file system on the disk is damaged.
+verdict shipped:k2 disk-corrupt Witness
+#> YES, IF  nothing else fails: the cluster survives when Witness is damaged
+#> Outage   no role is interrupted
+#> Effect   the witness stays offline: the file system on the disk is damaged
+#> Risk     until that is repaired, N1 and N2 must not fail: the whole cluster would stop
 
 ## A role that fails on its next node is not said to be taken over
 pair
-callboard what-if estate.toml lose Data | grep '^ *[0-9.]* s '
-#>   0 s  all nodes lose "Data"
-#>   3 s  the cluster marks "Data" as failed
-#> 5.5 s  role "Sales" moves to N2
-#> 5.5 s  the cluster marks "Data" as failed
-#>   6 s  role "Sales" has reached its failover threshold
+key_events estate.toml lose Data
+#> 0 s all nodes lose "Data"
+#> 3 s the cluster marks "Data" as failed
+#> 5.5 s role "Sales" moves to N2
+#> 5.5 s the cluster marks "Data" as failed
+#> 6 s role "Sales" has reached its failover threshold
 
 ## An idle address of an unread network is probably normal
 cat > estate.toml <<'END'
@@ -119,7 +131,7 @@ resource = [
 ]
 END
 callboard explain state estate.toml West | head -2
-#> At 0 s, resource "West" would be Offline on N1: this is probably normal, because the role uses its other address and this one may be for another subnet (its network was not read).
+#> STATE  at 0 s, resource West would be Offline on N1: this is probably normal, because the role uses its other address and this one may be for another subnet (its network was not read)
 #>
 sed -i 's/depends-on = .*"/unknown = ["depends-on"]/' estate.toml
 callboard explain state estate.toml West | grep -c 'probably normal'
@@ -132,6 +144,8 @@ callboard explain state estate.toml West | grep -c 'probably normal'
 pair
 add resource '{ name = "Sync", type = "Generic Service", group = "Sales", service-name = "Sync" }'
 sed -i 's/{ name = "N1" }/{ name = "N1", service = [{ name = "Sync", start-type = "Manual" }] }/; s/{ name = "N2" }/{ name = "N2", unknown = ["service", "node-weight"] }/' estate.toml
-verdict estate.toml lose N1 | grep ^Unknown
-#> Unknown: `node-weight` of "N2"; run this on any node, and import the output: Get-ClusterNode | Format-List *
-#> Unknown: `service` of "N2"; run collect.ps1 (callboard import --collector) on N2, and import the output
+callboard what-if estate.toml lose N1 | labelled Unknown Next
+#> Unknown  NodeWeight of N2; the services of N2
+#> Next     to read what is unknown, get the collector, run it on a node, and import its file:
+#>            callboard import --collector -o collect.ps1
+#>            .\collect.ps1 -All

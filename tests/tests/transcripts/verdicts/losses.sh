@@ -1,45 +1,62 @@
 ## The loss of the witness lasts, whatever it is called
 pair
-verdict estate.toml lose Quorum then lose N2 | head -1
-verdict estate.toml lose witness | head -2
-verdict estate.toml lose '\\FS1\wit' | head -1
-#> unknown: If the witness fails and N2 loses power, a coin toss decides whether the whole cluster stops. What follows is the unlucky case.
-#> yes-if: If the witness fails, no role is interrupted.
-#> Until that is repaired, N1 and N2 must not fail: the whole cluster would stop.
-#> yes-if: If the witness fails, no role is interrupted.
+verdict estate.toml lose Quorum then lose N2 | labelled Verdict Caution Problem Outage
+verdict estate.toml lose witness
+verdict estate.toml lose '\\FS1\wit' | labelled Verdict Caution Problem Outage
+#> UNKNOWN  whether the cluster survives if the witness fails and N2 loses power
+#> Caution  a coin toss decides whether the whole cluster stops; what follows is the unlucky case
+#> Problem  the whole cluster stops: role Sales ("SQL Server") stays offline until somebody acts
+#> YES, IF  nothing else fails: the cluster survives when the witness fails
+#> Outage   no role is interrupted
+#> Risk     until that is repaired, N1 and N2 must not fail: the whole cluster would stop
+#> YES, IF  nothing else fails: the cluster survives when the witness fails
+#> Outage   no role is interrupted
 
 ## So does that of a disk or a network
 pair
-verdict estate.toml lose Data | head -1
-verdict estate.toml lose LAN | head -1
-verdict estate.toml lose Data lasts=1s | head -1
-#> no: If all nodes lose "Data", role "Sales" ("SQL Server") stays offline until somebody acts.
-#> no: If network "LAN" fails, role "Sales" ("SQL Server") stays offline until somebody acts.
-#> yes: If all nodes lose "Data" for 1 s, "Data" in "Sales" is offline for 1 s and then runs on N1.
+verdict estate.toml lose Data | labelled Verdict Caution Problem Outage
+verdict estate.toml lose LAN | labelled Verdict Caution Problem Outage
+verdict estate.toml lose Data lasts=1s | labelled Verdict Caution Problem Outage
+#> NO  a person must act if all nodes lose Data
+#> Problem  role Sales ("SQL Server") stays offline until somebody acts
+#> NO  a person must act if network LAN fails
+#> Problem  role Sales ("SQL Server") stays offline until somebody acts
+#> YES  the cluster survives if all nodes lose Data for 1 s
+#> Outage   Data in Sales is offline for about 1 s, back on N1
 
 ## Losses of several kinds happen together
 pair
-callboard what-if estate.toml lose N1 Quorum | grep '^If\|^ *0 s'
-#> If N1 loses power and the witness fails, the whole cluster stops: role "Sales" ("SQL Server") stays offline until somebody acts.
-#>    0 s  N1 loses power
-#>    0 s  the witness fails
-#>    0 s  the cluster marks "Quorum" as failed
+callboard what-if estate.toml lose N1 Quorum --show timeline | grep '^NO\|^Problem\|^ *0 s'
+#> NO  the cluster does not survive if N1 loses power and the witness fails
+#> Problem  the whole cluster stops: role Sales ("SQL Server") stays offline until somebody acts
+#>        0 s  lose N1 Quorum
+#>        0 s  N1   quorum votes: 3 of 3 votes (N1, N2, witness), 2 needed [wsfc:W-Q-01]
+#>        0 s  N1   node-power-off N1
+#>        0 s       witness-loss
+#>        0 s  N2   the witness is unreachable [wsfc:W-Q-11 wsfc:W-Q-20] {1562@N2}
+#>        0 s  N2   Quorum Online -> Failed: no node can reach the witness [wsfc:W-Q-20] {1069@N2}
+#>        0 s  N2   Cluster Group starts to move to N1: the witness failed, so another node tries to bring it online [wsfc:W-Q-20 wsfc:W-Q-25] {1558@N2}
+#>        0 s  N2   Cluster Group starts to go offline [wsfc:W-GRP-04] {1203@N2}
+#>        0 s  N2   Quorum Failed -> Offline: its role is going offline [wsfc:W-FO-02 wsfc:W-RES-09]
+#>        0 s  N2   Cluster Group Online -> Offline: it follows the state of its resources [wsfc:W-GRP-01]
+#>        0 s  N1   Cluster Group failed over N2 -> N1: the witness failed, so another node tries to bring it online [wsfc:W-Q-20 wsfc:W-Q-25]
 
 ## Other resources restart, and the answer says so
 pair
-verdict estate.toml lose "SQL Server" | head -2
-#> yes: If "SQL Server" fails, role "Sales" ("SQL Server") is offline for 15.5 s and then runs on N1.
-#> This failure does not last: the cluster restarts "SQL Server".
+verdict estate.toml lose "SQL Server"
+#> YES  the cluster survives if "SQL Server" fails
+#> Outage   Sales is offline for about 20 s, back on N1
+#> Effect   this failure does not last: the cluster restarts "SQL Server"
+#> Risk     none that the cluster does not have today
 callboard what-if estate.toml fail Quorum | without_basis
-#> If "Quorum" fails, no role is interrupted.
-#> This failure does not last: the cluster restarts "Quorum". For a lasting one, use `lose`.
-#> One more failure of a node or the witness would cost no more roles than it does today.
+#> YES  the cluster survives if Quorum fails
 #>
-#>   0 s  "Quorum" fails
-#>   0 s  the cluster marks "Quorum" as failed
-#> 1.5 s  "Quorum" is online again
+#> Outage   no role is interrupted
+#> Effect   this failure does not last: the cluster restarts Quorum; for a lasting one, use `lose`
+#> Risk     none that the cluster does not have today
 #>
-#> More: -v, or --show before,timeline,after,risks,limits
+#> Next     try every single failure:
+#>            callboard report estate.toml
 
 ## A mistyped name is still looked up among the nodes
 pair

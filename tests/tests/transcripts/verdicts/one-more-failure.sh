@@ -2,63 +2,64 @@
 two_sites
 verdict estate.toml patch A3
 callboard what-if estate.toml shutdown A3 --show risks | grep '^risk'
-#> yes-if: If you patch A3, no role is interrupted.
-#> Until A3 is back, site "Far" and the link to site "Far" must not fail: the whole cluster would stop.
-#> Unknown: how long updates take; here a restart takes 60 s
+#> YES, IF  nothing else fails: you can patch A3
+#> Outage   no role is interrupted
+#> Risk     until A3 is back, site Far and the link to site Far must not fail: the whole cluster would stop
 #> risk  site-loss Far; without A3; offline: Mail
 #> risk  network-cut between=A1+A2+A3,B1+B2; without A3; offline: Mail
 
 ## A node of the smaller site changes nothing
 two_sites
 verdict estate.toml patch B1
-#> yes: If you patch B1, no role is interrupted.
-#> One more failure of a node, a site or the witness would cost no more roles than it does today.
-#> Unknown: how long updates take; here a restart takes 60 s
+#> YES  you can patch B1
+#> Outage   no role is interrupted
+#> Risk     none that the cluster does not have today
 
 ## With dynamic quorum the far site counts too, because it may keep the deciding vote
 two_sites
 sed -i '/dynamic-quorum/d' estate.toml
 verdict estate.toml patch A3
-#> yes-if: If you patch A3, no role is interrupted.
-#> Until A3 is back, site "Far" must not fail: the whole cluster would stop.
-#> Unknown: how long updates take; here a restart takes 60 s
+#> YES, IF  nothing else fails: you can patch A3
+#> Outage   no role is interrupted
+#> Risk     until A3 is back, site Far must not fail: the whole cluster would stop
 
 ## Without sites, the link between two subnets is tried
 two_sites
 sed -i 's|site = "Near"|subnet = "192.0.2.0/24"|; s|site = "Far"|subnet = "198.51.100.0/24"|' estate.toml
 verdict estate.toml shutdown A3
-#> yes-if: If you shut down A3, no role is interrupted.
-#> Until A3 is back, the link to the subnet of B1 and B2 must not fail: the whole cluster would stop.
-#> To do: Bring A3 back. The roles need no help.
+#> YES, IF  nothing else fails: you can shut down A3
+#> Outage   no role is interrupted
+#> Risk     until A3 is back, the link to the subnet of B1 and B2 must not fail: the whole cluster would stop
 
 ## A plan warns of the site as well
 two_sites
-callboard plan estate.toml --change patch | grep Warning
-#> Warning: While A2 is paused or down, site Far and the link between the sites or subnets must not fail: the whole cluster could stop.
-#> Warning: While A3 is paused or down, site Far and the link between the sites or subnets must not fail: the whole cluster could stop.
-#> Warning: While A1 is paused or down, site Far and the link between the sites or subnets must not fail: the whole cluster could stop.
+callboard plan estate.toml --change patch | labelled Risk
+#> Risk     while A2 is paused or down, site Far and the link between the sites or subnets must not fail: the whole cluster could stop
+#>          while A3 is paused or down, site Far and the link between the sites or subnets must not fail: the whole cluster could stop
+#>          while A1 is paused or down, site Far and the link between the sites or subnets must not fail: the whole cluster could stop
 
 ## And of a change after which the other site decides
 two_sites
 sed 's/name = "A[23]"/&, node-weight = 0/' estate.toml > desired.toml
 callboard plan estate.toml desired.toml | grep 'loss of site'
-#> Warning: Afterwards the loss of site Far leaves Mail Service offline.
+#> Risk     afterwards the loss of site Far leaves Mail Service offline
 
 ## Without roles, quorum is what one more failure can cost
 pair
 sed -i '/"Sales"/d' estate.toml
 verdict estate.toml patch N2
 verdict estate.toml lose witness
-#> yes-if: If you patch N2, no role is interrupted.
-#> Until N2 is back, N1 and the witness must not fail: the whole cluster would stop.
-#> Unknown: how long updates take; here a restart takes 60 s
-#> yes-if: If the witness fails, no role is interrupted.
-#> Until that is repaired, N1 and N2 must not fail: the whole cluster would stop.
+#> YES, IF  nothing else fails: you can patch N2
+#> Outage   no role is interrupted
+#> Risk     until N2 is back, N1 and the witness must not fail: the whole cluster would stop
+#> YES, IF  nothing else fails: the cluster survives when the witness fails
+#> Outage   no role is interrupted
+#> Risk     until that is repaired, N1 and N2 must not fail: the whole cluster would stop
 sed -i 's/{ name = "N2" }/&, { name = "N3" }, { name = "N4" }, { name = "N5" }/; /^network/d' estate.toml
 verdict estate.toml patch N2
-#> yes: If you patch N2, no role is interrupted.
-#> One more failure of a node or the witness would be no more dangerous than it is today.
-#> Unknown: how long updates take; here a restart takes 60 s
+#> YES  you can patch N2
+#> Outage   no role is interrupted
+#> Risk     none that the cluster does not have today
 
 ## The next failover must not break a chain of calls
 take scenarios/estates/double-hop/listener-with-two-accounts.toml
@@ -74,10 +75,13 @@ failover-mode = "AUTOMATIC"
 END
 sed -i '/^name = "Sales"$/a preferred-owners = ["N1", "N3", "N2"]' estate.toml
 verdict estate.toml service-kill MSSQLSERVER node=N3 | grep 'must not'
-#> Afterwards, N1 must not fail: a chain of calls through "Sales" could break.
+#> Risk     afterwards, N1 must not fail: a chain of calls through Sales could break
 
 ## A plan with many warnings shows the risk to data before a promise that is broken today as well
-callboard plan shipped:contoso --change patch | grep '^Warning\|(--show gate)' | cut -c1-70
-#> Warning: While SQL1 is paused or down, SQL2 must not fail: Documents,
-#> Warning: While SQL2 is paused or down, SQL1 must not fail: Documents,
-#> ... and 3 more (--show gate).
+callboard plan shipped:contoso --change patch | labelled Risk Warning Data Note
+#> Risk     while SQL1 is paused or down, SQL2 must not fail: Documents, Finance and Orders could stop working, and a forced failover could lose data
+#>          while SQL2 is paused or down, SQL1 must not fail: Documents, Finance and Orders could stop working, and a forced failover could lose data
+#> Warning  from step 1 to step 14, Orders availability group does not fail over by itself
+#>          a promise is not kept, before or after: DBA can list packages in msdb within 180s after losing a node
+#>          not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group; to read them, run the query of `callboard import --query` on each replica, and name the folder of the results
+#> Note     after steps 1 to 13 a promise is not kept for a while

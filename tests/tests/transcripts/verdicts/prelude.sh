@@ -1,5 +1,5 @@
-# The verdict, sentences and advice of a what-if, without its table.
-verdict() { callboard what-if "$@" --format brief | without_basis | grep -v '^ *[0-9.]* \(s\|min\|h\)\b\|^ROLE \|^"[^"]*"  '; }
+# The verdict of a what-if, with its reasons and what follows from it.
+verdict() { callboard what-if "$@" | labelled Verdict Unknown Caution Problem Cause Outage Impact Warning Risk Exit; }
 
 # Two nodes and a witness, with SQL Server on N1.
 pair() {

@@ -1,2 +1,0 @@
-# These cases are about the default form of an answer.
-unset CALLBOARD_SENTENCES
