@@ -50,7 +50,8 @@ pub struct AvailabilityGroup {
 impl AvailabilityGroup {
     /// Iterates over the kinds of object that stay on their instance when the group fails over.
     pub fn kinds_left_behind(&self) -> impl Iterator<Item = ServerObjectKind> {
-        ServerObjectKind::all().filter(|kind| !(self.is_contained && kind.info().is_contained))
+        // A contained group can have linked servers and credentials in its own master database too.
+        ServerObjectKind::all().filter(|kind| !self.is_contained || *kind == ServerObjectKind::Database)
     }
 
     /// Returns whether the availability group contains SSISDB, the SSIS catalog database (`ag:AG-110`).
@@ -121,6 +122,16 @@ pub struct Replica {
     pub routing_list: Vec<Vec<ReplicaId>>,
     /// The measured time that it needs for its redo queue (`ag:AG-135`).
     pub redo_time: Option<Millis>,
+    /// The build of its instance, such as `16.0.4135.4`; `None` if it was not read.
+    pub product_version: Option<String>,
+    /// The databases whose log its instance has backed up within a day; `None` if that was not read.
+    pub log_backups: Option<Vec<String>>,
+    /// The databases whose data movement was suspended when it was read.
+    pub suspended_databases: Vec<String>,
+    /// The computers that were reading from it as a secondary.
+    pub readers: Vec<String>,
+    /// When the replica query ran on its instance, as the estate states it.
+    pub read_at: Option<String>,
 }
 
 impl Replica {

@@ -92,6 +92,10 @@ pub struct Estate {
     pub unknown: Vec<UnknownFact>,
     /// Whether the real cluster can have further roles, because the estate was read from SQL Server.
     pub has_only_availability_groups: bool,
+    /// Whether the estate rests on the answers and defaults of `callboard new`.
+    pub is_from_answers: bool,
+    #[doc(hidden)]
+    pub import_warnings: Vec<super::unknown::ImportWarning>,
     /// The availability groups whose replicas the estate lists, in the order of their resource ids.
     pub availability_groups: Vec<AvailabilityGroup>,
     /// The replicas of all availability groups, sorted by group.

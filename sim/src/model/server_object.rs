@@ -214,6 +214,9 @@ pub struct ServerObject {
     pub name: String,
     /// Whether the group is known to use it.
     pub is_needed: bool,
+    /// Whether the facts that decide if the difference matters were refused, truncated or contradicted.
+    /// `is_needed` is false then.
+    pub is_need_unknown: bool,
     /// The worst difference on each replica that has one.
     pub differences: Vec<(ReplicaId, Difference)>,
 }

@@ -5,6 +5,15 @@ use super::estate::Estate;
 use super::ids::GroupId;
 use super::object::Object;
 
+/// A warning of the import that wrote an estate. The simulation does not account for it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[doc(hidden)]
+pub struct ImportWarning {
+    /// The file and line that it is about.
+    pub source: String,
+    pub text: String,
+}
+
 /// A setting whose real value is unknown because it was not imported.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct UnknownFact {

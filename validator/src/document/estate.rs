@@ -110,6 +110,21 @@ pub struct EstateDocument {
     pub server_object: Vec<Located<ServerObjectDocument>>,
     /// The computers that use the databases of an availability group without its listener.
     pub direct_client: Vec<Located<DirectClientDocument>>,
+    /// 1 if the estate rests on the answers and defaults of `callboard new`. Results then say so, and an
+    /// import replaces them. Default 0.
+    pub from_answers: Field<super::values::Flag>,
+    /// The warnings of `callboard import`. While there is one, `report` does not say that nothing needs fixing.
+    pub import_warning: Vec<Located<ImportWarningDocument>>,
+}
+
+/// A warning of `callboard import`. Delete it to accept it: the next import does not bring it back.
+#[derive(Debug, Clone, Default, Deserialize, JsonSchema)]
+#[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
+pub struct ImportWarningDocument {
+    /// The file and line that the warning is about. Default: none.
+    pub source: Field<String>,
+    /// The text of the warning. Default: none.
+    pub text: Field<String>,
 }
 
 /// A validation warning that you know and accept.

@@ -75,6 +75,19 @@ pub struct ReplicaDocument {
     pub read_only_routing_list: Field<Vec<Located<Side>>>,
     /// How long the replica needs for its redo queue after a failover, in s. Default: unknown.
     pub redo_time: Field<Quantity>,
+    /// The build of the replica's instance, such as `16.0.4135.4`. Default: not read.
+    pub product_version: Field<String>,
+    /// The databases whose log this instance backed up in the 24 hours before it was read. An empty list means
+    /// none. Default: not read.
+    pub log_backups: Field<Vec<Located<String>>>,
+    /// The databases whose data movement is suspended on this replica. They explain its
+    /// `synchronization-state`, and do not change it. Default: not read.
+    pub suspended_databases: Vec<Located<String>>,
+    /// The computers that were reading from this secondary, by its name or through read-only routing.
+    /// Default: not read.
+    pub readers: Vec<Located<String>>,
+    /// When the replica query ran on this instance, such as `2026-05-04T10:00:05Z`. Default: unknown.
+    pub read_at: Field<String>,
 }
 
 /// An object of a SQL Server instance that is not the same on all replicas of an availability group.
@@ -96,6 +109,9 @@ pub struct ServerObjectDocument {
     pub differs_on: Vec<Located<String>>,
     /// The replicas on which the login or job is disabled. Default: none.
     pub disabled_on: Vec<Located<String>>,
+    /// The keys of this table whose values were not read from the real cluster: only "needed". A stated
+    /// `needed` takes precedence.
+    pub unknown: Vec<Located<String>>,
 }
 
 /// A computer that uses the databases of an availability group without its listener.

@@ -302,6 +302,8 @@ impl Lowering<'_, '_> {
             rates: Rates::default(),
             stand_alone_sql: self.lower_stand_alone_sql_target(&msdb),
             unknown: self.lower_unknown_facts(),
+            is_from_answers: self.survey.document.from_answers.value().is_some_and(|flag| flag.0),
+            import_warnings: self.lower_import_warnings(),
             has_only_availability_groups: self
                 .survey
                 .document

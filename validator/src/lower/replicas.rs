@@ -9,6 +9,7 @@ use callboard_sim::model::time::Millis;
 
 use super::Lowering;
 use crate::document::keys::{Key, ValueType};
+use crate::source::Located;
 use crate::survey::ResourceType;
 use crate::survey::replicas::{InstanceRef, ReplicaFacts, parse_sql_keyword};
 use crate::syntax::field::Field;
@@ -110,6 +111,7 @@ impl Lowering<'_, '_> {
             kind: object.kind,
             name: object.name.value.clone(),
             is_needed: object.is_needed,
+            is_need_unknown: object.is_need_unknown,
             differences: object
                 .differences
                 .iter()
@@ -182,7 +184,7 @@ impl Lowering<'_, '_> {
             session_timeout,
             synchronization_state: facts.synchronization_state,
             synchronization_state_is_unknown: facts.is_sync_state_unknown,
-            missing_databases: document.missing_databases.iter().map(|name| name.value.clone()).collect(),
+            missing_databases: names(&document.missing_databases),
             catch_up_time: self.duration_if_set(Key::CatchUpTime, &document.catch_up_time),
             estimated_data_loss: self.duration_if_set(Key::EstimatedDataLoss, &document.estimated_data_loss),
             account: facts.service_account.as_ref().map(|account| account.value.clone()),
@@ -197,6 +199,15 @@ impl Lowering<'_, '_> {
                 .map(|balanced| balanced.iter().map(|position| ids[*position]).collect())
                 .collect(),
             redo_time: self.duration_if_set(Key::RedoTime, &document.redo_time),
+            product_version: document.product_version.text().map(str::to_owned),
+            log_backups: document.log_backups.value().map(|databases| names(databases)),
+            suspended_databases: names(&document.suspended_databases),
+            readers: names(&document.readers),
+            read_at: document.read_at.text().map(str::to_owned),
         }
     }
+}
+
+fn names(list: &[Located<String>]) -> Vec<String> {
+    list.iter().map(|name| name.value.clone()).collect()
 }

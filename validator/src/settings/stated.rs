@@ -60,7 +60,7 @@ impl SettingsReader<'_> {
             let form = known.map(|key| key.row().value_type);
             match &value.node {
                 // Two imports of a cluster that has not changed must not differ.
-                _ if matches!(known, Some(Key::ReadAt | Key::DynamicWeight)) => {}
+                _ if known.is_some_and(Key::is_volatile) => {}
                 Node::Table(_) if !is_probability_distribution(value) => {
                     object.subtables.insert((key.to_owned(), 0), self.read_table(key, key.to_owned(), value));
                 }

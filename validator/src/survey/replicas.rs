@@ -268,7 +268,12 @@ impl Survey {
             instance: instance?,
             availability_and_failover_modes: modes,
             synchronization_state: stated.unwrap_or(default_state),
-            is_sync_state_unknown: lists_state_as_unknown(document, reader) && stated.is_none(),
+            is_sync_state_unknown: lists_as_unknown(
+                &document.unknown,
+                SYNCHRONIZATION_STATE_KEY,
+                "replica",
+                reader,
+            ) && stated.is_none(),
             service_account: self.resolve_service_account(instance?, &document.account, reader),
             missing_permissions: find_missing_permissions(document, reader),
             release: None,
@@ -426,14 +431,18 @@ impl Survey {
     }
 }
 
-fn lists_state_as_unknown(document: &ReplicaDocument, reader: &mut Reader<'_>) -> bool {
-    for key in document.unknown.iter().filter(|key| !same_word(&key.value, SYNCHRONIZATION_STATE_KEY)) {
-        let message = format!("`{}` of a replica cannot be unknown", key.value);
-        reader
-            .report("SYN003", &key.value, key.place, message)
-            .help(format!("only `{SYNCHRONIZATION_STATE_KEY}` can"));
+/// Reads the `unknown` list of a table in which `only` one key can be unknown, and reports any other.
+pub(super) fn lists_as_unknown(
+    unknown: &[Located<String>],
+    only: &str,
+    table: &str,
+    reader: &mut Reader<'_>,
+) -> bool {
+    for key in unknown.iter().filter(|key| !same_word(&key.value, only)) {
+        let message = format!("`{}` of a {table} cannot be unknown", key.value);
+        reader.report("SYN003", &key.value, key.place, message).help(format!("only `{only}` can"));
     }
-    !document.unknown.is_empty()
+    !unknown.is_empty()
 }
 
 fn find_missing_permissions(

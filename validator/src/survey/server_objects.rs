@@ -2,7 +2,7 @@
 
 use callboard_sim::model::server_object::{Cost, Difference, KINDS, ServerObjectKind};
 
-use super::replicas::{ReplicaFacts, parse_sql_keyword};
+use super::replicas::{ReplicaFacts, lists_as_unknown, parse_sql_keyword};
 use super::{Survey, folded, same_name};
 use crate::document::replica::{DirectClientDocument, ServerObjectDocument};
 use crate::document::values::Flag;
@@ -20,6 +20,7 @@ pub(crate) struct ServerObjectFacts {
     pub(crate) kind: ServerObjectKind,
     pub(crate) name: Located<String>,
     pub(crate) is_needed: bool,
+    pub(crate) is_need_unknown: bool,
     /// The worst difference of each replica, by its position in the group.
     pub(crate) differences: Vec<(usize, Difference)>,
 }
@@ -180,12 +181,15 @@ impl Survey {
         differences.sort_unstable();
         // The group does without an object that is in order on no replica.
         let works_somewhere = differences.len() < self.replicas_of(group).count();
+        let is_need_unknown = lists_as_unknown(&object.unknown, "needed", "server object", reader)
+            && object.needed.value().is_none();
         Some(ServerObjectFacts {
             document_index,
             availability_group: group,
             kind,
             name: object.name.located()?.map(Clone::clone),
-            is_needed: works_somewhere && object.needed.value() != Some(&Flag(false)),
+            is_needed: works_somewhere && !is_need_unknown && object.needed.value() != Some(&Flag(false)),
+            is_need_unknown: works_somewhere && is_need_unknown,
             differences,
         })
     }

@@ -347,9 +347,7 @@ fn only(key: Key, value: &Json) -> Json {
 #[test]
 fn diff_shows_each_key_and_ignores_its_unit() {
     // The title of an estate, the time of its reading and the votes of that moment are no settings.
-    for (key, value) in
-        samples().filter(|(key, _)| ![Key::EstateName, Key::ReadAt, Key::DynamicWeight].contains(key))
-    {
+    for (key, value) in samples().filter(|(key, _)| *key != Key::EstateName && !key.is_volatile()) {
         let changes = |other: &Json| {
             settings::differences(
                 &files(&[("a.toml", &only(key, &value)), ("b.toml", other)]),

@@ -62,6 +62,16 @@ impl Key {
         }
     }
 
+    /// Returns whether the value can differ between two imports of a cluster that has not changed.
+    #[doc(hidden)]
+    pub fn is_volatile(self) -> bool {
+        self.row().table == TableKind::ImportWarning
+            || matches!(
+                self,
+                Key::ReadAt | Key::ReplicaReadAt | Key::DynamicWeight | Key::Readers | Key::ImportWarnings
+            )
+    }
+
     /// Finds the first estate key with this name in any table.
     pub(crate) fn find_in_any_table(name: &str) -> Option<Key> {
         TableKind::ALL.iter().find_map(|table| table.key(name))

@@ -570,6 +570,7 @@ keys! {
     @ Trust ["trust"],
     @ ServerObject ["server-object"],
     @ DirectClient ["direct-client"],
+    @ ImportWarning ["import-warning"],
 
     + Node: ReadAt "read-at" => non_windows_key(PLAIN_TEXT_VALUE_TYPE),
     + Node: NodeWindowsServer "windows-server" => set_manually(Text(M::WindowsRelease)).read_from_export(L::Nodes)
@@ -630,4 +631,13 @@ keys! {
         .not_settable("force quorum with `node-start NODE how=force-quorum`"),
     + Call: CallDriver "driver" => changed_with_table(PLAIN_TEXT_VALUE_TYPE).with_default(DerivedFromOtherKeys("`windows`; `odbc-linux` from a client on Linux")),
     + Account: AccountExists "exists" => changed_with_table(Flag).default_to_number(1),
+    + Replica: ProductVersion "product-version" => set_by_cluster(PLAIN_TEXT_VALUE_TYPE).read_from_export(L::Replicas),
+    + Replica: LogBackups "log-backups" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas),
+    + Replica: SuspendedDatabases "suspended-databases" => set_by_cluster(UnorderedList(M::OtherObjectName)).read_from_export(L::Replicas),
+    + Replica: Readers "readers" => set_by_cluster(UnorderedList(M::Host)).read_from_export(L::Replicas),
+    + Replica: ReplicaReadAt "read-at" => non_windows_key(PLAIN_TEXT_VALUE_TYPE),
+    + Estate: FromAnswers "from-answers" => non_windows_key(Flag).default_to_number(0),
+    + Estate: ImportWarnings "import-warning" => set_by_cluster(Table(T::ImportWarning)),
+    + ImportWarning: WarningSource "source" => changed_with_table(Text(M::FreeText)),
+    + ImportWarning: WarningText "text" => changed_with_table(Text(M::FreeText)),
 }
