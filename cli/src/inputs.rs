@@ -252,7 +252,14 @@ pub(crate) fn keep_supported_files(files: Vec<String>, io: &mut Io<'_>) -> Resul
         name.starts_with(BUILT_IN_FILE_PREFIX)
             || io.files.read_named(name).map_or(true, |bytes| check::is_input_file(name, bytes))
     };
-    let (supported, others): (Vec<String>, Vec<String>) = files.into_iter().partition(is_supported);
+    let (supported, mut others): (Vec<String>, Vec<String>) = files.into_iter().partition(is_supported);
+    // A registry export without SSIS values is read too, if an estate names it.
+    for estate in supported.iter().filter(|name| has_extension(name, &["toml"])) {
+        if others.iter().any(|name| has_extension(name, &["reg"])) {
+            let named = callboard_validator::settings::named_files(io.files.as_ref(), estate);
+            others.retain(|name| !named.contains(&callboard_validator::files::resolve("", name)));
+        }
+    }
     if let Some(first) = others.first() {
         let count = count_with_noun(others.len(), "file");
         writeln!(io.err, "callboard: skipped {count} of other programs, such as `{}`", printable(first))?;

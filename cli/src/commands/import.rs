@@ -18,6 +18,7 @@ use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::import::ImportV1;
 use crate::progress::ProgressLine;
+use crate::text::phrases::quote_argument;
 use crate::{answer, cluster_exports, inputs, render};
 
 /// Make an estate from the exports of a real cluster
@@ -80,6 +81,14 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let folder =
         path_from_portable_name(&portable_file_name(args.output.as_deref().unwrap_or(Path::new("imported"))));
     inputs::ensure_not_built_in(&portable_file_name(&folder))?;
+    if folder.is_file() && inputs::has_extension(&portable_file_name(&folder), &["toml"]) {
+        let name = portable_file_name(&folder);
+        let why = format!(
+            "-o names a folder; to add to this estate, run `callboard import {} FILE -o FOLDER`",
+            quote_argument(&name)
+        );
+        return Err(Error::Unwritable { name, why });
+    }
     for name in [ESTATE_FILE_NAME, STATE_FILE_NAME] {
         inputs::confined_output_path(&folder, name, io)?;
     }

@@ -5,12 +5,24 @@ use std::collections::{BTreeMap, BTreeSet};
 use petgraph::unionfind::UnionFind;
 
 use super::record::{ExportRecord, ObjectKind, ParsedExport};
+use super::results;
 use super::views::member_node;
 use crate::words::names::{folded, same_name, short_computer_name};
 
 /// Removes the records of all clusters except `wanted`, which is the name of a cluster or of one of its
 /// nodes. Fails with a list of the clusters if the choice is ambiguous or matches none.
 pub(super) fn select_cluster(exports: &mut Vec<ParsedExport>, wanted: Option<&str>) -> Result<(), String> {
+    results::assign_clusters(exports);
+    let all = results::replica_names(exports);
+    select_records(exports, wanted)?;
+    let others = &all - &results::replica_names(exports);
+    for export in exports {
+        export.instance_facts.retain(|fact| others.is_empty() || !others.contains(&folded(&fact.server)));
+    }
+    Ok(())
+}
+
+fn select_records(exports: &mut Vec<ParsedExport>, wanted: Option<&str>) -> Result<(), String> {
     let nodes: BTreeSet<String> = all_records(exports).filter_map(node_name_of).map(folded).collect();
     for record in exports.iter_mut().flat_map(|export| &mut export.records) {
         // `-Cluster` also takes the name of a node.
@@ -95,6 +107,17 @@ fn retain_cluster_listings<T: PartialEq + Clone>(
             current = cluster_of(listing).unwrap_or(current);
             kept.extend(std::iter::repeat_n(current == *wanted, listing.len()));
         }
+        let lines = |is_kept: bool| -> BTreeSet<usize> {
+            export
+                .records
+                .iter()
+                .zip(&kept)
+                .filter(|(_, kept)| **kept == is_kept)
+                .map(|(row, _)| row.line)
+                .collect()
+        };
+        let foreign_lines = &lines(false) - &lines(true);
+        export.findings.retain(|(line, _)| !foreign_lines.contains(line));
         let mut kept = kept.into_iter();
         export.records.retain(|_| kept.next() == Some(true));
         !export.records.is_empty()

@@ -4,14 +4,18 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::availability_group::{AvailabilityMode, SynchronizationState};
 
+use super::inventory::{Fact, FactValue};
 use super::keys::parse_number;
-use super::notes::Notes;
 use super::record::{ExportRecord, lowercase_alphanumerics};
 use super::replicas::parse_keyword;
 use crate::words::names::folded;
 
 /// The most databases that a finding names.
 const MAX_NAMED: usize = 5;
+
+/// The imported properties of a replica with a warning: one for each [`Trouble`], then that on its connection.
+pub(super) const WARNING_PROPERTIES: [&str; 5] =
+    ["NotJoined", "Missing", "Suspended", "Stalled", "Disconnected"];
 
 /// The reason why a database gets no data on a replica.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -136,19 +140,25 @@ impl<'a> ReplicaHealth<'a> {
         self.troubles.values().any(|(trouble, ..)| *trouble == Trouble::Suspended)
     }
 
-    /// Returns the databases of which the replica has no copy that takes part in the group.
-    pub(super) fn missing_databases(&self) -> Vec<String> {
-        let missing = self
-            .troubles
-            .values()
-            .filter(|(trouble, ..)| matches!(trouble, Trouble::NotJoined | Trouble::Missing));
-        missing.map(|(_, database, _)| (*database).to_owned()).collect()
+    fn databases_with(&self, troubles: &[Trouble]) -> FactValue {
+        let found = self.troubles.values().filter(|(trouble, ..)| troubles.contains(trouble));
+        let names: Vec<String> = found.map(|(_, database, _)| (*database).to_owned()).collect();
+        if names.is_empty() { FactValue::LeftOut } else { FactValue::List(names) }
     }
 
-    pub(super) fn report(&self, group: &str, replica: &str, notes: &mut Notes) {
+    /// Returns the troubled databases and the warnings, as properties of the replica at `place`.
+    pub(super) fn facts(&self, group: &str, replica: &str, place: &str) -> BTreeMap<&'static str, Fact> {
+        let fact = |value, at: &str| Fact { value, at: at.to_owned() };
+        let mut facts = BTreeMap::from(WARNING_PROPERTIES.map(|key| (key, fact(FactValue::LeftOut, place))));
+        facts.insert(
+            "missing-databases",
+            fact(self.databases_with(&[Trouble::NotJoined, Trouble::Missing]), place),
+        );
+        facts.insert("suspended-databases", fact(self.databases_with(&[Trouble::Suspended]), place));
         let replica = format!("replica `{replica}` of `{group}`");
         if let Some(at) = self.disconnected_at {
-            notes.push_finding(at, format!("{replica} is DISCONNECTED"));
+            let [.., key] = WARNING_PROPERTIES;
+            facts.insert(key, fact(FactValue::Text(format!("{replica} is DISCONNECTED")), at));
         }
         let kinds: BTreeSet<Trouble> = self.troubles.values().map(|(trouble, ..)| *trouble).collect();
         for kind in kinds {
@@ -166,7 +176,8 @@ impl<'a> ReplicaHealth<'a> {
                 Trouble::Suspended => format!("on {replica}, data movement is suspended for {names}"),
                 Trouble::Stalled => format!("the primary {replica} shows {names} as NOT SYNCHRONIZING"),
             };
-            notes.push_finding(found[0].2, text);
+            facts.insert(WARNING_PROPERTIES[kind as usize], fact(FactValue::Text(text), found[0].2));
         }
+        facts
     }
 }

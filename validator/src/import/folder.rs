@@ -5,11 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use super::estate::ESTATE_FILE_NAME;
+use super::instances::Listing;
 use super::inventory::{COLLECTION_TIME_PROPERTY, Inventory, InventoryObject};
 use super::names::{NameIndexEntry, ObjectNameIndex};
 use super::notes::Notes;
 use super::record::ObjectKind;
-use super::{leftovers, update};
+use super::warnings::FileWarning;
+use super::{answers, leftovers, update};
 use crate::source::files::MemoryFiles;
 use crate::source::text::{decode, encode};
 use crate::words::names::same_name;
@@ -34,6 +36,14 @@ pub(super) struct LastImport {
     /// The files that the previous import generated, by name, before the user's edits were merged in. Each
     /// character of the content encodes one byte.
     files: BTreeMap<String, String>,
+    /// The logins, jobs and other rows of each replica, with which a new result of another is compared.
+    #[serde(default)]
+    pub(super) listings: Vec<Listing>,
+    #[serde(default)]
+    pub(super) warnings: Vec<FileWarning>,
+    /// The answers of `callboard new`, if the estate began with them.
+    #[serde(default)]
+    answers: Option<String>,
 }
 
 impl LastImport {
@@ -122,9 +132,25 @@ impl LastImport {
         inventory.fully_listed_kinds.extend(&self.complete);
     }
 
+    /// Completes a generated estate with the answers of `callboard new`. They count as generated from now on, so
+    /// that an export can replace them. `present` is the estate in the folder.
+    pub(super) fn add_answers(&mut self, present: &str, files: &mut MemoryFiles, inventory: &Inventory) {
+        if self.answers.is_none()
+            && let Some(answers) = answers::extract(present)
+        {
+            self.files.insert(ESTATE_FILE_NAME.to_owned(), answers.bytes().map(char::from).collect());
+            self.answers = Some(answers);
+        }
+        if let Some((answers, estate)) = self.answers.as_ref().zip(files.0.get_mut(ESTATE_FILE_NAME))
+            && let Some(filled) = answers::fill_gaps(answers, &String::from_utf8_lossy(estate), inventory)
+        {
+            *estate = filled.into_bytes();
+        }
+    }
+
     /// Merges the user's edits into the generated files, and adds the state file for the next import.
     pub(super) fn merge_user_edits(
-        &self,
+        self,
         files: &mut MemoryFiles,
         inventory: &Inventory,
         names: ObjectNameIndex,
@@ -134,6 +160,9 @@ impl LastImport {
         let this = LastImport {
             schema: STATE_FILE_SCHEMA.to_owned(),
             things: inventory.to_objects(),
+            listings: self.listings,
+            warnings: self.warnings,
+            answers: self.answers,
             names: names.into_entries_in_inventory(inventory),
             listed: inventory.listed_object_kinds.clone(),
             complete: inventory.fully_listed_kinds.clone(),
@@ -186,6 +215,9 @@ fn merge_estate_file(
     let (mut text, disagreements) =
         update::merge_three_way(last, &edited, &String::from_utf8_lossy(generated.0.get(ESTATE_FILE_NAME)?))?;
     leftovers::append_dropped_user_comments(last, &edited, &mut text);
+    if inventory.cluster().is_some() && !inventory.has_only_accounts() {
+        answers::update_header(&mut text);
+    }
     let removals = leftovers::comment_out_dangling_references(generated, &edited, &mut text);
     let removed: BTreeSet<&String> =
         removals.iter().filter_map(|removal| removal.table_name.as_ref()).collect();

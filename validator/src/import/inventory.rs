@@ -207,6 +207,13 @@ impl Inventory {
         self.children_of(kind, &[])
     }
 
+    pub(super) fn objects_of_kind_mut(
+        &mut self,
+        kind: ObjectKind,
+    ) -> impl Iterator<Item = &mut InventoryObject> {
+        self.objects.values_mut().filter(move |object| object.kind == kind)
+    }
+
     /// Returns the objects of a kind that belong to the given parent.
     pub(super) fn children_of(&self, kind: ObjectKind, names: &[&str]) -> Vec<&InventoryObject> {
         let first = object_key(kind, names);

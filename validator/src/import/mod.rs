@@ -3,6 +3,7 @@
 //! `read` parses each format into records, `merge` combines them into one inventory, `implied` adds what
 //! follows from that, `estate` writes the files, and `folder` merges those with the user's earlier edits.
 
+mod answers;
 mod archive;
 mod chain;
 mod clusters;
@@ -22,14 +23,18 @@ mod listed_databases;
 mod merge;
 mod names;
 mod notes;
+mod origin;
 mod read;
 mod recognize;
 mod record;
+mod replica_states;
 mod replicas;
 mod report;
+mod results;
 mod states;
 mod update;
 mod views;
+mod warnings;
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -203,10 +208,28 @@ pub fn import(
     read_output_file: OutputFolderReader<'_>,
 ) -> Result<Imported, ImportError> {
     let (mut notes, mut history) = (Notes::default(), read::log::LoggedTimesAndMoves::default());
-    let exports = read_exports(files, names, &mut history, &mut notes)?;
+    let mut exports = read_exports(files, names, &mut history, &mut notes)?;
+    adopt_named_estate(files, names, &mut exports);
     chain::import(exports, notes, read_output_file, |exports, notes, read_output_file| {
         import_cluster(exports, &history, notes, options, read_output_file)
     })
+}
+
+/// Treats an estate that is named beside exports as a chain file is treated: their facts are added to it.
+fn adopt_named_estate(files: &dyn Files, names: &[(String, FileNameOrigin)], exports: &mut [ParsedExport]) {
+    if !exports.iter().any(|export| export.has_known_format && export.chain.is_none()) {
+        return;
+    }
+    for export in exports.iter_mut().filter(|export| !export.has_known_format) {
+        if names.iter().any(|(name, origin)| *name == export.name && *origin == FileNameOrigin::Typed)
+            && let Some((format, [FileCommand::Validate])) = identify(files, &export.name)
+            && let Ok(Ok(file)) = files.read(&export.name).map(decode)
+        {
+            export.format = format;
+            export.findings.clear();
+            export.chain = Some(chain::ChainPart::Description(file.text));
+        }
+    }
 }
 
 /// Imports the exports of a cluster and of directory accounts.
@@ -217,6 +240,7 @@ fn import_cluster(
     options: &Options,
     read_output_file: OutputFolderReader<'_>,
 ) -> Result<Imported, ImportError> {
+    results::correct_server_names(&mut exports);
     clusters::select_cluster(&mut exports, options.cluster.as_deref()).map_err(ImportError::Refused)?;
     exports.sort_by_key(|export| Reverse(export.export_time));
     let is_recognized = exports.iter().any(|export| export.has_known_format);
@@ -235,8 +259,9 @@ fn import_cluster(
     if own_domain.is_none() {
         report_several_domains(&exports, &mut notes);
     }
+    let new_listings = instances::read_listings(&exports, &last.listings, &mut notes);
+    results::drop_superseded(&mut exports, &last.listings, &mut notes);
     let mut inventory = merge::merge_exports(&exports, &name_index, options.node.as_deref(), &mut notes);
-    health::report_unhealthy_states(&inventory, &mut notes);
     if let Some(windows) = options.windows {
         let at = "--windows-server".to_owned();
         inventory
@@ -246,13 +271,17 @@ fn import_cluster(
     }
     last.require_same_cluster(&inventory, read_output_file).map_err(ImportError::Refused)?;
     last.add_previous_facts(&mut inventory, &mut notes);
-    instances::add_instances(&exports, &mut inventory, &mut notes);
+    last.warnings = warnings::carry_over(std::mem::take(&mut last.warnings), &exports, &mut notes);
+    health::report_unhealthy_states(&inventory, &mut notes);
+    replica_states::complete(&mut inventory, &mut notes);
+    last.listings.extend(new_listings);
+    last.listings = instances::add_instances(std::mem::take(&mut last.listings), &mut inventory, &mut notes);
     let cluster = inventory.cluster_name().map(str::to_owned);
     check_counts(&inventory)?;
     failovers::add_measured_times(history, &mut inventory, &mut notes);
     let (stated, inventory) = (&inventory, implied::complete(&inventory, &mut notes));
     check_counts(&inventory)?;
-    let counts =
+    let mut counts =
         [ObjectKind::Node, ObjectKind::Group, ObjectKind::Resource, ObjectKind::Account].map(|kind| {
             let is_written = |object: &&&InventoryObject| {
                 kind != ObjectKind::Resource || object.has_fact("group") || object.is_shared_volume()
@@ -265,20 +294,31 @@ fn import_cluster(
         .filter(|one| estate::is_built_in(one))
         .count();
     let has_only_accounts = inventory.has_only_accounts();
-    let (mut files, unknown) = if has_only_accounts {
+    let (mut files, mut unknown) = if has_only_accounts {
         (estate::generate_directory_estate(&inventory, &present, own_domain, &mut notes), BTreeSet::new())
     } else {
         estate::generate_estate(&inventory, &mut notes)
     };
     let scenarios = failovers::add_scenarios(history, &mut files, &mut notes);
+    if !has_only_accounts {
+        estate::append_warnings(&mut files, &notes);
+    }
     if describes_cluster(&inventory, &exports)
         || has_only_accounts
         || read_output_file(ESTATE_FILE_NAME).map_err(ImportError::Refused)?.is_some()
     {
+        last.add_answers(&present, &mut files, &inventory);
         last.merge_user_edits(&mut files, stated, name_index, read_output_file, &mut notes)
             .map_err(ImportError::Refused)?;
     } else {
         files.0.clear();
+    }
+    // What the estate in the folder states is not missing.
+    if !has_only_accounts && let Ok(stated) = present.parse::<toml::Table>() {
+        unknown.retain(|key| key != "windows-server" || !stated.contains_key(key));
+        if counts[0] == 0 {
+            counts[0] = stated.get("node").and_then(toml::Value::as_array).map_or(0, Vec::len);
+        }
     }
     let nodes =
         inventory.objects_of_kind(ObjectKind::Node).iter().map(|node| node.name().to_owned()).collect();

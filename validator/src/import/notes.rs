@@ -36,6 +36,19 @@ impl Notes {
         self.findings.push(Note { place: place.to_owned(), text });
     }
 
+    /// Adds a finding about a server, unless another of its groups has led to it.
+    pub(super) fn push_finding_once(&mut self, place: &str, text: String) {
+        if self.findings.iter().all(|known| known.text != text) {
+            self.push_finding(place, text);
+        }
+    }
+
+    pub(super) fn push_remark(&mut self, text: String) {
+        if !self.remarks.contains(&text) {
+            self.remarks.push(text);
+        }
+    }
+
     /// Adds a finding that makes the imported estate unreliable.
     pub(super) fn push_unreliable_data_finding(&mut self, place: &str, text: String) {
         self.push_finding(place, text);

@@ -131,6 +131,15 @@ impl PropertyValue {
         }
     }
 
+    /// Parses the value of a property. The name of a job can look like a truncated value or a .NET type.
+    pub(super) fn of_property(name: &str, text: &str) -> PropertyValue {
+        if name == "fact_name" {
+            PropertyValue::Text(text.trim().to_owned())
+        } else {
+            PropertyValue::from_printed_text(text)
+        }
+    }
+
     /// Splits a list written as `{a, b}`, as `a;b`, or with one item on each line.
     pub(super) fn to_list(&self) -> Option<Vec<String>> {
         match self {
@@ -165,8 +174,11 @@ pub(super) struct ExportRecord {
     pub(super) kind: Option<ObjectKind>,
     /// The kind of cluster object that is printed by the console command whose output contains this record.
     pub(super) command_output_kind: Option<ObjectKind>,
-    /// The `-Cluster` argument of the command that printed the record.
+    /// The `-Cluster` argument of the command that printed the record, or the cluster of the server
+    /// that returned it.
     pub(super) cluster_argument: Option<String>,
+    /// The server that Management Studio puts before a row when it merges the results of several.
+    pub(super) registered_server: Option<String>,
     /// Whether the record comes from filtered output or is nested in another object, so that others of its
     /// kind may be missing.
     pub(super) is_from_partial_listing: bool,

@@ -15,6 +15,7 @@ use super::keys::parse_number;
 use super::listed_databases::ListedDatabases;
 use super::notes::Notes;
 use super::record::{ExportRecord, ObjectKind, ParsedExport, PropertyValue, lowercase_alphanumerics};
+use super::replica_states;
 use super::views::{ADDED_BY_SCRIPT, CREATOR_COLUMN, SCRIPT_MARKER, View};
 use crate::document::keys::{TableKind, ValueType};
 use crate::words::keywords::canonical_keyword;
@@ -116,14 +117,17 @@ impl<'a> ReplicaRow<'a> {
         self.record.sql_value(&["databasename"])
     }
 
-    fn last_commit(&self) -> Option<DateTime> {
-        // A spreadsheet rewrites the time, and drops its seconds.
-        self.record
-            .sql_value(&["lastcommit"])
-            .filter(|text| text.len() >= "2000-01-01T00:00:00".len())?
-            .parse()
-            .ok()
+    fn last_commit(&self) -> Option<i64> {
+        last_commit_seconds(self.record)
     }
+}
+
+/// Returns the time of a row's last commit, in seconds since 1970 on the clock of the primary.
+pub(super) fn last_commit_seconds(record: &ExportRecord) -> Option<i64> {
+    const EPOCH: DateTime = DateTime::constant(1970, 1, 1, 0, 0, 0, 0);
+    // A spreadsheet rewrites the time, and drops its seconds.
+    let text = record.sql_value(&["lastcommit"]).filter(|text| text.len() >= "2000-01-01T00:00:00".len())?;
+    Some(text.parse::<DateTime>().ok()?.duration_since(EPOCH).as_secs())
 }
 
 impl<'a> InstanceQueryResult<'a> {
@@ -213,12 +217,11 @@ impl<'a> InstanceQueryResult<'a> {
     /// Returns how many seconds a replica's slowest database is behind the primary, if all commit times are
     /// known.
     fn max_lag_seconds(&self, rows: &[ReplicaRow<'_>]) -> Option<i64> {
-        let own: BTreeMap<&str, DateTime> =
+        let own: BTreeMap<&str, i64> =
             rows.iter().filter_map(|row| row.database().zip(row.last_commit())).collect();
         let commits = self.primary_rows()?.iter().filter_map(|row| row.database().zip(row.last_commit()));
-        let lags: Option<Vec<i64>> = commits
-            .map(|(database, time)| Some(time.duration_since(*own.get(database)?).as_secs().max(0)))
-            .collect();
+        let lags: Option<Vec<i64>> =
+            commits.map(|(database, time)| Some((time - own.get(database)?).max(0))).collect();
         lags?.into_iter().max()
     }
 }
@@ -273,7 +276,7 @@ pub(super) fn add_availability_groups(
                 ));
             }
             add_availability_group(&views, inventory);
-            add_states(&views, &databases, inventory, notes);
+            add_states(&views, &databases, inventory);
             report_conflicting_results(&views, notes);
         }
     }
@@ -293,8 +296,10 @@ fn results_by_availability_group<'a>(
     let mut all: BTreeMap<String, Vec<InstanceQueryResult<'a>>> = BTreeMap::new();
     for export in exports {
         let mut in_this_file = BTreeSet::new();
-        for record in export.records.iter().filter(|record| record.infer_kind() == Some(ObjectKind::Replica))
-        {
+        let mut records: Vec<_> =
+            export.records.iter().filter(|record| record.infer_kind() == Some(ObjectKind::Replica)).collect();
+        records.sort_by_key(|record| &record.registered_server);
+        for record in records {
             let at = format!("{}:{}", export.name, record.line);
             let columns = match record.get("replicaservername") {
                 Some(_) => ["name", "replicaservername"],
@@ -361,6 +366,9 @@ fn add_availability_group(views: &[InstanceQueryResult<'_>], inventory: &mut Inv
         if let Some(id) = record.sql_value(&["groupid"]) {
             set_group_fact(GROUP_ID_PROPERTY, FactValue::from_text(id));
         }
+        if record.get("lastcommit").is_some() {
+            set_group_fact(replica_states::QUERIED_PROPERTY, FactValue::Flag(true));
+        }
         if let Some(creator) = record.sql_value(&[CREATOR_COLUMN]) {
             set_group_fact(CREATOR_PROPERTY, FactValue::from_text(creator));
         }
@@ -395,12 +403,7 @@ fn add_availability_group(views: &[InstanceQueryResult<'_>], inventory: &mut Inv
 }
 
 /// Adds the state of each replica, which is the worst that any result gives for one of its databases.
-fn add_states(
-    views: &[InstanceQueryResult<'_>],
-    listed: &ListedDatabases<'_>,
-    inventory: &mut Inventory,
-    notes: &mut Notes,
-) {
+fn add_states(views: &[InstanceQueryResult<'_>], listed: &ListedDatabases<'_>, inventory: &mut Inventory) {
     let group = views[0].availability_group;
     let primary = views[0].primary_rows().map(|rows| &rows[0]);
     let replicas: BTreeSet<&String> = views.iter().flat_map(|view| view.rows_by_replica.keys()).collect();
@@ -425,21 +428,41 @@ fn add_states(
         } else if is_suspended_for_all {
             health.state = Some(SynchronizationState::NotSynchronizing);
         }
-        health.report(group, first.replica, notes);
-        let Some(state) = health.state else { continue };
-        let is_behind = state != SynchronizationState::Synchronized && !first.is_primary();
-        let lag = results.iter().find_map(|(view, rows)| view.max_lag_seconds(rows)).filter(|_| is_behind);
-        for (key, value) in [
-            ("synchronization-state", FactValue::from_text(state.name())),
-            ("estimated-data-loss", lag.map_or(FactValue::LeftOut, FactValue::Number)),
-            ("missing-databases", FactValue::List(health.missing_databases())),
-        ] {
-            inventory.fill(
-                ObjectKind::Replica,
-                &[group, first.replica],
-                key,
-                Fact { value, at: first.file_and_line.clone() },
-            );
+        let mut fill =
+            |key: &str, fact| inventory.fill(ObjectKind::Replica, &[group, first.replica], key, fact);
+        let here = |value| Fact { value, at: first.file_and_line.clone() };
+        let is_synchronized = health.state == Some(SynchronizationState::Synchronized);
+        // A secondary knows only whether another is ready. That must not erase what an earlier import knew.
+        let has_details = |row: &ReplicaRow<'_>| {
+            row.record.get("roledesc").is_none() || row.record.sql_value(&["roledesc"]).is_some()
+        };
+        let is_first_hand = primary.is_some() || results.iter().any(|(_, rows)| has_details(&rows[0]));
+        for (key, fact) in health.facts(group, first.replica, &first.file_and_line) {
+            if fact.value != FactValue::LeftOut || is_first_hand && health.state.is_some() {
+                fill(key, fact);
+            }
+        }
+        let Some(state) = health.state else {
+            if primary.is_some() {
+                fill("estimated-data-loss", here(FactValue::LeftOut));
+            }
+            continue;
+        };
+        fill(
+            if is_first_hand { "synchronization-state" } else { replica_states::READINESS_PROPERTY },
+            here(FactValue::from_text(state.name())),
+        );
+        let commit =
+            results.iter().find_map(|(_, rows)| rows.iter().filter_map(ReplicaRow::last_commit).max());
+        let commit = commit.map_or(FactValue::LeftOut, FactValue::Number);
+        if primary.is_some() || is_synchronized {
+            let is_behind = !is_synchronized && !first.is_primary();
+            let lag =
+                results.iter().find_map(|(view, rows)| view.max_lag_seconds(rows)).filter(|_| is_behind);
+            fill("estimated-data-loss", here(lag.map_or(FactValue::LeftOut, FactValue::Number)));
+            fill(replica_states::MEASURED_COMMIT_PROPERTY, here(commit));
+        } else {
+            fill(replica_states::OWN_COMMIT_PROPERTY, here(commit));
         }
     }
 }

@@ -17,6 +17,7 @@ const IDENTIFYING_KEYS: [&str; 7] =
 
 const SERVER_OBJECT: &str = "server-object";
 const NEEDED: &str = "needed";
+const IMPORT_WARNING: &str = "import-warning";
 
 /// A conflict between a user's edit and the new exports.
 pub(super) struct MergeConflict {
@@ -96,10 +97,12 @@ fn merge_tables(
             continue;
         } else if key == NEEDED && table_label.starts_with(SERVER_OBJECT) {
             // An import can find evidence that an object is needed, but none that it is not.
-            if new_item.is_some() || format_value(Some(&item)) != format_value(old_item) {
+            if new_item.is_some() && !last.contains_key("unknown")
+                || format_value(Some(&item)) != format_value(old_item)
+            {
                 continue;
             }
-            item = Item::None;
+            item = new_item.cloned().unwrap_or_default();
         } else if key == "unknown" {
             // A key that the user removed from `unknown` stays known, and so does everything in a
             // hand-written table.
@@ -147,6 +150,16 @@ fn merge_tables(
         // Indexing keeps the comment above the key.
         edited[key] = item;
     }
+    // A key that a person has listed as unknown is known once an export has it.
+    if let Some(unknown) =
+        edited.get_mut("unknown").and_then(Item::as_array_mut).filter(|_| !new.contains_key("unknown"))
+    {
+        unknown
+            .retain(|key| key.as_str().is_none_or(|key| !new.contains_value(key) || last.contains_key(key)));
+        if unknown.is_empty() {
+            edited.remove("unknown");
+        }
+    }
 }
 
 fn merge_table_arrays(
@@ -170,6 +183,7 @@ fn merge_table_arrays(
             "account" => exported_account_name(&name, &exported, domains),
             "call" => format!("{} to {name}", text("from")),
             SERVER_OBJECT => format!("{} {name}", text("kind")),
+            IMPORT_WARNING => text("text").to_owned(),
             "direct-client" => format!("{} {name}", text("host")),
             "trust" => format!("{} {}", text("trusted"), text("trusting")),
             _ => name,
@@ -216,6 +230,8 @@ fn merge_table_arrays(
     }
     for (id, table) in unseen {
         match last.contains_key(&id) {
+            // Deleting a warning accepts it.
+            true if kind == IMPORT_WARNING => {}
             true => disagreements.push(MergeConflict::new(
                 table,
                 "",

@@ -67,7 +67,7 @@ const TELLTALE_COLUMNS: [(View, &[&str]); 13] = [
     (View::Listener, &["dnsname", "groupname"]),
     (View::Listener, &["dnsname", "name", "port"]),
     (View::Instance, &["instancename", "possiblenode"]),
-    (View::Server, &["servername", "productversion", "windowsbuild"]),
+    (View::Server, &["productversion", "windowsbuild"]),
     (View::DbaGroup, &["availabilitygroup", "primaryreplica"]),
     (View::DbaListener, &["availabilitygroup", "name", "portnumber"]),
     (View::DbaDatabase, &["availabilitygroup", "name", "synchronizationstate"]),

@@ -31,6 +31,12 @@ pub fn differences(files: &dyn Files, a: &str, b: &str) -> Vec<ChangedSetting> {
     changed
 }
 
+/// Returns the registry exports and configuration files that an estate refers to.
+#[doc(hidden)]
+pub fn named_files(files: &dyn Files, estate: &str) -> BTreeSet<String> {
+    stated::read_settings(files, estate).named_files
+}
+
 fn push_differences(object: &str, a: &SettingsTable, b: &SettingsTable, changed: &mut Vec<ChangedSetting>) {
     for key in a.settings.keys().chain(b.settings.keys()).collect::<BTreeSet<_>>() {
         let (a, b) = (a.settings.get(key), b.settings.get(key));

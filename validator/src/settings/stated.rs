@@ -1,6 +1,6 @@
 //! Collects the settings of an estate into a tree of objects, for comparison.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::meaning::ComparableValue;
 use crate::document::keys::{Key, StringKind, TableKind, ValueType, table_header};
@@ -32,6 +32,8 @@ pub(super) struct SettingsTable {
     /// The nested tables, keyed by their normalized kind and name, and by a number that tells equally named
     /// tables apart.
     pub(super) subtables: BTreeMap<(String, usize), SettingsTable>,
+    /// At the top level, the files whose settings are included.
+    pub(super) named_files: BTreeSet<String>,
 }
 
 pub(super) fn read_settings(files: &dyn Files, estate: &str) -> SettingsTable {
@@ -40,8 +42,10 @@ pub(super) fn read_settings(files: &dyn Files, estate: &str) -> SettingsTable {
     normalize_table("", &mut tree, &mut Vec::new());
     // The estate's `name` is only a title, not a setting of the cluster.
     tree.take("name");
-    SettingsReader { estate_file_name: estate, reader, settings_by_referenced_file: BTreeMap::new() }
-        .read_table("", String::new(), &tree)
+    let mut reader =
+        SettingsReader { estate_file_name: estate, reader, settings_by_referenced_file: BTreeMap::new() };
+    let table = reader.read_table("", String::new(), &tree);
+    SettingsTable { named_files: reader.settings_by_referenced_file.into_keys().collect(), ..table }
 }
 
 struct SettingsReader<'a> {

@@ -75,7 +75,7 @@ pub(crate) fn parse_sql_keyword<T: Copy>(
 }
 
 /// Returns the name of the Windows service of a SQL Server instance.
-fn sql_service_name(instance: &str) -> String {
+pub(crate) fn sql_service_name(instance: &str) -> String {
     if same_name(instance, DEFAULT_INSTANCE) {
         DEFAULT_INSTANCE.to_owned()
     } else {

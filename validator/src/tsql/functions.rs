@@ -9,6 +9,8 @@ use super::value::Value;
 
 /// The length of the longest text that a function makes, in bytes.
 const MAX_TEXT_BYTES: usize = 16_000;
+/// The length up to which a text can be added to, or replaced in, a longer one: dynamic SQL is built that way.
+const MAX_AFFIX_BYTES: usize = 500;
 
 /// The units of `DATEDIFF` and `DATEADD`, in milliseconds.
 pub(super) const TIME_UNITS: [(&str, i64); 5] = [
@@ -62,8 +64,12 @@ fn overflow() -> ServerError {
 }
 
 fn limited(text: String) -> Result<Value, ServerError> {
-    match text.len() > MAX_TEXT_BYTES {
-        true => Err(ServerError::not_simulated(&format!("texts of more than {MAX_TEXT_BYTES} bytes"))),
+    limited_to(MAX_TEXT_BYTES, text)
+}
+
+fn limited_to(limit: usize, text: String) -> Result<Value, ServerError> {
+    match text.len() > limit {
+        true => Err(ServerError::not_simulated(&format!("texts of more than {limit} bytes"))),
         false => Ok(Value::Text(text)),
     }
 }
@@ -83,7 +89,8 @@ fn letters(text: &str) -> Vec<char> {
 fn replace(text: &str, old: &str, new: &str) -> Result<Value, ServerError> {
     let (original, all, old): (Vec<char>, _, _) = (text.chars().collect(), letters(text), letters(old));
     let (mut result, mut at) = (String::new(), 0);
-    while at < all.len() && result.len() <= MAX_TEXT_BYTES {
+    let limit = MAX_TEXT_BYTES.max(text.len());
+    while at < all.len() && result.len() <= limit {
         if !old.is_empty() && all[at..].starts_with(&old) {
             result.push_str(new);
             at += old.len();
@@ -92,7 +99,7 @@ fn replace(text: &str, old: &str, new: &str) -> Result<Value, ServerError> {
             at += 1;
         }
     }
-    limited(result)
+    limited_to(limit, result)
 }
 
 impl Function {
@@ -116,6 +123,11 @@ impl Function {
             (Function::DateAdd, [Value::Number(unit), count, Value::Time(from)]) => {
                 let to = count.to_number()?.checked_mul(*unit).and_then(|span| from.checked_add(span));
                 to.filter(|to| (-(1 << 41)..1 << 47).contains(to)).map(Value::Time).ok_or_else(overflow)
+            }
+            (Function::Replace, [Value::Text(text), Value::Text(old), Value::Text(new)])
+                if old.len() <= MAX_AFFIX_BYTES =>
+            {
+                replace(text, old, new)
             }
             (Function::DateDiff | Function::DateAdd, _) => Err(ServerError::not_simulated("dates in texts")),
             _ => {
@@ -154,7 +166,13 @@ impl Function {
 pub(super) fn arithmetic(left: &Value, sign: char, right: &Value) -> Result<Value, ServerError> {
     let (left, right) = match (left, right) {
         (Value::Null, _) | (_, Value::Null) => return Ok(Value::Null),
-        (Value::Text(left), Value::Text(right)) if sign == '+' => return limited(format!("{left}{right}")),
+        (Value::Text(left), Value::Text(right)) if sign == '+' => {
+            let is_affix = left.len().min(right.len()) <= MAX_AFFIX_BYTES;
+            return limited_to(
+                if is_affix { super::MAX_SCRIPT_BYTES } else { MAX_TEXT_BYTES },
+                format!("{left}{right}"),
+            );
+        }
         _ => (left.to_number()?, right.to_number()?),
     };
     let result = match sign {

@@ -68,6 +68,8 @@ pub enum Control {
     Append(String, Box<Query>),
     /// `EXEC sp_executesql text`.
     Execute(Box<Query>),
+    /// `DECLARE @name type = (SELECT value FROM ... FOR XML PATH(''))`, which joins the text of all rows.
+    DeclareJoined(String, Box<Query>),
 }
 
 /// The content of `CREATE AVAILABILITY GROUP`.

@@ -121,7 +121,8 @@ impl ClusterAnswers {
         let name = self.name.as_deref().map_or(default_name, str::trim);
         draft
             .set("name", format!("{name} cluster"))
-            .set("windows-server", release.unwrap_or(DEFAULT_RELEASE));
+            .set("windows-server", release.unwrap_or(DEFAULT_RELEASE))
+            .set("from-answers", true);
 
         let (far, near) = servers.iter().partition(|server| has(&far, server));
         let mut cluster = Cluster { name, near, far, draft };

@@ -81,6 +81,19 @@ impl Session<'_> {
                 let value = self.values(value)?.pop().unwrap_or(Value::Null);
                 self.variables.insert(name.clone(), value);
             }
+            Control::DeclareJoined(name, rows) => {
+                let rows = self.values(rows)?;
+                let text: String = rows.iter().filter_map(Value::as_text).collect();
+                if text.len() > tsql::MAX_SCRIPT_BYTES {
+                    return Err(ServerError::not_simulated("a text of this length"));
+                }
+                let xml = text
+                    .replace('&', "&amp;")
+                    .replace('<', "&lt;")
+                    .replace('>', "&gt;")
+                    .replace('\r', "&#x0D;");
+                self.variables.insert(name.clone(), if rows.is_empty() { Value::Null } else { xml.into() });
+            }
             Control::Append(name, rows) => {
                 let rows = self.values(rows)?;
                 let Some(value) = self.variables.get_mut(name) else {

@@ -45,7 +45,7 @@ impl Viewer<'_> {
             ("@@SERVERNAME", []) => self.server_name().into(),
             ("@@SERVICENAME", []) => self.instance.instance_name().unwrap_or(DEFAULT_INSTANCE).into(),
             ("@@VERSION", []) => self.description().into(),
-            ("GETDATE" | "SYSDATETIME" | "CURRENT_TIMESTAMP", []) => Value::Time(self.now()),
+            ("GETDATE" | "GETUTCDATE" | "SYSDATETIME" | "CURRENT_TIMESTAMP", []) => Value::Time(self.now()),
             ("SUSER_SNAME" | "SUSER_NAME" | "ORIGINAL_LOGIN" | "SYSTEM_USER", []) => {
                 format!("{}\\administrator", self.request.str_field("on")).into()
             }
@@ -119,7 +119,12 @@ impl Viewer<'_> {
 
     fn product_version(self) -> String {
         let [major, minor, build] = version(self.instance.release(self.cluster));
-        format!("{major}.{minor}.{build}.0")
+        let stated =
+            self.locals().find_map(|local| local.view.estate.replicas[local.id].product_version.clone());
+        // An upgrade leaves the stated build behind.
+        stated
+            .filter(|stated| stated.starts_with(&format!("{major}.")))
+            .unwrap_or_else(|| format!("{major}.{minor}.{build}.0"))
     }
 
     fn description(self) -> String {
@@ -147,7 +152,8 @@ impl Viewer<'_> {
             "computernamephysicalnetbios" => node.unwrap_or(self.instance.host()).into(),
             "productversion" => self.product_version().into(),
             "productmajorversion" => version(release)[0].to_string().into(),
-            "productbuild" => version(release)[2].to_string().into(),
+            "productbuild" => self.product_version().split('.').nth(2).into(),
+            "collation" => "SQL_Latin1_General_CP1_CI_AS".into(),
             "productlevel" => "RTM".into(),
             "productupdatelevel" => Value::Null,
             "edition" => self.edition().0.into(),

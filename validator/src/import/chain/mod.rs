@@ -52,7 +52,9 @@ pub(super) fn import(
         match export.chain {
             Some(ChainPart::Facts(read)) => facts.push((export.name, *read)),
             Some(ChainPart::Description(_)) if !described.0.is_empty() => {
-                return Err(ImportError::Refused("two chain files are named; import one at a time".into()));
+                return Err(ImportError::Refused(
+                    "two estates or chain files are named; import one at a time".into(),
+                ));
             }
             Some(ChainPart::Description(text)) => {
                 described = merge_description(&export.name, &text, read_output_file, &mut notes)

@@ -20,16 +20,18 @@ use super::record::ObjectKind;
 use crate::check;
 use crate::finding::{Finding, Severity};
 use crate::source::files::MemoryFiles;
+use crate::source::limits::MAX_FINDINGS;
 pub(super) use roles::{CORE_GROUP, is_built_in};
 use section::EstateSection;
 
 /// The file name of the generated estate.
 pub const ESTATE_FILE_NAME: &str = "estate.toml";
 
-const HEADER_COMMENT: &str = "# Written by `callboard import`. Correct it and add to it: the next import into this folder keeps your changes.";
+pub(super) const HEADER_COMMENT: &str = "# Written by `callboard import`. Correct it and add to it: the next import into this folder keeps your changes.";
 /// The limit on validation passes over the generated estate. Several are needed, because removing one invalid
 /// value can invalidate another, and each rule limits its findings.
 const MAX_VALIDATION_ROUNDS: usize = 12;
+const MAX_WARNING_LENGTH: usize = 600;
 
 /// The keys that identify a TOML table, and so are never removed as invalid.
 const IDENTIFYING_KEYS: [&str; 10] = [
@@ -117,6 +119,23 @@ pub(super) fn generate_estate(inventory: &Inventory, notes: &mut Notes) -> (Memo
         unknown.remove("file");
     }
     (files, unknown)
+}
+
+/// Adds the findings that no other key records, so that a report of the estate is that of its exports.
+pub(super) fn append_warnings(files: &mut MemoryFiles, notes: &Notes) {
+    let Some(estate) = files.0.get_mut(ESTATE_FILE_NAME) else { return };
+    // An estate takes no control characters, and no text of any length.
+    let clean = |text: &str| -> String {
+        text.replace(char::is_control, " ").chars().take(MAX_WARNING_LENGTH).collect()
+    };
+    for note in notes.findings_not_in_estate().iter().take(MAX_FINDINGS) {
+        let mut section = EstateSection::new("[[import-warning]]", &note.place);
+        section.set_text("source", Some(&clean(&note.place)));
+        section.set_text("text", Some(&clean(&note.text)));
+        for (_, line) in section.to_toml_lines() {
+            estate.extend(line.bytes().chain([b'\n']));
+        }
+    }
 }
 
 fn shows_ssis(inventory: &Inventory) -> bool {

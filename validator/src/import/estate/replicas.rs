@@ -16,6 +16,7 @@ use crate::import::record::ObjectKind;
 use crate::import::replicas::{
     CREATOR_PROPERTY, PRIMARY_REPLICA_PROPERTY, REPLICA_MODE_PROPERTIES, parse_keyword,
 };
+use crate::survey::replicas::sql_service_name;
 use crate::words::names::{self, folded, same_computer, same_name};
 use crate::words::releases::parse_sql_release;
 use crate::words::resource_types::ResourceType;
@@ -45,6 +46,18 @@ struct ResolvedReplica<'a> {
 impl ResolvedReplica<'_> {
     fn host_name(&self) -> &str {
         self.host
+    }
+
+    /// Returns whether the estate states the account with the Windows service, where a plan can change it.
+    fn has_service_with_account(&self, inventory: &Inventory) -> bool {
+        let instance =
+            self.imported_replica.name().split_once('\\').map_or(names::DEFAULT_INSTANCE, |(_, name)| name);
+        let service = sql_service_name(instance);
+        let nodes = inventory.objects_of_kind(ObjectKind::Node).into_iter().map(InventoryObject::name);
+        let mut nodes = nodes.filter(|node| self.clustered_instance.is_some() || same_name(node, self.host));
+        nodes.any(|node| {
+            inventory.get(ObjectKind::Service, &[node, &service]).is_some_and(|one| one.has_fact("account"))
+        })
     }
 
     /// Returns the name that the replica would have after its node, if that was renamed. An estate finds the
@@ -308,6 +321,12 @@ impl EstateBuilder<'_> {
                 section.set_text("failover-mode", Some(replica.availability_and_failover_mode[1]));
                 section.set_text("sql-server", release.map(|release| release.ssis_names().name));
                 section.mark_unknown_if_missing(&["synchronization-state"]);
+                let instance = self.inventory.get(ObjectKind::Instance, &[stated]);
+                section.set_text("product-version", instance.and_then(|one| one.text_fact("ProductVersion")));
+                section.stated_if_empty = &["log-backups"];
+                if replica.has_service_with_account(self.inventory) {
+                    section.keys.remove("account");
+                }
                 writer.complete_replica(stated, &mut section);
                 self.toml_sections.push(section);
             }

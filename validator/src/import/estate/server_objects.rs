@@ -3,7 +3,9 @@
 use callboard_sim::model::server_object::ServerObjectKind;
 
 use super::section::EstateSection;
-use crate::import::instances::{COMPARED_REPLICAS_PROPERTY, DIFFERENCE_KEYS, NEEDED_PROPERTY};
+use crate::import::instances::{
+    COMPARED_REPLICAS_PROPERTY, DIFFERENCE_KEYS, NEED_UNKNOWN_PROPERTY, NEEDED_PROPERTY,
+};
 use crate::import::inventory::{FactValue, Inventory, InventoryObject};
 use crate::import::record::ObjectKind;
 use crate::words::names::same_name;
@@ -63,7 +65,9 @@ impl GroupWriter<'_> {
         section.set_text("name", Some(object.name()));
         section.set_text("availability-group", Some(self.resource));
         lists.into_iter().for_each(|(key, replicas)| section.set_value(key, FactValue::List(replicas)));
-        if !object.has_fact(NEEDED_PROPERTY) {
+        if object.has_fact(NEED_UNKNOWN_PROPERTY) {
+            section.mark_unknown_if_missing(&["needed"]);
+        } else if !object.has_fact(NEEDED_PROPERTY) {
             section.set_value("needed", FactValue::Flag(false));
         }
         Some(section)

@@ -5,20 +5,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use callboard_sim::model::server_object::{Difference, ServerObjectKind};
 
 use super::Group;
-use super::evidence::Evidence;
-use super::fact::{InstanceFact, NO_VALUE, Subject, part};
+use super::evidence::{Evidence, Need};
+use super::fact::{InstanceFact, Subject};
+use super::listing::Completeness;
+use super::part::Part;
+use super::side::{Side, is_windows_name};
+use super::stored::{Differing, Stored};
 use crate::import::hosts::host_of_server_name;
-use crate::import::inventory::{Fact, FactValue, Inventory};
+use crate::import::inventory::Inventory;
 use crate::import::notes::Notes;
-use crate::import::record::ObjectKind;
+use crate::syntax::nearest::join_names;
 use crate::words::names::{folded, same_computer, same_name};
-
-/// The imported property of a comparison with the replicas that it covers.
-pub(in crate::import) const COMPARED_REPLICAS_PROPERTY: &str = "Replicas";
-/// The imported property of an object for which this import or an earlier one had evidence.
-pub(in crate::import) const NEEDED_PROPERTY: &str = "Needed";
-/// The estate keys for the replicas with a difference, in the order of [`Difference::ALL`].
-pub(in crate::import) const DIFFERENCE_KEYS: [&str; 3] = ["missing-on", "differs-on", "disabled-on"];
 
 /// The beginnings of the SIDs that mean something else on each computer: S-1-5-18 to -20, the built-in groups
 /// of S-1-5-32, and the services of S-1-5-80. Their names are translated.
@@ -35,28 +32,8 @@ const SA_SID: &str = "0x01";
 pub(super) struct Comparison<'a> {
     pub(super) group: &'a Group<'a>,
     pub(super) kind: ServerObjectKind,
-    pub(super) evidence: &'a Evidence,
-    pub(super) all_evidence: &'a [Evidence],
-}
-
-/// All objects of the kind on one replica.
-struct Side<'a> {
-    replica: &'a str,
-    by_name: BTreeMap<String, &'a InstanceFact>,
-    windows_logins_by_sid: BTreeMap<String, &'a InstanceFact>,
-    place: String,
-}
-
-/// An object that is not the same everywhere.
-struct Differing<'a> {
-    name: &'a str,
-    is_needed: bool,
-    differences: Vec<(&'a str, Difference)>,
-    place: String,
-}
-
-fn is_windows_name(login: &str) -> bool {
-    login.contains('\\')
+    pub(super) evidence: &'a Evidence<'a>,
+    pub(super) all_evidence: &'a [Evidence<'a>],
 }
 
 /// Returns the name of an account without its domain, in either spelling.
@@ -65,109 +42,105 @@ fn short_account(account: &str) -> String {
     folded(name.split('@').next().unwrap_or(name))
 }
 
-impl<'a> Side<'a> {
-    /// Finds the object of another side. A renamed Windows account keeps its SID, and still gets in.
-    fn find(&self, folded_name: &str, like: &InstanceFact) -> Option<&'a InstanceFact> {
-        let by_sid =
-            || self.windows_logins_by_sid.get(&folded(&like.detail)).filter(|_| is_windows_name(&like.name));
-        self.by_name.get(folded_name).or_else(by_sid).copied()
-    }
-}
-
 impl<'a> Comparison<'a> {
     pub(super) fn add(&self, inventory: &mut Inventory, notes: &mut Notes) {
-        let sides = self.sides();
-        self.explain_unread(notes);
-        let (differing, compared) = match &sides[..] {
-            [] | [_] => (self.listed_by_dbatools(), Vec::new()),
-            _ if !self.evidence.was_read(self.kind) => (self.differing(&sides), Vec::new()),
-            _ => (self.differing(&sides), sides.iter().map(|side| side.replica.to_owned()).collect()),
-        };
-        if sides.len() < 2 && differing.is_empty() {
-            return;
+        let sides = Side::all(self.group, self.kind);
+        let mut differing = self.differing(&sides, notes);
+        self.add_lacking(&sides, &mut differing);
+        let mut compared: Vec<String> = (sides.iter())
+            .filter(|side| side.objects.basis.completeness == Completeness::Complete && !side.is_outdated)
+            .map(|side| side.replica.to_owned())
+            .collect();
+        // A contained group may use the linked servers and credentials of its own master database.
+        if compared.len() < 2 || self.group.is_contained && self.kind != ServerObjectKind::Database {
+            compared.clear();
         }
-        if self.kind == ServerObjectKind::Login && !self.evidence.has_all_users && !differing.is_empty() {
-            notes.remarks.push(format!(
-                "the users in the databases of `{}` were not read, so a login may be needed although the estate does not say so",
-                self.group.name
-            ));
-        }
-        self.store(&differing, compared, inventory);
+        let mut result = Stored { compared, differing };
+        result.inherit(Stored::take(self.group, self.kind, inventory), &sides, notes);
+        sides.iter().for_each(|side| self.report_doubts(side, &sides, notes));
+        self.report_unknown_need(&result, notes);
+        result.put(self.group, self.kind, inventory);
     }
 
-    fn sides(&self) -> Vec<Side<'a>> {
-        let part = self.kind.info().name;
-        let side = |replica: &'a super::Replica<'a>| {
-            let listing = replica.instance?.whole(part)?;
-            let objects = || listing.facts(Subject::Object(self.kind));
-            let is_windows_login = |fact: &&InstanceFact| {
-                self.kind == ServerObjectKind::Login && is_windows_name(&fact.name) && fact.detail != NO_VALUE
-            };
-            Some(Side {
-                replica: &replica.name,
-                by_name: objects().map(|fact| (folded(&fact.name), fact)).collect(),
-                windows_logins_by_sid: objects()
-                    .filter(is_windows_login)
-                    .map(|fact| (folded(&fact.detail), fact))
-                    .collect(),
-                place: listing.place_of_part(part),
-            })
-        };
-        self.group.replicas.iter().filter_map(side).collect()
-    }
-
-    fn differing(&self, sides: &[Side<'a>]) -> Vec<Differing<'a>> {
+    fn differing(&self, sides: &[Side<'a>], notes: &mut Notes) -> BTreeMap<String, Differing> {
         let service_accounts: BTreeSet<String> = (self.group.instances())
-            .flat_map(|instance| instance.all(Subject::ServiceAccount))
+            .flat_map(|instance| instance.rows(Subject::ServiceAccount))
             .map(|account| short_account(&account.name))
             .collect();
-        let mut seen = BTreeSet::new();
-        let all = sides.iter().flat_map(|side| &side.by_name).filter(|(name, _)| seen.insert(*name));
-        let differing = all.filter_map(|(name, object)| {
-            let found = self.compare(sides, name, object)?;
-            let is_service_account =
-                is_windows_name(found.name) && service_accounts.contains(&short_account(found.name));
-            let is_noise = self.belongs_to_instance(object)
-                || !found.is_needed && (is_service_account || self.is_needed_elsewhere(object));
-            if is_noise { None } else { Some(found) }
-        });
-        differing.collect()
+        let mut all = BTreeMap::new();
+        for (at, side) in sides.iter().enumerate() {
+            let is_new =
+                |name: &String| sides[..at].iter().all(|seen| !seen.objects.by_name.contains_key(name));
+            for (name, objects) in side.objects.by_name.iter().filter(|(name, _)| is_new(name)) {
+                let found =
+                    objects.iter().filter_map(|object| Some((*object, self.compare(sides, name, object)?)));
+                let Some((object, found)) = found.max_by_key(|(_, found)| found.need) else { continue };
+                let is_service_account =
+                    is_windows_name(name) && service_accounts.contains(&short_account(name));
+                let is_noise = self.belongs_to_instance(object)
+                    || found.need != Need::Needed && is_service_account
+                    || found.need == Need::Unused && self.is_needed_elsewhere(object);
+                if !is_noise {
+                    sides.iter().for_each(|side| side.report_other_case(name, object, notes));
+                    all.insert(name.clone(), found);
+                }
+            }
+        }
+        all
     }
 
-    fn compare(
-        &self,
-        sides: &[Side<'a>],
-        folded_name: &str,
-        object: &'a InstanceFact,
-    ) -> Option<Differing<'a>> {
-        let copies: Vec<Option<&InstanceFact>> =
-            sides.iter().map(|side| side.find(folded_name, object)).collect();
-        let is_disabled = |copy: &InstanceFact| copy.state.eq_ignore_ascii_case("disabled");
-        if copies.iter().flatten().all(|copy| is_disabled(copy)) {
+    fn compare(&self, sides: &[Side<'a>], name: &str, object: &'a InstanceFact) -> Option<Differing> {
+        let copies: Vec<Option<&InstanceFact>> = sides.iter().map(|side| side.find(name, object)).collect();
+        let is_disputed = |side: &Side<'a>| side.objects.disputed.contains_key(name);
+        let is_same = |copy: &Option<&InstanceFact>| {
+            copy.is_some_and(|copy| copy.detail == object.detail && !copy.is_disabled())
+        };
+        if copies.iter().all(is_same) && !sides.iter().any(is_disputed)
+            || copies.iter().flatten().all(|copy| copy.is_disabled())
+        {
             return None;
         }
         // The right SID is the one that a user has. Without one, the primary decides.
-        let used = copies.iter().flatten().find(|copy| self.evidence.shows_use_of(self.kind, copy));
-        let right = used.unwrap_or(&object);
-        let is_other = |copy: &InstanceFact| {
-            self.kind != ServerObjectKind::Job
-                && ![&copy.detail, &right.detail].iter().any(|detail| *detail == NO_VALUE)
-                && !same_name(&copy.detail, &right.detail)
+        let needs = copies.iter().flatten().map(|copy| (self.evidence.need_of(self.kind, copy), *copy));
+        let (need, right) =
+            needs.rev().max_by_key(|(need, copy)| (*need == Need::Needed, !copy.is_detail_partial))?;
+        let is_undisputed_somewhere =
+            sides.iter().zip(&copies).any(|(side, copy)| copy.is_some() && !is_disputed(side));
+        let mut wrong = Vec::new();
+        let mut sound = Vec::new();
+        for (side, copy) in sides.iter().zip(copies) {
+            match copy {
+                None if side.shows_absence => wrong.push((side, Difference::Missing)),
+                None => {}
+                Some(copy) if copy.has_other_detail(right) => wrong.push((side, Difference::Differs)),
+                Some(copy) if copy.is_disabled() => wrong.push((side, Difference::Disabled)),
+                Some(_) if is_disputed(side) && is_undisputed_somewhere => {
+                    wrong.push((side, Difference::Missing))
+                }
+                Some(_) => sound.push(side),
+            }
+        }
+        let is_reliable = |side: &Side<'a>| !side.is_outdated && !is_disputed(side);
+        let is_proven =
+            sound.iter().any(|side| is_reliable(side)) && wrong.iter().any(|(side, _)| is_reliable(side));
+        if is_proven {
+            wrong.retain(|(side, _)| is_reliable(side));
+        }
+        let has_only_lists = sides.iter().all(Side::is_list);
+        let need = match need {
+            _ if sound.is_empty() => Need::Unused,
+            Need::Unknown if has_only_lists => Need::Unused,
+            Need::Needed if !is_proven => Need::Unknown,
+            need => need,
         };
-        let difference = |(side, copy): (&Side<'a>, &Option<&InstanceFact>)| match copy {
-            None => Some((side.replica, Difference::Missing)),
-            Some(copy) if is_other(copy) => Some((side.replica, Difference::Differs)),
-            Some(copy) if is_disabled(copy) => Some((side.replica, Difference::Disabled)),
-            Some(_) => None,
-        };
-        let differences: Vec<_> = sides.iter().zip(&copies).filter_map(difference).collect();
-        let first =
-            sides.iter().find(|side| differences.first().is_some_and(|(on, _)| *on == side.replica))?;
         Some(Differing {
-            name: &object.name,
-            is_needed: used.is_some() && differences.len() < sides.len(),
-            differences,
-            place: first.place.clone(),
+            name: object.name.clone(),
+            need,
+            place: wrong.first()?.0.objects.basis.place(),
+            differences: wrong
+                .into_iter()
+                .map(|(side, difference)| (side.replica.to_owned(), difference))
+                .collect(),
         })
     }
 
@@ -203,93 +176,92 @@ impl<'a> Comparison<'a> {
     }
 
     fn is_needed_elsewhere(&self, object: &InstanceFact) -> bool {
-        !self.evidence.shows_use_of(self.kind, object)
-            && self.all_evidence.iter().any(|evidence| evidence.shows_use_of(self.kind, object))
+        let needs = |evidence: &Evidence<'_>| evidence.need_of(self.kind, object) == Need::Needed;
+        !needs(self.evidence) && self.all_evidence.iter().any(needs)
     }
 
-    /// Returns the objects that the comparisons of dbatools miss on some replica.
-    fn listed_by_dbatools(&self) -> Vec<Differing<'a>> {
-        let mut all: BTreeMap<String, Differing<'a>> = BTreeMap::new();
+    /// Adds the objects that the comparisons of dbatools miss on a replica, unless a listing has them there.
+    fn add_lacking(&self, sides: &[Side<'a>], all: &mut BTreeMap<String, Differing>) {
         for replica in &self.group.replicas {
-            for listing in replica.instance.into_iter().flat_map(|instance| instance.listings()) {
-                let own = listing
-                    .facts(Subject::Lacks(self.kind))
-                    .filter(|fact| same_name(&fact.state, &self.group.name));
-                for fact in own.filter(|fact| !self.belongs_to_instance(fact)) {
-                    let new = || Differing {
-                        name: &fact.name,
-                        is_needed: false,
+            let side = sides.iter().find(|side| side.replica == replica.name);
+            if side.is_some_and(|side| side.shows_absence) && sides.len() > 1 {
+                continue;
+            }
+            for listing in replica.instance.into_iter().flat_map(|one| one.listings(Part::Lacking(self.kind)))
+            {
+                for row in listing.rows.iter().filter(|row| same_name(&row.state, &self.group.name)) {
+                    let name = folded(&row.name);
+                    if self.belongs_to_instance(row)
+                        || side.is_some_and(|side| side.find(&name, row).is_some())
+                    {
+                        continue;
+                    }
+                    let is_needed = self.evidence.need_of(self.kind, row) == Need::Needed;
+                    let object = all.entry(name).or_insert_with(|| Differing {
+                        name: row.name.clone(),
+                        need: if is_needed { Need::Needed } else { Need::Unused },
                         differences: Vec::new(),
-                        place: listing.place(fact),
-                    };
-                    let differences = &mut all.entry(folded(&fact.name)).or_insert_with(new).differences;
-                    differences.retain(|(known, _)| *known != replica.name);
-                    differences.push((&replica.name, Difference::Missing));
+                        place: listing.origin.place(row.line),
+                    });
+                    object.add(&replica.name, Difference::Missing);
                 }
             }
         }
-        all.into_values().collect()
     }
 
-    /// Says why a replica that answered was not compared.
-    fn explain_unread(&self, notes: &mut Notes) {
-        let info = self.kind.info();
-        for replica in &self.group.replicas {
-            let Some(instance) = replica.instance.filter(|one| one.whole(info.name).is_none()) else {
-                continue;
-            };
-            let Some((refusal, place)) = instance.refusal(info.name) else { continue };
-            let why = if refusal.is_damaged() {
-                format!("a row at {place} is cut; save the result with sqlcmd, or as CSV")
-            } else if refusal.name == part::INSTANCE {
-                "the query ran inside a contained group; connect to the instance, in master".to_owned()
-            } else {
-                format!("the account needs {}", right_to_read(self.kind))
-            };
-            let remark = format!("the {} of `{}` were not compared: {why}", info.plural, replica.name);
-            if !notes.remarks.contains(&remark) {
-                notes.remarks.push(remark);
-            }
+    /// Reports where the listings of a replica contradict each other, or only suggest that it lacks something.
+    fn report_doubts(&self, side: &Side<'a>, sides: &[Side<'a>], notes: &mut Notes) {
+        let plural = self.kind.info().plural;
+        let replica = side.replica;
+        let basis = side.objects.basis;
+        let disputed =
+            side.objects.disputed.iter().map(|(name, other)| (side.objects.by_name[name][0], other));
+        let disputed: Vec<_> = disputed.filter(|(object, _)| !self.belongs_to_instance(object)).collect();
+        if let Some((_, other)) = disputed.first() {
+            let text = format!(
+                "{} and {} disagree on the {plural} of `{replica}` ({}), and it is not known which is newer; import only the newer one",
+                basis.origin.file,
+                other.origin.file,
+                join_names(disputed.iter().map(|(object, _)| object.name.as_str()))
+            );
+            notes.push_finding_once(&other.place(), text);
         }
-    }
-
-    /// Replaces the result of an earlier import. A session that has ended since still counts as evidence.
-    fn store(&self, differing: &[Differing<'_>], compared: Vec<String>, inventory: &mut Inventory) {
-        let parent = [self.group.name.as_str(), self.kind.info().name];
-        let earlier = inventory.take_children(ObjectKind::ServerObject, &parent);
-        let was_needed: BTreeSet<String> = earlier
-            .iter()
-            .filter(|one| one.has_fact(NEEDED_PROPERTY))
-            .map(|one| folded(one.name()))
+        if !side.is_list() || side.shows_absence {
+            return;
+        }
+        let objects =
+            sides.iter().flat_map(|other| &other.objects.by_name).map(|(name, objects)| (name, objects[0]));
+        let unlisted: BTreeSet<&str> = objects
+            .filter(|(name, object)| side.find(name, object).is_none() && !self.belongs_to_instance(object))
+            .filter(|(_, object)| self.evidence.need_of(self.kind, object) == Need::Needed)
+            .map(|(_, object)| object.name.as_str())
             .collect();
-        let fact = Fact { value: FactValue::List(compared), at: String::new() };
-        inventory.set(ObjectKind::Comparison, &parent, COMPARED_REPLICAS_PROPERTY, fact);
-        for object in differing {
-            let names = [parent[0], parent[1], object.name];
-            let mut set = |key, value| {
-                inventory.set(
-                    ObjectKind::ServerObject,
-                    &names,
-                    key,
-                    Fact { value, at: object.place.clone() },
-                );
-            };
-            for (difference, key) in Difference::ALL.into_iter().zip(DIFFERENCE_KEYS) {
-                let replicas = object.differences.iter().filter(|(_, own)| *own == difference);
-                set(key, FactValue::List(replicas.map(|(replica, _)| (*replica).to_owned()).collect()));
-            }
-            if object.is_needed || was_needed.contains(&folded(object.name)) {
-                set(NEEDED_PROPERTY, FactValue::Flag(true));
-            }
+        if !unlisted.is_empty() {
+            let text = format!(
+                "this list of the {plural} of `{replica}` lacks {}, which `{}` needs, but it may be filtered; run the query on `{replica}`",
+                join_names(unlisted.into_iter()),
+                self.group.name
+            );
+            notes.push_finding(&basis.place(), text);
         }
     }
-}
 
-fn right_to_read(kind: ServerObjectKind) -> &'static str {
-    match kind {
-        ServerObjectKind::Login | ServerObjectKind::Credential => "VIEW ANY DEFINITION",
-        ServerObjectKind::Job => "SELECT on sysjobs and sysjobsteps in msdb",
-        ServerObjectKind::LinkedServer => "ALTER ANY LINKED SERVER",
-        ServerObjectKind::Database => "VIEW ANY DATABASE",
+    fn report_unknown_need(&self, result: &Stored, notes: &mut Notes) {
+        let unknown: Vec<&Differing> =
+            result.differing.values().filter(|one| one.need == Need::Unknown).collect();
+        let Some(first) = unknown.first().filter(|_| !self.evidence.was_read(self.kind)) else { return };
+        let (unread, remedy) = match self.kind {
+            ServerObjectKind::Login => ("database users", "on the primary with access to its databases"),
+            _ => ("databases", "on each replica with VIEW ANY DATABASE and VIEW ANY DEFINITION"),
+        };
+        let replicas = unknown.iter().flat_map(|one| &one.differences).map(|(replica, _)| replica.as_str());
+        let text = format!(
+            "the {unread} of `{}` were not read, so it may need the {} that differ on {}: {}; run the query {remedy}",
+            self.group.name,
+            self.kind.info().plural,
+            join_names(BTreeSet::from_iter(replicas).into_iter()),
+            join_names(unknown.iter().map(|one| one.name.as_str()))
+        );
+        notes.push_finding(&first.place, text);
     }
 }

@@ -32,8 +32,8 @@ fn add_comparison(record: &ExportRecord, facts: &mut Vec<InstanceFact>) -> Optio
         if let Some(name) = record.sql_value(&[column])
             && status == "missing"
         {
-            let fact = InstanceFact::named(record.line, replica, Subject::Lacks(kind), name);
-            facts.push(InstanceFact { state: group.to_owned(), ..fact });
+            let cells = [group, NO_VALUE, name].map(Some);
+            facts.push(InstanceFact::new(record.line, replica, Subject::Lacks(kind), cells));
         }
     }
     Some(())
@@ -52,20 +52,16 @@ fn add_object(record: &ExportRecord, facts: &mut Vec<InstanceFact>) -> Option<()
     } else {
         return None;
     };
+    // Nobody can log on with these, and the query leaves them out too.
+    if matches!(record.sql_value(&["logintype"]), Some("Certificate" | "AsymmetricKey")) {
+        return Some(());
+    }
     let name = match record.get("name")? {
         PropertyValue::Text(name) => Some(name.trim()),
         PropertyValue::List(_) | PropertyValue::Unreadable => None,
     };
-    let cells = [
-        Some(if is_disabled { "disabled" } else { "enabled" }),
-        Some(record.sql_value(&["sidstring"]).unwrap_or(NO_VALUE)),
-        name,
-    ];
-    let begins_listing =
-        facts.last().is_none_or(|last| last.server != server || last.subject != Subject::Object(kind));
-    if begins_listing {
-        facts.push(InstanceFact::named(record.line, server, Subject::WasRead, kind.info().name));
-    }
-    facts.push(InstanceFact::new(record.line, server, Subject::Object(kind), cells));
+    let cells =
+        [Some(if is_disabled { "disabled" } else { "enabled" }), record.sql_value(&["sidstring"]), name];
+    facts.push(InstanceFact::new(record.line, server, Subject::Listed(kind), cells));
     Some(())
 }

@@ -1,84 +1,98 @@
 //! What shows that a group needs a login or a job.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::server_object::ServerObjectKind;
 
 use super::Group;
-use super::fact::{InstanceFact, Subject, part};
-use super::listing::Instance;
+use super::fact::{InstanceFact, Subject};
+use super::merge::Instance;
+use super::part::Part;
 use crate::words::names::folded;
 
 /// The user of a database's owner, who is often an administrator that once created it.
 const OWNER: &str = "dbo";
 
-pub(super) struct Evidence {
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Need {
+    /// All that could show a use was read, and shows none.
+    Unused,
+    Unknown,
+    Needed,
+}
+
+pub(super) struct Evidence<'a> {
     /// The folded SIDs that have a user or a session in a database of the group.
     sids: BTreeSet<String>,
+    /// The same rows by their folded names, for logins whose SID was not read.
+    users: BTreeMap<String, &'a InstanceFact>,
     /// The folded names of the jobs with a step in such a database.
     jobs: BTreeSet<String>,
-    /// Whether the users of every database were read.
-    pub(super) has_all_users: bool,
-    has_sessions: bool,
+    /// Whether the users of every database were read, with their SIDs.
+    has_all_users: bool,
     /// Whether every instance could tell the group of a job's database.
     has_steps: bool,
 }
 
-impl Evidence {
-    pub(super) fn of(group: &Group<'_>) -> Evidence {
-        let own =
-            |instance: &Instance<'_>, subject| instance.all(subject).any(|fact| group.has_id(&fact.state));
-        let facts = |subject| -> Vec<&InstanceFact> {
-            group
-                .instances()
-                .flat_map(|one| one.all(subject))
-                .filter(|fact| group.has_id(&fact.state))
-                .collect()
+/// Without these two rights the query sees no database of a group, and gives no error.
+fn sees_databases(instance: &Instance) -> bool {
+    [Part::Routing, Part::DATABASES].into_iter().all(|part| instance.complete(part).is_some())
+}
+
+impl<'a> Evidence<'a> {
+    pub(super) fn of(group: &Group<'a>) -> Evidence<'a> {
+        let rows = |subject| {
+            group.instances().flat_map(move |one| one.rows(subject)).filter(|row| group.has_id(&row.state))
         };
-        // Without these two rights the query sees no database of a group, and gives no error.
-        let sees_databases = |instance: &Instance<'_>| {
-            [part::ROUTING, ServerObjectKind::Database.info().name]
-                .iter()
-                .all(|part| instance.whole(part).is_some())
-        };
-        let has_all_users = group.instances().any(|instance| {
-            sees_databases(instance)
-                && own(instance, Subject::User)
-                && !own(instance, Subject::ClosedDatabase)
-                && instance.refusal(part::USER).is_none()
+        let mut user_lists =
+            group.instances().filter(|one| sees_databases(one)).filter_map(|one| one.complete(Part::Users));
+        let has_all_users = user_lists.any(|listing| {
+            let has = |subject| listing.rows(subject).any(|row| group.has_id(&row.state));
+            has(Subject::User) && !has(Subject::ClosedDatabase) && !listing.has_partial_details()
         });
-        let primary = group.replicas.iter().find(|replica| replica.is_primary).and_then(|one| one.instance);
-        let (owners, users): (Vec<_>, Vec<_>) =
-            facts(Subject::User).into_iter().partition(|user| user.name == OWNER);
-        let sessions = facts(Subject::Session).into_iter().filter(|session| {
+        let (owners, users): (Vec<_>, Vec<_>) = rows(Subject::User).partition(|user| user.name == OWNER);
+        let sessions = rows(Subject::Session).filter(|session| {
             !has_all_users || owners.iter().any(|owner| owner.detail.eq_ignore_ascii_case(&session.detail))
         });
-        let jobs = group.instances().flat_map(|one| one.all(Subject::Object(ServerObjectKind::Job)));
+        let used: Vec<_> = users.into_iter().chain(sessions).chain(rows(Subject::AdminSession)).collect();
+        let jobs = group.instances().flat_map(|one| one.rows(Subject::Object(ServerObjectKind::Job)));
+        let mut with_jobs = group.instances().filter(|one| one.complete(Part::JOBS).is_some());
         Evidence {
-            sids: users.into_iter().chain(sessions).map(|fact| folded(&fact.detail)).collect(),
+            sids: used.iter().filter(|row| !row.is_detail_partial).map(|row| folded(&row.detail)).collect(),
+            users: used.into_iter().map(|row| (folded(&row.name), row)).collect(),
             jobs: jobs.filter(|job| group.has_id(&job.detail)).map(|job| folded(&job.name)).collect(),
-            has_all_users,
-            has_sessions: primary
-                .is_some_and(|one| sees_databases(one) && one.whole(part::SESSION).is_some()),
-            has_steps: group.id.is_some() && group.instances().all(sees_databases),
+            has_all_users: has_all_users || group.id.is_some() && group.databases.is_empty(),
+            has_steps: group.id.is_some() && with_jobs.all(sees_databases),
         }
     }
 
     /// Returns whether the group uses this very object.
-    pub(super) fn shows_use_of(&self, kind: ServerObjectKind, object: &InstanceFact) -> bool {
-        match kind {
-            ServerObjectKind::Login => self.sids.contains(&folded(&object.detail)),
+    pub(super) fn need_of(&self, kind: ServerObjectKind, object: &InstanceFact) -> Need {
+        let is_used = match kind {
+            ServerObjectKind::Login => {
+                let may_be_own = |user: &&InstanceFact| !user.has_other_detail(object);
+                self.sids.contains(&folded(&object.detail))
+                    || self.users.get(&folded(&object.name)).is_some_and(may_be_own)
+            }
             ServerObjectKind::Job => self.jobs.contains(&folded(&object.name)),
             ServerObjectKind::LinkedServer | ServerObjectKind::Credential | ServerObjectKind::Database => {
-                false
+                return Need::Unused;
             }
+        };
+        if is_used {
+            Need::Needed
+        } else if self.was_read(kind) && !object.is_detail_partial {
+            Need::Unused
+        } else {
+            Need::Unknown
         }
     }
 
-    /// Returns whether the evidence was read that the query can give for a kind.
+    /// Returns whether the evidence was read that the query can give for a kind. Sessions cannot stand in for
+    /// users: they show only who is connected, and not the Windows group that lets them in.
     pub(super) fn was_read(&self, kind: ServerObjectKind) -> bool {
         match kind {
-            ServerObjectKind::Login => self.has_all_users || self.has_sessions,
+            ServerObjectKind::Login => self.has_all_users,
             ServerObjectKind::Job => self.has_steps,
             ServerObjectKind::LinkedServer | ServerObjectKind::Credential | ServerObjectKind::Database => {
                 true

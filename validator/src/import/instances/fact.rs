@@ -1,17 +1,22 @@
 //! The rows of `query.sql` that are about the instance that answered. All have the same five columns.
 
 use callboard_sim::model::server_object::ServerObjectKind;
+use serde::{Deserialize, Serialize};
 
-use crate::import::record::{ExportRecord, PropertyValue};
+use super::part::{KindName, Part};
+use crate::import::record::ExportRecord;
+use crate::words::names::{folded, same_name};
 
 /// The cell that stands for no value.
 pub(in crate::import) const NO_VALUE: &str = "-";
 
 /// The subject of a row. The comments name its state, its detail and its name.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(in crate::import) enum Subject {
     /// `enabled` or `disabled`; a login's SID, a job's group, or a target; the object.
-    Object(ServerObjectKind),
+    Object(#[serde(with = "KindName")] ServerObjectKind),
+    /// Nothing; nothing; the collation of the instance.
+    Collation,
     /// The replica; the address; the group.
     RoutingUrl,
     /// The replica; `PRIORITY:TARGET`; the group.
@@ -28,29 +33,23 @@ pub(in crate::import) enum Subject {
     ClosedDatabase,
     /// The id of the group; the SID; the login.
     Session,
+    /// The same for a member of sysadmin, which needs no user.
+    AdminSession,
     /// The id of the group; nothing; the computer.
     DirectClient,
-    /// Nothing; nothing; the account.
+    /// `engine` or `other`, and nothing in earlier results; nothing; the account.
     ServiceAccount,
-    /// Nothing; nothing; the part whose rows are all there.
+    /// Nothing; the time, and nothing in earlier results; the part whose rows are all there.
     WasRead,
-    /// Nothing; nothing; the part whose rows are not all there.
+    /// Nothing; the same time; the part that was refused.
     NotRead,
     /// The group; nothing; an object that dbatools did not find.
-    Lacks(ServerObjectKind),
+    Lacks(#[serde(with = "KindName")] ServerObjectKind),
+    /// As [`Subject::Object`], from a list of dbatools.
+    Listed(#[serde(with = "KindName")] ServerObjectKind),
 }
 
-/// The parts that are no kind of object. The others are named as their kind is.
-pub(super) mod part {
-    pub(in crate::import) const ROUTING: &str = "routing";
-    pub(in crate::import) const LOG_BACKUP: &str = "log-backup";
-    pub(in crate::import) const USER: &str = "user";
-    pub(in crate::import) const SESSION: &str = "session";
-    /// All objects, if the session saw those of a contained group instead.
-    pub(in crate::import) const INSTANCE: &str = "instance";
-}
-
-const KEYWORDS: [(&str, Subject); 17] = [
+const KEYWORDS: &[(&str, Subject)] = &[
     ("HAS_LOGIN", Subject::Object(ServerObjectKind::Login)),
     ("HAS_JOB", Subject::Object(ServerObjectKind::Job)),
     ("HAS_LINKED_SERVER", Subject::Object(ServerObjectKind::LinkedServer)),
@@ -64,6 +63,8 @@ const KEYWORDS: [(&str, Subject); 17] = [
     ("HAS_USER", Subject::User),
     ("HAS_CLOSED_DATABASE", Subject::ClosedDatabase),
     ("HAS_SESSION", Subject::Session),
+    ("HAS_ADMIN_SESSION", Subject::AdminSession),
+    ("HAS_COLLATION", Subject::Collation),
     ("HAS_DIRECT_CLIENT", Subject::DirectClient),
     ("HAS_SERVICE_ACCOUNT", Subject::ServiceAccount),
     ("WAS_READ", Subject::WasRead),
@@ -75,83 +76,101 @@ impl Subject {
         KEYWORDS.iter().find(|(known, _)| *known == keyword).map(|(_, subject)| *subject)
     }
 
-    /// Returns the part that is incomplete if a row with this subject is lost.
-    pub(super) fn part(self) -> &'static str {
-        match self {
-            Subject::Object(kind) | Subject::Lacks(kind) => kind.info().name,
-            Subject::RoutingUrl | Subject::Route | Subject::PrimaryRole => part::ROUTING,
-            Subject::LogBackup => part::LOG_BACKUP,
-            Subject::User | Subject::ClosedDatabase => part::USER,
-            Subject::Redo | Subject::Session | Subject::DirectClient | Subject::ServiceAccount => {
-                part::SESSION
-            }
-            Subject::WasRead | Subject::NotRead => part::INSTANCE,
-        }
+    /// Returns the part that has such rows; `None` for a row that ends a part.
+    pub(super) fn part(self) -> Option<Part> {
+        Some(match self {
+            Subject::Object(kind) | Subject::Listed(kind) => Part::Objects(kind),
+            Subject::Lacks(kind) => Part::Lacking(kind),
+            Subject::Collation => Part::LOGINS,
+            Subject::RoutingUrl | Subject::Route | Subject::PrimaryRole => Part::Routing,
+            Subject::LogBackup => Part::LogBackups,
+            Subject::User | Subject::ClosedDatabase => Part::Users,
+            Subject::Redo
+            | Subject::Session
+            | Subject::AdminSession
+            | Subject::DirectClient
+            | Subject::ServiceAccount => Part::Sessions,
+            Subject::WasRead | Subject::NotRead => return None,
+        })
     }
 }
 
 /// One row.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(in crate::import) struct InstanceFact {
     pub(in crate::import) line: usize,
+    #[serde(skip)]
     pub(in crate::import) server: String,
     pub(in crate::import) subject: Subject,
     pub(in crate::import) state: String,
     pub(in crate::import) detail: String,
     pub(in crate::import) name: String,
+    /// Whether `detail` has only the beginning of its value, or nothing of it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(in crate::import) is_detail_partial: bool,
+    /// Whether so much is lost that the row shows only that its part is incomplete.
+    #[serde(skip)]
+    pub(in crate::import) is_damaged: bool,
+}
+
+/// Removes the dots with which PowerShell ends a cell that does not fit; `None` if there are none.
+pub(in crate::import) fn strip_ellipsis(cell: &str) -> Option<&str> {
+    cell.strip_suffix("...").or_else(|| cell.strip_suffix('\u{2026}'))
 }
 
 impl InstanceFact {
-    /// Creates a fact with only a name.
-    pub(super) fn named(line: usize, server: &str, subject: Subject, name: &str) -> InstanceFact {
-        InstanceFact {
-            line,
-            server: server.to_owned(),
-            subject,
-            state: NO_VALUE.to_owned(),
-            detail: NO_VALUE.to_owned(),
-            name: name.to_owned(),
-        }
-    }
-
-    /// Creates a fact from the last three cells of its row. If one is lost or cut, the fact says instead that
-    /// its part was not read, so that the object is not taken for missing.
+    /// Creates a fact from the last three cells of its row, of which some may be lost.
     pub(in crate::import) fn new(
         line: usize,
         server: &str,
         subject: Subject,
         cells: [Option<&str>; 3],
     ) -> InstanceFact {
-        let is_whole =
-            |cell: &&str| !cell.is_empty() && !cell.ends_with("...") && !cell.ends_with('\u{2026}');
-        match cells.map(|cell| cell.filter(is_whole)) {
-            [Some(state), Some(detail), Some(name)] => InstanceFact {
-                state: state.to_owned(),
-                detail: detail.to_owned(),
-                ..InstanceFact::named(line, server, subject, name)
-            },
-            _ => InstanceFact {
-                state: DAMAGED.to_owned(),
-                ..InstanceFact::named(line, server, Subject::NotRead, subject.part())
-            },
+        let [state, detail, name] = cells.map(Option::unwrap_or_default);
+        InstanceFact {
+            line,
+            server: server.to_owned(),
+            subject,
+            state: state.to_owned(),
+            detail: strip_ellipsis(detail).unwrap_or(detail).to_owned(),
+            name: name.to_owned(),
+            is_detail_partial: detail.is_empty() || strip_ellipsis(detail).is_some(),
+            is_damaged: state.is_empty() || name.is_empty() || strip_ellipsis(state).is_some(),
         }
     }
 
     /// Reads a row of a list, of JSON or of CLIXML.
     pub(super) fn from_record(record: &ExportRecord) -> Option<InstanceFact> {
-        let server = record.get_text("readon")?.trim();
         let subject = Subject::named(record.get_text("fact")?.trim())?;
-        let cells = ["factstate", "factdetail", "factname"].map(|column| match record.get(column)? {
-            PropertyValue::Text(text) => Some(text.trim()),
-            PropertyValue::List(_) | PropertyValue::Unreadable => None,
-        });
+        let server = record.sql_value(&["readon"]).unwrap_or("NULL");
+        let cells =
+            ["factstate", "factdetail", "factname"].map(|column| record.get_text(column).map(str::trim));
         Some(InstanceFact::new(record.line, server, subject, cells))
     }
 
-    pub(super) fn is_damaged(&self) -> bool {
-        self.subject == Subject::NotRead && self.state == DAMAGED
+    /// Returns the time in a row that ends a part, in Unix seconds.
+    pub(in crate::import) fn time(&self) -> Option<i64> {
+        match self.subject.part() {
+            Some(_) => None,
+            None => self.detail.parse::<jiff::Timestamp>().ok().map(|time| time.as_second()),
+        }
+    }
+
+    pub(super) fn is_disabled(&self) -> bool {
+        self.state.eq_ignore_ascii_case("disabled")
+    }
+
+    /// Returns whether two rows are sure to differ in a SID or a target.
+    pub(super) fn has_other_detail(&self, other: &InstanceFact) -> bool {
+        let may_be = |one: &InstanceFact, whole: &InstanceFact| {
+            one.detail == NO_VALUE
+                || one.is_detail_partial && folded(&whole.detail).starts_with(&folded(&one.detail))
+        };
+        // The detail of a job is only evidence.
+        self.detail != other.detail
+            && self.subject != Subject::Object(ServerObjectKind::Job)
+            && !same_name(&self.detail, &other.detail)
+            && !may_be(self, other)
+            && !may_be(other, self)
     }
 }
-
-/// The state of a fact that stands for a row that could not be read.
-const DAMAGED: &str = "damaged";

@@ -1,86 +1,170 @@
-//! The facts of all files, by instance.
+//! A listing is one kind of fact from one server, with its origin and its completeness.
 
 use std::collections::BTreeMap;
 
-use super::fact::{InstanceFact, Subject, part};
+use serde::{Deserialize, Serialize};
+
+use super::fact::{InstanceFact, NO_VALUE, Subject};
+use super::part::{Part, WHOLE_INSTANCE};
+use super::truncation::Cells;
+use crate::import::notes::Notes;
+use crate::import::origin::Origin;
 use crate::import::record::ParsedExport;
-use crate::words::names::folded;
+use crate::import::results::{self, QueryResult};
 
-pub(super) struct Instances<'a>(BTreeMap<String, Instance<'a>>);
-
-/// What the files say about one instance, the newest file first.
-#[derive(Default)]
-pub(super) struct Instance<'a>(Vec<Listing<'a>>);
-
-/// What one file says about one instance.
-pub(super) struct Listing<'a> {
-    file: &'a str,
-    facts: BTreeMap<Subject, Vec<&'a InstanceFact>>,
+/// The most trustworthy comes first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(super) enum Completeness {
+    /// Only such a listing proves that something is absent.
+    Complete,
+    /// Rows are lost or damaged.
+    Truncated,
+    /// A list of dbatools, which may have been filtered.
+    Partial,
+    Refused,
+    /// The query ran inside a contained group, and did not see the instance.
+    Contained,
 }
 
-impl<'a> Instances<'a> {
-    pub(super) fn new(exports: &'a [ParsedExport]) -> Instances<'a> {
-        let mut all: BTreeMap<String, Instance<'a>> = BTreeMap::new();
-        for export in exports {
-            let mut listings: BTreeMap<String, Listing<'a>> = BTreeMap::new();
-            for facts in export.instance_facts.chunk_by(|one, next| one.server == next.server) {
-                let empty = || Listing { file: &export.name, facts: BTreeMap::new() };
-                let listing = listings.entry(folded(&facts[0].server)).or_insert_with(empty);
-                facts.iter().for_each(|fact| listing.facts.entry(fact.subject).or_default().push(fact));
-            }
-            listings.into_iter().for_each(|(server, listing)| all.entry(server).or_default().0.push(listing));
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(in crate::import) struct Listing {
+    pub(in crate::import) server: String,
+    pub(in crate::import) origin: Origin,
+    pub(super) part: Part,
+    pub(super) completeness: Completeness,
+    /// The line at which it ends, or is damaged.
+    pub(super) line: usize,
+    pub(super) rows: Vec<InstanceFact>,
+}
+
+impl Listing {
+    pub(super) fn place(&self) -> String {
+        self.origin.place(self.line)
+    }
+
+    pub(super) fn rows(&self, subject: Subject) -> impl Iterator<Item = &InstanceFact> {
+        self.rows.iter().filter(move |row| row.subject == subject)
+    }
+}
+
+/// Makes listings of the rows of all files. `earlier` has those of the imports before this one.
+pub(in crate::import) fn read_listings(
+    exports: &[ParsedExport],
+    earlier: &[Listing],
+    notes: &mut Notes,
+) -> Vec<Listing> {
+    let facts = || exports.iter().flat_map(|export| &export.instance_facts);
+    let cells = Cells::new(facts().chain(earlier.iter().flat_map(|listing| &listing.rows)));
+    let import =
+        earlier.iter().map(|listing| listing.origin.import.saturating_add(1)).max().unwrap_or_default();
+    let has_earlier_query = facts().any(|fact| fact.subject == Subject::WasRead && fact.detail == NO_VALUE);
+    let mut all = Vec::new();
+    for export in exports {
+        for mut result in results::split(export) {
+            result.origin.import = import;
+            let mut rows: Vec<_> = result.facts.iter().map(|at| export.instance_facts[*at].clone()).collect();
+            cells.mark_truncated(&mut rows);
+            let is_grid = rows.iter().all(|row| row.subject.part() == Some(Part::Users));
+            let has_all_users = is_grid && has_earlier_query;
+            all.extend(
+                ResultReader { result: &result, has_all_users, listings: Vec::new() }.read(rows, notes),
+            );
         }
-        Instances(all)
     }
-
-    pub(super) fn get(&self, server: &str) -> Option<&Instance<'a>> {
-        self.0.get(&folded(server))
-    }
+    all
 }
 
-impl<'a> Instance<'a> {
-    /// Returns the newest listing that has all rows of a part.
-    pub(super) fn whole(&self, part: &str) -> Option<&Listing<'a>> {
-        self.0.iter().find(|listing| {
-            listing.marker(Subject::WasRead, part).is_some() && listing.refusal(part).is_none()
-        })
-    }
-
-    /// Returns the fact that says why a part is not whole, with its place.
-    pub(super) fn refusal(&self, part: &str) -> Option<(&'a InstanceFact, String)> {
-        self.0.iter().find_map(|listing| listing.refusal(part).map(|fact| (fact, listing.place(fact))))
-    }
-
-    /// Iterates over the facts of all files. What they do not have may still exist.
-    pub(super) fn all(&self, subject: Subject) -> impl Iterator<Item = &'a InstanceFact> {
-        self.0.iter().flat_map(move |listing| listing.facts(subject))
-    }
-
-    pub(super) fn listings(&self) -> &[Listing<'a>] {
-        &self.0
-    }
+struct ResultReader<'a> {
+    result: &'a QueryResult,
+    /// Earlier versions of the query do not mark the end of the users. Their list is complete if it is a grid
+    /// of its own, or if the next part follows.
+    has_all_users: bool,
+    listings: Vec<Listing>,
 }
 
-impl<'a> Listing<'a> {
-    pub(super) fn facts(&self, subject: Subject) -> impl Iterator<Item = &'a InstanceFact> {
-        self.facts.get(&subject).into_iter().flatten().copied()
+impl ResultReader<'_> {
+    fn read(mut self, rows: Vec<InstanceFact>, notes: &mut Notes) -> Vec<Listing> {
+        let last_line = rows.last().map_or(0, |row| row.line);
+        let mut queried: BTreeMap<Part, Vec<InstanceFact>> = BTreeMap::new();
+        let mut listed: BTreeMap<Part, Vec<InstanceFact>> = BTreeMap::new();
+        let mut is_contained = false;
+        for row in rows {
+            match (row.subject, row.subject.part().or_else(|| Part::named(&row.name))) {
+                (Subject::Listed(kind), Some(part)) => {
+                    listed
+                        .entry(part)
+                        .or_default()
+                        .push(InstanceFact { subject: Subject::Object(kind), ..row });
+                }
+                (Subject::Lacks(_), Some(part)) => listed.entry(part).or_default().push(row),
+                (_, Some(part)) => queried.entry(part).or_default().push(row),
+                (Subject::NotRead, None) if row.name == WHOLE_INSTANCE => is_contained = true,
+                (_, None) => notes.push_skipped_input(
+                    &self.result.origin.place(row.line),
+                    "the end of a part whose name is truncated or not known".to_owned(),
+                ),
+            }
+        }
+        if queried.contains_key(&Part::Sessions) {
+            self.has_all_users = true;
+        } else if self.result.has_tables() && !queried.is_empty() {
+            self.add(Part::Sessions, Completeness::Truncated, last_line, Vec::new());
+        }
+        for (part, rows) in queried {
+            if is_contained {
+                self.add(part, Completeness::Contained, last_line, Vec::new());
+            } else {
+                self.add_part(part, rows);
+            }
+        }
+        for (part, rows) in listed {
+            self.add(part, Completeness::Partial, rows[0].line, rows);
+        }
+        self.listings
     }
 
-    pub(super) fn marker(&self, subject: Subject, part: &str) -> Option<&'a InstanceFact> {
-        self.facts(subject).find(|fact| fact.name == part)
+    /// Adds a listing for each row that ends the part: a file can have several runs.
+    fn add_part(&mut self, part: Part, rows: Vec<InstanceFact>) {
+        let (mut rows, ends): (Vec<_>, Vec<_>) =
+            rows.into_iter().partition(|row| row.subject.part().is_some());
+        if ends.is_empty() {
+            let line = rows.last().map_or(0, |row| row.line);
+            if part == Part::Users && self.has_all_users {
+                return self.add(part, Completeness::Complete, line, rows);
+            }
+            // The file may end within the last name.
+            rows.pop();
+            return self.add(part, Completeness::Truncated, line, rows);
+        }
+        for (at, end) in ends.iter().enumerate().rev() {
+            let start = match at.checked_sub(1).map(|above| ends[above].line) {
+                // JSON can have all rows on one line.
+                Some(line) if line == end.line => continue,
+                Some(line) => rows.partition_point(|row| row.line <= line),
+                None => 0,
+            };
+            let own = rows.split_off(start);
+            match end.subject {
+                Subject::WasRead if end.is_damaged => self.add(part, Completeness::Truncated, end.line, own),
+                Subject::WasRead => self.add(part, Completeness::Complete, end.line, own),
+                _ => self.add(part, Completeness::Refused, end.line, Vec::new()),
+            }
+            if let Some((listing, time)) = self.listings.last_mut().zip(end.time()) {
+                listing.origin.time = Some(time);
+            }
+        }
     }
 
-    fn refusal(&self, part: &str) -> Option<&'a InstanceFact> {
-        self.marker(Subject::NotRead, part).or_else(|| self.marker(Subject::NotRead, part::INSTANCE))
-    }
-
-    /// Returns `file:line` of a fact.
-    pub(super) fn place(&self, fact: &InstanceFact) -> String {
-        format!("{}:{}", self.file, fact.line)
-    }
-
-    /// Returns the place at which a whole part ends.
-    pub(super) fn place_of_part(&self, part: &str) -> String {
-        self.marker(Subject::WasRead, part).map_or_else(|| self.file.to_owned(), |fact| self.place(fact))
+    fn add(&mut self, part: Part, completeness: Completeness, line: usize, mut rows: Vec<InstanceFact>) {
+        let damaged = rows.iter().find(|row| row.is_damaged).map(|row| row.line);
+        rows.retain(|row| !row.is_damaged);
+        self.listings.push(Listing {
+            server: self.result.server.clone().unwrap_or_default(),
+            origin: self.result.origin.clone(),
+            part,
+            completeness: if damaged.is_some() { Completeness::Truncated } else { completeness },
+            line: damaged.unwrap_or(line),
+            rows,
+        });
     }
 }

@@ -1,34 +1,51 @@
 //! What the query and dbatools say about single instances of SQL Server: the objects that do not move with a
 //! group, the clients that bypass its listener, its routing and its backups.
+//!
+//! Every format gives rows (`fact`). They form a `listing` for each server and `part`, `merge` keeps those that
+//! count, and `compare` and `settings` turn them into estate keys. `gaps` reports what could not be used.
 
 mod compare;
 mod dbatools;
 mod evidence;
 pub(super) mod fact;
+mod gaps;
 mod listing;
+mod merge;
+mod part;
 mod settings;
+mod side;
+mod stored;
+mod truncation;
 
 use callboard_sim::model::server_object::ServerObjectKind;
 
 use self::fact::InstanceFact;
-use self::listing::{Instance, Instances};
+use self::merge::{Instance, Instances};
 use super::inventory::{Inventory, InventoryObject};
 use super::notes::Notes;
-use super::record::{ObjectKind, ParsedExport};
+use super::record::{ExportRecord, ObjectKind, ParsedExport};
 use super::replicas::{GROUP_ID_PROPERTY, PRIMARY_REPLICA_PROPERTY};
-use crate::words::names::same_name;
+use crate::words::names::{folded, same_name};
 
-pub(super) use self::compare::{COMPARED_REPLICAS_PROPERTY, DIFFERENCE_KEYS, NEEDED_PROPERTY};
+pub(super) use self::listing::{Listing, read_listings};
+pub(super) use self::stored::{
+    COMPARED_REPLICAS_PROPERTY, DIFFERENCE_KEYS, NEED_UNKNOWN_PROPERTY, NEEDED_PROPERTY,
+};
+
+/// Adds the facts of a record, and returns whether it is about an instance.
+fn add_facts(record: &ExportRecord, facts: &mut Vec<InstanceFact>) -> bool {
+    let Some(fact) = InstanceFact::from_record(record) else { return dbatools::add_facts(record, facts) };
+    facts.push(fact);
+    true
+}
+
+pub(super) fn is_about_instance(record: &ExportRecord) -> bool {
+    add_facts(record, &mut Vec::new())
+}
 
 /// Turns the records of a file that are about an instance into its facts.
 pub(super) fn take_facts(export: &mut ParsedExport) {
-    let mut facts = Vec::new();
-    export.records.retain(|record| {
-        let count = facts.len();
-        facts.extend(InstanceFact::from_record(record));
-        facts.len() == count && !dbatools::add_facts(record, &mut facts)
-    });
-    export.instance_facts.extend(facts);
+    export.records.retain(|record| !add_facts(record, &mut export.instance_facts));
 }
 
 /// An availability group, with what was read on its replicas.
@@ -44,16 +61,16 @@ struct Group<'a> {
 struct Replica<'a> {
     name: String,
     is_primary: bool,
-    instance: Option<&'a Instance<'a>>,
+    instance: Option<&'a Instance>,
 }
 
 impl<'a> Group<'a> {
-    fn new(object: &InventoryObject, inventory: &Inventory, instances: &'a Instances<'a>) -> Group<'a> {
+    fn new(object: &InventoryObject, inventory: &Inventory, instances: &'a Instances) -> Group<'a> {
         let primary = object.text_fact(PRIMARY_REPLICA_PROPERTY);
         let replica = |replica: &InventoryObject| Replica {
             name: replica.name().to_owned(),
             is_primary: primary.is_some_and(|primary| same_name(primary, replica.name())),
-            instance: instances.get(replica.name()),
+            instance: instances.get(&folded(replica.name())),
         };
         let mut replicas: Vec<_> =
             inventory.children_of(ObjectKind::Replica, &[object.name()]).into_iter().map(replica).collect();
@@ -67,13 +84,16 @@ impl<'a> Group<'a> {
         }
     }
 
-    /// Returns whether a cell holds the id of this group.
+    /// Returns whether a cell holds the id of this group. A narrow column has only its beginning.
     fn has_id(&self, cell: &str) -> bool {
-        let bare = |id: &str| id.trim_matches(['{', '}']).to_lowercase();
-        self.id.as_deref().is_some_and(|id| bare(id) == bare(cell))
+        const MIN_LENGTH: usize = 16;
+        let Some(id) = &self.id else { return false };
+        let [id, cell] = [id.as_str(), cell].map(|id| id.trim_matches(['{', '}']).as_bytes());
+        let length = id.len().min(cell.len());
+        (length >= MIN_LENGTH || id.len() == cell.len()) && id[..length].eq_ignore_ascii_case(&cell[..length])
     }
 
-    fn instances(&self) -> impl Iterator<Item = &'a Instance<'a>> {
+    fn instances(&self) -> impl Iterator<Item = &'a Instance> {
         self.replicas.iter().filter_map(|replica| replica.instance)
     }
 
@@ -82,12 +102,17 @@ impl<'a> Group<'a> {
     }
 }
 
-/// Adds what the instances say to their groups. It replaces what an earlier import found on the same subject.
-pub(super) fn add_instances(exports: &[ParsedExport], inventory: &mut Inventory, notes: &mut Notes) {
-    let instances = Instances::new(exports);
+/// Adds what the instances say to their groups, and returns the listings that the next import needs.
+pub(super) fn add_instances(
+    listings: Vec<Listing>,
+    inventory: &mut Inventory,
+    notes: &mut Notes,
+) -> Vec<Listing> {
+    let mut instances = merge::merge(listings.into_iter());
     let objects = inventory.objects_of_kind(ObjectKind::AvailabilityGroup);
     let groups: Vec<Group<'_>> =
         objects.into_iter().map(|one| Group::new(one, inventory, &instances)).collect();
+    let strangers = gaps::report(&instances, &groups, notes);
     let evidence: Vec<_> = groups.iter().map(evidence::Evidence::of).collect();
     for (group, own) in groups.iter().zip(&evidence).filter(|(group, _)| group.instances().next().is_some()) {
         for kind in group.kinds() {
@@ -96,6 +121,15 @@ pub(super) fn add_instances(exports: &[ParsedExport], inventory: &mut Inventory,
         settings::add_routing(group, inventory);
         settings::add_redo_times(group, inventory);
         settings::add_direct_clients(group, inventory);
-        settings::check_log_backups(group, notes);
+        settings::add_readers(group, inventory);
+        settings::add_accounts_and_times(group, inventory, notes);
+        settings::add_log_backups(group, inventory, notes);
     }
+    // Without any group, a later import may still name these servers as replicas.
+    if !groups.is_empty() {
+        for name in strangers {
+            instances.remove(&name);
+        }
+    }
+    instances.into_values().flat_map(Instance::into_listings).collect()
 }

@@ -1,10 +1,11 @@
-//! What one instance can say about its whole group: routing, redo queues, clients and log backups.
+//! What one instance can say about its whole group: routing, redo queues, clients, accounts and log backups.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Group;
-use super::fact::{InstanceFact, Subject, part};
+use super::fact::{InstanceFact, NO_VALUE, Subject};
 use super::listing::Listing;
+use super::part::Part;
+use super::{Group, Replica};
 use crate::import::inventory::{Fact, FactValue, Inventory};
 use crate::import::keys::parse_number;
 use crate::import::notes::Notes;
@@ -19,12 +20,12 @@ const MAX_BACKUP_AGE: i64 = 24 * 60;
 
 /// Iterates over the facts that name a replica of a group.
 fn about<'a>(
-    listing: &Listing<'a>,
+    listing: &'a Listing,
     subject: Subject,
     group: &str,
     replica: &str,
 ) -> impl Iterator<Item = &'a InstanceFact> {
-    listing.facts(subject).filter(move |fact| same_name(&fact.name, group) && same_name(&fact.state, replica))
+    listing.rows(subject).filter(move |fact| same_name(&fact.name, group) && same_name(&fact.state, replica))
 }
 
 fn routing_list<'a>(routes: impl Iterator<Item = &'a InstanceFact>) -> Vec<Vec<String>> {
@@ -36,8 +37,11 @@ fn routing_list<'a>(routes: impl Iterator<Item = &'a InstanceFact>) -> Vec<Vec<S
 }
 
 pub(super) fn add_routing(group: &Group<'_>, inventory: &mut Inventory) {
-    let Some(listing) = group.instances().find_map(|instance| instance.whole(part::ROUTING)) else { return };
-    let is_routed = listing.facts(Subject::Route).any(|route| same_name(&route.name, &group.name));
+    let listings = group.instances().filter_map(|instance| instance.complete(Part::Routing));
+    let newest = listings
+        .reduce(|best, other| if other.origin.seconds_after(&best.origin) > Some(0) { other } else { best });
+    let Some(listing) = newest else { return };
+    let is_routed = listing.rows(Subject::Route).any(|route| same_name(&route.name, &group.name));
     for replica in &group.replicas {
         let facts = |subject| about(listing, subject, &group.name, &replica.name);
         let detail = |fact: &InstanceFact| FactValue::from_text(&fact.detail);
@@ -52,7 +56,7 @@ pub(super) fn add_routing(group: &Group<'_>, inventory: &mut Inventory) {
             ("primary-allow-connections", connections.map_or(FactValue::LeftOut, detail)),
             ("read-only-routing-list", list),
         ] {
-            let fact = Fact { value, at: listing.place_of_part(part::ROUTING) };
+            let fact = Fact { value, at: listing.place() };
             inventory.set(ObjectKind::Replica, &[&group.name, &replica.name], key, fact);
         }
     }
@@ -63,7 +67,7 @@ pub(super) fn add_redo_times(group: &Group<'_>, inventory: &mut Inventory) {
     for replica in &group.replicas {
         // The primary's copy of the figures can be stale.
         let mut listings =
-            replica.instance.into_iter().chain(primary).filter_map(|one| one.whole(part::SESSION));
+            replica.instance.into_iter().chain(primary).filter_map(|one| one.complete(Part::Sessions));
         let Some(listing) = listings.next() else { continue };
         let times = about(listing, Subject::Redo, &group.name, &replica.name)
             .filter_map(|fact| parse_number(&fact.detail));
@@ -71,7 +75,7 @@ pub(super) fn add_redo_times(group: &Group<'_>, inventory: &mut Inventory) {
             Some(seconds) if seconds >= MIN_REDO_SECONDS && !replica.is_primary => FactValue::Number(seconds),
             _ => FactValue::LeftOut,
         };
-        let fact = Fact { value, at: listing.place_of_part(part::SESSION) };
+        let fact = Fact { value, at: listing.place() };
         inventory.set(ObjectKind::Replica, &[&group.name, &replica.name], "redo-time", fact);
     }
 }
@@ -79,38 +83,126 @@ pub(super) fn add_redo_times(group: &Group<'_>, inventory: &mut Inventory) {
 /// Adds the direct clients of the primary. On a secondary they look like routed readers.
 pub(super) fn add_direct_clients(group: &Group<'_>, inventory: &mut Inventory) {
     let Some(primary) = group.replicas.iter().find(|replica| replica.is_primary) else { return };
-    let Some(listing) = primary.instance.and_then(|one| one.whole(part::SESSION)) else { return };
+    let Some(listing) = primary.instance.and_then(|one| one.complete(Part::Sessions)) else { return };
     inventory.take_children(ObjectKind::DirectClient, &[&group.name]);
     let own_host = crate::import::hosts::host_of_server_name(&primary.name);
-    let clients = listing.facts(Subject::DirectClient);
+    let clients = listing.rows(Subject::DirectClient);
     for client in
         clients.filter(|client| group.has_id(&client.state) && !same_computer(&client.name, own_host))
     {
-        let fact = Fact { value: FactValue::from_text(&primary.name), at: listing.place(client) };
+        let fact = Fact { value: FactValue::from_text(&primary.name), at: listing.origin.place(client.line) };
         inventory.set(ObjectKind::DirectClient, &[&group.name, &client.name], "connects-to", fact);
     }
 }
 
-/// Warns of the databases whose log no replica has backed up lately. Any replica can take the backups, so
-/// all must have answered.
-pub(super) fn check_log_backups(group: &Group<'_>, notes: &mut Notes) {
-    let listings: Option<Vec<&Listing<'_>>> =
-        group.replicas.iter().map(|replica| replica.instance?.whole(part::LOG_BACKUP)).collect();
-    let Some(listings) = listings else { return };
-    let backups = listings.iter().flat_map(|listing| listing.facts(Subject::LogBackup));
-    let recent =
-        backups.filter(|backup| parse_number(&backup.detail).is_some_and(|age| age <= MAX_BACKUP_AGE));
-    let recent: BTreeSet<String> = recent.map(|backup| folded(&backup.name)).collect();
-    let stale: Vec<&str> =
-        group.databases.iter().filter(|name| !recent.contains(&folded(name))).map(String::as_str).collect();
-    if let Some(first) = listings.first()
-        && !stale.is_empty()
-    {
-        let text = format!(
-            "no replica of `{}` has backed up the log of {} in the last 24 hours; a job that honors the backup preference must run on the preferred replica",
-            group.name,
-            join_names(stale.into_iter())
+fn set(group: &Group<'_>, replica: &Replica<'_>, key: &str, fact: Fact, inventory: &mut Inventory) {
+    inventory.set(ObjectKind::Replica, &[&group.name, &replica.name], key, fact);
+}
+
+/// Adds the clients of the secondaries.
+pub(super) fn add_readers(group: &Group<'_>, inventory: &mut Inventory) {
+    for replica in &group.replicas {
+        let Some(listing) = replica.instance.and_then(|one| one.complete(Part::Sessions)) else { continue };
+        let clients = listing
+            .rows(Subject::DirectClient)
+            .filter(|client| !replica.is_primary && group.has_id(&client.state));
+        let hosts: BTreeSet<String> = clients.map(|client| client.name.clone()).collect();
+        set(
+            group,
+            replica,
+            "readers",
+            Fact { value: FactValue::List(Vec::from_iter(hosts)), at: listing.place() },
+            inventory,
         );
-        notes.push_finding(&first.place_of_part(part::LOG_BACKUP), text);
     }
+}
+
+/// Returns the accounts under which the database engine may run. Earlier versions of the query list those of all
+/// services alike.
+fn engine_accounts(listing: &Listing) -> Vec<&str> {
+    let rows = listing
+        .rows(Subject::ServiceAccount)
+        .filter(|row| [NO_VALUE, "engine"].contains(&row.state.as_str()));
+    let mut accounts = Vec::new();
+    for row in rows {
+        match folded(&row.name).strip_prefix(r"nt service\") {
+            Some(service) if service == "mssqlserver" || service.starts_with("mssql$") => {
+                return vec![&row.name];
+            }
+            Some(_) => {}
+            None => accounts.push(row.name.as_str()),
+        }
+    }
+    accounts
+}
+
+pub(super) fn add_accounts_and_times(group: &Group<'_>, inventory: &mut Inventory, notes: &mut Notes) {
+    for replica in &group.replicas {
+        let Some(instance) = replica.instance else { continue };
+        let oldest = instance.all_listings().filter_map(|listing| listing.origin.time).min();
+        let time = oldest.and_then(|time| jiff::Timestamp::from_second(time).ok());
+        let value = time.map_or(FactValue::LeftOut, |time| FactValue::Text(time.to_string()));
+        set(group, replica, "read-at", Fact { value, at: String::new() }, inventory);
+        let Some(listing) = instance.complete(Part::Sessions) else { continue };
+        let value = match engine_accounts(listing)[..] {
+            [] => continue,
+            [account] => FactValue::from_text(account),
+            _ => {
+                notes.push_remark(format!(
+                    "the result of `{}` does not say which of its service accounts runs SQL Server; the current query does",
+                    replica.name
+                ));
+                FactValue::LeftOut
+            }
+        };
+        set(group, replica, "account", Fact { value, at: listing.place() }, inventory);
+    }
+}
+
+/// Adds the recent log backups of each replica, and warns of the databases that have none.
+pub(super) fn add_log_backups(group: &Group<'_>, inventory: &mut Inventory, notes: &mut Notes) {
+    let mut stale: Vec<&str> = group.databases.iter().map(String::as_str).collect();
+    let mut unread = Vec::new();
+    let mut place = None;
+    for replica in &group.replicas {
+        let Some(listing) = replica.instance.and_then(|one| one.complete(Part::LogBackups)) else {
+            unread.push(replica.name.as_str());
+            continue;
+        };
+        // Of two results in unknown order, the worse counts.
+        let rivals = replica.instance.into_iter().flat_map(|one| one.listings(Part::LogBackups));
+        let rivals = rivals.filter(|other| other.completeness == listing.completeness);
+        let recent = rivals.map(recent_backups).reduce(|one, other| &one & &other).unwrap_or_default();
+        stale.retain(|name| !recent.contains(&folded(name)));
+        let own: Vec<String> =
+            group.databases.iter().filter(|name| recent.contains(&folded(name))).cloned().collect();
+        let value =
+            if group.is_contained && own.is_empty() { FactValue::LeftOut } else { FactValue::List(own) };
+        set(group, replica, "log-backups", Fact { value, at: listing.place() }, inventory);
+        place.get_or_insert(listing.place());
+    }
+    let Some(place) = place.filter(|_| !stale.is_empty()) else { return };
+    let name = &group.name;
+    let stale = join_names(stale.into_iter());
+    if group.is_contained {
+        notes.push_remark(format!(
+            "the log backups of `{name}` were not checked: a contained group has its own msdb"
+        ));
+    } else if unread.is_empty() {
+        let text = format!(
+            "no replica of `{name}` has backed up the log of {stale} in the last 24 hours; a job that honors the backup preference must run on the preferred replica"
+        );
+        notes.push_finding(&place, text);
+    } else {
+        let unread = join_names(unread.into_iter());
+        notes.push_remark(format!(
+            "the log backups of {stale} were not checked on {unread}, and no other replica takes them"
+        ));
+    }
+}
+
+fn recent_backups(listing: &Listing) -> BTreeSet<String> {
+    let is_recent =
+        |backup: &&InstanceFact| parse_number(&backup.detail).is_some_and(|age| age <= MAX_BACKUP_AGE);
+    listing.rows(Subject::LogBackup).filter(is_recent).map(|backup| folded(&backup.name)).collect()
 }

@@ -53,6 +53,7 @@ const FORMS: [(Form, &str); 16] = [
     (Form::State(SYNCHRONIZATION_STATES), "synchronization_state_desc"),
 ];
 
+#[derive(Clone)]
 pub(super) struct Column {
     pub(super) name: String,
     pub(super) form: Form,

@@ -4,21 +4,26 @@
 //! columns that Management Studio puts before it. There can be tens of thousands, so they are taken out before
 //! the slower readers see the text.
 
-use crate::import::instances::fact::{InstanceFact, Subject};
+use crate::import::instances::fact::{InstanceFact, Subject, strip_ellipsis};
 use crate::import::record::ParsedExport;
 
 const SEPARATORS: [char; 4] = ['\t', ',', ';', '|'];
 
 /// Adds the rows to `export`. Returns the text with empty lines in their place; `None` if it has none.
 pub(super) fn take_rows(text: &str, export: &mut ParsedExport) -> Option<String> {
-    if !["WAS_READ", "NOT_READ", "fact_detail", "HAS_LOGIN"].iter().any(|mark| text.contains(mark)) {
+    if !["WAS_READ", "NOT_READ", "fact_detail", "HAS_"].iter().any(|mark| text.contains(mark)) {
         return None;
     }
+    // sqlcmd and Management Studio print counts, and never put dots in place of the end of a cell.
+    let has_counts = text.lines().any(|line| line.starts_with('(') && is_frame(line));
     let mut rest = String::new();
     // Whether the lines since the last heading or row of these results were only dashes and counts.
     let mut is_in_result = false;
     for (number, line) in (1..).zip(text.split_inclusive('\n')) {
-        let fact = parse_row(number, line.trim_end());
+        let mut fact = parse_row(number, line.trim_ascii_end());
+        if let Some(fact) = &mut fact {
+            fact.is_damaged |= !has_counts && strip_ellipsis(&fact.name).is_some() && line.contains("  ");
+        }
         let is_own = fact.is_some()
             || line.contains("read_on") && line.contains("fact_detail")
             || is_in_result && is_frame(line);
@@ -41,18 +46,34 @@ fn is_border(c: char) -> bool {
     c == ' ' || c == '"' || SEPARATORS.contains(&c)
 }
 
+fn skip_blanks(text: &str) -> &str {
+    // Most of a padded row is blanks, so they are skipped in blocks.
+    let mut rest = text;
+    while let Some(after) = rest.strip_prefix("                ") {
+        rest = after;
+    }
+    rest.trim_start_matches(' ')
+}
+
+/// Finds the first keyword, with its span. Each has an underscore after three letters.
+fn find_keyword(line: &str) -> Option<(Subject, std::ops::Range<usize>)> {
+    memchr::memchr_iter(b'_', line.as_bytes()).find_map(|underscore| {
+        let start = underscore.checked_sub(3)?;
+        if !line.get(..start)?.ends_with(is_border) {
+            return None;
+        }
+        let word = line[start..].split(is_border).next()?;
+        Some((Subject::named(word)?, start..start + word.len()))
+    })
+}
+
 fn parse_row(number: usize, line: &str) -> Option<InstanceFact> {
     // The comments of the query name the keywords.
     if line.trim_start().starts_with("-- ") {
         return None;
     }
-    let mut start = 0;
-    let (subject, end) = line.split(is_border).find_map(|word| {
-        let end = start + word.len();
-        start = end + 1;
-        Some((Subject::named(word)?, end - word.len()..end))
-    })?;
-    let server = line[..end.start].rsplit(is_border).find(|word| !word.is_empty())?;
+    let (subject, end) = find_keyword(line)?;
+    let server = line[..end.start].trim_ascii_end().rsplit(is_border).find(|word| !word.is_empty())?;
     // A list has `fact : HAS_LOGIN` on a line of its own, and is read as a record.
     if server == ":" {
         return None;
@@ -61,12 +82,16 @@ fn parse_row(number: usize, line: &str) -> Option<InstanceFact> {
     let separator = rest.chars().next().filter(|c| SEPARATORS.contains(c)).unwrap_or(' ');
     let mut rest = rest.strip_prefix(separator).unwrap_or(rest);
     let mut word = || {
-        let (cell, after) = rest.trim_start_matches(' ').split_once(separator)?;
+        let (cell, after) = skip_blanks(rest).split_once(separator)?;
         rest = after;
         Some(cell.trim().trim_matches('"'))
     };
     let cells = [word(), word()];
-    let name = unquote(rest.trim_end_matches(separator).trim());
+    let name = if cells[1].is_some() {
+        unquote(skip_blanks(rest).trim_end_matches(separator).trim())
+    } else {
+        String::new()
+    };
     Some(InstanceFact::new(number, server, subject, [cells[0], cells[1], Some(&name)]))
 }
 
@@ -100,9 +125,9 @@ mod tests {
 
     #[test]
     fn a_row_that_is_cut_spoils_its_part() {
-        for line in ["N1 HAS_LOGIN enabled 0x01", "N1 HAS_LOGIN enabled 0x01A2... shop", "N1,HAS_LOGIN"] {
+        for line in ["N1 HAS_LOGIN enabled 0x01", "N1 HAS_LOGIN ena... 0x01A2 shop", "N1,HAS_LOGIN"] {
             let fact = parse_row(1, line).expect(line);
-            assert_eq!((fact.subject, &*fact.name), (Subject::NotRead, "login"));
+            assert!(fact.is_damaged, "{line}");
         }
     }
 }

@@ -81,7 +81,7 @@ pub(super) fn read_list_object(lines: &[ConsoleLine<'_>], export: &mut ParsedExp
     let mut record = ExportRecord { line: lines[0].number, ..ExportRecord::default() };
     found.into_iter().for_each(|(name, value, line)| {
         let cut = super::directory::cut_list(name, &value);
-        record.push_property(name, cut.unwrap_or_else(|| PropertyValue::from_printed_text(&value)), line);
+        record.push_property(name, cut.unwrap_or_else(|| PropertyValue::of_property(name, &value)), line);
     });
     export.records.push(record);
     Some(taken)

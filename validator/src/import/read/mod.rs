@@ -18,6 +18,7 @@ mod list;
 pub(super) mod log;
 mod margin;
 mod objects;
+mod padded;
 mod paste;
 mod prose;
 mod query;
@@ -35,7 +36,7 @@ use std::io::Read;
 
 use super::record::ParsedExport;
 use crate::source::files::{FileNameOrigin, Files};
-use crate::source::input::{self, FileFormat};
+use crate::source::input::{self, FileFormat, ReadError};
 use crate::source::{Sources, text};
 
 use formats::{FileCommand, FileStart, InputFormat, Reader};
@@ -68,6 +69,22 @@ pub(super) fn read_file_start(
     Ok(with_line_feeds(&String::from_utf8_lossy(&start)))
 }
 
+fn read_whole_file(
+    files: &dyn Files,
+    name: &str,
+    origin: FileNameOrigin,
+    start: &str,
+) -> Result<Vec<u8>, ReadError> {
+    match input::read_whole_file(files, name, origin) {
+        Err(error @ ReadError::TooLarge(FileFormat::Toml))
+            if query::looks_like_row(start) || start.contains("HAS_") =>
+        {
+            padded::read_without_padding(input::stream_utf8(files, name, origin)?)?.ok_or(error)
+        }
+        result => result,
+    }
+}
+
 /// Converts a text whose lines end in CR alone. An editor may have added a line feed at its end.
 fn with_line_feeds(text: &str) -> String {
     if text.trim_end().contains('\n') {
@@ -90,7 +107,7 @@ pub(super) fn read_export(
     if let Some(what) = formats::describe_binary_file(&start) {
         return Err(what);
     }
-    let whole_file = || input::read_whole_file(files, name, origin).map_err(|why| why.to_string());
+    let whole_file = || read_whole_file(files, name, origin, &start).map_err(|why| why.to_string());
     let mut file = FileStart::new(&start);
     match file.format(|format| matches!(format.reader, Reader::Log(_) | Reader::Bytes(_))) {
         Some(InputFormat { reader: Reader::Log(read), .. }) => {

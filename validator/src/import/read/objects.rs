@@ -1,5 +1,6 @@
 //! Finds cluster objects at any depth of a tree from `ConvertTo-Json`, CLIXML or an inventory script.
 
+use crate::import::instances::is_about_instance;
 use crate::import::record::{
     ExportRecord, LineIndex, ObjectKind, ParsedExport, PropertyValue, normalize_property_name,
 };
@@ -31,6 +32,9 @@ fn collect_records(
                 is_from_partial_listing: is_nested,
                 ..record_from_object(tree, lines)
             };
+            if is_about_instance(&found) {
+                return export.records.push(found);
+            }
             let kind = found.infer_kind();
             let is_quorum = found.get("quorumtype").or(found.get("quorumresource")).is_some();
             if kind.is_some() && (!is_nested || is_quorum || found.get_text("name").is_some()) {
@@ -101,6 +105,11 @@ pub(super) fn record_from_object(tree: &Tree, lines: &LineIndex) -> ExportRecord
                         );
                     });
                 }
+                Node::String(text) => record.push_property(
+                    &key.value,
+                    PropertyValue::of_property(&key.value, text),
+                    lines.line_at_offset(key.place.span().start),
+                ),
                 _ => record.push_property(
                     &key.value,
                     convert_property_value(child),

@@ -43,7 +43,7 @@ pub(super) fn looks_like_row(text: &str) -> bool {
 fn read_bare_rows(lines: &[ConsoleLine<'_>], export: &mut ParsedExport) -> Option<usize> {
     let first = lines.first()?;
     let layouts = LAYOUTS.iter().filter(|layout| layout.marks.iter().any(|mark| first.text.contains(mark)));
-    let mut tables = layouts.flat_map(|layout| {
+    let tables = layouts.flat_map(|layout| {
         SEPARATORS.map(|separator| Table {
             columns: layout.columns.split(' ').map(Column::named).collect(),
             required: layout.required,
@@ -52,13 +52,24 @@ fn read_bare_rows(lines: &[ConsoleLine<'_>], export: &mut ParsedExport) -> Optio
             borders: Vec::new(),
         })
     });
-    let table = tables.find(|table| table.parse_row(first).is_some())?;
+    let fits = |table: &Table| table.parse_row(first).is_some();
+    let mut merged =
+        tables.clone().filter(|table| table.separator != b' ').map(Table::with_registered_server);
+    let table = match tables.clone().find(fits) {
+        // A name can contain the separator, but that of a node can't.
+        Some(table) if table.columns[0].name == "member_name" => merged
+            .find(|other| other.columns.len() == table.columns.len() + 1 && fits(other))
+            .unwrap_or(table),
+        Some(table) if export.records.last().is_none_or(|above| above.registered_server.is_none()) => table,
+        plain => merged.find(fits).or(plain)?,
+    };
     let count = export.records.len();
     export.records.extend(lines.iter().map_while(|line| table.parse_row(line)));
     Some(export.records.len() - count)
 }
 
 /// The layout of one result in a file.
+#[derive(Clone)]
 struct Table {
     columns: Vec<Column>,
     /// The number of columns that every row has. Without a heading, it is open how many more the release of
@@ -95,6 +106,12 @@ impl Table {
             })
         });
         tables.find(|table| table.lists_replicas() || table.view().is_some())
+    }
+
+    fn with_registered_server(mut self) -> Table {
+        self.columns.insert(0, Column { name: String::new(), form: Form::Word });
+        self.required += 1;
+        self
     }
 
     fn sample(&self) -> ExportRecord {
@@ -174,6 +191,10 @@ impl Table {
         };
         let values = by_position().or_else(by_form)?;
         let mut record = ExportRecord { line: line.number, ..ExportRecord::default() };
+        if let Some(PropertyValue::Text(server)) = values.first().filter(|_| self.columns[0].name.is_empty())
+        {
+            record.registered_server = Some(server.clone());
+        }
         for (column, value) in self.columns.iter().zip(values).filter(|(column, _)| !column.name.is_empty()) {
             record.push_property(&column.name, value, line.number);
         }

@@ -31,6 +31,9 @@ impl Parser<'_> {
                 if !self.eat("=") {
                     return Err(self.unsupported("variables without a value"));
                 }
+                if let Some(rows) = self.joined_rows()? {
+                    return Ok(Some(Control::DeclareJoined(variable.text.to_uppercase(), rows)));
+                }
                 Ok(Some(Control::Declare(variable.text.to_uppercase(), self.rest_of_select(false)?)))
             }
             [first, variable, plus, equals, ..]
@@ -44,6 +47,23 @@ impl Parser<'_> {
             }
             _ => Ok(None),
         }
+    }
+
+    /// Reads `(SELECT value FROM ... FOR XML PATH(''))`, and nothing if another value follows.
+    fn joined_rows(&mut self) -> Parsed<Option<Box<Query>>> {
+        let start = self.rest;
+        if self.eat("( SELECT")
+            && let Ok(rows) = self.rest_of_select(true)
+            && self.eat("FOR XML PATH (")
+        {
+            if !self.next().is_some_and(|name| name.kind == Kind::Text && name.text.is_empty()) {
+                return Err(self.unsupported("FOR XML with elements"));
+            }
+            self.expect(") )")?;
+            return Ok(Some(rows));
+        }
+        self.rest = start;
+        Ok(None)
     }
 
     /// Reads one value as a query, with FROM and WHERE if it `may_have_rows`.

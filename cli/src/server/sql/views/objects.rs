@@ -93,9 +93,10 @@ impl<'a> Viewer<'a> {
             }
             let direct =
                 local.view.group.direct_clients.iter().filter(|client| client.connects_to == local.id);
-            all.extend(direct.map(|client| Connection {
+            let readers = local.view.estate.replicas[local.id].readers.iter().filter(|_| !local.is_primary());
+            all.extend(direct.map(|client| &client.host).chain(readers).map(|host| Connection {
                 login: ADMINISTRATOR,
-                host: &client.host,
+                host,
                 database_id,
                 address: Some(NODE_ADDRESS.to_owned()),
             }));
@@ -145,6 +146,7 @@ pub(super) fn services(viewer: Viewer<'_>) -> Table {
     let account = viewer.locals().find_map(|local| local.view.estate.replicas[local.id].account.as_deref());
     table!([account.unwrap_or(r"NT Service\MSSQLSERVER")], |account| {
         servicename: "SQL Server",
+        filename: r"C:\Program Files\Microsoft SQL Server\MSSQL\Binn\sqlservr.exe",
         service_account: account,
     })
 }
@@ -187,10 +189,15 @@ pub(super) fn job_steps(viewer: Viewer<'_>) -> Table {
     })
 }
 
-/// Each replica has a backup job that honors the preference.
+/// Unless its backups are stated, each replica has a backup job that honors the preference.
 pub(super) fn backups(viewer: Viewer<'_>) -> Table {
-    let preferred = viewer.locals().filter(|local| local.is_preferred_for_backups(viewer));
-    table!(preferred.flat_map(Member::databases), |database| {
+    let databases =
+        viewer.locals().flat_map(|local| match &local.view.estate.replicas[local.id].log_backups {
+            Some(stated) => stated.iter().map(String::as_str).collect(),
+            None if local.is_preferred_for_backups(viewer) => local.databases(),
+            None => Vec::new(),
+        });
+    table!(databases, |database| {
         database_name: database,
         r#type: "L",
         is_copy_only: false,

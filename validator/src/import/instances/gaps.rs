@@ -1,0 +1,122 @@
+//! Reports the listings that are refused, truncated or outdated, or that fit no replica.
+
+use std::collections::BTreeSet;
+
+use super::Group;
+use super::listing::{Completeness, Listing};
+use super::merge::{Instance, Instances};
+use super::part::{PARTS, Part, PartInfo};
+use crate::import::notes::Notes;
+use crate::import::origin::SECONDS_PER_DAY;
+use crate::syntax::nearest::join_names;
+use crate::words::names::folded;
+
+const HOW_TO_SAVE: &str = "run the query there again, and save all of its output with `sqlcmd -W -u -o FILE`";
+
+/// Returns the folded names of the servers that are no replica.
+pub(super) fn report(instances: &Instances, groups: &[Group<'_>], notes: &mut Notes) -> Vec<String> {
+    let replicas = || groups.iter().flat_map(|group| &group.replicas);
+    let known: BTreeSet<String> = replicas().map(|replica| folded(&replica.name)).collect();
+    let unread: BTreeSet<&str> =
+        replicas().filter(|one| one.instance.is_none()).map(|one| one.name.as_str()).collect();
+    let mut strangers = Vec::new();
+    for (name, instance) in instances {
+        if known.contains(name) {
+            report_incomplete(instance, notes);
+        } else if let Some(listing) = instance.all_listings().next() {
+            report_stranger(listing, &unread, notes);
+            strangers.push(name.clone());
+        }
+    }
+    groups.iter().for_each(|group| report_outdated(group, notes));
+    strangers
+}
+
+fn report_stranger(listing: &Listing, unread: &BTreeSet<&str>, notes: &mut Notes) {
+    let server = &listing.server;
+    if unread.is_empty() {
+        return notes.push_remark(format!(
+            "the logins and jobs of `{server}` are not compared: it is no known replica"
+        ));
+    }
+    let text = format!(
+        "the rows of `{server}` fit no replica, and there are none of {}; check @@SERVERNAME there, and import the whole result of the query",
+        join_names(unread.iter().copied())
+    );
+    notes.push_finding(&listing.place(), text);
+}
+
+/// The parts of one server that have the same defect.
+struct Affected<'a> {
+    first: &'a Listing,
+    parts: Vec<&'static PartInfo>,
+}
+
+impl<'a> Affected<'a> {
+    fn find(instance: &'a Instance, has_defect: impl Fn(&Listing) -> bool) -> Option<Affected<'a>> {
+        let first = instance.all_listings().find(|listing| has_defect(listing))?;
+        let parts = PARTS.iter().filter(|info| instance.listings(info.part).iter().any(&has_defect));
+        Some(Affected { first, parts: parts.collect() })
+    }
+
+    fn name(&self) -> String {
+        let parts: Vec<&str> = self.parts.iter().map(|info| info.plural).collect();
+        format!("the {} of `{}`", parts.join(", "), self.first.server)
+    }
+}
+
+fn report_incomplete(instance: &Instance, notes: &mut Notes) {
+    let with = |completeness| Affected::find(instance, |listing| listing.completeness == completeness);
+    if let Some(truncated) = with(Completeness::Truncated) {
+        let text =
+            format!("{} are truncated, so they were not fully checked; {HOW_TO_SAVE}", truncated.name());
+        notes.push_finding(&truncated.first.place(), text);
+    }
+    let is_narrow =
+        |listing: &Listing| listing.completeness == Completeness::Complete && listing.has_partial_details();
+    if let Some(narrow) = Affected::find(instance, is_narrow) {
+        let text = format!(
+            "{} have truncated SIDs or other details, so they were not fully checked; {HOW_TO_SAVE}",
+            narrow.name()
+        );
+        notes.push_finding(&narrow.first.place(), text);
+    }
+    if let Some(Affected { first, .. }) = with(Completeness::Contained) {
+        notes.push_remark(format!(
+            "the logins and jobs of `{}` were not read: the query ran inside a contained group; connect to the instance, in master",
+            first.server
+        ));
+    }
+    if let Some(refused) = with(Completeness::Refused) {
+        let rights: BTreeSet<&str> = refused.parts.iter().map(|info| info.right).collect();
+        let text = format!(
+            "{} were not read: the account needs {}",
+            refused.name(),
+            Vec::from_iter(rights).join(", ")
+        );
+        match refused.parts.iter().find_map(|info| instance.complete(info.part)) {
+            Some(older) => {
+                let text = format!("{text}; the older result in {} is used", older.origin.file);
+                notes.push_finding(&refused.first.place(), text);
+            }
+            None => notes.push_remark(text),
+        }
+    }
+}
+
+fn report_outdated(group: &Group<'_>, notes: &mut Notes) {
+    let listings: Vec<&Listing> =
+        group.instances().filter_map(|instance| instance.complete(Part::LOGINS)).collect();
+    for old in &listings {
+        let Some(new) = listings.iter().find(|new| new.origin.outdates(&old.origin)) else { continue };
+        let age = match new.origin.seconds_after(&old.origin).unwrap_or_default() / SECONDS_PER_DAY {
+            1 => "a day".to_owned(),
+            days => format!("{days} days"),
+        };
+        let text = format!(
+            "the result of `{0}` is {age} older than that of `{1}` in {2}, so changes to logins and jobs since then were not checked; run the query on `{0}` again",
+            old.server, new.server, new.origin.file
+        );
+        notes.push_finding_once(&old.place(), text);
+    }
+}

@@ -1,0 +1,61 @@
+//! The parts of the query. Each can be refused or truncated by itself.
+
+use callboard_sim::model::server_object::ServerObjectKind;
+use serde::{Deserialize, Serialize};
+
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "ServerObjectKind")]
+pub(super) enum KindName {
+    Login,
+    Job,
+    LinkedServer,
+    Credential,
+    Database,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(super) enum Part {
+    Objects(#[serde(with = "KindName")] ServerObjectKind),
+    /// The objects that a comparison of dbatools misses.
+    Lacking(#[serde(with = "KindName")] ServerObjectKind),
+    Routing,
+    LogBackups,
+    Users,
+    /// The last part of every version of the query.
+    Sessions,
+}
+
+pub(super) struct PartInfo {
+    pub(super) part: Part,
+    /// The name in the row that ends it.
+    keyword: &'static str,
+    pub(super) plural: &'static str,
+    /// The right that reading it requires.
+    pub(super) right: &'static str,
+}
+
+#[rustfmt::skip]
+pub(super) const PARTS: &[PartInfo] = &[
+    PartInfo { part: Part::LOGINS, keyword: "login", plural: "logins", right: "VIEW ANY DEFINITION" },
+    PartInfo { part: Part::JOBS, keyword: "job", plural: "jobs", right: "SELECT on sysjobs and sysjobsteps in msdb" },
+    PartInfo { part: Part::Objects(ServerObjectKind::LinkedServer), keyword: "linked-server", plural: "linked servers", right: "ALTER ANY LINKED SERVER" },
+    PartInfo { part: Part::Objects(ServerObjectKind::Credential), keyword: "credential", plural: "credentials", right: "VIEW ANY DEFINITION" },
+    PartInfo { part: Part::DATABASES, keyword: "database", plural: "databases", right: "VIEW ANY DATABASE" },
+    PartInfo { part: Part::Routing, keyword: "routing", plural: "routing lists", right: "VIEW ANY DEFINITION" },
+    PartInfo { part: Part::LogBackups, keyword: "log-backup", plural: "log backups", right: "SELECT on backupset in msdb" },
+    PartInfo { part: Part::Users, keyword: "user", plural: "database users", right: "access to the databases" },
+    PartInfo { part: Part::Sessions, keyword: "session", plural: "sessions", right: "VIEW SERVER STATE" },
+];
+
+/// The keyword that stands for all parts, if the session saw a contained group in place of the instance.
+pub(super) const WHOLE_INSTANCE: &str = "instance";
+
+impl Part {
+    pub(super) const LOGINS: Part = Part::Objects(ServerObjectKind::Login);
+    pub(super) const JOBS: Part = Part::Objects(ServerObjectKind::Job);
+    pub(super) const DATABASES: Part = Part::Objects(ServerObjectKind::Database);
+
+    pub(super) fn named(keyword: &str) -> Option<Part> {
+        PARTS.iter().find(|info| info.keyword == keyword).map(|info| info.part)
+    }
+}

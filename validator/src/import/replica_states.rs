@@ -1,0 +1,77 @@
+//! Completes what secondaries say about the states of replicas with what the primary said in an earlier import,
+//! and warns of what is wrong or still unread.
+
+use callboard_sim::model::availability_group::SynchronizationState;
+
+use super::databases::WARNING_PROPERTIES;
+use super::inventory::{Inventory, InventoryObject};
+use super::notes::Notes;
+use super::record::ObjectKind;
+use super::replicas::PRIMARY_REPLICA_PROPERTY;
+use crate::syntax::nearest::join_names;
+use crate::words::names::same_name;
+
+/// The imported property that marks a group whose rows come from the query.
+pub(super) const QUERIED_PROPERTY: &str = "Queried";
+/// The imported property of a replica with the state that its failover readiness implies.
+pub(super) const READINESS_PROPERTY: &str = "Readiness";
+/// The imported property of a replica with its last commit when its lag was measured.
+pub(super) const MEASURED_COMMIT_PROPERTY: &str = "MeasuredCommit";
+/// The imported property of a replica with its last commit in a result that has no lag.
+pub(super) const OWN_COMMIT_PROPERTY: &str = "OwnCommit";
+
+const STATE: &str = "synchronization-state";
+const LAG: &str = "estimated-data-loss";
+
+pub(super) fn complete(inventory: &mut Inventory, notes: &mut Notes) {
+    for replica in inventory.objects_of_kind_mut(ObjectKind::Replica) {
+        apply_readiness(replica);
+        apply_progress(replica);
+        for key in WARNING_PROPERTIES {
+            if let Some(text) = replica.text_fact(key) {
+                notes.push_finding(&replica.facts[key].at, text.to_owned());
+            }
+        }
+    }
+    for group in inventory.objects_of_kind(ObjectKind::AvailabilityGroup) {
+        if group.has_fact(QUERIED_PROPERTY) {
+            report_unread_lag(group, inventory, notes);
+        }
+    }
+}
+
+fn apply_readiness(replica: &mut InventoryObject) {
+    let Some(readiness) = replica.facts.remove(READINESS_PROPERTY) else { return };
+    // Readiness does not say why a replica gets no data, or whether that has ended.
+    if replica.text_fact(STATE) != Some(SynchronizationState::NotSynchronizing.name()) {
+        replica.facts.insert(STATE.to_owned(), readiness);
+    }
+}
+
+/// A secondary that has moved on since its lag was measured has an unknown lag.
+fn apply_progress(replica: &mut InventoryObject) {
+    /// The seconds that can lie between the results of one round over all replicas.
+    const SAME_ROUND: u64 = 15 * 60;
+    let commits = replica.number_fact(OWN_COMMIT_PROPERTY).zip(replica.number_fact(MEASURED_COMMIT_PROPERTY));
+    if commits.is_some_and(|(own, measured)| own.abs_diff(measured) > SAME_ROUND) {
+        replica.facts.remove(LAG);
+    }
+    replica.facts.remove(OWN_COMMIT_PROPERTY);
+}
+
+fn report_unread_lag(group: &InventoryObject, inventory: &Inventory, notes: &mut Notes) {
+    let primary = group.text_fact(PRIMARY_REPLICA_PROPERTY);
+    let mut unread = inventory.children_of(ObjectKind::Replica, &[group.name()]);
+    unread.retain(|replica| {
+        !replica.has_fact(LAG) && !primary.is_some_and(|name| same_name(name, replica.name()))
+    });
+    if let Some(first) = unread.first() {
+        let text = format!(
+            "the lag of {} in `{}` was not read, because a secondary does not report it; run the query on the primary{}",
+            join_names(unread.iter().map(|replica| replica.name())),
+            group.name(),
+            primary.map(|name| format!(", `{name}`")).unwrap_or_default()
+        );
+        notes.push_finding(&first.at, text);
+    }
+}
