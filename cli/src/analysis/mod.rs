@@ -8,5 +8,6 @@ pub mod lessons;
 pub mod outcome;
 pub(crate) mod recovery;
 pub(crate) mod sampling;
+pub(crate) mod single_failures;
 pub(crate) mod sweep;
 pub(crate) mod sweep_rows;

@@ -1,6 +1,6 @@
 //! The answers of `apply` and `gate`, as labelled lines.
 
-use super::{Answer, Headline, Priority, Weight};
+use super::{Answer, Headline, OldWeight, Priority};
 use crate::json::parts::{CommandV1, LabelV1, LineV1, PartsV1, ToneV1};
 use crate::text::phrases::quote_argument;
 
@@ -48,16 +48,16 @@ pub(crate) fn apply_parts<'a>(
         ),
     };
     let label = if headline.tone == ToneV1::Bad { LabelV1::Problem } else { LabelV1::Note };
-    let mut answer = Answer::new(lines.next().unwrap_or_default());
+    let mut answer = Answer::of_sentence(lines.next().unwrap_or_default());
     answer.head(headline);
     for line in lines.map(str::trim) {
         // The next step has the command, so its sentence would repeat it.
         if !next.commands.iter().any(|command| line.ends_with(&command.text)) {
-            answer.say_as(label, Weight::Note, [line.to_owned()]);
+            answer.say_as(label, OldWeight::Note, [line.to_owned()]);
         }
     }
-    answer.layout.expect_commands([replan]);
-    answer.layout.propose(Priority::Proceed, next);
+    answer.expect_commands([replan]);
+    answer.propose(Priority::Proceed, next);
     "The plan was simulated again; your cluster was not touched.".clone_into(&mut answer.basis);
     answer.finish().parts
 }

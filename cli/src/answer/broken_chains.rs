@@ -4,10 +4,10 @@ use callboard_sim::call_chain::ChainRegression;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::verdict::CallChainSweep;
 
-use super::actions::describe_action;
 use super::chains::wording::format_chain_path;
 use super::chains::{describe_owner_nodes, result};
-use super::{Answer, Priority, Urgency, Weight};
+use super::phrases::actions::describe_action;
+use super::{Answer, OldWeight, Priority, Urgency};
 use crate::json::diff::{CallChainDifferenceV1, DiffV1};
 use crate::json::parts::{CommandV1, LabelV1};
 use crate::text::count_with_noun;
@@ -39,14 +39,14 @@ fn advise_fixing_chain(answer: &mut Answer, file: &str) {
     answer.advise_command(Priority::Fix, "Fix the chain before a failover happens", hop_command(file));
 }
 
-/// Returns clauses that describe how a run affects chains of service calls, and adds the advice to `answer`.
+/// Adds how a run affects chains of service calls, with the advice.
 pub(super) fn report_chain_changes(
     answer: &mut Answer,
     file: &str,
     estate: &Estate,
     changes: &[ChainRegression],
-) -> Vec<String> {
-    let Some(first) = changes.first() else { return Vec::new() };
+) {
+    let Some(first) = changes.first() else { return };
     let mut clauses =
         vec![format!("{}: {}", broken_chain_clause(first), describe_chain_change(estate, first))];
     clauses.extend(result::from_regression(estate, first).causes.into_iter().take(1));
@@ -55,7 +55,7 @@ pub(super) fn report_chain_changes(
         clauses.push(format!("the failover also affects {}", join_list(paths, "and")));
     }
     advise_fixing_chain(answer, file);
-    clauses
+    answer.state(LabelV1::Problem, clauses);
 }
 
 /// Adds to a sweep's answer the chains of service calls that work now but may break after a failover.
@@ -73,7 +73,7 @@ pub(super) fn add_chains_to_sweep(answer: &mut Answer, file: &str, estate: &Esta
         };
         answer.say_as(
             LabelV1::Problem,
-            Weight::Note,
+            OldWeight::Note,
             [format!(
                 "{condition}, {}: {}.",
                 broken_chain_clause(&found.regression),
@@ -112,10 +112,10 @@ pub(super) fn add_chains_to_diff(answer: &mut Answer, diff: &DiffV1) {
         .iter()
         .take(MAX_LISTED_DIFFERING_CHAINS)
         .map(|chain| format!("- {}", describe_chain_difference(chain)));
-    answer.say_as(LabelV1::Change, Weight::Lead, std::iter::once(lead).chain(lines));
+    answer.say_as(LabelV1::Change, OldWeight::Lead, std::iter::once(lead).chain(lines));
     let command = hop_command(&diff.b);
     let advice = format!("See why before you make this change: {}", command.text);
-    answer.layout.expect_commands([command]);
+    answer.expect_commands([command]);
     answer.urge(Urgency::Objection, (worse > 0).then_some(advice));
 }
 

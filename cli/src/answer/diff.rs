@@ -3,9 +3,10 @@
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::Millis;
 
-use super::availability::data_loss;
-use super::wording::{format_access_verdict, simulation_disclaimer, spell_out_states};
-use super::{Answer, Headline, Weight, broken_chains, uncertainty, validation};
+use super::phrases::wording::{format_access_verdict, simulation_disclaimer, spell_out_states};
+use super::phrases::{data_loss, validation};
+use super::simulation::uncertainty;
+use super::{Answer, Headline, OldWeight, broken_chains};
 use crate::analysis::difference::comparison::UnmatchedItemKind;
 use crate::analysis::difference::summary::{ChangeDirection, ChangeRow, ComparedValue, ComparisonSummary};
 use crate::analysis::findings::FindingChanges;
@@ -64,7 +65,7 @@ pub(crate) fn diff_answer(
     if !diff.incomplete.is_empty() {
         let faults = count_with_noun(diff.incomplete.len(), "fault");
         let caution = format!("INCOMPLETE: not every random outcome was tried for {faults}.");
-        answer.say_as(LabelV1::Caution, Weight::Note, [caution]);
+        answer.say_as(LabelV1::Caution, OldWeight::Note, [caution]);
     }
     for (file, only) in [a, b].into_iter().zip(&summary.unmatched_items).filter(|(_, only)| !only.is_empty())
     {
@@ -76,7 +77,7 @@ pub(crate) fn diff_answer(
         let faults = (!faults.is_empty()).then(|| count_with_noun(faults.len(), "fault"));
         answer.note(format!("Only in {file}, so not compared: {}.", join_list(named.chain(faults), "and")));
     }
-    answer.say_as(LabelV1::Change, Weight::Note, describe_changed_settings(&diff.settings));
+    answer.say_as(LabelV1::Change, OldWeight::Note, describe_changed_settings(&diff.settings));
     if !changes.excluded_resources.is_empty() {
         answer.note(format!(
             "Not compared, because one estate lacks the dependency on the disks: {}.",
@@ -103,7 +104,7 @@ pub(crate) fn unclustered_diff_answer(diff: &DiffV1) -> AnswerV1 {
     };
     let mut answer = open_answer(diff, Vec::new(), &result);
     answer.head(headline(diff, false, false));
-    answer.say_as(LabelV1::Change, Weight::Note, describe_changed_settings(&diff.settings));
+    answer.say_as(LabelV1::Change, OldWeight::Note, describe_changed_settings(&diff.settings));
     answer.finish()
 }
 
@@ -127,7 +128,7 @@ fn open_answer(diff: &DiffV1, findings: Vec<String>, result: &str) -> Answer {
     // If only chains differ, they are the headline: it would otherwise say that all results are the same.
     let only_chains = diff.differences.is_empty() && !diff.chains.is_empty();
     let result = (!only_chains).then(|| format!("{apart}{result}"));
-    answer.say(Weight::Headline, findings.into_iter().chain(result));
+    answer.say(OldWeight::Headline, findings.into_iter().chain(result));
     answer.basis = simulation_disclaimer("both files");
     answer
 }

@@ -10,8 +10,10 @@ use callboard_sim::verdict::{
     unknown_settings_for_state,
 };
 
-use super::wording::{self, simulation_disclaimer, spell_out_states};
-use super::{Answer, Headline, Weight, failure_causes, uncertainty, unknown};
+use super::phrases::wording::{self, simulation_disclaimer, spell_out_states};
+use super::phrases::{failure_causes, unknown};
+use super::simulation::uncertainty;
+use super::{Answer, Headline, OldWeight};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::parts::{LabelV1, ToneV1};
 use crate::json::placement::{NodeEvaluationV1, PlacementV1};
@@ -64,7 +66,7 @@ pub(crate) fn placement_answer(
     );
     let destination =
         caveat.map_or_else(|| destination.clone(), |caveat| format!("{destination}, but {caveat}"));
-    let mut answer = Answer::new(format!(
+    let mut answer = Answer::of_sentence(format!(
         "If {}, role {} {destination}. Until then it is {}.",
         result.cause,
         quoted_name(&result.group),
@@ -188,7 +190,7 @@ pub(crate) fn explain_state_answer(
         };
         answer.say_as(
             LabelV1::Result,
-            Weight::Note,
+            OldWeight::Note,
             [format!(
                 "At {}, {kind} {} would be {}{why}.",
                 time(result.at_ms),
@@ -198,12 +200,12 @@ pub(crate) fn explain_state_answer(
         );
         answer.say_as(
             LabelV1::Result,
-            Weight::Note,
+            OldWeight::Note,
             state.because.iter().skip(1).map(|because| format!("Also: {}.", because.text)),
         );
         answer.say_as(
             LabelV1::Result,
-            Weight::Note,
+            OldWeight::Note,
             state.due.first().map(|due| format!("Next, at {}: {}.", time(due.at_ms), due.text)),
         );
     }

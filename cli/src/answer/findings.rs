@@ -5,11 +5,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_validator::finding::{Finding, Report, Severity, SkipReason};
 
-use super::fetch::Source;
-use super::{Answer, Headline, Priority, Unknown, Weight, checkup};
+use super::model::fetch::Source;
+use super::{Answer, Headline, Priority, Statement, Unknown, Weight, checkup};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::checkup::ProblemsV1;
-use crate::json::parts::{CommandV1, LabelV1, LineV1, ToneV1};
+use crate::json::parts::{LabelV1, ToneV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{join_list, quote_argument, singular_or_plural};
 
@@ -106,30 +106,19 @@ pub(crate) fn validation_answer(
     problems: Option<&ProblemsV1>,
 ) -> AnswerV1 {
     let findings = sorted_findings(reports);
-    let count = |severity| {
-        count_with_noun(reports.iter().map(|report| report.count(severity)).sum(), severity_label(severity))
-    };
-    let errors = if findings.first().is_some_and(|(_, worst, _)| worst.severity == Severity::Error) {
-        count(Severity::Error) + ","
-    } else {
-        "No errors.".to_owned()
-    };
     let files = match names {
         [one] => one.clone(),
         _ => count_with_noun(names.len(), "file"),
     };
-    let mut answer = Answer::default();
-    let totals = format!("{errors} {}, {} in {files}.", count(Severity::Warning), count(Severity::Info));
-    answer.detail(Weight::Headline, [totals]);
-    answer.head(headline(reports, problems, &files));
+    let mut answer = Answer::new(headline(reports, problems, &files));
     for (name, profile) in
         names.iter().zip(reports).filter_map(|(name, report)| Some((name, report.profile?)))
     {
-        answer.note(format!("{name} is checked against the names and keys of profile {profile}."));
+        let note = format!("{name} is checked against the names and keys of profile {profile}");
+        answer.add(Statement::verbatim(LabelV1::Note, note));
     }
     if let Some(problems) = problems {
-        checkup::add_problems(&mut answer, &files, problems);
-        checkup::lines::show_beside_findings(&mut answer, problems);
+        checkup::add_problems(&mut answer, &files, problems, checkup::Form::BesideFindings);
     }
     show_findings(&mut answer, reports);
     propose_next_step(&mut answer, names, reports);
@@ -142,11 +131,10 @@ pub(crate) fn validation_answer(
     });
     answer.table = TableV1::of(&["FINDING", "PLACE", "PROBLEM"], rows.collect(), MAX_TABLE_ROWS);
     if let fixes @ 1.. = findings.iter().filter(|(_, finding, _)| !finding.suggestion.is_empty()).count() {
-        answer.advise_in_detail(format!(
-            "{} {} an automatic fix: add --suggest to see it.",
-            count_with_noun(fixes, "finding"),
-            singular_or_plural(fixes, "has", "have")
-        ));
+        let have = singular_or_plural(fixes, "has", "have");
+        let advice =
+            format!("{} {have} an automatic fix: add --suggest to see it", count_with_noun(fixes, "finding"));
+        answer.add(Statement::to_do(advice).weighing(Weight::Verbose));
     }
     let skipped = || {
         reports
@@ -160,21 +148,18 @@ pub(crate) fn validation_answer(
     }
     let unchecked: BTreeSet<&String> = needed_by.values().flatten().collect();
     let subject = format!(
-        "{} could not be checked in full, for lack of facts (--show skipped)",
+        "the facts needed to check {} fully (--show skipped)",
         count_with_noun(unchecked.len(), "rule")
     );
     answer.unknown = needed_by
         .into_iter()
-        .map(|(fact, codes)| Unknown::from(format!("{fact} (needed by {})", join_list(codes, "and"))))
-        .map(|fact| fact.read_by(Source::Collector, &subject))
+        .map(|(fact, codes)| format!("{fact}, needed by {}", join_list(codes, "and")))
+        .map(|fact| Unknown::new(&subject, Source::Collector).with_detail(fact))
         .collect();
     if skipped().any(|one| one.why == SkipReason::NeedsAnEstate) {
-        answer.lacks("whether the file fits its cluster; check the estate that names it");
+        answer.lacks("whether the file fits its cluster; validate the estate file that refers to it");
     }
-    answer.layout.closing = Some("Only files were checked, not your cluster.".to_owned());
-    answer.basis =
-        "Only files were checked, not your cluster. More: -v, --show skipped, `callboard explain CODE`."
-            .to_owned();
+    answer.basis = "Only files were checked, not your cluster.".to_owned();
     answer.finish()
 }
 
@@ -185,7 +170,7 @@ fn headline(reports: &[Report], problems: Option<&ProblemsV1>, files: &str) -> H
         [Severity::Error, Severity::Warning, Severity::Info].into_iter().filter(|one| count(*one) > 0);
     let mut found = found.peekable();
     // Files without an error can still describe a cluster that does not survive.
-    let problems = problems.map(|all| (all, checkup::lines::headline(all.status())));
+    let problems = problems.map(|all| (all, checkup::headline(all.status())));
     if let Some((problems, headline)) = problems
         && headline.tone == ToneV1::Bad
         && count(Severity::Error) == 0
@@ -200,7 +185,7 @@ fn headline(reports: &[Report], problems: Option<&ProblemsV1>, files: &str) -> H
     };
     let rest = join_list(found.map(counted), "and");
     let clause = if rest.is_empty() { format!("in {files}") } else { format!("in {files}, and {rest}") };
-    Headline { tone, word: word.to_uppercase(), clause: Some(clause) }
+    Headline::new(tone, word.to_uppercase()).continued(clause)
 }
 
 /// Shows each finding with its fix. Beside errors or warnings, notes are only counted.
@@ -212,24 +197,30 @@ fn show_findings(answer: &mut Answer, reports: &[Report]) {
         let label = match finding.severity {
             Severity::Error => LabelV1::Error,
             Severity::Warning => LabelV1::Warning,
-            Severity::Info if has_worse => continue,
+
             Severity::Info => LabelV1::Note,
         };
-        lines.push(LineV1::verbatim(label, format!("{} {file_location}: {}", finding.code, finding.message)));
-        lines.extend(omitted_findings_summary.map(|more| LineV1::verbatim(label, more)));
+        let weight = if has_worse && label == LabelV1::Note { Weight::Verbose } else { Weight::Normal };
+        // A fix means nothing without its finding, so it stays beside it in the sentences too.
+        let say = |label, text: &str| Statement::verbatim(label, text).weighing(weight).without_advice();
+        lines.push(say(label, &format!("{} {file_location}: {}", finding.code, finding.message)));
+        lines.extend(omitted_findings_summary.map(|more| say(label, &more)));
         lines.extend(match &finding.acknowledged {
-            Some(reason) => Some(LineV1::verbatim(LabelV1::Accepted, reason)),
-            None => finding.help.as_ref().map(|help| LineV1::verbatim(LabelV1::Fix, help)),
+            Some(reason) => Some(say(LabelV1::Accepted, reason)),
+            None => finding.help.as_ref().map(|help| say(LabelV1::Fix, help)),
         });
     }
     let notes =
         reports.iter().flat_map(|report| &report.findings).filter(|one| one.severity == Severity::Info);
     let codes: BTreeSet<String> = notes.map(|note| note.code.to_owned()).collect();
     if has_worse && !codes.is_empty() {
-        lines.push(LineV1::verbatim(LabelV1::Note, format!("{} (-v)", join_list(codes, "and"))));
+        lines.push(
+            Statement::new(LabelV1::Note, format!("{} (-v)", join_list(codes, "and")))
+                .weighing(Weight::Count),
+        );
     }
-    answer.layout.show_together(lines);
-    answer.layout.tables = Some(Vec::new());
+    answer.add_group(lines);
+    answer.tables = Some(Vec::new());
 }
 
 fn propose_next_step(answer: &mut Answer, names: &[String], reports: &[Report]) {
@@ -243,24 +234,16 @@ fn propose_next_step(answer: &mut Answer, names: &[String], reports: &[Report]) 
     if let Some((name, _)) = &only
         && grave.clone().any(|finding| !finding.suggestion.is_empty())
     {
-        let suggest = CommandV1::callboard(format!("validate {name} --suggest"));
-        answer.layout.propose(
-            Priority::Proceed,
-            LineV1::next("see the automatic fixes of the file").with_commands([suggest]),
-        );
+        answer.suggest(Priority::Proceed, "see the automatic fixes", format!("validate {name} --suggest"));
     } else if let Some(worst) = grave.next() {
-        let explain = CommandV1::callboard(format!("explain {}", worst.code));
-        answer.layout.propose(
+        answer.suggest(
             Priority::Look,
-            LineV1::next("fix the first finding; its page says why and how").with_commands([explain]),
+            "read more about the first finding",
+            format!("explain {}", worst.code),
         );
     } else if let Some((name, report)) = only
         && report.estate.is_some()
     {
-        let simulate = CommandV1::callboard(format!("report {name}"));
-        answer.layout.propose(
-            Priority::Look,
-            LineV1::next("see whether it would survive a failure").with_commands([simulate]),
-        );
+        answer.suggest(Priority::Look, "see whether it would survive a failure", format!("report {name}"));
     }
 }

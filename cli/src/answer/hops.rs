@@ -7,8 +7,8 @@ use callboard_sim::model::client::Access;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::service::ServiceKind;
 
-use super::wording::{describe_refusal, format_access_verdict, simulation_disclaimer};
-use super::{Answer, Headline, Priority, Weight};
+use super::phrases::wording::{describe_refusal, format_access_verdict, simulation_disclaimer};
+use super::{Answer, Headline, OldWeight, Priority};
 use crate::json::answer::TableV1;
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
 use crate::json::parts::{CommandV1, LabelV1, LineV1, ToneV1};
@@ -31,9 +31,9 @@ pub(crate) fn package_store_access_answer(path: &str, estate: &Estate, result: &
         } else {
             ("has no SSIS service", "If SSIS is installed, add it to each node as [[node.service]].")
         };
-        let mut answer = Answer::new(format!("The estate {lack}, so there is no hop to show."));
+        let mut answer = Answer::of_sentence(format!("The estate {lack}, so there is no hop to show."));
         answer.head(Headline::new(ToneV1::Neutral, "NO HOP"));
-        answer.layout.expect_commands([CommandV1::callboard("explain shipped:listener-with-two-accounts")]);
+        answer.expect_commands([CommandV1::callboard("explain shipped:listener-with-two-accounts")]);
         answer.advise(advice);
         answer.basis = simulation_disclaimer(path);
         return answer;
@@ -74,11 +74,15 @@ pub(crate) fn package_store_access_answer(path: &str, estate: &Estate, result: &
         } else {
             Headline::new(ToneV1::Bad, if *works_today { "FAILS AFTER A FAILOVER" } else { "FAILS" })
         });
-        answer.say_as(LabelV1::Problem, Weight::Headline, blocked.iter().take(MAX_LISTED_ITEMS).map(problem));
+        answer.say_as(
+            LabelV1::Problem,
+            OldWeight::Headline,
+            blocked.iter().take(MAX_LISTED_ITEMS).map(problem),
+        );
         if first.outcome == RequestVerdict::DeniedDoubleHop {
             let cause = "SSIS can't pass the user's credentials on, and Microsoft supports no delegation for it. \
                  Scheduled packages still run.";
-            answer.say_as(LabelV1::Cause, Weight::Note, [cause.to_owned()]);
+            answer.say_as(LabelV1::Cause, OldWeight::Note, [cause.to_owned()]);
         }
         for (at, remedy) in first.remedies.iter().take(MAX_LISTED_ITEMS).enumerate() {
             answer.advise_in_detail(to_sentence(&format!(
@@ -87,16 +91,14 @@ pub(crate) fn package_store_access_answer(path: &str, estate: &Estate, result: &
                 remedy.change
             )));
             answer.show(LineV1::new(if at == 0 { LabelV1::Fix } else { LabelV1::Or }, &remedy.change));
-            answer.layout.propose(Priority::Fix, LineV1::next(&remedy.change));
+            answer.propose(Priority::Fix, LineV1::next(&remedy.change));
         }
-        answer
-            .layout
-            .propose(Priority::Look, LineV1::next("see where it is refused, with `--show exchanges`"));
+        answer.propose(Priority::Look, LineV1::next("see where it is refused, with `--show exchanges`"));
     } else {
         let all =
             format!("{} can manage the packages in every store listed below", join_list(clients, "and"));
         answer.head(Headline::new(ToneV1::Good, "WORKS"));
-        answer.say(Weight::Headline, [to_sentence(&all)]);
+        answer.say(OldWeight::Headline, [to_sentence(&all)]);
     }
     answer.table = access_table(&pairs, is_node);
     add_unknown_settings(&mut answer, estate, result);

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use callboard_validator::import::{COLLECTED_ALL_FORMAT, ChainSummary, Imported};
 use callboard_validator::keys::Key;
 
-use super::fetch::{self, Source};
-use super::{Answer, Headline, Priority, Unknown, Weight};
+use super::model::fetch::{self, Source};
+use super::{Answer, Headline, OldWeight, Priority, Unknown};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::import::ImportV1;
 use crate::json::parts::{CommandV1, LabelV1, LineV1, ToneV1};
@@ -46,7 +46,7 @@ pub(crate) fn import_answer(imported: &Imported, result: &ImportV1) -> AnswerV1 
         ),
     };
     let mut answer = Answer::default();
-    answer.detail(Weight::Headline, [sentence]);
+    answer.detail(OldWeight::Headline, [sentence]);
     let contents = if imported.has_only_accounts && imported.chain.is_some() {
         describe_chain_facts(imported)
     } else if imported.has_only_accounts {
@@ -63,12 +63,12 @@ pub(crate) fn import_answer(imported: &Imported, result: &ImportV1) -> AnswerV1 
     }
     for finding in result.findings.iter().take(MAX_LISTED_FINDINGS) {
         let text = format!("{}: {}", finding.place, truncate_chars(&finding.text, 300));
-        answer.detail(Weight::Note, [format!("Finding at {text}.")]);
+        answer.detail(OldWeight::Note, [format!("Finding at {text}.")]);
         answer.show(LineV1::verbatim(LabelV1::Warning, text));
     }
     if let more @ 1.. = result.findings.len().saturating_sub(MAX_LISTED_FINDINGS) {
         let more = format!("{} (--show findings).", count_with_noun(more, "more finding"));
-        answer.say_as(LabelV1::Warning, Weight::Note, [more]);
+        answer.say_as(LabelV1::Warning, OldWeight::Note, [more]);
     }
     for remark in imported.notes.remarks.iter().take(MAX_LISTED_FINDINGS) {
         answer.note(to_sentence(&truncate_chars(remark, 300)));
@@ -76,7 +76,7 @@ pub(crate) fn import_answer(imported: &Imported, result: &ImportV1) -> AnswerV1 
     if let count @ 1.. = result.not_understood.len() {
         answer.say_as(
             LabelV1::Skipped,
-            Weight::Note,
+            OldWeight::Note,
             [format!(
                 "{} in the files {} not in the estate (--show not-understood).",
                 count_with_noun(count, "item"),
@@ -92,7 +92,7 @@ pub(crate) fn import_answer(imported: &Imported, result: &ImportV1) -> AnswerV1 
     );
     // If all went well, nobody needs to know how each file was read.
     if result.estate.is_some() && imported.is_recognized {
-        answer.layout.tables = Some(Vec::new());
+        answer.tables = Some(Vec::new());
     }
     "Only files were read; your cluster was not touched.".clone_into(&mut answer.basis);
     answer.finish()
@@ -174,7 +174,7 @@ fn add_next_steps(answer: &mut Answer, imported: &Imported, result: &ImportV1) {
         // The report has the findings of `validate`, and says what they mean for a failover.
         let report =
             LineV1::next("see whether it would survive a failure").with_commands([command("report", estate)]);
-        answer.layout.propose(Priority::Proceed, report);
+        answer.propose(Priority::Proceed, report);
     }
     if let Some(scenario) = result.scenarios.last() {
         answer.advise_command(

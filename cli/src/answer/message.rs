@@ -49,8 +49,8 @@ pub(crate) fn format_title(entry: &Entry, query: &str) -> String {
 
 fn show_cause_and_fix(answer: &mut Answer, entry: &Entry) {
     let lines = |label, text: &'static str| text.lines().map(move |line| LineV1::new(label, line));
-    answer.layout.show_together(lines(LabelV1::Cause, entry.cause));
-    answer.layout.show_together(lines(LabelV1::Fix, entry.fix));
+    answer.show_together(lines(LabelV1::Cause, entry.cause));
+    answer.show_together(lines(LabelV1::Fix, entry.fix));
     for block in entry.powershell {
         let mut block = block.lines();
         let caption = block.next().unwrap_or_default().trim_start_matches("# ").trim_end_matches(':');
@@ -72,7 +72,7 @@ fn show_cause_and_fix(answer: &mut Answer, entry: &Entry) {
             CommandV1::whole(entry.rehearse),
         );
     }
-    answer.layout.propose(Priority::Look, LineV1::next(entry.fix.lines().next().map_or("", first_sentence)));
+    answer.propose(Priority::Look, LineV1::next(entry.fix.lines().next().map_or("", first_sentence)));
 }
 
 /// Adds the other usual causes of a logon error, and leads to `hop`, which knows those that fit a chain.

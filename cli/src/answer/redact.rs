@@ -9,7 +9,7 @@ use crate::text::phrases::{join_list, quote_argument};
 
 pub(crate) fn redaction_answer(result: &RedactionSummaryV1) -> AnswerV1 {
     let RedactionSummaryV1 { folder, private_list, .. } = result;
-    let mut answer = Answer::new(format!(
+    let mut answer = Answer::of_sentence(format!(
         "The folder {folder} has the copy to hand on: {} with {} replaced.",
         count_with_noun(result.files.len(), "file"),
         count_with_noun(result.replaced, "name")

@@ -5,12 +5,12 @@ use callboard_sim::world::World;
 use callboard_validator::finding::Finding;
 use callboard_validator::finding::{Report, Severity};
 
-use super::impact::AssessedRun;
-use super::wording::{simulation_disclaimer, spell_out_states};
-use super::{Answer, Headline, Urgency, Weight};
+use super::phrases::wording::{simulation_disclaimer, spell_out_states};
+use super::simulation::AssessedRun;
+use super::{Answer, Headline, Priority, Statement, Weight};
 use crate::analysis::outcome::{Outcome, ScenarioImpact, SimulatedScenario, SimulationResult};
 use crate::json::answer::TableV1;
-use crate::json::parts::ToneV1;
+use crate::json::parts::{LabelV1, ToneV1};
 use crate::text::count_with_noun;
 use crate::text::phrases::{singular_or_plural, truncate_chars};
 
@@ -24,7 +24,9 @@ pub(crate) fn scenario_answer(outcome: &Outcome, impact: Option<&ScenarioImpact>
             describe_run(&outcome.path, simulated, impact, &outcome.report.findings)
         }
         (SimulationResult::Refused(_), _) | (_, None) => {
-            Answer::new("Not simulated: Windows would reject this cluster.")
+            let mut answer = Answer::default();
+            answer.add(Statement::new(LabelV1::Result, "not simulated: Windows would reject this cluster"));
+            answer
         }
     };
     let (total, failures) = (outcome.judgements().len(), failed_expectations(outcome));
@@ -34,25 +36,25 @@ pub(crate) fn scenario_answer(outcome: &Outcome, impact: Option<&ScenarioImpact>
         failed => format!("{failed} of {} not met", count_with_noun(total, "expectation")),
     };
     let (verdict, title) = (outcome.verdict().to_uppercase(), truncate_chars(outcome.title(), 160));
-    answer.detail(Weight::Lead, [format!("{verdict}  {title}: {count}")]);
     let tone = if outcome.passed() { ToneV1::Good } else { ToneV1::Bad };
-    answer.head(Headline { tone, word: verdict, clause: Some(format!("{title}: {count}")) });
-    answer.say(Weight::Lead, failures.iter().take(MAX_FAILED_EXPECTATIONS).cloned());
-    if let more @ 1.. = failures.len().saturating_sub(MAX_FAILED_EXPECTATIONS) {
-        answer.say(Weight::Lead, [format!("{more} more (--show expectations)")]);
-    }
+    answer.head(Headline::new(tone, verdict).quoting(format!("{title}: {count}")));
+    let unmet = |text| vec![Statement::verbatim(LabelV1::Problem, text).weighing(Weight::First)];
+    answer.add_first(MAX_FAILED_EXPECTATIONS, failures.iter().map(unmet).collect());
     let errors = outcome
         .report
         .findings
         .iter()
         .filter(|finding| finding.severity == Severity::Error && outcome.expects(finding.code));
-    answer.notes(errors.take(2).map(|error| format!("Expected error {}: {}", error.code, error.message)));
+    answer.state(
+        LabelV1::Note,
+        errors.take(2).map(|error| format!("expected error {}: {}", error.code, error.message)),
+    );
     let lesson = outcome.lesson().map(|lesson| lesson.split_whitespace().collect::<Vec<_>>().join(" "));
-    answer.notes(lesson.map(|lesson| format!("Lesson: {lesson}")));
+    answer.state(LabelV1::Note, lesson.map(|lesson| format!("lesson: {lesson}")));
     if !failures.is_empty() {
         let advice =
-            "The file and the simulation disagree: correct the expectation, or the cluster's settings.";
-        answer.urge(Urgency::Objection, [advice.to_owned()]);
+            "the file and the simulation disagree: correct the expectation, or the cluster's settings";
+        answer.add(Statement::to_do(advice).claiming_next(Priority::Objection));
     }
     answer
 }
@@ -98,7 +100,7 @@ fn failed_expectations(outcome: &Outcome) -> Vec<String> {
             _ => format!("`{}`", judgement.text),
         };
         spell_out_states(&format!(
-            "{}{line} expects {expected}. Found: {}",
+            "{}{line} expects {expected}; found: {}",
             outcome.path,
             judgement.observed_state()
         ))
@@ -119,9 +121,8 @@ pub(crate) fn scenario_suite_answer(outcomes: &[Outcome], unreadable: &[(String,
         failed.len()
     );
     let mut answer = Answer::default();
-    answer.detail(Weight::Headline, [format!("{verdict}  {counts}")]);
     let tone = if passed.len() == total { ToneV1::Good } else { ToneV1::Bad };
-    answer.head(Headline::new(tone, verdict).saying(counts));
+    answer.head(Headline::new(tone, verdict).quoting(counts));
     let broken =
         unreadable.iter().map(|(path, _)| ("error", format!("{path} has errors and can't be simulated")));
     let wrong = failed.iter().map(|one| {
@@ -141,10 +142,8 @@ pub(crate) fn scenario_suite_answer(outcomes: &[Outcome], unreadable: &[(String,
         MAX_LISTED_SCENARIOS,
     );
     if !failed.is_empty() {
-        answer.advise(format!(
-            "Run {} alone to see what happens.",
-            singular_or_plural(failed.len(), "the failed scenario", "a failed scenario")
-        ));
+        let which = singular_or_plural(failed.len(), "the failed scenario", "a failed scenario");
+        answer.add(Statement::to_do(format!("run {which} alone to see what happens")));
     }
     answer.basis = simulation_disclaimer(&count_with_noun(total, "file"));
     answer

@@ -2,7 +2,7 @@
 
 use callboard_sim::model::time::Millis;
 
-use super::{Answer, Headline, Weight};
+use super::{Answer, Headline, OldWeight};
 use crate::analysis::sampling::subject::ParsedAvailabilitySubject;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::parts::{LabelV1, ToneV1};
@@ -30,7 +30,7 @@ pub(crate) fn sample_answer(sample: &SampleV1, caveats: &[String]) -> AnswerV1 {
             format_number(years)
         ),
     };
-    answer.say_as(LabelV1::Outage, Weight::Note, [outages]);
+    answer.say_as(LabelV1::Outage, OldWeight::Note, [outages]);
     if sample.looks_well > 0.0 {
         answer.note(format!(
             "For {} a year SSIS is online with the wrong configuration, which counts as downtime.",
@@ -90,7 +90,7 @@ pub(crate) fn rare_outage_answer(rare: &RareOutageEstimateV1, caveats: &[String]
     if rare.given_up > 0 {
         let alarm = format!("Do not use these figures: {} cycles did not finish.", rare.given_up);
         answer.head(Headline::new(ToneV1::Bad, "UNRELIABLE"));
-        answer.say(Weight::Alarm, [alarm]);
+        answer.say(OldWeight::Alarm, [alarm]);
         answer.advise("Run it again without --rare, which does not work with these rates.");
     }
     answer.notes(caveats.to_vec());
@@ -99,7 +99,7 @@ pub(crate) fn rare_outage_answer(rare: &RareOutageEstimateV1, caveats: &[String]
 
 pub(crate) fn single_run_answer(run: &SingleRunV1, parts: u16) -> AnswerV1 {
     let mark = if run.complete { "" } else { "INCOMPLETE: " };
-    let mut answer = Answer::new(format!(
+    let mut answer = Answer::of_sentence(format!(
         "{mark}Simulated run {} has {} of downtime in {}, over {}.",
         run.run,
         display_duration(Millis(run.down_ms / u64::from(parts))),
@@ -142,7 +142,7 @@ fn yearly_downtime_answer(subject: &str, unavailability: &IntervalV1, complete: 
     // Show two more digits after the leading nines.
     let digits =
         if unavailability.mean > 0.0 { (-unavailability.mean.log10()).clamp(1.0, 12.0) as usize } else { 0 };
-    let mut answer = Answer::new(format!(
+    let mut answer = Answer::of_sentence(format!(
         "Estimated {} of downtime a year {what}: {:.digits$} % available.",
         downtime_per_year(unavailability.mean),
         (1.0 - unavailability.mean) * 100.0

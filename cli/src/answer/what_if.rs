@@ -11,13 +11,15 @@ use callboard_sim::verdict::{Assessment, Verdict};
 use callboard_validator::finding::{Finding, Report};
 use callboard_validator::words::names::same_name;
 
-use super::impact::AssessedRun;
-use super::wording::format_nodes;
-use super::{Answer, Priority, Weight, checkup, risks, validation};
+use super::phrases::wording::format_nodes;
+use super::phrases::{risks, validation};
+use super::simulation::AssessedRun;
+use super::{Answer, Priority, Statement, checkup};
 use crate::analysis::checkup::Checkup;
+use crate::analysis::checkup::attribution::RunHarms;
 use crate::analysis::findings::victim_of_finding;
 use crate::analysis::recovery::WaysOut;
-use crate::json::parts::{CommandV1, LabelV1, LineV1};
+use crate::json::parts::LabelV1;
 use crate::json::plan::{PlanV1, WarningWeight};
 use crate::text::phrases::{quote_argument, quoted_name};
 
@@ -55,26 +57,28 @@ pub(crate) fn what_if_answer(
     let mut answer = simulated.build_answer();
     let (estate, effects, lost_nodes) = (&scenario.estate, &assessment.effects, simulated.lost_nodes());
     if !simulated.has_manual_recovery() {
-        answer
-            .say(Weight::Effect, script.iter().find_map(|step| restart_note(estate, outcome, &step.action)));
+        answer.state(
+            LabelV1::Effect,
+            script.iter().find_map(|step| restart_note(estate, outcome, &step.action)),
+        );
     }
     if assessment.verdict == Verdict::Yes && effects.cluster_stop.is_none() {
-        answer.detail(Weight::Note, [risks::describe_no_new_risk(estate)]);
-        answer.show(LineV1::new(LabelV1::Risk, "none that the cluster does not have today"));
+        answer.add(risks::describe_no_new_risk(estate));
     }
     if !answer.has_advice() && !lost_nodes.is_empty() {
         let needs_no_help = assessment.verdict < Verdict::Unknown && !simulated.has_manual_recovery();
-        let more = if needs_no_help { " The roles need no help." } else { "" };
-        answer.advise(format!("Bring {} back.{more}", format_nodes(estate, lost_nodes)));
+        let more = if needs_no_help { "; nothing else needs manual recovery" } else { "" };
+        answer.add(Statement::to_do(format!("bring {} back{more}", format_nodes(estate, lost_nodes))));
     }
     let affected_roles: BTreeSet<_> =
         outcome.run.outages.iter().map(|outage| estate.resources[outage.resource].group).collect();
     let mut older: Vec<Finding> =
         findings.iter().filter(|finding| !new_findings.contains(finding)).cloned().collect();
     validation::add_new_findings(&mut answer, new_findings);
-    answer.notes(script.iter().find_map(|step| delayed_setting_note(estate, &step.action)));
+    answer.state(LabelV1::Note, script.iter().find_map(|step| delayed_setting_note(estate, &step.action)));
     if let Some(checkup) = checkup {
-        checkup::add_to_run(&mut answer, path, checkup, estate, assessment);
+        let harms = RunHarms::new(estate, assessment, &outcome.run.last);
+        checkup::add_to_run(&mut answer, path, checkup, &harms);
     } else {
         // The error that explains the harm of this run outweighs the others.
         older.sort_by_key(|finding| victim_of_finding(estate, finding, effects).is_none());
@@ -84,8 +88,8 @@ pub(crate) fn what_if_answer(
             validation::advise_validate(&mut answer, path, &older);
         }
     }
-    answer.notes(script.iter().find_map(|step| ambiguous_name_note(estate, &step.action)));
-    answer.notes(shared_volume_caveat(estate, outcome, report));
+    answer.state(LabelV1::Note, script.iter().find_map(|step| ambiguous_name_note(estate, &step.action)));
+    answer.state(LabelV1::Note, shared_volume_caveat(estate, outcome, report));
     let is_patch = script.iter().any(|step| matches!(step.action, Action::NodeReboot(_)))
         && script.iter().any(|step| matches!(step.action, Action::Resume { .. }));
     propose_next_step(&mut answer, path, is_patch && assessment.verdict < Verdict::Unknown);
@@ -95,13 +99,13 @@ pub(crate) fn what_if_answer(
 fn propose_next_step(answer: &mut Answer, path: &str, is_safe_patch: bool) {
     let path = quote_argument(path);
     if is_safe_patch {
-        let plan = CommandV1::callboard(format!("plan {path} --change patch"));
-        answer
-            .layout
-            .propose(Priority::Proceed, LineV1::next("plan the patch of all nodes").with_commands([plan]));
+        answer.suggest(
+            Priority::Proceed,
+            "plan the rolling patch of all nodes",
+            format!("plan {path} --change patch"),
+        );
     }
-    let report = CommandV1::callboard(format!("report {path}"));
-    answer.layout.propose(Priority::Look, LineV1::next("try every single failure").with_commands([report]));
+    answer.suggest(Priority::Look, "check every single failure", format!("report {path}"));
 }
 
 /// Adds what the plan of the same patch night knows and the run does not show: why its gate is closed, or why
@@ -111,12 +115,14 @@ pub(crate) fn add_patch_plan(answer: &mut Answer, plan: &PlanV1) {
     let reasons: Vec<String> = if plan.gate.open {
         let doubts = plan.warnings.iter().filter(|one| one.weight == WarningWeight::Doubt);
         let all = doubts.map(|one| &one.reason.text).chain(&plan.preparations).chain(&plan.not_included);
-        all.map(|text| format!("Its plan adds: {text}")).chain(plan.unsimulated_steps_notice()).collect()
+        all.map(|text| format!("from the patch plan: {text}"))
+            .chain(plan.unsimulated_steps_notice())
+            .collect()
     } else {
-        plan.gate.reason_texts().map(|text| format!("The gate of its plan is closed: {text}")).collect()
+        plan.gate.reason_texts().map(|text| format!("the patch plan is blocked: {text}")).collect()
     };
     let label = if plan.gate.open { LabelV1::Caution } else { LabelV1::Warning };
-    answer.say_as(label, Weight::Effect, reasons.into_iter().take(MAX_REASONS));
+    answer.state_first(MAX_REASONS, label, reasons);
 }
 
 /// Says that the failure of a resource is over once the cluster has restarted it, if that is how the run ends.
@@ -126,9 +132,9 @@ fn restart_note(estate: &Estate, outcome: &WhatIfSequenceOutcome, action: &Actio
         || estate.cluster.witness.is_some_and(|witness| witness.resource == failed);
     outcome.run.last.serving(estate, failed).then(|| {
         format!(
-            "This failure does not last: the cluster restarts {}.{}",
+            "this failure is temporary: the cluster restarts {}{}",
             quoted_name(&estate.resources[failed].name),
-            if can_be_lost { " For a lasting one, use `lose`." } else { "" }
+            if can_be_lost { "; for a permanent one, use `lose`" } else { "" }
         )
     })
 }
@@ -136,7 +142,7 @@ fn restart_note(estate: &Estate, outcome: &WhatIfSequenceOutcome, action: &Actio
 /// Says what is not simulated about the Cluster Shared Volumes that the run interrupts.
 fn shared_volume_caveat(estate: &Estate, outcome: &WhatIfSequenceOutcome, report: &Report) -> Option<String> {
     let interrupted = outcome.run.outages.iter().map(|outage| &estate.resources[outage.resource].name);
-    super::shared_volumes::unsimulated_volume_note(
+    super::phrases::shared_volumes::unsimulated_volume_note(
         interrupted.filter(|disk| report.shared_volumes.contains(disk)),
     )
 }
@@ -150,7 +156,7 @@ fn delayed_setting_note(estate: &Estate, action: &Action) -> Option<String> {
         return None;
     };
     let (key, of) = (&setting.property, quoted_name(&estate.resources[of].name));
-    Some(format!("A new value of `{key}` takes effect only when {of} restarts or fails over."))
+    Some(format!("a new value of `{key}` takes effect only when {of} restarts or fails over"))
 }
 
 /// Returns a note if the action's target names both a role and a resource.
@@ -170,7 +176,7 @@ fn ambiguous_name_note(estate: &Estate, action: &Action) -> Option<String> {
     let called = &estate.groups[role].name;
     estate.resources.iter().any(|resource| same_name(&resource.name, called)).then(|| {
         format!(
-            "{} means the role here. For the resource of that name, write {}",
+            "{} means the role here; for the resource of that name, write {}",
             quoted_name(called),
             quote_argument(&format!("resource:{called}"))
         )

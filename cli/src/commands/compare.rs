@@ -63,7 +63,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 fn measure_estate(path: &Path, problems: &mut Answer, io: &mut Io<'_>) -> Result<Column, Error> {
     let path = inputs::resolve_estate(path, io)?;
     let (estate, report) = read_estate(&path, io)?;
-    answer::add_problems_of_estate(problems, &path, &estate, &report);
+    answer::phrases::existing_problems::add_problems_of_estate(problems, &path, &estate, &report);
     match TradeOffMeasurements::of(&estate) {
         Ok(measured) => Ok(Column { path, measured }),
         Err(lacks) => Err(Error::NothingToMeasure { name: path, lacks: describe_missing_component(lacks) }),

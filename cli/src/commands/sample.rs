@@ -289,7 +289,7 @@ fn sample_parameters(
             .iter()
             .map(|runs| package_and_runner_names(estate, runs))
             .collect(),
-        caveats: answer::existing_problems_without_paths(estate, report),
+        caveats: answer::phrases::existing_problems::existing_problems_without_paths(estate, report),
     }
 }
 

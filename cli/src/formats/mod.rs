@@ -79,7 +79,7 @@ pub(crate) fn write_with_answer(
 ) -> Result<(), Error> {
     render::parts::announce_verdict(&answer.parts, io)?;
     match format {
-        FindingsFormat::Text => render::findings::print_findings(answer, checked.reports, detail, io)?,
+        FindingsFormat::Text => render::findings::print_findings(answer, detail, io)?,
         FindingsFormat::Json => {
             write_json(
                 &WithAnswer { answer: Some(answer), result: FindingsV1::of(checked.reports) },

@@ -1,7 +1,7 @@
 //! The parts of a short answer, which the terminal and the pages draw without reading prose.
 
 use schemars::JsonSchema;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use super::answer::TableV1;
 
@@ -93,9 +93,9 @@ pub struct CommandV1 {
     pub is_callboard: bool,
 }
 
-/// The label of a line. Its title is its name with a capital letter, and with a blank for the hyphen. More
-/// labels may be added.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, JsonSchema)]
+/// The label of a line. The title that is shown for it can differ, as "Impact" does for `effect`. More labels
+/// may be added.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "kebab-case")]
 pub enum LabelV1 {
     /// What goes wrong.
@@ -157,12 +157,21 @@ pub enum LabelV1 {
     /// The best next step.
     #[default]
     Next,
+    /// Something that the input did not cover. It changes no verdict.
+    NotChecked,
 }
 
 impl LabelV1 {
     /// Returns the label as it is shown.
     pub fn title(self) -> String {
-        if self == LabelV1::ToDo { "To do".to_owned() } else { format!("{self:?}") }
+        match self {
+            LabelV1::Effect => "Impact".to_owned(),
+            LabelV1::Cures => "Fixes".to_owned(),
+            LabelV1::ToDo => "To do".to_owned(),
+            LabelV1::Undo => "Rollback".to_owned(),
+            LabelV1::NotChecked => "Not checked".to_owned(),
+            _ => format!("{self:?}"),
+        }
     }
 }
 

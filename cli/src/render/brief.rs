@@ -42,10 +42,11 @@ fn after_verdict(answer: &AnswerV1, print: SentencePrinter<'_>) -> io::Result<St
 }
 
 fn in_lines(answer: &AnswerV1) -> io::Result<String> {
-    let headline = answer.headline().map_or("", String::as_str);
+    // The verdict in front already says what the word of line 1 does.
+    let headline = answer.headline().filter(|_| answer.verdict.is_none()).unwrap_or(&answer.parts.clause);
     after_verdict(answer, &|layout| {
         writeln!(layout.out, "{}", printable(headline))?;
-        print_lines(reasons(&answer.parts, headline).into_iter().chain([&answer.parts.next]), layout)
+        print_lines(reasons(&answer.parts).into_iter().chain([&answer.parts.next]), layout)
     })
 }
 
@@ -66,8 +67,9 @@ fn in_sentences(answer: &AnswerV1) -> io::Result<String> {
     }
 }
 
-/// Returns the lines that explain the verdict, and those about data, unless the first sentence has them.
-fn reasons<'a>(parts: &'a PartsV1, headline: &str) -> Vec<&'a LineV1> {
+/// Returns the lines that explain the verdict, those about data and downtime, and the advice that the next
+/// step can point to.
+fn reasons(parts: &PartsV1) -> Vec<&LineV1> {
     use LabelV1::*;
     let labels: &[LabelV1] = match parts.tone {
         ToneV1::Bad => &[Problem, Error, Cause],
@@ -76,10 +78,9 @@ fn reasons<'a>(parts: &'a PartsV1, headline: &str) -> Vec<&'a LineV1> {
         ToneV1::Neutral => &[Cause, Caution],
         ToneV1::Good => &[],
     };
-    let comparable = |text: &str| text.replace('"', "").to_lowercase();
-    let said = comparable(headline);
-    let lines = || parts.lines().filter(|line| !said.contains(&comparable(&line.text)));
-    let reasons = lines().filter(|line| labels.contains(&line.label) && line.commands.is_empty());
-    let data = lines().filter(|line| line.label == Data);
-    reasons.take(MAX_REASONS).chain(data).collect()
+    let reasons = parts.lines().filter(|line| labels.contains(&line.label) && line.commands.is_empty());
+    let losses = parts.lines().filter(|line| matches!(line.label, Data | Outage));
+    let advice =
+        parts.lines().find(|line| matches!(line.label, Fix | Recover) && parts.next.commands.is_empty());
+    reasons.take(MAX_REASONS).chain(losses).chain(advice).collect()
 }

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use callboard_sim::model::time::Millis;
 
 use crate::answer::diff::describe_changed_setting;
-use crate::answer::wording::spell_out_states;
+use crate::answer::phrases::wording::spell_out_states;
 use crate::json::diff::{ChangeV1, DiffV1, DifferenceV1, OutageChangeV1};
 use crate::text::phrases::display_duration;
 use crate::text::{count_with_noun, printable};

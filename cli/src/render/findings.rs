@@ -6,11 +6,10 @@ use std::ops::Range;
 use annotate_snippets::{Annotation, AnnotationKind, Group, Level, Origin, Renderer, Snippet};
 use callboard_validator::finding::{Finding, Report, Severity};
 use callboard_validator::source::{Place, Source};
-use clap::builder::styling::{AnsiColor, Style};
 
 use super::layout::LayoutWriter;
 use super::parts::Detail;
-use crate::answer::findings::{self as short, ListedFinding, severity_label, sorted_findings};
+use crate::answer::findings::{self as short, sorted_findings};
 use crate::io::Io;
 use crate::json::answer::AnswerV1;
 use crate::text::printable;
@@ -25,45 +24,16 @@ pub(crate) const SECTION_NAMES: &[&str] = &["sources", "skipped"];
 
 /// Prints the result of validation: the totals, then each finding with its fix, the most severe first.
 pub fn render(names: &[String], reports: &[Report], io: &mut Io<'_>) -> io::Result<()> {
-    print_findings(&short::validation_answer(names, reports, None), reports, Detail::Short, io)
+    print_findings(&short::validation_answer(names, reports, None), Detail::Short, io)
 }
 
-pub(crate) fn print_findings(
-    answer: &AnswerV1,
-    reports: &[Report],
-    detail: Detail,
-    io: &mut Io<'_>,
-) -> io::Result<()> {
-    super::parts::print_answer(&answer.parts, &|layout| print_sentences(answer, reports, layout), detail, io)
+pub(crate) fn print_findings(answer: &AnswerV1, detail: Detail, io: &mut Io<'_>) -> io::Result<()> {
+    super::parts::print_answer(&answer.parts, &|layout| print_sentences(answer, layout), detail, io)
 }
 
-fn print_sentences(answer: &AnswerV1, reports: &[Report], layout: &mut LayoutWriter<'_>) -> io::Result<()> {
+/// Prints the sentences without the table, which has the same findings.
+fn print_sentences(answer: &AnswerV1, layout: &mut LayoutWriter<'_>) -> io::Result<()> {
     super::answer::print_answer_sentences(answer, layout)?;
-    for (number, ListedFinding { file_location: place, finding, omitted_findings_summary: more }) in
-        short::listed_findings(reports).into_iter().enumerate()
-    {
-        let color = match finding.severity {
-            Severity::Error => AnsiColor::Red,
-            Severity::Warning => AnsiColor::Yellow,
-            Severity::Info => AnsiColor::Cyan,
-        };
-        if number == 0 {
-            writeln!(layout.out)?;
-        }
-        layout.print_paragraph(
-            &format!("{:7} {:8} ", severity_label(finding.severity), finding.code),
-            color.on_default().bold(),
-            &format!("{place}: {}", finding.message),
-        )?;
-        // The help of an acknowledged finding only repeats the reason.
-        let help = if finding.acknowledged.is_some() { &None } else { &finding.help };
-        for (label, text) in [("fix", help), ("accepted", &finding.acknowledged), ("also", &more)] {
-            text.iter().try_for_each(|text| {
-                layout.print_paragraph(&format!("{:7} {label:8} ", ""), Style::new(), text)
-            })?;
-        }
-    }
-    writeln!(layout.out)?;
     super::answer::print_advice(answer, layout)?;
     super::answer::print_footer(answer, &[], layout)
 }

@@ -3,7 +3,7 @@
 
 use std::io::{self, Write};
 
-use crate::answer::wording::format_access_verdict;
+use crate::answer::phrases::wording::format_access_verdict;
 use crate::json::hops::{
     DoubleHopConditionsV1, DoubleHopVerdictV1, HopsV1, PackageStoreRequestV1, ProtocolExchangeV1, RemedyV1,
 };

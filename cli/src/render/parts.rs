@@ -108,7 +108,9 @@ pub(super) fn print_lines<'a>(
     for line in lines {
         let title =
             if previous.replace(line.label) == Some(line.label) { String::new() } else { line.label.title() };
-        print_line(&format!("{title:LABEL_WIDTH$}"), line, layout)?;
+        // A rare long label sticks out, so that it does not narrow all other lines.
+        let gap = if title.len() < LABEL_WIDTH { "" } else { "  " };
+        print_line(&format!("{title:LABEL_WIDTH$}{gap}"), line, layout)?;
     }
     Ok(())
 }

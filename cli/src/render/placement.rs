@@ -4,7 +4,7 @@ use std::io::{self, Write};
 
 use callboard_sim::model::time::SimTime;
 
-use crate::answer::wording::spell_out_states;
+use crate::answer::phrases::wording::spell_out_states;
 use crate::json::graded::format_graded_rules;
 use crate::json::placement::{AlternativeMoveV1, NodeEvaluationV1, PlacementV1};
 use crate::text::printable;

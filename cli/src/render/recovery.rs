@@ -15,7 +15,7 @@ pub(super) fn print_recoveries(advice: &[AdviceV1], out: &mut dyn Write) -> io::
         )?;
         print_steps(&way.commands, &way.actions, out)?;
         if let Some(back) = &way.way_back {
-            writeln!(out, "\nthe way back from recovery {number}")?;
+            writeln!(out, "\nfailback after recovery {number}")?;
             print_steps(&back.commands, &back.actions, out)?;
         }
     }

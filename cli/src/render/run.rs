@@ -4,8 +4,8 @@
 use std::io::{self, Write};
 
 use crate::analysis::outcome::{Outcome, SimulationResult};
-use crate::answer::wording;
-use crate::answer::wording::spell_out_states;
+use crate::answer::phrases::wording;
+use crate::answer::phrases::wording::spell_out_states;
 use crate::text::phrases::display_duration;
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;

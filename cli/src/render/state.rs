@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use callboard_sim::model::time::SimTime;
 
 use super::format_rule_ids;
-use crate::answer::wording::spell_out_states;
+use crate::answer::phrases::wording::spell_out_states;
 use crate::json::graded;
 use crate::json::state::{StateV1, StatesV1};
 use crate::text::printable;

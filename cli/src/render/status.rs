@@ -10,7 +10,7 @@ use callboard_sim::quorum;
 use callboard_sim::world::{GroupState, ResourceState, World};
 use callboard_sim::{record_text, ssis};
 
-use crate::answer::wording::spell_out_states;
+use crate::answer::phrases::wording::spell_out_states;
 use crate::text::printable;
 
 /// Prints the estate's name and software releases, and the configuration that each SSIS service is meant to

@@ -8,7 +8,8 @@ use callboard_sim::record_text;
 use callboard_sim::sweep::counter_example::CounterExample;
 
 use crate::analysis::sweep::SweepResult;
-use crate::answer::{availability, wording};
+use crate::answer::phrases::wording;
+use crate::answer::sweep::availability;
 use crate::json::sweep::{
     CounterExampleV1, PointOfFailureV1, RecoveryPromiseResultV1, SweepV1, counter_example_events,
 };
@@ -45,7 +46,7 @@ pub(crate) fn print_section(
         "outages" => print_outages_by_fault(result, out),
         "groups" => {
             writeln!(out, "\navailability groups")?;
-            let lines = availability::sweep::downtime_detail_lines(sweep);
+            let lines = availability::downtime_detail_lines(sweep);
             lines.iter().try_for_each(|line| writeln!(out, "{line}"))
         }
         "search" => print_search_statistics(sweep, result, out),

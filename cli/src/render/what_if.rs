@@ -16,7 +16,7 @@ use callboard_sim::world::World;
 use super::format_rule_ids;
 use super::run::print_outages;
 use super::run::print_simulation_section;
-use crate::answer::wording::spell_out_states;
+use crate::answer::phrases::wording::spell_out_states;
 use crate::json::answer::{AnswerV1, RiskV1};
 use crate::json::what_if::RequestedActionV1;
 use crate::text::printable;

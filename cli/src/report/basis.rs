@@ -10,7 +10,8 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use crate::analysis::sweep::SweepResult;
-use crate::answer::{self, wording};
+use crate::answer;
+use crate::answer::phrases::wording;
 use crate::json::sweep::SweepV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::to_sentence;
@@ -98,7 +99,8 @@ impl ReportLimitsV1 {
         let untimed = estate.resources.iter().filter(|one| one.times_are_assumed);
         let times: BTreeMap<&String, u64> =
             untimed.map(|one| (&one.type_name, one.online_time.nominal().0)).collect();
-        let volumes = answer::shared_volumes::describe_unsimulated_volume_behavior(&report.shared_volumes);
+        let volumes =
+            answer::phrases::shared_volumes::describe_unsimulated_volume_behavior(&report.shared_volumes);
         ReportLimitsV1 {
             not_checked: truncate_with_count(checked.unknown),
             not_simulated: truncate_with_count(

@@ -8,8 +8,7 @@ use serde::Serialize;
 use super::connections::ConnectionsV1;
 use super::estate_display_name;
 use super::findings::FindingGroupsV1;
-use crate::answer::Answer;
-use crate::answer::{Headline, Weight};
+use crate::answer::{Answer, Headline, Statement};
 use crate::json::parts::{LabelV1, ToneV1};
 
 /// The report of an estate without a cluster: its connections and its findings.
@@ -33,17 +32,16 @@ impl ServiceCallsReportV1 {
         }
     }
 
-    /// Adds the worst connection path to the short answer, with its reason and its first fix. `label` tells
-    /// this estate from others.
-    pub(super) fn summarize(&self, answer: &mut Answer, label: &str) {
+    /// Returns the worst connection path as an answer, with its reason and its first fix.
+    pub(super) fn to_answer(&self) -> Answer {
         let Some(worst) = self.connections.paths.first() else {
-            return answer
-                .note(format!("{label}The estate has no cluster, and no chain of calls from a client."));
+            let headline = Headline::new(ToneV1::Neutral, "RESULT");
+            return Answer::new(headline.saying("the file describes no cluster and no authentication path"));
         };
-        answer.head(Headline::new(ToneV1::Neutral, "CALLS"));
-        answer.note(format!("{label}{}", worst.title));
-        answer.say_as(LabelV1::Cause, Weight::Note, worst.reason.clone());
-        answer.advise_all(worst.fixes.first().map(|fix| format!("{label}{}", fix.change)));
-        self.connections.unknown.iter().for_each(|fact| answer.lacks(format!("{label}{fact}")));
+        let mut answer = Answer::new(Headline::new(ToneV1::Neutral, "CALLS").quoting(&worst.title));
+        answer.add_all(worst.reason.iter().map(|reason| Statement::verbatim(LabelV1::Cause, reason)));
+        answer.add_all(worst.fixes.first().map(|fix| Statement::verbatim(LabelV1::ToDo, &fix.change)));
+        self.connections.unknown.iter().for_each(|fact| answer.lacks(fact));
+        answer
     }
 }

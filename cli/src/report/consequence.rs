@@ -14,7 +14,7 @@ use super::survival::Component;
 use crate::text::phrases::{display_duration, join_list, quoted_name, singular_or_plural};
 
 /// Describes the worst effect of the components' failures as a clause, such as `"Sales" stays offline until
-/// somebody acts`.
+/// you act`.
 pub(super) fn describe_worst_effect(estate: &Estate, parts: &[&Component<'_>]) -> String {
     let Some(damage) = parts.iter().filter_map(|part| worst_damage_and_outage(&part.damage).0).max() else {
         return "no role is interrupted".to_owned();
@@ -40,9 +40,9 @@ pub(super) fn describe_worst_effect(estate: &Estate, parts: &[&Component<'_>]) -
             "everything looks fine again within {longest}, but {victims} {run} with the wrong configuration"
         ),
         Harm::Offline | Harm::DataLoss if parts.iter().all(|part| leaves_role_unresponsive(estate, part)) => {
-            format!("{victims} {are} unusable until somebody acts, yet shown as Online")
+            format!("{victims} {are} unusable until you act, yet shown as Online")
         }
-        Harm::Offline | Harm::DataLoss => format!("{victims} {stay} offline until somebody acts"),
+        Harm::Offline | Harm::DataLoss => format!("{victims} {stay} offline until you act"),
     }
 }
 

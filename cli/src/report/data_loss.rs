@@ -1,22 +1,20 @@
 //! The report section that answers "Would we lose data?".
 
-use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::impact;
 use callboard_sim::model::availability_group::DataLoss;
-use callboard_sim::model::ids::ReplicaId;
-use callboard_sim::model::scenario::Scenario;
-use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::availability::AvailabilityGroupDowntime;
-use callboard_sim::verdict::diagnosis::lost_nodes;
-use callboard_sim::world::World;
 use schemars::JsonSchema;
 use serde::Serialize;
 
+use crate::analysis::single_failures::stranding_faults;
 use crate::analysis::sweep::SweepResult;
-use crate::answer::actions::describe_action;
-use crate::answer::availability::sweep::{describe_data_loss, describe_faults};
+use crate::answer::phrases::actions::describe_action;
+use crate::answer::phrases::data_loss::{describe_data_loss, describe_faults};
+use crate::answer::phrases::wording::quoted_group_name;
+use crate::answer::{Answer, Statement, Weight};
+use crate::json::parts::LabelV1;
 use crate::text::count_with_noun;
-use crate::text::phrases::{join_list, quoted_name};
+use crate::text::phrases::{join_list, to_sentence};
 
 const MAX_LISTED_DATA_LOSS_CASES: usize = 2;
 
@@ -27,15 +25,18 @@ pub(super) struct DataLossRiskV1 {
     /// Whether committed data can be lost: `none`, `possible` or `unknown`.
     loss: &'static str,
     /// The cases in which a failover can lose data, the worst first, followed by what is unknown.
-    pub(super) sentences: Vec<String>,
+    sentences: Vec<String>,
     /// Whether any role uses a shared disk, whose data only a backup can restore.
     has_shared_disks: bool,
+    #[serde(skip)]
+    pub(super) is_uncertain: bool,
 }
 
 impl DataLossRiskV1 {
-    pub(super) fn from_sweep(swept: &SweepResult, is_uncertain: bool) -> DataLossRiskV1 {
+    /// Describes the risk, and adds its statements to `answer`.
+    pub(super) fn from_sweep(swept: &SweepResult, is_uncertain: bool, answer: &mut Answer) -> DataLossRiskV1 {
         let estate = &swept.vocabulary.estate;
-        let role = |group| quoted_name(&estate.groups[estate.resources[group].group].name);
+        let role = |group| quoted_group_name(estate, group);
         let risky: Vec<&AvailabilityGroupDowntime> = swept
             .availability_groups
             .downtimes
@@ -44,32 +45,26 @@ impl DataLossRiskV1 {
             .collect();
         let case = |one: &&AvailabilityGroupDowntime| {
             format!(
-                "If {}: {} in {}.",
+                "if {}: {} in {}",
                 describe_faults(estate, one),
                 describe_data_loss(estate, one),
                 role(one.availability_group)
             )
         };
-        let mut sentences: Vec<String> = risky.iter().take(MAX_LISTED_DATA_LOSS_CASES).map(case).collect();
-        if let more @ 1.. = risky.len().saturating_sub(MAX_LISTED_DATA_LOSS_CASES) {
-            sentences.push(format!(
-                "`callboard sweep --show groups` lists {}.",
-                count_with_noun(more, "more case")
-            ));
-        }
+        let mut clauses = limited(risky.iter().map(case).collect());
         let stranded = describe_stranded_groups(swept);
         let has_stranded = !stranded.is_empty();
-        sentences.extend(stranded);
+        clauses.extend(stranded);
         let unplaced = &estate.availability_groups_with_unknown_owners;
         let unknown = if !unplaced.is_empty() {
             let groups = join_list(unplaced.iter().copied().map(role), "and");
             Some(format!(
-                "It is unknown whether a failover of {groups} loses data: the replicas were not read."
+                "it is unknown whether a failover of {groups} loses data: its replicas were not collected"
             ))
         } else if is_uncertain || swept.availability_groups.skipped_sequence_count > 0 {
             let which = if risky.is_empty() { "a" } else { "any other" };
             Some(format!(
-                "It is unknown whether {which} failover loses data: facts are missing, or not everything was tried."
+                "it is unknown whether {which} failover loses data: some facts or simulations are missing"
             ))
         } else {
             None
@@ -78,13 +73,18 @@ impl DataLossRiskV1 {
             .chain(unknown.as_ref().map(|_| DataLoss::Unknown))
             .chain(has_stranded.then_some(DataLoss::Possible { estimate: None }))
             .max();
-        sentences.extend(unknown);
-        if sentences.is_empty() {
-            sentences.push("No failover after a single failure loses committed data.".to_owned());
+        let is_uncertain = unknown.is_some();
+        clauses.extend(unknown);
+        if clauses.is_empty() {
+            clauses.push("no failover after a single failure loses committed data".to_owned());
         }
+        // The table has a column for data loss, so good news needs no line.
+        let weight = if worst.is_some() { Weight::Normal } else { Weight::Verbose };
+        answer.add_all(clauses.iter().map(|clause| Statement::new(LabelV1::Data, clause).weighing(weight)));
         DataLossRiskV1 {
             loss: worst.unwrap_or(DataLoss::None).name(),
-            sentences,
+            sentences: clauses.iter().map(|clause| to_sentence(clause)).collect(),
+            is_uncertain,
             has_shared_disks: estate
                 .resources
                 .pairs()
@@ -93,30 +93,28 @@ impl DataLossRiskV1 {
     }
 }
 
-/// Describes the losses after which a group has only replicas left that can't take over. No failover loses
-/// data then, because there is none, which must not read as good news.
+/// Describes the first loss of each group that leaves it no replica which can take over.
 fn describe_stranded_groups(swept: &SweepResult) -> Vec<String> {
     let estate = &swept.vocabulary.estate;
-    let downtimes = &swept.availability_groups.downtimes;
-    if downtimes.is_empty() {
-        return Vec::new();
-    }
-    let world = World::new(&Scenario::without_script(estate.clone()));
-    let describe = |view: AvailabilityGroupView<'_>| {
-        let strands = |fault: &&Action| {
-            let lost = lost_nodes(estate, fault);
-            let is_left = |one: &ReplicaId| !estate.replica_nodes(*one).difference(lost).is_empty();
-            let mut left = view.group.replicas.iter().copied().filter(is_left).peekable();
-            left.peek().is_some() && left.all(|one| view.unfitness(one).is_some())
-        };
-        let own = downtimes.iter().filter(|one| one.availability_group == view.group.resource);
-        let single = own.flat_map(|one| &one.fault_sequences).filter(|sequence| sequence.faults.len() == 1);
-        let fault = single.map(|sequence| &sequence.faults[0]).find(strands)?;
-        Some(format!(
-            "If {}: no replica that is left can take over {}, so its data is out of reach.",
+    let mut stranded = stranding_faults(swept);
+    stranded.dedup_by_key(|(group, _)| *group);
+    let describe = |(group, fault)| {
+        format!(
+            "if {}, no remaining replica can take over {}, so its data is unavailable",
             describe_action(estate, fault),
-            quoted_name(&estate.groups[estate.resources[view.group.resource].group].name)
-        ))
+            quoted_group_name(estate, group)
+        )
     };
-    AvailabilityGroupView::all(estate, &world).filter_map(describe).take(MAX_LISTED_DATA_LOSS_CASES).collect()
+    limited(stranded.into_iter().map(describe).collect())
+}
+
+fn limited(mut cases: Vec<String>) -> Vec<String> {
+    if cases.len() > MAX_LISTED_DATA_LOSS_CASES {
+        let more = cases.split_off(MAX_LISTED_DATA_LOSS_CASES).len();
+        cases.push(format!(
+            "{}; `callboard sweep --show groups` lists all",
+            count_with_noun(more, "more case")
+        ));
+    }
+    cases
 }

@@ -22,7 +22,7 @@ use crate::text::phrases::{join_list, quoted_name, to_sentence};
 #[derive(Serialize, JsonSchema)]
 pub(super) struct DesignLimitV1 {
     /// The failures, as a clause that can follow "if".
-    pub(super) condition: String,
+    condition: String,
     /// Their consequence, as a sentence.
     effect: String,
     /// The first thing that a person does after the worst of them.
@@ -58,12 +58,6 @@ pub(super) fn list(checkup: &Checkup, estate: &Estate, parts: &[Component<'_>]) 
         replay: parts[0].worst_replay().map(|replay| replay.number),
     };
     limits.chunk_by(|a, b| a.kind == b.kind).map(describe).collect()
-}
-
-pub(super) fn summarize(limits: &[DesignLimitV1]) -> Option<String> {
-    let conditions = join_list(limits.iter().map(|limit| format!("if {}", limit.condition)), "or");
-    (!limits.is_empty())
-        .then(|| format!("By design, a person must act {conditions}. The report has the steps."))
 }
 
 fn is_limit(checkup: &Checkup, estate: &Estate, part: &Component<'_>) -> bool {
@@ -108,7 +102,7 @@ fn is_vital(part: &Component<'_>) -> bool {
     part.survives != Survives::Wrong && (part.kind == ComponentKind::Disk || is_fatal(&part.cases[0]))
 }
 
-fn describe_condition(estate: &Estate, parts: &[&Component<'_>]) -> String {
+pub(super) fn describe_condition(estate: &Estate, parts: &[&Component<'_>]) -> String {
     let names: Vec<String> =
         parts.iter().flat_map(|part| &part.names).map(|name| quoted_name(name)).collect();
     match parts[0].kind {

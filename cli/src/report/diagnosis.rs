@@ -12,16 +12,14 @@ use serde::Serialize;
 use super::design_limits::{self, DesignLimitV1};
 use super::survival::Component;
 use crate::analysis::checkup::{Checkup, Exam};
-use crate::answer::actions::describe_action;
 use crate::answer::checkup::{self, name_loss};
-use crate::answer::line::restyle;
-use crate::answer::unknown;
-use crate::answer::{Answer, Headline, Priority, Weight};
-use crate::json::answer::TableV1;
+use crate::answer::phrases::actions::describe_action;
+use crate::answer::phrases::unknown;
+use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::json::checkup::{ProblemsV1, StatusV1};
-use crate::json::parts::{LabelV1, LineV1};
+use crate::json::parts::LabelV1;
 use crate::text::count_with_noun;
-use crate::text::phrases::{join_list, rough_duration};
+use crate::text::phrases::{capitalize, join_list, rough_duration, to_sentence};
 
 /// The answer to "Is there anything to fix?".
 #[derive(Serialize, JsonSchema)]
@@ -44,9 +42,6 @@ pub(super) struct DiagnosisV1 {
     fix_command: Option<String>,
     #[serde(skip)]
     losses: Losses,
-    /// The sentences on how the estate was read, with which `survival` ends.
-    #[serde(skip)]
-    reading: Vec<String>,
 }
 
 /// The servers, sites and witness that were lost one by one, by what came of it.
@@ -74,75 +69,31 @@ impl DiagnosisV1 {
             Some(cases.find(|case| describe_action(estate, case.fault) == *fault)?.replay.as_ref()?.number)
         };
         let losses = Losses::of(exam, estate, parts);
-        let reading: Vec<String> = unknown::describe_reading(estate).collect();
+        let reading = unknown::describe_reading(estate).map(|clause| to_sentence(&clause));
         DiagnosisV1 {
             status: problems.status(),
-            headline: checkup::describe_status(&problems),
+            headline: capitalize(&checkup::describe_status(&problems)),
             mistake_replays: problems.mistakes.iter().map(|one| replay_of(one.fault.as_ref()?)).collect(),
-            exposure: describe_exposure(exam),
-            survival: Vec::from_iter(losses.sentences().chain(reading.iter().cloned())).join(" "),
+            exposure: describe_exposure(exam).map(|clause| to_sentence(&clause)),
+            survival: Vec::from_iter(losses.sentences().chain(reading)).join(" "),
             limits: design_limits::list(checkup, estate, parts),
             fix_command: problems.has_cure().then(|| checkup::fix_command(path).text),
             losses,
-            reading,
             problems,
         }
     }
 
-    /// Adds all but the limits to the short answer. `label` tells this estate from others.
-    pub(super) fn summarize(&self, answer: &mut Answer, label: &str, path: &str) {
-        let ProblemsV1 { broken_now, mistakes, .. } = &self.problems;
-        checkup::add_defects(answer, broken_now);
-        answer.say_as(LabelV1::Risk, Weight::Note, self.exposure.clone());
-        checkup::add_mistakes(answer, &count_with_noun(mistakes.len(), "mistake"), &Vec::from_iter(mistakes));
-        let is_clean = matches!(self.status, StatusV1::NothingToFix | StatusV1::Unknown);
-        let line =
-            if is_clean { format!("{}. {}", self.headline, self.survival) } else { self.survival.clone() };
-        answer.detail(Weight::Note, (!line.is_empty()).then(|| line.trim_end().to_owned()));
-        answer.detail(
-            Weight::Note,
-            self.problems.other_side.iter().chain(&self.problems.not_compared).cloned(),
-        );
-        answer.detail(Weight::Note, design_limits::summarize(&self.limits));
-        checkup::add_remedies(answer, label, path, &self.problems);
-    }
-
-    /// Sets line 1 for the cluster `name`, and shows its problems and what else was tried.
-    pub(super) fn show(&self, answer: &mut Answer, name: &str) {
-        let Losses { survived, longest_outage, fatal } = &self.losses;
-        answer.head(self.headline_of(name));
-        checkup::lines::show_problems(answer, &self.problems);
-        checkup::lines::show_doubts(answer, &self.problems.undecided);
+    /// Begins the answer about the cluster `name`, whose estate is at `path`.
+    pub(super) fn to_answer(&self, name: &str, path: &str, checkup: &Checkup, warnings: &[Note]) -> Answer {
+        let mut answer = Answer::new(self.headline_of(name));
+        checkup::add_problems(&mut answer, path, &self.problems, checkup::Form::Full);
+        answer.state(LabelV1::Risk, describe_exposure(&checkup.exam));
+        checkup::add_reservations(&mut answer, checkup, warnings);
+        answer.state(LabelV1::Note, unknown::describe_reading(&checkup.exam.estate));
+        let contents =
+            if self.limits.is_empty() { "a replay of each failure" } else { "the manual recovery steps" };
+        answer.add(Statement::next(Priority::Look, format!("open the HTML report for {contents}")));
         answer
-            .layout
-            .show_together(self.problems.other_side.iter().map(|one| LineV1::new(LabelV1::Warning, one)));
-        answer
-            .layout
-            .show_together(self.problems.not_compared.iter().map(|one| LineV1::new(LabelV1::Note, one)));
-        answer.layout.show_together(self.reading.iter().map(|sentence| LineV1::new(LabelV1::Note, sentence)));
-        if self.status == StatusV1::BrokenNow && !fatal.is_empty() {
-            let names = join_list(fatal.iter().cloned(), "or");
-            answer.show(LineV1::new(LabelV1::Risk, format!("it does not survive the loss of {names}")));
-        }
-        let mut rows = Vec::new();
-        if !survived.is_empty() {
-            let result = longest_outage
-                .map_or("survives".to_owned(), |time| format!("back within {}", rough_duration(time)));
-            rows.push(vec![
-                restyle(&format!("{} is lost", join_list(survived.iter().cloned(), "or"))),
-                result,
-            ]);
-        }
-        let by_design =
-            |limit: &DesignLimitV1| vec![restyle(&limit.condition), "needs a person, by design".to_owned()];
-        rows.extend(self.limits.iter().map(by_design));
-        answer.layout.tables = Some(vec![TableV1::of(&["IF", "RESULT"], rows, usize::MAX)]);
-        let page = if self.limits.is_empty() {
-            "every failure that was tried"
-        } else {
-            "the steps for when a person must act"
-        };
-        answer.layout.propose(Priority::Look, LineV1::next(format!("open the HTML report; it has {page}")));
     }
 
     fn headline_of(&self, name: &str) -> Headline {
@@ -152,25 +103,26 @@ impl DiagnosisV1 {
             StatusV1::Mistakes if !fatal.is_empty() => {
                 format!("{name} does not survive the loss of {}", list(fatal))
             }
-            StatusV1::NothingToFix if !survived.is_empty() && self.problems.other_warnings == 0 => {
-                format!("{name} survives the loss of {}", list(survived))
-            }
-            StatusV1::NothingToFix if self.problems.other_warnings == 0 => format!("in {name}"),
             StatusV1::NothingToFix => {
-                format!(
-                    "in {name}, but the page has {} to read",
-                    count_with_noun(self.problems.other_warnings, "warning")
-                )
+                let but = match self.problems.other_warnings {
+                    0 => String::new(),
+                    count => format!("; review {}", count_with_noun(count, "warning")),
+                };
+                if survived.is_empty() {
+                    format!("no problem found in {name}{but}")
+                } else {
+                    format!("{name} survives the loss of {}{but}", list(survived))
+                }
             }
             StatusV1::BrokenNow => {
-                format!("{name} has {} today", count_with_noun(self.problems.broken_now.len(), "fault"))
+                format!("{name} has {}", count_with_noun(self.problems.broken_now.len(), "active problem"))
             }
             StatusV1::Mistakes => {
-                format!("{name} has {}", count_with_noun(self.problems.mistakes.len(), "mistake"))
+                format!("{name} has {}", count_with_noun(self.problems.mistakes.len(), "problem"))
             }
-            StatusV1::Unknown => format!("no mistake found in {name}, but not everything is known"),
+            StatusV1::Unknown => format!("no problem found in {name}, but some facts are missing"),
         };
-        checkup::lines::headline(self.status).saying(clause)
+        checkup::headline(self.status).saying(clause)
     }
 }
 
@@ -184,7 +136,7 @@ fn describe_exposure(Exam { estate, diagnosis, .. }: &Exam) -> Option<String> {
             .filter(|(_, names)| !names.is_empty())
             .map(|(verb, names)| format!("{verb} survive the loss of {names}"))
             .collect();
-    (!clauses.is_empty()).then(|| format!("Until that is repaired, it {}.", clauses.join(", and ")))
+    (!clauses.is_empty()).then(|| format!("until that is repaired, the cluster {}", clauses.join(", and ")))
 }
 
 impl Losses {

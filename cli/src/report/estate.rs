@@ -21,20 +21,23 @@ use super::diagnosis::DiagnosisV1;
 use super::drawing::ClusterDrawingV1;
 use super::findings::FindingGroupsV1;
 use super::first_action::MostUrgentActionV1;
+use super::recovery_table;
 use super::roles::{self, RoleSummaryV1};
 use super::source::SourceV1;
 use super::statements::{self, VerdictStatementV1};
 use super::survival::{self, BareComponent, Component};
 use super::table::FailureTableV1;
 use crate::analysis::checkup::Checkup;
+use crate::analysis::single_failures;
 use crate::analysis::sweep::SweepResult;
-use crate::answer::{self, Answer, Unknown, Weight, unknown};
-use crate::json::parts::{LabelV1, LineV1, PartsV1};
+use crate::answer::phrases::unknown;
+use crate::answer::{self, Answer, Unknown, checkup};
+use crate::json::answer::AnswerV1;
+use crate::json::parts::PartsV1;
 use crate::json::sweep::SweepV1;
 use crate::text::phrases::quoted_name;
 
 const MAX_LISTED_ROLES: usize = 40;
-const MAX_LISTED_DOUBTS: usize = 3;
 
 /// The results of `validate` and `sweep` for one estate.
 pub(crate) struct EstateAnalysis {
@@ -68,9 +71,9 @@ pub(crate) struct EstateReportV1 {
     first: Option<MostUrgentActionV1>,
     /// Missing facts that affect the result, each with a way to find it out.
     unknown: Vec<String>,
-    /// The same facts, with the ways to read them.
+    /// The answer of `report` for this estate alone.
     #[serde(skip)]
-    missing_facts: Vec<Unknown>,
+    pub(super) answer: Answer,
     drawing: ClusterDrawingV1,
     /// Summaries of the cluster's roles. A long list is truncated.
     roles: Vec<RoleSummaryV1>,
@@ -93,7 +96,7 @@ impl EstateReportV1 {
             validation_report: report,
             fault_sweep_result: swept,
             sweep_json: result,
-            sweep_summary: answer,
+            sweep_summary,
         } = examined;
         let estate = &swept.vocabulary.estate;
         let world = World::new(&Scenario::without_script(estate.clone()));
@@ -105,18 +108,28 @@ impl EstateReportV1 {
         verdict.extend(statements::build_survival_verdict(estate, &parts));
         let diagnosis = DiagnosisV1::new(&swept.path, &checkup, import_warnings, estate, &parts);
         let findings = FindingGroupsV1::from_validation(estate, report, &parts);
-        let missing_facts = collect_unknown_facts(answer, &parts);
-        let unknown: Vec<String> = missing_facts.iter().map(|fact| fact.text.clone()).collect();
-        let mut page = EstateReportV1 {
-            parts: PartsV1::default(),
-            name: super::estate_display_name(estate, &swept.path),
+        let name = super::estate_display_name(estate, &swept.path);
+        let mut answer = diagnosis.to_answer(&quoted_name(&name), &swept.path, &checkup, import_warnings);
+        unknown::list_missing_facts(
+            &mut answer,
+            &checkup.exam.estate,
+            &checkup::deciding_facts(&checkup.exam),
+        );
+        answer.unknown.extend(collect_unknown_facts(sweep_summary, &parts));
+        let data = DataLossRiskV1::from_sweep(swept, is_uncertain, &mut answer);
+        let failures = single_failures::list(&checkup.exam, swept, &parts, data.is_uncertain);
+        answer.table = recovery_table::draw(&checkup.exam, estate, &failures);
+        let AnswerV1 { parts: top, unknown, .. } = answer.clone().finish();
+        EstateReportV1 {
+            parts: top,
+            name,
             path: swept.path.clone(),
             source: SourceV1::of(estate),
             windows_server: estate.cluster.windows.name(),
             sql_server: estate.sql_server.map(|release| release.year()),
             node_count: estate.cluster.nodes.len(),
             role_count: roles.len(),
-            data: DataLossRiskV1::from_sweep(swept, is_uncertain),
+            data,
             first: MostUrgentActionV1::choose_most_urgent(
                 estate,
                 &diagnosis,
@@ -127,7 +140,7 @@ impl EstateReportV1 {
             diagnosis,
             verdict,
             unknown,
-            missing_facts,
+            answer,
             drawing: ClusterDrawingV1::from_cluster_state(estate, &world),
             roles: roles
                 .iter()
@@ -139,29 +152,7 @@ impl EstateReportV1 {
             failures: FailureTableV1::from_components(swept, parts, is_uncertain),
             connections: ConnectionsV1::from_estate(&swept.path, estate),
             basis: ReportLimitsV1::new(swept, result, report),
-        };
-        let mut top = Answer::default();
-        page.summarize(&mut top, "");
-        page.parts = top.finish().parts;
-        page
-    }
-
-    /// Adds the diagnosis and the risk of data loss to the short answer. `label` tells
-    /// this estate from others.
-    pub(super) fn summarize(&self, answer: &mut Answer, label: &str) {
-        answer.detail(Weight::Note, [format!("{label}Would {} survive?", quoted_name(&self.name))]);
-        self.diagnosis.summarize(answer, label, &self.path);
-        if label.is_empty() {
-            answer.problems = Some(self.diagnosis.problems.clone());
         }
-        answer.detail(Weight::Note, [format!("Data: {}", self.data.sentences.join(" "))]);
-        answer
-            .detail(Weight::Note, self.diagnosis.problems.undecided.iter().take(MAX_LISTED_DOUBTS).cloned());
-        answer.unknown.extend(self.missing_facts.iter().map(|fact| fact.labelled(label)));
-        self.diagnosis.show(answer, &quoted_name(&self.name));
-        answer
-            .layout
-            .show_together(self.data.sentences.iter().map(|sentence| LineV1::new(LabelV1::Data, sentence)));
     }
 }
 
@@ -192,13 +183,13 @@ fn check_up(
 fn describe_caveats(swept: &SweepResult, is_complete: bool, world: &World) -> Vec<VerdictStatementV1> {
     let estate: &Estate = &swept.vocabulary.estate;
     let mut all = Vec::new();
-    let problems = answer::describe_existing_problems(estate, world);
+    let problems = answer::phrases::existing_problems::describe_existing_problems(estate, world);
     if !problems.is_empty() {
         all.push(VerdictStatementV1::new(Survives::No, "Not everything works today", problems));
     }
     if let Some(facts) = unknown::summarize_missing_facts(estate, swept.evidence.decisive_unknown_settings())
     {
-        let detail = format!("The result depends on {facts}. What follows assumes the defaults of Windows.");
+        let detail = format!("The result depends on {facts}. What follows assumes Windows defaults.");
         all.push(VerdictStatementV1::new(
             Survives::Unknown,
             "Unknown: facts about this cluster are missing",

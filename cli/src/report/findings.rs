@@ -12,8 +12,8 @@ use serde::Serialize;
 
 use super::survival::{Case, Component};
 use crate::analysis::findings::{Victim, victim_of_finding};
-use crate::answer::actions;
 use crate::answer::findings::{severity_label, sorted_findings};
+use crate::answer::phrases::actions;
 use crate::text::phrases::{quoted_name, to_sentence};
 
 /// Maximum findings of one rule that are listed.

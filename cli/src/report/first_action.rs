@@ -7,7 +7,7 @@ use serde::Serialize;
 use super::diagnosis::DiagnosisV1;
 use super::findings::{FindingGroupV1, FindingGroupsV1};
 use super::survival::{Component, first_recovery_advice};
-use crate::answer::actions;
+use crate::answer::phrases::actions;
 use crate::json::checkup::{ProblemV1, ProblemsV1};
 use crate::text::phrases::to_sentence;
 

@@ -13,6 +13,7 @@ use minijinja::{Environment, UndefinedBehavior, Value};
 use serde::Serialize;
 use serde_json::Value as Json;
 
+use crate::json::parts::LabelV1;
 use crate::text::phrases::{display_duration, join_list, rough_duration};
 use crate::text::{count_with_noun, printable_lines};
 
@@ -99,6 +100,9 @@ fn template_environment() -> Environment<'static> {
         .add_filter("plural", |count: Option<usize>, noun: &str| count_with_noun(count.unwrap_or(0), noun));
     environment.add_filter("listed", |items: Option<Vec<String>>, glue: &str| {
         join_list(items.unwrap_or_default(), glue)
+    });
+    environment.add_filter("label_title", |label: String| {
+        serde_json::from_value(label.clone().into()).map_or(label, LabelV1::title)
     });
     environment.add_filter("json", to_script_safe_json);
     for (name, source) in SHARED_TEMPLATES {

@@ -23,6 +23,7 @@ pub(crate) mod lab;
 mod lanes;
 mod paths;
 pub(crate) mod plan;
+mod recovery_table;
 mod replay;
 mod roles;
 mod source;
@@ -46,10 +47,10 @@ use self::html::PageTemplate;
 use self::plan::PlanReportV1;
 use self::replay::{FailureTimelineV1, WhatIfSimulation};
 use self::source::SourceV1;
-use crate::answer::{Answer, wording};
-use crate::answer::{Headline, Layout, Priority};
+use crate::answer::Answer;
+use crate::answer::phrases::wording;
 use crate::json::answer::AnswerV1;
-use crate::json::parts::{LabelV1, LineV1};
+use crate::json::parts::LabelV1;
 use crate::text::phrases::join_list;
 
 const REPORT_PAGE_TEMPLATE: PageTemplate = PageTemplate {
@@ -89,52 +90,31 @@ impl ReportV1 {
         if let Some(plan) = &self.plan {
             return plan.short_answer();
         }
-        let paths =
-            self.estates.iter().map(|one| &one.path).chain(self.without_cluster.iter().map(|one| &one.path));
-        let has_several = paths.clone().count() > 1;
-        let label = |path: &str| if has_several { format!("{path}: ") } else { String::new() };
-        let mut answer = Answer::default();
-        self.estates.iter().for_each(|one| one.summarize(&mut answer, &label(&one.path)));
-        self.without_cluster.iter().for_each(|one| one.summarize(&mut answer, &label(&one.path)));
-        if has_several {
-            answer.layout = self.compare_estates();
-        }
-        answer.basis = wording::simulation_disclaimer(&join_list(paths.cloned(), "and"));
+        let clusters = self.estates.iter().map(|one| (&one.path, one.answer.clone()));
+        let others = self.without_cluster.iter().map(|one| (&one.path, one.to_answer()));
+        let mut all: Vec<(&String, Answer)> = clusters.chain(others).collect();
+        let paths = join_list(all.iter().map(|(path, _)| path.to_string()), "and");
+        let mut answer = if all.len() == 1 { all.remove(0).1 } else { compare_estates(all) };
+        answer.basis = wording::simulation_disclaimer(&paths);
         answer.finish()
-    }
-
-    /// Lays out several estates: the verdict, the problems and the data at risk of each.
-    fn compare_estates(&self) -> Layout {
-        let parts_of = |summarize: &dyn Fn(&mut Answer)| {
-            let mut answer = Answer::default();
-            summarize(&mut answer);
-            answer.finish().parts
-        };
-        let clusters =
-            self.estates.iter().map(|one| (&one.path, parts_of(&|answer| one.summarize(answer, ""))));
-        let others =
-            self.without_cluster.iter().map(|one| (&one.path, parts_of(&|answer| one.summarize(answer, ""))));
-        let mut all: Vec<_> = clusters.chain(others).collect();
-        all.sort_by_key(|(_, parts)| std::cmp::Reverse(parts.tone));
-        let mut layout = Layout::default();
-        for (path, parts) in &all {
-            let verdict =
-                LineV1::verbatim(LabelV1::Result, format!("{path}: {}  {}", parts.word, parts.clause));
-            let worries =
-                parts.lines().filter(|line| [LabelV1::Problem, LabelV1::Data].contains(&line.label));
-            layout.show_together([verdict].into_iter().chain(worries.cloned()));
-        }
-        if let Some((path, worst)) = all.first() {
-            let clause = format!("in {path}, the worst of {} estates", all.len());
-            layout.headline = Some(Headline::new(worst.tone, &worst.word).saying(clause));
-            layout.propose(Priority::Objection, worst.next.clone());
-        }
-        layout
     }
 
     pub(crate) fn to_html(&self) -> String {
         REPORT_PAGE_TEMPLATE.render(self)
     }
+}
+
+/// Returns the verdict, the problems and the data at risk of several estates, the worst first.
+fn compare_estates(mut all: Vec<(&String, Answer)>) -> Answer {
+    all.sort_by_key(|(_, answer)| std::cmp::Reverse(answer.tone()));
+    let mut answer = Answer::default();
+    if let Some((path, Some(worst))) = all.first().map(|(path, worst)| (path, worst.headline())) {
+        answer.head(worst.clone().continued(format!("in {path}, the worst of {}", all.len())));
+    }
+    for (path, one) in all {
+        answer.append_digest(path, one, &[LabelV1::Problem, LabelV1::Data]);
+    }
+    answer
 }
 
 /// Renders an answer as a piece of HTML, which `callboard.html` puts on its page.

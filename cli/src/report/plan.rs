@@ -153,14 +153,19 @@ impl PlanReportV1 {
                 name => name.clone(),
             },
             source: SourceV1::of(plan.initial_cluster.estate()),
-            answer: answer::plan::plan_answer(plan, document, remaining, answer::PlanPlace::File(path)),
+            answer: answer::plan::plan_answer(
+                plan,
+                document,
+                remaining,
+                answer::plan::lines::PlanPlace::File(path),
+            ),
             hash: (is_open && !document.steps.is_empty()).then(|| document.hash.clone()),
             closed_because: document.gate.reason_texts().filter(|_| !is_open).cloned().collect(),
             cures: describe_cures(document),
             outage: document.interruption_lines(),
             harms: warnings(document, |one| one.weight == WarningWeight::Harm).collect(),
             time: to_sentence(&document.describe_total_time()),
-            protection: answer::protection::protection_lines(plan),
+            protection: answer::plan::protection::protection_lines(plan),
             risks: describe_risks(document),
             warnings: warnings(document, |one| one.lasts && one.weight != WarningWeight::Harm)
                 .chain(older_errors)

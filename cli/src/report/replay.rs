@@ -19,8 +19,11 @@ use serde::Serialize;
 
 use super::axis::{AXIS_WIDTH, TimeAxisV1};
 use super::lanes::{LabeledState, TimelineLane, TimelineLaneObject, UserVisibleState};
-use crate::answer::{Answer, Unknown, actions, timeline};
+use crate::answer::phrases::actions;
+use crate::answer::simulation::timeline;
+use crate::answer::{Answer, Unknown};
 use crate::json::answer::AnswerV1;
+use crate::json::parts::LabelV1;
 use crate::text::phrases::{display_duration, join_list, quoted_name, to_sentence};
 
 const MAX_NODES_IN_TIMELINE: usize = 6;
@@ -45,6 +48,9 @@ pub(super) struct FailureTimelineV1 {
     /// The typed form of `answer.unknown`.
     #[serde(skip)]
     pub(super) unknown: Vec<Unknown>,
+    /// The worst result in the answer, as a sentence.
+    #[serde(skip)]
+    pub(super) worst_result: Option<String>,
     /// A sentence that divides the outage of a role into its phases, such as detection and restart.
     phases: Option<String>,
     axis: TimeAxisV1,
@@ -99,6 +105,7 @@ impl FailureTimelineV1 {
             TimeAxisV1::from_times(&changes.chain(events.iter().map(|(at, _)| *at)).collect::<BTreeSet<_>>());
         FailureTimelineV1 {
             unknown: answer.unknown.clone(),
+            worst_result: answer.first_sentence(&[LabelV1::Problem, LabelV1::Caution, LabelV1::Data]),
             answer: answer.finish(),
             phases: lanes.iter().find_map(|lane| describe_outage_phases(estate, lane)),
             lanes: lanes.iter().map(|lane| TimelineLaneV1::from_lane(estate, lane, &axis)).collect(),

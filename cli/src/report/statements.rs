@@ -13,7 +13,8 @@ use serde::Serialize;
 
 use super::consequence::describe_worst_effect;
 use super::survival::{Component, Replay, SurvivesV1, first_recovery_advice};
-use crate::answer::{actions, uncertainty};
+use crate::answer::phrases::actions;
+use crate::answer::simulation::uncertainty;
 use crate::text::phrases::{display_host, join_list, quoted_name, to_sentence};
 
 /// Maximum number of servers that a verdict's heading lists by name. With more, it gives only their count.
@@ -125,7 +126,7 @@ fn describe_verdict_details(estate: &Estate, survives: Survives, parts: &[&Compo
         (Survives::Unknown, Some(replay)) => details.extend(explain_unknown_verdict(estate, replay)),
         // Only `what-if` sees this harm, such as a client that is refused after the failover.
         (Survives::No, Some(replay)) if !is_lasting => {
-            return Vec::from_iter(replay.kept.answer.headline().cloned());
+            return Vec::from_iter(replay.kept.worst_result.clone());
         }
         _ => {}
     }
@@ -165,7 +166,7 @@ fn explain_unknown_verdict(
             None
         }
         Some(chance) => Some(to_sentence(&uncertainty::describe_random_choice(estate, chance))),
-        None => replay.answer.headline().cloned(),
+        None => replay.worst_result.clone(),
     }
 }
 
@@ -233,7 +234,7 @@ fn plural_noun(kind: ComponentKind) -> &'static str {
         ComponentKind::Site => "sites",
         ComponentKind::Network => "networks",
         ComponentKind::Disk => "disks",
-        ComponentKind::Program => "programs",
+        ComponentKind::Program => "services",
         ComponentKind::Address => "addresses",
     }
 }

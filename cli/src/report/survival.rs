@@ -63,8 +63,11 @@ pub(super) fn describe_replays<'a>(
 /// Returns the first advice of the replay, if the failure leaves a role offline and the advice is short.
 pub(super) fn first_recovery_advice(part: &Component<'_>) -> Option<String> {
     let ends_badly = |replay: &&Replay| replay.assessment.effects.is_anything_offline();
-    let first = part.worst_replay().filter(ends_badly)?.kept.answer.to_do.first()?;
-    (first.len() <= MAX_ADVICE_LENGTH).then(|| first.clone())
+    let first = part.worst_replay().filter(ends_badly)?.kept.answer.advice.first()?;
+    let steps = first.commands.iter().filter(|step| step.simulated);
+    let steps: Vec<&str> = steps.map(|step| step.text.as_str()).collect();
+    let text = if steps.is_empty() || first.loses_data { first.text.clone() } else { steps.join(" ") };
+    (text.len() <= MAX_ADVICE_LENGTH).then_some(text)
 }
 
 /// Whether the cluster survives every fault of a component, from the best result to the worst.

@@ -19,7 +19,8 @@ use super::replay::FailureTimelineV1;
 use super::roles;
 use super::survival::{Case, Component, ComponentKindV1, HarmV1, SurvivesV1, first_recovery_advice};
 use crate::analysis::sweep::SweepResult;
-use crate::answer::{self, actions};
+use crate::answer;
+use crate::answer::phrases::actions;
 use crate::text::phrases::to_sentence;
 
 /// Maximum number of roles for which the failure table has one column per role. With more roles, each row

@@ -76,14 +76,13 @@ pub(crate) fn rough_duration(Millis(ms): Millis) -> String {
 
 /// Capitalizes the first letter, and ends the text with a period unless it is a question.
 pub(crate) fn to_sentence(text: &str) -> String {
-    let mut letters = text.trim_end_matches('.').chars();
-    letters
-        .next()
-        .into_iter()
-        .flat_map(char::to_uppercase)
-        .chain(letters)
-        .chain((!text.ends_with('?')).then_some('.'))
-        .collect()
+    let period = if text.ends_with('?') { "" } else { "." };
+    capitalize(text.trim_end_matches('.')) + period
+}
+
+pub(crate) fn capitalize(text: &str) -> String {
+    let mut letters = text.chars();
+    letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).collect()
 }
 
 /// Quotes a command-line argument for PowerShell, if it needs quotes.

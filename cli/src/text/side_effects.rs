@@ -10,8 +10,7 @@ use super::powershell::string_literal_for_console;
 use super::tsql::{quote_identifier, quote_literal};
 
 /// How to read what was not compared.
-pub(crate) const HOW_TO_COMPARE: &str =
-    "run the query of `callboard import --query` on each replica, and name the folder of the results";
+pub(crate) const HOW_TO_COMPARE: &str = "to compare them, run the replica query (`callboard import --query`) on every replica and import the results";
 
 /// Returns the keyword of a side effect in JSON.
 pub(crate) fn keyword(effect: &SideEffect) -> &'static str {
@@ -47,12 +46,12 @@ pub(crate) fn describe(effect: &SideEffect, groups: &str, primary: &str) -> Stri
         SideEffect::ClientsLeftBehind { hosts, server } => format!(
             "{} {} {} instead of the listener, and {} not follow {groups}",
             list_hosts(hosts),
-            singular_or_plural(hosts.len(), "names", "name"),
+            singular_or_plural(hosts.len(), "connects to", "connect to"),
             display_host(server),
             singular_or_plural(hosts.len(), "does", "do")
         ),
         SideEffect::NoListener(server) => format!(
-            "no listener follows {groups}: clients that name {} must be pointed at {primary}",
+            "there is no listener for {groups}: clients that connect to {} must be repointed to {primary}",
             display_host(server)
         ),
         SideEffect::Redo(time) => format!(
@@ -72,23 +71,28 @@ pub(crate) fn describe(effect: &SideEffect, groups: &str, primary: &str) -> Stri
             format!("backups are skipped, yet their jobs report success: no replica of {groups} is preferred")
         }
         SideEffect::LogHeld(replicas) => format!(
-            "the log can't be truncated, and grows on {primary} until {} {} back in {groups} or removed",
+            "the transaction log on {primary} can't be truncated until {} {} back in {groups} or removed",
             list_hosts(replicas),
             singular_or_plural(replicas.len(), "is", "are")
         ),
         SideEffect::OtherDifferences(count) => format!(
-            "{primary} has {} that nothing is known to need; `callboard validate` names {}",
+            "{primary} has {} with no known impact; `callboard validate` lists {}",
             count_with_noun(*count, "difference"),
             singular_or_plural(*count, "it", "them")
         ),
-        SideEffect::NotCompared(kinds) => describe_not_compared(kinds),
+        SideEffect::NotCompared(kinds) => format!("it was not checked {}", describe_not_compared(kinds)),
     }
 }
 
-/// Says in a clause which kinds of object were not compared, and how to read them.
+/// Names the kinds of object that were not compared, in a phrase that follows "not checked".
 pub(crate) fn describe_not_compared(kinds: &[ServerObjectKind]) -> String {
-    let kinds = join_list(kinds.iter().map(|kind| kind.info().plural.to_owned()), "and");
-    format!("not compared between the replicas: {kinds}. To read them, {HOW_TO_COMPARE}")
+    const MAX_NAMED_KINDS: usize = 3;
+    let mut names: Vec<String> = kinds.iter().map(|kind| kind.info().plural.to_owned()).collect();
+    if names.len() > MAX_NAMED_KINDS {
+        names.truncate(MAX_NAMED_KINDS - 1);
+        names.push("other server objects".to_owned());
+    }
+    format!("whether {} match on all replicas", join_list(names, "and"))
 }
 
 fn list_hosts(hosts: &[String]) -> String {
@@ -186,6 +190,23 @@ impl Cure {
         words.push("-Force".to_owned());
         let step = format!("drop {object} on {replica}, and copy it from {source}");
         Cure { step, caution: Some(info.caution_to_replace), command: Some(words.join(" ")) }
+    }
+}
+
+/// Returns the side effect of supplying an object, as a clause. [`Cure::caution`] is part of the commands of a
+/// plan, so it cannot be reworded without voiding approved plans.
+pub(crate) fn describe_copy_side_effect(gap: &Gap) -> Option<&'static str> {
+    Cure::of(gap).caution?;
+    match (gap.kind, gap.difference) {
+        // dbatools keeps the SID by itself.
+        (ServerObjectKind::Login, Difference::Missing) => None,
+        (ServerObjectKind::Login, _) => {
+            Some("sa takes over its databases and jobs there, and its users outside the AG are orphaned")
+        }
+        (ServerObjectKind::Job, _) => Some("the job is copied disabled, so enable it after a failover"),
+        (ServerObjectKind::LinkedServer, _) => Some("you must enter its passwords again"),
+        (ServerObjectKind::Credential, _) => Some("you must enter its secret again"),
+        _ => Some("a copy outside the availability group is not kept in sync"),
     }
 }
 

@@ -9,9 +9,9 @@ pub(crate) fn describe_lost_coordinator(lost: &LostCoordinator) -> String {
         (quoted_name(&lost.name), join_list(lost.instances.iter().map(|one| quoted_name(one)), "and"));
     match lost.is_removed {
         true => format!(
-            "Without {name}, distributed transactions of {instances} may fail (8501). SQL Server must \
-             restart to use another MSDTC."
+            "without {name}, distributed transactions of {instances} may fail (8501) until SQL Server \
+             restarts and finds another MSDTC"
         ),
-        false => format!("While {name} is offline, distributed transactions of {instances} may fail (8501)."),
+        false => format!("while {name} is offline, distributed transactions of {instances} may fail (8501)"),
     }
 }

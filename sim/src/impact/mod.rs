@@ -13,8 +13,8 @@ pub use coordinators::{LostCoordinator, lost_coordinators};
 pub use overload::{Overload, overloads, overloads_during};
 pub use risk::Risk;
 pub use roles::{
-    RoleImpact, RoleOutage, downtime_per_role, is_needed_by_clients, lost_access, role_outages, services,
-    wrong_configurations,
+    RoleImpact, RoleOutage, downtime_beside_lasting_outages, downtime_per_role, is_needed_by_clients,
+    lost_access, role_outages, services, wrong_configurations,
 };
 pub use side_effects::{Gap, GroupSideEffect, SideEffect, side_effects};
 pub(crate) use upgrades::upgraded_databases;

@@ -66,6 +66,23 @@ pub fn downtime_per_role(estate: &Estate, run: &Run) -> Vec<RoleImpact> {
     all
 }
 
+/// Returns the downtime of the services that come back, in the roles of which another resource stays offline.
+/// [`downtime_per_role`] has only that other resource.
+#[doc(hidden)]
+pub fn downtime_beside_lasting_outages(estate: &Estate, run: &Run) -> Vec<RoleImpact> {
+    let of_role = |(role, mut outages): (GroupId, Vec<Outage>)| {
+        let lasting: Vec<ResourceId> =
+            outages.iter().filter(|outage| outage.to.is_none()).map(|outage| outage.resource).collect();
+        if lasting.is_empty() {
+            return None;
+        }
+        let services = services(estate, role);
+        outages.retain(|outage| services.contains(&outage.resource) && !lasting.contains(&outage.resource));
+        (!outages.is_empty()).then(|| RoleImpact { is_whole: false, ..role_impact(estate, role, outages) })
+    };
+    outages_by_role(estate, run).into_iter().filter_map(of_role).collect()
+}
+
 /// A period in which clients can't use a role, or one of its services.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RoleOutage {

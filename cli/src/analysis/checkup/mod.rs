@@ -3,6 +3,7 @@
 //! `exam` lists the `symptom`s of one estate, `candidates` is the table of the `edit`s that may cure a
 //! symptom, `search` keeps those that do in a simulation, and `problem` joins the symptoms of one problem.
 
+pub(crate) mod attribution;
 mod candidates;
 mod edit;
 mod exam;
@@ -10,6 +11,7 @@ mod problem;
 mod search;
 mod symptom;
 
+use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
 
 use callboard_sim::model::estate::Estate;
@@ -17,7 +19,8 @@ use callboard_sim::model::time::Millis;
 use callboard_sim::verdict::Verdict;
 use callboard_sim::verdict::diagnosis::{Known, find_defects};
 use callboard_validator::change::ClusterDescription;
-use callboard_validator::finding::Finding;
+use callboard_validator::finding::{Finding, Severity};
+use callboard_validator::rule::Implication;
 
 pub(crate) use self::edit::Edit;
 pub(crate) use self::exam::Exam;
@@ -115,6 +118,22 @@ impl Checkup {
 
     pub(crate) fn mistakes(&self) -> impl Iterator<Item = &Problem> {
         self.problems.iter().filter(|problem| !problem.is_broken_now())
+    }
+
+    /// Returns the warnings that belong to no problem. The first of each rule come first, so that many of one
+    /// kind hide no other, and among them those that say that something may not work.
+    pub(crate) fn other_warnings(&self) -> Vec<&Finding> {
+        let shown: Vec<&Finding> = self.problems.iter().flat_map(|one| one.findings(&self.exam)).collect();
+        let is_other = |finding: &&Finding| {
+            finding.severity == Severity::Warning
+                && !finding.implies(Implication::SimulationLimit)
+                && !shown.contains(finding)
+        };
+        let mut others: Vec<&Finding> = self.exam.findings.iter().filter(is_other).collect();
+        others.sort_by_key(|finding| !finding.implies(Implication::UnsimulatedFailure));
+        let mut codes = BTreeSet::new();
+        let (first, further): (Vec<_>, Vec<_>) = others.into_iter().partition(|one| codes.insert(one.code));
+        [first, further].concat()
     }
 
     /// An error in the spelling of a file is gone once callboard has written that file itself.

@@ -14,7 +14,7 @@ use super::cmdlets::{account_cmdlet, sql_address};
 use super::facts::describe_assumed_account;
 use super::fixes::fix_to_json;
 use super::wording::{CallChainDescriber, format_account, truncate_identifier};
-use crate::answer::line::restyle;
+use crate::answer::restyle;
 use crate::json::chains::{ChainErrorV1, ErrorCauseV1};
 use crate::reference::symptoms::{CAUSES, Cause, Place, Situation};
 use crate::text::powershell::string_literal_for_console as literal;

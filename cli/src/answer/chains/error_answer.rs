@@ -5,7 +5,7 @@ use callboard_sim::call_chain::{Odds, ReportedError, Symptom};
 use super::checks::place;
 use super::wording::format_chain_path;
 use super::{describe_owner_nodes, lines};
-use crate::answer::{Answer, Headline, Priority, Weight};
+use crate::answer::{Answer, Headline, OldWeight, Priority};
 use crate::json::chains::{ChainErrorV1, ChainV1, ErrorCauseV1};
 use crate::json::parts::{CommandV1, LabelV1, LineV1, StepV1, ToneV1};
 use crate::text::count_with_noun;
@@ -45,7 +45,7 @@ pub(crate) fn error_answer(file: &str, chains: &[ChainV1], reported: &ReportedEr
 }
 
 fn unknown_message() -> Answer {
-    let mut answer = Answer::new("callboard does not know this message as a logon error.");
+    let mut answer = Answer::of_sentence("callboard does not know this message as a logon error.");
     answer.head(Headline::new(ToneV1::Unknown, "UNKNOWN MESSAGE"));
     answer.note("It may only wrap the real error; look for an inner one, or for one in the server's log.");
     answer.advise_command(
@@ -57,13 +57,13 @@ fn unknown_message() -> Answer {
 }
 
 fn no_such_call(reported: &ReportedError) -> Answer {
-    let mut answer = Answer::new("No call in the file can give this message.");
+    let mut answer = Answer::of_sentence("No call in the file can give this message.");
     answer.head(Headline::new(ToneV1::Unknown, "UNKNOWN"));
     if !reported.targets.is_empty() {
         let kinds = join_list(reported.targets.iter().map(|kind| kind.properties().name.to_owned()), "or");
         answer.say_as(
             LabelV1::Cause,
-            Weight::Note,
+            OldWeight::Note,
             [format!("It comes from a Windows logon at a service of the kind {kinds}.")],
         );
     }
@@ -72,7 +72,7 @@ fn no_such_call(reported: &ReportedError) -> Answer {
 }
 
 fn show_causes(file: &str, chain: &ChainV1, error: &ChainErrorV1, symptom: Symptom) -> Answer {
-    let mut answer = Answer::new(summarize(chain, error, symptom));
+    let mut answer = Answer::of_sentence(summarize(chain, error, symptom));
     answer.head(match chain.failing_hop {
         _ if symptom == Symptom::UsesNtlm => Headline::new(ToneV1::Caution, "USES NTLM"),
         Some(hop) => Headline::new(ToneV1::Bad, format!("FAILS AT HOP {hop}")),
@@ -80,14 +80,14 @@ fn show_causes(file: &str, chain: &ChainV1, error: &ChainErrorV1, symptom: Sympt
     });
     lines::show_path(&mut answer, chain);
     let other = error.other_faults.first().map(|fault| format!("The file shows a further problem. {fault}"));
-    answer.say_as(LabelV1::Warning, Weight::Note, other);
+    answer.say_as(LabelV1::Warning, OldWeight::Note, other);
     let Some(first) = error.causes.first() else {
         answer.say_as(
             LabelV1::Cause,
-            Weight::Note,
+            OldWeight::Note,
             ["The file rules out each cause that callboard knows, so it may be out of date.".to_owned()],
         );
-        answer.layout.propose(Priority::Fetch, lines::collect(file, "bring the file up to date"));
+        answer.propose(Priority::Fetch, lines::collect(file, "bring the file up to date"));
         return answer;
     };
     let fix = chain.fixes.first().or(chain.kerberos_fix.as_ref());
@@ -98,16 +98,14 @@ fn show_causes(file: &str, chain: &ChainV1, error: &ChainErrorV1, symptom: Sympt
     } else if let Some(cure) = &first.cure {
         let basis = if first.table.is_some() { "simulated" } else { "not simulated" };
         answer.show(LineV1::verbatim(LabelV1::Fix, format!("if it is cause 1, {cure} ({basis})")));
-        answer.say_as(LabelV1::Warning, Weight::Note, first.cautions.iter().cloned());
+        answer.say_as(LabelV1::Warning, OldWeight::Note, first.cautions.iter().cloned());
     }
     if error.causes.iter().any(|cause| cause.table.is_some() && !cause.is_stated)
         && lines::example_name(file).is_none()
     {
-        answer
-            .layout
-            .propose(Priority::Fetch, lines::collect(file, "confirm the cause before you change anything"));
+        answer.propose(Priority::Fetch, lines::collect(file, "confirm the cause before you change anything"));
     } else if !first.is_stated || fix.is_none() {
-        answer.layout.propose(Priority::Fetch, LineV1::next("confirm the cause first, with its command"));
+        answer.propose(Priority::Fetch, LineV1::next("confirm the cause first, with its command"));
     }
     answer
 }

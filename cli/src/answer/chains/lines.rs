@@ -5,7 +5,7 @@ use callboard_validator::files::BUILT_IN_FILE_PREFIX;
 
 use super::checks::place;
 use super::describe_arrival;
-use crate::answer::{Answer, Headline, Priority, Weight};
+use crate::answer::{Answer, Headline, OldWeight, Priority};
 use crate::json::chains::{ChainFixV1, ChainV1};
 use crate::json::parts::{CommandV1, LabelV1, LineV1, StepV1, ToneV1};
 use crate::text::phrases::{display_host, quote_argument};
@@ -86,8 +86,8 @@ pub(super) fn show_fix(answer: &mut Answer, chain: &ChainV1, best: &ChainFixV1, 
         };
         lines.push(LineV1::new(LabelV1::Or, format!("{count} (--show fixes)")));
     }
-    answer.layout.show_together(lines);
-    answer.layout.propose(
+    answer.show_together(lines);
+    answer.propose(
         Priority::Proceed,
         LineV1::next(format!("have the fix applied by {}", best.who.join("; and "))),
     );
@@ -97,7 +97,7 @@ pub(super) fn show_fix(answer: &mut Answer, chain: &ChainV1, best: &ChainFixV1, 
 pub(super) fn show_question(answer: &mut Answer, chain: &ChainV1) {
     let Some(question) = &chain.question else { return };
     answer.show(LineV1::new(LabelV1::Unknown, &question.text));
-    answer.detail(Weight::Note, [format!("callboard needs to know {}.", question.text)]);
+    answer.detail(OldWeight::Note, [format!("callboard needs to know {}.", question.text)]);
     let text = format!(
         "Read it{}, and write it into the file as `{}`",
         place(question.run_on.as_deref()),
@@ -129,9 +129,9 @@ pub(super) fn show_defaults(answer: &mut Answer, file: &str, chain: &ChainV1) {
         let copy = CommandV1::callboard(format!("example {} -o my.toml", quote_argument(name)));
         let next =
             LineV1::next("this is an example; copy it, and put in your own names").with_commands([copy]);
-        answer.layout.propose(Priority::Fix, next);
+        answer.propose(Priority::Fix, next);
     } else if !defaults.is_empty() {
-        answer.layout.propose(Priority::Fetch, collect(file, "check what is assumed first"));
+        answer.propose(Priority::Fetch, collect(file, "check what is assumed first"));
     }
 }
 

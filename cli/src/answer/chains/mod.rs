@@ -20,7 +20,7 @@ use callboard_sim::call_chain::{ChainVerdict, HopProtocol, MAX_FIX_SEARCHES};
 
 use self::fixes::WEAKENS_SECURITY;
 use self::wording::{format_chain_path, truncate_identifier};
-use super::{Answer, Headline, Weight};
+use super::{Answer, Headline, OldWeight};
 use crate::json::answer::TableV1;
 use crate::json::chains::{ChainFixV1, ChainHopV1, ChainV1};
 use crate::json::parts::{CommandV1, LabelV1, LineV1, ToneV1};
@@ -60,9 +60,8 @@ pub(crate) fn chains_answer(
     let lead = change
         .map_or_else(|| overview_sentence(chains), |change| Some(describe_domain_change(change, chains)));
     let mut answer = Answer::default();
-    answer.say(Weight::Headline, lead);
+    answer.say(OldWeight::Headline, lead);
     answer.basis = format!("Simulated from {file}; nothing was changed.");
-    answer.layout.closing = Some(answer.basis.clone());
     if let Some(short) = lines::example_name(file) {
         answer.basis = format!(
             "This is an example. To put in your own names: callboard example {} -o my.toml",
@@ -79,10 +78,10 @@ pub(crate) fn chains_answer(
     answer.head(lines::headline(worst));
     if !worst.causes.is_empty() || ranked.len() == 1 {
         let label = if worst.arrival.is_broken() { LabelV1::Problem } else { LabelV1::Result };
-        answer.say_as(label, Weight::Headline, [chain_summary(worst)]);
+        answer.say_as(label, OldWeight::Headline, [chain_summary(worst)]);
         answer.say_as(
             LabelV1::Cause,
-            Weight::Note,
+            OldWeight::Note,
             worst.causes.iter().take(MAX_LISTED_FAILURE_CAUSES).cloned(),
         );
         lines::show_path(&mut answer, worst);
@@ -110,7 +109,7 @@ pub(crate) fn chains_answer(
     lines::show_defaults(&mut answer, file, worst);
     answer.table = if ranked.len() == 1 { hop_table(worst) } else { chain_table(&ranked) };
     if ranked.len() == 1 {
-        answer.layout.tables = Some(Vec::new());
+        answer.tables = Some(Vec::new());
     }
     let mut seen = BTreeSet::new();
     answer.assumed =
@@ -206,7 +205,7 @@ fn explain_ntlm(answer: &mut Answer, ranked: &[&ChainV1]) {
         return;
     };
     let sentence = format!("The call to {} uses NTLM, not Kerberos, because {reason}.", quoted_name(&hop.to));
-    answer.say_as(LabelV1::Result, Weight::Note, [sentence]);
+    answer.say_as(LabelV1::Result, OldWeight::Note, [sentence]);
     if let Some(fix) = &chain.kerberos_fix
         && ranked[0].fixes.is_empty()
     {

@@ -6,7 +6,7 @@ use callboard_sim::model::ids::ReplicaId;
 use callboard_sim::model::time::Millis;
 use callboard_sim::verdict::diagnosis::Defect;
 
-use crate::answer::wording::{
+use crate::answer::phrases::wording::{
     describe_wrong_configuration, format_node, format_resource, format_resources, format_role,
 };
 use crate::json::checkup::ProblemV1;
@@ -25,7 +25,7 @@ pub(super) fn describe(estate: &Estate, defect: &Defect, problem: &mut ProblemV1
 
 fn summarize(estate: &Estate, defect: &Defect) -> String {
     match defect {
-        Defect::NoQuorum => "the cluster is down, because the nodes that run have no quorum".to_owned(),
+        Defect::NoQuorum => "the cluster is down, because its running nodes have no quorum".to_owned(),
         Defect::ForcedQuorum => "the cluster runs with forced quorum".to_owned(),
         Defect::Offline(role, resources) => format!(
             "{} of role {} {} offline",
@@ -39,11 +39,14 @@ fn summarize(estate: &Estate, defect: &Defect) -> String {
             describe_wrong_configuration(*effective)
         ),
         Defect::BrokenChains(count) => {
-            format!("{count} {}", singular_or_plural(*count, "chain of calls fails", "chains of calls fail"))
+            format!(
+                "{count} {}",
+                singular_or_plural(*count, "authentication path fails", "authentication paths fail")
+            )
         }
         Defect::NodeDown(node) => format!("server {} is down", format_node(estate, *node)),
         Defect::NodePaused(node) => {
-            format!("server {} is paused, so it takes over no role", format_node(estate, *node))
+            format!("server {} is paused, so no role can fail over to it", format_node(estate, *node))
         }
         Defect::WitnessOffline(witness) => {
             format!("the witness {} is not online, so it has no vote", format_resource(estate, *witness))
@@ -54,9 +57,9 @@ fn summarize(estate: &Estate, defect: &Defect) -> String {
                 (Some(databases), _) => format!("{name} has not joined {databases}"),
                 // The lag has grown since it was measured, so it is only a lower bound.
                 (None, Some(lag)) => {
-                    format!("{name} gets no data, is at least {lag} behind, and falls further behind")
+                    format!("{name} is not synchronizing, and is at least {lag} behind")
                 }
-                (None, None) => format!("{name} gets no data"),
+                (None, None) => format!("{name} is not synchronizing"),
             }
         }
         // One reading shows no trend: the replica may have caught up since.
@@ -67,7 +70,7 @@ fn summarize(estate: &Estate, defect: &Defect) -> String {
             None => format!("{} has not caught up", name_replica(estate, *replica)),
         },
         Defect::ReplicaFarBehind(replica) => format!(
-            "{} was {} behind when that was read (assumed limit: {})",
+            "{} was {} behind at collection time (assumed limit: {})",
             name_replica(estate, *replica),
             describe_lag(estate, *replica).unwrap_or_default(),
             display_duration(estate.assumptions.time(Assumption::TolerableLag))
@@ -96,25 +99,25 @@ fn advise(estate: &Estate, defect: &Defect) -> String {
         }
         Defect::BrokenChains(_) => "choose one of the fixes that `callboard hop` simulates".to_owned(),
         Defect::NodeDown(node) => format!("find out why {} is down, and start it", format_node(estate, *node)),
-        Defect::NodePaused(node) => format!("resume {} when the work on it is done", format_node(estate, *node)),
+        Defect::NodePaused(node) => format!("resume {} when its maintenance is done", format_node(estate, *node)),
         Defect::WitnessOffline(_) => "check that every node reaches the witness, and bring it online".to_owned(),
         Defect::ReplicaWithoutData(replica) => match list_missing_databases(estate, *replica) {
             Some(databases) => {
-                format!("seed or restore {databases} on {}, and join the group there", server(replica))
+                format!("seed or restore {databases} on {}, and join the AG there", server(replica))
             }
             None => format!(
-                "find out why {} gets no data: read connected_state_desc in \
+                "find out why {} is not synchronizing: check connected_state_desc in \
                  sys.dm_hadr_availability_replica_states and suspend_reason_desc in \
                  sys.dm_hadr_database_replica_states",
                 server(replica)
             ),
         },
         Defect::ReplicaBehind(replica) => format!(
-            "find out why {} lags: read log_send_queue_size in sys.dm_hadr_database_replica_states",
+            "find out why {} lags: check log_send_queue_size in sys.dm_hadr_database_replica_states",
             server(replica)
         ),
         Defect::ReplicaFarBehind(replica) => format!(
-            "find out why {} lags: read log_send_queue_size and redo_queue_size in \
+            "find out why {} lags: check log_send_queue_size and redo_queue_size in \
              sys.dm_hadr_database_replica_states",
             server(replica)
         ),

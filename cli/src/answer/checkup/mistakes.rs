@@ -11,11 +11,13 @@ use callboard_validator::finding::Severity;
 
 use super::{name_loss, other_side};
 use crate::analysis::checkup::{Exam, Problem, Symptom};
-use crate::answer::actions::describe_action_sequence;
 use crate::answer::broken_chains::describe_chain_change;
-use crate::answer::failure_causes::describe_resource_failure;
-use crate::answer::validation::finding_clause;
-use crate::answer::wording::{describe_promise, format_node, format_nodes, format_resource, format_role};
+use crate::answer::phrases::actions::describe_action_sequence;
+use crate::answer::phrases::failure_causes::describe_resource_failure;
+use crate::answer::phrases::validation::finding_clause;
+use crate::answer::phrases::wording::{
+    describe_promise, format_node, format_nodes, format_resource, format_role,
+};
 use crate::json::checkup::ProblemV1;
 use crate::text::phrases::{display_host, join_list, quoted_name};
 use crate::text::side_effects::describe_gaps;
@@ -75,7 +77,7 @@ fn describe_unfit_targets(estate: &Estate, first: &UnfitTarget, symptoms: &[Symp
     match first.obstacle {
         Obstacle::Replica(..) => format!("{nodes} cannot take over {role}, even by a forced failover"),
         Obstacle::ResourceFails(_) | Obstacle::InstanceDisabled(_) | Obstacle::WrongConfiguration(_) => {
-            format!("{role} may move to {nodes}, and would not work there")
+            format!("{role} can move to {nodes}, but would not work there")
         }
     }
 }
@@ -90,7 +92,7 @@ fn describe_unfitness(estate: &Estate, target: &UnfitTarget) -> String {
             format!(r"NT AUTHORITY\SYSTEM lacks permissions on {node}")
         }
         Obstacle::Replica(_, Unfitness::NotPossibleOwner(resource)) => {
-            format!("{node} is no possible owner of {}", quoted_name(resource))
+            format!("{node} is not a possible owner of {}", quoted_name(resource))
         }
         Obstacle::ResourceFails(failure) => describe_resource_failure(estate, failure),
         Obstacle::InstanceDisabled(service) => {
@@ -108,7 +110,10 @@ fn describe_breach(estate: &Estate, breach: &Breach) -> String {
         [] => "even without a fault".to_owned(),
         _ => format!("if {}", describe_action_sequence(estate, &faults)),
     };
-    format!("a promise is broken {when} ({})", describe_promise(estate, &estate.promises[breach.promise]))
+    format!(
+        "a recovery objective is missed {when} ({})",
+        describe_promise(estate, &estate.promises[breach.promise])
+    )
 }
 
 fn describe_harm(estate: &Estate, harm: &Consequence, lost: &str) -> String {
@@ -134,7 +139,7 @@ fn describe_harm(estate: &Estate, harm: &Consequence, lost: &str) -> String {
             other_side::name_replica(gaps)
         ),
         (_, Damage::BrokenChain(chain)) => {
-            format!("a chain of calls breaks if {lost} fails: {}", describe_chain_change(estate, chain))
+            format!("authentication breaks if {lost} fails: {}", describe_chain_change(estate, chain))
         }
         (HarmedObject::Role(role), _) => {
             format!("{} {} offline if {lost} fails", format_role(estate, role), verb("stays", "can stay"))
@@ -170,10 +175,10 @@ fn describe_votes(estate: &Estate) -> String {
         _ if cluster.nodes.len() == 1 => "it has no other server".to_owned(),
         _ if cluster.disk_only => "only the witness disk votes".to_owned(),
         _ if !voteless.is_empty() => {
-            format!("too few votes are left (none for {})", format_nodes(estate, voteless))
+            format!("too few votes are left for quorum (none for {})", format_nodes(estate, voteless))
         }
-        None => "too few votes are left, and there is no witness".to_owned(),
-        Some(_) => "too few votes are left".to_owned(),
+        None => "too few votes are left for quorum, and there is no witness".to_owned(),
+        Some(_) => "too few votes are left for quorum".to_owned(),
     }
 }
 
@@ -184,16 +189,18 @@ fn describe_offline_cause(estate: &Estate, role: GroupId, cause: &OfflineCause) 
             let resources = estate.groups[role].resources.iter();
             let narrowest = resources.copied().find(|one| estate.resources[*one].possible_owners == *owners);
             let what = narrowest.map_or("all its resources".to_owned(), |one| format_resource(estate, one));
-            format!("only {} may own {what}", format_nodes(estate, *owners))
+            format!("the possible owners of {what} are limited to {}", format_nodes(estate, *owners))
         }
         OfflineCause::OutOfReach(node) => {
             format!(
-                "{} does not follow its address to {}",
+                "{} does not route its address to {}",
                 estate.cluster.platform.title(),
                 format_node(estate, *node)
             )
         }
-        OfflineCause::BlockedByAntiAffinity => "enforced anti-affinity leaves it no server".to_owned(),
+        OfflineCause::BlockedByAntiAffinity => {
+            "enforced anti-affinity rules out every remaining node".to_owned()
+        }
         OfflineCause::NoAddressInSubnet(node) => {
             format!("it has no address in the subnet of {}", format_node(estate, *node))
         }
@@ -223,11 +230,13 @@ fn describe_obstacle(estate: &Estate, unfit: &IneligibleReplica) -> String {
         }
         FailoverObstacle::NoListenerAddress => format!("its listener has no address in the subnet of {name}"),
         FailoverObstacle::NotAPossibleOwner => {
-            format!("its possible owners were set by hand, without {name}")
+            format!("its possible owners were set manually and exclude {name}")
         }
-        FailoverObstacle::ManualFailoverMode => format!("replica {name} has manual failover"),
-        FailoverObstacle::ManualFailoverModeOnPrimary => "its primary replica has manual failover".to_owned(),
-        FailoverObstacle::OlderRelease => format!("replica {name} has an older release of SQL Server"),
+        FailoverObstacle::ManualFailoverMode => format!("replica {name} is set to manual failover"),
+        FailoverObstacle::ManualFailoverModeOnPrimary => {
+            "its primary replica is set to manual failover".to_owned()
+        }
+        FailoverObstacle::OlderRelease => format!("replica {name} runs an older version of SQL Server"),
         FailoverObstacle::AsynchronousCommit => format!("replica {name} is asynchronous"),
         FailoverObstacle::AsynchronousCommitOnPrimary => "its primary replica is asynchronous".to_owned(),
         _ => "no other replica is ready".to_owned(),

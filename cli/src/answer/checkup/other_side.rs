@@ -3,17 +3,18 @@
 use callboard_sim::impact::Gap;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, ReplicaId};
-use callboard_sim::model::server_object::{Cost, Difference, ServerObjectKind};
+use callboard_sim::model::server_object::{Cost, ServerObjectKind};
 use callboard_validator::finding::Finding;
 
 use crate::analysis::checkup::Edit;
-use crate::answer::line::restyle;
-use crate::answer::validation::finding_clause;
-use crate::answer::wording::format_role;
+use crate::answer::Statement;
+use crate::answer::phrases::replicas;
+use crate::answer::phrases::validation::finding_clause;
+use crate::answer::phrases::wording::format_role;
 use crate::json::checkup::ProblemV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_host, to_sentence};
-use crate::text::side_effects::{Cure, describe_not_compared};
+use crate::text::side_effects::{Cure, describe_copy_side_effect};
 
 /// The rules on what a failover leaves behind, the most serious first.
 const RULES: [&str; 6] = ["CLU058", "CLU059", "CLU061", "CLU060", "CLU062", "CLU063"];
@@ -35,7 +36,7 @@ pub(super) fn describe_supply(estate: &Estate, replica: ReplicaId) -> String {
     let gaps = Gap::find(estate, replica, Cost::NotWorking);
     if gaps.len() > MAX_STEPS {
         return format!(
-            "give {} those {} one by one",
+            "on {}, create or correct these {}",
             name_replica(&gaps),
             count_with_noun(gaps.len(), "object")
         );
@@ -54,21 +55,10 @@ pub(super) fn add_command_and_price(estate: &Estate, edits: &[Edit], described: 
     if let ([only], [_]) = (&gaps[..], edits) {
         described.command = Cure::of(only).command;
     }
-    for price in gaps.iter().filter_map(describe_price) {
+    for price in gaps.iter().filter_map(describe_copy_side_effect).map(str::to_owned) {
         if !described.price.contains(&price) {
             described.price.push(price);
         }
-    }
-}
-
-fn describe_price(gap: &Gap) -> Option<String> {
-    match (gap.kind, gap.difference) {
-        // dbatools keeps the SID by itself.
-        (ServerObjectKind::Login, Difference::Missing) => None,
-        (ServerObjectKind::Job, Difference::Missing) => {
-            Some("a job is copied disabled, and must be enabled after a failover".to_owned())
-        }
-        _ => Cure::of(gap).caution.map(restyle),
     }
 }
 
@@ -87,7 +77,7 @@ pub(super) fn describe_warnings(warnings: &[&Finding]) -> Vec<String> {
 }
 
 /// Says which kinds of object were not read on every replica.
-pub(super) fn describe_unread(estate: &Estate) -> Option<String> {
+pub(super) fn describe_unread(estate: &Estate) -> Option<Statement> {
     let is_unread = |kind: &ServerObjectKind| {
         estate.availability_groups.iter().any(|group| {
             group.replicas.len() > 1
@@ -96,5 +86,5 @@ pub(super) fn describe_unread(estate: &Estate) -> Option<String> {
         })
     };
     let unread: Vec<ServerObjectKind> = ServerObjectKind::all().filter(is_unread).collect();
-    if unread.is_empty() { None } else { Some(to_sentence(&describe_not_compared(&unread))) }
+    if unread.is_empty() { None } else { Some(replicas::not_compared(&unread)) }
 }

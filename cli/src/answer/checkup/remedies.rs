@@ -12,8 +12,8 @@ use callboard_validator::suggestion::{Edit as FileEdit, EstateEdit};
 use super::defects::name_replica;
 use super::other_side;
 use crate::analysis::checkup::{Cure, Edit, Problem, Remedy, Symptom};
-use crate::answer::validation::help_clause;
-use crate::answer::wording::{format_node, format_resource, format_resources, format_role};
+use crate::answer::phrases::validation::help_clause;
+use crate::answer::phrases::wording::{format_node, format_resource, format_resources, format_role};
 use crate::json::checkup::{ProblemV1, RemedyV1};
 use crate::text::phrases::{display_host, quoted_name, rough_duration};
 use crate::text::tsql;
@@ -43,14 +43,14 @@ pub(super) fn describe(estate: &Estate, problem: &Problem, described: &mut Probl
             other_side::add_command_and_price(estate, &cure.edits, described);
         }
         Remedy::Witness => {
-            let step = "set up a file share or cloud witness outside the servers and sites of the cluster";
+            let step = "add a file share or cloud witness outside the cluster's servers and sites";
             described.fix = vec![step.to_owned()];
             described.result = Some("the cluster then keeps quorum".to_owned());
         }
         Remedy::NotFound => described.fix = vec![describe_open_question(estate, problem)],
         Remedy::NotSought => {
             described.fix =
-                vec!["fix the others, and ask again: the search for cures reached its limit".to_owned()];
+                vec!["fix the others and run this again: the search for fixes reached its limit".to_owned()];
         }
     }
 }
@@ -58,9 +58,9 @@ pub(super) fn describe(estate: &Estate, problem: &Problem, described: &mut Probl
 fn describe_result(estate: &Estate, lead: &Symptom, cure: &Cure) -> String {
     let result = match lead {
         Symptom::Finding(finding) => {
-            format!("the {} is gone, and no loss of a server ends worse", finding.severity.name())
+            format!("this clears the {} and makes no failover worse", finding.severity.name())
         }
-        Symptom::BrokenPromise(_) => "the promise is then kept".to_owned(),
+        Symptom::BrokenPromise(_) => "the recovery objective is then met".to_owned(),
         Symptom::UnfitTarget(target) => {
             format!("{} can then run {}", format_node(estate, target.node), format_role(estate, target.role))
         }
@@ -74,14 +74,14 @@ fn describe_result(estate: &Estate, lead: &Symptom, cure: &Cure) -> String {
             }
             (HarmedObject::Role(role), None) => format!("{} then works again", format_role(estate, role)),
             (HarmedObject::Cluster, _) => "the cluster then keeps quorum".to_owned(),
-            _ => "that harm is then gone".to_owned(),
+            _ => "this resolves it".to_owned(),
         },
         Symptom::Incomplete(incomplete) => {
             format!("{} then works there", format_role(estate, incomplete.role))
         }
-        Symptom::Defect(_) | Symptom::Unsupported(..) => "that is then gone".to_owned(),
+        Symptom::Defect(_) | Symptom::Unsupported(..) => "this resolves it".to_owned(),
     };
-    if cure.is_in_doubt { format!("{result}, as far as the facts are known") } else { result }
+    if cure.is_in_doubt { format!("{result}, based on the facts collected so far") } else { result }
 }
 
 /// `all` are the edits of the cure, so that those of one node's ownership share a sentence.
@@ -100,7 +100,7 @@ fn describe_edit(estate: &Estate, edit: &Edit, all: &[Edit]) -> String {
                 Edit::AllowOwner(resource, other) if other == owner => Some(resource),
                 _ => None,
             });
-            format!("let {} own {}", node(owner), format_resources(estate, resources))
+            format!("add {} as a possible owner of {}", node(owner), format_resources(estate, resources))
         }
         Edit::ResetOwners(group) => format!(
             "leave the possible owners of {} to SQL Server, which sets them when a failover mode is set",
@@ -139,7 +139,7 @@ fn describe_edit(estate: &Estate, edit: &Edit, all: &[Edit]) -> String {
         Edit::Vote(voter) => format!("give {} a vote", node(voter)),
         Edit::Supply(replica) => other_side::describe_supply(estate, *replica),
         Edit::DynamicQuorum => "turn dynamic quorum on".to_owned(),
-        Edit::NodeAndDiskMajority => "let the nodes vote beside the witness disk".to_owned(),
+        Edit::NodeAndDiskMajority => "change the quorum to node and disk majority".to_owned(),
     }
 }
 
@@ -149,8 +149,8 @@ fn describe_price(estate: &Estate, edit: &Edit) -> Option<String> {
         Edit::AllowOwner(disk, node) if is_disk(disk) => {
             format!("the storage must be attached to {}", format_node(estate, *node))
         }
-        Edit::Synchronous(_) => "commits wait for the secondary, and get slower".to_owned(),
-        Edit::RequiredSecondaries(..) => "a commit is then sure of fewer copies".to_owned(),
+        Edit::Synchronous(_) => "commit latency rises, because commits wait for the secondary".to_owned(),
+        Edit::RequiredSecondaries(..) => "commits are guaranteed on fewer replicas".to_owned(),
         Edit::RestartAndFailOver(_) => "its failure can then interrupt the whole role".to_owned(),
         Edit::RelaxAntiAffinity => "roles that are kept apart can then share a server".to_owned(),
         Edit::Vote(_) if edit.is_decision(estate) => {
@@ -165,21 +165,21 @@ fn describe_open_question(estate: &Estate, problem: &Problem) -> String {
     let help = problem.symptoms.iter().filter_map(Symptom::finding).find_map(help_clause);
     let harm = match problem.lead() {
         Symptom::Harm(Action::SiteLoss(_), harm) if harm.victim == HarmedObject::Cluster => {
-            return "decide whether the other site must take over by itself. If so, give both sites the \
-                    same number of votes, with a witness in a third place; if not, acknowledge CLU007"
+            return "decide whether the other site must take over automatically; if so, give both sites the \
+                    same number of votes, with a witness in a third site; if not, acknowledge CLU007"
                 .to_owned();
         }
         Symptom::Harm(_, harm) => Some(harm),
         Symptom::BrokenPromise(_) => {
-            return "no setting was found that keeps the promise. Change the design or the promise; \
-                    `callboard sweep` shows how it breaks"
+            return "no setting meets the recovery objective, so change the design or the objective; \
+                    `callboard sweep` shows the failing cases"
                 .to_owned();
         }
         Symptom::UnfitTarget(UnfitTarget { node, obstacle, .. }) => {
             let node = format_node(estate, *node);
             return match obstacle {
                 Obstacle::Replica(_, Unfitness::NoListenerAddress) => {
-                    format!("choose an address for the listener in the subnet of {node}")
+                    format!("add a listener IP address in the subnet of {node}")
                 }
                 Obstacle::Replica(..) => help.unwrap_or(format!("allow the role's resources on {node}")),
                 Obstacle::ResourceFails(_)
@@ -198,18 +198,18 @@ fn describe_open_question(estate: &Estate, problem: &Problem) -> String {
             Some("choose one of the fixes that `callboard hop` simulates".to_owned())
         }
         (HarmedObject::Cluster, _) => {
-            Some("add a server, so that most votes outlast any one failure".to_owned())
+            Some("add a server, so that quorum survives any single failure".to_owned())
         }
         (_, Damage::Outage(Some(cause))) => describe_need(estate, cause),
         _ => None,
     });
     of_harm.or(help).unwrap_or_else(|| {
-        "no setting was found that cures it; `callboard what-if` shows the cause".to_owned()
+        "no setting was found that fixes it; `callboard what-if` shows the cause".to_owned()
     })
 }
 
 fn describe_need(estate: &Estate, cause: &OfflineCause) -> Option<String> {
-    let address = |node: &str| format!("choose an address for the role in the subnet of {node}");
+    let address = |node: &str| format!("add an IP address for the role in the subnet of {node}");
     match cause {
         OfflineCause::NoAddressInSubnet(node) => Some(address(&format_node(estate, *node))),
         OfflineCause::OutOfReach(_) => {
@@ -225,7 +225,7 @@ fn describe_need(estate: &Estate, cause: &OfflineCause) -> Option<String> {
                 }
                 Some(one) if one.obstacle == FailoverObstacle::OlderRelease => {
                     format!(
-                        "upgrade {} to the release of the primary",
+                        "upgrade {} to the primary's version",
                         display_host(&estate.replicas[one.replica].server_name)
                     )
                 }

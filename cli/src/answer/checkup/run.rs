@@ -1,115 +1,78 @@
-//! Adds to the answer about a run the problems of its estate that have a part in it.
+//! Adds the problems of an estate to the answer about a run, each according to its part in that run.
 
-use std::collections::BTreeSet;
-
-use callboard_sim::model::estate::Estate;
-use callboard_sim::verdict::diagnosis::Defect;
-use callboard_sim::verdict::{Assessment, HarmedObject};
-
-use super::{add_advice, add_defects, add_mistakes, advise_fix_plan, describe_problems, lines};
-use crate::analysis::checkup::{Checkup, Problem, Symptom};
-use crate::answer::{Answer, Priority};
-use crate::json::checkup::ProblemV1;
-use crate::json::parts::{CommandV1, LabelV1};
+use super::statements::{self, BROKEN_NOW};
+use super::{MAX_LISTED, describe_problem, describe_problems};
+use crate::analysis::checkup::attribution::{HarmKey, Involvement, RunHarms};
+use crate::analysis::checkup::{Checkup, Problem};
+use crate::answer::{Answer, Priority, Statement, Subject};
+use crate::json::checkup::{ProblemV1, RemedyV1};
+use crate::json::parts::LabelV1;
 use crate::text::count_with_noun;
-use crate::text::phrases::{quote_argument, singular_or_plural};
+use crate::text::phrases::quote_argument;
 
-/// What a run harms in any random outcome. The model of a checkup can number its objects differently, so roles
-/// go by name.
-struct Harmed<'a> {
-    roles: BTreeSet<&'a str>,
-    has_cluster_stop: bool,
-    has_refusal: bool,
-}
-
-/// `estate` is that of the run.
-pub(in crate::answer) fn add_to_run(
-    answer: &mut Answer,
-    path: &str,
-    checkup: &Checkup,
-    estate: &Estate,
-    assessment: &Assessment,
-) {
-    let problems = describe_problems(checkup, &[]);
+pub(crate) fn add_to_run(answer: &mut Answer, path: &str, checkup: &Checkup, harms: &RunHarms) {
     if checkup.problems.is_empty() {
         return;
     }
-    let harmed = Harmed::of(estate, assessment);
-    let described = checkup.problems.iter().zip(problems.broken_now.iter().chain(&problems.mistakes));
-    let mut defects: Vec<ProblemV1> = Vec::new();
-    let mut shown: Vec<&ProblemV1> = Vec::new();
-    for (problem, words) in described {
-        match problem.lead() {
-            // The run has sentences of its own on these, which tell what has become of them.
-            Symptom::Defect(Defect::NoQuorum | Defect::Offline(..) | Defect::WrongConfiguration(..)) => {}
-            Symptom::Defect(_) => defects.push(words.clone()),
-            _ if harmed.includes(&checkup.exam.estate, problem) => shown.push(words),
-            _ => {}
+    let mut causes = Vec::new();
+    let mut warnings = Vec::new();
+    let mut unrelated = 0;
+    let mut is_fix_next = false;
+    for problem in &checkup.problems {
+        let words = || describe_problem(&checkup.exam, problem);
+        let warning = |lead: &str, text: &str| Statement::new(LabelV1::Warning, format!("{lead}{text}"));
+        match harms.involvement(&checkup.exam.estate, problem) {
+            Involvement::Cause(caused) => {
+                let words = words();
+                if causes.len() < MAX_LISTED {
+                    withdraw_shallower(answer, problem, &words, &caused);
+                }
+                is_fix_next |= words.remedy == RemedyV1::Change;
+                causes.push(statements::as_cause(&words));
+            }
+            Involvement::Complication => warnings.push(vec![warning("a separate problem: ", &words().text)]),
+            Involvement::AlreadyBroken => warnings.push(vec![warning(BROKEN_NOW, &words().text)]),
+            Involvement::ReportedByRun => {}
+            Involvement::Unrelated => unrelated += 1,
         }
     }
-    add_defects(answer, &defects);
-    add_mistakes(answer, &count_with_noun(shown.len(), "mistake"), &shown);
-    if shown.iter().any(|one| one.result.is_some()) {
-        answer.drop_untried_changes();
+    let has_more = unrelated > 0 || !warnings.is_empty();
+    answer.add_first(MAX_LISTED, causes);
+    answer.add_first(MAX_LISTED, warnings);
+    if unrelated > 0 {
+        let count = count_with_noun(unrelated, "more problem");
+        answer.state(LabelV1::Note, [format!("the cluster has {count}, unrelated to this result")]);
     }
-    add_advice(answer, "", shown.iter().copied());
-    lines::show_in_short(answer, "broken now: ", &defects);
-    // A mistake is the deeper cause, so it replaces that of the run, unless a harm would be left without one.
-    if shown.iter().filter(|one| one.cause.is_some()).count() >= harmed.roles.len().max(1) {
-        answer.layout.hide(|line| line.label == LabelV1::Cause);
+    if is_fix_next {
+        statements::suggest_fix_plan(answer, Priority::Fix, path);
+    } else if has_more {
+        answer.suggest(
+            Priority::Advice,
+            "see all problems and their fixes",
+            format!("report {}", quote_argument(path)),
+        );
     }
-    lines::show_as_causes(answer, shown.iter().copied());
-    let others = problems.mistakes.len() - shown.len();
-    if others > 0 {
-        answer.note(format!(
-            "The setup has {} that {} no part in this.",
-            count_with_noun(others, if shown.is_empty() { "mistake" } else { "more mistake" }),
-            singular_or_plural(others, "has", "have")
-        ));
-    }
-    if problems.has_cure() {
-        let purpose = if shown.is_empty() { "Plan the cure" } else { "Plan it" };
-        let priority = if shown.is_empty() { Priority::Look } else { Priority::Fix };
-        advise_fix_plan(answer, priority, purpose, path);
-    } else if others > 0 {
-        let report = CommandV1::callboard(format!("report {}", quote_argument(path)));
-        answer.advise_command(Priority::Look, "See what is wrong", report);
-    }
-    answer.problems = Some(problems);
+    answer.problems = Some(describe_problems(checkup, &[]));
 }
 
-impl<'a> Harmed<'a> {
-    fn of(estate: &'a Estate, assessment: &Assessment) -> Harmed<'a> {
-        let mut objects = assessment.effects.harmed_objects(estate);
-        if let Some(chance) = &assessment.deciding_random_choice {
-            objects.extend(chance.harmful_outcome_effects.iter().flat_map(|one| one.harmed_objects(estate)));
+/// Takes back what the run alone says about these harms, where the problem has a deeper cause or a tried fix.
+fn withdraw_shallower(answer: &mut Answer, problem: &Problem, words: &ProblemV1, caused: &[HarmKey]) {
+    for harm in caused {
+        let subject = match harm {
+            HarmKey::QuorumLoss(_) => Subject::Quorum,
+            HarmKey::Outage(role, _) => Subject::Outage(role.clone()),
+            HarmKey::WrongConfiguration(service) => Subject::Configuration(service.clone()),
+            HarmKey::NotWorking { .. } | HarmKey::BrokenChain(_) | HarmKey::RefusedClient => continue,
+        };
+        if words.cause.is_some() {
+            answer.withdraw(LabelV1::Cause, &subject);
         }
-        let has_cluster_stop = objects.contains(&HarmedObject::Cluster);
-        let roles = objects.iter().filter_map(|object| match object {
-            // Without quorum every role is offline, whatever else is wrong with it.
-            HarmedObject::Role(role) | HarmedObject::CommittedData(role) if !has_cluster_stop => {
-                Some(estate.groups[*role].name.as_str())
-            }
-            _ => None,
-        });
-        let has_refusal = objects.iter().any(|object| matches!(object, HarmedObject::Client(_)));
-        let mut roles: BTreeSet<&str> = roles.collect();
-        // A recovery needs the replicas, so one that can't take over matters whenever their group is down.
-        if has_cluster_stop {
-            let groups = estate.availability_groups.iter().map(|one| estate.resources[one.resource].group);
-            roles.extend(groups.map(|role| estate.groups[role].name.as_str()));
-        }
-        Harmed { roles, has_cluster_stop, has_refusal }
+        answer.withdraw(LabelV1::Fix, &subject);
     }
-
-    fn includes(&self, estate: &Estate, problem: &Problem) -> bool {
-        match problem.lead().victim(estate) {
-            Some(HarmedObject::Cluster) => self.has_cluster_stop,
-            Some(HarmedObject::Role(role) | HarmedObject::CommittedData(role)) => {
-                self.roles.contains(estate.groups[role].name.as_str())
-            }
-            Some(HarmedObject::Client(_)) => self.has_refusal,
-            Some(HarmedObject::FailedCommand) | None => false,
-        }
+    if words.result.is_some() {
+        answer.withdraw(LabelV1::Fix, &Subject::Outage(words.role.clone().unwrap_or_default()));
+    }
+    if words.command.is_some() {
+        problem.lead().gaps().iter().for_each(|gap| answer.withdraw(LabelV1::ToDo, &Subject::of_gap(gap)));
     }
 }

@@ -7,8 +7,8 @@ use callboard_sim::model::time::Millis;
 use callboard_sim::trade_off::TradeOffMeasurements;
 
 use self::table::Column;
-use super::wording::{format_access_verdict, simulation_disclaimer};
-use super::{Answer, Headline, Urgency, Weight};
+use super::phrases::wording::{format_access_verdict, simulation_disclaimer};
+use super::{Answer, Headline, OldWeight, Urgency};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::comparison::{CellV1, ComparisonV1, ValuePerEstateV1, ValueV1};
 use crate::json::parts::{CommandV1, ToneV1};
@@ -63,14 +63,14 @@ pub(crate) fn comparison_answer(
         let strengths = join_list(won.map(|(_, (_, strength))| strength.to_owned()), "and");
         let strengths = if strengths.is_empty() { "nothing in this table is better" } else { &strengths };
         let name = quoted_name(&estate.name);
-        answer.say(Weight::Headline, [format!("With SSIS {place} ({name}), {strengths}.")]);
+        answer.say(OldWeight::Headline, [format!("With SSIS {place} ({name}), {strengths}.")]);
         answer.table.columns.push(heading.to_owned());
     }
     answer.notes(result.notes.iter().map(|note| format!("Note: {note}")));
     let AnswerV1 { mut sentences, to_do, .. } = problems.finish();
     let validations =
         result.estates.named().map(|(_, estate)| format!("validate {}", quote_argument(&estate.path)));
-    answer.layout.expect_commands(validations.map(CommandV1::callboard));
+    answer.expect_commands(validations.map(CommandV1::callboard));
     // The estates are variants of one cluster, so they tend to share a problem.
     sentences.dedup();
     answer.notes(sentences);

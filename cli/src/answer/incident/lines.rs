@@ -4,9 +4,8 @@ use callboard_validator::logs::{Cause, MentionedNames};
 
 use super::advice::IncidentAdvice;
 use super::tables::{LogTables, MAX_LISTED_ROWS, incidents_in_full};
-use crate::answer::line::restyle;
 use crate::answer::message::format_title;
-use crate::answer::{Answer, Headline, Priority};
+use crate::answer::{Answer, Headline, Priority, restyle};
 use crate::json::incident::{IncidentV1, LogAnalysisV1};
 use crate::json::parts::{CommandV1, LabelV1, LineV1, PartsV1, ToneV1};
 use crate::reference::messages::Entry;
@@ -45,10 +44,10 @@ pub(crate) fn cause_parts(cause: Cause) -> PartsV1 {
     let mut answer = Answer::default();
     answer.head(Headline::new(ToneV1::Neutral, "KNOWN").saying(format!("{} · {meaning}", cause.name())));
     answer.show(LineV1::new(LabelV1::Unknown, advice.open_question));
-    answer.layout.show_together(
+    answer.show_together(
         advice.simulation_arguments.map(|words| rehearsal_line(&format!("callboard {words}"))),
     );
-    answer.layout.propose(Priority::Proceed, LineV1::next(advice.recommended_action));
+    answer.propose(Priority::Proceed, LineV1::next(advice.recommended_action));
     answer.basis = "From callboard's list of causes in logs; nothing was read from your cluster.".to_owned();
     answer.finish().parts
 }
@@ -83,9 +82,9 @@ pub(crate) fn log_parts(
                 answer.show(LineV1::new(LabelV1::Note, format!("-v also shows {count} without a move")));
             }
             let list = is_several.then(|| tables.incident_list(&others, limit));
-            answer.layout.tables = Some([timeline].into_iter().chain(list).collect());
+            answer.tables = Some([timeline].into_iter().chain(list).collect());
             if logs.history.len() > usize::from(!is_several) {
-                answer.layout.overview = Some(tables.history(&logs.history, limits.history));
+                answer.overview = Some(tables.history(&logs.history, limits.history));
             }
         }
         None => {
@@ -103,20 +102,18 @@ pub(crate) fn log_parts(
                     "the lines report other trouble; the table has the first of each kind",
                 ));
                 answer.table = tables.warnings(&logs.warnings, limits.history);
-                answer
-                    .layout
-                    .show_together(logs.clock.iter().map(|clock| LineV1::new(LabelV1::Time, &clock.name)));
+                answer.show_together(logs.clock.iter().map(|clock| LineV1::new(LabelV1::Time, &clock.name)));
             }
             let next =
                 LineV1::next("give `callboard explain` the logs of all nodes, for the time of the trouble");
-            answer.layout.propose(Priority::Look, next);
+            answer.propose(Priority::Look, next);
         }
     }
     if let Some((entry, log)) = known {
         let title = LineV1::verbatim(LabelV1::Message, format_title(entry, log));
         let causes = entry.cause.lines().map(|line| LineV1::new(LabelV1::Cause, line));
         let fixes = entry.fix.lines().map(|line| LineV1::new(LabelV1::Fix, line));
-        answer.layout.show_together([title].into_iter().chain(causes).chain(fixes));
+        answer.show_together([title].into_iter().chain(causes).chain(fixes));
     }
     for note in logs.notes.iter().filter(|note| !logs.conversions.contains(note)) {
         let label = if logs.unsettled.contains(note) { LabelV1::Unknown } else { LabelV1::Note };
@@ -156,16 +153,14 @@ fn show_incident(answer: &mut Answer, incident: &IncidentV1, is_one_of_several: 
     let when =
         if is_one_of_several { format!("at {}, ", incident.position().time_of_day) } else { String::new() };
     let effects = incident.effects.iter().map(|effect| format!("{when}{}", restyle(effect)));
-    answer.layout.show_together(effects.map(|effect| LineV1::verbatim(LabelV1::Effect, effect)));
-    answer
-        .layout
-        .show_together(incident.cannot_tell.iter().map(|question| LineV1::new(LabelV1::Unknown, question)));
-    answer.layout.show_together(incident.late_report.iter().map(|late| LineV1::new(LabelV1::Note, late)));
+    answer.show_together(effects.map(|effect| LineV1::verbatim(LabelV1::Effect, effect)));
+    answer.show_together(incident.cannot_tell.iter().map(|question| LineV1::new(LabelV1::Unknown, question)));
+    answer.show_together(incident.late_report.iter().map(|late| LineV1::new(LabelV1::Note, late)));
     answer.show(LineV1::new(LabelV1::Time, &incident.date));
-    answer.layout.propose(Priority::Proceed, LineV1::next(&incident.to_do));
+    answer.propose(Priority::Proceed, LineV1::next(&incident.to_do));
     if let Some(command) = &incident.rehearse {
         let rehearsal = rehearsal_line(command);
         let caveat = incident.rehearsal_caveat.map(|caveat| LineV1::new(LabelV1::Note, caveat));
-        answer.layout.show_together([rehearsal].into_iter().chain(caveat));
+        answer.show_together([rehearsal].into_iter().chain(caveat));
     }
 }

@@ -10,8 +10,8 @@ use jiff::Timestamp;
 
 use super::stored;
 use crate::analysis::checkup::Checkup;
-use crate::answer::PlanPlace;
 use crate::answer::plan::Remaining;
+use crate::answer::plan::lines::PlanPlace;
 use crate::commands::options::files::prepare_output_file;
 use crate::commands::options::output_name::save_result;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};

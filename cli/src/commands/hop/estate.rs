@@ -18,7 +18,7 @@ use clap::ValueEnum;
 use super::KdcOption;
 use super::domain_change::DomainChange;
 use super::selection::HopFilter;
-use crate::answer::{self, Answer, Weight};
+use crate::answer::{self, Answer, OldWeight};
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::commands::read_estate_cluster_optional;
 use crate::error::Error;
@@ -159,7 +159,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
             HopsV1::of(&earlier, args.mode.0, &simulate_store_access(&earlier, &filter, args, &name)?);
         answer.say_as(
             LabelV1::Result,
-            Weight::Lead,
+            OldWeight::Lead,
             [answer::hops::describe_lost_access(&change, &before, &hops)],
         );
     }
@@ -246,9 +246,9 @@ fn build_chain_answer(
 /// count only for SSIS package stores; for chains of service calls, only validation errors do.
 fn add_estate_problems(answer: &mut Answer, name: &str, estate: &Estate, report: &Report, has_stores: bool) {
     if has_stores {
-        answer::add_problems_of_estate(answer, name, estate, report);
+        answer::phrases::existing_problems::add_problems_of_estate(answer, name, estate, report);
     } else {
-        answer::add_errors_of_estate(answer, name, estate, report);
+        answer::phrases::existing_problems::add_errors_of_estate(answer, name, estate, report);
     }
 }
 

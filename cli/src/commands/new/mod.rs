@@ -15,7 +15,7 @@ use clap::Subcommand;
 
 use self::draft::Draft;
 use super::example::write_new_file;
-use crate::answer::{Answer, Headline, Priority, Weight};
+use crate::answer::{Answer, Headline, OldWeight, Priority};
 use crate::disk::{STANDARD_INPUT, portable_file_name};
 use crate::error::Error;
 use crate::exit::Exit;
@@ -96,9 +96,9 @@ fn invalid(what: &'static str, help: &str) -> Error {
 }
 
 fn print_answer(draft: Draft, purpose: &str, next: CommandV1, io: &mut Io<'_>) -> Result<(), Error> {
-    let mut answer = Answer::new(to_sentence(&draft.summary));
+    let mut answer = Answer::of_sentence(to_sentence(&draft.summary));
     answer.head(Headline::new(ToneV1::Neutral, "DESCRIBED"));
-    answer.say_as(LabelV1::Assumed, Weight::Note, draft.assumed);
+    answer.say_as(LabelV1::Assumed, OldWeight::Note, draft.assumed);
     draft.unknown.into_iter().for_each(|fact| answer.lacks(fact));
     answer.advise_command(Priority::Proceed, purpose, next);
     answer.basis = "Made from your answers; nothing was read from your servers.".to_owned();

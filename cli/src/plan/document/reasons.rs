@@ -617,9 +617,11 @@ fn describe_plan_warning(caution: &PlanWarning) -> SafetyCheckProblemV1 {
             );
             safety_problem_at_step(*step, "failover-detour", &[group, target, passed_over], text)
         }
-        PlanWarning::CoordinatorLost(lost) => {
-            plan_wide_safety_problem("msdtc-lost", &[&lost.name], describe_lost_coordinator(lost))
-        }
+        PlanWarning::CoordinatorLost(lost) => plan_wide_safety_problem(
+            "msdtc-lost",
+            &[&lost.name],
+            to_sentence(&describe_lost_coordinator(lost)),
+        ),
         PlanWarning::NoCheckpointCmdlets(version) => plan_wide_safety_problem(
             "no-cmdlets",
             &[],

@@ -1,0 +1,243 @@
+//! The recovery, the downtime and the data loss of each single failure, with like failures folded.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use callboard_sim::decisions::availability::AvailabilityGroupView;
+use callboard_sim::model::availability_group::DataLoss;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::{NodeId, ReplicaId, ResourceId};
+use callboard_sim::model::scenario::Scenario;
+use callboard_sim::model::time::Millis;
+use callboard_sim::model::verb::Action;
+use callboard_sim::verdict::OfflineCause;
+use callboard_sim::verdict::availability::AvailabilityGroupDowntime;
+use callboard_sim::verdict::diagnosis::{Consequence, Damage, Loss, lost_nodes};
+use callboard_sim::verdict::survival::{
+    Component, ComponentKind, Survives, is_power_loss, worst_damage_and_outage,
+};
+use callboard_sim::verdict::trial::Harm;
+use callboard_sim::world::World;
+
+use super::checkup::Exam;
+use super::sweep::SweepResult;
+
+/// The way in which service returns after a failure, from the best to the worst.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum RecoveryMode {
+    Automatic,
+    /// The cluster gives up at first, and succeeds at a later retry.
+    AtRetry,
+    Unknown,
+    /// A random choice of the cluster decides whether somebody must act.
+    ManualByChance,
+    Manual,
+    /// Unless the fault is repaired, only a forced failover to this node helps.
+    ForcedFailover(NodeId),
+    /// A role comes back Online, but clients cannot use it.
+    NotWorking,
+}
+
+/// The data that a failure puts at risk.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum DataRisk {
+    OfFailover(DataLoss),
+    /// The only usable copy is gone, unless the fault can be repaired.
+    SinceBackup,
+}
+
+/// Failures that end alike.
+pub(crate) struct FailureRow<'a, T> {
+    /// The lost servers, sites and witness, in the model of the exam.
+    pub(crate) losses: Vec<&'a Action>,
+    /// The other components, in the model of the sweep. A row has either these or `losses`.
+    pub(crate) components: Vec<&'a Component<'a, T>>,
+    pub(crate) recovery: RecoveryMode,
+    /// The longest outage that ends by itself.
+    pub(crate) downtime: Millis,
+    pub(crate) data: DataRisk,
+}
+
+/// The failures that can share a row, in the order of the table.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Scope {
+    Losses,
+    OneKind(ComponentKind),
+    AnyKind,
+}
+
+/// Lists the single failures: the losses of servers and sites first, and the worst first among those.
+/// `is_data_uncertain` says that facts are missing without which a loss of data cannot be ruled out.
+pub(crate) fn list<'a, T>(
+    exam: &'a Exam,
+    sweep: &SweepResult,
+    components: &'a [Component<'a, T>],
+    is_data_uncertain: bool,
+) -> Vec<FailureRow<'a, T>> {
+    let estate = &sweep.vocabulary.estate;
+    let risks = Risks { sweep, stranding: stranding_faults(sweep), is_uncertain: is_data_uncertain };
+    let mut rows = BTreeMap::new();
+    let mut add = |scope, mut new: FailureRow<'a, T>| {
+        let key = (scope, Reverse(new.recovery), Reverse(new.data));
+        let empty = FailureRow { losses: Vec::new(), components: Vec::new(), ..new };
+        let row: &mut FailureRow<'a, T> = rows.entry(key).or_insert(empty);
+        row.losses.append(&mut new.losses);
+        row.components.append(&mut new.components);
+        row.downtime = row.downtime.max(new.downtime);
+    };
+    for loss in exam.diagnosis.losses_now() {
+        let is_own = |fault: &Action| is_same_loss((estate, fault), (&exam.estate, &loss.fault));
+        let own = components.iter().filter(|part| faults_of(part).any(is_own));
+        let swept = own.flat_map(|part| &part.cases).map(|case| worst_damage_and_outage(&case.damage));
+        let passing = swept.filter(|(harm, _)| *harm == Some(Harm::Outage)).map(|(_, time)| time);
+        let downtime =
+            passing.chain(loss.outages.iter().filter_map(|hit| hit.offline)).max().unwrap_or_default();
+        let (recovery, data) = risks.judge(recovery_of_loss(loss), &is_own);
+        add(
+            Scope::Losses,
+            FailureRow { losses: vec![&loss.fault], components: Vec::new(), recovery, downtime, data },
+        );
+    }
+    for part in components {
+        let (harm, downtime) = worst_damage_and_outage(&part.damage);
+        let worst = part.cases[0].fault;
+        // A server has its row already, unless it has a fault that ends worse than its loss.
+        let is_covered = is_power_loss(worst)
+            || *worst == Action::WitnessLoss
+            || part.kind.is_server_or_site() && !harm.is_some_and(Harm::lasts);
+        if is_covered || part.is_helper(estate) && part.kind != ComponentKind::Disk {
+            continue;
+        }
+        let is_own = |fault: &Action| faults_of(part).any(|own| own == fault);
+        let (recovery, mut data) = risks.judge(recovery_of_component(part.survives, harm), &is_own);
+        if part.kind == ComponentKind::Disk && recovery == RecoveryMode::Manual {
+            data = DataRisk::SinceBackup;
+        }
+        let needs_person = matches!(recovery, RecoveryMode::Manual | RecoveryMode::ForcedFailover(_));
+        let scope = if needs_person { Scope::OneKind(part.kind) } else { Scope::AnyKind };
+        add(scope, FailureRow { losses: Vec::new(), components: vec![part], recovery, downtime, data });
+    }
+    rows.into_values().collect()
+}
+
+fn faults_of<'a, T>(part: &'a Component<'a, T>) -> impl Iterator<Item = &'a Action> {
+    part.cases.iter().map(|case| case.fault).chain(part.interrupting_faults.iter().map(|(fault, _)| *fault))
+}
+
+/// Compares by name, because two models of an estate can number their objects differently.
+fn is_same_loss((this, one): (&Estate, &Action), (that, other): (&Estate, &Action)) -> bool {
+    match (one, other) {
+        (Action::NodePowerOff(a), Action::NodePowerOff(b)) => {
+            this.cluster.nodes[*a].name == that.cluster.nodes[*b].name
+        }
+        (Action::SiteLoss(a), Action::SiteLoss(b)) => {
+            this.cluster.sites[*a].name == that.cluster.sites[*b].name
+        }
+        _ => matches!((one, other), (Action::WitnessLoss, Action::WitnessLoss)),
+    }
+}
+
+fn recovery_of_loss(loss: &Loss) -> RecoveryMode {
+    let is_outage = |harm: &&Consequence| match &harm.damage {
+        Damage::Outage(cause) => !matches!(cause, Some(OfflineCause::OutOfReach(_))),
+        other => matches!(other, Damage::DataLoss),
+    };
+    let outages: Vec<&Consequence> = loss.consequences.iter().filter(is_outage).collect();
+    if outages.iter().any(|harm| !harm.is_by_chance) {
+        RecoveryMode::Manual
+    } else if outages.len() < loss.consequences.len() {
+        RecoveryMode::NotWorking
+    } else if !outages.is_empty() {
+        RecoveryMode::ManualByChance
+    } else if loss.doubt.is_some() {
+        RecoveryMode::Unknown
+    } else {
+        RecoveryMode::Automatic
+    }
+}
+
+fn recovery_of_component(survives: Survives, harm: Option<Harm>) -> RecoveryMode {
+    match (survives, harm) {
+        (Survives::Unknown, _) => RecoveryMode::Unknown,
+        (_, Some(Harm::Offline | Harm::DataLoss)) => RecoveryMode::Manual,
+        (_, Some(Harm::UntilRetry)) => RecoveryMode::AtRetry,
+        (Survives::Wrong | Survives::No, _) | (_, Some(Harm::WrongConfiguration)) => RecoveryMode::NotWorking,
+        (Survives::Yes, _) => RecoveryMode::Automatic,
+    }
+}
+
+/// The results of a sweep for the data of availability groups.
+struct Risks<'a> {
+    sweep: &'a SweepResult,
+    stranding: Vec<(ResourceId, &'a Action)>,
+    is_uncertain: bool,
+}
+
+impl Risks<'_> {
+    /// Returns the data at risk in the faults that `is_own` accepts, and the recovery that follows from it.
+    fn judge(&self, recovery: RecoveryMode, is_own: &dyn Fn(&Action) -> bool) -> (RecoveryMode, DataRisk) {
+        if self.stranding.iter().any(|(_, fault)| is_own(fault)) {
+            return (recovery, DataRisk::SinceBackup);
+        }
+        let downtimes = self.sweep.availability_groups.downtimes.iter();
+        let worst = downtimes.filter(|one| single_faults(one).any(is_own)).max_by_key(|one| one.data_loss);
+        let has_groups = self.sweep.vocabulary.estate.resources.iter().any(|one| one.is_availability_group());
+        let is_open = self.is_uncertain || has_groups && recovery == RecoveryMode::Unknown;
+        let least = if is_open { DataLoss::Unknown } else { DataLoss::None };
+        let loss = worst.map_or(least, |one| one.data_loss.max(least));
+        let recovery = match (recovery, loss, worst.and_then(|one| one.required_failover)) {
+            (RecoveryMode::Manual, DataLoss::Possible { .. }, Some(failover)) => {
+                RecoveryMode::ForcedFailover(failover.new_primary_node)
+            }
+            _ => recovery,
+        };
+        (recovery, DataRisk::OfFailover(loss))
+    }
+}
+
+fn single_faults(downtime: &AvailabilityGroupDowntime) -> impl Iterator<Item = &Action> {
+    downtime.fault_sequences.iter().filter(|one| one.faults.len() == 1).map(|one| &one.faults[0])
+}
+
+/// Lists, by group, the faults that leave it only replicas which can't take over. No failover loses data then,
+/// because there is none, which must not read as good news.
+pub(crate) fn stranding_faults(sweep: &SweepResult) -> Vec<(ResourceId, &Action)> {
+    let estate = &sweep.vocabulary.estate;
+    let downtimes = &sweep.availability_groups.downtimes;
+    if downtimes.is_empty() {
+        return Vec::new();
+    }
+    let world = World::new(&Scenario::without_script(estate.clone()));
+    let mut found = Vec::new();
+    for view in AvailabilityGroupView::all(estate, &world) {
+        let strands = |fault: &&Action| {
+            let lost = lost_nodes(estate, fault);
+            let is_left = |one: &ReplicaId| !estate.replica_nodes(*one).difference(lost).is_empty();
+            let mut left = view.group.replicas.iter().copied().filter(is_left).peekable();
+            left.peek().is_some() && left.all(|one| view.unfitness(one).is_some())
+        };
+        let own = downtimes.iter().filter(|one| one.availability_group == view.group.resource);
+        found.extend(own.flat_map(single_faults).filter(strands).map(|fault| (view.group.resource, fault)));
+    }
+    found
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_failure_that_is_known_to_pass_recovers_automatically() {
+        for (survives, harm, expected) in [
+            (Survives::Yes, None, RecoveryMode::Automatic),
+            (Survives::Yes, Some(Harm::Outage), RecoveryMode::Automatic),
+            (Survives::Unknown, Some(Harm::Outage), RecoveryMode::Unknown),
+            (Survives::No, Some(Harm::Outage), RecoveryMode::NotWorking),
+            (Survives::Wrong, Some(Harm::WrongConfiguration), RecoveryMode::NotWorking),
+            (Survives::No, Some(Harm::UntilRetry), RecoveryMode::AtRetry),
+            (Survives::No, Some(Harm::Offline), RecoveryMode::Manual),
+        ] {
+            assert_eq!(recovery_of_component(survives, harm), expected, "{survives:?}, {harm:?}");
+        }
+    }
+}

@@ -1,0 +1,114 @@
+//! The statements about a problem: what is wrong, why, and its fix.
+
+use super::{MAX_LISTED, fix_command};
+use crate::answer::{Answer, Priority, Statement};
+use crate::json::advice::AdviceV1;
+use crate::json::checkup::{ProblemV1, ProblemsV1, RemedyV1};
+use crate::json::parts::{CommandV1, LabelV1};
+
+pub(super) const BROKEN_NOW: &str = "broken now: ";
+
+/// How much of a problem an answer needs, given what else it says.
+#[derive(Clone, Copy)]
+pub(crate) enum Form {
+    Full,
+    /// The findings of `validate` have the causes and fixes of some problems.
+    BesideFindings,
+    /// The answer has already named the harm.
+    AsCause,
+}
+
+/// Adds the problems of the estate at `path`, with their fixes and the next step.
+pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &ProblemsV1, form: Form) {
+    for (lead, list) in [(BROKEN_NOW, &problems.broken_now), ("", &problems.mistakes)] {
+        let statements = |one: &ProblemV1| match form {
+            Form::AsCause => as_cause(one),
+            Form::BesideFindings if !one.findings.is_empty() => {
+                Vec::from_iter((!one.faults.is_empty()).then(|| summary(LabelV1::Problem, lead, one)))
+            }
+            Form::Full | Form::BesideFindings => in_full(lead, one),
+        };
+        answer.add_first(MAX_LISTED, list.iter().map(statements).collect());
+    }
+    if problems.has_cure() {
+        // What is broken now comes first, and its fix has an earlier claim.
+        let priority = if problems.broken_now.is_empty() { Priority::Fix } else { Priority::Advice };
+        suggest_fix_plan(answer, priority, path);
+    }
+    answer.problems = Some(problems.clone());
+}
+
+pub(super) fn suggest_fix_plan(answer: &mut Answer, priority: Priority, path: &str) {
+    answer.add(Statement::next(priority, "plan the fix").with_commands([fix_command(path)]));
+}
+
+/// Adds the problems that a cluster has after a plan.
+pub(crate) fn add_remaining(answer: &mut Answer, problems: &ProblemsV1) {
+    for (lead, list) in
+        [("broken afterwards", &problems.broken_now), ("a problem afterwards", &problems.mistakes)]
+    {
+        answer.state_first(
+            MAX_LISTED,
+            LabelV1::Warning,
+            list.iter().map(|one| format!("{lead}: {}", one.text)),
+        );
+    }
+    answer.problems = Some(problems.clone());
+}
+
+/// Adds to the answer of a plan what it fixes, and what it leaves to the reader.
+pub(crate) fn add_to_plan(answer: &mut Answer, problems: &ProblemsV1) {
+    let (cured, open): (Vec<_>, Vec<_>) =
+        problems.mistakes.iter().partition(|one| one.remedy == RemedyV1::Change);
+    let cure = |one| vec![summary(LabelV1::Cures, "", one), fix(one).without_advice()];
+    answer.add_first(MAX_LISTED, cured.into_iter().map(cure).collect());
+    answer.add_first(MAX_LISTED, problems.broken_now.iter().map(|one| in_full(BROKEN_NOW, one)).collect());
+    answer.add_first(MAX_LISTED, open.into_iter().map(|one| in_full("not in this plan: ", one)).collect());
+    let doubts = problems.undecided.iter().map(|doubt| vec![Statement::verbatim(LabelV1::Caution, doubt)]);
+    answer.add_first(MAX_LISTED, doubts.collect());
+    if !problems.undecided.is_empty() {
+        answer.add(Statement::to_do("collect the missing facts; `callboard report` lists the commands"));
+    }
+    answer.problems = Some(problems.clone());
+}
+
+fn in_full(lead: &str, one: &ProblemV1) -> Vec<Statement> {
+    let cause = one.cause.iter().map(|cause| Statement::new(LabelV1::Cause, cause));
+    [summary(LabelV1::Problem, lead, one)].into_iter().chain(cause).chain([fix(one)]).collect()
+}
+
+/// Returns the statements of a problem whose harm the answer has already named.
+pub(super) fn as_cause(one: &ProblemV1) -> Vec<Statement> {
+    let cause = one.cause.as_ref().filter(|_| !one.faults.is_empty()).unwrap_or(&one.text);
+    vec![Statement::new(LabelV1::Cause, cause), fix(one)]
+}
+
+fn summary(label: LabelV1, lead: &str, one: &ProblemV1) -> Statement {
+    // A plan of an older version has stored only the whole text.
+    let summary = if one.summary.is_empty() { &one.text } else { &one.summary };
+    Statement::new(label, format!("{lead}{summary}{}", missed_objective(one)))
+}
+
+pub(super) fn missed_objective(one: &ProblemV1) -> &'static str {
+    if one.breaks_promise { "; this misses a recovery objective" } else { "" }
+}
+
+/// Returns the fix of a problem, with its simulated result and its side effects.
+pub(super) fn fix(one: &ProblemV1) -> Statement {
+    if one.fix.is_empty() {
+        return Statement::verbatim(LabelV1::Fix, &one.advice);
+    }
+    let lead = if one.remedy == RemedyV1::Decision { "your decision: " } else { "" };
+    let fix = Statement::new(LabelV1::Fix, format!("{lead}{}", one.fix.join("; then ")))
+        .with_commands(one.command.iter().map(CommandV1::on_server))
+        .with_remarks(one.result.iter().map(|result| format!("{result} (simulated)")))
+        .with_remarks(one.price.iter().map(|price| format!("side effect: {price}")));
+    match one.remedy {
+        // The next step for such a fix is its plan.
+        RemedyV1::Change => fix.simulated(),
+        RemedyV1::Decision => fix.simulated().claiming_next(Priority::Advice),
+        RemedyV1::Other => {
+            fix.not_simulated().with_advice(AdviceV1::default()).claiming_next(Priority::Advice)
+        }
+    }
+}

@@ -1,0 +1,159 @@
+//! Turns missing facts into things to fetch: one for each run of the collector, the query or a command.
+
+use callboard_validator::keys::ExportSource;
+
+use super::Unknown;
+use crate::json::parts::CommandV1;
+use crate::text::count_with_noun;
+use crate::text::phrases::join_list;
+
+/// The most facts without a common source that an answer shows.
+const MAX_SINGLE_FACTS: usize = 3;
+
+/// The way to read a missing fact.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Source {
+    Collector,
+    Query,
+    /// A cmdlet whose output `import` reads. The collector runs it too.
+    Cmdlet(&'static str),
+    /// A command of its own, after the words that say where to run it.
+    Command(&'static str, CommandV1),
+    /// Nothing reads it, or the subject says how.
+    None,
+}
+
+/// One thing to fetch.
+pub(super) struct Errand {
+    pub(super) what: String,
+    pub(super) source: Source,
+}
+
+impl Source {
+    pub(crate) fn of_export(export: ExportSource) -> Source {
+        use ExportSource::*;
+        match export {
+            Replicas => Source::Query,
+            ResourceParameters | Checkpoints | Volumes | Services | SsisSettings | Accounts => {
+                Source::Collector
+            }
+            cmdlet => Source::Cmdlet(cmdlet.command()),
+        }
+    }
+
+    fn is_read_by_collector(&self) -> bool {
+        matches!(self, Source::Collector | Source::Query | Source::Cmdlet(_))
+    }
+
+    /// Returns a clause that says how to collect a fact, and its commands.
+    pub(crate) fn instruction(&self) -> Option<(&'static str, Vec<CommandV1>)> {
+        Some(match self {
+            Source::Collector => (
+                "run the collector on a node and import its output",
+                vec![collector_command(), CommandV1::on_server(r".\collect.ps1 -All")],
+            ),
+            Source::Query => (
+                "run the replica query on the primary and import the result",
+                vec![CommandV1::callboard("import --query -o replicas.sql")],
+            ),
+            Source::Cmdlet(cmdlet) => {
+                ("run this on any node and import its output", vec![CommandV1::on_server(*cmdlet)])
+            }
+            Source::Command(text, command) => (*text, vec![command.clone()]),
+            Source::None => return None,
+        })
+    }
+}
+
+pub(crate) fn collector_command() -> CommandV1 {
+    CommandV1::callboard("import --collector -o collect.ps1")
+}
+
+/// Names what an export tells about an object, as in "the possible owners" of a resource.
+pub(crate) fn contents(export: ExportSource) -> &'static str {
+    use ExportSource::*;
+    match export {
+        Cluster | Nodes | Networks | Roles | Resources | ResourceParameters => "some settings",
+        Quorum => "the quorum settings",
+        NetworkInterfaces => "the subnets",
+        FaultDomains => "the site",
+        PreferredOwners => "the preferred owners",
+        PossibleOwners => "the possible owners",
+        Dependencies => "the dependencies",
+        Checkpoints => "the registry checkpoints",
+        ResourceTypes => "the resource types",
+        GroupSets => "the start order",
+        AffinityRules => "the affinity rules",
+        Volumes => "the volumes",
+        Replicas => "the state of the replicas",
+        Services => "the services",
+        SsisSettings => "the SSIS settings",
+        Accounts => "the accounts",
+    }
+}
+
+/// Names what an export tells about the cluster as a whole.
+pub(crate) fn contents_for_cluster(export: ExportSource) -> &'static str {
+    match export {
+        ExportSource::Cluster => "some settings of the cluster",
+        ExportSource::Nodes => "the nodes",
+        ExportSource::Networks => "the networks",
+        ExportSource::Roles => "the roles",
+        ExportSource::Resources => "the resources",
+        ExportSource::ResourceParameters => "some settings of the resources",
+        other => contents(other),
+    }
+}
+
+/// Groups facts by their sources. If the collector saves a second errand, it reads all that it can.
+pub(super) fn errands(mut facts: Vec<Unknown>) -> Vec<Errand> {
+    let mut exports = facts.iter().map(|fact| &fact.source).filter(|source| source.is_read_by_collector());
+    let first = exports.next();
+    if exports.any(|source| Some(source) != first) {
+        for fact in facts.iter_mut().filter(|fact| fact.source.is_read_by_collector()) {
+            fact.source = Source::Collector;
+        }
+    }
+    let mut by_source: Vec<(Source, Vec<String>)> = Vec::new();
+    let mut singles: Vec<String> = Vec::new();
+    for Unknown { phrase: subject, source, .. } in facts {
+        let subjects = if source == Source::None {
+            &mut singles
+        } else {
+            let at = by_source.iter().position(|(known, _)| *known == source).unwrap_or(by_source.len());
+            if at == by_source.len() {
+                by_source.push((source, Vec::new()));
+            }
+            &mut by_source[at].1
+        };
+        if !subjects.contains(&subject) {
+            subjects.push(subject);
+        }
+    }
+    if singles.len() > MAX_SINGLE_FACTS {
+        let more = singles.split_off(MAX_SINGLE_FACTS).len();
+        singles.push(format!("{} (-v)", count_with_noun(more, "more fact")));
+    }
+    let shared = by_source.into_iter().map(|(source, subjects)| Errand { what: join(subjects), source });
+    shared.chain(singles.into_iter().map(|what| Errand { what, source: Source::None })).collect()
+}
+
+/// Joins subjects, which may be lists themselves.
+fn join(mut subjects: Vec<String>) -> String {
+    const MAX_SUBJECTS: usize = 4;
+    if subjects.len() > MAX_SUBJECTS {
+        let more = subjects.split_off(MAX_SUBJECTS - 1).len();
+        subjects.push(format!("{more} more facts (-v)"));
+    }
+    subjects.join("; ")
+}
+
+/// Names the objects that a fact is about. More than a few are counted.
+pub(crate) fn name_objects(mut names: Vec<String>) -> String {
+    const MAX_NAMES: usize = 3;
+    if names.len() > MAX_NAMES {
+        let more = names.split_off(MAX_NAMES - 1).len();
+        names.push(format!("{more} more"));
+    }
+    join_list(names, "and")
+}

@@ -1,0 +1,169 @@
+//! Puts the statements of an answer in order, chooses its one next step, and draws its lines.
+
+use super::fetch::Errand;
+use super::headline::{Headline, Joint};
+use super::{Priority, Statement, Weight};
+use crate::json::answer::TableV1;
+use crate::json::parts::{BlockV1, LabelV1, LineV1, PartsV1, StepV1, ToneV1};
+use crate::text::prose::{Span, spans};
+
+/// Statements that stay together, such as a problem with its cause and its fix. It is never empty.
+pub(super) type Group = Vec<Statement>;
+
+/// The parts of an answer, before they are drawn.
+pub(super) struct Layout {
+    pub(super) headline: Headline,
+    pub(super) overview: Option<TableV1>,
+    pub(super) groups: Vec<Group>,
+    pub(super) tables: Vec<TableV1>,
+    pub(super) closing: String,
+}
+
+impl Layout {
+    pub(super) fn draw(mut self, errands: Vec<Errand>) -> PartsV1 {
+        for group in &mut self.groups {
+            group.retain(|statement| statement.weight != Weight::Verbose);
+        }
+        self.groups.retain(|group| !group.is_empty());
+        self.add_errands(errands);
+        sort(&mut self.groups, self.headline.tone);
+        let next = self.take_next_step();
+        let shown = self.groups.iter().flatten().filter(|statement| statement.label != LabelV1::Next);
+        let lines: Vec<LineV1> = shown.flat_map(Statement::to_lines).collect();
+
+        let mut blocks = Vec::from_iter(self.overview.and_then(to_block));
+        if !lines.is_empty() {
+            blocks.push(BlockV1::Lines { lines });
+        }
+        blocks.extend(self.tables.into_iter().filter_map(to_block));
+        let Headline { tone, word, clause, joint } = self.headline;
+        let clause = if joint == Joint::Verbatim { clause } else { unquote(&clause) };
+        PartsV1 { word, tone, clause, blocks, next, closing: self.closing }
+    }
+
+    /// Adds the things to fetch. If the verdict waits for them, fetching the first is the next step.
+    fn add_errands(&mut self, errands: Vec<Errand>) {
+        let strongest = self.groups.iter().flatten().filter_map(|statement| statement.claim).min();
+        let mut is_next_free =
+            self.headline.tone == ToneV1::Unknown && strongest.is_none_or(|claim| claim > Priority::Fetch);
+        let purpose = if errands.len() > 1 { "to collect the first of these" } else { "to collect it" };
+        for Errand { what, source } in errands {
+            let mut group = vec![Statement::new(LabelV1::Unknown, what)];
+            if let Some((how, commands)) = source.instruction() {
+                let step = if std::mem::take(&mut is_next_free) {
+                    Statement::next(Priority::Fetch, format!("{purpose}, {how}"))
+                } else {
+                    Statement::new(LabelV1::Unknown, format!("to collect it, {how}"))
+                };
+                group.push(step.with_commands(commands));
+            }
+            self.groups.push(group);
+        }
+    }
+
+    /// Chooses the next step. Advice that becomes the next step loses its own line.
+    fn take_next_step(&mut self) -> LineV1 {
+        let candidates = self.groups.iter_mut().flat_map(|group| {
+            let is_alone = group.len() == 1;
+            group.iter_mut().filter_map(move |statement| {
+                let is_advice = is_alone && statement.label == LabelV1::ToDo && statement.advice.is_some();
+                let claim = statement.claim.into_iter().chain(is_advice.then_some(Priority::Advice)).min()?;
+                Some(((claim, statement.claim != Some(claim)), statement))
+            })
+        });
+        let pointer = match candidates.min_by_key(|(claim, _)| *claim) {
+            Some((_, best)) => match best.label {
+                LabelV1::Fix => "start with the first fix above, then check again",
+                LabelV1::Recover => "add the recovery above to your runbook",
+                _ if !best.remarks.is_empty() => "start with the first task above",
+                _ => {
+                    best.label = LabelV1::Next;
+                    return best.to_line();
+                }
+            },
+            // That callboard knows no step must not read as if all were well.
+            None if self.headline.tone >= ToneV1::Unknown => "read the details with -v",
+            None => "nothing to do",
+        };
+        Statement::new(LabelV1::Next, pointer).to_line()
+    }
+}
+
+/// Sorts groups by their first statements. Equal ones keep the order in which they came.
+pub(super) fn sort(groups: &mut [Group], tone: ToneV1) {
+    groups.sort_by_key(|group| {
+        let Statement { label, weight, .. } = group[0];
+        (weight != Weight::Alarm, section(label, tone), weight != Weight::First)
+    });
+}
+
+/// Returns the place of a label in an answer. Where the verdict waits for facts, they are its reason.
+fn section(label: LabelV1, tone: ToneV1) -> u8 {
+    use LabelV1::*;
+    match label {
+        Unknown if tone == ToneV1::Unknown => 0,
+        Caution => 1,
+        Path | Change => 2,
+        Problem | Error => 3,
+        Cause => 4,
+        Cures | Result | Message => 5,
+        Data => 6,
+        Outage => 7,
+        Effect => 8,
+        Recover | Fix | Or => 9,
+        Warning | Risk => 10,
+        Steps | ToDo => 11,
+        Unknown => 12,
+        Assumed => 13,
+        Note | Accepted | Skipped => 14,
+        NotChecked => 15,
+        Time | Undo | Approve | Wrote | Next => 16,
+    }
+}
+
+impl Statement {
+    /// Returns the line of the clause, and one for each remark.
+    pub(crate) fn to_lines(&self) -> Vec<LineV1> {
+        let remark =
+            |clause: &String| LineV1 { label: self.label, text: self.shown(clause), ..LineV1::default() };
+        [self.to_line()].into_iter().chain(self.remarks.iter().map(remark)).collect()
+    }
+
+    fn to_line(&self) -> LineV1 {
+        let step = |step: &StepV1| StepV1::new(self.shown(&step.text), step.commands.clone());
+        LineV1 {
+            label: self.label,
+            text: self.shown(&self.clause),
+            commands: self.commands.clone(),
+            steps: self.steps.iter().map(step).collect(),
+        }
+    }
+
+    fn shown(&self, text: &str) -> String {
+        if self.is_verbatim { text.to_owned() } else { unquote(text) }
+    }
+}
+
+fn to_block(mut table: TableV1) -> Option<BlockV1> {
+    if table.rows.is_empty() {
+        return None;
+    }
+    table.rows.iter_mut().flatten().for_each(|cell| *cell = unquote(cell));
+    Some(BlockV1::Table { table })
+}
+
+pub(super) fn unquote(text: &str) -> String {
+    spans(text).map(without_needless_quotes).collect()
+}
+
+/// One capitalized word stands out as a name by itself.
+fn without_needless_quotes(span: Span<'_>) -> &str {
+    match span {
+        Span::Quoted(quoted) => {
+            let name = &quoted[1..quoted.len() - 1];
+            let is_word = name.chars().all(|c| c.is_alphanumeric() || "-_".contains(c));
+            if is_word && name.starts_with(char::is_uppercase) { name } else { quoted }
+        }
+        Span::Plain(text) | Span::Code(text) => text,
+    }
+}

@@ -1,0 +1,273 @@
+//! The answer model: one headline and one list of [`Statement`]s.
+//!
+//! [`Answer::finish`] draws the labelled lines (`layout`), the whole sentences (`sentence`) and the advice in
+//! JSON from that list, so they cannot disagree.
+
+pub(crate) mod fetch;
+mod headline;
+mod layout;
+mod sentence;
+mod statement;
+#[cfg(test)]
+mod tests;
+mod unknown;
+
+use std::collections::BTreeSet;
+
+use callboard_sim::verdict::SettingInfluence;
+
+use self::fetch::Source;
+pub(crate) use self::headline::Headline;
+use self::layout::{Group, Layout};
+pub(crate) use self::statement::{Priority, Statement, Subject, Weight};
+pub(crate) use self::unknown::{Topic, Unknown};
+use crate::json::advice::{AdviceKindV1, AdviceV1};
+use crate::json::answer::{AnswerV1, InterruptedRoleV1, RiskV1, TableV1, Verdict};
+use crate::json::availability::{DataLossV1, ListenerV1};
+use crate::json::checkup::ProblemsV1;
+use crate::json::parts::{CommandV1, LabelV1, ToneV1};
+use crate::json::reasons::VerdictReasonV1;
+use crate::text::count_with_noun;
+use crate::text::phrases::quote_argument;
+
+/// A short answer while it is being built. [`AnswerV1`] describes the fields that it passes on.
+#[derive(Clone, Default)]
+pub(crate) struct Answer {
+    headline: Option<Headline>,
+    groups: Vec<Group>,
+    /// The table that is shown before the lines.
+    pub(crate) overview: Option<TableV1>,
+    /// The tables that are shown after the lines. `None` stands for `table`.
+    pub(crate) tables: Option<Vec<TableV1>>,
+    pub(crate) table: TableV1,
+    pub(crate) unknown: Vec<Unknown>,
+    pub(crate) assumed: Vec<String>,
+    pub(crate) basis: String,
+    pub(crate) problems: Option<ProblemsV1>,
+    pub(super) verdict: Option<Verdict>,
+    pub(super) reasons: Vec<VerdictReasonV1>,
+    pub(super) roles: Vec<InterruptedRoleV1>,
+    pub(super) data_loss: Vec<DataLossV1>,
+    pub(super) listeners: Vec<ListenerV1>,
+    pub(super) risks: Vec<RiskV1>,
+    pub(super) by_coin_toss: bool,
+}
+
+impl Answer {
+    pub(crate) fn new(headline: Headline) -> Answer {
+        Answer { headline: Some(headline), ..Answer::default() }
+    }
+
+    /// Sets line 1.
+    pub(crate) fn head(&mut self, headline: Headline) {
+        self.headline = Some(headline);
+    }
+
+    pub(crate) fn add(&mut self, statement: Statement) {
+        self.add_group(vec![statement]);
+    }
+
+    pub(crate) fn add_all(&mut self, statements: impl IntoIterator<Item = Statement>) {
+        statements.into_iter().for_each(|statement| self.add(statement));
+    }
+
+    /// Adds statements that stay together, at the place of the first one's label.
+    pub(crate) fn add_group(&mut self, group: Vec<Statement>) {
+        let Some(first) = group.first() else { return };
+        if !self.groups.iter().any(|known| first.repeats(&known[0]) || *known == group) {
+            self.groups.push(group);
+        }
+    }
+
+    /// Adds groups of one kind. The first `limit` get lines, and one more line counts the rest.
+    pub(crate) fn add_first(&mut self, limit: usize, mut groups: Vec<Vec<Statement>>) {
+        groups.retain(|group| !group.is_empty());
+        groups.dedup();
+        let rest = groups.split_off(limit.min(groups.len()));
+        groups.into_iter().for_each(|group| self.add_group(group));
+        let Some(label) = rest.first().map(|group| group[0].label) else { return };
+        let count = Statement::new(label, format!("{} more (-v)", rest.len()));
+        let mut group = vec![count.weighing(Weight::Count).without_advice()];
+        group.extend(rest.into_iter().flatten().map(|statement| statement.weighing(Weight::Verbose)));
+        self.groups.push(group);
+    }
+
+    /// Adds a statement for each clause, with lines as [`Answer::add_first`] gives them.
+    pub(crate) fn state_first(
+        &mut self,
+        limit: usize,
+        label: LabelV1,
+        clauses: impl IntoIterator<Item = String>,
+    ) {
+        self.add_first(
+            limit,
+            clauses.into_iter().map(|clause| vec![Statement::new(label, clause)]).collect(),
+        );
+    }
+
+    /// Adds a statement for each clause.
+    pub(crate) fn state(&mut self, label: LabelV1, clauses: impl IntoIterator<Item = String>) {
+        self.add_all(clauses.into_iter().map(|clause| Statement::new(label, clause)));
+    }
+
+    /// Offers a call of callboard as the next step. The arguments must be quoted already.
+    pub(crate) fn suggest(&mut self, priority: Priority, clause: &str, arguments: impl AsRef<str>) {
+        self.add(Statement::next(priority, clause).with_commands([CommandV1::callboard(arguments)]));
+    }
+
+    /// Takes back what was said about a subject under a label, because something better is known.
+    pub(crate) fn withdraw(&mut self, label: LabelV1, subject: &Subject) {
+        self.groups.retain(|group| group[0].label != label || group[0].subject != *subject);
+    }
+
+    /// Adds a missing fact that no command collects.
+    pub(crate) fn lacks(&mut self, fact: impl Into<String>) {
+        self.unknown.push(Unknown::new(fact, Source::None));
+    }
+
+    /// Adds a missing fact that changes no verdict.
+    pub(crate) fn lacks_detail(&mut self, fact: impl Into<String>) {
+        self.unknown.push(Unknown::new(fact, Source::None).weighing(SettingInfluence::AffectsOnlyDetails));
+    }
+
+    pub(crate) fn has_advice(&self) -> bool {
+        self.statements().any(|statement| statement.advice.is_some())
+    }
+
+    pub(crate) fn has_label(&self, label: LabelV1) -> bool {
+        self.statements().any(|statement| statement.label == label)
+    }
+
+    pub(crate) fn headline(&self) -> Option<&Headline> {
+        self.headline.as_ref()
+    }
+
+    pub(crate) fn tone(&self) -> ToneV1 {
+        self.headline.as_ref().map_or(ToneV1::Neutral, |headline| headline.tone)
+    }
+
+    /// Returns the first statement under one of `labels` as a sentence, for a page that quotes the answer.
+    pub(crate) fn first_sentence(&self, labels: &[LabelV1]) -> Option<String> {
+        let first_under = |label: &LabelV1| self.statements().find(|statement| statement.label == *label);
+        labels.iter().find_map(first_under).map(Statement::to_sentence)
+    }
+
+    fn statements(&self) -> impl Iterator<Item = &Statement> {
+        self.groups.iter().flatten()
+    }
+
+    /// Adds the answer to a second question. The worse headline stays, and the other becomes a statement.
+    pub(crate) fn append(&mut self, mut other: Answer) {
+        if other.headline.is_some() && (self.headline.is_none() || other.tone() > self.tone()) {
+            std::mem::swap(&mut self.headline, &mut other.headline);
+        }
+        if let Some(milder) = &other.headline {
+            let label = if milder.tone == ToneV1::Bad { LabelV1::Problem } else { LabelV1::Result };
+            let stands_alone = milder.joint != headline::Joint::Space;
+            self.state(label, [if stands_alone { milder.clause.clone() } else { milder.to_clause() }]);
+        }
+        self.tables = Some([self.shown_tables(), other.shown_tables()].concat());
+        other.groups.into_iter().for_each(|group| self.add_group(group));
+        self.unknown.extend(other.unknown);
+        self.assumed.extend(other.assumed);
+    }
+
+    /// Adds the answer about one of several files, the worst of which comes first. Only its verdict and the
+    /// statements under `labels` get lines.
+    pub(crate) fn append_digest(&mut self, file: &str, mut other: Answer, labels: &[LabelV1]) {
+        let Some(Headline { word, clause, tone, .. }) = other.headline.clone() else { return };
+        if self.groups.is_empty() {
+            let report = format!("report {}", quote_argument(file));
+            self.suggest(Priority::Look, "see the full answer for the first of them", report);
+        }
+        layout::sort(&mut other.groups, tone);
+        let mut group = vec![Statement::verbatim(
+            LabelV1::Result,
+            format!("{file}: {word}  {}", layout::unquote(&clause)),
+        )];
+        for mut statement in other.groups.into_iter().flatten() {
+            if !labels.contains(&statement.label) {
+                if statement.weight == Weight::Count {
+                    continue;
+                }
+                statement.weight = Weight::Verbose;
+            }
+            if statement.advice.is_some() {
+                statement.clause = format!("for {file}, {}", statement.clause);
+            }
+            group.push(statement);
+        }
+        self.groups.push(group);
+        for mut fact in other.unknown {
+            fact.phrase = format!("{file}: {}", fact.phrase);
+            self.unknown.push(fact);
+        }
+    }
+
+    fn shown_tables(&self) -> Vec<TableV1> {
+        self.tables.clone().unwrap_or_else(|| vec![self.table.clone()])
+    }
+
+    /// Returns the headline and the statements of fact as sentences, in the order of their lines.
+    fn sentences(&self) -> Vec<String> {
+        let facts = self
+            .statements()
+            .filter(|one| one.advice.is_none() && one.label != LabelV1::Next && one.weight != Weight::Count);
+        self.headline.iter().map(Headline::to_sentence).chain(facts.map(Statement::to_sentence)).collect()
+    }
+
+    /// Returns the advice: objections, preparations, recoveries, and then the rest in the order of the lines.
+    fn advice(&self) -> Vec<AdviceV1> {
+        let mut statements: Vec<&Statement> = self.statements().collect();
+        statements.sort_by_key(|one| {
+            let is_recovery = one.advice.as_ref().is_some_and(|data| data.kind == AdviceKindV1::Recovery);
+            (one.claim != Some(Priority::Objection), one.weight > Weight::First && !is_recovery, is_recovery)
+        });
+        statements.into_iter().filter_map(Statement::to_advice).collect()
+    }
+
+    /// Draws all forms of the answer.
+    pub(crate) fn finish(mut self) -> AnswerV1 {
+        let tone = self.tone();
+        layout::sort(&mut self.groups, tone);
+        self.unknown.sort_by_key(|fact| fact.influence);
+        // One fact can matter in several ways, and is named once, for the weightiest.
+        let mut named = BTreeSet::new();
+        self.unknown.retain(|fact| named.insert(fact.identity()));
+        let deciding =
+            self.unknown.iter().filter(|fact| fact.influence < SettingInfluence::AffectsOnlyDetails);
+        let errands = fetch::errands(deciding.cloned().collect());
+        let mut closing = self.basis.clone();
+        if !self.assumed.is_empty() {
+            closing += &format!(" Assumed: {}.", count_with_noun(self.assumed.len(), "value"));
+        }
+        let sentences = self.sentences();
+        let advice = self.advice();
+        let layout = Layout {
+            tables: self.shown_tables(),
+            headline: self.headline.unwrap_or_else(|| Headline::new(tone, "RESULT")),
+            overview: self.overview,
+            groups: self.groups,
+            closing,
+        };
+        AnswerV1 {
+            schema: "answer/1",
+            verdict: self.verdict,
+            sentences,
+            reasons: self.reasons,
+            roles: self.roles,
+            data_loss: self.data_loss,
+            listeners: self.listeners,
+            risks: self.risks,
+            by_coin_toss: self.by_coin_toss,
+            problems: self.problems,
+            table: self.table,
+            to_do: advice.iter().map(|advice| advice.text.clone()).collect(),
+            advice,
+            unknown: self.unknown.iter().map(Unknown::to_text).collect(),
+            assumed: self.assumed,
+            basis: self.basis,
+            parts: layout.draw(errands),
+        }
+    }
+}

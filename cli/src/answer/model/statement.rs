@@ -1,0 +1,218 @@
+//! One thing that an answer says. Its line, its sentence and its entry in JSON are all drawn from it.
+
+use callboard_sim::impact::Gap;
+use callboard_sim::model::server_object::ServerObjectKind;
+
+use crate::json::advice::{AdviceCommandV1, AdviceKindV1, AdviceV1};
+use crate::json::parts::{CommandV1, LabelV1, StepV1};
+use crate::text::phrases::to_sentence;
+
+/// The thing that a statement is about. An answer keeps only the first statement with a given label and
+/// subject. Objects go by name, because two models of one estate can number them differently.
+#[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Subject {
+    /// The question as a whole, about which an answer can say many things.
+    #[default]
+    Question,
+    Quorum,
+    /// The reason why a role stays offline.
+    Outage(String),
+    /// The configuration that a service loads.
+    Configuration(String),
+    /// A login, a job or the like that a replica lacks.
+    ServerObject {
+        server: String,
+        kind: ServerObjectKind,
+        name: String,
+    },
+    /// The service of a SQL Server instance.
+    Instance(String),
+}
+
+impl Subject {
+    pub(crate) fn of_gap(gap: &Gap) -> Subject {
+        Subject::ServerObject { server: gap.replica.clone(), kind: gap.kind, name: gap.name.clone() }
+    }
+}
+
+/// The place of a statement among those with the same label.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Weight {
+    /// A reason not to use the rest, such as a cluster that is down from the start. It precedes all labels.
+    Alarm,
+    First,
+    #[default]
+    Normal,
+    /// It counts the statements that have no line, so it has no sentence.
+    Count,
+    /// It has no line: only `-v` and JSON show it. Never a second wording of a line.
+    Verbose,
+}
+
+/// The claim of a step to be the next one, the strongest first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Priority {
+    /// Something is wrong with the question or the change itself.
+    Objection,
+    /// It collects the facts without which there is no verdict.
+    Fetch,
+    /// It ends the problem for good.
+    Fix,
+    /// It brings roles back.
+    Recover,
+    /// It carries on with what was asked.
+    Proceed,
+    /// It is the first advice of the answer.
+    Advice,
+    /// It shows more.
+    Look,
+}
+
+/// A labelled clause, with its commands as data.
+///
+/// A clause begins in lower case unless it begins with a name, has no final period, and has names in quotes.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct Statement {
+    pub(super) label: LabelV1,
+    pub(super) subject: Subject,
+    pub(super) weight: Weight,
+    pub(super) clause: String,
+    pub(super) remarks: Vec<String>,
+    pub(super) details: Vec<String>,
+    pub(super) commands: Vec<CommandV1>,
+    pub(super) steps: Vec<StepV1>,
+    /// The entry in `advice`, without its text; `None` for a statement of fact.
+    pub(super) advice: Option<AdviceV1>,
+    pub(super) claim: Option<Priority>,
+    pub(super) is_verbatim: bool,
+}
+
+impl Statement {
+    /// Creates a statement. Under a label that tells the reader to do something, it is advice.
+    pub(crate) fn new(label: LabelV1, clause: impl Into<String>) -> Statement {
+        let kind = match label {
+            LabelV1::Fix => Some(AdviceKindV1::Change),
+            LabelV1::Recover => Some(AdviceKindV1::Recovery),
+            LabelV1::ToDo | LabelV1::Steps | LabelV1::Or | LabelV1::Next => Some(AdviceKindV1::Other),
+            _ => None,
+        };
+        let advice = kind.map(|kind| AdviceV1 { kind, ..AdviceV1::default() });
+        Statement { label, clause: clause.into(), advice, ..Statement::default() }
+    }
+
+    /// Creates a statement that keeps its letter case and its quotes in every output: a text from a message
+    /// file or a stored plan, or one that begins with a file name.
+    pub(crate) fn verbatim(label: LabelV1, text: impl Into<String>) -> Statement {
+        Statement { is_verbatim: true, ..Statement::new(label, text) }
+    }
+
+    pub(crate) fn to_do(clause: impl Into<String>) -> Statement {
+        Statement::new(LabelV1::ToDo, clause)
+    }
+
+    /// Creates a next step, which has no line if another one has a stronger claim.
+    pub(crate) fn next(priority: Priority, clause: impl Into<String>) -> Statement {
+        let step = Statement::new(LabelV1::Next, clause).claiming_next(priority);
+        // Scripts take an empty `to_do` for good news, so an invitation to look further stays out of it.
+        if priority == Priority::Look { step.without_advice() } else { step }
+    }
+
+    pub(crate) fn about(self, subject: Subject) -> Statement {
+        Statement { subject, ..self }
+    }
+
+    pub(crate) fn weighing(self, weight: Weight) -> Statement {
+        Statement { weight, ..self }
+    }
+
+    /// Offers the statement as the next step. If it wins, a `To do` moves there; a fix or a recovery stays
+    /// beside its problem, and the next step points to it.
+    pub(crate) fn claiming_next(self, priority: Priority) -> Statement {
+        Statement { claim: Some(priority), ..self }
+    }
+
+    /// Adds clauses that get a line of their own below the commands, such as the result of a fix.
+    pub(crate) fn with_remarks(mut self, clauses: impl IntoIterator<Item = String>) -> Statement {
+        self.remarks.extend(clauses);
+        self
+    }
+
+    /// Adds a clause that only the sentence has. It says more than the line, and does not repeat it.
+    pub(crate) fn with_detail(self, clause: impl Into<String>) -> Statement {
+        self.with_details([clause.into()])
+    }
+
+    pub(crate) fn with_details(mut self, clauses: impl IntoIterator<Item = String>) -> Statement {
+        self.details.extend(clauses);
+        self
+    }
+
+    pub(crate) fn with_commands(mut self, commands: impl IntoIterator<Item = CommandV1>) -> Statement {
+        self.commands.extend(commands);
+        self
+    }
+
+    pub(crate) fn with_steps(mut self, steps: impl IntoIterator<Item = StepV1>) -> Statement {
+        self.steps.extend(steps);
+        self
+    }
+
+    /// Sets the data of the advice. Its text is ignored, because that is the statement's sentence.
+    pub(crate) fn with_advice(self, data: AdviceV1) -> Statement {
+        Statement { advice: Some(data), ..self }
+    }
+
+    /// Keeps the statement out of `to_do`, as for a fix that a plan already makes.
+    pub(crate) fn without_advice(self) -> Statement {
+        Statement { advice: None, ..self }
+    }
+
+    /// Marks advice that a simulation has shown to work.
+    pub(crate) fn simulated(mut self) -> Statement {
+        if let Some(advice) = &mut self.advice {
+            advice.simulated = true;
+        }
+        self
+    }
+
+    /// Says that advice which reads like a fix was not tried.
+    pub(crate) fn not_simulated(self) -> Statement {
+        Statement { clause: format!("{} (not simulated)", self.clause), ..self }
+    }
+
+    pub(super) fn repeats(&self, earlier: &Statement) -> bool {
+        self.subject != Subject::Question && self.label == earlier.label && self.subject == earlier.subject
+    }
+}
+
+impl StepV1 {
+    /// Creates a numbered step. Its clause names the server on which the commands run.
+    pub(crate) fn new(clause: impl Into<String>, commands: impl IntoIterator<Item = CommandV1>) -> StepV1 {
+        StepV1 { text: clause.into(), commands: commands.into_iter().collect() }
+    }
+}
+
+impl AdviceCommandV1 {
+    /// Creates the entry in JSON for a step that no simulation has tried.
+    pub(crate) fn untried(clause: &str, server: &str, command: Option<String>) -> AdviceCommandV1 {
+        let server = command.is_some().then(|| server.to_owned());
+        AdviceCommandV1 { text: to_sentence(clause), server, command, simulated: false }
+    }
+}
+
+impl CommandV1 {
+    /// Creates a call of callboard. The arguments must be quoted already.
+    pub(crate) fn callboard(arguments: impl AsRef<str>) -> CommandV1 {
+        CommandV1 { text: format!("callboard {}", arguments.as_ref()), is_callboard: true }
+    }
+
+    /// Creates a command from a line that callboard ships, of either kind.
+    pub(crate) fn whole(line: &str) -> CommandV1 {
+        CommandV1 { text: line.to_owned(), is_callboard: line.starts_with("callboard ") }
+    }
+
+    /// Creates a command in PowerShell or T-SQL.
+    pub(crate) fn on_server(text: impl Into<String>) -> CommandV1 {
+        CommandV1 { text: text.into(), is_callboard: false }
+    }
+}

@@ -1,0 +1,209 @@
+//! Clauses about the committed data that a failover can lose.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::model::availability_group::{DataLoss, FailoverKind};
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::NodeSet;
+use callboard_sim::run::{Failover, MissingFailoverInput};
+use callboard_sim::verdict::RunEffects;
+use callboard_sim::verdict::availability::AvailabilityGroupDowntime;
+use callboard_sim::world::World;
+
+use super::actions::describe_action;
+use super::wording::{format_node, format_nodes, quoted_group_name};
+use crate::answer::model::fetch::Source;
+use crate::answer::model::{Topic, Unknown};
+use crate::text::count_with_noun;
+use crate::text::phrases::{display_duration, display_host, join_list, singular_or_plural};
+
+/// Returns a clause for each completed failover that may have lost data.
+pub(crate) fn describe_data_losses(estate: &Estate, world: &World, effects: &RunEffects) -> Vec<String> {
+    let clause = |failover: &Failover| {
+        let to = format_node(estate, failover.new_primary_node);
+        format!(
+            "committed data in {} can be lost: {to} {}",
+            database_names(estate, failover),
+            describe_lag(estate, world, failover)
+        )
+    };
+    effects.availability_group_effects.failovers_with_data_loss().map(clause).collect()
+}
+
+/// Returns a clause on data loss for each availability group that is waiting for a manual failover.
+pub(crate) fn describe_pending_failovers(
+    estate: &Estate,
+    world: &World,
+    effects: &RunEffects,
+) -> Vec<String> {
+    let is_lost = |one: &Failover| {
+        effects.roles_left_offline.iter().any(|lost| lost.impact.resources.contains(&one.availability_group))
+    };
+    let mut waiting: Vec<&Failover> = effects
+        .availability_group_effects
+        .failovers
+        .iter()
+        .filter(|failover| failover.at.is_none() && is_lost(failover))
+        .collect();
+    waiting.sort_by_key(|failover| std::cmp::Reverse(failover.data_loss));
+    let clause = |failover: &Failover| {
+        let (to, data) = (format_node(estate, failover.new_primary_node), database_names(estate, failover));
+        match failover.data_loss {
+            DataLoss::Possible { .. } => {
+                format!(
+                    "a failover to {to} can lose data in {data}: it {}",
+                    describe_lag(estate, world, failover)
+                )
+            }
+            _ if failover.missing_fact.is_some() => {
+                format!(
+                    "a failover to {to} loses no data in {data} if it is synchronized, which was not collected"
+                )
+            }
+            _ => format!("a failover to {to} loses no committed data in {data}"),
+        }
+    };
+    waiting.into_iter().map(clause).collect()
+}
+
+/// Returns the clause on no data loss, if every failover has completed without loss, or would if its target
+/// is synchronized.
+pub(crate) fn describe_no_loss(estate: &Estate, effects: &RunEffects) -> Option<String> {
+    let failovers = &effects.availability_group_effects.failovers;
+    let is_unread = |failover: &&Failover| {
+        failover.data_loss == DataLoss::Unknown
+            && failover.missing_fact == Some(MissingFailoverInput::SynchronizationState)
+    };
+    let loses_nothing = |failover| is_unread(&failover) || failover.data_loss == DataLoss::None;
+    if failovers.is_empty()
+        || !failovers.iter().all(|failover| failover.at.is_some() && loses_nothing(failover))
+    {
+        return None;
+    }
+    let unread: NodeSet =
+        failovers.iter().filter(is_unread).map(|failover| failover.new_primary_node).collect();
+    if !unread.is_empty() {
+        let is = singular_or_plural(unread.len() as usize, "is", "are");
+        let nodes = format_nodes(estate, unread);
+        return Some(format!(
+            "no data is lost, but only if {nodes} {is} synchronized, which was not collected"
+        ));
+    }
+    if effects.availability_group_effects.rolling_upgrade.is_some() {
+        return Some("no committed data is lost".to_owned());
+    }
+    let targets: NodeSet = failovers.iter().map(|failover| failover.new_primary_node).collect();
+    let why = match failovers.iter().any(|failover| failover.kind == FailoverKind::Forced) {
+        true => "had every committed transaction",
+        false => singular_or_plural(targets.len() as usize, "was synchronized", "were synchronized"),
+    };
+    Some(format!("no committed data is lost: {} {why}", format_nodes(estate, targets)))
+}
+
+/// Lists the facts about data loss that the estate does not state.
+pub(crate) fn describe_missing_facts(estate: &Estate, effects: &RunEffects) -> Vec<Unknown> {
+    let effects = &effects.availability_group_effects;
+    let about = |topic, wanted: &dyn Fn(&Failover) -> bool, [before, after]: [&str; 2]| {
+        let failovers = effects.failovers.iter().filter(|failover| wanted(failover));
+        let names: BTreeSet<String> =
+            failovers.map(|failover| quoted_group_name(estate, failover.availability_group)).collect();
+        let subject = format!("{before} {} {after}", join_list(names.clone(), "and"));
+
+        (!names.is_empty()).then(|| Unknown::new(subject, Source::Query).about(topic, names))
+    };
+    let (topic, words) = match effects.groups_moved_without_known_replicas.is_empty() {
+        true => {
+            (Topic::DataLoss, ["whether the failover of", "loses data (its replicas were not collected)"])
+        }
+        false => (Topic::FailoverTargets, ["where", "can fail over to, and whether that loses data"]),
+    };
+    // No query measures the lag of a database that is not there.
+    let is_unmeasured = |one: &Failover| {
+        one.data_loss == DataLoss::Possible { estimate: None } && missing_databases(estate, one).is_empty()
+    };
+    let unmeasured = about(Topic::DataAtRisk, &is_unmeasured, ["how much data in", "is at risk"]);
+    about(topic, &|one| one.replica.is_none(), words).into_iter().chain(unmeasured).collect()
+}
+
+/// Describes a data loss in a few words, for a table cell.
+pub(crate) fn data_loss_label(loss: DataLoss) -> String {
+    match loss {
+        DataLoss::None => "no data at risk".to_owned(),
+        DataLoss::Unknown => "data loss unknown".to_owned(),
+        DataLoss::Possible { estimate: Some(lag) } if lag.0 > 0 => {
+            format!("about {} of data at risk", display_duration(lag))
+        }
+        DataLoss::Possible { .. } => "data at risk".to_owned(),
+    }
+}
+
+/// Names the databases of an availability group, or the group itself if they are unknown.
+fn database_names(estate: &Estate, failover: &Failover) -> String {
+    match estate.availability_group(failover.availability_group).and_then(|group| group.databases.as_ref()) {
+        Some(names) if !names.is_empty() => join_list(names.iter().map(|name| display_host(name)), "and"),
+        _ => quoted_group_name(estate, failover.availability_group),
+    }
+}
+
+fn missing_databases<'a>(estate: &'a Estate, failover: &Failover) -> &'a [String] {
+    failover.replica.map_or(&[], |one| &estate.replicas[one].missing_databases)
+}
+
+/// Describes why and how far the new primary lags behind, such as "is asynchronous".
+fn describe_lag(estate: &Estate, world: &World, failover: &Failover) -> String {
+    if let missing @ [_, ..] = missing_databases(estate, failover) {
+        let names = join_list(missing.iter().map(|name| display_host(name)), "and");
+        return format!(
+            "has not joined {names}, so all of {} would be missing",
+            singular_or_plural(missing.len(), "it", "them")
+        );
+    }
+    let is_asynchronous = failover.replica.is_some_and(|one| !world.replica(one).modes.is_synchronous());
+    let state = match (is_asynchronous, failover.at) {
+        (true, _) => "is asynchronous",
+        (false, None) => "is not synchronized",
+        (false, Some(_)) => "was not synchronized",
+    };
+    let measured = failover.replica.and_then(|one| estate.replicas[one].estimated_data_loss);
+    match failover.data_loss {
+        DataLoss::Possible { estimate: Some(lag) } if Some(lag) == measured => {
+            format!("{state}, and was about {} behind when measured", display_duration(lag))
+        }
+        DataLoss::Possible { estimate: Some(lag) } if lag.0 > 0 => {
+            format!(
+                "{state}, and is about {} behind, including the time the primary ran without it",
+                display_duration(lag)
+            )
+        }
+        _ => state.to_owned(),
+    }
+}
+
+/// Describes the first fault sequence that causes the downtime, and counts the others.
+pub(crate) fn describe_faults(estate: &Estate, downtime: &AvailabilityGroupDowntime) -> String {
+    let first = &downtime.fault_sequences[0];
+    let phrases: Vec<String> = first.faults.iter().map(|fault| describe_action(estate, fault)).collect();
+    let text = match (phrases.as_slice(), first.is_simultaneous) {
+        ([one, other], false) if one == other => format!("{one} twice"),
+        (_, false) => phrases.join(" and then "),
+        (_, true) => phrases.join(" and ") + " at once",
+    };
+    match downtime.fault_sequences.len() - 1 {
+        0 => text,
+        more => format!("{text}, or in {}", count_with_noun(more, "similar case")),
+    }
+}
+
+pub(crate) fn describe_data_loss(estate: &Estate, downtime: &AvailabilityGroupDowntime) -> String {
+    let with = downtime
+        .required_failover
+        .map_or("another replica".to_owned(), |failover| format_node(estate, failover.new_primary_node));
+    match downtime.data_loss {
+        DataLoss::None => "no data is at risk".to_owned(),
+        DataLoss::Unknown => format!("it is unknown whether {with} has all data"),
+        DataLoss::Possible { estimate: Some(lag) } if lag.0 > 0 => {
+            format!("a failover to {with} can lose about {} of data", display_duration(lag))
+        }
+        DataLoss::Possible { .. } => format!("a failover to {with} can lose data"),
+    }
+}

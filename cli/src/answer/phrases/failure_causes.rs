@@ -1,0 +1,231 @@
+//! Explains why a role stays offline or an administrator's action fails, and what to do about it.
+
+use callboard_sim::model::availability_group::ReplicaInstance;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::{GroupId, ResourceId};
+use callboard_sim::model::object::Object;
+use callboard_sim::verdict::{
+    CommandFailure, CommandFailureCause, FailedCommand, OfflineCause, ResourceFailure,
+};
+use callboard_sim::world::reason::Reason;
+
+use super::replicas;
+use super::wording::{format_node, format_nodes, format_resource, format_resources, format_role};
+use crate::answer::{Statement, Subject};
+use crate::json::parts::LabelV1;
+use crate::text::phrases::{display_duration, singular_or_plural};
+
+pub(crate) fn describe_resource_failure(estate: &Estate, failure: &ResourceFailure) -> String {
+    let (resource, node) = (format_resource(estate, failure.resource), format_node(estate, failure.node));
+    format!("{resource} fails on {node} ({})", failure.reason)
+}
+
+/// Returns the availability group in a role. SQL Server manages its possible owners, so advice must never
+/// suggest changing them.
+pub(crate) fn availability_group_of_role(estate: &Estate, role: GroupId) -> Option<ResourceId> {
+    estate.groups[role].resources.iter().copied().find(|one| estate.resources[*one].is_availability_group())
+}
+
+/// Describes why an administrator's action failed, and returns the advice if there is any.
+pub(crate) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (String, Option<Statement>) {
+    let (role, node) = (|id| format_role(estate, id), |id| format_node(estate, id));
+    let what = match (order.failure, &order.cause) {
+        (CommandFailure::Refused(..), Some(CommandFailureCause::NotAPossibleOwner(..))) => {
+            "the cluster refuses".to_owned()
+        }
+        (CommandFailure::Refused(verb, _), _) => format!("the cluster refuses `{}`", verb.info().name),
+        (CommandFailure::DrainFailed(one), _) => {
+            format!("the drain fails: role {} can't move", role(one))
+        }
+        (CommandFailure::NotOnlineOnTarget(one, on), _) => {
+            format!("role {} does not come online on {}", role(one), node(on))
+        }
+        (CommandFailure::RoleLeavesTarget(one, on), _) => {
+            format!("role {} does not stay on {}", role(one), node(on))
+        }
+        (CommandFailure::RoleNotOnline(one), _) => {
+            format!("role {} does not come online", role(one))
+        }
+        (CommandFailure::ResourceNotOnline(one), _) => {
+            format!("{} does not come online", format_resource(estate, one))
+        }
+        (CommandFailure::NodeDoesNotJoin(one), _) => {
+            format!("{} does not join the cluster", node(one))
+        }
+    };
+    let Some(cause) = &order.cause else { return (what, None) };
+    if let CommandFailureCause::ReplicaState(refusal) = cause {
+        return replicas::explain_failed_action(estate, order, refusal, &what);
+    }
+    let group = match order.failure {
+        CommandFailure::Refused(_, Object::Group(one)) | CommandFailure::DrainFailed(one) => {
+            availability_group_of_role(estate, one)
+        }
+        _ => None,
+    };
+    let to_do = match (cause, order.failure) {
+        (CommandFailureCause::NotAPossibleOwner(..), _)
+        | (CommandFailureCause::RecordedInTrace(Reason::NoEligibleNode | Reason::TargetNotEligible), _)
+            if group.is_some() =>
+        {
+            group.map(|group| replicas::sql_failover_advice(estate, group))
+        }
+        (CommandFailureCause::NotAPossibleOwner(to, _), _) => Some(Statement::to_do(format!(
+            "choose another node, or prepare {} and make it a possible owner",
+            node(*to)
+        ))),
+        (CommandFailureCause::CandidateNodesPaused(paused), _) => {
+            Some(replicas::advice_to_resume(estate, *paused))
+        }
+        (CommandFailureCause::BlockedByAntiAffinity, CommandFailure::DrainFailed(one)) => {
+            Some(Statement::to_do(format!(
+                "plan downtime for {}, or set ClusterEnforcedAntiAffinity to 0 first",
+                role(one)
+            )))
+        }
+        (_, CommandFailure::DrainFailed(one)) => Some(Statement::to_do(format!(
+            "make sure that {} can move to another node, or plan downtime for it",
+            role(one)
+        ))),
+        (CommandFailureCause::ResourceFailed(failed), CommandFailure::RoleLeavesTarget(..)) => {
+            Some(Statement::to_do(format!(
+                "fix {} on {}: a real failover would fail there too",
+                format_resource(estate, failed.resource),
+                node(failed.node)
+            )))
+        }
+        _ => None,
+    };
+    (format!("{what}, because {}", describe_action_failure(estate, cause)), to_do)
+}
+
+fn describe_action_failure(estate: &Estate, cause: &CommandFailureCause) -> String {
+    match cause {
+        CommandFailureCause::RecordedInTrace(reason) => reason.to_string(),
+        CommandFailureCause::NotAPossibleOwner(to, barred) => format!(
+            "{} is not a possible owner of {}",
+            format_node(estate, *to),
+            format_resources(estate, barred)
+        ),
+        CommandFailureCause::CandidateNodesPaused(paused) => {
+            format!(
+                "{} {} paused",
+                format_nodes(estate, *paused),
+                singular_or_plural(paused.len() as usize, "is", "are")
+            )
+        }
+        CommandFailureCause::BlockedByAntiAffinity => {
+            "enforced anti-affinity keeps it apart from a role on each other node".to_owned()
+        }
+        CommandFailureCause::ResourceFailed(failed) => describe_resource_failure(estate, failed),
+        CommandFailureCause::ReplicaState(_) => "no replica can take the role".to_owned(),
+        CommandFailureCause::DerivedFromFinalState(because) => because.text.clone(),
+    }
+}
+
+/// Describes why a role stays offline, as a clause.
+pub(crate) fn describe_offline_cause(estate: &Estate, id: GroupId, cause: &OfflineCause) -> String {
+    let name = format_role(estate, id);
+    match cause {
+        OfflineCause::NoQuorum => "the cluster has no quorum".to_owned(),
+        OfflineCause::NoPossibleOwner(owners) => format!(
+            "only {} {} of {name}",
+            format_nodes(estate, *owners),
+            singular_or_plural(owners.len() as usize, "is a possible owner", "are possible owners")
+        ),
+        OfflineCause::CandidateNodesPaused(paused) => format!(
+            "only {} could take {name}, and {} paused",
+            format_nodes(estate, *paused),
+            singular_or_plural(paused.len() as usize, "it is", "they are")
+        ),
+        OfflineCause::BlockedByAntiAffinity => {
+            format!("enforced anti-affinity keeps {name} apart from a role on each remaining node")
+        }
+        OfflineCause::ResourceHung(hung) => format!(
+            "the cluster shows {} as Online and does not notice that it hangs",
+            format_resource(estate, *hung)
+        ),
+        OfflineCause::NoAddressInSubnet(owner) => format!(
+            "{name} can't run on {} without an address in that node's subnet",
+            format_node(estate, *owner)
+        ),
+        OfflineCause::FailoverThresholdReached { failure, limit, period } => format!(
+            "{}, and {name} does not fail over because it has reached its failover threshold ({limit} in {})",
+            describe_resource_failure(estate, failure),
+            display_duration(*period)
+        ),
+        OfflineCause::AvailabilityGroupDown(outage) => replicas::describe_outage_cause(estate, outage),
+        OfflineCause::ResourcesFailed { failure, .. } => describe_resource_failure(estate, failure),
+        OfflineCause::KeepsFailing { failure, fails_over: false } => format!(
+            "{}, and the cluster keeps restarting it there: it never reaches its restart threshold",
+            describe_resource_failure(estate, failure)
+        ),
+        OfflineCause::KeepsFailing { failure, fails_over: true } => format!(
+            "{}, and {name} keeps moving between nodes: it never reaches its failover threshold",
+            describe_resource_failure(estate, failure)
+        ),
+        OfflineCause::StoppedByPropertyChange(one, property) => format!(
+            "a change of `{property}` stops {}, on whichever node you make it",
+            format_resource(estate, *one)
+        ),
+        OfflineCause::OutOfReach(node) => format!(
+            "{} does not route the address of {name} to {}, so clients time out",
+            estate.cluster.platform.title(),
+            format_node(estate, *node)
+        ),
+        OfflineCause::DerivedFromFinalState(because) => {
+            format!("for {name}, {}", because.as_ref().map_or("nothing starts it", |because| &because.text))
+        }
+    }
+}
+
+/// Returns the advice on the cause of an outage, beside its recovery. No change of the estate is simulated
+/// here: that is the job of `plan --change fix`.
+pub(crate) fn advice_on_cause(estate: &Estate, id: GroupId, cause: &OfflineCause) -> Option<Statement> {
+    let name = format_role(estate, id);
+    let subject = Subject::Outage(estate.groups[id].name.clone());
+    let hosts_replica = estate.replicas.iter().any(|one| matches!(one.instance, ReplicaInstance::Clustered(instance) if estate.resources[instance].group == id));
+    let change = match cause {
+        OfflineCause::NoPossibleOwner(_) if availability_group_of_role(estate, id).is_some() => format!(
+            "give {name} a synchronous replica with automatic failover; until then it needs a forced \
+             failover, which can lose data"
+        ),
+        // A node must never get two replicas of one group (CLU047).
+        OfflineCause::NoPossibleOwner(_) if hosts_replica => {
+            format!("add a node to {name} that has no other replica of its groups")
+        }
+        OfflineCause::NoPossibleOwner(_) => {
+            format!("make another node a possible owner of every resource in {name}")
+        }
+        OfflineCause::BlockedByAntiAffinity => {
+            "to let the roles share a node, set ClusterEnforcedAntiAffinity to 0".to_owned()
+        }
+        OfflineCause::NoAddressInSubnet(_) => {
+            format!("give {name} an address in every subnet")
+        }
+        OfflineCause::OutOfReach(_) => {
+            format!("use {}", estate.cluster.platform.ways_to_reach_a_role())
+        }
+        OfflineCause::FailoverThresholdReached { .. } => {
+            format!("for a failover drill, raise the FailoverThreshold of {name} first")
+        }
+        OfflineCause::AvailabilityGroupDown(outage) => {
+            return Some(replicas::prevention(estate, outage)?.about(subject).not_simulated());
+        }
+        OfflineCause::KeepsFailing { failure, fails_over: false } => format!(
+            "to let {name} fail over instead, give {} the default RestartThreshold and RestartPeriod",
+            format_resource(estate, failure.resource)
+        ),
+        OfflineCause::ResourceHung(hung) => {
+            let hung = format_resource(estate, *hung);
+            return Some(Statement::to_do(format!(
+                "to notice such a hang, monitor {hung} from outside the cluster"
+            )));
+        }
+        OfflineCause::StoppedByPropertyChange(..) => {
+            return Some(Statement::to_do("plan an outage for this change"));
+        }
+        _ => return None,
+    };
+    Some(Statement::new(LabelV1::Fix, change).about(subject).not_simulated())
+}

@@ -1,0 +1,13 @@
+//! Names, clauses and advice that the answers of several commands share.
+
+pub(crate) mod actions;
+pub(crate) mod data_loss;
+pub(crate) mod existing_problems;
+pub(crate) mod failure_causes;
+pub(crate) mod recovery;
+pub(crate) mod replicas;
+pub(crate) mod risks;
+pub(crate) mod shared_volumes;
+pub(crate) mod unknown;
+pub(crate) mod validation;
+pub(crate) mod wording;

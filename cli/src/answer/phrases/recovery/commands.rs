@@ -1,0 +1,270 @@
+//! The commands of a recovery, each with the server to run it on. The steps that Microsoft's procedure for a
+//! forced recovery adds, and that the simulation does not need, stand between them and are marked.
+//!
+//! Sources: Microsoft, "WSFC disaster recovery through forced quorum", and "Perform a forced manual failover of
+//! an Always On availability group".
+
+use callboard_sim::decisions::availability::AvailabilityGroupView;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::{NodeId, NodeSet, ReplicaId, ResourceId};
+use callboard_sim::model::resource::ResourceKind;
+use callboard_sim::model::verb::{Action, ServiceTarget, SettingTarget, StartKind};
+use callboard_sim::verdict::recovery::{Path, Way, WayBack};
+use callboard_sim::world::{Machine, World};
+
+use super::phrases;
+use crate::answer::phrases::failure_causes::availability_group_of_role;
+use crate::answer::phrases::wording::{format_node, format_nodes, format_resource, format_resources};
+use crate::json::advice::AdviceCommandV1;
+use crate::json::parts::{CommandV1, StepV1};
+use crate::text::phrases::to_sentence;
+use crate::text::powershell::string_literal_for_console as literal;
+use crate::text::{printable, tsql};
+
+/// A server, and the command to run there.
+type Call = (String, String);
+
+/// One step of a recovery.
+pub(super) struct Instruction {
+    clause: String,
+    call: Option<Call>,
+    is_simulated: bool,
+}
+
+impl Instruction {
+    pub(super) fn to_json(&self) -> AdviceCommandV1 {
+        let (server, command) = self.call.clone().unzip();
+        AdviceCommandV1 { text: to_sentence(&self.clause), server, command, simulated: self.is_simulated }
+    }
+
+    pub(super) fn to_step(&self) -> StepV1 {
+        let mark = if self.is_simulated { "" } else { " (not simulated)" };
+        match &self.call {
+            Some((server, command)) => StepV1::new(
+                format!("{}{mark}; run on {}", self.clause, printable(server)),
+                [CommandV1::on_server(command)],
+            ),
+            None => StepV1::new(format!("{}{mark}", self.clause), []),
+        }
+    }
+}
+
+pub(super) fn of_recovery(estate: &Estate, way: &Way) -> Vec<Instruction> {
+    let mut commands = Vec::new();
+    if way.loses_data || way.path.forces_quorum() {
+        let text = "prevent split brain: make sure the lost nodes are down and clients cannot reach them";
+        commands.push(unsimulated(text, None));
+    }
+    commands.extend(of_path(estate, &way.path, |_, _| None));
+    if way.path.forces_quorum() {
+        commands.extend(forced_failovers_of_unlisted_groups(estate, way));
+        commands.extend(vote_changes(estate, way, false));
+    }
+    commands
+}
+
+pub(super) fn of_way_back(estate: &Estate, way: &Way, back: &WayBack) -> Vec<Instruction> {
+    let mut commands = of_path(estate, &back.path, |world, action| {
+        snapshot_before(estate, world, action).or_else(|| wait_before(estate, world, action))
+    });
+    if !back.displaced.is_empty() {
+        let text = format!(
+            "find out why {} can't fail back: SQL Server refused it in the simulation",
+            format_resources(estate, &back.displaced)
+        );
+        commands.push(unsimulated(&text, None));
+    }
+    if way.path.forces_quorum() {
+        commands.extend(vote_changes(estate, way, true));
+    }
+    commands
+}
+
+fn unsimulated(clause: &str, call: Option<Call>) -> Instruction {
+    Instruction { clause: clause.to_owned(), call, is_simulated: false }
+}
+
+fn simulated(text: &str, call: Option<Call>) -> Instruction {
+    Instruction { is_simulated: true, ..unsimulated(text, call) }
+}
+
+/// Returns the commands of a path, each after the one that `precaution` has for it.
+fn of_path(
+    estate: &Estate,
+    path: &Path,
+    precaution: impl Fn(&World, &Action) -> Option<Instruction>,
+) -> Vec<Instruction> {
+    let mut commands = Vec::new();
+    for step in &path.steps {
+        for action in &step.actions {
+            let text = phrases::describe(estate, &step.before, std::slice::from_ref(action));
+            commands.extend(precaution(&step.before, action));
+            commands.push(simulated(&text, for_action(estate, &step.before, action)));
+        }
+    }
+    commands
+}
+
+/// Returns the command for an action in the state `world`; `None` for work that no command does.
+fn for_action(estate: &Estate, world: &World, action: &Action) -> Option<Call> {
+    let name = |node: NodeId| estate.cluster.nodes[node].name.clone();
+    let on_owner = |role, command| Some((name(world.groups[role].owner), command));
+    let group_name = |group: ResourceId| &estate.resources[group].name;
+    let instance = |replica: ReplicaId| estate.replicas[replica].server_name.clone();
+    match *action {
+        Action::NodeStart { node, how } => {
+            let start = format!("Start-ClusterNode -Name {}", literal(&name(node)));
+            let command = match how {
+                StartKind::Normal if world.nodes[node].machine == Machine::Off => return None,
+                StartKind::Normal => start,
+                // The service may be waiting for quorum, and takes a switch only when it starts.
+                StartKind::ForceQuorum => format!("Stop-Service ClusSvc; {start} -FixQuorum"),
+                StartKind::PreventQuorum => format!("Stop-Service ClusSvc; {start} -PreventQuorum"),
+                StartKind::ClearQuarantine => format!("{start} -ClearQuarantine"),
+            };
+            Some((name(node), command))
+        }
+        Action::Resume { node, .. } => Some((
+            name(node),
+            format!("Resume-ClusterNode -Name {} -Failback NoFailback", literal(&name(node))),
+        )),
+        Action::ServiceKill(target) => {
+            let (node, service) = windows_service(estate, world, target)?;
+            let process = format!(
+                "(Get-CimInstance Win32_Service | Where-Object Name -eq {}).ProcessId",
+                literal(&service)
+            );
+            Some((name(node), format!("Stop-Process -Force -Id {process}")))
+        }
+        Action::ServiceStart(target) => {
+            let (node, service) = windows_service(estate, world, target)?;
+            Some((name(node), format!("Start-Service -Name {}", literal(&service))))
+        }
+        Action::OnlineGroup(role) => {
+            on_owner(role, format!("Start-ClusterGroup -Name {}", literal(&estate.groups[role].name)))
+        }
+        Action::OnlineResource(one) => {
+            let resource = &estate.resources[one];
+            on_owner(resource.group, format!("Start-ClusterResource -Name {}", literal(&resource.name)))
+        }
+        Action::Move { group: role, to } => match availability_group_of_role(estate, role).zip(to) {
+            Some((group, to)) => Some((name(to), tsql::failover_statement(group_name(group)))),
+            None => {
+                let to = to.map(|to| format!(" -Node {}", literal(&name(to)))).unwrap_or_default();
+                on_owner(role, format!("Move-ClusterGroup -Name {}{to}", literal(&estate.groups[role].name)))
+            }
+        },
+        Action::Failover { availability_group: group, to, allow_data_loss } => {
+            let statement =
+                if allow_data_loss { tsql::forced_failover_statement } else { tsql::failover_statement };
+            Some((instance(replica_on(estate, world, group, to?)?), statement(group_name(group))))
+        }
+        Action::ResumeReplica { availability_group: group, node } => Some((
+            instance(replica_on(estate, world, group, node)?),
+            for_each_database(estate, group, tsql::resume_data_movement_statement),
+        )),
+        Action::ModifyReplica { availability_group: group, node, change } => {
+            let (replica, (key, value)) =
+                (instance(replica_on(estate, world, group, node)?), change.key_and_value());
+            let statement = tsql::modify_replica_statement(group_name(group), &replica, key, value);
+            Some((instance(world.availability_group(group).primary), statement))
+        }
+        Action::Set(ref setting) => {
+            let SettingTarget::Resource(group) = setting.of else { return None };
+            let statement = tsql::required_secondaries_statement(group_name(group), &setting.value);
+            Some((instance(world.availability_group(group).primary), statement))
+        }
+        _ => None,
+    }
+}
+
+fn replica_on(estate: &Estate, world: &World, group: ResourceId, node: NodeId) -> Option<ReplicaId> {
+    AvailabilityGroupView { estate, world, group: estate.availability_group(group)? }.replica_on_node(node)
+}
+
+/// Returns the node and the name of the Windows service behind a target, if the estate tells them.
+fn windows_service(estate: &Estate, world: &World, target: ServiceTarget) -> Option<(NodeId, String)> {
+    let resource = match target {
+        ServiceTarget::Service(one) => {
+            return Some((estate.services[one].node, estate.services[one].name.clone()));
+        }
+        ServiceTarget::Resource(resource) => resource,
+    };
+    let service = match &estate.resources[resource].kind {
+        ResourceKind::GenericService { service_name, .. } => service_name.clone(),
+        ResourceKind::SqlServer { instance_name, .. }
+            if instance_name.eq_ignore_ascii_case("MSSQLSERVER") =>
+        {
+            instance_name.clone()
+        }
+        ResourceKind::SqlServer { instance_name, .. } => format!("MSSQL${instance_name}"),
+        _ => return None,
+    };
+    Some((world.owner_of(estate, resource), service))
+}
+
+/// Joins a statement for each database of a group. If they were not read, it has a placeholder.
+fn for_each_database(estate: &Estate, group: ResourceId, statement: fn(&str) -> String) -> String {
+    match estate.availability_group(group).and_then(|group| group.databases.as_deref()) {
+        Some(databases @ [_, ..]) => {
+            databases.iter().map(|one| statement(one)).collect::<Vec<_>>().join("; ")
+        }
+        _ => statement("EACH DATABASE"),
+    }
+}
+
+/// Returns the snapshot that keeps what only a former primary has, if `action` would roll that back.
+fn snapshot_before(estate: &Estate, world: &World, action: &Action) -> Option<Instruction> {
+    let Action::ResumeReplica { availability_group: group, node } = *action else { return None };
+    let replica = replica_on(estate, world, group, node).filter(|one| world.replica(*one).has_diverged)?;
+    let text = format!(
+        "save the data that exists only on {}, because resuming rolls it back; fill in a name and a path for each data file",
+        format_node(estate, node)
+    );
+    let server = estate.replicas[replica].server_name.clone();
+    Some(unsimulated(&text, Some((server, for_each_database(estate, group, tsql::snapshot_statement)))))
+}
+
+/// Returns the wait that a planned failover needs on the way back. In the simulation, each step waits by itself.
+fn wait_before(estate: &Estate, world: &World, action: &Action) -> Option<Instruction> {
+    let Action::Failover { availability_group: group, to: Some(to), allow_data_loss: false } = *action else {
+        return None;
+    };
+    let instance = |replica: ReplicaId| &estate.replicas[replica].server_name;
+    let query = tsql::replica_health_query(&estate.resources[group].name);
+    let text = format!("wait until each database is SYNCHRONIZED on {}", format_node(estate, to));
+    Some(simulated(&text, Some((instance(world.availability_group(group).primary).clone(), query))))
+}
+
+/// Returns the forced failovers that SQL Server demands after forced quorum. Without their replicas, the
+/// simulation brings such groups online by itself.
+fn forced_failovers_of_unlisted_groups(estate: &Estate, way: &Way) -> Vec<Instruction> {
+    let groups = way.restores.iter().filter_map(|role| availability_group_of_role(estate, *role));
+    let failover = |group: ResourceId| {
+        let owner = estate.cluster.nodes[way.path.end.owner_of(estate, group)].name.clone();
+        let call = (owner, tsql::forced_failover_statement(&estate.resources[group].name));
+        unsimulated(&format!("force a failover of {}", format_resource(estate, group)), Some(call))
+    };
+    groups.filter(|group| estate.availability_group(*group).is_none()).map(failover).collect()
+}
+
+/// Returns the changes that give the votes to the nodes of a forced cluster, or that undo this.
+fn vote_changes(estate: &Estate, way: &Way, undoes: bool) -> Vec<Instruction> {
+    let (nodes, members) = (&estate.cluster.nodes, way.path.end.working_members());
+    let Some(server) = members.iter().next() else { return Vec::new() };
+    let voters: NodeSet = nodes.ids().filter(|node| nodes[*node].node_weight).collect();
+    let (from, to) = if undoes { (members, voters) } else { (voters, members) };
+    let change = |changed: NodeSet, weight: u8| {
+        let set =
+            |node| format!("(Get-ClusterNode -Name {}).NodeWeight = {weight}", literal(&nodes[node].name));
+        let names = format_nodes(estate, changed);
+        let text = if weight == 1 {
+            format!("give {names} a vote")
+        } else {
+            format!("remove the vote from {names}")
+        };
+        let command = changed.iter().map(set).collect::<Vec<_>>().join("; ");
+        (!changed.is_empty()).then(|| unsimulated(&text, Some((nodes[server].name.clone(), command))))
+    };
+    [change(to.difference(from), 1), change(from.difference(to), 0)].into_iter().flatten().collect()
+}

@@ -1,0 +1,164 @@
+//! Turns a simulated recovery into advice: its sentence, its commands, and the words that replay it.
+
+mod commands;
+mod phrases;
+mod words;
+
+use std::collections::BTreeSet;
+
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::GroupId;
+use callboard_sim::model::verb::{Action, Fault};
+use callboard_sim::verdict::recovery::{Path, Recovery, Step, Way};
+
+use self::commands::Instruction;
+use super::failure_causes::availability_group_of_role;
+use super::wording::{format_resources, format_roles};
+use crate::answer::{Priority, Statement, Weight};
+use crate::json::advice::{AdviceKindV1, AdviceV1, WayBackV1};
+use crate::json::parts::{LabelV1, StepV1};
+use crate::text::count_with_noun;
+use crate::text::phrases::singular_or_plural;
+
+/// The most steps that the sentence of a recovery names. Its commands have all.
+const MAX_NAMED_STEPS: usize = 5;
+
+/// Returns a statement for each way of a recovery, and one about the roles that none brings back.
+pub(crate) fn statements(estate: &Estate, recovery: &Recovery) -> Vec<Statement> {
+    let ways = (0..recovery.ways.len()).map(|at| describe_way(estate, recovery, at));
+    let dead_end = dead_end(estate, &recovery.unrestored).map(Statement::to_do);
+    ways.chain(dead_end).map(|statement| statement.claiming_next(Priority::Recover)).collect()
+}
+
+pub(crate) fn advice(estate: &Estate, recovery: &Recovery) -> Vec<AdviceV1> {
+    statements(estate, recovery).iter().filter_map(Statement::to_advice).collect()
+}
+
+fn describe_way(estate: &Estate, recovery: &Recovery, at: usize) -> Statement {
+    const MAX_SHOWN_STEPS: usize = 6;
+    let way = &recovery.ways[at];
+    let instructions = commands::of_recovery(estate, way);
+    let mut steps: Vec<StepV1> = instructions.iter().map(Instruction::to_step).collect();
+    let has_commands = steps.iter().any(|step| !step.commands.is_empty());
+    if steps.len() > MAX_SHOWN_STEPS {
+        let more = steps.split_off(MAX_SHOWN_STEPS - 1).len();
+        steps.push(StepV1::new(format!("{more} more steps (--show recovery)"), []));
+    }
+    let label = if at == 0 { LabelV1::Recover } else { LabelV1::Or };
+    let lead = if is_last_resort(recovery, at) { "as a last resort, " } else { "" };
+    let outcome = describe_outcome(estate, recovery, way);
+    let statement = if has_commands {
+        Statement::new(label, format!("{lead}follow these steps; {outcome}")).with_steps(steps)
+    } else {
+        Statement::new(label, format!("{lead}{}; {outcome}", describe_steps(estate, &way.path)))
+    };
+    let failback = way.way_back.as_ref().map(|_| "for the failback steps, add --show recovery".to_owned());
+    statement.weighing(Weight::First).with_remarks(failback).with_advice(AdviceV1 {
+        text: String::new(),
+        kind: AdviceKindV1::Recovery,
+        simulated: true,
+        actions: words::of_path(estate, &way.path),
+        restores: way.restores.iter().map(|role| estate.groups[*role].name.clone()).collect(),
+        loses_data: way.loses_data,
+        commands: instructions.iter().map(Instruction::to_json).collect(),
+        way_back: way.way_back.as_ref().map(|back| WayBackV1 {
+            actions: words::of_path(estate, &back.path),
+            commands: commands::of_way_back(estate, way, back).iter().map(Instruction::to_json).collect(),
+        }),
+    })
+}
+
+/// Returns true for a way without a repair that follows one with a repair.
+fn is_last_resort(recovery: &Recovery, at: usize) -> bool {
+    recovery.ways[0].path.needs_repair() && !recovery.ways[at].path.needs_repair()
+}
+
+/// Returns what to do as one clause, without results and commands.
+pub(crate) fn summary(estate: &Estate, recovery: &Recovery) -> String {
+    let ways = recovery.ways.iter().enumerate().map(|(at, way)| {
+        let lead = match at {
+            0 => "",
+            _ if is_last_resort(recovery, at) => "as a last resort, ",
+            _ => "or ",
+        };
+        format!("{lead}{}", describe_steps(estate, &way.path))
+    });
+    ways.chain(dead_end(estate, &recovery.unrestored)).collect::<Vec<_>>().join("; ")
+}
+
+fn describe_steps(estate: &Estate, path: &Path) -> String {
+    let mut steps: Vec<String> =
+        path.steps.iter().map(|step| phrases::describe(estate, &step.before, &step.actions)).collect();
+    if steps.len() > MAX_NAMED_STEPS {
+        let more = steps.split_off(MAX_NAMED_STEPS - 1).len();
+        steps.push(format!("take {}", count_with_noun(more, "more step")));
+    }
+    steps.join(", then ")
+}
+
+/// Says what a way leads to.
+fn describe_outcome(estate: &Estate, recovery: &Recovery, way: &Way) -> String {
+    let mut clauses = vec![format!(
+        "{} {} then online{} (simulated)",
+        format_roles(estate, &way.restores),
+        singular_or_plural(way.restores.len(), "is", "are"),
+        describe_data(estate, way)
+    )];
+    if !way.misconfigured.is_empty() {
+        clauses.push(format!(
+            "{} would have the wrong configuration",
+            format_resources(estate, &way.misconfigured)
+        ));
+    }
+    clauses.extend(describe_rest(estate, recovery, way));
+    clauses.join("; ")
+}
+
+/// Returns the words about data that follow "online".
+fn describe_data(estate: &Estate, way: &Way) -> &'static str {
+    let does = |wanted: fn(&Action) -> bool| way.path.actions().any(wanted);
+    if way.loses_data {
+        ", but committed data can be lost"
+    } else if does(|action| matches!(action, Action::Set(_))) {
+        ", but a commit no longer waits for a second copy"
+    } else if does(|action| matches!(action, Action::FaultEnds(Fault::DiskCorrupt(_)))) {
+        ", but the corruption may have destroyed data"
+    } else if way.path.steps.iter().any(|step| fails_over_to_unread_replica(estate, step)) {
+        ", if that replica is synchronized"
+    } else if way.restores.iter().any(|role| estate.availability_group_in_role(*role).is_some()) {
+        " with no data loss"
+    } else if does(|action| matches!(action, Action::Move { .. }))
+        && way.restores.iter().any(|role| availability_group_of_role(estate, *role).is_some())
+    {
+        ", if that replica is synchronized"
+    } else {
+        ""
+    }
+}
+
+fn fails_over_to_unread_replica(estate: &Estate, step: &Step) -> bool {
+    step.actions.iter().any(|action| {
+        let Action::Failover { availability_group, to: Some(node), .. } = *action else { return false };
+        let replica = estate
+            .availability_group(availability_group)
+            .and_then(|group| estate.replica_able_to_run_on(group, node));
+        replica.is_some_and(|one| step.before.replica(one).sync_state_is_unknown)
+    })
+}
+
+/// Names the roles that only another way brings back.
+fn describe_rest(estate: &Estate, recovery: &Recovery, way: &Way) -> Option<String> {
+    let restorable = recovery.ways.iter().flat_map(|other| &other.restores);
+    let rest: BTreeSet<&GroupId> = restorable.filter(|role| !way.restores.contains(role)).collect();
+    let stay = singular_or_plural(rest.len(), "stays", "stay");
+    (!rest.is_empty()).then(|| format!("{} {stay} offline", format_roles(estate, rest)))
+}
+
+fn dead_end(estate: &Estate, roles: &[GroupId]) -> Option<String> {
+    (!roles.is_empty()).then(|| {
+        format!(
+            "fix the cause first: no simulated repair or restart brings {} back",
+            format_roles(estate, roles)
+        )
+    })
+}

@@ -1,0 +1,336 @@
+//! Explains why an availability group stays down or refuses an action, and what an administrator must do.
+
+use callboard_sim::model::availability_group::{SynchronizationState, SystemPermission};
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::{NodeId, NodeSet, ResourceId};
+use callboard_sim::model::server_object::ServerObjectKind;
+use callboard_sim::model::verb::Verb;
+use callboard_sim::verdict::availability::{
+    AvailabilityGroupOutage, FailoverObstacle, GroupOutageCause, IneligibleReplica, ReplicaCommandFailure,
+};
+use callboard_sim::verdict::{CommandFailure, FailedCommand};
+use callboard_sim::world::reason::Reason;
+
+use super::wording::{format_node, format_nodes, format_resource, format_role, quoted_group_name};
+use crate::analysis::recovery::{Detour, Workaround, is_by_cluster};
+use crate::answer::Statement;
+use crate::json::parts::{CommandV1, LabelV1};
+use crate::text::phrases::{display_duration, join_list};
+use crate::text::side_effects::{HOW_TO_COMPARE, describe_not_compared};
+use crate::text::tsql;
+
+/// Describes why a replica cannot become the primary, as a clause.
+fn describe_failover_obstacle(estate: &Estate, obstacle: FailoverObstacle, on: NodeId) -> String {
+    let error = sql_error_of(obstacle).map(|number| format!(" ({number})")).unwrap_or_default();
+    describe_obstacle_alone(estate, obstacle, on) + &error
+}
+
+fn sql_error_of(obstacle: FailoverObstacle) -> Option<u16> {
+    match obstacle {
+        FailoverObstacle::SystemAccountLacksPermissions => Some(41131),
+        FailoverObstacle::NoListenerAddress => Some(19456),
+        _ => None,
+    }
+}
+
+fn describe_obstacle_alone(estate: &Estate, obstacle: FailoverObstacle, on: NodeId) -> String {
+    let on = format_node(estate, on);
+    match obstacle {
+        FailoverObstacle::SystemAccountLacksPermissions => {
+            format!("NT AUTHORITY\\SYSTEM lacks permissions on {on}")
+        }
+        FailoverObstacle::NoListenerAddress => {
+            format!("the listener has no address for the subnet of {on}")
+        }
+        FailoverObstacle::NodePaused => format!("{on} is paused"),
+        FailoverObstacle::NotAPossibleOwner => {
+            format!("the possible owners were set manually and exclude {on}")
+        }
+        FailoverObstacle::ManualFailoverMode => format!("{on} is set to manual failover"),
+        FailoverObstacle::ManualFailoverModeOnPrimary => "the primary is set to manual failover".to_owned(),
+        FailoverObstacle::OlderRelease => {
+            format!("{on} runs an older version of SQL Server than the primary")
+        }
+        FailoverObstacle::NotSynchronized => format!("{on} is not synchronized"),
+        FailoverObstacle::DataMovementSuspended => format!("data movement to {on} is suspended"),
+        FailoverObstacle::InstanceStopped => format!("SQL Server is not running on {on}"),
+        FailoverObstacle::InstanceHangs => format!("SQL Server is not responding on {on}"),
+        FailoverObstacle::NotInCluster => format!("{on} is out of the cluster"),
+        FailoverObstacle::NodeDown => format!("{on} is down"),
+        FailoverObstacle::AsynchronousCommitOnPrimary => "the primary is asynchronous".to_owned(),
+        FailoverObstacle::AsynchronousCommit => format!("{on} is asynchronous"),
+    }
+}
+
+/// Whether a replica gets no data from the start. It is simulated as suspended, but the estate states no cause:
+/// it may as well be disconnected, reverting, or lack a database.
+fn starts_without_data(estate: &Estate, unfit: &IneligibleReplica) -> bool {
+    unfit.obstacle == FailoverObstacle::DataMovementSuspended
+        && estate.replicas[unfit.replica].synchronization_state == SynchronizationState::NotSynchronizing
+}
+
+fn describe_failover_obstacles(estate: &Estate, unfit: &[IneligibleReplica]) -> String {
+    let mut clauses: Vec<String> = unfit
+        .iter()
+        .map(|replica| match starts_without_data(estate, replica) {
+            true => format!("{} is NOT SYNCHRONIZING", format_node(estate, replica.node)),
+            false => describe_failover_obstacle(estate, replica.obstacle, replica.node),
+        })
+        .collect();
+    clauses.dedup();
+    join_list(clauses, "and")
+}
+
+/// Describes why an availability group stays down, as a clause.
+pub(crate) fn describe_outage_cause(estate: &Estate, outage: &AvailabilityGroupOutage) -> String {
+    let name = quoted_group_name(estate, outage.availability_group);
+    let primary = || match outage.primary_replica_obstacle {
+        Some(one) => describe_failover_obstacle(estate, one, outage.primary_node),
+        None => format!("{name} has failed"),
+    };
+    match &outage.cause {
+        GroupOutageCause::NoQuorum => "the cluster has no quorum".to_owned(),
+        GroupOutageCause::ForcedQuorum => {
+            format!("quorum was forced, so only a forced failover brings {name} online (41125)")
+        }
+        GroupOutageCause::TooFewSynchronizedSecondaries { required, unfit } => format!(
+            "the cluster shows {name} as Online, but nothing can be committed (988): \
+             REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT is {required}{}{}",
+            if unfit.is_empty() { "" } else { ", and " },
+            describe_failover_obstacles(estate, unfit)
+        ),
+        GroupOutageCause::FailoverThresholdReached { limit, period } => format!(
+            "{}, and {name} does not fail over because it has reached its failover threshold ({limit} in {})",
+            primary(),
+            display_duration(*period)
+        ),
+        GroupOutageCause::NoFailoverTarget(unfit) if unfit.is_empty() => {
+            format!("{}, and {name} has no other replica", primary())
+        }
+        GroupOutageCause::NoFailoverTarget(unfit) => {
+            format!(
+                "{}, and no replica of {name} takes over: {}",
+                primary(),
+                describe_failover_obstacles(estate, unfit)
+            )
+        }
+    }
+}
+
+/// Returns the change that lets a replica take over, if a mistake in its setup keeps it from that.
+pub(crate) fn prevention(estate: &Estate, outage: &AvailabilityGroupOutage) -> Option<Statement> {
+    use FailoverObstacle::{NoListenerAddress, SystemAccountLacksPermissions};
+    let GroupOutageCause::NoFailoverTarget(unfit) = &outage.cause else { return None };
+    let nearest = unfit.first()?;
+    matches!(nearest.obstacle, SystemAccountLacksPermissions | NoListenerAddress).then(|| {
+        Statement::new(LabelV1::Fix, replica_repair_advice(estate, nearest))
+            .with_commands(repair_command(estate, nearest))
+    })
+}
+
+pub(super) fn advice_to_resume(estate: &Estate, paused: NodeSet) -> Statement {
+    Statement::to_do(format!("resume {} first: a paused node takes no roles", format_nodes(estate, paused)))
+}
+
+/// Returns the statement that goes with [`replica_repair_advice`], if one does the job.
+fn repair_command(estate: &Estate, unfit: &IneligibleReplica) -> Option<CommandV1> {
+    let replica = &estate.replicas[unfit.replica];
+    match unfit.obstacle {
+        FailoverObstacle::SystemAccountLacksPermissions => {
+            let all = || SystemPermission::NAMED.iter().map(|(_, permission)| *permission).collect();
+            let missing: Vec<SystemPermission> = replica.missing_permissions.clone().unwrap_or_else(all);
+            Some(CommandV1::on_server(tsql::grant_to_local_system_statement(missing.into_iter())))
+        }
+        FailoverObstacle::NotAPossibleOwner
+        | FailoverObstacle::ManualFailoverMode
+        | FailoverObstacle::ManualFailoverModeOnPrimary => {
+            Some(failover_command(estate, replica.availability_group))
+        }
+        _ => None,
+    }
+}
+
+pub(crate) fn failover_command(estate: &Estate, group: ResourceId) -> CommandV1 {
+    CommandV1::on_server(tsql::failover_statement(&estate.resources[group].name))
+}
+
+/// Returns true if no replica of the group is synchronous, so that the primary is not, whichever that is.
+fn has_asynchronous_partners_only(estate: &Estate, unfit: &IneligibleReplica) -> bool {
+    let group = estate.replicas[unfit.replica].availability_group;
+    estate
+        .replicas
+        .iter()
+        .filter(|one| one.availability_group == group)
+        .all(|one| !one.modes.is_synchronous())
+}
+
+/// Returns the advice for making a replica able to take over, as a clause.
+pub(crate) fn replica_repair_advice(estate: &Estate, unfit: &IneligibleReplica) -> String {
+    let (on, replica) = (format_node(estate, unfit.node), &estate.replicas[unfit.replica]);
+    match unfit.obstacle {
+        FailoverObstacle::SystemAccountLacksPermissions => {
+            format!(
+                "grant the permissions on {on}; on non-English Windows, use the name from SUSER_SNAME({})",
+                tsql::LOCAL_SYSTEM_SID
+            )
+        }
+        FailoverObstacle::NoListenerAddress => format!("give the listener an address in the subnet of {on}"),
+        FailoverObstacle::NodePaused => format!("resume {on}"),
+        FailoverObstacle::NotAPossibleOwner
+        | FailoverObstacle::ManualFailoverMode
+        | FailoverObstacle::ManualFailoverModeOnPrimary => {
+            format!("run a manual failover on {on}")
+        }
+        FailoverObstacle::OlderRelease => {
+            format!("upgrade SQL Server on {on} and wait until it is synchronized")
+        }
+        FailoverObstacle::NotSynchronized => format!("wait until {on} is synchronized"),
+        FailoverObstacle::DataMovementSuspended if starts_without_data(estate, unfit) => {
+            let cure = match replica.missing_databases.is_empty() {
+                true => format!("reconnect {on} or resume data movement to it"),
+                false => format!("join the missing databases on {on}"),
+            };
+            format!("{cure} and wait until it is synchronized")
+        }
+        FailoverObstacle::DataMovementSuspended => {
+            format!("resume data movement to {on} and wait until it is synchronized")
+        }
+        FailoverObstacle::AsynchronousCommitOnPrimary => {
+            format!("make the primary synchronous and wait until {on} is synchronized")
+        }
+        // A pair commits synchronously only if both replicas are set so (`ag:AG-03`).
+        FailoverObstacle::AsynchronousCommit if has_asynchronous_partners_only(estate, unfit) => {
+            format!("make both {on} and the primary synchronous and wait until {on} is synchronized")
+        }
+        FailoverObstacle::AsynchronousCommit => {
+            format!("make {on} synchronous and wait until it is synchronized")
+        }
+        FailoverObstacle::InstanceStopped => format!("start SQL Server on {on}"),
+        FailoverObstacle::InstanceHangs => format!("restart SQL Server on {on}"),
+        FailoverObstacle::NotInCluster | FailoverObstacle::NodeDown => format!("bring {on} back"),
+    }
+}
+
+/// Returns why an action on an availability group failed, and the advice. `what` is the generic failure
+/// clause for any role.
+pub(crate) fn explain_failed_action(
+    estate: &Estate,
+    failed: &FailedCommand,
+    refusal: &ReplicaCommandFailure,
+    what: &str,
+) -> (String, Option<Statement>) {
+    let failure = failed.failure;
+    let name = quoted_group_name(estate, refusal.availability_group);
+    let remedy = match Workaround::of(estate, failed) {
+        Some(workaround) => Some(describe_workaround(estate, workaround, &name)),
+        None => advice_after_refusal(estate, failure, refusal),
+    };
+    if let Some(instance) = refusal.carrying_instance {
+        let instance = format_resource(estate, instance);
+        return (format!("{what}, because {name} moves only with its instance {instance}"), remedy);
+    }
+    let why = match (refusal.sql_server_reason, refusal.ineligible_replicas.as_slice(), refusal.target_node) {
+        (Some(reason @ (Reason::QuorumWasForced | Reason::AlreadyPrimary | Reason::Locked)), ..)
+        | (Some(reason), [], _) => reason.to_string(),
+        (None, [], Some(target)) => format!("{name} has no replica on {}", format_node(estate, target)),
+        (_, [IneligibleReplica { obstacle: FailoverObstacle::AsynchronousCommit, node: on, .. }], _) => {
+            format!("{} is asynchronous, so it is never synchronized", format_node(estate, *on))
+        }
+        (_, unfit, _) => describe_failover_obstacles(estate, unfit),
+    };
+    let is_given =
+        |number| refusal.ineligible_replicas.iter().any(|one| sql_error_of(one.obstacle) == Some(number));
+    let clause = match refusal.sql_server_reason.map(Reason::sql_error) {
+        Some(Some(number)) if !is_given(number) => format!("SQL Server refuses ({number}): {why}"),
+        Some(_) => format!("SQL Server refuses: {why}"),
+        None => format!("{what}, because {why}"),
+    };
+    let stays =
+        refusal.online_primary_node.filter(|_| matches!(failure, CommandFailure::Refused(Verb::Failover, _)));
+    let stays = stays.map(|on| format!("; {name} stays online on {}", format_node(estate, on)));
+    (clause + &stays.unwrap_or_default(), remedy)
+}
+
+fn describe_workaround(estate: &Estate, workaround: Workaround, group_name: &str) -> Statement {
+    let first = if workaround.is_preparation { "first " } else { "" };
+    match workaround.detour {
+        Detour::Resume(paused) => advice_to_resume(estate, paused),
+        Detour::MoveInstance { role, to } => Statement::to_do(format!(
+            "{first}move role {}{}: {group_name} follows its instance",
+            format_role(estate, role),
+            to.map(|to| format!(" to {}", format_node(estate, to))).unwrap_or_default()
+        )),
+        Detour::FailOver { availability_group, to } => {
+            Statement::to_do(format!("{first}fail over in SQL Server, on {}", format_node(estate, to)))
+                .with_commands([failover_command(estate, availability_group)])
+        }
+    }
+}
+
+fn advice_after_refusal(
+    estate: &Estate,
+    failure: CommandFailure,
+    refusal: &ReplicaCommandFailure,
+) -> Option<Statement> {
+    match refusal.sql_server_reason {
+        Some(Reason::AutomaticNeedsSynchronous) => {
+            return Some(Statement::to_do(
+                "set synchronous commit before automatic failover, and manual failover before asynchronous commit",
+            ));
+        }
+        Some(Reason::TooManyReplicasInMode) => {
+            return Some(Statement::to_do("first take another replica out of that mode"));
+        }
+        Some(Reason::QuorumWasForced) => {
+            let force = tsql::forced_failover_statement(&estate.resources[refusal.availability_group].name);
+            let advice = Statement::to_do("force the failover on the replica that should become the primary");
+            return Some(advice.with_commands([CommandV1::on_server(force)]));
+        }
+        Some(Reason::AlreadyPrimary | Reason::Locked) => return None,
+        _ if matches!(failure, CommandFailure::Refused(Verb::Set | Verb::Resume, _)) => return None,
+        _ => {}
+    }
+    let alternative = refusal.working_failover_target.filter(|ready| Some(*ready) != refusal.target_node);
+    let tool = if is_by_cluster(failure) { " in SQL Server" } else { "" };
+    let instead =
+        alternative.map(|ready| format!("fail over to {}{tool} instead", format_node(estate, ready)));
+    let Some(unfit) = refusal.ineligible_replicas.first() else { return instead.map(Statement::to_do) };
+    let choices: Vec<String> = instead.into_iter().chain([replica_repair_advice(estate, unfit)]).collect();
+    Some(Statement::to_do(choices.join(", or ")).with_commands(repair_command(estate, unfit)))
+}
+
+/// Returns the advice to fail over in SQL Server, for when the cluster refuses to move an availability group
+/// whose replicas are unknown.
+pub(crate) fn sql_failover_advice(estate: &Estate, resource: ResourceId) -> Statement {
+    let name = quoted_group_name(estate, resource);
+    Statement::to_do(format!(
+        "SQL Server controls where {name} can run, so fail over from a synchronized secondary"
+    ))
+    .with_commands([failover_command(estate, resource)])
+}
+
+/// Returns the advice for resuming the replicas that a forced failover has suspended.
+pub(crate) fn resume_replicas_advice(
+    estate: &Estate,
+    resource: ResourceId,
+    suspended: NodeSet,
+    diverged: NodeSet,
+) -> Statement {
+    let known = estate.availability_group(resource).and_then(|group| group.databases.as_ref()?.first());
+    let statement = tsql::resume_data_movement_statement(known.map_or("NAME", String::as_str));
+    let save = if diverged.is_empty() {
+        String::new()
+    } else {
+        format!(
+            "save the rows that exist only on {}, because resuming rolls them back; then ",
+            format_nodes(estate, diverged)
+        )
+    };
+    Statement::to_do(format!("{save}resume each database on {}", format_nodes(estate, suspended)))
+        .with_commands([CommandV1::on_server(statement)])
+}
+
+/// Says which kinds of object were not compared between the replicas.
+pub(crate) fn not_compared(kinds: &[ServerObjectKind]) -> Statement {
+    Statement::new(LabelV1::NotChecked, describe_not_compared(kinds)).with_detail(HOW_TO_COMPARE)
+}

@@ -1,0 +1,139 @@
+//! Describes the further failures that the cluster would not survive during or after a run.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use callboard_sim::impact::Risk;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::NodeSet;
+use callboard_sim::model::network::LinkSelection;
+use callboard_sim::model::verb::Action;
+use callboard_validator::written;
+
+use super::actions::describe_connection;
+use super::wording::{format_node, format_nodes, format_resource, format_role, format_roles, format_site};
+use crate::answer::Statement;
+use crate::json::answer::RiskV1;
+use crate::json::parts::LabelV1;
+use crate::text::phrases::{join_list, singular_or_plural};
+
+/// Describes the further failures that the cluster would not survive, in one clause per set of unavailable
+/// nodes. `until` is the opening phrase of the clause about risks that remain although all nodes are up.
+pub(crate) fn describe_risks(estate: &Estate, risks: &[Risk], until: &str) -> Vec<String> {
+    const MAX_RISK_CLAUSES: usize = 3;
+    let mut node_sets: Vec<NodeSet> = Vec::new();
+    for risk in risks.iter().rev() {
+        if !node_sets.contains(&risk.away) {
+            node_sets.push(risk.away);
+        }
+    }
+    node_sets
+        .sort_by_cached_key(|away| Reverse(risks.iter().filter(|risk| risk.away == *away).map(weight).max()));
+    let clause = |away: &NodeSet| {
+        let risks: Vec<&Risk> = risks.iter().filter(|risk| risk.away == *away).collect();
+        let when = match away.len() as usize {
+            0 if risks.iter().any(|risk| risk.lasts) => until.to_owned(),
+            0 => "meanwhile".to_owned(),
+            // A paused node keeps its quorum vote, so its failure is still a risk.
+            count
+                if away
+                    .iter()
+                    .any(|node| risks.iter().any(|risk| risk.fault == Action::NodePowerOff(node))) =>
+            {
+                format!(
+                    "while {} {} paused or down",
+                    format_nodes(estate, *away),
+                    singular_or_plural(count, "is", "are")
+                )
+            }
+            count => format!(
+                "until {} {} back",
+                format_nodes(estate, *away),
+                singular_or_plural(count, "is", "are")
+            ),
+        };
+        let again =
+            if risks.iter().all(|risk| matches!(risk.fault, Action::Fail(_))) { " again" } else { "" };
+        format!(
+            "{when}, {} must not fail{again}: {}",
+            join_list(
+                risks.iter().map(|risk| failing_component(estate, &risk.fault)).collect::<BTreeSet<_>>(),
+                "and"
+            ),
+            describe_consequences(estate, &risks)
+        )
+    };
+    let mut clauses: Vec<String> = node_sets.iter().take(MAX_RISK_CLAUSES).map(clause).collect();
+    if let more @ 1.. = node_sets.len().saturating_sub(MAX_RISK_CLAUSES) {
+        clauses.push(format!("{more} more (--show risks)"));
+    }
+    clauses
+}
+
+/// Ranks a risk: one that outlasts the run first, then by its harm.
+fn weight(risk: &Risk) -> (bool, bool, bool, bool) {
+    (risk.lasts, risk.stops_cluster, !risk.roles_losing_data.is_empty(), !risk.offline.is_empty())
+}
+
+/// Names the component that fails in a fault.
+fn failing_component(estate: &Estate, fault: &Action) -> String {
+    match fault {
+        Action::NodePowerOff(id) => format_node(estate, *id),
+        Action::Fail(id) => format_resource(estate, *id),
+        Action::SiteLoss(site) => format_site(estate, *site),
+        Action::NetworkCut(LinkSelection::Between { those, .. }) => {
+            match estate.cluster.stated_sites().find(|(_, site)| site.nodes == *those) {
+                Some((site, _)) => format!("the link to {}", format_site(estate, site)),
+                None => format!("the link to the subnet of {}", format_nodes(estate, *those)),
+            }
+        }
+        Action::NetworkCut(id) => describe_connection(estate, id),
+        _ => "the witness".to_owned(),
+    }
+}
+
+fn describe_consequences(estate: &Estate, risks: &[&Risk]) -> String {
+    let would = if risks.iter().all(|risk| risk.offline == risks[0].offline) { "would" } else { "could" };
+    if risks.iter().any(|risk| risk.stops_cluster) {
+        return format!("the whole cluster {would} stop");
+    }
+    let offline: BTreeSet<String> =
+        risks.iter().flat_map(|risk| &risk.offline).map(|id| format_role(estate, *id)).collect();
+    let wrong: BTreeSet<String> =
+        risks.iter().flat_map(|risk| &risk.wrong).map(|id| format_resource(estate, *id)).collect();
+    let costs = [(offline, "stay offline"), (wrong, "come back with the wrong configuration")]
+        .into_iter()
+        .filter(|(names, _)| !names.is_empty());
+    let mut costs: Vec<String> =
+        costs.map(|(names, cost)| format!("{} {would} {cost}", join_list(names, "and"))).collect();
+    let chains: BTreeSet<_> = risks.iter().flat_map(|risk| &risk.roles_breaking_chains).collect();
+    if !chains.is_empty() {
+        costs.push(format!("authentication through {} could break", format_roles(estate, chains)));
+    }
+    let loses_data = risks.iter().any(|risk| !risk.roles_losing_data.is_subset(&risk.offline));
+    costs.extend(loses_data.then(|| "a forced failover could lose data".to_owned()));
+    join_list(costs, "and")
+}
+
+/// Converts a risk (a further fault that would take roles offline) to its JSON form.
+pub(crate) fn risk_to_json(estate: &Estate, risk: &Risk) -> RiskV1 {
+    RiskV1 {
+        fault: written::describe_fault(estate, &risk.fault),
+        while_away: risk.away.iter().map(|node| estate.cluster.nodes[node].name.clone()).collect(),
+        offline: risk.offline.iter().map(|role| estate.groups[*role].name.clone()).collect(),
+        wrong: risk.wrong.iter().map(|service| estate.resources[*service].name.clone()).collect(),
+        data_loss: risk.roles_losing_data.iter().map(|role| estate.groups[*role].name.clone()).collect(),
+        broken_chains: risk
+            .roles_breaking_chains
+            .iter()
+            .map(|role| estate.groups[*role].name.clone())
+            .collect(),
+    }
+}
+
+/// Says that no further failure has become more dangerous, and names those that were tried.
+pub(crate) fn describe_no_new_risk(estate: &Estate) -> Statement {
+    let parts = if estate.cluster.stated_sites().count() > 1 { "a node, a site" } else { "a node" };
+    Statement::new(LabelV1::Risk, "no new single point of failure")
+        .with_detail(format!("one more failure of {parts} or the witness was simulated"))
+}

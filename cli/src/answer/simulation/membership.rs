@@ -1,0 +1,71 @@
+//! Statements about a split cluster, and about health checks that callboard does not simulate.
+
+use callboard_sim::model::assumptions::{Assumption, assumed};
+use callboard_sim::model::ids::ResourceId;
+use callboard_sim::model::version::SqlVersion;
+use std::collections::BTreeSet;
+
+use super::AssessedRun;
+use crate::answer::phrases::wording::{format_nodes, format_resource, format_role};
+use crate::answer::{Answer, Statement};
+use crate::json::parts::LabelV1;
+use crate::text::phrases::{display_duration, join_list};
+
+pub(super) fn add_split_brain_note(assessed: &AssessedRun<'_>, answer: &mut Answer) {
+    let (estate, overlaps) = (assessed.estate(), &assessed.run.overlaps);
+    let Some(longest) = overlaps
+        .iter()
+        .map(|overlap| (overlap.to.is_none(), overlap.to.map(|to| to.since(overlap.from))))
+        .max()
+    else {
+        return;
+    };
+    let roles: BTreeSet<String> = overlaps.iter().map(|overlap| format_role(estate, overlap.role)).collect();
+    answer.add(Statement::new(
+        LabelV1::Effect,
+        format!(
+            "split brain: both sides run {} {}, because {} does not know about the other owner",
+            join_list(roles, "and"),
+            longest.1.map_or("indefinitely".to_owned(), |time| format!("for {}", display_duration(time))),
+            format_nodes(estate, overlaps.iter().map(|overlap| overlap.node).collect())
+        ),
+    ));
+}
+
+/// Returns true if a resource of another role runs in the same resource host process as the witness, so that a
+/// hang of the witness would restart it.
+fn shares_host_with_a_role(assessed: &AssessedRun<'_>, witness: ResourceId) -> bool {
+    // The failure moves the witness, so the node that counts is the one from before.
+    let (estate, world) = (assessed.estate(), assessed.initial_state);
+    !estate.resources[witness].separate_monitor
+        && estate.resources.pairs().any(|(id, one)| {
+            !one.separate_monitor
+                && !estate.groups[one.group].core
+                && world.owner_of(estate, id) == world.owner_of(estate, witness)
+        })
+}
+
+pub(super) fn add_unsimulated_health_checks(assessed: &AssessedRun<'_>, answer: &mut Answer) {
+    let estate = assessed.estate();
+    if assessed.run.assumptions.contains(&Assumption::LostWitnessShare)
+        && estate.assumptions.has(assumed::LostWitnessShare::Fails)
+        && estate.cluster.witness.is_some_and(|witness| shares_host_with_a_role(assessed, witness.resource))
+    {
+        answer.lacks_detail(
+            "whether the lost share hangs its health check, which restarts other roles on that node; \
+                 try `dll-hang` on the witness",
+        );
+    }
+    let Some(release) = estate.sql_server.filter(|release| *release < SqlVersion::Sql2012) else { return };
+    for (hung, _) in estate
+        .resources
+        .pairs()
+        .filter(|(one, info)| info.sql_health().is_some() && assessed.run.last.is_hung(estate, *one))
+    {
+        answer.lacks(format!(
+            "whether the cluster detects that {} hangs; callboard does not know the health check of SQL \
+             Server {release}",
+            format_resource(estate, hung)
+        ));
+    }
+}

@@ -1,0 +1,326 @@
+//! Turns the assessment of a run into an answer: its effects, the risks and notes after them, and its table.
+
+mod cloud;
+mod effects;
+mod events;
+mod membership;
+mod notes;
+mod run_verdict;
+mod side_effects;
+pub(crate) mod timeline;
+pub(crate) mod uncertainty;
+mod upgrade;
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use callboard_sim::impact::{Overload, RoleImpact, lost_coordinators};
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::fault_class::FaultClass;
+use callboard_sim::model::ids::NodeSet;
+use callboard_sim::model::scenario::Scenario;
+use callboard_sim::model::time::{Millis, SimTime};
+use callboard_sim::model::verb::Action;
+use callboard_sim::run::Run;
+use callboard_sim::ssis;
+use callboard_sim::verdict::{Absence, Assessment, MissingEvidence, RunEffects};
+use callboard_sim::world::World;
+use callboard_validator::finding::Finding;
+
+use super::phrases::wording::{self, format_node, format_resource, format_resources, format_role};
+use super::phrases::{existing_problems, failure_causes, recovery, risks, unknown};
+use super::{Answer, Statement};
+use crate::analysis::recovery::WaysOut;
+use crate::json::answer::{InterruptedRoleV1, TableV1};
+use crate::json::parts::LabelV1;
+use crate::json::reasons::VerdictReasonV1;
+use crate::text::count_with_noun;
+use crate::text::phrases::{display_duration, join_list, quoted_name, singular_or_plural};
+use crate::text::transactions::describe_lost_coordinator;
+
+const MAX_TABLE_ROWS: usize = 10;
+/// Maximum number of outage causes, failed actions, client requests or overloads that an answer lists, per
+/// kind.
+pub(crate) const MAX_EFFECTS_PER_KIND: usize = 2;
+
+/// A simulated run with its scenario, impact assessment and validation findings.
+pub(crate) struct AssessedRun<'a> {
+    pub(crate) path: &'a str,
+    pub(crate) scenario: &'a Scenario,
+    /// The injected faults and actions, each with its start time.
+    pub(crate) injected_actions: Vec<(SimTime, &'a Action)>,
+    pub(crate) initial_state: &'a World,
+    pub(crate) run: &'a Run,
+    pub(crate) assessment: &'a Assessment,
+    pub(crate) ways_out: &'a WaysOut,
+    pub(crate) findings: &'a [Finding],
+}
+
+impl AssessedRun<'_> {
+    pub(crate) fn build_answer(&self) -> Answer {
+        let (estate, assessment, effects) = (self.estate(), self.assessment, self.effects());
+        let mut answer = Answer::default();
+        // The timeline is for `-v`; several outages get a table of their own.
+        answer.tables = Some(Vec::new());
+        self.add_effects(&mut answer);
+        uncertainty::add_random_outcomes(&mut answer, estate, assessment);
+        answer.add_all(self.ways_out.recovery.iter().flat_map(|found| recovery::statements(estate, found)));
+        answer.state(LabelV1::Effect, events::deciding_event(self));
+        answer.state(LabelV1::Effect, events::describe_absences(estate, &self.absences()));
+        answer.state_first(MAX_EFFECTS_PER_KIND, LabelV1::Effect, self.lost_coordinators());
+        answer.state(LabelV1::Effect, self.stale_configurations());
+        answer.state_first(MAX_EFFECTS_PER_KIND, LabelV1::Effect, self.failed_starts());
+        answer.state_first(MAX_EFFECTS_PER_KIND, LabelV1::Effect, self.overloads());
+        self.add_risks(&mut answer);
+        // The manual steps of an upgrade are of no use if the simulated one failed.
+        if let (Some(steps), []) =
+            (&effects.availability_group_effects.rolling_upgrade, &effects.failed_commands[..])
+        {
+            upgrade::add_upgrade_steps(&mut answer, estate, steps);
+        }
+        membership::add_split_brain_note(self, &mut answer);
+        membership::add_unsimulated_health_checks(self, &mut answer);
+        answer.state(LabelV1::Effect, self.address_change());
+        notes::add_failover_side_effects(&mut answer, estate, effects);
+        side_effects::add_side_effects(&mut answer, estate, effects);
+        answer.state(LabelV1::Effect, self.failbacks());
+        answer.state(LabelV1::Effect, self.broken_promises());
+        answer.state(LabelV1::Effect, self.aborted_packages());
+        answer.state(LabelV1::Warning, self.older_problems());
+        if !self.lost_nodes().is_empty() {
+            answer.state(LabelV1::Note, unknown::describe_stated_vote(estate, self.initial_state));
+        }
+        answer.state(LabelV1::Note, unknown::describe_other_roles(estate));
+        uncertainty::add_missing_facts(&mut answer, estate, assessment);
+        self.add_assumptions(&mut answer);
+
+        answer.verdict = Some(assessment.verdict.into());
+        answer.reasons = VerdictReasonV1::from_assessment(estate, assessment);
+        answer.roles = effects.interrupted_roles.iter().map(|hit| self.role_to_json(hit)).collect();
+        answer.table = self.table();
+        answer.basis = wording::simulation_disclaimer(self.path);
+        answer
+    }
+
+    pub(crate) fn estate(&self) -> &Estate {
+        self.scenario.estate_version(self.run.last.estate)
+    }
+
+    pub(crate) fn effects(&self) -> &RunEffects {
+        &self.assessment.effects
+    }
+
+    pub(crate) fn lost_nodes(&self) -> NodeSet {
+        self.initial_state.working_members().difference(self.run.last.working_members())
+    }
+
+    pub(crate) fn absences(&self) -> Vec<Absence> {
+        let actions: Vec<&Action> = self.injected_actions.iter().map(|(_, action)| *action).collect();
+        Absence::find(self.estate(), &actions, (self.initial_state, &self.run.last), self.effects())
+    }
+
+    /// Returns true if a step after the first brings a role or resource online manually.
+    pub(crate) fn has_manual_recovery(&self) -> bool {
+        let mut later = self.injected_actions.iter().skip(1);
+        later.any(|(_, action)| matches!(action, Action::OnlineGroup(_) | Action::OnlineResource(_)))
+    }
+
+    /// Names a role. If only some of its resources are interrupted, names those too.
+    pub(crate) fn role_label(&self, hit: &RoleImpact) -> String {
+        let role = format_role(self.estate(), hit.role);
+        if hit.is_whole {
+            role
+        } else {
+            format!("{} in {role}", format_resources(self.estate(), &hit.resources))
+        }
+    }
+
+    /// Returns the time at which the cluster's own retry restores a role that is offline at the end.
+    pub(crate) fn recovery_time(&self, hit: &RoleImpact) -> Option<Millis> {
+        let lost = self.effects().roles_left_offline.iter().find(|lost| lost.impact.role == hit.role)?;
+        lost.recovers_at.map(|at| Millis(at.0))
+    }
+
+    /// Words how long a role is offline; `None` if it stays so.
+    pub(crate) fn outage_length(&self, hit: &RoleImpact) -> Option<String> {
+        let time = display_duration(hit.offline?);
+        Some(if self.upgrades_databases(hit) { format!("at least {time}") } else { time })
+    }
+
+    pub(crate) fn upgrades_databases(&self, hit: &RoleImpact) -> bool {
+        let mut upgrades = self.effects().availability_group_effects.upgraded_databases.iter();
+        upgrades.any(|one| hit.resources.contains(&one.availability_group))
+    }
+
+    pub(crate) fn owner_name(&self, hit: &RoleImpact) -> String {
+        format_node(self.estate(), self.run.last.groups[hit.role].owner)
+    }
+
+    fn lost_coordinators(&self) -> Vec<String> {
+        let first = self.scenario.estate_version(self.initial_state.estate);
+        let lost = lost_coordinators((first, self.initial_state), (self.estate(), &self.run.last));
+        lost.iter().map(describe_lost_coordinator).collect()
+    }
+
+    fn stale_configurations(&self) -> impl Iterator<Item = String> {
+        let estate = self.estate();
+        (estate.intended.iter())
+            .filter(|one| ssis::is_loaded_config_stale(estate, &self.run.last, one.resource) == Some(true))
+            .map(|one| format_resource(estate, one.resource))
+            .map(|service| format!("{service} would load a different configuration at its next restart"))
+    }
+
+    fn failed_starts(&self) -> impl Iterator<Item = String> {
+        // If an action failed, its sentence already reports the same failure.
+        let attempts =
+            self.effects().failed_starts.iter().filter(|_| self.effects().failed_commands.is_empty());
+        attempts.map(|failure| {
+            format!(
+                "during the failover, {}",
+                failure_causes::describe_resource_failure(self.estate(), failure)
+            )
+        })
+    }
+
+    fn overloads(&self) -> impl Iterator<Item = String> {
+        let mut certain: Vec<_> =
+            self.effects().lasting_consequences.overloads.iter().map(|(_, one)| (one, "")).collect();
+        certain.sort_by_key(|(one, _)| Reverse(one.load.saturating_mul(100) / one.capacity.max(1)));
+        let possible =
+            self.assessment.possible_overloads.first().map(|one| (one, " if Windows picks it at random"));
+        certain.into_iter().chain(possible).map(|(overload, condition)| {
+            let Overload { node, resources, load, unit, capacity, .. } = overload;
+            format!(
+                "{} is overloaded{condition}: {} {} {load} {unit}, and its capacity is {capacity}",
+                format_node(self.estate(), *node),
+                format_resources(self.estate(), resources),
+                singular_or_plural(resources.len(), "needs", "need"),
+            )
+        })
+    }
+
+    fn add_risks(&self, answer: &mut Answer) {
+        let (estate, found) = (self.estate(), &self.effects().lasting_consequences.risks);
+        let needs_repair = self.injected_actions.iter().any(|(_, action)| {
+            !matches!(FaultClass::of(action), None | Some(FaultClass::Resources | FaultClass::Services))
+        });
+        let until = if needs_repair { "until that is repaired" } else { "afterwards" };
+        let in_upgrade = (self.effects().availability_group_effects.rolling_upgrade.as_ref())
+            .map(|one| upgrade::risks_beyond_manual_failover(estate, one, found));
+        answer
+            .state(LabelV1::Risk, risks::describe_risks(estate, in_upgrade.as_ref().unwrap_or(found), until));
+        answer.risks = found.iter().map(|risk| risks::risk_to_json(estate, risk)).collect();
+    }
+
+    /// Warns that clients may be slow to find a network name whose address changed.
+    ///
+    /// Source: Microsoft, "Configure a listener for an Always On availability group".
+    fn address_change(&self) -> Option<String> {
+        let effects = self.effects();
+        let listeners = &effects.availability_group_effects.changed_listeners;
+        let is_listener =
+            |name| listeners.iter().any(|one| one.latest_registration.listener.resource == name);
+        let moved: Vec<_> =
+            effects.names_with_new_address.iter().copied().filter(|name| !is_listener(*name)).collect();
+        let is_unregistered = |missing: &_| matches!(missing, MissingEvidence::AddressNotRegisteredInDns(_));
+        (!moved.is_empty() && !effects.missing_evidence.iter().any(is_unregistered)).then(|| {
+            format!(
+                "{} {} a new IP address; clients reconnect at once only with RegisterAllProvidersIP 1 and \
+                 MultiSubnetFailover=True",
+                format_resources(self.estate(), &moved),
+                singular_or_plural(moved.len(), "gets", "each get")
+            )
+        })
+    }
+
+    fn failbacks(&self) -> Option<String> {
+        let roles = Some(&self.effects().pending_failbacks).filter(|roles| !roles.is_empty())?;
+        let roles = wording::format_roles(self.estate(), roles);
+        Some(format!("in the next failback window the cluster moves {roles} back, with another outage"))
+    }
+
+    fn broken_promises(&self) -> impl Iterator<Item = String> {
+        let stated = &self.scenario.estate;
+        let lists = [
+            (&self.effects().lasting_consequences.broken_promise_indexes, ""),
+            (&self.assessment.promises_at_risk, " after another random choice"),
+        ];
+        lists.into_iter().filter(|(broken, _)| !broken.is_empty()).map(|(broken, when)| {
+            let promises: Vec<String> =
+                broken.iter().map(|one| wording::describe_promise(stated, &stated.promises[*one])).collect();
+            let noun = singular_or_plural(promises.len(), "objective", "objectives");
+            format!("missed recovery {noun}{when}: {}", promises.join("; "))
+        })
+    }
+
+    fn aborted_packages(&self) -> Option<String> {
+        let name = |(_, package, _)| quoted_name(&self.estate().packages[package]);
+        let packages: BTreeSet<String> = self.run.interrupted_packages().map(name).collect();
+        (!packages.is_empty()).then(|| {
+            format!("running packages are aborted and not restarted: {}", join_list(packages, "and"))
+        })
+    }
+
+    /// Describes the services that do not work at the end, although the run did nothing to them.
+    fn older_problems(&self) -> Vec<String> {
+        let lasting = self.run.outages.iter().filter(|outage| outage.to.is_none());
+        let ended: BTreeSet<_> = lasting.map(|outage| outage.resource).collect();
+        existing_problems::describe_service_problems(self.estate(), &self.run.last, &|one| {
+            !ended.contains(&one) && !self.effects().lasting_consequences.wrong_starts.contains_key(&one)
+        })
+    }
+
+    fn role_to_json(&self, hit: &RoleImpact) -> InterruptedRoleV1 {
+        let estate = self.estate();
+        InterruptedRoleV1 {
+            role: estate.groups[hit.role].name.clone(),
+            resources: hit.resources.iter().map(|one| estate.resources[*one].name.clone()).collect(),
+            offline_ms: hit.offline.map(|time| time.0),
+            needs_person: hit.offline.is_none() && self.recovery_time(hit).is_none(),
+            node: estate.cluster.nodes[self.run.last.groups[hit.role].owner].name.clone(),
+        }
+    }
+
+    /// Returns the timeline if it is short and about one role, or else a row for each role.
+    fn table(&self) -> TableV1 {
+        let hits = &self.effects().interrupted_roles;
+        let timeline = (hits.len() <= 1).then(|| timeline::timeline_rows(self, hits));
+        if let Some(rows) = timeline.filter(|rows| (2..=MAX_TABLE_ROWS).contains(&rows.len())) {
+            return TableV1::of(&[], rows, MAX_TABLE_ROWS);
+        }
+        let row = |hit: &RoleImpact| {
+            let offline = match (self.outage_length(hit), self.recovery_time(hit)) {
+                (Some(time), _) if hit.outages > 1 => {
+                    format!("{time} in {}", count_with_noun(hit.outages, "outage"))
+                }
+                (Some(time), _) => time,
+                (None, Some(at)) => format!("until {}", display_duration(at)),
+                (None, None) => "until you act".to_owned(),
+            };
+            let before = format_node(self.estate(), self.initial_state.groups[hit.role].owner);
+            let after = hit.offline.map_or("offline".to_owned(), |_| self.owner_name(hit));
+            vec![self.role_label(hit), offline, before, after]
+        };
+        TableV1::of(&["ROLE", "OFFLINE", "BEFORE", "AFTER"], hits.iter().map(row).collect(), MAX_TABLE_ROWS)
+    }
+
+    fn add_assumptions(&self, answer: &mut Answer) {
+        let estate = self.estate();
+        answer.assumed = (self.assessment.assumptions.iter())
+            .map(|one| wording::format_assumption(estate, *one))
+            .chain(wording::describe_assumed_times(estate, self.run))
+            .collect();
+        let moved = self.effects().interrupted_roles.iter().filter(|hit| {
+            hit.offline.is_some() && !self.effects().new_owners(self.initial_state, hit.role).is_empty()
+        });
+        answer.state(LabelV1::Note, moved.filter_map(|hit| cloud::unchecked_route(estate, hit.role)).take(1));
+        if self.injected_actions.iter().any(|(_, action)| matches!(action, Action::NodeReboot(_))) {
+            let more = if estate.replicas.is_empty() { "" } else { " and resynchronization" };
+            let restart = display_duration(estate.cluster.node_boot.nominal());
+            answer.add(Statement::new(
+                LabelV1::Assumed,
+                format!("a restart takes {restart}, not counting updates{more}"),
+            ));
+        }
+    }
+}

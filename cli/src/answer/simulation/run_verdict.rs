@@ -1,0 +1,138 @@
+//! Line 1 and the outages of a simulated run.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::impact::{self, RoleImpact};
+use callboard_sim::model::verb::Action;
+use callboard_sim::verdict::{ClusterStop, Verdict};
+
+use super::AssessedRun;
+use crate::answer::phrases::actions;
+use crate::answer::phrases::wording::{format_node, format_role};
+use crate::answer::{Answer, Headline, Statement};
+use crate::json::answer::TableV1;
+use crate::json::parts::LabelV1;
+use crate::text::phrases::rough_duration;
+
+const MAX_LISTED_ROLES: usize = 6;
+
+impl AssessedRun<'_> {
+    /// Words the verdict. `causes` are the steps that were asked about, and `event` is their clause.
+    pub(super) fn headline(&self, causes: &[&Action], event: Option<&str>) -> Headline {
+        let verdict = self.assessment.verdict;
+        let order = actions::describe_order(self.estate(), causes);
+        let clause = match (verdict, order, event) {
+            (Verdict::Yes, Some(order), _) => format!("you can {order}"),
+            (Verdict::YesUnlessAnotherFailure, Some(order), _) => {
+                format!("nothing else fails: you can {order}")
+            }
+            (Verdict::Unknown, Some(order), _) => format!("whether you can safely {order}"),
+            // After the word NO, a clause that begins with "committed data" reads as its opposite.
+            (Verdict::No, Some(order), _) if self.loses_data() => {
+                format!("you can lose committed data if you {order}")
+            }
+            (Verdict::No, Some(order), _) if self.effects().failed_commands.is_empty() => {
+                format!("do not {order} yet")
+            }
+            (Verdict::No, Some(order), _) => format!("you can't {order}"),
+            (Verdict::Yes, None, Some(event)) => format!("the cluster survives if {event}"),
+            (Verdict::YesUnlessAnotherFailure, None, Some(event)) => {
+                format!("nothing else fails: the cluster survives when {event}")
+            }
+            (Verdict::Unknown, None, Some(event)) => format!("whether the cluster survives if {event}"),
+            (Verdict::No, None, Some(event)) => format!("{} if {event}", self.worst_harm()),
+            (Verdict::Yes, None, None) => "it works as currently configured".to_owned(),
+            (Verdict::YesUnlessAnotherFailure, None, None) => {
+                "nothing fails: it works as configured".to_owned()
+            }
+            (Verdict::Unknown, None, None) => "whether it works as currently configured".to_owned(),
+            (Verdict::No, None, None) => "it does not work as currently configured".to_owned(),
+        };
+        let headline = Headline::of_verdict(verdict.into());
+        match verdict {
+            Verdict::Yes | Verdict::No => headline.saying(clause),
+            Verdict::YesUnlessAnotherFailure | Verdict::Unknown => headline.continued(clause),
+        }
+    }
+
+    fn loses_data(&self) -> bool {
+        self.effects().availability_group_effects.failovers_with_data_loss().next().is_some()
+    }
+
+    fn worst_harm(&self) -> &'static str {
+        let effects = self.effects();
+        if self.loses_data() {
+            "you can lose committed data"
+        } else if effects.cluster_stop == Some(ClusterStop::StillDownAtEnd) {
+            "the cluster does not survive"
+        } else if effects.roles_left_offline.iter().any(|lost| lost.recovers_at.is_none()) {
+            "you must recover manually"
+        } else if effects.has_wrong_configuration() {
+            "a service comes back misconfigured"
+        } else {
+            "something stops working"
+        }
+    }
+
+    /// Adds what comes back: one role in a line, several in a table.
+    pub(super) fn add_outages(&self, answer: &mut Answer) {
+        let beside_lasting = impact::downtime_beside_lasting_outages(self.estate(), self.run);
+        let hits = self.effects().interrupted_roles.iter().chain(&beside_lasting);
+        let recovered: Vec<&RoleImpact> = hits.filter(|hit| hit.offline.is_some()).collect();
+        let Some(longest) = recovered.iter().max_by_key(|hit| hit.offline) else { return };
+        let clause = if let [only] = recovered[..] {
+            let is = if only.is_whole || only.resources.len() == 1 { "is" } else { "are" };
+            format!(
+                "{} {is} offline for {}, {}",
+                self.role_label(only),
+                self.time_offline(only),
+                self.way(only)
+            )
+        } else {
+            let row = |hit: &&RoleImpact| vec![self.role_label(hit), self.time_offline(hit), self.way(hit)];
+            let rows = recovered.iter().map(row).collect();
+            answer.tables = Some(vec![TableV1::of(&["ROLE", "DOWNTIME", "NODE"], rows, MAX_LISTED_ROLES)]);
+            let how = if self.has_manual_recovery() { "" } else { " automatically" };
+            if recovered.iter().any(|hit| self.upgrades_databases(hit)) {
+                format!("{} roles come back{how}, once the database upgrade ends", recovered.len())
+            } else {
+                let time = rough_duration(longest.offline.unwrap_or_default());
+                format!("{} roles come back{how} within {time}", recovered.len())
+            }
+        };
+        let exact = self.outage_length(longest).map(|time| format!("the simulated downtime is {time}"));
+        answer
+            .add(Statement::new(LabelV1::Outage, clause + &self.describe_spared_roles()).with_details(exact));
+    }
+
+    /// Returns the words about the roles that are never interrupted, to end a clause with.
+    fn describe_spared_roles(&self) -> String {
+        let estate = self.estate();
+        let hit: BTreeSet<_> = self.effects().interrupted_roles.iter().map(|hit| hit.role).collect();
+        let runs =
+            |role: &_| impact::services(estate, *role).iter().any(|one| self.run.last.serving(estate, *one));
+        let spared: Vec<_> = estate.groups.ids().filter(|role| !hit.contains(role)).filter(runs).collect();
+        match spared[..] {
+            [] => String::new(),
+            [only] => format!("; {} stays online", format_role(estate, only)),
+            _ => format!("; {} roles stay online", spared.len()),
+        }
+    }
+
+    fn way(&self, hit: &RoleImpact) -> String {
+        let before = format_node(self.estate(), self.initial_state.groups[hit.role].owner);
+        let after = self.owner_name(hit);
+        if before == after { format!("back on {after}") } else { format!("{before} -> {after}") }
+    }
+
+    fn time_offline(&self, hit: &RoleImpact) -> String {
+        // An upgrade of databases has only a lower bound, which must not be rounded up.
+        let time = if self.upgrades_databases(hit) {
+            self.outage_length(hit)
+        } else {
+            hit.offline.map(rough_duration)
+        };
+        let time = time.unwrap_or_default();
+        if hit.outages > 1 { format!("{time} in {} outages", hit.outages) } else { time }
+    }
+}

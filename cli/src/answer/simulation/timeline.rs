@@ -1,0 +1,139 @@
+//! Builds the short timeline of a run for the answer.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::impact::RoleImpact;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::NodeSet;
+use callboard_sim::model::time::Millis;
+use callboard_sim::model::time::SimTime;
+use callboard_sim::record::{Record, RecordKind};
+use callboard_sim::verdict::Absence;
+use callboard_sim::world::{NodeState, ResourceState};
+
+use super::{AssessedRun, events};
+use crate::answer::phrases::actions::describe_action;
+use crate::answer::phrases::wording::{format_node, format_resource, format_role};
+use crate::text::phrases::display_duration;
+
+/// Returns the timeline rows: the injected steps, the cluster's reactions, and the state changes of `roles`.
+pub(super) fn timeline_rows(assessed: &AssessedRun<'_>, roles: &[RoleImpact]) -> Vec<Vec<String>> {
+    let (estate, absences) = (assessed.estate(), assessed.absences());
+    let actions = assessed.injected_actions.iter().map(|(at, action)| (*at, describe_action(estate, action)));
+    let events = assessed.run.trace.iter().filter_map(|record| {
+        let text = describe_timeline_event(estate, roles, record)?;
+        Some((record.at, text + reservation(assessed, &absences, record)))
+    });
+    let mut moments: Vec<(SimTime, String)> =
+        actions.chain(events).chain(returns(assessed, roles, &absences)).collect();
+    moments.sort_by_key(|(at, _)| *at);
+    moments.dedup_by(|later, earlier| later.1 == earlier.1);
+    moments.into_iter().map(|(at, text)| vec![display_duration(Millis(at.0)), text]).collect()
+}
+
+/// Returns the words that keep a row from promising more than the sentences do.
+fn reservation(assessed: &AssessedRun<'_>, absences: &[Absence], record: &Record) -> &'static str {
+    let (estate, wrong) = (assessed.estate(), &assessed.effects().lasting_consequences.wrong_starts);
+    let lacks_replica = |node| {
+        absences.iter().any(|one| matches!(one, Absence::Replica(replica, _) if estate.replica_nodes(*replica) == NodeSet::of(node)))
+    };
+    match record.what {
+        RecordKind::ResourceStateChanged { resource, to: ResourceState::Online, .. }
+            if wrong.get(&resource).is_some_and(|(node, _)| record.node == Some(*node)) =>
+        {
+            ", with the wrong configuration"
+        }
+        RecordKind::NodeStateChanged { node, from: NodeState::Joining, .. } if lacks_replica(node) => {
+            ", without its replica"
+        }
+        _ => "",
+    }
+}
+
+/// Returns a row for each return that the other rows would hide: of a failed resource outside `roles`, such
+/// as the witness, and of whatever the cluster retries after the run.
+fn returns(assessed: &AssessedRun<'_>, roles: &[RoleImpact], absences: &[Absence]) -> Vec<(SimTime, String)> {
+    let (estate, mut failed, mut rows) = (assessed.estate(), BTreeSet::new(), Vec::new());
+    for record in &assessed.run.trace {
+        let RecordKind::ResourceStateChanged { resource, to, .. } = record.what else { continue };
+        if to == ResourceState::Failed && roles.iter().all(|hit| hit.role != estate.resources[resource].group)
+        {
+            failed.insert(resource);
+        } else if to == ResourceState::Online && failed.remove(&resource) {
+            rows.push((record.at, format!("{} is online again", format_resource(estate, resource))));
+        }
+    }
+    rows.extend(assessed.effects().roles_left_offline.iter().filter_map(|lost| {
+        Some((
+            lost.recovers_at?,
+            format!("the cluster brings role {} back", format_role(estate, lost.impact.role)),
+        ))
+    }));
+    rows.extend(absences.iter().filter_map(|absence| match absence {
+        Absence::WitnessUntilRetry(at) => Some((*at, "the cluster retries the witness".to_owned())),
+        _ => None,
+    }));
+    rows
+}
+
+/// Describes a trace record for the timeline of `roles`; `None` if the timeline does not show it.
+pub(crate) fn describe_timeline_event(
+    estate: &Estate,
+    roles: &[RoleImpact],
+    record: &Record,
+) -> Option<String> {
+    let is_affected = |group| roles.iter().any(|hit| hit.role == group);
+    let stays_offline =
+        |group| roles.iter().any(|hit| hit.role == group && hit.offline.is_none() && hit.is_whole);
+    let is_interrupted = |one| roles.iter().any(|hit| hit.resources.contains(&one));
+    Some(match record.what {
+        RecordKind::NodeUnreachable { node: silent } => {
+            format!(
+                "{} loses contact with {}",
+                format_node(estate, record.node?),
+                format_node(estate, silent)
+            )
+        }
+        RecordKind::WitnessTaken => {
+            format!("{} wins the witness and keeps quorum", format_node(estate, record.node?))
+        }
+        RecordKind::QuorumLost { .. } => format!("{} loses quorum", format_node(estate, record.node?)),
+        RecordKind::NodeStateChanged {
+            node: back,
+            from: NodeState::Joining,
+            to: NodeState::Up | NodeState::Paused,
+        } => format!("{} is back in the cluster", format_node(estate, back)),
+        RecordKind::Refused { verb, .. } => format!("`{}` is refused", verb.info().name),
+        RecordKind::DrainMoveFailed { group } => format!("role {} can't move", format_role(estate, group)),
+        RecordKind::NodePruned { node } => format!("the cluster removes {}", format_node(estate, node)),
+        RecordKind::ClusterFormed => "the cluster starts".to_owned(),
+        RecordKind::ClusterServiceNotStarted { node } => {
+            format!("{} has booted, without its Cluster service", format_node(estate, node))
+        }
+        RecordKind::FailoverRefused { group, .. } if is_affected(group) => {
+            format!("role {} has reached its failover threshold", format_role(estate, group))
+        }
+        RecordKind::CommitsBlocked { resource, blocked } => {
+            let state = if blocked { "can't commit" } else { "can commit again" };
+            format!("{} {state}", format_resource(estate, resource))
+        }
+        // "Takes over" would read as a recovery.
+        RecordKind::GroupMoved { group, to, .. } if stays_offline(group) => {
+            format!("role {} moves to {}", format_role(estate, group), format_node(estate, to))
+        }
+        RecordKind::GroupMoved { group, to, .. } if is_affected(group) => {
+            format!("{} takes over role {}", format_node(estate, to), format_role(estate, group))
+        }
+        RecordKind::ResourceStateChanged { resource: one, to, .. } => match to {
+            ResourceState::Failed => format!("the cluster marks {} as failed", format_resource(estate, one)),
+            ResourceState::Online if is_interrupted(one) => {
+                format!("{} is online", format_resource(estate, one))
+            }
+            ResourceState::OfflinePending if is_interrupted(one) => {
+                format!("{} stops", format_resource(estate, one))
+            }
+            _ => return None,
+        },
+        _ => return events::describe_intervention(estate, record),
+    })
+}

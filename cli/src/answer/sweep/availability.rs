@@ -1,0 +1,170 @@
+//! Describes a sweep's results for availability groups: which faults take each down, for how long, and how to
+//! recover.
+
+use callboard_sim::model::availability_group::DataLoss;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::verdict::availability::{AvailabilityGroupDowntime, FaultSequence};
+use callboard_sim::verdict::recovery::Recovery;
+
+use crate::analysis::recovery::MIN_SEARCHED_DOWNTIMES;
+use crate::analysis::sweep::SweepResult;
+use crate::answer::model::Topic;
+use crate::answer::model::fetch::Source;
+
+use crate::answer::phrases::data_loss::{describe_data_loss, describe_faults};
+use crate::answer::phrases::wording::quoted_group_name;
+use crate::answer::phrases::{failure_causes, recovery};
+use crate::answer::{Answer, OldWeight, Unknown};
+use crate::json::advice::AdviceV1;
+use crate::json::availability::AvailabilityGroupDowntimeV1;
+use crate::json::parts::{LabelV1, LineV1};
+use crate::text::count_with_noun;
+use crate::text::phrases::{display_duration, join_list, singular_or_plural, to_sentence};
+
+const MAX_LISTED_DOWNTIMES: usize = MIN_SEARCHED_DOWNTIMES;
+const NO_SEARCH: &str = "For a recovery, give these faults to `callboard what-if`.";
+
+/// Adds a count of the faults that keep an availability group down, and a summary of the first few cases.
+pub(in crate::answer) fn add_downtime_summary(answer: &mut Answer, sweep: &SweepResult) {
+    let estate = &sweep.vocabulary.estate;
+    let found = &sweep.availability_groups;
+    let unplaced: Vec<String> = estate
+        .availability_groups_with_unknown_owners
+        .iter()
+        .map(|group| quoted_group_name(estate, *group))
+        .collect();
+    if !unplaced.is_empty() {
+        let phrase = format!("where {} can fail over to", join_list(unplaced.clone(), "and"));
+        let assumed = "assumed: every node has a synchronized replica with automatic failover";
+        answer.unknown.push(
+            Unknown::new(phrase, Source::Query).with_detail(assumed).about(Topic::FailoverTargets, unplaced),
+        );
+    }
+    if found.skipped_sequence_count > 0 {
+        answer.note(format!(
+            "For the availability groups, {} of {} were not tried; choose faults with --only.",
+            found.skipped_sequence_count,
+            count_with_noun(found.tried_sequence_count + found.skipped_sequence_count, "sequence")
+        ));
+    }
+    let count = |wanted: &dyn Fn(&AvailabilityGroupDowntime, &FaultSequence) -> bool| -> usize {
+        found
+            .downtimes
+            .iter()
+            .map(|downtime| {
+                downtime.fault_sequences.iter().filter(|sequence| wanted(downtime, sequence)).count()
+            })
+            .sum()
+    };
+    let counts = [(1, "single fault"), (2, "further pair")]
+        .map(|(length, noun)| (count(&|_, sequence| sequence.faults.len() == length), noun));
+    let counts: Vec<String> = counts
+        .into_iter()
+        .filter(|(count, _)| *count > 0)
+        .map(|(count, noun)| count_with_noun(count, noun))
+        .collect();
+    if counts.is_empty() {
+        return;
+    }
+    let has_several = estate.availability_groups.len() > 1;
+    answer.say_as(
+        LabelV1::Data,
+        OldWeight::Note,
+        [format!(
+            "{} stays down after {}; {} (--show groups):",
+            if has_several {
+                "An availability group".to_owned()
+            } else {
+                quoted_group_name(estate, found.downtimes[0].availability_group)
+            },
+            join_list(counts, "and"),
+            match count(&|one, _| one.data_loss != DataLoss::None) {
+                0 => "none of them puts data at risk".to_owned(),
+                risky => format!("{risky} of them {} data at risk", singular_or_plural(risky, "puts", "put")),
+            }
+        )],
+    );
+    for (downtime, recovery) in with_recoveries(sweep).take(MAX_LISTED_DOWNTIMES) {
+        let subject = if has_several {
+            format!("{} is ", quoted_group_name(estate, downtime.availability_group))
+        } else {
+            String::new()
+        };
+        let case = format!(
+            "If {}: {subject}{}; {}",
+            describe_faults(estate, downtime),
+            describe_duration(downtime),
+            describe_data_loss(estate, downtime),
+        );
+        answer.show(LineV1::new(LabelV1::Data, &case));
+        let recovery = recovery.map_or(NO_SEARCH.to_owned(), |recovery| recovery::summary(estate, recovery));
+        answer.detail(OldWeight::Note, [format!("- {case}. {recovery}")]);
+    }
+}
+
+/// Returns the lines of `sweep --show groups`: the cause, data loss and advice for each downtime of an
+/// availability group.
+pub(crate) fn downtime_detail_lines(sweep: &SweepResult) -> Vec<String> {
+    let estate = &sweep.vocabulary.estate;
+    let mut lines = Vec::new();
+    for (downtime, recovery) in with_recoveries(sweep) {
+        let role = estate.resources[downtime.availability_group].group;
+        let why = failure_causes::describe_offline_cause(estate, role, &downtime.cause);
+        lines.push(format!("  If {}:", describe_faults(estate, downtime)));
+        lines.push(format!(
+            "    {} is {}: {why}.",
+            quoted_group_name(estate, downtime.availability_group),
+            describe_duration(downtime)
+        ));
+        lines.push(format!("    {}", to_sentence(&describe_data_loss(estate, downtime))));
+        for (at, advice) in full_advice(estate, downtime, recovery).iter().enumerate() {
+            lines.push(format!("    {} {}", if at == 0 { "To do:" } else { "      " }, advice.text));
+        }
+    }
+    lines.push(match sweep.availability_groups.longest_outage {
+        Some(longest) => format!(
+            "  Other interruptions end by themselves, within {} in all, and lose no data.",
+            display_duration(longest)
+        ),
+        None => "  Nothing else interrupts a group.".to_owned(),
+    });
+    lines
+}
+
+/// Fills in the recovery advice (`advice` and `to_do`) of each availability group downtime in the JSON result.
+pub(crate) fn add_recovery_advice(rows: &mut [AvailabilityGroupDowntimeV1], sweep: &SweepResult) {
+    for (row, (downtime, recovery)) in rows.iter_mut().zip(with_recoveries(sweep)) {
+        row.advice = full_advice(&sweep.vocabulary.estate, downtime, recovery);
+        row.to_do = row.advice.iter().map(|advice| &*advice.text).collect::<Vec<_>>().join(" ");
+    }
+}
+
+/// Pairs each downtime with the recovery from its first fault sequence, if one was searched for and found.
+fn with_recoveries(
+    sweep: &SweepResult,
+) -> impl Iterator<Item = (&AvailabilityGroupDowntime, Option<&Recovery>)> {
+    let downtimes = sweep.availability_groups.downtimes.iter().enumerate();
+    downtimes.map(|(at, downtime)| (downtime, sweep.recoveries.get(at).and_then(Option::as_ref)))
+}
+
+fn full_advice(
+    estate: &Estate,
+    downtime: &AvailabilityGroupDowntime,
+    recovery: Option<&Recovery>,
+) -> Vec<AdviceV1> {
+    let role = estate.resources[downtime.availability_group].group;
+    let mut advice =
+        recovery.map_or(vec![AdviceV1::other(NO_SEARCH)], |found| recovery::advice(estate, found));
+    advice.extend(
+        failure_causes::advice_on_cause(estate, role, &downtime.cause).and_then(|fix| fix.to_advice()),
+    );
+    advice
+}
+
+fn describe_duration(downtime: &AvailabilityGroupDowntime) -> String {
+    let luck = if downtime.depends_on_chance { "with bad luck " } else { "" };
+    match downtime.recovers_after {
+        Some(time) => format!("{luck}down for {}, until a retry", display_duration(time)),
+        None => format!("{luck}down until somebody acts"),
+    }
+}

@@ -1,0 +1,81 @@
+//! The table in the answer of `report`: each single failure with its recovery, RTO and RPO.
+
+use callboard_sim::model::availability_group::DataLoss;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::time::Millis;
+use callboard_sim::model::verb::Action;
+
+use super::design_limits::describe_condition;
+use super::replay::FailureTimelineV1;
+use crate::analysis::checkup::Exam;
+use crate::analysis::single_failures::{DataRisk, FailureRow, RecoveryMode};
+use crate::answer::checkup::name_loss;
+use crate::answer::phrases::wording::format_node;
+use crate::json::answer::TableV1;
+use crate::text::phrases::{display_duration, join_list, rough_duration};
+
+type Row<'a> = FailureRow<'a, FailureTimelineV1>;
+
+/// `estate` is the model of the sweep.
+pub(super) fn draw(exam: &Exam, estate: &Estate, rows: &[Row<'_>]) -> TableV1 {
+    let cells = |row: &Row<'_>| {
+        vec![
+            describe_failures(exam, estate, row),
+            describe_recovery(estate, row.recovery),
+            describe_downtime(row),
+            describe_data(row.data),
+        ]
+    };
+    let columns = ["FAILURE", "RECOVERY", "DOWNTIME (RTO)", "DATA LOSS (RPO)"];
+    TableV1::of(&columns, rows.iter().map(cells).collect(), usize::MAX)
+}
+
+fn describe_failures(exam: &Exam, estate: &Estate, row: &Row<'_>) -> String {
+    let Some(first) = row.components.first() else {
+        let is_server = |fault: &Action| matches!(fault, Action::NodePowerOff(_));
+        let servers = row.losses.iter().filter(|fault| is_server(fault)).count();
+        let has_all = servers > 1 && servers == exam.estate.cluster.nodes.len();
+        let named = row.losses.iter().filter(|fault| !(has_all && is_server(fault)));
+        let all = has_all.then(|| "any one server".to_owned());
+        let names = all.into_iter().chain(named.map(|fault| name_loss(&exam.estate, fault)));
+        return format!("{} is lost", join_list(names, "or"));
+    };
+    if row.components.iter().all(|part| part.kind == first.kind) {
+        return describe_condition(estate, &row.components);
+    }
+    let count: usize = row.components.iter().map(|part| part.names.len()).sum();
+    format!("one of {count} other components fails")
+}
+
+fn describe_recovery(estate: &Estate, recovery: RecoveryMode) -> String {
+    match recovery {
+        RecoveryMode::Automatic => "automatic".to_owned(),
+        RecoveryMode::AtRetry => "automatic, on retry".to_owned(),
+        RecoveryMode::Unknown => "unknown".to_owned(),
+        RecoveryMode::ManualByChance => "may be manual".to_owned(),
+        RecoveryMode::Manual => "manual".to_owned(),
+        RecoveryMode::ForcedFailover(node) => format!("forced failover to {}", format_node(estate, node)),
+        RecoveryMode::NotWorking => "Online, but not working".to_owned(),
+    }
+}
+
+fn describe_downtime(row: &Row<'_>) -> String {
+    match row.recovery {
+        RecoveryMode::Automatic if row.downtime == Millis::ZERO => "none".to_owned(),
+        RecoveryMode::Automatic | RecoveryMode::AtRetry => rough_duration(row.downtime),
+        RecoveryMode::Unknown => "unknown".to_owned(),
+        _ => "until you act".to_owned(),
+    }
+}
+
+fn describe_data(risk: DataRisk) -> String {
+    match risk {
+        DataRisk::OfFailover(DataLoss::None) => "none".to_owned(),
+        DataRisk::OfFailover(DataLoss::Unknown) => "unknown".to_owned(),
+        DataRisk::OfFailover(DataLoss::Possible { estimate: Some(lag) }) if lag > Millis::ZERO => {
+            format!("about {}", display_duration(lag))
+        }
+        DataRisk::OfFailover(DataLoss::Possible { .. }) => "possible".to_owned(),
+        DataRisk::SinceBackup => "since last backup".to_owned(),
+    }
+}
