@@ -299,7 +299,7 @@ async function answerFiles() {
 }
 
 function mayLoseEdits() {
-  return !workspace.hasUnsavedEdits || confirm("Your edits of the estate are not saved. Drop them?");
+  return !workspace.hasUnsavedEdits || confirm("Your changes to the estate file are not saved. Discard them?");
 }
 
 /**

@@ -159,7 +159,7 @@ test("a saved estate opens again, with its files and its edits", () =>
     await page.locator("#edit summary").click();
     await page.locator("#editor").fill(`# mine\n${await page.locator("#editor").inputValue()}`);
     await press(page, "Answer again with my edits");
-    const [report, archive] = [await saved(page, "report.html"), await saved(page, "the estate")];
+    const [report, archive] = [await saved(page, "report.html"), await saved(page, "the estate file")];
     await page.reload();
     await give(page, file("estate.zip", archive));
     assert.match(await page.locator("#editor").inputValue(), /^# mine\n/);

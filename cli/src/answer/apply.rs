@@ -1,8 +1,10 @@
-//! The answers of `apply` and `gate`, as labelled lines.
+//! The answers of `apply` and `gate`.
 
-use super::{Answer, Headline, OldWeight, Priority};
-use crate::json::parts::{CommandV1, LabelV1, LineV1, PartsV1, ToneV1};
-use crate::text::phrases::quote_argument;
+use super::{Answer, Headline, Priority, Statement};
+use crate::json::parts::{CommandV1, LabelV1, PartsV1, ToneV1};
+use crate::json::plan::PlanV1;
+use crate::text::count_with_noun;
+use crate::text::phrases::{quote_argument, to_sentence};
 
 /// What became of a stored plan. A run of the script reports by itself.
 #[derive(Clone, Copy)]
@@ -18,46 +20,71 @@ pub(crate) enum Applied {
     Stale,
 }
 
-/// Lays out the lines of a result, of which the first is the headline. `file` is the plan.
-pub(crate) fn apply_parts<'a>(
-    applied: Applied,
-    file: &str,
-    mut lines: impl Iterator<Item = &'a str>,
-) -> PartsV1 {
-    let file = quote_argument(file);
-    let write = CommandV1::callboard(format!("apply {file} --backend script"));
-    let preview = CommandV1::on_server(r".\apply.ps1 -WhatIf");
-    let replan = CommandV1::callboard(format!("plan {file} -o new-plan.json"));
-    let (headline, next) = match applied {
-        Applied::Empty => (Headline::new(ToneV1::Good, "NO STEPS"), LineV1::next("nothing to do")),
-        Applied::Rehearsed => (
-            Headline::new(ToneV1::Good, "READY"),
-            LineV1::next("write the script and the check list").with_commands([write]),
-        ),
-        Applied::ScriptWritten => (
-            Headline::new(ToneV1::Good, "WRITTEN"),
-            LineV1::next("copy it to a node, and start it in Windows PowerShell").with_commands([preview]),
-        ),
-        Applied::Allowed => (Headline::new(ToneV1::Good, "GO"), LineV1::next("run the script of the plan")),
-        Applied::GateClosed => {
-            (Headline::new(ToneV1::Bad, "REFUSED"), LineV1::next("remove the problem, and make a new plan"))
-        }
-        Applied::Stale => (
-            Headline::new(ToneV1::Bad, "STALE"),
-            LineV1::next("do not run it; look at the differences, and make a new plan"),
-        ),
-    };
-    let label = if headline.tone == ToneV1::Bad { LabelV1::Problem } else { LabelV1::Note };
-    let mut answer = Answer::of_sentence(lines.next().unwrap_or_default());
-    answer.head(headline);
-    for line in lines.map(str::trim) {
-        // The next step has the command, so its sentence would repeat it.
-        if !next.commands.iter().any(|command| line.ends_with(&command.text)) {
-            answer.say_as(label, OldWeight::Note, [line.to_owned()]);
-        }
+/// The result of `apply` or `gate`. Its lines and its `message` in JSON are both drawn from it.
+pub(crate) struct ApplyAnswer {
+    pub(crate) applied: Applied,
+    clause: String,
+    statements: Vec<Statement>,
+}
+
+impl ApplyAnswer {
+    pub(crate) fn new(applied: Applied, clause: impl Into<String>) -> ApplyAnswer {
+        ApplyAnswer { applied, clause: clause.into(), statements: Vec::new() }
     }
-    answer.expect_commands([replan]);
-    answer.propose(Priority::Proceed, next);
-    "The plan was simulated again; your cluster was not touched.".clone_into(&mut answer.basis);
-    answer.finish().parts
+
+    /// Creates the answer for the plan in `file`, which has passed another rehearsal.
+    pub(crate) fn rehearsed(plan: &PlanV1, file: &str) -> ApplyAnswer {
+        let steps = count_with_noun(plan.steps.len(), "step");
+        let write = CommandV1::callboard(format!("apply {} --backend script", quote_argument(file)));
+        ApplyAnswer::new(Applied::Rehearsed, format!("rehearsed again, and nothing blocks the plan: {steps}"))
+            .with([Statement::verbatim(LabelV1::Change, &plan.title)])
+            .with(
+                plan.interruption_lines().into_iter().map(|line| Statement::verbatim(LabelV1::Outage, line)),
+            )
+            .with([Statement::next(Priority::Proceed, "write the script and the checklist")
+                .with_commands([write])])
+    }
+
+    pub(crate) fn written(script: &str) -> ApplyAnswer {
+        let clause = format!("the script is {script}, with checklist.md and ansible.yml beside it");
+        let preview =
+            Statement::next(Priority::Proceed, "copy it to a node, and start it in Windows PowerShell")
+                .with_commands([CommandV1::on_server(r".\apply.ps1 -WhatIf")]);
+        ApplyAnswer::new(Applied::ScriptWritten, clause).with([preview])
+    }
+
+    pub(crate) fn with(mut self, statements: impl IntoIterator<Item = Statement>) -> ApplyAnswer {
+        self.statements.extend(statements);
+        self
+    }
+
+    pub(crate) fn sentences(&self) -> Vec<String> {
+        [to_sentence(&self.clause)]
+            .into_iter()
+            .chain(self.statements.iter().map(Statement::to_sentence))
+            .collect()
+    }
+
+    pub(crate) fn to_parts(&self, plan: &PlanV1) -> PartsV1 {
+        let headline = match self.applied {
+            Applied::Empty => Headline::new(ToneV1::Good, "NO STEPS"),
+            Applied::Rehearsed => Headline::new(ToneV1::Good, "READY"),
+            Applied::ScriptWritten => Headline::new(ToneV1::Good, "WRITTEN"),
+            Applied::Allowed => Headline::new(ToneV1::Good, "GO"),
+            Applied::GateClosed => Headline::new(ToneV1::Bad, "REFUSED"),
+            Applied::Stale => Headline::new(ToneV1::Bad, "STALE"),
+        };
+        let usual_next_step = match self.applied {
+            Applied::Empty | Applied::Rehearsed | Applied::ScriptWritten => None,
+            Applied::Allowed => Some("run the plan's script"),
+            Applied::GateClosed => Some("fix the problem, and make a new plan"),
+            Applied::Stale => Some("do not run it; review the differences, and make a new plan"),
+        };
+        let mut answer = Answer::new(headline.saying(&self.clause));
+        answer.add_all(self.statements.iter().cloned());
+        answer.add_all(plan.safety_override_notice().map(|text| Statement::verbatim(LabelV1::Caution, text)));
+        answer.add_all(usual_next_step.map(|clause| Statement::next(Priority::Advice, clause)));
+        "The plan was simulated again; your cluster was not touched.".clone_into(&mut answer.basis);
+        answer.finish().parts
+    }
 }

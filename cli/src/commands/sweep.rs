@@ -34,16 +34,16 @@ use callboard_sim::verdict::availability::AvailabilityGroupSweep;
 
 const DEFAULT_MAX_STATES: usize = 1_000_000;
 
-/// Find the faults that hurt most, and test your promises
+/// Find the faults that hurt most, and test your recovery objectives
 ///
 /// Each next fault is tried at every step of the recovery, and again after it, with every random outcome. A
-/// broken promise comes with the shortest sequence that breaks it.
+/// missed objective (`[[promise]]`) comes with the shortest sequence that violates it.
 #[derive(Debug, Default, clap::Args)]
 #[command(mut_arg("show", set_show_values(render::sweep::SECTION_NAMES)))]
 pub struct Args {
     /// The estate; `-` for standard input
     estate: PathBuf,
-    /// Maximum number of faults in a sequence (default: as many as the promises cover)
+    /// Maximum number of faults in a sequence (default: as many as the objectives cover)
     #[arg(long, value_name = "K", value_parser = clap::value_parser!(u8).range(1..=16))]
     faults: Option<u8>,
     /// Only faults of these classes, separated by commas
@@ -55,10 +55,10 @@ pub struct Args {
     /// Use only typical durations and choices, instead of every random outcome
     #[arg(long = "typical", visible_alias = "textbook")]
     textbook: bool,
-    /// Test the promises again with other values for each assumption that matters
+    /// Test the objectives again with other values for each assumption that matters
     #[arg(long)]
     assumptions: bool,
-    /// Save a scenario that breaks the promise to this file; more are saved next to it
+    /// Save a scenario that misses the objective to this file; more are saved next to it
     #[arg(long, value_name = "FILE")]
     counterexample: Option<PathBuf>,
     /// Overwrite existing files
@@ -68,7 +68,7 @@ pub struct Args {
     /// limits on memory and work
     #[arg(long, value_name = "N", default_value_t = DEFAULT_MAX_STATES)]
     max_states: usize,
-    /// Also end with exit code 1 on this result, and not only on a broken promise
+    /// Also end with exit code 1 on this result, and not only on a missed objective
     #[arg(long, value_enum, value_delimiter = ',', value_name = "WHAT")]
     fail_on: Vec<SweepFailOn>,
     /// Number of threads; the result is the same (default: one per core)
@@ -107,7 +107,7 @@ impl ValueEnum for FaultClassOption {
 /// A result that makes `sweep` fail, in addition to a broken promise.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum SweepFailOn {
-    /// Some faults were skipped, or a promise could not be fully tested.
+    /// Some faults were skipped, or an objective could not be fully tested.
     Incomplete,
 }
 

@@ -115,7 +115,7 @@ const EXAMPLES: &str = "Examples:
 
 const EVERYDAY_VERBS: &str = "Everyday verbs:
   patch [NODE]...       drain, restart and resume each node in turn
-  lose TARGET...        a node, disk, network, site or `witness` is gone, and stays away
+  lose TARGET...        a node, disk, network, site or `witness` fails, and stays down
   failover TARGET       move a role, or all roles of a node; `to=NODE` says where
   reboot NODE           restart Windows; `shutdown` leaves it off
   stop TARGET           stop the Cluster service of a node, or take a role or resource offline
@@ -127,7 +127,7 @@ fn action_verbs_help() -> String {
         let target = if info.target == TargetKind::None { "" } else { " TARGET" };
         let needed: String = info.required.iter().map(|key| format!(" {key}=...")).collect();
         let more: String = info.optional.iter().map(|key| format!(" [{key}=...]")).collect();
-        let meaning = info.meaning.split(';').next().unwrap_or_default();
+        let meaning = info.meaning;
         format!("  {}{target}{needed}{more}\n      {meaning}\n", info.name)
     };
     let list = |is_fault: bool| -> String {
@@ -251,7 +251,7 @@ fn plan_patch(name: &str, assessment: &mut Assessment, io: &Io<'_>) -> Option<Pl
             assessment.unknown_settings.push(*fact);
         }
     }
-    Some(PlanV1::from_plan(&plan, origin))
+    Some(PlanV1::from_plan(&plan, origin, crate::answer::phrases::wording::describe_promise))
 }
 
 /// Examines the estate as it is stated. The report of a what-if is of the estate after its steps.

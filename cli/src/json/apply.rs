@@ -48,7 +48,7 @@ struct OpenStatementV1 {
 }
 
 /// A setting whose actual value differs from the one that the plan expects.
-#[derive(Serialize, Deserialize, JsonSchema)]
+#[derive(Clone, Serialize, Deserialize, JsonSchema)]
 #[schemars(rename = "DifferenceV1")]
 pub(crate) struct SettingMismatchV1 {
     pub(crate) setting: String,

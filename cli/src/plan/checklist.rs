@@ -66,7 +66,7 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
     };
     if !plan.gate.open {
         section(
-            "The gate is closed: do not make this change",
+            "Blocked: do not make this change",
             bullet_list("", plan.gate.reason_texts().cloned().collect()),
         );
         return blocks.join("\n\n") + "\n";
@@ -74,19 +74,21 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
     section("Outage", bullet_list("", plan.interruption_lines()));
     section("Time", bullet_list("", vec![to_sentence(&plan.describe_total_time())]));
     section("Risks", bullet_list("", risk_lines(plan)));
-    let way_back =
-        plan.way_back_lines().into_iter().chain(["The commands are at the end of this list.".to_owned()]);
-    section("The way back", bullet_list("", way_back.collect()));
+    let way_back = plan
+        .way_back_lines()
+        .into_iter()
+        .chain(["The commands are at the end of this checklist.".to_owned()]);
+    section("Rollback", bullet_list("", way_back.collect()));
     section(
         "Approval",
         format!(
-            "{cluster}Hash to approve: `{}`\n\nThese are the steps of `apply.ps1`. It goes on, or back, \
-             from any step that was done by hand.",
+            "{cluster}Hash to approve: `{}`\n\nThese are the steps of `apply.ps1`. It can continue or roll back \
+             from any step that was done manually.",
             plan.hash
         ),
     );
     section(
-        "The order",
+        "Order of the steps",
         bullet_list(
             "",
             plan.phases
@@ -126,15 +128,15 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
         });
         format!("{}\n\n{}{}", escape_markdown(&text), sql_block(&group.query), String::from_iter(seeding))
     });
-    section("The state of a replica", Vec::from_iter(health).join("\n\n"));
+    section("Replica health", Vec::from_iter(health).join("\n\n"));
     section("Steps", plan.steps.iter().flat_map(step_section).collect::<Vec<_>>().join("\n\n"));
     section(
-        "Is it right?",
+        "Verification",
         bullet_list("[ ] ", plan.proofs.iter().map(|fact| format!("{}: {}.", fact.what, fact.is)).collect()),
     );
     section("Not included", bullet_list("[ ] ", plan.not_included.clone()));
     section(
-        "The undo, step by step",
+        "Rollback steps",
         plan.steps.iter().rev().flat_map(undo_section).collect::<Vec<_>>().join("\n\n"),
     );
     blocks.join("\n\n") + "\n"
@@ -142,7 +144,7 @@ pub(crate) fn render_checklist(plan: &PlanV1) -> String {
 
 fn risk_lines(plan: &PlanV1) -> Vec<String> {
     let accepted = plan.safety_override_notice().into_iter().chain(plan.gate.objections.iter().cloned());
-    let older = plan.older_errors.iter().map(|error| format!("Older error {}", error.to_line()));
+    let older = plan.older_errors.iter().map(|error| format!("Existing error {}", error.to_line()));
     let warnings = plan
         .warnings_by_weight()
         .into_iter()
@@ -156,10 +158,10 @@ fn risk_lines(plan: &PlanV1) -> Vec<String> {
     let step_checks = step_checks.map(|(id, check)| format!("After step {id}: {}", check.replace('`', "\"")));
     let mut lines: Vec<String> = accepted.chain(warnings).chain(step_checks).collect();
     if lines.is_empty() && plan.steps.iter().all(|step| step.simulated) {
-        lines.push("The rehearsal has no warning.".to_owned());
+        lines.push("The rehearsal raised no warnings.".to_owned());
     }
-    lines.extend(plan.unsimulated_steps_notice());
-    lines.push("Each step below says what follows if its command or its node fails.".to_owned());
+    lines.extend(plan.unsimulated_steps_sentence());
+    lines.push("Each step below says what happens if its command or its node fails.".to_owned());
     lines
 }
 
@@ -202,7 +204,7 @@ fn step_section(step: &SimulatedPlanStepV1) -> Vec<String> {
         notes
             .into_iter()
             .chain(step.failures.iter().cloned())
-            .chain(step.no_way_back.iter().map(|why| format!("There is no way back: {why}.")))
+            .chain(step.no_way_back.iter().map(|why| format!("There is no rollback: {why}.")))
             .collect(),
     ));
     blocks
@@ -211,7 +213,7 @@ fn step_section(step: &SimulatedPlanStepV1) -> Vec<String> {
 fn undo_section(step: &SimulatedPlanStepV1) -> Vec<String> {
     let changes = step.changes.iter().rev().filter(|_| step.no_way_back.is_none());
     [
-        vec![format!("### Undo step {}: {}", step.id, escape_markdown(&step.undo))],
+        vec![format!("### Roll back step {}: {}", step.id, escape_markdown(&step.undo))],
         Vec::from_iter(
             (!step.undo_requires.is_empty())
                 .then(|| bullet_list("[ ] ", condition_lines("Check first. ", &step.undo_requires))),
@@ -240,7 +242,7 @@ fn manual_instructions<'a>(
         paragraphs.dedup();
         for on_server in by_hand.statements.chunk_by(SqlActionV1::is_run_with) {
             if let Some(fact) = &on_server[0].awaits {
-                let wait = format!("Wait until this query on {} gives {}:", on_server[0].server, fact.is);
+                let wait = format!("Wait until this query on {} returns {}:", on_server[0].server, fact.is);
                 paragraphs.extend([escape_markdown(&wait), sql_block(&fact.query)]);
             }
             paragraphs.push(format!("On {}, in master:", escape_markdown(&on_server[0].server)));
@@ -250,7 +252,7 @@ fn manual_instructions<'a>(
             let result = if fact.is == SqlFactV1::NONE { "no row" } else { &fact.is };
             let server = fact.servers.first().map_or("the primary", String::as_str);
             paragraphs
-                .push(escape_markdown(&format!("It is done when this query on {server} gives {result}:")));
+                .push(escape_markdown(&format!("It is done when this query on {server} returns {result}:")));
             paragraphs.push(sql_block(&fact.query));
         }
         commands.extend(by_hand.command.as_deref());

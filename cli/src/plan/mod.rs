@@ -6,7 +6,8 @@
 
 pub(crate) mod checklist;
 mod commands;
-mod document;
+pub(crate) mod document;
+pub(crate) mod outcome;
 pub(crate) mod planner;
 pub(crate) mod script;
 pub(crate) mod stored;

@@ -92,9 +92,9 @@ fn script_help_header(plan: &PlanV1) -> Vec<String> {
             r"  .\apply.ps1 -WhatIf    shows every change and makes none. Start with this.",
             r"  .\apply.ps1            makes all changes. -Step: one step. -Confirm: asks each time.",
             if plan.steps.iter().any(|step| step.no_way_back.is_some()) {
-                r"  .\apply.ps1 -Undo      takes back the last steps, until it meets one that has no way back."
+                r"  .\apply.ps1 -Undo      rolls back the last steps, until it reaches one that has no rollback."
             } else {
-                r"  .\apply.ps1 -Undo      takes everything back, from any point."
+                r"  .\apply.ps1 -Undo      rolls everything back, from any point."
             },
             r"  .\apply.ps1 -Done      confirms your work, if the script has asked for that. Such answers are",
             "                         kept in progress-*.txt, beside this file.",

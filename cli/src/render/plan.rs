@@ -18,7 +18,7 @@ pub(crate) fn print_section(
         plan.steps
             .iter()
             .flat_map(|step| {
-                [format!("{}. {} ({}, {} s)", step.id, step.title, step.who, step.seconds)]
+                [format!("{}. {} ({}, {} s)", step.id, step.title, step.describe_execution(), step.seconds)]
                     .into_iter()
                     .chain(lines(step).into_iter().map(|line| format!("   {line}")))
             })
@@ -38,7 +38,7 @@ pub(crate) fn print_section(
             .reason_texts()
             .cloned()
             .chain(plan.warnings.iter().map(|one| format!("Warning: {}", one.to_line())))
-            .chain(plan.older_errors.iter().map(|one| format!("Older error {}", one.to_line())))
+            .chain(plan.older_errors.iter().map(|one| format!("Existing error {}", one.to_line())))
             .chain(plan.preparations.iter().cloned())
             .chain(plan.not_included.iter().map(|one| format!("Not included: {one}")))
             .collect(),
@@ -57,12 +57,13 @@ pub(crate) fn print_section(
 
 fn describe_step_changes(step: &SimulatedPlanStepV1) -> Vec<String> {
     let tasks = step.changes.iter().filter_map(|change| change.by_hand.as_ref()?.task.clone());
-    step.changes
-        .iter()
-        .map(PlanChangeV1::to_line)
+    step.waits_before()
+        .into_iter()
+        .chain(step.changes.iter().map(PlanChangeV1::to_line))
         .chain(tasks)
+        .chain(step.waits_after())
         .chain([format!(
-            "Interrupts{} {}. Undo: {}.",
+            "Interrupts{} {}. Rollback: {}.",
             if step.simulated { "" } else { ":" },
             step.interruption,
             step.undo
@@ -74,7 +75,7 @@ fn describe_step_failures(step: &SimulatedPlanStepV1) -> Vec<String> {
     [format!("Usual cause of a failure: {}", step.risk)]
         .into_iter()
         .chain(step.failures.iter().cloned())
-        .chain(step.no_way_back.iter().map(|reason| format!("There is no way back: {reason}.")))
+        .chain(step.no_way_back.iter().map(|reason| format!("There is no rollback: {reason}.")))
         .chain([format!("If you stop here: {}", step.now)])
         .chain(step.checks.iter().map(|check| format!("  {check}")))
         .collect()

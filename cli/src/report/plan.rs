@@ -72,6 +72,15 @@ struct PlanStepV1 {
     title: String,
     /// The one who carries out the step: `script` or `person`.
     who: &'static str,
+    /// How the step is run and, unless any node will do, on which servers.
+    #[schemars(default)]
+    execution: String,
+    /// The waits and checks in SQL Server that precede the step, each as a sentence.
+    #[schemars(default)]
+    waits_before: Vec<String>,
+    /// The waits and checks in SQL Server that complete the step, each as a sentence.
+    #[schemars(default)]
+    waits_after: Vec<String>,
     /// Whether the effect of the step was simulated.
     simulated: bool,
     /// The resources that are offline during the step, with their times; null if none is.
@@ -139,7 +148,7 @@ impl PlanReportV1 {
         let [before, after] = estates;
         let is_open = document.gate.open;
         let older_errors =
-            document.older_errors.iter().map(|error| format!("Older error {}", error.to_line()));
+            document.older_errors.iter().map(|error| format!("Existing error {}", error.to_line()));
         PlanReportV1 {
             path: path.to_owned(),
             title: document.title.clone(),
@@ -153,12 +162,7 @@ impl PlanReportV1 {
                 name => name.clone(),
             },
             source: SourceV1::of(plan.initial_cluster.estate()),
-            answer: answer::plan::plan_answer(
-                plan,
-                document,
-                remaining,
-                answer::plan::lines::PlanPlace::File(path),
-            ),
+            answer: answer::plan::plan_answer(plan, document, remaining, answer::plan::PlanPlace::File(path)),
             hash: (is_open && !document.steps.is_empty()).then(|| document.hash.clone()),
             closed_because: document.gate.reason_texts().filter(|_| !is_open).cloned().collect(),
             cures: describe_cures(document),
@@ -196,7 +200,7 @@ fn warnings(document: &PlanV1, filter: fn(&PlanWarningV1) -> bool) -> impl Itera
 fn describe_cures(document: &PlanV1) -> Vec<String> {
     let mistakes = document.origin.problems.iter().flat_map(|problems| &problems.mistakes);
     let cured = mistakes.filter(|mistake| mistake.remedy == RemedyV1::Change);
-    cured.map(|mistake| format!("It cures a mistake: {}.", mistake.text)).collect()
+    cured.map(|mistake| format!("It fixes a problem: {}.", mistake.text)).collect()
 }
 
 fn describe_risks(document: &PlanV1) -> Vec<String> {
@@ -208,10 +212,14 @@ fn describe_risks(document: &PlanV1) -> Vec<String> {
     let mut risks: Vec<String> = accepted.chain(passing).collect();
     let unfinished = document.steps_where(|step| step.id < document.steps.len() && !step.checks.is_empty());
     risks.extend(unfinished.map(|steps| {
-        format!("After {steps} the setup is worse than before the change. Do not stop there: go on, or undo.")
+        format!(
+            "After {steps} the cluster is worse off than before. Do not stop there: continue or roll back."
+        )
     }));
-    risks.extend(document.unsimulated_steps_notice());
-    risks.push("A command or a node can fail during a step. Each step below says what follows.".to_owned());
+    risks.extend(document.unsimulated_steps_sentence());
+    risks.push(
+        "A command or a node can fail during a step. Each step below says what happens then.".to_owned(),
+    );
     risks
 }
 
@@ -251,6 +259,9 @@ impl PlanStepV1 {
             id: step.id,
             title: step.title.clone(),
             who: step.who,
+            execution: step.describe_execution(),
+            waits_before: step.waits_before(),
+            waits_after: step.waits_after(),
             simulated: step.simulated,
             interruption: (!step.interrupts.is_empty()).then(|| step.interruption.clone()),
             undo: step.undo.clone(),

@@ -46,7 +46,6 @@ impl CloudNeed {
     }
 }
 
-/// These texts are part of the identity of a task, so a stored plan depends on them.
 impl fmt::Display for CloudNeed {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

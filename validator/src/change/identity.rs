@@ -11,6 +11,7 @@ use super::options::SqlOption;
 use super::releases::Software;
 use super::replicas::{ReplicaOperation, ReplicaTask};
 use super::setting::Setting;
+use super::{CloudNeed, CloudTask};
 use crate::words::names::folded;
 
 impl Setting {
@@ -35,7 +36,7 @@ fn of_setting(setting: &Setting) -> String {
         Setting::PossibleOwners(resource) => format!("possible owners of {resource}"),
         Setting::Dependencies(resource) => format!("dependencies of {resource}"),
         Setting::Witness => "witness".to_owned(),
-        Setting::CloudTaskDone(task) => task.to_string(),
+        Setting::CloudTaskDone(task) => of_cloud_task(task),
         Setting::Checkpoint { resource, key } => format!("registry checkpoint {key} of {resource}"),
         Setting::StartType { node, service } => format!("start type of {service} on {node}"),
         Setting::ServiceAccount { node, service } => format!("account of {service} on {node}"),
@@ -73,6 +74,29 @@ fn of_kind(kind: Kind) -> &'static str {
         Kind::Node => "node",
         Kind::Role => "role",
         Kind::Resource => "resource",
+    }
+}
+
+fn of_cloud_task(task: &CloudTask) -> String {
+    let list = |needs: &[CloudNeed]| Vec::from_iter(needs.iter().map(of_cloud_need)).join(", ");
+    match (&task.removed[..], &task.added[..]) {
+        ([], added) => format!("addition of {}", list(added)),
+        (removed, []) => format!("removal of {}", list(removed)),
+        (removed, added) => format!("change from {} to {}", list(removed), list(added)),
+    }
+}
+
+fn of_cloud_need(need: &CloudNeed) -> String {
+    match need {
+        CloudNeed::Node(node) => format!("network rules for {node}"),
+        CloudNeed::Port(port) => format!("a network rule for port {port}"),
+        CloudNeed::Address { address, node: Some(node) } => format!("the address {address} on {node}"),
+        CloudNeed::Address { address, node: None } => format!("the address {address}"),
+        CloudNeed::FrontEnd(address) => format!("the front end {address}"),
+        CloudNeed::Probe { address, port } => format!("a probe of port {port} for {address}"),
+        CloudNeed::Rule { address, port: Some(port) } => format!("a rule for {address}:{port}"),
+        CloudNeed::Rule { address, port: None } => format!("a rule for {address}"),
+        CloudNeed::PoolMember { role, node } => format!("{node} in the back-end pool of {role}"),
     }
 }
 
@@ -191,6 +215,33 @@ mod tests {
             (
                 Setting::Release(Software::SqlServer { node: a(), instance: None }),
                 "clustered sql server on a",
+            ),
+        ]);
+    }
+
+    #[test]
+    fn tasks_in_the_cloud_keep_their_identities() {
+        use CloudNeed::*;
+        let [a, b] = ["A", "B"].map(|name| move || name.to_owned());
+        let task = |removed, added| {
+            Setting::CloudTaskDone(Box::new(CloudTask { platform: Default::default(), removed, added }))
+        };
+        let add = |need| task(Vec::new(), vec![need]);
+        assert_frozen([
+            (add(Port(1)), "addition of a network rule for port 1"),
+            (add(Address { address: a(), node: Some(b()) }), "addition of the address a on b"),
+            (add(Address { address: a(), node: None }), "addition of the address a"),
+            (add(Probe { address: a(), port: 1 }), "addition of a probe of port 1 for a"),
+            (add(Rule { address: a(), port: Some(1) }), "addition of a rule for a:1"),
+            (add(Rule { address: a(), port: None }), "addition of a rule for a"),
+            (add(PoolMember { role: a(), node: b() }), "addition of b in the back-end pool of a"),
+            (
+                task(vec![Node(a()), FrontEnd(b())], Vec::new()),
+                "removal of network rules for a, the front end b",
+            ),
+            (
+                task(vec![FrontEnd(a())], vec![FrontEnd(b())]),
+                "change from the front end a to the front end b",
             ),
         ]);
     }

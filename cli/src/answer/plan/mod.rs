@@ -1,37 +1,52 @@
-//! The answer of `plan`: whether the plan is ready, what it interrupts, and whether it can be undone.
+//! The answer of `plan`: whether the plan is ready, what it interrupts, and whether it can be rolled back.
 
-pub(crate) mod lines;
+mod headline;
 pub(crate) mod protection;
+mod steps;
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::verdict::{SettingInfluence, UnknownSetting};
 use callboard_validator::change::Setting;
 
-use self::lines::PlanPlace;
 use super::phrases::wording::describe_promise;
 use super::phrases::{risks, unknown};
-use super::{Answer, OldWeight, Priority, checkup};
-use crate::json::answer::{AnswerV1, InterruptedRoleV1, TableV1, Verdict};
+use super::{Answer, Priority, Statement, Weight, checkup};
+use crate::json::answer::{AnswerV1, InterruptedRoleV1};
 use crate::json::availability::DataLossV1;
-use crate::json::checkup::ProblemsV1;
-use crate::json::parts::{LabelV1, LineV1};
-use crate::json::plan::{PlanV1, SimulatedPlanStepV1, WarningWeight};
+use crate::json::checkup::{ProblemV1, ProblemsV1};
+use crate::json::parts::{CommandV1, LabelV1};
+use crate::json::plan::{PlanV1, PlanWarningV1, SafetyCheckProblemV1, WarningWeight};
 use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
+use crate::plan::document::Objectives;
+use crate::plan::outcome::{misses_objective_temporarily, plan_verdict};
 use crate::plan::planner::Plan;
 use crate::plan::planner::step::{ASSUMED_COMMAND_DURATION, SERVICE_START_STOP_TIME};
 use crate::text::count_with_noun;
-use crate::text::phrases::{display_duration, join_list, quoted_name, truncate_chars};
+use crate::text::phrases::{display_duration, join_list, quote_argument, quoted_name, rough_duration};
 
-/// Maximum number of lines for a list of reasons or warnings. The rest are only counted.
-const MAX_REASON_LINES: usize = 3;
-const MAX_LISTED_PLAN_STEPS: usize = 50;
+/// The most reasons, outages or tasks that get a line. The rest are counted.
+const MAX_LISTED: usize = 3;
+const MAX_WARNINGS: usize = 6;
+const DEFAULT_PLAN_FILE: &str = "plan.json";
 
-/// The problems that a cluster has after a plan that was not made to cure them.
+/// The problems that a cluster has after a plan that was not made to fix them.
 pub(crate) struct Remaining {
     pub(crate) problems: ProblemsV1,
-    /// The name of the current estate, for the command that plans the cures.
+    /// Those of the problems that block the plan.
+    pub(crate) blocking: ProblemsV1,
+    /// The rest of them.
+    pub(crate) others: ProblemsV1,
+    /// The name of the current estate, for the command that plans the fixes.
     pub(crate) path: String,
+}
+
+/// Where a plan is, which decides how to go on with it.
+#[derive(Clone, Copy)]
+pub(crate) enum PlanPlace<'a> {
+    File(&'a str),
+    /// It was only printed. These arguments of `callboard` make it again.
+    Screen(&'a str),
 }
 
 pub(crate) fn plan_answer(
@@ -41,210 +56,176 @@ pub(crate) fn plan_answer(
     place: PlanPlace<'_>,
 ) -> AnswerV1 {
     let verdict = plan_verdict(plan, document);
-    let steps = count_with_noun(document.steps.len(), "step");
-    let problems = document.origin.problems.as_ref();
-    let headline = match (document.gate.open, document.steps.len()) {
-        (false, _) => {
-            format!(
-                "Not ready: the gate is closed, for {}.",
-                count_with_noun(document.gate.reason_texts().count(), "reason")
-            )
-        }
-        (true, 0) if !document.not_included.is_empty() => {
-            "Nothing to change by script; the rest is for a person.".to_owned()
-        }
-        (true, 0) => problems
-            .map_or("Nothing to change: the cluster is as desired.", checkup::describe_empty_plan)
-            .to_owned(),
-        (true, _) => {
-            let state = match verdict {
-                Verdict::Yes | Verdict::YesIf => "Ready",
-                Verdict::Unknown => "Uncertain",
-                Verdict::No => "Harmful",
-            };
-            format!(
-                "{state}: {steps}. {}. {}",
-                truncate_chars(&document.title, 120),
-                describe_interruptions(plan, document)
-            )
-        }
-    };
-    let mut answer = Answer::default();
-    answer.detail(OldWeight::Headline, [headline]);
+    let mut answer = Answer::new(headline::headline(document, verdict));
+    answer.verdict = Some(verdict);
     answer.data_loss = worst_data_losses(plan);
-    answer.say_as(LabelV1::Caution, OldWeight::Note, document.safety_override_notice());
-    let reasons = truncate_lines(document.gate.reason_texts().cloned().collect());
-    answer.say_as(LabelV1::Problem, OldWeight::Note, reasons);
-    if document.gate.open && !document.phases.is_empty() {
-        answer.notes(document.other_orders.iter().take(1).cloned());
-    }
-    let mut afterwards = None;
-    match (problems, remaining) {
-        (Some(problems), _) => checkup::add_to_plan(&mut answer, problems),
-        // Patching changes no setting, so these are the problems of today, and can be cured first.
-        (None, Some(Remaining { problems, path })) if plan.is_patch_night => {
-            let form = if document.gate.open { checkup::Form::Full } else { checkup::Form::AsCause };
-            checkup::add_problems(&mut answer, path, problems, form);
-        }
-        (None, Some(Remaining { problems, .. })) => {
-            answer.problems = Some(problems.clone());
-            afterwards = Some(problems);
-        }
-        (None, None) => {}
-    }
-    // What is lost comes first.
-    add_warnings(&mut answer, plan, document);
-    if let Some(problems) = afterwards {
-        checkup::add_remaining(&mut answer, problems);
-    }
-    if !document.gate.open {
-        let may_be_accepted = document.gate.unread.is_empty() && document.gate.obstacles.is_empty();
-        let first = if plan.is_patch_night { "Remove the cause" } else { "Correct the estates" };
-        answer.advise_in_detail(format!(
-            "{first} and plan again{}",
-            if may_be_accepted { ", or accept this: --override REASON" } else { "." }
-        ));
-        let or_accept = if may_be_accepted { ", or accept it with `--override REASON`" } else { "" };
-        let next = LineV1::next(format!("remove the problem and plan again{or_accept}"));
-        answer.propose(Priority::Proceed, next);
-    } else {
-        answer.advise_all(truncate_lines(document.preparations.clone()));
-        if !document.steps.is_empty() {
-            place.advise(&mut answer);
-        }
-        answer.advise_all(truncate_lines(document.not_included.clone()));
-    }
-    answer.table = TableV1::of(
-        &["STEP", "WHO", "INTERRUPTS", "UNDO"],
-        document.steps.iter().map(step_table_row).collect(),
-        MAX_LISTED_PLAN_STEPS,
-    );
     answer.roles = interrupted_roles(plan, document);
+    add_stored(&mut answer, LabelV1::Caution, &document.safety_override_notice());
+    let reasons = document.gate.reasons.iter().map(|reason| vec![reason.to_statement(LabelV1::Problem)]);
+    answer.add_first(MAX_LISTED, reasons.collect());
+    add_outages(&mut answer, plan, document);
+    add_warnings(&mut answer, plan, document);
+    add_problems(&mut answer, plan, document, remaining);
+    add_rollback(&mut answer, document);
+    if document.gate.open {
+        add_stored(&mut answer, LabelV1::ToDo, &document.preparations);
+        if !document.steps.is_empty() {
+            add_approval(&mut answer, plan, document, place);
+        }
+        add_stored(&mut answer, LabelV1::ToDo, &document.not_included);
+    } else {
+        let may_be_accepted = document.gate.unread.is_empty() && document.gate.obstacles.is_empty();
+        let or_accept = if may_be_accepted { ", or accept it with `--override REASON`" } else { "" };
+        answer.add(Statement::next(Priority::Proceed, format!("fix the problem and plan again{or_accept}")));
+    }
+    steps::add_tables(&mut answer, document);
     add_assumptions(&mut answer, plan);
     add_role_move_risks(&mut answer, plan);
     for step in document.steps.iter().filter(|step| !step.simulated) {
         let reason = VerdictReasonV1::new(VerdictReasonKind::NotSimulated, "step");
         answer.reasons.push(VerdictReasonV1 { object: Some(step.title.clone()), ..reason });
     }
-    answer.verdict = Some(verdict);
-    if document.gate.open && !document.steps.is_empty() {
-        let time = format!("Time: {}.", document.describe_total_time());
-        answer.detail(OldWeight::Note, [time, format!("Hash to approve: {}", document.hash)]);
-    }
-    lines::show(&mut answer, document, verdict);
-
-    // The gate knows a promise by its text, which has the keywords of the file.
-    for estate in [plan.initial_cluster.estate(), plan.final_cluster.estate()] {
-        for promise in &estate.promises {
-            answer.reword(&promise.text, &describe_promise(estate, promise));
-        }
-    }
-    let promises = if plan.safety_gate.kept_promise_count > 0 {
-        format!(" {} kept.", count_with_noun(plan.safety_gate.kept_promise_count, "promise"))
-    } else {
-        String::new()
-    };
-    let but =
-        document.steps_where(|step| !step.simulated).map(|steps| format!(" but {steps}")).unwrap_or_default();
-    answer.basis = format!(
-        "Simulated: each step{but}, its failures and its undo; your cluster was not touched.{promises}"
-    );
+    answer.basis = describe_basis(plan, document);
     answer.finish()
 }
 
-fn plan_verdict(plan: &Plan, document: &PlanV1) -> Verdict {
-    // A plan that can do nothing about a problem must not read as "yes".
-    if document.steps.is_empty() && document.origin.problems.as_ref().is_some_and(|one| !one.is_empty()) {
-        return Verdict::Unknown;
-    }
-    let has_manual_steps = document.steps.iter().any(SimulatedPlanStepV1::is_manual);
-    plan.verdict(document.gate.overridden.is_some(), has_manual_steps).into()
+fn describe_basis(plan: &Plan, document: &PlanV1) -> String {
+    let met = match plan.safety_gate.kept_promise_count {
+        0 => String::new(),
+        count => format!(" {} met.", count_with_noun(count, "recovery objective")),
+    };
+    let but =
+        document.steps_where(|step| !step.simulated).map(|steps| format!(" but {steps}")).unwrap_or_default();
+    format!("Simulated: each step{but}, its failures and its rollback; your cluster was not touched.{met}")
 }
 
-/// Adds a change plan's caveats to its summary: irreversible steps, temporarily violated promises, warnings,
-/// and remaining validation errors.
+/// Adds texts of the plan file as they are written there.
+fn add_stored<'a>(answer: &mut Answer, label: LabelV1, texts: impl IntoIterator<Item = &'a String>) {
+    answer.add_first(
+        MAX_LISTED,
+        texts.into_iter().map(|text| vec![Statement::verbatim(label, text)]).collect(),
+    );
+}
+
+/// Adds what a change board needs for a plan that may run, and the way to its script.
+fn add_approval(answer: &mut Answer, plan: &Plan, document: &PlanV1, place: PlanPlace<'_>) {
+    // The table shows the title of a single step, and line 1 announces a rolling patch and a fixed time.
+    let shown_if = |is_news| if is_news { Weight::Normal } else { Weight::Verbose };
+    let change = Statement::verbatim(LabelV1::Change, &document.title);
+    answer.add(change.weighing(shown_if(document.steps.len() > 1 && !plan.is_patch_night)));
+    let time = Statement::new(LabelV1::Time, document.describe_total_time());
+    answer.add(time.weighing(shown_if(headline::fixed_time(document).is_none())));
+    answer.state_first(MAX_LISTED, LabelV1::Time, steps::describe_waits(plan));
+    if !document.phases.is_empty() {
+        add_stored(answer, LabelV1::Note, document.other_orders.first());
+    }
+    answer.add(Statement::verbatim(LabelV1::Approve, &document.hash));
+
+    let apply = |file| CommandV1::callboard(format!("apply {} --backend script", quote_argument(file)));
+    answer.add(match place {
+        PlanPlace::File(file) => Statement::to_do("write the script and the checklist")
+            .with_commands([apply(file)])
+            .claiming_next(Priority::Proceed),
+        PlanPlace::Screen(arguments) => {
+            let save = CommandV1::callboard(format!("{arguments} -o {DEFAULT_PLAN_FILE}"));
+            Statement::next(Priority::Proceed, "save the plan, and write its script")
+                .with_commands([save, apply(DEFAULT_PLAN_FILE)])
+        }
+    });
+}
+
+fn add_outages(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
+    let outages = &document.interruptions;
+    let clauses = outages
+        .iter()
+        .map(|one| format!("{} is {}", quoted_name(&one.of), one.describe_duration(rough_duration)));
+    answer.state_first(MAX_LISTED, LabelV1::Outage, clauses);
+    let names = plan.workloads.names_except_auxiliary();
+    let others_stay = names.iter().any(|name| outages.iter().all(|one| one.of != **name));
+    if let Some(notice) = document.unsimulated_steps_notice() {
+        answer.state(LabelV1::Caution, [notice]);
+    } else if document.gate.open && others_stay && !outages.is_empty() {
+        answer.add(Statement::new(LabelV1::Outage, "everything else stays online").weighing(Weight::Verbose));
+    }
+}
+
 fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
-    answer.say_as(LabelV1::Undo, OldWeight::Note, document.point_of_no_return_notice());
+    let warnings = document.warnings_by_weight().into_iter().map(|warning| vec![state_warning(warning)]);
+    answer.add_first(MAX_WARNINGS, warnings.collect());
+    let missing = document.steps_where(|step| misses_objective_temporarily(plan, &plan.steps[step.id - 1]));
+    answer.state(
+        LabelV1::Note,
+        missing.map(|steps| format!("a recovery objective is temporarily missed after {steps}")),
+    );
+}
+
+impl SafetyCheckProblemV1 {
+    /// Returns the text of the plan file, with its command as data.
+    pub(crate) fn to_statement(&self, label: LabelV1) -> Statement {
+        match &self.instruction {
+            Some((text, command)) => Statement::verbatim(label, text).with_commands([command.clone()]),
+            None => Statement::verbatim(label, &self.text),
+        }
+    }
+}
+
+fn state_warning(warning: &PlanWarningV1) -> Statement {
+    let is_risk = matches!(warning.weight, WarningWeight::LastingRisk | WarningWeight::GraveRisk);
+    let label = if is_risk { LabelV1::Risk } else { LabelV1::Warning };
+    match warning.rule {
+        Some(rule) => Statement::verbatim(label, format!("{} ({rule})", warning.reason.text)),
+        None => warning.reason.to_statement(label),
+    }
+}
+
+fn add_problems(answer: &mut Answer, plan: &Plan, document: &PlanV1, remaining: Option<&Remaining>) {
+    match (&document.origin.problems, remaining) {
+        (Some(problems), _) => checkup::add_to_plan(answer, problems),
+        (None, Some(left)) if !plan.is_patch_night => checkup::add_remaining(answer, &left.problems),
+        // Patching changes no setting, so these are the problems of today, and can be fixed first.
+        (None, Some(left)) if document.gate.open => {
+            checkup::add_problems(answer, &left.path, &left.problems, checkup::Form::Full)
+        }
+        (None, Some(left)) => add_problems_of_blocked_patch(answer, left),
+        (None, None) if document.older_errors.is_empty() => {}
+        (None, None) => {
+            let codes: BTreeSet<String> =
+                document.older_errors.iter().flat_map(|error| error.rule).map(str::to_owned).collect();
+            let codes = join_list(codes, "and");
+            answer.state(
+                LabelV1::Note,
+                [format!("existing errors remain, but do not block the plan: {codes}")],
+            );
+        }
+    }
+}
+
+fn add_problems_of_blocked_patch(answer: &mut Answer, remaining: &Remaining) {
+    let Remaining { problems, blocking, others, path } = remaining;
+    checkup::add_problems(answer, path, blocking, checkup::Form::AsCause);
+    for (lead, list) in [("broken now", &others.broken_now), ("existing problem", &others.mistakes)] {
+        let state = |one: &ProblemV1| {
+            vec![
+                Statement::new(LabelV1::Warning, format!("{lead}: {}", one.text)),
+                Statement::verbatim(LabelV1::Fix, &one.advice).weighing(Weight::Verbose),
+            ]
+        };
+        answer.add_first(MAX_LISTED, list.iter().map(state).collect());
+    }
+    if others.has_cure() && !blocking.has_cure() {
+        answer.add(
+            Statement::to_do("plan a fix for the existing problems")
+                .with_commands([checkup::fix_command(path)]),
+        );
+    }
+    answer.problems = Some(problems.clone());
+}
+
+fn add_rollback(answer: &mut Answer, document: &PlanV1) {
+    answer.state(LabelV1::Undo, document.point_of_no_return_notice());
     let irreversible = document
         .steps_where(|step| step.no_way_back.is_some() && document.is_before_point_of_no_return(step));
-    answer.say_as(
-        LabelV1::Undo,
-        OldWeight::Note,
-        irreversible.map(|steps| format!("There is no way back from {steps}.")),
-    );
-    let objections = document.gate.objections.concat();
-    let breaking = document.steps_where(|step| {
-        plan.steps[step.id - 1].checks.broken_promises.iter().any(|promise| !objections.contains(promise))
-    });
-    answer.notes(breaking.map(|steps| format!("After {steps} a promise is not kept for a while.")));
-    // What does harm without any failure is not cut off, unless there is too much of it to read.
-    let harms = document.warnings.iter().filter(|one| one.weight == WarningWeight::Harm).count();
-    let warnings = (document.warnings_by_weight().into_iter())
-        .map(|one| format!("Warning{} {}", if one.rule.is_some() { "" } else { ":" }, one.to_line()));
-    answer.detail(
-        OldWeight::Note,
-        truncate_to(warnings.collect(), (harms + 1).clamp(MAX_REASON_LINES, 2 * MAX_REASON_LINES)),
-    );
-    if !document.older_errors.is_empty() && answer.problems.is_none() {
-        let codes: BTreeSet<String> =
-            document.older_errors.iter().flat_map(|error| error.rule).map(str::to_owned).collect();
-        answer.note(format!("Older errors stay, and do not close the gate: {}.", join_list(codes, "and")));
-    }
-}
-
-fn truncate_lines(lines: Vec<String>) -> Vec<String> {
-    truncate_to(lines, MAX_REASON_LINES)
-}
-
-fn truncate_to(mut lines: Vec<String>, max: usize) -> Vec<String> {
-    if lines.len() > max {
-        let more = lines.split_off(max - 1).len();
-        lines.push(format!("... and {more} more (--show gate)."));
-    }
-    lines
-}
-
-fn describe_interruptions(plan: &Plan, document: &PlanV1) -> String {
-    let shown: Vec<String> = document
-        .interruptions
-        .iter()
-        .take(MAX_REASON_LINES)
-        .map(|interruption| {
-            format!("{} is {}", quoted_name(&interruption.of), interruption.describe_duration())
-        })
-        .collect();
-    let not_simulated = document.unsimulated_steps_notice();
-    let others_stay = plan
-        .workloads
-        .names_except_auxiliary()
-        .iter()
-        .any(|name| document.interruptions.iter().all(|interruption| interruption.of != **name));
-    let known = match document.interruptions.len() - shown.len() {
-        _ if shown.is_empty() => {
-            return not_simulated.unwrap_or_else(|| "Nothing is interrupted.".to_owned());
-        }
-        0 if others_stay && not_simulated.is_none() => {
-            format!("{}; all else stays online.", shown.join(", "))
-        }
-        0 => format!("{}.", shown.join(", ")),
-        more => format!("{}, and {more} more.", shown.join(", ")),
-    };
-    [known].into_iter().chain(not_simulated).collect::<Vec<_>>().join(" ")
-}
-
-fn step_table_row(step: &SimulatedPlanStepV1) -> Vec<String> {
-    let interrupts = match &step.interrupts[..] {
-        _ if !step.simulated => "not simulated".to_owned(),
-        [] => "-".to_owned(),
-        [_] => truncate_chars(&step.interruption, 40),
-        several => count_with_noun(several.len(), "resource"),
-    };
-    vec![
-        format!("{} {}", step.id, truncate_chars(&step.title, 70)),
-        step.who.to_owned(),
-        interrupts,
-        truncate_chars(&step.undo, 38),
-    ]
+    answer.state(LabelV1::Undo, irreversible.map(|steps| format!("{steps} cannot be rolled back")));
 }
 
 fn interrupted_roles(plan: &Plan, document: &PlanV1) -> Vec<InterruptedRoleV1> {
@@ -313,9 +294,11 @@ fn add_assumptions(answer: &mut Answer, plan: &Plan) {
                 )
             }),
     );
+    let objectives = Objectives::of(plan, describe_promise);
     for promise in &plan.safety_gate.unproven_promises {
+        let promise = objectives.describe(promise);
         answer.lacks(format!(
-            "whether this holds after all that it covers: {promise}; run `callboard sweep` on the desired \
+            "whether this objective is met in every case: {promise}; run `callboard sweep` on the desired \
              estate"
         ));
     }

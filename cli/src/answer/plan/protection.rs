@@ -35,10 +35,10 @@ fn describe(group: AvailabilityGroupView<'_>) -> String {
     let primary = &group.estate.replicas[group.primary()].server_name;
     let local = match &protection {
         Protection { automatic, .. } if !automatic.is_empty() => {
-            format!("{} takes over by itself, and no data is lost", any(automatic))
+            format!("{} takes over automatically, and no data is lost", any(automatic))
         }
         Protection { lossless, .. } if !lossless.is_empty() => {
-            format!("a person can fail over to {}, and no data is lost", any(lossless))
+            format!("you can fail over manually to {}, and no data is lost", any(lossless))
         }
         _ if group.secondaries().any(|one| group.unfitness(one).is_none()) => {
             "only a forced failover helps, and it can lose data".to_owned()
@@ -48,14 +48,17 @@ fn describe(group: AvailabilityGroupView<'_>) -> String {
     let remote = match &protection.remote[..] {
         [] => "No other site has a current replica".to_owned(),
         _ if protection.is_lossless_remotely() => "Another site has all the data".to_owned(),
-        all => format!("At the other site, {} can take over, but may lack the latest data", any(all)),
+        all => format!("At the DR site, {} can take over, but may lack the latest data", any(all)),
     };
     let unread = group.secondaries().filter(|one| group.world.replica(*one).sync_state_is_unknown);
     let unread: Vec<String> = unread.map(|one| group.estate.replicas[one].server_name.clone()).collect();
     let doubt = if unread.is_empty() {
         String::new()
     } else {
-        format!(" The state of {} was not read, and is taken to be synchronized.", join_list(unread, "and"))
+        format!(
+            " The state of {} was not collected, and is assumed to be synchronized.",
+            join_list(unread, "and")
+        )
     };
     format!("if {primary} fails, {local}. {remote}.{doubt}")
 }

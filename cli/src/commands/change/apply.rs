@@ -6,7 +6,8 @@ use clap::ValueEnum;
 
 use super::powershell;
 use super::stored::LoadedPlan;
-use crate::answer::apply::{Applied, apply_parts};
+use crate::answer::Statement;
+use crate::answer::apply::{Applied, ApplyAnswer};
 use crate::commands::{Format, write_files_to_folder};
 use crate::disk::{portable_file_name, write};
 use crate::error::Error;
@@ -14,14 +15,14 @@ use crate::exit::Exit;
 use crate::inputs;
 use crate::io::Io;
 use crate::json::apply::ApplyResultV1;
+use crate::json::parts::LabelV1;
 use crate::json::write_json;
 use crate::plan::checklist::render_checklist;
 use crate::plan::script::{render_ansible_task, render_script};
 use crate::render;
 use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
-use crate::text::phrases::quote_argument;
-use crate::text::{count_with_noun, printable, printable_lines};
+use crate::text::{printable, printable_lines};
 
 const CHANGE_SCRIPT_FILE: &str = "apply.ps1";
 
@@ -56,7 +57,7 @@ enum ApplyBackend {
     /// Simulate the plan again, and touch nothing
     #[default]
     Rehearse,
-    /// Write the script, the check list and the Ansible task
+    /// Write the script, the checklist and the Ansible task
     Script,
     /// Write the same files as `script`, and start the script in Windows PowerShell on this node
     Powershell,
@@ -76,23 +77,14 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         });
     }
     let stored = LoadedPlan::load(&args.plan, io)?;
-    let (result, applied) = match stored.check_runnable(args.current.as_deref(), io)? {
-        Ok(done) => {
-            let applied = match args.backend {
-                _ if stored.regenerated_json.steps.is_empty() => Some(Applied::Empty),
-                ApplyBackend::Rehearse => Some(Applied::Rehearsed),
-                ApplyBackend::Script => Some(Applied::ScriptWritten),
-                ApplyBackend::Powershell => None,
-            };
-            (run_backend(args, &stored, done, io)?, applied)
-        }
-        Err(refusal) if refusal.exit == u32::from(Exit::Stale.code()) => (refusal, Some(Applied::Stale)),
-        Err(refusal) => (refusal, Some(Applied::GateClosed)),
+    let (result, answer) = match stored.check_runnable(args.current.as_deref(), io)? {
+        Ok(done) => run_backend(args, &stored, done, io)?,
+        Err(refusal) => (refusal.to_json(&stored.regenerated_json), Some(refusal.answer)),
     };
-    match (args.format, applied) {
+    match (args.format, answer) {
         (Format::Json, _) => write_json(&result, io.out)?,
-        (Format::Text, Some(applied)) => {
-            let parts = apply_parts(applied, &stored.file_name, result.message.lines());
+        (Format::Text, Some(answer)) => {
+            let parts = answer.to_parts(&stored.regenerated_json);
             render::parts::announce_verdict(&parts, io)?;
             let sentences =
                 |layout: &mut LayoutWriter<'_>| writeln!(layout.out, "{}", printable_lines(&result.message));
@@ -127,27 +119,19 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     })
 }
 
+/// Returns the result, and its answer unless the script has run and reports by itself.
 fn run_backend(
     args: &Args,
     stored: &LoadedPlan,
     done: usize,
     io: &mut Io<'_>,
-) -> Result<ApplyResultV1, Error> {
+) -> Result<(ApplyResultV1, Option<ApplyAnswer>), Error> {
     let plan = &stored.regenerated_json;
     let folder = args.output.as_deref().or(args.plan.parent()).unwrap_or(Path::new(""));
-    let (headline, details) = if plan.steps.is_empty() {
-        ("Nothing to do: the plan has no steps.".to_owned(), Vec::new())
+    let answer = if plan.steps.is_empty() {
+        ApplyAnswer::new(Applied::Empty, "nothing to do: the plan has no steps")
     } else if args.backend == ApplyBackend::Rehearse {
-        let first = format!(
-            "Rehearsed again, and the gate is open: {}. {}.",
-            count_with_noun(plan.steps.len(), "step"),
-            plan.title
-        );
-        let next = format!(
-            "Your cluster was not touched. To write the script: callboard apply {} --backend script",
-            quote_argument(&stored.file_name)
-        );
-        (first, [plan.interruption_lines(), vec![next]].concat())
+        ApplyAnswer::rehearsed(plan, &stored.file_name)
     } else {
         let files = [
             (CHANGE_SCRIPT_FILE, render_script(plan)),
@@ -166,23 +150,19 @@ fn run_backend(
             check_existing_file_matches,
             io,
         )?;
+        let script = folder.join(CHANGE_SCRIPT_FILE);
         if args.backend == ApplyBackend::Powershell {
-            return powershell::run_change_script(&folder.join(CHANGE_SCRIPT_FILE), plan, &args.switches, io);
+            return Ok((powershell::run_change_script(&script, plan, &args.switches, io)?, None));
         }
-        let script = portable_file_name(&folder.join(CHANGE_SCRIPT_FILE));
-        let next = r"Copy it to a node, and start in Windows PowerShell with: .\apply.ps1 -WhatIf".to_owned();
-        (
-            format!("The script is {script}, with checklist.md and ansible.yml beside it."),
-            [vec![next], kept].concat(),
-        )
+        ApplyAnswer::written(&portable_file_name(&script)).with(kept)
     };
-    let progress = args.current.is_some().then(|| stored.describe_progress(done));
-    let lines: Vec<String> =
-        [headline].into_iter().chain(progress).chain(details).chain(stored.describe_new_risks()).collect();
-    Ok(ApplyResultV1::without_changes(plan, done, 0, &lines))
+    let progress =
+        args.current.is_some().then(|| Statement::new(LabelV1::Note, stored.describe_progress(done)));
+    let answer = answer.with(progress).with(stored.describe_new_risks());
+    Ok((ApplyResultV1::without_changes(plan, done, 0, &answer.sentences()), Some(answer)))
 }
 
-/// Renames a script or check list that another callboard version wrote for the same plan to `NAME.old`, and
+/// Renames a script or checklist that another callboard version wrote for the same plan to `NAME.old`, and
 /// returns a note about it. The user may have signed the script or ticked the list's boxes.
 fn back_up_outdated_file(
     folder: &Path,
@@ -190,7 +170,7 @@ fn back_up_outdated_file(
     new: &str,
     hash: &str,
     io: &mut Io<'_>,
-) -> Result<Option<String>, Error> {
+) -> Result<Option<Statement>, Error> {
     let (path, copy) = (
         inputs::confined_output_path(folder, name, io)?,
         inputs::confined_output_path(folder, &format!("{name}.old"), io)?,
@@ -203,10 +183,13 @@ fn back_up_outdated_file(
     }
     std::fs::rename(&path, &copy)
         .map_err(|why| Error::Unwritable { name: portable_file_name(&copy), why: why.to_string() })?;
-    Ok(Some(format!("The {name} of the earlier version is kept as {name}.old.")))
+    Ok(Some(Statement::new(
+        LabelV1::Note,
+        format!("the {name} of the earlier version is kept as {name}.old"),
+    )))
 }
 
-/// Checks that an existing script or check list equals the new one, apart from a signature or ticked boxes.
+/// Checks that an existing script or checklist equals the new one, apart from a signature or ticked boxes.
 /// The file is never replaced, because the script of another plan is needed to undo that plan.
 fn check_existing_file_matches(old: &[u8], new: &[u8]) -> Result<bool, &'static str> {
     let old = String::from_utf8_lossy(old).replace("\n- [x] ", "\n- [ ] ").replace("\n- [X] ", "\n- [ ] ");

@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use super::stored::LoadedPlan;
-use crate::answer::apply::{Applied, apply_parts};
+use crate::answer::apply::{Applied, ApplyAnswer};
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
@@ -19,7 +19,7 @@ use crate::text::{printable, printable_lines};
 pub(crate) struct Args {
     /// The file that `callboard plan` wrote
     plan: PathBuf,
-    /// The hash that a person approved, as `plan` and its check list print it
+    /// The approved hash, as `plan` and its checklist print it
     #[arg(long, value_name = "HASH")]
     approved: String,
     /// A fresh export of the cluster, taken before, during or after the change
@@ -31,15 +31,18 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let stored = LoadedPlan::load(&args.plan, io)?;
     // The error does not reveal the right hash, which must come from the approver.
     let verdict = match args.approved.trim().eq_ignore_ascii_case(&stored.regenerated_json.hash) {
-        true => stored.check_runnable(Some(&args.current), io)?.map_err(|refusal| refusal.message),
-        false => Err("The approved hash is not that of this plan. Ask a person to review it.".to_owned()),
+        true => stored
+            .check_runnable(Some(&args.current), io)?
+            .map_err(|refusal| refusal.to_json(&stored.regenerated_json).message),
+        false => Err("The approved hash does not match this plan. Have the plan reviewed.".to_owned()),
     };
     match verdict {
         Ok(done) => {
-            let mut lines = vec![stored.describe_progress(done)];
-            lines.extend(stored.describe_new_risks());
+            let answer = ApplyAnswer::new(Applied::Allowed, stored.describe_progress(done))
+                .with(stored.describe_new_risks());
+            let parts = answer.to_parts(&stored.regenerated_json);
+            let mut lines = answer.sentences();
             lines.extend(stored.regenerated_json.safety_override_notice());
-            let parts = apply_parts(Applied::Allowed, &stored.file_name, lines.iter().map(String::as_str));
             let sentences = |layout: &mut LayoutWriter<'_>| {
                 write!(layout.out, "Go. ")?;
                 lines.iter().try_for_each(|line| writeln!(layout.out, "{}", printable(line)))

@@ -10,8 +10,8 @@ use jiff::Timestamp;
 
 use super::stored;
 use crate::analysis::checkup::Checkup;
-use crate::answer::plan::Remaining;
-use crate::answer::plan::lines::PlanPlace;
+use crate::answer::phrases::wording::describe_promise;
+use crate::answer::plan::{PlanPlace, Remaining};
 use crate::commands::options::files::prepare_output_file;
 use crate::commands::options::output_name::save_result;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
@@ -27,6 +27,7 @@ use crate::json::plan::PlanV1;
 use crate::json::plan::{EmbeddedEstateV1, PlanInputsV1};
 use crate::json::write_json;
 use crate::plan::checklist::render_checklist;
+use crate::plan::outcome::split_by_blocking;
 use crate::plan::planner::{Plan, cluster_identity_mismatch};
 use crate::plan::stored::PlanFileError;
 use crate::progress::ProgressLine;
@@ -36,8 +37,8 @@ use crate::{answer, inputs, render};
 
 /// Find and rehearse the steps from one estate to another
 ///
-/// Each step is simulated with its interruption, its failures and its undo. `-o plan.json` keeps the plan for
-/// `apply` and `gate`. The exit code is 1 if the gate is closed.
+/// Each step is simulated with its interruption, its failures and its rollback. `-o plan.json` saves the plan for
+/// `apply` and `gate`. The exit code is 1 if a safety check blocks the plan.
 #[derive(Debug, Clone, clap::Args)]
 #[command(mut_arg("show", set_show_values(render::plan::SECTION_NAMES)))]
 #[command(after_help = "Examples:
@@ -66,7 +67,7 @@ pub(crate) struct Args {
     /// detected
     #[arg(long = "rename", value_name = "OLD=NEW", value_parser = parse_rename, requires = "desired")]
     renames: Vec<[String; 2]>,
-    /// Allow the plan to run (open its gate) although the rehearsal found problems. The reason appears in
+    /// Allow the plan to run although the rehearsal found problems. The reason appears in
     /// every output
     #[arg(long = "override", value_name = "REASON", value_parser = parse_override_reason)]
     overridden: Option<String>,
@@ -82,9 +83,9 @@ pub(crate) struct Args {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum PredefinedChange {
-    /// Drain, update, restart and resume the nodes, one after the other
+    /// Rolling patch: drain, update, restart and resume one node at a time
     Patch,
-    /// Cure the mistakes that `report` finds, with changes that were simulated
+    /// Fix the problems that `report` finds, with changes that were simulated
     Fix,
 }
 
@@ -182,7 +183,7 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     };
     let progress = ProgressLine::start("rehearsing", io);
     let plan = origin.rebuild_plan()?;
-    let mut document = PlanV1::from_plan(&plan, origin);
+    let mut document = PlanV1::from_plan(&plan, origin, describe_promise);
     let estate_name = args.change.map(|_| portable_file_name(&args.current));
     let remaining = list_remaining_problems(&plan, &document, estate_name, io);
     drop(progress);
@@ -245,9 +246,15 @@ pub(in crate::commands) fn list_remaining_problems(
     }
     let report = cluster.description().report();
     let describe = || plan.is_patch_night.then(|| cluster.description().clone());
-    let checkup = Checkup::unasked(report.estate.as_deref()?, &report.findings, describe, &io.stop)?;
+    let mut checkup = Checkup::unasked(report.estate.as_deref()?, &report.findings, describe, &io.stop)?;
     let path = estate_name.unwrap_or_else(|| "ESTATE".to_owned());
-    Some(Remaining { problems: answer::checkup::describe_problems(&checkup, &[]), path })
+    let problems = answer::checkup::describe_problems(&checkup, &[]);
+    let all = std::mem::take(&mut checkup.problems);
+    let [blocking, others] = split_by_blocking(plan, &checkup.exam.estate, all).map(|selected| {
+        checkup.problems = selected;
+        answer::checkup::describe_problems(&checkup, &[])
+    });
+    Some(Remaining { problems, blocking, others, path })
 }
 
 /// Reads the current and desired estates. Prints an error and returns `None` if they describe different
@@ -293,7 +300,7 @@ fn find_cures(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
     let (name, warnings) = inputs::resolve_estate_with_warnings(&args.current, io)?;
     let (estate, report) = read_estate(&name, io)?;
     let current = ClusterDescription::read(io.files.as_ref(), &name).ok_or(Error::NothingToPlay { name })?;
-    let _progress = ProgressLine::start("looking for cures", io);
+    let _progress = ProgressLine::start("looking for fixes", io);
     let checkup =
         Checkup::new(&estate, &report.findings, Known::default(), || Some(current.clone()), &io.stop);
     let desired = checkup.fixed.as_ref().unwrap_or(&current);
@@ -317,7 +324,7 @@ fn find_cures(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
 fn read_stored_plan_inputs(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
     let usage = || Error::Usage {
         what: "plan",
-        help: "name the desired estate too, or --change patch or fix; only a stored plan stands alone"
+        help: "add the desired estate, or --change patch or fix; a single argument must be a plan file"
             .to_owned(),
     };
     if args.update.is_some() || args.since.is_some() {

@@ -23,7 +23,7 @@ pub(super) struct ScriptOptions {
     /// Run only the next step of the plan
     #[arg(long)]
     step: bool,
-    /// Undo the steps that are done
+    /// Roll back the completed steps
     #[arg(long)]
     undo: bool,
     /// Confirm that you have done what the last run asked for and cannot check
@@ -134,7 +134,7 @@ fn ask_for_confirmation(plan: &PlanV1, switches: &ScriptOptions, io: &mut Io<'_>
     write!(
         io.err,
         "{} on the real cluster? Type yes: ",
-        if switches.undo { "Undo this" } else { "Do this" }
+        if switches.undo { "Roll this back" } else { "Do this" }
     )?;
     let mut answer = String::new();
     input.read_line(&mut answer)?;

@@ -5,17 +5,21 @@ use std::path::Path;
 use callboard_validator::change::{ClusterDescription, Key, LiveCluster, ReplicaOperation, Setting, Value};
 use callboard_validator::files::FileNameOrigin;
 
+use crate::answer::apply::{Applied, ApplyAnswer};
+use crate::answer::phrases::wording::describe_promise;
+use crate::answer::{Priority, Statement};
 use crate::commands::read_editable_estate;
 use crate::error::Error;
 use crate::exit::Exit;
 use crate::io::Io;
 use crate::json::apply::{ApplyResultV1, SettingMismatchV1};
+use crate::json::parts::{CommandV1, LabelV1};
 use crate::json::plan::PlanV1;
 use crate::plan::has_availability_group;
 use crate::plan::planner::position::{self, SettingMismatch};
 use crate::plan::planner::{Plan, cluster_identity_mismatch};
 use crate::plan::stored::{PlanCommand, PlanCommandMismatch, PlanFileError, StoredPlan};
-use crate::text::phrases::{join_list, quote_argument};
+use crate::text::phrases::{join_list, quote_argument, to_sentence};
 use crate::{cluster_exports, inputs};
 
 /// The placeholder for a value that may contain a password.
@@ -29,6 +33,26 @@ pub(crate) struct LoadedPlan {
     /// The change plan's JSON as this version of callboard generates it, but with the hash from the saved
     /// file.
     pub(crate) regenerated_json: PlanV1,
+}
+
+/// The reason why a plan may not run.
+pub(super) struct Refusal {
+    pub(super) answer: ApplyAnswer,
+    differences: Vec<SettingMismatchV1>,
+}
+
+impl Refusal {
+    fn stale(clause: impl Into<String>, statements: impl IntoIterator<Item = Statement>) -> Refusal {
+        Refusal { answer: ApplyAnswer::new(Applied::Stale, clause).with(statements), differences: Vec::new() }
+    }
+
+    pub(super) fn to_json(&self, plan: &PlanV1) -> ApplyResultV1 {
+        let exit = if matches!(self.answer.applied, Applied::Stale) { Exit::Stale } else { Exit::Failed };
+        let mut result =
+            ApplyResultV1::without_changes(plan, 0, exit.code().into(), &self.answer.sentences());
+        result.differences.clone_from(&self.differences);
+        result
+    }
 }
 
 /// Reads a plan file. Returns its name and the result of parsing it.
@@ -60,8 +84,10 @@ impl LoadedPlan {
         let (name, file) = read_plan_file(path, io)?;
         let file = file.map_err(|defect| plan_file_error(&name, defect))?;
         let plan = file.origin.rebuild_plan()?;
-        let mut document =
-            PlanV1 { hash: file.hash.clone(), ..PlanV1::from_plan(&plan, file.origin.clone()) };
+        let mut document = PlanV1 {
+            hash: file.hash.clone(),
+            ..PlanV1::from_plan(&plan, file.origin.clone(), describe_promise)
+        };
         let runs_statements =
             document.steps.iter().flat_map(|step| &step.changes).any(|one| !one.sql.is_empty());
         if let Some(sql) = &mut document.sql {
@@ -88,8 +114,11 @@ impl LoadedPlan {
             return Ok(());
         }
         let sentences = ["this version of callboard plans the change differently.".to_owned()].into_iter();
-        let why =
-            sentences.chain(self.known_harms()).chain([self.replan_advice()]).collect::<Vec<_>>().join(" ");
+        let why = sentences
+            .chain(self.known_harms().iter().map(|harm| to_sentence(harm)))
+            .chain([self.replan_advice().to_sentence()])
+            .collect::<Vec<_>>()
+            .join(" ");
         Err(Error::Refused { why })
     }
 
@@ -99,7 +128,7 @@ impl LoadedPlan {
         &self,
         export: Option<&Path>,
         io: &mut Io<'_>,
-    ) -> Result<Result<usize, ApplyResultV1>, Error> {
+    ) -> Result<Result<usize, Refusal>, Error> {
         if let Some(deviation) = self.stored_plan.first_mismatch(&self.regenerated_json) {
             return Ok(Err(self.refuse_changed_commands(&deviation)));
         }
@@ -112,72 +141,75 @@ impl LoadedPlan {
             let notes = cluster_exports::read_import_notes(&path, io)?;
             pending_restarts.extend(notes.nodes_awaiting_restart);
             if let Some(doubt) = notes.doubts.first() {
-                let first =
-                    "The exports leave open how the cluster stands. Export again, into an empty folder.";
-                return Ok(Err(self.refusal_result(
-                    Exit::Stale,
-                    &[first.to_owned(), format!("  {}: {}", doubt.place, doubt.text)],
+                let statements = [
+                    Statement::verbatim(LabelV1::Problem, format!("{}: {}", doubt.place, doubt.text)),
+                    Statement::next(Priority::Proceed, "export again, into an empty folder"),
+                ];
+                return Ok(Err(Refusal::stale(
+                    "the exports leave the state of the cluster unclear",
+                    statements,
                 )));
             }
         }
         let (export, start) =
             (read_editable_estate(export, io)?, self.rehearsed_plan.initial_cluster.description());
         if let Some((found, planned)) = cluster_identity_mismatch(&export, start) {
-            let line = format!("The export is of the cluster {found}. The plan is for {planned}.");
-            return Ok(Err(self.refusal_result(Exit::Stale, &[line])));
+            let clause = format!("the export is from the cluster {found}, but the plan is for {planned}");
+            return Ok(Err(Refusal::stale(clause, [])));
         }
         let export =
             export.with_relevant_registry_keys(&[start, self.rehearsed_plan.final_cluster.description()]);
         let export = LiveCluster::new(export, ClusterDescription::default())?;
         let done = match position::completed_step_count(&self.rehearsed_plan, &export) {
             Ok(done) => done,
-            Err(differences) => return Ok(Err(self.refuse_stale_plan(&differences))),
+            Err(differences) => return Ok(Err(Self::refuse_stale_plan(&differences))),
         };
         let Some(node) =
             position::find_blocking_pending_restart(&self.rehearsed_plan, done, &pending_restarts)
         else {
             return Ok(Ok(done));
         };
-        let line =
-            format!("{node} waits for a restart, and the plan relies on it. Restart it, and export again.");
-        Ok(Err(self.refusal_result(Exit::Stale, &[line])))
+        let next = Statement::next(Priority::Proceed, format!("restart {node}, and export again"));
+        Ok(Err(Refusal::stale(format!("the plan relies on {node}, which has a restart pending"), [next])))
     }
 
     pub(super) fn describe_progress(&self, done: usize) -> String {
         match self.regenerated_json.steps.get(done) {
             Some(next) => format!(
-                "The export fits the plan. Next is step {} of {}: {}.",
+                "the export matches the plan; next is step {} of {}: {}",
                 next.id,
                 self.regenerated_json.steps.len(),
                 next.title
             ),
-            None => "The export fits the end of the plan: nothing is left to do.".to_owned(),
+            None => "the export matches the end of the plan: nothing is left to do".to_owned(),
         }
     }
 
     /// Lists the service interruptions and harmful effects that simulating the plan again found, but that the
     /// approved plan file does not mention.
-    pub(super) fn describe_new_risks(&self) -> Vec<String> {
+    pub(super) fn describe_new_risks(&self) -> Vec<Statement> {
         let interrupted = self.regenerated_json.interruptions.iter().map(|one| one.of.clone());
         let new: Vec<String> = interrupted
             .filter(|name| self.stored_plan.interruptions.iter().all(|old| old.of != *name))
             .collect();
-        let mut lines = Vec::new();
+        let mut risks = Vec::new();
         if !new.is_empty() {
-            lines.push(format!(
-                "The commands also interrupt {}, which the plan does not say.",
-                join_list(new, "and")
-            ));
+            let clause =
+                format!("the commands also interrupt {}, which the plan does not say", join_list(new, "and"));
+            risks.push(Statement::new(LabelV1::Caution, clause));
         }
         if self.regenerated_json.gate.objections.len() > self.stored_plan.gate.objections.len() {
-            lines.push("The override now covers more objections than the plan lists:".to_owned());
-            lines.extend(self.regenerated_json.gate.objections.iter().map(|one| format!("  {one}")));
+            risks.push(Statement::new(
+                LabelV1::Caution,
+                "the override now covers more problems than the plan lists",
+            ));
+            risks.extend(self.gate_reasons());
         }
-        lines
+        risks
     }
 
-    fn refusal_result(&self, exit: Exit, lines: &[String]) -> ApplyResultV1 {
-        ApplyResultV1::without_changes(&self.regenerated_json, 0, exit.code().into(), lines)
+    fn gate_reasons(&self) -> impl Iterator<Item = Statement> {
+        self.regenerated_json.gate.reasons.iter().map(|reason| reason.to_statement(LabelV1::Problem))
     }
 
     /// Says what is now known to be wrong with the commands of a plan that this version would not run.
@@ -188,16 +220,16 @@ impl LoadedPlan {
         let step = &self.rehearsed_plan.steps[command.step_number - 1].step;
         match &step.last_change().setting {
             Setting::CloudTaskDone(task) => harms.push(format!(
-                "The plan leaves out what clients and nodes need at the load balancer or in the cloud network. {task} is missing."
+                "the plan leaves out what clients and nodes need at the load balancer or in the cloud network ({task})"
             )),
             Setting::ReplicaTaskDone(task) if step.cluster_before().is_basic_group(&task.availability_group)
                 && matches!(task.operation, ReplicaOperation::Remove(_)) => harms.push(format!(
-                "The plan gives the basic group {} a third replica, which SQL Server refuses.",
+                "the plan gives the basic AG {} a third replica, which SQL Server refuses",
                 task.availability_group
             )),
             Setting::ReplicaTaskDone(task) if matches!(task.operation, ReplicaOperation::SetEstateKey { key: Key::ReplicaAccount, .. }) => {
                 harms.push(format!(
-                    "The plan restarts another instance before {}. An account that does not work must show on a secondary first.",
+                    "the plan restarts another instance before {}; a new account must be tried on a secondary first",
                     task.replica
                 ));
             }
@@ -225,83 +257,102 @@ impl LoadedPlan {
         let names: Vec<String> = names.map(str::to_owned).collect();
         (!names.is_empty()).then(|| {
             format!(
-                "The plan makes or drops an availability group or listener with cluster cmdlets ({}). Microsoft \
-                 warns against that: SQL Server does not know such a group, and such a listener has no port.",
+                "the plan makes or drops an availability group or listener with cluster cmdlets ({}); Microsoft \
+                 warns against that: SQL Server does not know such a group, and such a listener has no port",
                 join_list(names, "and")
             )
         })
     }
 
-    fn replan_advice(&self) -> String {
-        format!(
-            "Make it again from the estates that it carries: callboard plan {} -o new-plan.json",
-            quote_argument(&self.file_name)
-        )
+    fn replan_advice(&self) -> Statement {
+        let replan =
+            CommandV1::callboard(format!("plan {} -o new-plan.json", quote_argument(&self.file_name)));
+        Statement::next(Priority::Proceed, "plan again from the estates in the plan file")
+            .with_commands([replan])
     }
 
-    fn refuse_blocked_plan(&self) -> ApplyResultV1 {
-        let mut lines = vec!["The gate of this plan is closed.".to_owned()];
-        lines.extend(self.regenerated_json.gate.reason_texts().cloned());
-        lines.extend(self.regenerated_json.gate.open.then(|| self.replan_advice()));
-        self.refusal_result(Exit::Failed, &lines)
+    fn refuse_blocked_plan(&self) -> Refusal {
+        let answer = ApplyAnswer::new(Applied::GateClosed, "this plan is blocked by a safety check")
+            .with(self.gate_reasons())
+            .with(self.regenerated_json.gate.open.then(|| self.replan_advice()));
+        Refusal { answer, differences: Vec::new() }
     }
 
-    fn refuse_changed_commands(&self, deviation: &PlanCommandMismatch<'_>) -> ApplyResultV1 {
+    fn refuse_changed_commands(&self, deviation: &PlanCommandMismatch<'_>) -> Refusal {
         let [expected, found] = [&deviation.stored_command, &deviation.replanned_command]
             .map(|one| describe_command(one.as_ref()));
         let writer = self.stored_plan.version.as_deref().unwrap_or("before 0.1.2");
-        let mut lines = vec![
-            format!(
-                "callboard {} would run other commands than this plan, which is of version {writer}. The \
-                 first difference:",
-                self.regenerated_json.version
-            ),
-            format!("  The plan:     {expected}"),
-            format!("  This version: {found}"),
-        ];
-        lines.splice(..0, self.known_harms());
-        lines.extend(self.regenerated_json.gate.reason_texts().cloned());
-        lines.push(self.replan_advice());
-        lines.push(
-            "If the change has begun, its apply.ps1 still goes on or back without callboard.".to_owned(),
-        );
-        let mut result = self.refusal_result(Exit::Stale, &lines);
-        result.differences = vec![SettingMismatchV1 { setting: "Commands".to_owned(), expected, found }];
-        result
+        let version = self.regenerated_json.version;
+        let clause =
+            format!("this plan is from version {writer}, and callboard {version} would run other commands");
+        let answer = ApplyAnswer::new(Applied::Stale, clause)
+            .with(self.known_harms().into_iter().map(|harm| Statement::new(LabelV1::Problem, harm)))
+            .with([
+                state_command("at the first difference, the plan has", deviation.stored_command.as_ref()),
+                state_command("this version has", deviation.replanned_command.as_ref()),
+            ])
+            .with(self.gate_reasons())
+            .with([
+                self.replan_advice(),
+                Statement::new(
+                    LabelV1::Note,
+                    "if the change has begun, its apply.ps1 can still continue or roll back",
+                ),
+            ]);
+        Refusal {
+            answer,
+            differences: vec![SettingMismatchV1 { setting: "Commands".to_owned(), expected, found }],
+        }
     }
 
-    fn refuse_stale_plan(&self, all: &[SettingMismatch]) -> ApplyResultV1 {
-        let first = if all.iter().all(|one| one.actual == Value::Unknown) {
-            "The export does not show how far the plan has come. Run collect.ps1 on each node, and name \
-             the folder."
+    fn refuse_stale_plan(all: &[SettingMismatch]) -> Refusal {
+        let answer = if all.iter().all(|one| one.actual == Value::Unknown) {
+            ApplyAnswer::new(Applied::Stale, "the export does not show how far the plan has come").with([
+                Statement::next(
+                    Priority::Fetch,
+                    "run collect.ps1 on each node, and pass the folder to `--current`",
+                ),
+            ])
         } else {
-            "The plan is stale: the export fits none of its points."
+            ApplyAnswer::new(Applied::Stale, "the cluster has changed since the plan was made")
         };
-        let (mut lines, mut differences) = (vec![first.to_owned()], Vec::new());
+        let mut lines = Vec::new();
+        let mut differences = Vec::new();
         for SettingMismatch { setting, expected, actual: found } in all {
             let is_secret = matches!(setting, Setting::Property(_, property) if property.may_hold_password());
             lines.push(if is_secret {
-                format!("  {setting}: differs; it may hold a password, and is {PASSWORD_PLACEHOLDER}")
+                format!("{setting}: differs; it may hold a password, and is {PASSWORD_PLACEHOLDER}")
             } else {
-                format!("  {setting}: should be {expected}, is {found}")
+                format!("{setting}: should be {expected}, is {found}")
             });
             let [expected, found] = [expected, found]
                 .map(|value| if is_secret { PASSWORD_PLACEHOLDER.to_owned() } else { value.to_string() });
             differences.push(SettingMismatchV1 { setting: setting.to_string(), expected, found });
         }
-        let mut result = self.refusal_result(Exit::Stale, &lines);
-        result.differences = differences;
-        result
+        let problems = lines.into_iter().map(|line| Statement::verbatim(LabelV1::Problem, line));
+        Refusal { answer: answer.with(problems), differences }
+    }
+}
+
+fn state_command(lead: &str, command: Option<&PlanCommand<'_>>) -> Statement {
+    match command {
+        Some(one) if !one.may_contain_password => {
+            Statement::new(LabelV1::Problem, format!("{lead} {}", name_step(one)))
+                .with_commands([CommandV1::on_server(one.call.to_string())])
+        }
+        _ => Statement::new(LabelV1::Problem, format!("{lead} {}", describe_command(command))),
     }
 }
 
 fn describe_command(command: Option<&PlanCommand<'_>>) -> String {
-    let Some(command) = command else { return "no further command".to_owned() };
-    format!(
-        "{}step {} ({}): {}",
-        if command.is_undo { "the undo of " } else { "" },
-        command.step_number,
-        command.step_title,
-        if command.may_contain_password { PASSWORD_PLACEHOLDER.to_owned() } else { command.call.to_string() }
-    )
+    match command {
+        None => "no further command".to_owned(),
+        Some(one) if one.may_contain_password => format!("{}: {PASSWORD_PLACEHOLDER}", name_step(one)),
+        Some(one) => format!("{}: {}", name_step(one), one.call),
+    }
+}
+
+fn name_step(command: &PlanCommand<'_>) -> String {
+    let part = if command.is_undo { "the rollback of " } else { "" };
+    format!("{part}step {} ({})", command.step_number, command.step_title)
 }

@@ -31,7 +31,7 @@ pub(crate) struct FileOptions {
     /// people's files
     #[arg(long, global = true, value_name = "FOLDER")]
     confine_to: Option<PathBuf>,
-    /// The release of Windows Server, such as 2019, for exports that don't name it
+    /// The Windows Server version, such as 2019, for exports that don't name it
     #[arg(long, global = true, value_name = "RELEASE", value_parser = parse_windows_release)]
     windows_server: Option<WindowsVersion>,
 }

@@ -30,7 +30,7 @@ use crate::render::parts::Detail;
 use crate::{answer, render};
 use targets::ValidationTargets;
 
-/// Check estates, scenarios, SSIS configuration files and registry exports for mistakes
+/// Check estates, scenarios, SSIS configuration files and registry exports for problems
 #[derive(Debug, clap::Args)]
 #[command(after_help = "Examples:
   callboard validate shipped:contoso

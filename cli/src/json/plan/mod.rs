@@ -1,4 +1,4 @@
-//! `plan/1`: the stored plan, from which the script and the check list are generated and which `gate` checks.
+//! `plan/1`: the stored plan, from which the script and the checklist are generated and which `gate` checks.
 
 mod call;
 mod sql;
@@ -119,6 +119,9 @@ pub(crate) struct SafetyCheckProblemV1 {
     #[schemars(default)]
     pub(crate) objects: Vec<String>,
     pub(crate) text: String,
+    /// The two parts of a `text` that ends in a command: the introduction and the command.
+    #[serde(skip)]
+    pub(crate) instruction: Option<(String, super::parts::CommandV1)>,
 }
 
 /// A resource or service that the plan takes offline.

@@ -142,10 +142,36 @@ impl SimulatedPlanStepV1 {
         self.who == "person"
     }
 
+    /// Says how the step is run and, unless any node will do, on which servers.
+    pub(crate) fn describe_execution(&self) -> String {
+        let mut servers: Vec<&str> = Vec::new();
+        for action in self.changes.iter().flat_map(|change| &change.sql) {
+            if !servers.contains(&action.server.as_str()) {
+                servers.push(&action.server);
+            }
+        }
+        let how = if self.is_manual() { "manual" } else { "script" };
+        match self.run_on.split_once(':') {
+            _ if !servers.is_empty() => format!("{how} on {}", servers.join(", ")),
+            Some(("node", node)) => format!("{how} on {node}"),
+            Some((_, role)) => format!("{how} on the owner of {role}"),
+            None => how.to_owned(),
+        }
+    }
+
+    /// Returns the waits and checks in SQL Server that precede the step, as sentences.
+    pub(crate) fn waits_before(&self) -> Vec<String> {
+        self.requires.iter().filter_map(|condition| condition.ask.clone()).collect()
+    }
+
+    /// Returns the waits and checks in SQL Server that complete the step, as sentences.
+    pub(crate) fn waits_after(&self) -> Vec<String> {
+        self.results.iter().filter_map(|condition| condition.ask.clone()).collect()
+    }
+
     /// Returns why the script does not take the step back, as a clause.
     pub(crate) fn undo_obstacle(&self) -> Option<&str> {
-        let useless =
-            "its undo would only lead to an update that cannot be removed (checklist.md has its commands)";
+        let useless = "the rollback would stop at an update that cannot be uninstalled (checklist.md lists the commands)";
         self.no_way_back.as_deref().or(self.stays_done.then_some(useless))
     }
 }

@@ -35,7 +35,7 @@ pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static
             "data-loss",
             LastingRisk,
             format!(
-                "Afterwards a recovery of {group} at the other site, on {}, can lose committed data.",
+                "Afterwards a recovery of {group} at the DR site, on {}, can lose committed data.",
                 join_with_and(replicas)
             ),
         ),
@@ -43,7 +43,7 @@ pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static
             "remote-commits",
             Caution,
             format!(
-                "Afterwards every commit in {group} waits for {} at the other site. Measure that delay first.",
+                "Afterwards every commit in {group} waits for {} at the DR site. Measure that delay first.",
                 join_with_and(replicas)
             ),
         ),
@@ -84,7 +84,7 @@ pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static
             "new-address",
             Caution,
             format!(
-                "{name} is removed and added again, because no statement of this release changes its addresses so. Clients may keep an old address for its HostRecordTTL."
+                "{name} is removed and added again, because this version cannot change its addresses in place. Clients may keep an old address for its HostRecordTTL."
             ),
         ),
         GroupWarning::NoSecondary { step, until } => (
@@ -130,7 +130,7 @@ pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static
             "clients-refused",
             Harm,
             format!(
-                "{replica} has a newer release than the primary of {group}, so it cannot be read until a failover upgrades the databases."
+                "{replica} has a newer version than the primary of {group}, so it cannot be read until a failover upgrades the databases."
             ),
         ),
         GroupWarning::NeedsReadIntent(replicas) => (
@@ -153,7 +153,7 @@ pub(super) fn describe_warning(group: &str, warning: &GroupWarning) -> (&'static
             "no-effect",
             Caution,
             format!(
-                "{group} is a basic group, whose backups run only on the primary. A backup priority of {replica} has no effect, and Standard Edition may refuse it."
+                "{group} is a basic AG, whose backups run only on the primary. A backup priority of {replica} has no effect, and Standard Edition may refuse it."
             ),
         ),
     }
@@ -182,9 +182,9 @@ pub(super) fn preparations(plan: &Plan) -> Vec<String> {
             let urls =
                 added.iter().map(|(group, replica)| endpoint_url(&change.cluster_after, group, replica));
             all.push(format!(
-                "Before you start, check that {} can take a replica: the same release and folders, the logins, \
+                "Before you start, check that {} can take a replica: the same version and folders, the logins, \
                  jobs and TDE certificates, and CONNECT on the endpoints for each other's accounts. The plan uses {}; if that \
-                 is wrong, state `endpoint-url`.",
+                 is wrong, set `endpoint-url`.",
                 join_with_and(added.iter().map(|(_, replica)| replica)),
                 join_with_and(urls)
             ));
@@ -285,7 +285,7 @@ fn gap_in_undo(plan: &Plan, change: &SettingChange) -> Option<String> {
         (!replicas.is_empty()).then(|| {
             let urls = join_with_and(replicas.iter().map(|one| endpoint_url(before, group, one)));
             format!(
-                "The undo assumes the endpoint {urls}. If that is wrong, state `endpoint-url` and plan again."
+                "The rollback assumes the endpoint {urls}. If that is wrong, set `endpoint-url` and plan again."
             )
         })
     };
@@ -297,7 +297,7 @@ fn gap_in_undo(plan: &Plan, change: &SettingChange) -> Option<String> {
             assumed_endpoints(&task.availability_group, replica_servers(before, &task.availability_group))
         }
         Setting::Node(node) if change.to == Value::None && had_replica(plan, node) => Some(format!(
-            "If the undo adds {node} again, disable and enable Always On there before it gets its replica."
+            "If the rollback adds {node} again, disable and enable Always On there before it gets its replica."
         )),
         Setting::Dependencies(group) if before.availability_group(group).is_some() => {
             let left = change.cluster_after.listeners(group);
@@ -306,7 +306,7 @@ fn gap_in_undo(plan: &Plan, change: &SettingChange) -> Option<String> {
                 .into_iter()
                 .find(|old| left.iter().all(|one| one.resource != old.resource))?;
             Some(format!(
-                "After an undo, give the listener {} its port {} again, with MODIFY LISTENER.",
+                "After a rollback, give the listener {} its port {} again, with MODIFY LISTENER.",
                 gone.spec.name, gone.spec.port
             ))
         }
@@ -333,7 +333,7 @@ fn follow_up(plan: &Plan, change: &SettingChange) -> Option<String> {
     let copies = |what: &str, servers: Vec<String>| {
         (!servers.is_empty()).then(|| {
             format!(
-                "The copies of {what} on {} stay RESTORING. Drop them when you no longer need the way back.",
+                "The copies of {what} on {} stay RESTORING. Drop them once you no longer need to roll back.",
                 join_with_and(servers)
             )
         })
@@ -371,8 +371,8 @@ fn follow_up(plan: &Plan, change: &SettingChange) -> Option<String> {
                     });
                     (!switched.is_empty()).then(|| {
                         format!(
-                            "SEEDING_MODE of {} stays AUTOMATIC, also after an undo. To use backup and restore \
-                             instead, state `seeding-mode = \"MANUAL\"`.",
+                            "SEEDING_MODE of {} stays AUTOMATIC, also after a rollback. To use backup and restore \
+                             instead, set `seeding-mode = \"MANUAL\"`.",
                             join_with_and(switched)
                         )
                     })

@@ -32,7 +32,7 @@ pub(super) fn preparation(steps: &[SimulatedPlanStepV1]) -> Option<String> {
     let lost: Vec<&str> = steps.iter().flat_map(|step| &step.not_restored).map(String::as_str).collect();
     (!lost.is_empty()).then(|| {
         format!(
-            "Before you start, save what no step and no undo brings back: {}. In Management Studio, Script \
+            "Before you start, save what neither the plan nor its rollback restores: {}. In Management Studio, Script \
              Availability Group as CREATE shows most of it.",
             lost.join("; ")
         )

@@ -3,6 +3,7 @@
 mod facts;
 mod groups;
 mod losses;
+mod objectives;
 mod origin;
 mod procedure;
 mod reasons;
@@ -21,6 +22,9 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{AVAILABLE_STORAGE, Key, Kind, Setting, Value};
 use callboard_validator::words::resource_types::ResourceType;
 
+use self::objectives::DescribeObjective;
+pub(crate) use self::objectives::Objectives;
+pub(crate) use self::summary::describe_steps;
 use super::commands;
 use crate::json::plan::{
     ClusterIdentityV1, PlanInputsV1, PlanInterruptionV1, PlanOutageV1, PlanSafetyGateV1, PlanV1,
@@ -31,7 +35,7 @@ use crate::plan::planner::rehearsal::conditions::roles_owned_by;
 use crate::plan::planner::step::{Lifecycle, SettingChange, owning_object};
 use crate::plan::planner::workloads::WorkloadOutage;
 use crate::text::count_with_noun;
-use crate::text::phrases::{display_duration, to_sentence};
+use crate::text::phrases::{capitalize, display_duration, to_sentence};
 
 fn seconds_rounded_up(time: Millis) -> u64 {
     time.0.div_ceil(1000)
@@ -43,10 +47,12 @@ fn setting_changes(plan: &Plan) -> impl Iterator<Item = &SettingChange> {
 
 impl PlanV1 {
     /// Builds the JSON plan. Its hashes are empty until [`PlanV1::compute_hashes`] is called.
-    pub(crate) fn from_plan(plan: &Plan, origin: PlanInputsV1) -> PlanV1 {
+    pub(crate) fn from_plan(plan: &Plan, origin: PlanInputsV1, describe: DescribeObjective) -> PlanV1 {
+        let objectives = Objectives::of(plan, describe);
         let cluster =
             |key| plan.initial_cluster.description().text_value("", key).unwrap_or_default().to_owned();
-        let (mut steps, gate) = (steps::steps_to_json(plan, &origin), &plan.safety_gate);
+        let mut steps = steps::steps_to_json(plan, &origin, &objectives);
+        let gate = &plan.safety_gate;
         PlanV1 {
             schema: "plan/1",
             version: env!("CARGO_PKG_VERSION"),
@@ -55,9 +61,9 @@ impl PlanV1 {
             title: plan_title(plan, &origin),
             lineage: ClusterIdentityV1 { cluster: cluster(Key::ClusterName), id: cluster(Key::ClusterId) },
             engine: PowerShellEngineV1 { name: "windows-powershell", at_least: "4.0" },
-            gate: reasons::safety_gate_to_json(gate, origin.overridden.clone()),
+            gate: reasons::safety_gate_to_json(gate, origin.overridden.clone(), &objectives),
             interruptions: interruptions_to_json(plan, &steps),
-            warnings: reasons::warnings_to_json(gate),
+            warnings: reasons::warnings_to_json(gate, &objectives),
             older_errors: gate.preexisting_errors.iter().map(reasons::finding_to_warning).collect(),
             preparations: [
                 plan.manual_preparations.clone(),
@@ -93,7 +99,7 @@ impl PlanV1 {
     /// Returns the notice that every output shows if the user has overridden the plan's safety checks (the
     /// gate).
     pub(crate) fn safety_override_notice(&self) -> Option<String> {
-        self.gate.overridden.as_ref().map(|reason| format!("The gate is overridden: {reason}"))
+        self.gate.overridden.as_ref().map(|reason| format!("The safety checks are overridden: {reason}"))
     }
 
     /// Returns a sentence for each resource or service that the plan interrupts, and one that lists the steps
@@ -103,9 +109,9 @@ impl PlanV1 {
             [only] => {
                 format!(
                     "{}: {} is {}.",
-                    to_sentence(&only.describe_step_range()).trim_end_matches('.'),
+                    capitalize(&only.describe_step_range()),
                     one.of,
-                    one.describe_duration()
+                    one.describe_duration(display_duration)
                 )
             }
             several => {
@@ -117,23 +123,33 @@ impl PlanV1 {
                         display_duration(Millis::seconds(one.seconds))
                     ),
                 });
-                format!("{} is {}: in {}.", one.of, one.describe_duration(), join_with_and(each))
+                format!(
+                    "{} is {}: in {}.",
+                    one.of,
+                    one.describe_duration(display_duration),
+                    join_with_and(each)
+                )
             }
         };
         let lines: Vec<String> =
-            self.interruptions.iter().map(describe).chain(self.unsimulated_steps_notice()).collect();
+            self.interruptions.iter().map(describe).chain(self.unsimulated_steps_sentence()).collect();
         if lines.is_empty() { vec!["Nothing is interrupted.".to_owned()] } else { lines }
     }
 
+    pub(crate) fn unsimulated_steps_sentence(&self) -> Option<String> {
+        self.unsimulated_steps_notice().as_deref().map(to_sentence)
+    }
+
+    /// Lists the steps that are not simulated, as a clause.
     pub(crate) fn unsimulated_steps_notice(&self) -> Option<String> {
         let ids: Vec<usize> = self.steps.iter().filter(|step| !step.simulated).map(|step| step.id).collect();
         (!ids.is_empty()).then(|| {
             let [noun, verb, effect] = if ids.len() == 1 {
-                ["Step", "is", "it interrupts"]
+                ["step", "is", "it interrupts"]
             } else {
-                ["Steps", "are", "they interrupt"]
+                ["steps", "are", "they interrupt"]
             };
-            format!("{noun} {} {verb} not simulated: what {effect} is unknown.", join_with_and(ids))
+            format!("{noun} {} {verb} not simulated: what {effect} is unknown", join_with_and(ids))
         })
     }
 }
@@ -146,19 +162,19 @@ impl PlanSafetyGateV1 {
 
 impl PlanInterruptionV1 {
     /// Describes how long a plan interrupts a resource or service, such as "offline for 30 s".
-    pub(crate) fn describe_duration(&self) -> String {
+    pub(crate) fn describe_duration(&self, format_time: fn(Millis) -> String) -> String {
         if let Some(last) = self.outages.last().filter(|_| self.for_good) {
             return format!("offline from step {} on", last.from_step);
         }
         let time = match self.waits_for_person {
             true if self.waits_for_updates => "as long as the updates take".to_owned(),
-            true => "as long as a person's work takes".to_owned(),
-            false => display_duration(Millis::seconds(self.seconds)),
+            true => "as long as the manual steps take".to_owned(),
+            false => format_time(Millis::seconds(self.seconds)),
         };
         match self.outages.len() {
             1 => format!("offline for {time}"),
             count if self.waits_for_person => format!("offline {count} times, for {time}"),
-            count => format!("offline {count} times, for {time} in all"),
+            count => format!("offline {count} times, for {time} in total"),
         }
     }
 }
@@ -198,7 +214,7 @@ fn join_with_and(items: impl IntoIterator<Item = impl ToString>) -> String {
 
 fn plan_title(plan: &Plan, origin: &PlanInputsV1) -> String {
     if origin.desired.is_none() {
-        return "Update the nodes one after the other".to_owned();
+        return "Rolling patch, one node at a time".to_owned();
     }
     if let Some(title) = releases::upgrade_title(plan) {
         return title;

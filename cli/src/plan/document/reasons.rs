@@ -5,7 +5,8 @@ use callboard_validator::change::{CloudNeed, Setting};
 use callboard_validator::finding::{Finding, Severity};
 use callboard_validator::rule::Implication;
 
-use super::{groups, join_with_and, releases};
+use super::{Objectives, groups, join_with_and, releases};
+use crate::json::parts::CommandV1;
 use crate::json::plan::{PlanSafetyGateV1, PlanWarningV1, SafetyCheckProblemV1, WarningWeight};
 use crate::plan::commands::guide::Guide;
 use crate::plan::planner::cloud::PortUse;
@@ -18,12 +19,16 @@ use crate::plan::planner::rehearsal::failures::FailureEvent;
 use crate::text::phrases::{quote_argument, singular_or_plural, to_sentence};
 use crate::text::transactions::describe_lost_coordinator;
 
-pub(super) fn safety_gate_to_json(gate: &SafetyGate, overridden: Option<String>) -> PlanSafetyGateV1 {
+pub(super) fn safety_gate_to_json(
+    gate: &SafetyGate,
+    overridden: Option<String>,
+    objectives: &Objectives,
+) -> PlanSafetyGateV1 {
     let unread: Vec<SafetyCheckProblemV1> =
         gate.settings_with_unknown_value.iter().map(describe_unread_setting).collect();
     let obstacles: Vec<SafetyCheckProblemV1> = gate.hard_blockers.iter().map(describe_hard_blocker).collect();
     let objections: Vec<SafetyCheckProblemV1> =
-        gate.overridable_blockers.iter().map(describe_overridable_blocker).collect();
+        gate.overridable_blockers.iter().map(|one| describe_overridable_blocker(one, objectives)).collect();
     let texts = |reasons: &[SafetyCheckProblemV1]| reasons.iter().map(|reason| reason.text.clone()).collect();
     PlanSafetyGateV1 {
         open: gate.allows_plan_to_run(overridden.is_some()),
@@ -35,12 +40,14 @@ pub(super) fn safety_gate_to_json(gate: &SafetyGate, overridden: Option<String>)
     }
 }
 
-pub(super) fn warnings_to_json(gate: &SafetyGate) -> Vec<PlanWarningV1> {
+pub(super) fn warnings_to_json(gate: &SafetyGate, objectives: &Objectives) -> Vec<PlanWarningV1> {
     let warning = |weight, lasts, reason| PlanWarningV1 { rule: None, weight, lasts, reason };
     let doubts =
         gate.uncertainties.iter().map(|one| warning(WarningWeight::Doubt, false, describe_uncertainty(one)));
-    let cautions =
-        gate.warnings.iter().map(|one| warning(warning_weight(one), lasts(one), describe_plan_warning(one)));
+    let cautions = gate
+        .warnings
+        .iter()
+        .map(|one| warning(warning_weight(one), lasts(one), describe_plan_warning(one, objectives)));
     doubts.chain(cautions).chain(gate.non_blocking_findings.iter().map(finding_to_warning)).collect()
 }
 
@@ -170,6 +177,15 @@ pub(super) fn plan_wide_safety_problem(
         step: None,
         objects: objects.iter().map(|name| (*name).clone()).collect(),
         text,
+        instruction: None,
+    }
+}
+
+impl SafetyCheckProblemV1 {
+    /// Ends the text with a command, which an answer shows on a line of its own.
+    fn with_command(self, command: CommandV1) -> SafetyCheckProblemV1 {
+        let text = format!("{}: {}", self.text, command.text);
+        SafetyCheckProblemV1 { text, instruction: Some((self.text, command)), ..self }
     }
 }
 
@@ -187,11 +203,9 @@ fn windows_release_name(version: WindowsVersion) -> &'static str {
 }
 
 fn describe_unread_setting(setting: &Setting) -> SafetyCheckProblemV1 {
-    let text = format!(
-        "{setting}: not read. Put the value into the current estate; this reads it: {}",
-        Guide::of_unread(setting).read
-    );
+    let text = format!("{setting}: not collected. Look up the value, and add it to the current estate file");
     plan_wide_safety_problem("unread", &[&setting.to_string()], text)
+        .with_command(CommandV1::on_server(Guide::of_unread(setting).read))
 }
 
 fn describe_hard_blocker(obstacle: &HardPlanBlocker) -> SafetyCheckProblemV1 {
@@ -239,8 +253,8 @@ fn describe_hard_blocker(obstacle: &HardPlanBlocker) -> SafetyCheckProblemV1 {
             "no-cmdlets",
             &[],
             format!(
-                "Windows Server {} has no cluster cmdlets, so neither the script nor the commands of the \
-                 check list run on it. Do the steps (--show steps) in Failover Cluster Management or with \
+                "Windows Server {} has no cluster cmdlets, so neither the script nor the checklist \
+                 commands run on it. Do the steps (--show steps) in Failover Cluster Management or with \
                  cluster.exe.",
                 windows_release_name(*version)
             ),
@@ -248,7 +262,10 @@ fn describe_hard_blocker(obstacle: &HardPlanBlocker) -> SafetyCheckProblemV1 {
     }
 }
 
-fn describe_overridable_blocker(objection: &OverridableBlocker) -> SafetyCheckProblemV1 {
+fn describe_overridable_blocker(
+    objection: &OverridableBlocker,
+    objectives: &Objectives,
+) -> SafetyCheckProblemV1 {
     match objection {
         OverridableBlocker::ResourceCannotComeOnline { role, node, resource } => plan_wide_safety_problem(
             "cannot-be-online",
@@ -273,11 +290,14 @@ fn describe_overridable_blocker(objection: &OverridableBlocker) -> SafetyCheckPr
         OverridableBlocker::PromiseBroken(promise) => plan_wide_safety_problem(
             "promise-broken",
             &[],
-            format!("A promise that holds today is broken: {promise}."),
+            format!(
+                "A recovery objective that is met today would be missed: {}.",
+                objectives.describe(promise)
+            ),
         ),
         OverridableBlocker::NewValidationFinding(finding) => {
             let kind = if finding.severity == Severity::Error { "error" } else { "warning" };
-            let text = format!("The plan brings the {kind} {}: {}.", finding.code, finding.message);
+            let text = format!("The plan introduces the {kind} {}: {}.", finding.code, finding.message);
             plan_wide_safety_problem("finding", &[&finding.object], text)
         }
         OverridableBlocker::DuplicateIdentifier { step, finding } => safety_problem_at_step(
@@ -346,7 +366,7 @@ fn describe_overridable_blocker(objection: &OverridableBlocker) -> SafetyCheckPr
             "standard-edition",
             &[group, replica],
             format!(
-                "{replica} has the basic group {basic_group}, so it has Standard Edition, which refuses {group}. \
+                "{replica} has the basic AG {basic_group}, so it has Standard Edition, which refuses {group}. \
                  Give {group} `basic = true`, unless the edition has been upgraded."
             ),
         ),
@@ -377,7 +397,7 @@ fn describe_overridable_blocker(objection: &OverridableBlocker) -> SafetyCheckPr
             "no-recovery",
             &Vec::from_iter(offline),
             format!(
-                "If {} in step {step}, no way on or back brings {} online.",
+                "If {} in step {step}, neither continuing nor rolling back brings {} online.",
                 describe_failure_event(event),
                 join_with_and(offline)
             ),
@@ -419,7 +439,7 @@ fn describe_failure_impact(stops_cluster: bool, roles: &[String]) -> String {
     }
 }
 
-fn describe_plan_warning(caution: &PlanWarning) -> SafetyCheckProblemV1 {
+fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectives) -> SafetyCheckProblemV1 {
     match caution {
         PlanWarning::SideEffect(one) => super::side_effects::describe(one),
         PlanWarning::Group { group, warning } => {
@@ -430,7 +450,10 @@ fn describe_plan_warning(caution: &PlanWarning) -> SafetyCheckProblemV1 {
         PlanWarning::PromiseNotKept(promise) => plan_wide_safety_problem(
             "promise-not-kept",
             &[],
-            format!("A promise is not kept, before or after: {promise}."),
+            format!(
+                "A recovery objective is missed, both before and after: {}.",
+                objectives.describe(promise)
+            ),
         ),
         PlanWarning::Release(warning) => releases::describe_warning(warning),
         PlanWarning::ClientRequestRefused(refusal) => {
@@ -454,7 +477,7 @@ fn describe_plan_warning(caution: &PlanWarning) -> SafetyCheckProblemV1 {
                 format!(
                     "After step {step}, {node} is overloaded {}: its roles need {load} of {unit}, and it has \
                  {capacity}.",
-                    if *lasts { "for good" } else { "for a while" }
+                    if *lasts { "permanently" } else { "temporarily" }
                 ),
             )
         }
@@ -462,7 +485,7 @@ fn describe_plan_warning(caution: &PlanWarning) -> SafetyCheckProblemV1 {
             "disk-taken-as-new",
             &[old, new],
             format!(
-                "{new} is taken as a new disk that replaces {old}. If it is only a new name, plan with \
+                "{new} is treated as a new disk that replaces {old}. If it is only a new name, plan with \
                  --rename {}.",
                 quote_argument(&format!("{old}={new}"))
             ),
@@ -577,7 +600,7 @@ fn describe_plan_warning(caution: &PlanWarning) -> SafetyCheckProblemV1 {
             *step,
             "client-refused",
             &[client],
-            format!("After step {step}, {client} is refused what it can do today."),
+            format!("After step {step}, {client} loses access that it has today."),
         ),
         PlanWarning::SsisdbInAvailabilityGroup(group) => plan_wide_safety_problem(
             "ssisdb-in-group",
@@ -592,7 +615,7 @@ fn describe_plan_warning(caution: &PlanWarning) -> SafetyCheckProblemV1 {
             *step,
             "no-automatic-failover",
             &[group],
-            format!("From step {step} to step {until}, {group} does not fail over by itself."),
+            format!("From step {step} to step {until}, {group} has no automatic failover."),
         ),
         PlanWarning::CommitsWait { steps, group } => safety_problem_at_step(
             steps[0],
@@ -658,13 +681,13 @@ fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheckProblemV1 {
         PlanUncertainty::UnknownSsisConfiguration(service) => plan_wide_safety_problem(
             "missing-fact",
             &[service],
-            format!("The estate does not show which configuration {service} reads on its next node."),
+            format!("It is unknown which configuration {service} reads on its next node."),
         ),
         PlanUncertainty::UnknownResources(role) => plan_wide_safety_problem(
             "missing-fact",
             &[role],
             format!(
-                "The role {role} must start again. Its resources were not read, so its outage is unknown."
+                "The role {role} must start again. Its resources were not collected, so its outage is unknown."
             ),
         ),
         PlanUncertainty::UnknownSqlRelease(windows) => releases::describe_unknown_release(*windows),
@@ -672,8 +695,8 @@ fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheckProblemV1 {
             "distributed-group",
             &[group, distributed],
             format!(
-                "{group} is a member of the distributed group {distributed}, which is not simulated. Its other \
-                 member needs this listener, these databases, and a release that is not older."
+                "{group} is a member of the distributed AG {distributed}, which is not simulated. Its other \
+                 member needs this listener, these databases, and the same or a later version."
             ),
         ),
         PlanUncertainty::AddressNotInDns(name) => plan_wide_safety_problem(
@@ -701,10 +724,7 @@ fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheckProblemV1 {
             "replicas-not-read",
             &[group],
             format!(
-                "The estate does not show where {group} can fail over to. `callboard import --query` \
-                 prints the query that tells."
-            ),
-        ),
+                "The failover targets of {group} were not collected. Get the replica query, and import its result")).with_command(CommandV1::callboard("import --query -o replicas.sql")),
         PlanUncertainty::CloudStep { step, needs } => {
             let of = if needs.iter().any(CloudNeed::is_of_load_balancer) {
                 "load balancer"

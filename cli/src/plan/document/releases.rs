@@ -19,17 +19,17 @@ pub(super) fn describe_obstacle(obstacle: ReleaseObstacle) -> SafetyCheckProblem
             let why = match from.rolls_to() {
                 _ if to < from => "a functional level cannot be lowered. Build a new cluster".to_owned(),
                 Some(next) => format!(
-                    "a rolling upgrade goes only to the next release. Plan {next} first, or build a new cluster"
+                    "a rolling upgrade goes only to the next version. Plan {next} first, or build a new cluster"
                 ),
                 None => "rolling upgrades begin with 2012 R2. Build a new cluster".to_owned(),
             };
             format!("Windows Server {to} cannot follow {from}: {why}.")
         }
         ReleaseObstacle::SqlServer { from, to } if to < from => format!(
-            "SQL Server {to} cannot follow {from}: an older release cannot open the databases (error 948)."
+            "SQL Server {to} cannot follow {from}: an older version cannot open the databases (error 948)."
         ),
         ReleaseObstacle::SqlServer { from, to } => format!(
-            "SQL Server {to} cannot follow {from}: its Setup upgrades only {} and later. Plan that release first.",
+            "SQL Server {to} cannot follow {from}: its Setup upgrades only {} and later. Plan that version first.",
             to.upgrades_from()
         ),
     };
@@ -52,8 +52,8 @@ pub(super) fn describe_unsupported(windows: WindowsVersion, sql: SqlVersion) -> 
 
 pub(super) fn describe_unknown_release(windows: WindowsVersion) -> SafetyCheckProblemV1 {
     let text = format!(
-        "Windows Server {windows} supports only {}, and the estates do not say which release you have. \
-         State `sql-server`.",
+        "Windows Server {windows} supports only {}, and your SQL Server version was not collected. \
+         Set `sql-server`.",
         supported_releases(windows)
     );
     plan_wide_safety_problem("release-unknown", &[], text)
@@ -84,7 +84,7 @@ pub(super) fn describe_warning(warning: &ReleaseWarning) -> SafetyCheckProblemV1
         ReleaseWarning::DatabasesUpgraded { step, upgrade: DatabaseUpgrade { resource, from, to } } => {
             let text = format!(
                 "In step {step}, SQL Server {to} upgrades the databases of \"{resource}\". The outage grows with \
-                 their number, and only a backup from before leads back to {from}."
+                 their number, and rolling back to {from} requires an earlier backup."
             );
             safety_problem_at_step(*step, "databases-upgraded", &[resource], text)
         }
@@ -106,14 +106,14 @@ pub(super) fn describe_warning(warning: &ReleaseWarning) -> SafetyCheckProblemV1
         }
         ReleaseWarning::OlderReplicas { period, group } => {
             let text = format!(
-                "{}, the replicas of {group} with the old release receive nothing, and cannot take over.",
+                "{}, the replicas of {group} with the old version receive nothing, and cannot take over.",
                 describe_period(*period)
             );
             safety_problem_at_step(period.from, "older-replicas", &[group], text)
         }
         ReleaseWarning::SingleOwner { period, instance } => {
             let text = format!(
-                "{}, {instance} cannot fail over: Setup lets it run only on nodes with the same release.",
+                "{}, {instance} cannot fail over: Setup lets it run only on nodes with the same version.",
                 describe_period(*period)
             );
             safety_problem_at_step(period.from, "single-owner", &[instance], text)

@@ -6,7 +6,7 @@ use callboard_sim::model::time::Millis;
 use callboard_validator::change::{GroupOperation, Key, Kind, ReplicaOperation, Setting, SqlOption, Value};
 use callboard_validator::finding::Severity;
 
-use super::{facts, join_with_and, losses, reasons, seconds_rounded_up, sources};
+use super::{Objectives, facts, join_with_and, losses, reasons, seconds_rounded_up, sources};
 use crate::json::plan::{
     ManualInstructionsV1, PlanChangeV1, PlanInputsV1, PowerShellCall, SideEffectV1, SimulatedPlanStepV1,
 };
@@ -35,14 +35,21 @@ impl PlanChangeV1 {
             _ if !in_sql.is_empty() => in_sql,
             _ if self.sensitive => format!("{}: not shown", self.what),
             (Some(from), Some(to)) => format!("{}: {from} -> {to}", self.what),
-            (Some(from), None) => format!("{}: {from}, which the undo sets again", self.what),
+            (Some(from), None) => format!("{}: {from}, which the rollback restores", self.what),
             (None, to) => format!("{}: {}", self.what, to.as_deref().unwrap_or_default()),
         }
     }
 }
 
-pub(super) fn steps_to_json(plan: &Plan, origin: &PlanInputsV1) -> Vec<SimulatedPlanStepV1> {
-    (1..).zip(&plan.steps).map(|(id, rehearsed)| step_to_json(id, rehearsed, plan, origin)).collect()
+pub(super) fn steps_to_json(
+    plan: &Plan,
+    origin: &PlanInputsV1,
+    objectives: &Objectives,
+) -> Vec<SimulatedPlanStepV1> {
+    (1..)
+        .zip(&plan.steps)
+        .map(|(id, rehearsed)| step_to_json(id, rehearsed, plan, origin, objectives))
+        .collect()
 }
 
 fn to_setting_transition(change: &SettingChange) -> SettingTransition<'_> {
@@ -61,6 +68,7 @@ fn step_to_json(
     SimulatedStep { step, checks, failures, conditions }: &SimulatedStep,
     plan: &Plan,
     origin: &PlanInputsV1,
+    objectives: &Objectives,
 ) -> SimulatedPlanStepV1 {
     let changes: Vec<PlanChangeV1> =
         step.changes.iter().map(|change| change_to_json(change, step, plan, origin)).collect();
@@ -82,7 +90,7 @@ fn step_to_json(
     sources.dedup();
     let no_way_back = match step.changes.iter().any(|change| is_old_value_unknown(change, plan)) {
         _ if step.point_of_no_return.is_some() => step.point_of_no_return.clone(),
-        true => Some("the old value was not read".to_owned()),
+        true => Some("the old value was not collected".to_owned()),
         false => failures.undo_outage_times.as_ref().err().map(ToString::to_string),
     };
     let describe =
@@ -94,7 +102,7 @@ fn step_to_json(
         .undo_outage_times
         .iter()
         .filter(|_| no_way_back.is_none())
-        .map(|interrupted| format!("The undo leads back, and interrupts {}.", describe(interrupted)));
+        .map(|interrupted| format!("The rollback works, and interrupts {}.", describe(interrupted)));
     let facts =
         |all: &[StepCondition]| all.iter().map(|one| facts::condition_to_json(one, plan, origin)).collect();
     SimulatedPlanStepV1 {
@@ -114,7 +122,7 @@ fn step_to_json(
         },
         interrupts: interrupted.into_keys().collect(),
         undo: if no_way_back.is_some() {
-            "no way back".to_owned()
+            "no rollback".to_owned()
         } else {
             format!(
                 "{}{}",
@@ -130,10 +138,10 @@ fn step_to_json(
                 .unwrap_or(main),
         ))
         .risk,
-        checks: describe_problems_after_step(checks),
+        checks: describe_problems_after_step(checks, objectives),
         failures: match step.is_simulated {
             true => failures.results.iter().map(describe_failure).chain(undone).collect(),
-            false => vec!["The step, its failures and its undo are not simulated.".to_owned()],
+            false => vec!["The step, its failures and its rollback are not simulated.".to_owned()],
         },
         no_way_back,
         not_restored: step.changes.iter().flat_map(|change| losses::not_restored(change, plan)).collect(),
@@ -148,11 +156,16 @@ fn step_to_json(
 }
 
 /// Returns a sentence for each validation error, broken promise and refused client request after a plan step.
-fn describe_problems_after_step(checks: &Checks) -> Vec<String> {
+fn describe_problems_after_step(checks: &Checks, objectives: &Objectives) -> Vec<String> {
     let errors = checks.findings.iter().filter(|finding| finding.severity == Severity::Error);
     errors
         .map(|finding| format!("Error {}: {}.", finding.code, finding.message))
-        .chain(checks.broken_promises.iter().map(|promise| format!("A promise is not kept: {promise}.")))
+        .chain(
+            checks
+                .broken_promises
+                .iter()
+                .map(|promise| format!("A recovery objective is missed: {}.", objectives.describe(promise))),
+        )
         .chain(checks.client_refusals.iter().map(|refusal| format!("{refusal}.")))
         .collect()
 }
@@ -237,11 +250,10 @@ fn describe_failure(failure: &FailureResult) -> String {
             match failure.recovery {
                 Some(Recovery::BringOnline) => " until you bring it online, if need be on another node",
                 Some(Recovery::ContinuePlan) => " until you do the remaining steps that can be done",
-                Some(Recovery::UndoSteps) =>
-                    " until you undo the steps that can be undone, and bring it online",
+                Some(Recovery::UndoSteps) => " until you roll back as far as possible, and bring it online",
                 Some(Recovery::Failover) => " until you fail it over in SQL Server",
                 Some(Recovery::ForcedFailover) => " until the node is back; a forced failover can lose data",
-                None => ", and no way on or back helps",
+                None => ", whether you continue or roll back",
             }
         ));
     }

@@ -1,4 +1,4 @@
-//! Sentences about a whole plan that its answer, its page and its check list share: the time and the way back.
+//! Sentences about a whole plan that its answer, its page and its checklist share: the time and the rollback.
 
 use std::collections::BTreeMap;
 
@@ -6,10 +6,10 @@ use callboard_sim::model::time::Millis;
 
 use super::join_with_and;
 use crate::json::plan::{PlanV1, SimulatedPlanStepV1};
-use crate::text::phrases::{display_duration, singular_or_plural};
+use crate::text::phrases::{display_duration, singular_or_plural, to_sentence};
 
 /// Names steps by their ascending numbers: `step 3`, `steps 1 to 8`, `steps 1, 2 and 5 to 7`.
-fn describe_steps(ids: &[usize]) -> String {
+pub(crate) fn describe_steps(ids: &[usize]) -> String {
     let runs = ids.chunk_by(|one, next| one + 1 == *next).flat_map(|run| match run {
         [first, _, .., last] => vec![format!("{first} to {last}")],
         _ => run.iter().map(usize::to_string).collect(),
@@ -37,7 +37,7 @@ impl PlanV1 {
                 .then(|| format!("about {}", display_duration(Millis::seconds(seconds)))),
             self.steps_where(|step| !is_timed(step)).map(|steps| format!("however long {steps} {verb}")),
             self.steps_where(|step| is_timed(step) && step.is_manual())
-                .map(|steps| format!("a person's time in {steps}")),
+                .map(|steps| format!("manual {steps}")),
         ];
         Vec::from_iter(parts.into_iter().flatten()).join(", plus ")
     }
@@ -45,7 +45,7 @@ impl PlanV1 {
     /// Says from which step on nothing can be taken back, if there is such a step.
     pub(crate) fn point_of_no_return_notice(&self) -> Option<String> {
         let step = self.steps.iter().find(|step| step.point_of_no_return)?;
-        Some(format!("Step {} is the point of no return: {}.", step.id, step.no_way_back.as_ref()?))
+        Some(format!("step {} is the point of no return: {}", step.id, step.no_way_back.as_ref()?))
     }
 
     /// Returns true if a step comes before any point of no return.
@@ -59,26 +59,26 @@ impl PlanV1 {
         for step in self.steps.iter().filter(|step| self.is_before_point_of_no_return(step)) {
             step.no_way_back.iter().for_each(|why| by_cause.entry(why).or_default().push(step.id));
         }
-        let mut lines = Vec::from_iter(self.point_of_no_return_notice());
+        let mut lines = Vec::from_iter(self.point_of_no_return_notice().as_deref().map(to_sentence));
         lines.extend(
             by_cause
                 .iter()
-                .map(|(why, ids)| format!("There is no way back from {}: {why}.", describe_steps(ids))),
+                .map(|(why, ids)| format!("There is no rollback for {}: {why}.", describe_steps(ids))),
         );
         let is_undone = |step: &SimulatedPlanStepV1| {
             step.undo_obstacle().is_none() && self.is_before_point_of_no_return(step)
         };
         lines.extend(self.steps.iter().any(is_undone).then(|| {
             match (by_cause.is_empty(), lines.is_empty()) {
-                (true, true) => r"Every step can be undone: .\apply.ps1 -Undo.",
-                (true, false) => r"Until then, every step can be undone: .\apply.ps1 -Undo.",
-                _ => r"Every other step can be undone. .\apply.ps1 -Undo goes back only as far as the last of those.",
+                (true, true) => r"Every step can be rolled back: .\apply.ps1 -Undo.",
+                (true, false) => r"Until then, every step can be rolled back: .\apply.ps1 -Undo.",
+                _ => r"The other steps can be rolled back, but .\apply.ps1 -Undo stops at the last step without a rollback.",
             }
             .to_owned()
         }));
         for step in self.steps.iter().filter(|step| is_undone(step) && !step.not_restored.is_empty()) {
             lines.push(format!(
-                "The undo of step {} does not restore {}.",
+                "The rollback of step {} does not restore {}.",
                 step.id,
                 step.not_restored.join("; ")
             ));
@@ -93,13 +93,22 @@ impl PlanV1 {
             });
             is_undone(step) && is_sql.min() == Some(only_sql)
         };
-        lines.extend(self.steps_where(|step| asks(step, true)).map(|steps| {
-            format!("The undo of {steps} is T-SQL, which a person runs, or the script with -RunSql.")
-        }));
+        lines.extend(
+            self.steps_where(|step| asks(step, true))
+                .map(|steps| format!("The rollback of {steps} is T-SQL: run it yourself, or add -RunSql.")),
+        );
         lines.extend(
             self.steps_where(|step| asks(step, false))
-                .map(|steps| format!("The undo of {steps} needs a person.")),
+                .map(|steps| format!("The rollback of {steps} is manual.")),
         );
+        let stays_done = self.steps_where(|step| {
+            step.stays_done && step.no_way_back.is_none() && self.is_before_point_of_no_return(step)
+        });
+        lines.extend(stays_done.map(|steps| {
+            format!(
+                "The script does not roll back {steps}; the checklist has the commands to do so manually."
+            )
+        }));
         lines
     }
 }

@@ -398,7 +398,7 @@ class Bench {
     details.hidden = !fix;
     if (!fix) return;
     const commands = fix.powershell ? [element("pre", "", fix.powershell)] : [];
-    const cautions = fix.cautions.map((caution) => warning(caution, "The price:"));
+    const cautions = fix.cautions.map((caution) => warning(caution, "Side effect:"));
     const sessions = fix.afterwards?.includes(" -li ") ? [SESSION_IDS] : [];
     const afterwards = fix.afterwards ? [fix.afterwards, ...sessions] : [];
     find(details, "div").replaceChildren(paragraph(fix.change), ...cautions, ...commands, ...afterwards.map(paragraph));

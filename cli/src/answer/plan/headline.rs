@@ -1,0 +1,63 @@
+//! Line 1 of the answer of `plan`.
+
+use callboard_sim::model::time::Millis;
+
+use crate::answer::{Headline, checkup};
+use crate::json::answer::Verdict;
+use crate::json::parts::ToneV1;
+use crate::json::plan::{PlanV1, SimulatedPlanStepV1};
+use crate::text::count_with_noun;
+use crate::text::phrases::rough_duration;
+
+pub(super) fn headline(plan: &PlanV1, verdict: Verdict) -> Headline {
+    if !plan.gate.open {
+        return if verdict == Verdict::Unknown {
+            Headline::new(ToneV1::Unknown, "NOT READY").saying("blocked until a missing fact is collected")
+        } else {
+            Headline::new(ToneV1::Bad, "NOT READY").saying("blocked by a safety check; do not run this plan")
+        };
+    }
+    let tone = Headline::of_verdict(verdict).tone;
+    if plan.steps.is_empty() {
+        let clause = match &plan.origin.problems {
+            _ if !plan.not_included.is_empty() => "nothing to change by script; the rest is manual work",
+            Some(problems) => checkup::describe_empty_plan(problems),
+            None => "the cluster is already in the desired state",
+        };
+        return Headline::new(tone, if verdict == Verdict::Yes { "NOTHING TO DO" } else { "NO STEPS" })
+            .saying(clause);
+    }
+    let summary = summarize(plan);
+    match verdict {
+        Verdict::Yes | Verdict::YesIf if plan.gate.overridden.is_some() => {
+            Headline::new(ToneV1::Caution, "OVERRIDDEN").saying(summary)
+        }
+        Verdict::Yes | Verdict::YesIf => Headline::new(tone, "READY").saying(summary),
+        Verdict::Unknown => {
+            Headline::of_verdict(verdict).continued(format!("whether the plan is safe: {summary}"))
+        }
+        Verdict::No => Headline::of_verdict(verdict).saying(format!("do not run this plan yet: {summary}")),
+    }
+}
+
+fn summarize(plan: &PlanV1) -> String {
+    let outage = if !plan.interruptions.is_empty() {
+        "with an outage"
+    } else if plan.steps.iter().all(|step| step.simulated) {
+        "no outage"
+    } else {
+        "outage unknown"
+    };
+    let can_be_undone = plan.steps.iter().all(|step| step.undo_obstacle().is_none());
+    let mut facts = vec![count_with_noun(plan.steps.len(), "step"), outage.to_owned()];
+    facts.extend(fixed_time(plan).map(|time| format!("{} in total", rough_duration(time))));
+    facts.push(if can_be_undone { "can be rolled back" } else { "no full rollback" }.to_owned());
+    let kind = if plan.origin.desired.is_none() { "rolling patch in " } else { "" };
+    format!("{kind}{}", facts.join(", "))
+}
+
+/// Returns the time of a plan that waits for no person and no update.
+pub(super) fn fixed_time(plan: &PlanV1) -> Option<Millis> {
+    let is_timed = |step: &SimulatedPlanStepV1| step.simulated && !step.open_ended && !step.is_manual();
+    plan.steps.iter().all(is_timed).then(|| Millis::seconds(plan.steps.iter().map(|step| step.seconds).sum()))
+}

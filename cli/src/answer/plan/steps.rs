@@ -1,0 +1,88 @@
+//! The steps of a plan in its answer: their table and their waits.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::answer::Answer;
+use crate::json::answer::TableV1;
+use crate::json::plan::{PlanV1, SimulatedPlanStepV1};
+use crate::plan::document::describe_steps;
+use crate::plan::planner::Plan;
+use crate::plan::planner::health::HealthyState;
+use crate::plan::planner::rehearsal::conditions::StepCondition;
+use crate::text::count_with_noun;
+use crate::text::phrases::truncate_chars;
+
+const MAX_LISTED_STEPS: usize = 50;
+
+/// Adds the table that is shown, and the one in JSON, whose columns programs rely on.
+pub(super) fn add_tables(answer: &mut Answer, plan: &PlanV1) {
+    let mut shown = Vec::new();
+    let mut in_json = Vec::new();
+    for step in &plan.steps {
+        let title = truncate_chars(&step.title, 70);
+        let interrupts = describe_interruption(step);
+        let undo = truncate_chars(&step.undo, 38);
+        in_json.push(vec![
+            format!("{} {title}", step.id),
+            step.who.to_owned(),
+            interrupts.clone(),
+            undo.clone(),
+        ]);
+        shown.push(vec![step.id.to_string(), title, step.describe_execution(), interrupts, undo]);
+    }
+    answer.table = TableV1::of(&["STEP", "WHO", "INTERRUPTS", "UNDO"], in_json, MAX_LISTED_STEPS);
+    answer.tables =
+        Some(vec![TableV1::of(&["#", "STEP", "HOW", "INTERRUPTS", "ROLLBACK"], shown, MAX_LISTED_STEPS)]);
+}
+
+fn describe_interruption(step: &SimulatedPlanStepV1) -> String {
+    match &step.interrupts[..] {
+        _ if !step.simulated => "not simulated".to_owned(),
+        [] => "-".to_owned(),
+        [_] => truncate_chars(&step.interruption, 40),
+        several => count_with_noun(several.len(), "resource"),
+    }
+}
+
+/// The steps that wait for one state of one replica.
+#[derive(Default)]
+struct WaitingSteps {
+    before: BTreeSet<usize>,
+    after: BTreeSet<usize>,
+}
+
+/// Returns a clause for each secondary that some steps wait for. `--show steps` has every check in full.
+pub(super) fn describe_waits(plan: &Plan) -> Vec<String> {
+    let mut waits: BTreeMap<(&str, &str), WaitingSteps> = BTreeMap::new();
+    for (id, step) in (1..).zip(&plan.steps) {
+        for awaited in step.conditions.preconditions.iter().filter_map(awaited_secondary) {
+            waits.entry(awaited).or_default().before.insert(id);
+        }
+        for awaited in step.conditions.postconditions.iter().filter_map(awaited_secondary) {
+            waits.entry(awaited).or_default().after.insert(id);
+        }
+    }
+    let mut waits = Vec::from_iter(waits);
+    waits.sort_by_key(|(_, steps)| steps.before.union(&steps.after).next().copied());
+    let mut clauses = Vec::new();
+    for ((server, state), steps) in waits {
+        let mut times =
+            vec![("before", Vec::from_iter(steps.before)), ("after", Vec::from_iter(steps.after))];
+        times.retain(|(_, ids)| !ids.is_empty());
+        times.sort_by_key(|(_, ids)| ids[0]);
+        let times = Vec::from_iter(times.iter().map(|(when, ids)| format!("{when} {}", describe_steps(ids))));
+        clauses.push(format!("{}, wait until {server} is {state}", times.join(" and ")));
+    }
+    clauses
+}
+
+/// Returns the server and the state that a condition waits for.
+fn awaited_secondary(condition: &StepCondition) -> Option<(&str, &str)> {
+    match condition {
+        StepCondition::ReplicaHealthy(replica) if !matches!(replica.state, HealthyState::Primary) => {
+            Some((&replica.name, replica.state.name()))
+        }
+        StepCondition::UnlistedReplicasHealthy { node, .. } => Some((node, "in sync, if it hosts a replica")),
+        _ => None,
+    }
+}

@@ -1,0 +1,93 @@
+//! Decides what the answer of a plan reports: its verdict, and which existing problems block it.
+
+use callboard_sim::impact::SideEffect;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::verdict::diagnosis::{Consequence, Damage, Defect, Obstacle, UnfitTarget};
+use callboard_sim::verdict::{Assessment, AssessmentOptions, HarmedObject};
+use callboard_validator::asked::RequestedAction;
+use callboard_validator::change::ESTATE_FILE;
+use callboard_validator::what_if;
+
+use super::planner::gate::reasons::{HardPlanBlocker, OverridableBlocker, PlanWarning};
+use super::planner::rehearsal::end_state::ProblemAfterMove;
+use super::planner::{Plan, SimulatedStep};
+use crate::analysis::checkup::attribution::{Involvement, RunHarms};
+use crate::analysis::checkup::{Problem, Symptom};
+use crate::json::answer::Verdict;
+use crate::json::plan::{PlanV1, SimulatedPlanStepV1};
+
+pub(crate) fn plan_verdict(plan: &Plan, document: &PlanV1) -> Verdict {
+    // A plan that can do nothing about a problem must not read as "yes".
+    if document.steps.is_empty() && document.origin.problems.as_ref().is_some_and(|one| !one.is_empty()) {
+        return Verdict::Unknown;
+    }
+    let has_manual_steps = document.steps.iter().any(SimulatedPlanStepV1::is_manual);
+    plan.verdict(document.gate.overridden.is_some(), has_manual_steps).into()
+}
+
+/// Splits problems into those that do the harm which blocks a patch plan, and the rest. That both concern one
+/// role is not enough. `estate` is the model of the checkup that found the problems.
+pub(crate) fn split_by_blocking(plan: &Plan, estate: &Estate, problems: Vec<Problem>) -> [Vec<Problem>; 2] {
+    let blockers = &plan.safety_gate.overridable_blockers;
+    let harms = simulate_refused_patch(plan);
+    let (blocking, others) = problems.into_iter().partition(|problem| {
+        let explains_any = |symptom| blockers.iter().any(|blocker| explains(plan, estate, symptom, blocker));
+        let involvement = harms.as_ref().map(|harms| harms.involvement(estate, problem));
+        matches!(involvement, Some(Involvement::Cause(_))) || problem.symptoms.iter().any(explains_any)
+    });
+    [blocking, others]
+}
+
+/// A refused step gives its reason only as text, so this finds the mechanism as `what-if patch` does.
+fn simulate_refused_patch(plan: &Plan) -> Option<RunHarms> {
+    plan.safety_gate.hard_blockers.iter().find(|one| matches!(one, HardPlanBlocker::StepRefused { .. }))?;
+    let start = &plan.initial_cluster;
+    let patch = RequestedAction { words: vec!["patch".to_owned()], at: None };
+    let mut chain =
+        what_if::read_and_validate(&start.description().files(), ESTATE_FILE, &[patch], None).ok()?.chain;
+    let options = AssessmentOptions { roles_with_doubtful_failover: &[], skips_further_failures: true };
+    let (_, assessment) = Assessment::simulate(&mut chain, options).ok()?;
+    // Patching leaves no node off, so the start stands for the end.
+    Some(RunHarms::new(&chain.scenario.estate, &assessment, start.simulation().world()))
+}
+
+fn explains(plan: &Plan, estate: &Estate, symptom: &Symptom, blocker: &OverridableBlocker) -> bool {
+    let victim = symptom.victim(estate);
+    let hits = |resource: &str| {
+        let role = plan.initial_cluster.description().role_of(resource);
+        matches!(victim, Some(HarmedObject::Role(id)) if estate.groups[id].name == role)
+    };
+    let misconfigures = matches!(
+        symptom,
+        Symptom::Defect(Defect::WrongConfiguration(..))
+            | Symptom::UnfitTarget(UnfitTarget { obstacle: Obstacle::WrongConfiguration(_), .. })
+            | Symptom::Harm(_, Consequence { damage: Damage::WrongConfiguration { .. }, .. })
+    );
+    let keeps_offline = matches!(symptom, Symptom::Harm(_, Consequence { damage: Damage::Outage(_), .. }));
+    match blocker {
+        OverridableBlocker::QuorumLost { .. } => victim == Some(HarmedObject::Cluster),
+        OverridableBlocker::WrongConfiguration { resource, .. } => misconfigures && hits(resource),
+        OverridableBlocker::BadOwner(owner) => match owner.problem {
+            ProblemAfterMove::WrongConfiguration => misconfigures && hits(&owner.resource),
+            ProblemAfterMove::Offline => keeps_offline && hits(&owner.resource),
+        },
+        OverridableBlocker::WorkloadsLeftOffline(names) => {
+            keeps_offline && names.iter().any(|name| hits(name))
+        }
+        OverridableBlocker::NotWorking(one) => match &one.effect {
+            SideEffect::NotWorking(gaps) => gaps.iter().any(|gap| symptom.gaps().contains(gap)),
+            _ => false,
+        },
+        _ => false,
+    }
+}
+
+/// Returns true if a recovery objective is missed after a step, but not at the end of the plan.
+pub(crate) fn misses_objective_temporarily(plan: &Plan, step: &SimulatedStep) -> bool {
+    let gate = &plan.safety_gate;
+    step.checks.broken_promises.iter().any(|objective| {
+let blocks = |one: &OverridableBlocker| matches!(one, OverridableBlocker::PromiseBroken(key) if key == objective);
+let warns = |one: &PlanWarning| matches!(one, PlanWarning::PromiseNotKept(key) if key == objective);
+!gate.overridable_blockers.iter().any(blocks) && !gate.warnings.iter().any(warns)
+})
+}
