@@ -13,7 +13,7 @@ use callboard_sim::verdict::{
 use super::phrases::wording::{self, simulation_disclaimer, spell_out_states};
 use super::phrases::{failure_causes, unknown};
 use super::simulation::uncertainty;
-use super::{Answer, Headline, OldWeight};
+use super::{Answer, Headline, Statement};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::parts::{LabelV1, ToneV1};
 use crate::json::placement::{NodeEvaluationV1, PlacementV1};
@@ -41,16 +41,14 @@ pub(crate) fn placement_answer(
     }
     let chosen = result.nodes.iter().find(|node| node.place == Some(1));
     let destination = match (chosen, result.drawn_from) {
-        _ if takeover.stops_cluster() => {
-            "goes nowhere: the whole cluster stops for lack of quorum".to_owned()
-        }
-        _ if result.blocked => "has no node to go to: anti-affinity rules them all out".to_owned(),
+        _ if takeover.stops_cluster() => "cannot fail over: the cluster loses quorum and stops".to_owned(),
+        _ if result.blocked => "has no failover target: anti-affinity rules out every node".to_owned(),
         (None, _) => describe_move_with_instance(estate, role, takeover)
-            .unwrap_or_else(|| "has no node to go to".to_owned()),
+            .unwrap_or_else(|| "has no failover target".to_owned()),
         (Some(node), equals @ 2..) => {
-            format!("goes to one of {equals} nodes, such as {}", display_host(&node.node))
+            format!("moves to one of {equals} nodes, such as {}", display_host(&node.node))
         }
-        (Some(node), _) => format!("goes to {}", display_host(&node.node)),
+        (Some(node), _) => format!("moves to {}", display_host(&node.node)),
     };
     let caveat = takeover.assessment_and_new_owner.as_ref().filter(|_| chosen.is_some()).and_then(
         |(assessment, owner)| {
@@ -58,7 +56,7 @@ pub(crate) fn placement_answer(
             let ends = role_effects
                 .failed_starts
                 .first()
-                .map(|_| format!("; it ends on {}", wording::format_node(estate, *owner)));
+                .map(|_| format!("; it ends up on {}", wording::format_node(estate, *owner)));
             let harm =
                 describe_first_problem(estate, &role_effects).map(|harm| harm + &ends.unwrap_or_default());
             describe_uncertainty(estate, assessment, Some(role)).or(harm)
@@ -66,13 +64,10 @@ pub(crate) fn placement_answer(
     );
     let destination =
         caveat.map_or_else(|| destination.clone(), |caveat| format!("{destination}, but {caveat}"));
-    let mut answer = Answer::of_sentence(format!(
-        "If {}, role {} {destination}. Until then it is {}.",
-        result.cause,
-        quoted_name(&result.group),
-        spell_out_states(&result.state)
-    ));
-    answer.head(Headline::new(ToneV1::Neutral, "PLACEMENT"));
+    let clause = format!("if {}, role {} {destination}", result.cause, quoted_name(&result.group));
+    let mut answer = Answer::new(Headline::new(ToneV1::Neutral, "PLACEMENT").saying(clause));
+    answer
+        .add(Statement::new(LabelV1::Note, format!("until then it is {}", spell_out_states(&result.state))));
     let row = |node: &NodeEvaluationV1| {
         vec![
             display_host(&node.node),
@@ -98,15 +93,15 @@ pub(crate) fn placement_answer(
 fn describe_move_with_instance(estate: &Estate, role: GroupId, takeover: &RoleTakeover) -> Option<String> {
     let instance = wording::format_resource(estate, takeover.carrying_instance?);
     let Some((assessment, owner)) = &takeover.assessment_and_new_owner else {
-        return Some(format!("goes only with its instance {instance}"));
+        return Some(format!("moves only with its instance {instance}"));
     };
     let mut hits = assessment.effects.interrupted_roles.iter();
     Some(match hits.find(|hit| hit.role == role).map(|hit| hit.offline) {
         Some(Some(_)) => {
-            format!("goes with its instance {instance} to {}", wording::format_node(estate, *owner))
+            format!("moves with its instance {instance} to {}", wording::format_node(estate, *owner))
         }
-        Some(None) => format!("goes only with its instance {instance}, and stays offline"),
-        None => format!("stays where it is: it goes only with its instance {instance}"),
+        Some(None) => format!("moves only with its instance {instance}, and stays offline"),
+        None => format!("stays where it is: it moves only with its instance {instance}"),
     })
 }
 
@@ -162,7 +157,6 @@ pub(crate) fn explain_state_answer(
 ) -> AnswerV1 {
     let mut answer = Answer::default();
     answer.basis = simulation_disclaimer(path);
-    answer.head(Headline::new(ToneV1::Neutral, "STATE"));
     let time = |ms| display_duration(Millis(ms));
     for (state, subject) in result.states.iter().zip(subjects) {
         let role = match *subject {
@@ -183,31 +177,26 @@ pub(crate) fn explain_state_answer(
         unknown::list_missing_facts(&mut answer, estate, &unread);
         let kind = if matches!(subject, Subject::Group(_)) { "role" } else { state.kind };
         let why = match (state.because.first(), doubt) {
-            (Some(because), Some(doubt)) => format!(": {}. But {doubt}", because.text),
+            (Some(because), Some(doubt)) => format!(": {}; but {doubt}", because.text),
             (Some(because), None) => format!(": {}", because.text),
             (None, Some(doubt)) => format!(", but {doubt}"),
             (None, None) => ": no problem found".to_owned(),
         };
-        answer.say_as(
-            LabelV1::Result,
-            OldWeight::Note,
-            [format!(
-                "At {}, {kind} {} would be {}{why}.",
-                time(result.at_ms),
-                quoted_name(&state.name),
-                spell_out_states(&state.state)
-            )],
+        let clause = format!(
+            "at {}, {kind} {} would be {}{why}",
+            time(result.at_ms),
+            quoted_name(&state.name),
+            spell_out_states(&state.state)
         );
-        answer.say_as(
-            LabelV1::Result,
-            OldWeight::Note,
-            state.because.iter().skip(1).map(|because| format!("Also: {}.", because.text)),
-        );
-        answer.say_as(
-            LabelV1::Result,
-            OldWeight::Note,
-            state.due.first().map(|due| format!("Next, at {}: {}.", time(due.at_ms), due.text)),
-        );
+        let mut clauses = Vec::new();
+        if answer.headline().is_none() {
+            answer.head(Headline::new(ToneV1::Neutral, "STATE").saying(clause));
+        } else {
+            clauses.push(clause);
+        }
+        clauses.extend(state.because.iter().skip(1).map(|because| format!("also, {}", because.text)));
+        clauses.extend(state.due.first().map(|due| format!("next, at {}: {}", time(due.at_ms), due.text)));
+        answer.add_group(clauses.into_iter().map(|clause| Statement::new(LabelV1::Result, clause)).collect());
     }
     let facts = result.states.iter().take(1).flat_map(|state| state.facts.iter().zip(&state.told));
     answer.table = TableV1::of(

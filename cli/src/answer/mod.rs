@@ -20,7 +20,7 @@ pub(crate) mod compare;
 pub(crate) mod diff;
 pub(crate) mod explain;
 pub(crate) mod findings;
-pub(crate) mod hops;
+pub(crate) mod hop;
 pub(crate) mod import;
 pub(crate) mod incident;
 pub(crate) mod message;

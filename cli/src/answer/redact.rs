@@ -1,37 +1,43 @@
 //! The answer of `redact`: which files are safe to share, and which must stay private.
 
-use super::{Answer, Headline, Priority};
+use super::{Answer, Headline, Statement};
 use crate::json::answer::AnswerV1;
-use crate::json::parts::{CommandV1, ToneV1};
+use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::json::redact::RedactionSummaryV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::{join_list, quote_argument};
 
 pub(crate) fn redaction_answer(result: &RedactionSummaryV1) -> AnswerV1 {
     let RedactionSummaryV1 { folder, private_list, .. } = result;
-    let mut answer = Answer::of_sentence(format!(
-        "The folder {folder} has the copy to hand on: {} with {} replaced.",
+    let clause = format!(
+        "the copy to share is in {folder}: {} with {} replaced",
         count_with_noun(result.files.len(), "file"),
         count_with_noun(result.replaced, "name")
-    ));
-    answer.head(Headline::new(ToneV1::Neutral, "REDACTED"));
-    answer.note(match (&result.rules_that_differ[..], result.findings) {
-        ([], 0) => "Like the original, it has no findings.".to_owned(),
-        ([], count) => format!("It has the same {} as the original.", count_with_noun(count, "finding")),
+    );
+    let mut answer = Answer::new(Headline::new(ToneV1::Neutral, "REDACTED").saying(clause));
+    let findings = match (&result.rules_that_differ[..], result.findings) {
+        ([], 0) => "like the original, it has no findings".to_owned(),
+        ([], count) => format!("it has the same {} as the original", count_with_noun(count, "finding")),
         (rules, _) => format!(
-            "Its findings differ from the original's in {}: run `callboard validate` on both.",
+            "its findings differ from the original's in {}; validate both to compare them",
             join_list(rules.iter().map(|&code| code.to_owned()), "and")
         ),
-    });
+    };
+    answer.add(Statement::new(LabelV1::Note, findings));
     if !result.same_order {
-        answer.note("Its names sort differently, so a run can break a tie the other way.");
+        answer.add(Statement::new(
+            LabelV1::Note,
+            "its names sort differently, so a simulation can break a tie the other way",
+        ));
     }
-    answer.advise_all([
-        format!("Keep {private_list} to yourself: it has the real names."),
-        "Read the copy before you send it. Releases, layout, settings and times are still in it.".to_owned(),
-    ]);
     let restore = CommandV1::callboard(format!("redact --restore {} ANSWER", quote_argument(private_list)));
-    answer.advise_command(Priority::Look, "Translate an answer back", restore);
+    answer.add_all([
+        Statement::to_do(format!("keep {private_list} private: it contains the real names")),
+        Statement::to_do(
+            "review the copy before you send it: it still shows versions, topology, settings and times",
+        ),
+        Statement::to_do("restore the real names in a reply").with_commands([restore]),
+    ]);
     "Your own files were not changed.".clone_into(&mut answer.basis);
     answer.finish()
 }

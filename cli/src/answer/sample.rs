@@ -2,7 +2,7 @@
 
 use callboard_sim::model::time::Millis;
 
-use super::{Answer, Headline, OldWeight};
+use super::{Answer, Headline, Statement};
 use crate::analysis::sampling::subject::ParsedAvailabilitySubject;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::parts::{LabelV1, ToneV1};
@@ -19,23 +19,26 @@ pub(crate) fn sample_answer(sample: &SampleV1, caveats: &[String]) -> AnswerV1 {
         yearly_downtime_answer(&sample.of, &sample.unavailability, sample.complete, &sample.path);
     let outages = match &sample.outage_ms {
         Some(outage) => format!(
-            "About {} outages a year, half of them {} or less. The longest in {} simulated years took {}.",
+            "about {} outages a year, with a median of {}; the longest in {} simulated years lasted {}",
             format_number(sample.outages_per_year),
             display_duration(Millis(outage.p50)),
             format_number(years),
             display_duration(Millis(outage.max))
         ),
         None => format!(
-            "There was no outage in {} simulated years. For rarer ones, raise --runs or use --rare.",
+            "no outage in {} simulated years; to find rarer ones, raise --runs or use --rare",
             format_number(years)
         ),
     };
-    answer.say_as(LabelV1::Outage, OldWeight::Note, [outages]);
+    answer.state(LabelV1::Outage, [outages]);
     if sample.looks_well > 0.0 {
-        answer.note(format!(
-            "For {} a year SSIS is online with the wrong configuration, which counts as downtime.",
-            downtime_per_year(sample.looks_well)
-        ));
+        answer.state(
+            LabelV1::Note,
+            [format!(
+                "for {} a year, SSIS is online with the wrong configuration, which counts as downtime",
+                downtime_per_year(sample.looks_well)
+            )],
+        );
     }
     let packages = sample.packages.iter().map(|package| {
         format!(
@@ -45,10 +48,13 @@ pub(crate) fn sample_answer(sample: &SampleV1, caveats: &[String]) -> AnswerV1 {
         )
     });
     if packages.len() > 0 {
-        answer.note(format!(
-            "Package runs that are aborted or can't start, per year: {}.",
-            join_list(packages, "and")
-        ));
+        answer.state(
+            LabelV1::Note,
+            [format!(
+                "package runs that are aborted or can't start, per year: {}",
+                join_list(packages, "and")
+            )],
+        );
     }
     let row = |cause: &CauseV1| {
         vec![
@@ -64,48 +70,52 @@ pub(crate) fn sample_answer(sample: &SampleV1, caveats: &[String]) -> AnswerV1 {
         MAX_TABLE_ROWS,
     );
     if let Some(cause) = sample.causes.first().and_then(|cause| cause.failure.as_deref()) {
-        answer.advise(format!(
-            "Start with the largest cause, {}: `callboard what-if` shows where the time goes.",
-            quoted_name(cause)
-        ));
+        answer.state(
+            LabelV1::ToDo,
+            [format!(
+                "start with the largest cause, {}: `callboard what-if` shows where the time goes",
+                quoted_name(cause)
+            )],
+        );
     }
-    answer.notes(caveats.to_vec());
+    add_caveats(&mut answer, caveats);
     answer.finish()
 }
 
 pub(crate) fn rare_outage_answer(rare: &RareOutageEstimateV1, caveats: &[String]) -> AnswerV1 {
     let mut answer = yearly_downtime_answer(&rare.of, &rare.unavailability, rare.complete, &rare.path);
-    answer.note(match rare.hits {
-        0 => format!(
-            "There was no outage in {} cycles, so there is no upper bound. Raise --runs.",
-            rare.cycles
-        ),
-        _ => format!(
-            "With {} % confidence it is between {} and {}.",
-            rare.unavailability.confidence * 100.0,
-            downtime_per_year(rare.unavailability.low),
-            downtime_per_year(rare.unavailability.high)
-        ),
-    });
+    answer.state(
+        LabelV1::Note,
+        [match rare.hits {
+            0 => format!("no outage in {} cycles, so there is no upper bound; raise --runs", rare.cycles),
+            _ => format!(
+                "the {} % confidence interval is {} to {}",
+                rare.unavailability.confidence * 100.0,
+                downtime_per_year(rare.unavailability.low),
+                downtime_per_year(rare.unavailability.high)
+            ),
+        }],
+    );
     if rare.given_up > 0 {
-        let alarm = format!("Do not use these figures: {} cycles did not finish.", rare.given_up);
-        answer.head(Headline::new(ToneV1::Bad, "UNRELIABLE"));
-        answer.say(OldWeight::Alarm, [alarm]);
-        answer.advise("Run it again without --rare, which does not work with these rates.");
+        let alarm = format!("do not use these figures: {} cycles did not finish", rare.given_up);
+        answer.append(Answer::new(Headline::new(ToneV1::Bad, "UNRELIABLE").saying(alarm)));
+        answer.add(Statement::to_do(
+            "run it again without --rare, which does not work with these failure rates",
+        ));
     }
-    answer.notes(caveats.to_vec());
+    add_caveats(&mut answer, caveats);
     answer.finish()
 }
 
 pub(crate) fn single_run_answer(run: &SingleRunV1, parts: u16) -> AnswerV1 {
     let mark = if run.complete { "" } else { "INCOMPLETE: " };
-    let mut answer = Answer::of_sentence(format!(
-        "{mark}Simulated run {} has {} of downtime in {}, over {}.",
+    let mut answer = Answer::new(Headline::new(ToneV1::Neutral, "RESULT").saying(format!(
+        "{mark}simulated run {} has {} of downtime in {}, over {}",
         run.run,
         display_duration(Millis(run.down_ms / u64::from(parts))),
         count_with_noun(run.outages.len(), "outage"),
         display_duration(Millis(run.length_ms))
-    ));
+    )));
     let mut outages: Vec<_> = run.outages.iter().collect();
     outages.sort_by_key(|outage| std::cmp::Reverse(outage.length_ms));
     answer.table = TableV1::of(
@@ -142,18 +152,27 @@ fn yearly_downtime_answer(subject: &str, unavailability: &IntervalV1, complete: 
     // Show two more digits after the leading nines.
     let digits =
         if unavailability.mean > 0.0 { (-unavailability.mean.log10()).clamp(1.0, 12.0) as usize } else { 0 };
-    let mut answer = Answer::of_sentence(format!(
-        "Estimated {} of downtime a year {what}: {:.digits$} % available.",
+    let estimate = format!(
+        "an estimated {} of downtime a year {what}: {:.digits$} % available",
         downtime_per_year(unavailability.mean),
         (1.0 - unavailability.mean) * 100.0
-    ));
-    answer.head(Headline::new(ToneV1::Neutral, "SAMPLED"));
+    );
+    let verdict = if complete {
+        Headline::new(ToneV1::Neutral, "SAMPLED")
+    } else {
+        Headline::new(ToneV1::Caution, "INCOMPLETE")
+    };
+    let mut answer = Answer::new(verdict.saying(estimate));
     if !complete {
-        answer.head(Headline::new(ToneV1::Caution, "INCOMPLETE"));
-        answer.note("INCOMPLETE: the figures cover only the runs that were finished.");
+        answer.add(Statement::new(LabelV1::Caution, "the figures cover only the runs that finished"));
     }
     answer.basis = failure_rate_disclaimer(path);
     answer
+}
+
+/// Adds the problems of the estate. Shards store them as sentences, so they are shown as written.
+fn add_caveats(answer: &mut Answer, caveats: &[String]) {
+    answer.add_all(caveats.iter().map(|caveat| Statement::verbatim(LabelV1::Note, caveat)));
 }
 
 fn failure_rate_disclaimer(path: &str) -> String {

@@ -8,8 +8,9 @@ use serde::Serialize;
 use super::connections::ConnectionsV1;
 use super::estate_display_name;
 use super::findings::FindingGroupsV1;
-use crate::answer::{Answer, Headline, Statement};
+use crate::answer::{Answer, Headline, Priority, Statement, chains, hop};
 use crate::json::parts::{LabelV1, ToneV1};
+use crate::text::phrases::quote_argument;
 
 /// The report of an estate without a cluster: its connections and its findings.
 #[derive(Serialize, JsonSchema)]
@@ -34,13 +35,22 @@ impl ServiceCallsReportV1 {
 
     /// Returns the worst connection path as an answer, with its reason and its first fix.
     pub(super) fn to_answer(&self) -> Answer {
-        let Some(worst) = self.connections.paths.first() else {
+        let Some(worst) = &self.connections.worst_chain else {
             let headline = Headline::new(ToneV1::Neutral, "RESULT");
             return Answer::new(headline.saying("the file describes no cluster and no authentication path"));
         };
-        let mut answer = Answer::new(Headline::new(ToneV1::Neutral, "CALLS").quoting(&worst.title));
-        answer.add_all(worst.reason.iter().map(|reason| Statement::verbatim(LabelV1::Cause, reason)));
-        answer.add_all(worst.fixes.first().map(|fix| Statement::verbatim(LabelV1::ToDo, &fix.change)));
+        let tone = hop::statements::verdict(worst).tone.max(ToneV1::Neutral);
+        let mut answer = Answer::new(Headline::new(tone, "CALLS").saying(chains::describe_result(worst)));
+        answer.add_all(chains::cause_statements(worst));
+        if let Some(fix) = worst.clauses.fixes.first() {
+            answer.add(Statement::new(LabelV1::Fix, &fix.change).simulated());
+            let arguments = format!("hop {}", quote_argument(&self.path));
+            answer.suggest(
+                Priority::Fix,
+                "get the commands, restarts and side effects of the fix",
+                arguments,
+            );
+        }
         self.connections.unknown.iter().for_each(|fact| answer.lacks(fact));
         answer
     }

@@ -11,7 +11,8 @@ use schemars::JsonSchema;
 use serde::Serialize;
 
 use super::paths::ConnectionPathV1;
-use crate::answer::{chains, hops};
+use crate::answer::chains;
+use crate::answer::hop::package_stores::package_store_access_answer;
 use crate::json::answer::TableV1;
 use crate::json::chains::ChainV1;
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
@@ -38,6 +39,8 @@ pub(super) struct ConnectionsV1 {
     pub(super) unknown: Vec<String>,
     /// The assumed default values that decide whether a connection works.
     assumed: Vec<String>,
+    #[serde(skip)]
+    pub(super) worst_chain: Option<ChainV1>,
 }
 
 impl ConnectionsV1 {
@@ -48,7 +51,10 @@ impl ConnectionsV1 {
         connections.paths.sort_by_key(ConnectionPathV1::sort_key);
         connections.more_paths =
             connections.paths.split_off(connections.paths.len().min(MAX_LISTED_CONNECTION_PATHS)).len();
-        connections.assumed.truncate(MAX_LISTED_ASSUMPTIONS);
+        if connections.assumed.len() > MAX_LISTED_ASSUMPTIONS {
+            let more = connections.assumed.split_off(MAX_LISTED_ASSUMPTIONS - 1).len();
+            connections.assumed.push(format!("{more} more"));
+        }
         connections
     }
 
@@ -72,7 +78,9 @@ impl ConnectionsV1 {
         });
         let all: Vec<ChainV1> =
             answers.iter().flatten().map(|answer| chains::result::from_answer(estate, answer)).collect();
-        self.paths.extend(chains::rank_worst_first(&all).into_iter().map(ConnectionPathV1::from_call_chain));
+        let ranked = chains::rank_worst_first(&all);
+        self.worst_chain = ranked.first().copied().cloned();
+        self.paths.extend(ranked.into_iter().map(ConnectionPathV1::from_call_chain));
         let assumed: BTreeSet<&String> = all.iter().flat_map(|chain| &chain.assumed).collect();
         self.assumed.extend(assumed.into_iter().cloned());
     }
@@ -93,7 +101,7 @@ impl ConnectionsV1 {
         });
         let Some(rows) = rows.filter(|rows| !rows.is_empty()) else { return };
         let result = HopsV1::of(&estate, KdcMode::Windows, &rows);
-        let answer = hops::package_store_access_answer(path, &estate, &result).finish();
+        let answer = package_store_access_answer(path, &estate, &result, None).finish();
         self.stores = answer.table;
         self.unknown.extend(answer.unknown);
         self.assumed.extend(answer.assumed);

@@ -5,7 +5,8 @@ use callboard_sim::clients::RequestVerdict;
 use schemars::JsonSchema;
 use serde::Serialize;
 
-use crate::answer::{chains, hops};
+use crate::answer::chains;
+use crate::answer::hop::package_stores::{describe_denial, is_access_allowed};
 use crate::json::chains::{ChainFixV1, ChainHopV1, ChainV1};
 use crate::json::hops::PackageStoreRequestV1;
 use crate::reference::citations;
@@ -96,9 +97,7 @@ impl ConnectionPathV1 {
             to: HopEndpointV1 { name: hop.to.clone(), note: format!("on {}", hop.to_computer) },
         };
         let fix = |fix: &ChainFixV1| {
-            let warning = fix.weakens_security.then(|| "This weakens security.".to_owned());
-            let effects: Vec<String> =
-                warning.into_iter().chain(fix.cautions.iter().chain(&fix.afterwards).cloned()).collect();
+            let effects: Vec<String> = fix.cautions.iter().chain(&fix.afterwards).cloned().collect();
             ConnectionFixV1 {
                 change: fix.change.clone(),
                 effect: effects.join(" "),
@@ -123,26 +122,18 @@ impl ConnectionPathV1 {
     /// Builds the diagram of a client's connection to an SSIS package store. It shows the first assignment of
     /// roles to owner nodes in which the connection fails, or else the one that the estate states.
     pub(super) fn from_package_store_access(placements: &[PackageStoreRequestV1]) -> ConnectionPathV1 {
-        let hop = placements.iter().find(|hop| !hops::is_access_allowed(hop)).unwrap_or(&placements[0]);
-        let (client, store) = (format!("client {}", display_host(&hop.client)), &hop.target);
-        let (outcome, title) = match (hops::is_access_allowed(hop), hops::is_access_allowed(&placements[0])) {
-            (true, _) => (HopOutcome::Works, format!("{client} can manage packages in {store}")),
-            _ if hop.outcome == RequestVerdict::Unknown => (
-                HopOutcome::Unknown,
-                format!("It is unknown whether {client} can manage packages in {store}"),
-            ),
-            (_, true) => (
-                HopOutcome::Refused,
-                format!(
-                    "{client} can manage packages in {store} today, but not with {} ({})",
-                    hop.placement,
-                    hops::denial_reason(hop)
-                ),
-            ),
-            _ => (
-                HopOutcome::Refused,
-                format!("{client} can't manage packages in {store} ({})", hops::denial_reason(hop)),
-            ),
+        let hop = placements.iter().find(|hop| !is_access_allowed(hop)).unwrap_or(&placements[0]);
+        let client = format!("client {}", display_host(&hop.client));
+        let outcome = match hop.outcome {
+            _ if is_access_allowed(hop) => HopOutcome::Works,
+            RequestVerdict::Unknown => HopOutcome::Unknown,
+            _ => HopOutcome::Refused,
+        };
+        let store = &hop.target;
+        let title = if outcome == HopOutcome::Works {
+            format!("{client} can manage packages in {store}")
+        } else {
+            describe_denial(&client, hop, is_access_allowed(&placements[0]))
         };
         let service = hop.steps.first().filter(|step| step.step == "dcom-permission");
         let reaches_service = service.is_some_and(|step| step.allowed);
@@ -172,7 +163,7 @@ impl ConnectionPathV1 {
         let fails = outcome != HopOutcome::Works;
         ConnectionPathV1 {
             outcome,
-            after_failover: outcome != HopOutcome::Works && hops::is_access_allowed(&placements[0]),
+            after_failover: outcome != HopOutcome::Works && is_access_allowed(&placements[0]),
             title: to_sentence(&title),
             start: HopEndpointV1 { name: hop.client.clone(), note: format!("on {}", hop.computer) },
             hops: vec![first, second],

@@ -1,130 +1,60 @@
-//! Lists the causes of a message on one chain: those that the simulation gives, and the rows of the table.
+//! Words the causes of a message on one chain: those that the simulation gives, and the rows of the table.
 
-use std::cmp::Reverse;
-
-use callboard_sim::call_chain::{
-    ChainAnswer, ChainFault, ErrorTrace, FailureCause, Odds, ReportedError, TracedCause,
-};
-use callboard_sim::model::call::{CalledService, short_host_name};
+use callboard_sim::call_chain::{ChainAnswer, Odds, ReportedError};
+use callboard_sim::model::call::short_host_name;
 use callboard_sim::model::fact::{ChainFact, FactOwner};
-use callboard_sim::model::service_type::TicketDecryptionAccount;
 use callboard_validator::document::keys::Key;
 
 use super::cmdlets::{account_cmdlet, sql_address};
 use super::facts::describe_assumed_account;
-use super::fixes::fix_to_json;
+use super::fixes::describe_fix;
 use super::wording::{CallChainDescriber, format_account, truncate_identifier};
-use crate::answer::restyle;
-use crate::json::chains::{ChainErrorV1, ErrorCauseV1};
-use crate::reference::symptoms::{CAUSES, Cause, Place, Situation};
+use crate::analysis::chains::causes::{Evidence, RankedCause, common_rows};
+use crate::json::chains::ErrorCauseV1;
+use crate::reference::symptoms::{Cause, Place, Situation};
+use crate::text::phrases::to_sentence;
 use crate::text::powershell::string_literal_for_console as literal;
 
-pub(super) fn describe_error(
-    error: &ReportedError,
-    answer: &ChainAnswer,
-    trace: &ErrorTrace,
-) -> ChainErrorV1 {
+pub(super) fn describe_ranked_cause(answer: &ChainAnswer, ranked: &RankedCause<'_>) -> ErrorCauseV1 {
     let chain = CallChainDescriber::of(answer);
-    let mut found = trace.simulated_at.map_or_else(Vec::new, |hop| chain.list_simulated_causes(hop));
-    // If the message stays whatever the estate leaves out, its stated facts are the cause.
-    let is_certain = trace.simulated_at.is_some()
-        && trace.best_outcome == answer.outcome
-        && found.iter().all(|cause| cause.is_stated);
-    if !is_certain {
-        found.extend(list_rows(error, answer, trace));
-        found.extend(trace.causes.iter().map(|cause| chain.describe_traced_cause(answer, cause)));
-    }
-    found.sort_by_key(|cause| Reverse(cause.odds));
-    let mut causes: Vec<ErrorCauseV1> = Vec::new();
-    for cause in found {
-        if causes.iter().all(|known| known.text != cause.text) {
-            causes.push(cause);
+    match &ranked.evidence {
+        Evidence::Simulated { cause, owner, fact, is_stated, service_without_account } => {
+            let mut text = chain.describe_cause(cause).text;
+            if let Some(service) = service_without_account {
+                text += &format!(
+                    "; you gave no service account, so callboard assumes that {}",
+                    describe_assumed_account(service)
+                );
+            }
+            ErrorCauseV1 { is_stated: *is_stated, ..chain.cause_from_fact(owner, *fact, ranked, text) }
         }
-    }
-    let is_other_failure = trace.simulated_at.is_none() && trace.best_outcome.stopped_at_hop.is_some();
-    let others = answer.outcome.failure_causes.iter().map(|cause| chain.describe_cause(cause));
-    ChainErrorV1 {
-        hops: trace.hops.iter().map(|hop| hop + 1).collect(),
-        simulated: trace.simulated_at.is_some(),
-        causes,
-        other_faults: if is_other_failure { others.collect() } else { Vec::new() },
+        Evidence::OtherValue { variant, earlier_ntlm_hop, fix } => {
+            let tried = CallChainDescriber { call_route: &variant.route, outcome: &variant.outcome, ..chain };
+            let mut text = tried.describe_fact(&variant.owner, variant.fact).otherwise;
+            if let Some(hop) = earlier_ntlm_hop {
+                text += &format!("; hop {} then uses NTLM", hop + 1);
+            }
+            let mut cause = chain.cause_from_fact(&variant.owner, variant.fact, ranked, text);
+            cause.message.clone_from(&variant.outcome.error_message);
+            if let Some((_, fix)) = fix.map(|fix| describe_fix(answer, fix)) {
+                cause.cure = Some(fix.change);
+                cause.cautions = fix.cautions.iter().map(|caution| to_sentence(caution)).collect();
+                cause.caution_clauses = fix.cautions;
+            }
+            cause
+        }
+        Evidence::Row { row, call } => describe_row(row, ranked.odds, call),
     }
 }
 
 impl CallChainDescriber<'_> {
-    /// Lists the faults for which the chain gives the message as it is.
-    fn list_simulated_causes(self, hop: usize) -> Vec<ErrorCauseV1> {
-        let faults = match &self.outcome.hops[hop].ntlm_reason {
-            Some(reason) if self.outcome.stopped_at_hop != Some(hop) && !self.drops_user() => {
-                vec![FailureCause { hop_index: hop, fault: ChainFault::NoKerberos(reason.clone()) }]
-            }
-            _ => self.outcome.failure_causes.clone(),
-        };
-        let describe = |cause: &FailureCause| {
-            let (owner, fact) = self.fact_behind(cause)?;
-            let mut text = restyle(&self.describe_cause(cause));
-            if let Some(service) = self.assumed_user_of(&owner) {
-                text += &format!("; assumed: {}", describe_assumed_account(service));
-            }
-            Some(ErrorCauseV1 {
-                is_stated: !self.rests_on_default(cause),
-                ..self.cause_from_fact(&owner, fact, hop, text)
-            })
-        };
-        faults.iter().filter_map(describe).collect()
-    }
-
-    /// Returns the service that has this account only by default. If that guess is wrong, so is the check.
-    fn assumed_user_of(&self, owner: &FactOwner) -> Option<&CalledService> {
-        let FactOwner::Account(account) = owner else { return None };
-        let has_account = |hop| {
-            let to = self.call_route.endpoint(hop, self.role_placement);
-            to.service.service_type.properties().ticket_decryption_account
-                != TicketDecryptionAccount::Computer
-                && to.network_account().is_some_and(|own| own.eq_ignore_ascii_case(account))
-        };
-        let mut services = self.call_route.legs.iter().map(|leg| &leg.service).enumerate();
-        services
-            .find(|(hop, service)| service.identity_is_assumed && has_account(*hop))
-            .map(|(_, service)| service)
-    }
-
-    fn drops_user(self) -> bool {
-        self.outcome.failure_causes.iter().any(|cause| cause.fault == ChainFault::ServiceDoesNotImpersonate)
-    }
-
-    fn describe_traced_cause(
+    fn cause_from_fact(
         self,
-        answer: &ChainAnswer,
-        TracedCause { variant, hop, fix }: &TracedCause,
+        owner: &FactOwner,
+        fact: ChainFact,
+        ranked: &RankedCause<'_>,
+        text: String,
     ) -> ErrorCauseV1 {
-        let tried = CallChainDescriber { call_route: &variant.route, outcome: &variant.outcome, ..self };
-        let mut text = tried.describe_fact(&variant.owner, variant.fact).otherwise;
-        let uses_ntlm_earlier = |cause: &&FailureCause| {
-            cause.hop_index < *hop && matches!(cause.fault, ChainFault::NoKerberos(_))
-        };
-        if let Some(earlier) = variant.outcome.failure_causes.iter().find(uses_ntlm_earlier) {
-            text += &format!("; hop {} then uses NTLM", earlier.hop_index + 1);
-        }
-        // The value that was tried for these is made up, and a fix would name it.
-        let is_made_up = matches!(
-            variant.fact,
-            ChainFact::Host | ChainFact::CnameOf | ChainFact::Port | ChainFact::Instance
-        );
-        let cure = match fix {
-            Some(fix) if !is_made_up => Some(fix_to_json(answer, fix)),
-            _ => None,
-        };
-        ErrorCauseV1 {
-            odds: variant.odds,
-            message: variant.outcome.error_message.clone(),
-            cure: cure.as_ref().map(|fix| restyle(&fix.change)),
-            cautions: cure.map(|fix| fix.cautions).unwrap_or_default(),
-            ..self.cause_from_fact(&variant.owner, variant.fact, *hop, text)
-        }
-    }
-
-    fn cause_from_fact(self, owner: &FactOwner, fact: ChainFact, hop: usize, text: String) -> ErrorCauseV1 {
         let check = self.describe_fact(owner, fact).check;
         let (table, name, number) = self.locate_table(owner);
         ErrorCauseV1 {
@@ -132,32 +62,18 @@ impl CallChainDescriber<'_> {
             table: Some(table),
             name,
             number,
-            hop: hop + 1,
+            hop: ranked.hop + 1,
             text,
             command: check.command,
             run_on: check.run_on,
             message: self.outcome.error_message.clone(),
             cure: None,
             cautions: Vec::new(),
+            caution_clauses: Vec::new(),
             is_stated: false,
-            odds: Odds::Expected,
+            odds: ranked.odds,
         }
     }
-}
-
-fn list_rows(error: &ReportedError, answer: &ChainAnswer, trace: &ErrorTrace) -> Vec<ErrorCauseV1> {
-    let route = &answer.route;
-    let mut causes = Vec::new();
-    let is_reached = |hop: &usize| {
-        *hop == trace.hops[0] || trace.best_outcome.stopped_at_hop.is_none_or(|stop| *hop <= stop)
-    };
-    for hop in trace.hops.iter().copied().filter(is_reached) {
-        let to = route.endpoint(hop, &answer.role_placement);
-        let call = Situation { error, route, hop, outcome: &trace.best_outcome.hops[hop], to };
-        let rows = CAUSES.iter().filter(|row| (row.applies)(&call));
-        causes.extend(rows.filter_map(|row| Some(describe_row(row, row.odds(error.symptom)?, &call))));
-    }
-    causes
 }
 
 fn describe_row(row: &Cause, odds: Odds, call: &Situation<'_>) -> ErrorCauseV1 {
@@ -182,6 +98,7 @@ fn describe_row(row: &Cause, odds: Odds, call: &Situation<'_>) -> ErrorCauseV1 {
         message: None,
         cure: Some(fill(row.cure, &in_text)),
         cautions: Vec::new(),
+        caution_clauses: Vec::new(),
         is_stated: false,
         odds,
     }
@@ -200,14 +117,11 @@ pub(crate) fn common_causes(error: &ReportedError) -> Vec<String> {
         }
         .to_owned()
     };
-    let mut rows: Vec<&Cause> =
-        CAUSES.iter().filter(|row| row.odds(error.symptom) >= Some(Odds::Common)).collect();
-    rows.sort_by_key(|row| (!row.only.is_empty(), Reverse(row.odds(error.symptom))));
     let describe = |row: &Cause| match row.only {
         "" => fill(row.text, &general),
         only => format!("{only}: {}", fill(row.text, &general)),
     };
-    rows.into_iter().map(describe).collect()
+    common_rows(error.symptom).into_iter().map(describe).collect()
 }
 
 /// Replaces each `{placeholder}` in one pass, so that a name which looks like one stays as it is.

@@ -141,8 +141,8 @@ impl Subject<'_> {
             Fact::AccountControl => self.account_flags(&who),
             Fact::Spns => self.spns(&who),
             Fact::AllowedToDelegateTo => row(
-                format!("{who} has no list for constrained delegation"),
-                format!("{who} has a list for constrained delegation that does not fit this call"),
+                format!("{who} has no constrained delegation list"),
+                format!("{who} has a constrained delegation list that does not cover this call"),
                 self.read_attribute("msDS-AllowedToDelegateTo"),
             ),
             Fact::AllowedToAct => row(
@@ -181,7 +181,7 @@ impl Subject<'_> {
                 self.on_caller("whoami"),
             ),
             Fact::Computer => row(
-                format!("{client} works on a computer of its own"),
+                format!("{client} connects from a separate computer"),
                 format!("{client} works on the server itself"),
                 self.on_caller("hostname"),
             ),
@@ -227,7 +227,7 @@ impl Subject<'_> {
                 if *self.to.identity == ProcessIdentity::LocalService {
                     format!("{service} runs as LocalService, which is anonymous on the network")
                 } else {
-                    format!("{service} runs under another account than the one that was set up for it")
+                    format!("{service} runs under a different account from the one that was set up for it")
                 },
                 self.read_service_account(),
             ),
@@ -235,7 +235,7 @@ impl Subject<'_> {
             Fact::Port => row(
                 self.assumed_port(&service),
                 format!(
-                    "{service} listens on another port than the one in the SPN, as after a change of a dynamic port"
+                    "{service} listens on a different port from the one in the SPN, as after a change of a dynamic port"
                 ),
                 self.read_port(),
             ),
@@ -297,9 +297,9 @@ impl Subject<'_> {
             ),
             Fact::AutomaticLogon => row(
                 format!(
-                    "the browser logs on to {host} by itself, which needs the site in the zone Local intranet or in AuthServerAllowlist"
+                    "the browser logs on to {host} by itself, which needs the site in the Local intranet zone or in AuthServerAllowlist"
                 ),
-                format!("{host} is not in the zone Local intranet; then a password that is typed in works"),
+                format!("{host} is not in the Local intranet zone; then a password that is typed in works"),
                 self.read_zone(),
             ),
             Fact::ExecuteAs => row(
@@ -469,6 +469,6 @@ pub(super) fn describe_assumed_account(service: &CalledService) -> String {
         ProcessIdentity::DomainAccount { name: account, .. } => {
             format!("{name} runs as {}, which has its SPN", truncate_identifier(account))
         }
-        _ => format!("{name} runs as the computer"),
+        _ => format!("{name} runs as the computer account"),
     }
 }

@@ -2,70 +2,111 @@
 //! restarts that they need.
 
 use callboard_sim::call_chain::{
-    AccountChange, CallChainFix, CallChange, CallRoute, ChainAnswer, FixApproach, FixHazard, RouteChange,
-    ServiceEndpoint, simulate_chain,
+    AccountChange, CallChainFix, CallChange, CallRoute, ChainAnswer, ChainVerdict, FixApproach, FixHazard,
+    RouteChange, ServiceEndpoint,
 };
-use callboard_sim::delegation::mode::KdcMode;
-use callboard_sim::model::call::{Authentication, Caller, ProcessIdentity, short_host_name};
+use callboard_sim::model::call::{Authentication, short_host_name};
 use callboard_sim::model::fact::ChainFact;
-use callboard_sim::model::service_type::ServiceType;
 use callboard_sim::second_hop::placement::RolePlacement;
 
-use super::wording::{CallChainDescriber, format_account, format_chain_path, is_computer_account};
-use crate::json::chains::{ChainFixV1, FixStepV1, edits};
+use super::program_steps::LocalCommand;
+use super::refresh::{describe_refresh, with_inline_commands};
+use super::wording::{CallChainDescriber, format_account, format_chain_path, truncate_identifier};
+use crate::analysis::chains::refresh::refreshes_after;
+use crate::analysis::chains::{is_computer_account, without_repeats};
+use crate::json::chains::{ChainFixV1, FixClauses, FixStepV1, edits};
 use crate::json::parts::{CommandV1, StepV1};
-use crate::text::phrases::{display_host, join_list, quoted_name};
+use crate::text::phrases::{capitalize, display_host, join_list, quoted_name, to_sentence};
+use crate::text::powershell::escape_comment;
 
-/// The start of each caution about a fix that is marked as weakening security.
-pub(super) const WEAKENS_SECURITY: &str = "This weakens security";
-
-pub(super) fn fix_to_json(answer: &ChainAnswer, fix: &CallChainFix) -> ChainFixV1 {
+/// Words a fix as clauses, and draws its entry in JSON from them.
+pub(super) fn describe_fix(answer: &ChainAnswer, fix: &CallChainFix) -> (ChainFixV1, FixClauses) {
     let target = CallChainWithFix { call_route: &fix.fixed_route, role_placement: &answer.role_placement };
-    let steps = describe_steps(target, fix);
+    let changes = describe_steps(target, fix);
+    let refreshes: Vec<StepV1> =
+        refreshes_after(fix, &answer.role_placement).iter().map(describe_refresh).collect();
+    let mut cautions = Vec::from_iter(target.describe_remoting_conflict(&fix.changes));
+    cautions.extend(describe_risks(fix));
+    cautions
+        .extend(without_repeats(&fix.hazards).into_iter().map(|hazard| describe_hazard(answer, fix, hazard)));
+    let clauses = FixClauses {
+        steps: changes.iter().flat_map(Step::to_numbered_steps).chain(refreshes.clone()).collect(),
+        change: Vec::from_iter(changes.iter().map(|step| step.clause.as_str())).join("; "),
+        result: describe_result(fix),
+        cautions,
+        who: without_repeats(changes.iter().map(|step| step.who.clone())),
+    };
+    let steps: Vec<FixStepV1> = changes.iter().map(Step::to_json).collect();
     let commands: Vec<&str> = steps.iter().flat_map(|step| &step.commands).map(String::as_str).collect();
-    let who = without_repeats(steps.iter().map(|step| step.who.clone()));
-    let mut refreshes = target.list_restarts_and_purges(&fix.changes);
-    for repair in fix.repairs.iter().filter(|repair| repair.is_for_chain) {
-        let other = CallChainWithFix { call_route: &repair.route, role_placement: &repair.role_placement };
-        refreshes.extend(other.list_restarts_and_purges(&repair.changes));
-    }
-    let is_in_directory =
-        |change: &RouteChange| matches!(change, RouteChange::Account(..) | RouteChange::Trust(..));
-    if fix.changes.iter().any(is_in_directory) {
-        refreshes.push(renew_tickets(&fix.fixed_route.client));
-    }
-    let refreshes = without_repeats(refreshes);
-    let hazards = without_repeats(fix.hazards.iter().map(|hazard| describe_hazard(answer, fix, hazard)));
-    let clauses = join_list(refreshes.iter().map(Refresh::to_clause), "and");
-    ChainFixV1 {
-        change: steps.iter().map(|step| step.change.as_str()).collect::<Vec<_>>().join(" "),
+    let afterwards = Vec::from_iter(refreshes.iter().map(with_inline_commands)).join("; ");
+    let json = ChainFixV1 {
+        change: Vec::from_iter(steps.iter().map(|step| step.change.as_str())).join(" "),
         powershell: (!commands.is_empty()).then(|| commands.join("\n")),
         verdict: fix.outcome_after_fix.verdict.name(),
         arrives_as: fix.outcome_after_fix.account_at_last_service().map(str::to_owned),
         weakens_security: fix.approach.weakens_security(),
-        cautions: target
-            .describe_remoting_conflict(&fix.changes)
-            .into_iter()
-            .chain(describe_risks(fix))
-            .chain(hazards)
-            .collect(),
-        afterwards: (!refreshes.is_empty()).then(|| format!("Then {clauses}.")),
-        refresh_steps: refreshes.iter().map(Refresh::to_step).collect(),
+        cautions: clauses.cautions.iter().map(|caution| to_sentence(caution)).collect(),
+        afterwards: (!refreshes.is_empty()).then(|| format!("Then {afterwards}.")),
+        refresh_steps: refreshes,
         breaks: fix.newly_broken_chains.clone(),
         edits: edits::estate_edits(fix),
-        who,
+        who: clauses.who.clone(),
         steps,
-    }
+    };
+    (json, clauses)
 }
 
-fn without_repeats<T: PartialEq>(items: impl IntoIterator<Item = T>) -> Vec<T> {
-    let mut distinct = Vec::new();
-    for item in items {
-        if !distinct.contains(&item) {
-            distinct.push(item);
+fn describe_result(fix: &CallChainFix) -> String {
+    let outcome = &fix.outcome_after_fix;
+    let account = if outcome.verdict == ChainVerdict::AsStoredLogin {
+        "the stored login".to_owned()
+    } else {
+        truncate_identifier(outcome.account_at_last_service().unwrap_or_default())
+    };
+    format!("{} connects as {account}", display_host(&fix.fixed_route.client.name))
+}
+
+/// One change of a fix.
+struct Step<'a> {
+    phase: Phase,
+    clause: String,
+    /// The commands that run on any computer with the Active Directory module.
+    commands: Vec<String>,
+    local_commands: Vec<LocalCommand<'a>>,
+    who: String,
+}
+
+impl<'a> Step<'a> {
+    fn new(chain: CallChainWithFix<'a>, changes: &[RouteChange]) -> Step<'a> {
+        let FixStepV1 { change: clause, commands, who } = chain.describe_step(changes);
+        Step {
+            phase: phase(&changes[0]),
+            clause,
+            commands,
+            local_commands: chain.local_commands(&changes[0]),
+            who,
         }
     }
-    distinct
+
+    fn to_numbered_steps(&self) -> Vec<StepV1> {
+        let mut steps = vec![StepV1::new(&self.clause, self.commands.iter().map(CommandV1::on_server))];
+        for LocalCommand { lead, computer, command } in &self.local_commands {
+            steps.push(StepV1::new(
+                format!("{lead} {}, run", display_host(computer)),
+                [CommandV1::on_server(command)],
+            ));
+        }
+        steps
+    }
+
+    fn to_json(&self) -> FixStepV1 {
+        let mut commands = self.commands.clone();
+        for LocalCommand { lead, computer, command } in &self.local_commands {
+            commands
+                .extend([format!("# {} {}:", capitalize(lead), escape_comment(computer)), command.clone()]);
+        }
+        FixStepV1 { change: to_sentence(&self.clause), commands, who: self.who.clone() }
+    }
 }
 
 fn describe_hazard(answer: &ChainAnswer, fix: &CallChainFix, hazard: &FixHazard) -> String {
@@ -73,12 +114,12 @@ fn describe_hazard(answer: &ChainAnswer, fix: &CallChainFix, hazard: &FixHazard)
     match hazard {
         FixHazard::RemovesOnGuess(owner, fact) => {
             format!(
-                "Confirm first that {}.",
+                "confirm first that {}",
                 CallChainDescriber::of(answer).describe_fact(owner, *fact).assumed
             )
         }
         FixHazard::TakesSpn { account, host } => format!(
-            "Confirm first that no other service on {} runs as {}: it would lose its SPN, and refuse all Kerberos logons.",
+            "confirm first that no other service on {} runs as {}: its Kerberos logons would fail",
             display_host(host),
             shown(account)
         ),
@@ -92,27 +133,27 @@ fn describe_hazard(answer: &ChainAnswer, fix: &CallChainFix, hazard: &FixHazard)
                 _ => format!("that {service} uses the key of {}", shown(account)),
             };
             format!(
-                "Confirm first {claim}. An SPN on the wrong account stops logons that work with NTLM today."
+                "confirm first {claim}; an SPN on the wrong account stops logons that work with NTLM today"
             )
         }
         FixHazard::ChangesWhoArrives(service) => format!(
-            "Confirm first that each user can be passed on to {} and may log on there, or calls that work today fail.",
+            "confirm first that each user can be delegated to {} and may log on there, or calls that work today fail",
             quoted_name(service)
         ),
         FixHazard::EndsUnconstrained(account) => {
-            format!("Confirm first that {} delegates to no server outside this file.", shown(account))
+            format!("confirm first that {} delegates to no server outside this file", shown(account))
         }
         FixHazard::NarrowsResourceBased(account) => format!(
-            "With a list, the resource-based delegation of {} stops for users who come without Kerberos.",
+            "with a delegation list, the resource-based delegation of {} stops for users who connect without Kerberos",
             shown(account)
         ),
     }
 }
 
 /// Describes the steps of a fix and of its repairs, in an order in which they work.
-fn describe_steps(target: CallChainWithFix<'_>, fix: &CallChainFix) -> Vec<FixStepV1> {
+fn describe_steps<'a>(target: CallChainWithFix<'a>, fix: &'a CallChainFix) -> Vec<Step<'a>> {
     let own = fix.changes.chunk_by(belong_to_same_step);
-    let mut steps: Vec<_> = own.map(|changes| (phase(&changes[0]), target.describe_step(changes))).collect();
+    let mut steps: Vec<_> = own.map(|changes| Step::new(target, changes)).collect();
     for repair in &fix.repairs {
         let other = CallChainWithFix { call_route: &repair.route, role_placement: &repair.role_placement };
         let kept = match repair.is_for_chain {
@@ -120,17 +161,17 @@ fn describe_steps(target: CallChainWithFix<'_>, fix: &CallChainFix) -> Vec<FixSt
             false => "PowerShell remoting".to_owned(),
         };
         for changes in repair.changes.chunk_by(belong_to_same_step) {
-            let mut step = other.describe_step(changes);
-            step.change += &if repair.works_today {
-                format!(" That keeps {kept} working.")
+            let mut step = Step::new(other, changes);
+            step.clause += &if repair.works_today {
+                format!("; that keeps {kept} working")
             } else {
-                format!(" That is for {kept}.")
+                format!("; that is for {kept}")
             };
-            steps.push((phase(&changes[0]), step));
+            steps.push(step);
         }
     }
-    steps.sort_by_key(|(phase, _)| *phase);
-    steps.into_iter().map(|(_, step)| step).collect()
+    steps.sort_by_key(|step| step.phase);
+    steps
 }
 
 /// The moment of a step within a fix.
@@ -154,48 +195,6 @@ fn phase(change: &RouteChange) -> Phase {
         RouteChange::Call(_, CallChange::IncludePortInSpn) => Phase::Connect,
         _ => Phase::Prepare,
     }
-}
-
-/// Something that makes a change of accounts or services count.
-#[derive(PartialEq)]
-pub(super) enum Refresh {
-    Run {
-        commands: &'static [&'static str],
-        on: String,
-    },
-    Restart(String),
-    /// A service that is not restarted remembers a refused ticket for a while.
-    Wait(String),
-}
-
-impl Refresh {
-    pub(super) fn to_clause(&self) -> String {
-        match self {
-            Refresh::Run { commands, on } => format!("run {} on {on}", commands.join(" and ")),
-            Refresh::Restart(part) => format!("restart {part}"),
-            Refresh::Wait(computer) => format!("wait 15 minutes, until {computer} has forgotten the refusal"),
-        }
-    }
-
-    fn to_step(&self) -> StepV1 {
-        match self {
-            Refresh::Run { commands, on } => StepV1::new(
-                format!("renew the tickets on {on}"),
-                commands.iter().copied().map(CommandV1::on_server),
-            ),
-            Refresh::Restart(_) | Refresh::Wait(_) => StepV1::new(self.to_clause(), []),
-        }
-    }
-}
-
-/// Says how a client gets new tickets, with the commands of its system.
-pub(super) fn renew_tickets(client: &Caller) -> Refresh {
-    let commands: &[&str] = match (client.runs_linux(), client.credentials.asks_forwardable) {
-        (false, _) => &["klist purge"],
-        (true, true) => &["kdestroy", "kinit -f"],
-        (true, false) => &["kdestroy", "kinit"],
-    };
-    Refresh::Run { commands, on: display_host(&client.computer) }
 }
 
 /// Returns true if two changes make the same kind of SPN change to one account, so that all spellings of an
@@ -238,25 +237,25 @@ fn describe_risks(fix: &CallChainFix) -> Vec<String> {
         matches!(change, RouteChange::Account(_, AccountChange::AcceptDelegationFrom(_)))
     };
     let risk = if fix.changes.iter().any(is_transition) {
-        Some("With any protocol, that account can act as any user there, without a logon.")
+        Some(
+            "with protocol transition, that account can impersonate any user there, even one who never logged on",
+        )
     } else if fix
         .changes
         .iter()
         .chain(fix.repairs.iter().flat_map(|repair| &repair.changes))
         .any(is_resource_based)
     {
-        Some(
-            "The account that delegates can then act as any user, without a logon, at every service of the target's account.",
-        )
+        Some("the delegating account can then impersonate any user to every service of the target account")
     } else {
         (weakness.is_none() && fix.outcome_after_fix.uses_forwarded_tgt()).then_some(
-            "The chain then relies on the unconstrained delegation that is already set. A list is safer.",
+            "the chain then relies on the unconstrained delegation that is already set; constrained delegation is safer",
         )
     };
     let broken = fix.newly_broken_chains.iter().map(format_chain_path);
     let breaks =
-        (!fix.newly_broken_chains.is_empty()).then(|| format!("This breaks {}.", join_list(broken, "and")));
-    let weakness = weakness.map(|reason| format!("{WEAKENS_SECURITY}: {reason}."));
+        (!fix.newly_broken_chains.is_empty()).then(|| format!("this breaks {}", join_list(broken, "and")));
+    let weakness = weakness.map(|reason| format!("this weakens security: {reason}"));
     weakness.into_iter().chain(risk.map(str::to_owned)).chain(breaks).collect()
 }
 
@@ -282,123 +281,13 @@ impl<'a> CallChainWithFix<'a> {
             })
         })?;
         Some(format!(
-            "PowerShell remoting to {} then needs -IncludePortInSPN, and its sites under other accounts refuse Kerberos. A host name of its own for {} avoids that.",
+            "PowerShell remoting to {} then needs -IncludePortInSPN, and its sites under other accounts refuse Kerberos; a host name of its own for {} avoids that",
             display_host(short_host_name(taken.computer)),
             quoted_name(&taken.service.name)
         ))
     }
 
-    /// Describes the restarts and ticket purges that a fix needs, because tickets and refusals are cached
-    /// (`chains:C-08`).
-    fn list_restarts_and_purges(self, changes: &[RouteChange]) -> Vec<Refresh> {
-        let outcome = simulate_chain(self.call_route, self.role_placement, KdcMode::Windows);
-        let mut actions = Vec::new();
-        for (hop, leg) in self.call_route.legs.iter().enumerate() {
-            let endpoint = self.hop_endpoint(hop);
-            let host = display_host(short_host_name(endpoint.computer));
-            let calls_on = hop + 1 < self.call_route.legs.len();
-            let has_new_rights =
-                |account: &str| calls_on && changes.iter().any(|change| changes_rights_of(change, account));
-            let computer = endpoint.computer_account();
-            let is_purged = has_new_rights(&computer) && is_computer_account(self.call_route, &computer);
-            if is_purged {
-                let commands: &[&str] = if may_run_as_network_service(endpoint) {
-                    &["klist purge -li 0x3e7", "klist purge -li 0x3e4"]
-                } else {
-                    &["klist purge -li 0x3e7"]
-                };
-                actions.push(Refresh::Run { commands, on: host.clone() });
-            }
-            let is_reconfigured = changes.iter().any(|change| match change {
-                RouteChange::Service(name, _) => *name == leg.service.name,
-                RouteChange::Account(name, AccountChange::ResetPassword) => {
-                    endpoint.decrypting_account().as_ref() == Some(name)
-                }
-                _ => false,
-            });
-            let delegates = calls_on && outcome.hops[hop + 1].delegation_mechanism.is_some();
-            if is_reconfigured
-                || delegates && endpoint.network_account().is_some_and(|own| has_new_rights(&own))
-            {
-                actions.push(Refresh::Restart(describe_restart(endpoint)));
-            } else if calls_on
-                && !is_purged
-                && changes.iter().any(|change| self.changes_ticket_for(change, hop + 1))
-            {
-                actions.push(Refresh::Wait(host));
-            }
-        }
-        actions
-    }
-
-    /// Whether a change can alter the answer that the domain controller gives to the caller of a hop.
-    fn changes_ticket_for(self, change: &RouteChange, hop: usize) -> bool {
-        let to = self.hop_endpoint(hop);
-        match change {
-            RouteChange::Account(_, AccountChange::AddSpn(spn) | AccountChange::RemoveSpn(spn)) => to
-                .requested_spn(&self.call_route.legs[hop].call)
-                .is_some_and(|asked| asked.eq_ignore_ascii_case(spn)),
-            RouteChange::Account(name, _) => {
-                to.decrypting_account().as_ref() == Some(name) && !changes_rights_of(change, name)
-            }
-            RouteChange::Trust(..) => true,
-            RouteChange::Service(..) | RouteChange::Call(..) | RouteChange::Client(..) => false,
-        }
-    }
-
     pub(super) fn hop_endpoint(self, hop: usize) -> ServiceEndpoint<'a> {
         self.call_route.endpoint(hop, self.role_placement)
-    }
-}
-
-/// Whether a service may keep its tickets in the logon session of NETWORK SERVICE, and not in that of the system.
-fn may_run_as_network_service(endpoint: ServiceEndpoint<'_>) -> bool {
-    let is_stated = match endpoint.identity {
-        ProcessIdentity::ComputerAccount { local_name: Some(name) } => {
-            name.to_lowercase().contains("network")
-        }
-        ProcessIdentity::ComputerAccount { local_name: None } => !endpoint.service.identity_is_assumed,
-        _ => false,
-    };
-    is_stated || endpoint.service.service_type == ServiceType::WinRm
-}
-
-/// Whether a change alters what an account may do in the name of a user.
-fn changes_rights_of(change: &RouteChange, account: &str) -> bool {
-    use AccountChange::*;
-
-    match change {
-        RouteChange::Account(_, AcceptDelegationFrom(name))
-        | RouteChange::Account(
-            name,
-            AllowDelegationTo(_)
-            | AllowProtocolTransition
-            | TrustForDelegation
-            | DisableUnconstrainedDelegation
-            | JoinAuthorizationAccessGroup
-            | JoinAuthorizationAccessGroupOf(_),
-        ) => name.eq_ignore_ascii_case(account),
-        _ => false,
-    }
-}
-
-/// Names what is restarted, and what that interrupts.
-fn describe_restart(endpoint: ServiceEndpoint<'_>) -> String {
-    let service = quoted_name(&endpoint.service.name);
-    let outage = if endpoint.type_info().has_sql_logins {
-        "its databases are offline meanwhile"
-    } else {
-        "its users are interrupted"
-    };
-    if endpoint.service.is_listener {
-        format!(
-            "SQL Server on each replica of {service} while it is a secondary (the failover interrupts its users)"
-        )
-    } else if endpoint.service.role.is_some() {
-        format!("{service} by taking its resource offline and online in the cluster ({outage})")
-    } else if let Some(part) = endpoint.type_info().part_to_restart {
-        format!("{part} of {service} ({outage})")
-    } else {
-        format!("the service {service} ({outage})")
     }
 }

@@ -2,17 +2,25 @@
 //! made on.
 
 use callboard_sim::call_chain::{
-    CallChange, ClientChange, PROPOSED_FARM_ACCOUNT, ServiceChange, ServiceEndpoint,
+    CallChange, ClientChange, PROPOSED_FARM_ACCOUNT, RouteChange, ServiceChange, ServiceEndpoint,
 };
 use callboard_sim::delegation::forwarded_tgt::TgtForwarding;
 use callboard_sim::model::call::{Authentication, CallAccount, ProcessIdentity};
 use callboard_sim::model::service_type::ServiceType;
 
 use super::fixes::CallChainWithFix;
-use super::wording::{display_caller, format_account, truncate_identifier};
+use super::wording::{display_caller, display_server, format_account, truncate_identifier};
 use crate::json::chains::{FixStepV1, edits};
 use crate::text::phrases::{display_host, quoted_name};
-use crate::text::powershell::{escape_comment, string_literal_for_console as literal};
+use crate::text::powershell::string_literal_for_console as literal;
+
+/// A command that must run on a certain computer.
+pub(super) struct LocalCommand<'a> {
+    /// The words before the computer's name, such as "as administrator on".
+    pub(super) lead: &'static str,
+    pub(super) computer: &'a str,
+    pub(super) command: String,
+}
 
 impl<'a> CallChainWithFix<'a> {
     pub(super) fn describe_service_change(
@@ -21,38 +29,39 @@ impl<'a> CallChainWithFix<'a> {
         change: &ServiceChange,
     ) -> FixStepV1 {
         let service = quoted_name(&endpoint.service.name);
-        let sentence = match change {
+        let clause = match change {
             ServiceChange::AcceptNegotiate if endpoint.service.service_type == ServiceType::ReportServer => {
                 format!(
-                    "Let {service} accept Kerberos: add <RSWindowsNegotiate/> first in rsreportserver.config."
+                    "configure {service} to accept Kerberos: add <RSWindowsNegotiate/> first in rsreportserver.config"
                 )
             }
             ServiceChange::AcceptNegotiate => {
-                format!("Let {service} accept Kerberos: enable Negotiate before NTLM.")
+                format!("configure {service} to accept Kerberos: enable Negotiate before NTLM")
             }
             ServiceChange::UseAppPoolCredentials
                 if endpoint.service.service_type == ServiceType::AspNetCore =>
             {
                 format!(
-                    "If IIS hosts {service}, set useAppPoolCredentials to True (IIS Manager, Configuration Editor, windowsAuthentication). HTTP.sys alone has no such setting; for Kestrel, state `use-kernel-mode = false`."
+                    "if IIS hosts {service}, set useAppPoolCredentials to True (IIS Manager, Configuration Editor, windowsAuthentication); HTTP.sys alone has no such setting; for Kestrel, state `use-kernel-mode = false`"
                 )
             }
             ServiceChange::UseAppPoolCredentials => format!(
-                "Set useAppPoolCredentials to True for {service} (IIS Manager, Configuration Editor, windowsAuthentication)."
+                "set useAppPoolCredentials to True for {service} (IIS Manager, Configuration Editor, windowsAuthentication)"
             ),
             ServiceChange::RunAs(ProcessIdentity::DomainAccount { name, .. })
                 if endpoint.service.role.is_none() =>
             {
                 let is_new = name.ends_with(PROPOSED_FARM_ACCOUNT) && !self.call_route.lists_account(name);
                 let which = if is_new { "a new account that you create for" } else { "the one account of" };
-                format!("Run {service} as {}, {which} the whole farm.", format_account(self.call_route, name))
+                format!("run {service} as {}, {which} the whole farm", format_account(self.call_route, name))
             }
             ServiceChange::RunAs(ProcessIdentity::DomainAccount { name, .. }) => {
-                format!("Run {service} as {} on every node.", format_account(self.call_route, name))
+                format!("run {service} as {}", format_account(self.call_route, name))
             }
-            ServiceChange::RunAs(_) => format!("Run {service} as NETWORK SERVICE or a virtual account."),
+            ServiceChange::RunAs(_) => format!("run {service} as NETWORK SERVICE or a virtual account"),
         };
-        FixStepV1 { change: sentence, commands: Vec::new(), who: administrator_of(&service) }
+        let change = format!("on {}, {clause}", servers_of(endpoint));
+        FixStepV1 { change, commands: Vec::new(), who: administrator_of(&service) }
     }
 
     pub(super) fn describe_call_change(self, hop: usize, change: &CallChange) -> FixStepV1 {
@@ -61,55 +70,47 @@ impl<'a> CallChainWithFix<'a> {
             (quoted_name(&to.service.name), to.called_host(&self.call_route.legs[hop].call));
         let (computer, is_linux) =
             (self.calling_computer(hop), hop == 0 && self.call_route.client.runs_linux());
-        let caller =
-            if hop == 0 { format!("whoever sets up the program of {from}") } else { administrator_of(&from) };
-        let (sentence, commands, who) = match change {
+        let caller = if hop == 0 {
+            format!("whoever configures the client program of {from}")
+        } else {
+            administrator_of(&from)
+        };
+        let (clause, who) = match change {
             CallChange::UseHost(new) => (
-                format!("Let {from} call {service} as {} (an A record in DNS).", truncate_identifier(new)),
-                vec![],
+                format!(
+                    "configure {from} to call {service} as {} (an A record in DNS)",
+                    truncate_identifier(new)
+                ),
                 caller,
             ),
             CallChange::UseDnsARecord => {
-                let flush = if is_linux {
-                    String::new()
-                } else {
-                    format!(" Run ipconfig /flushdns on {}.", display_host(computer))
-                };
                 let alias = truncate_identifier(&host);
-                let sentence = format!(
-                    "Replace the CNAME {alias} with an A record in DNS, so that {from} asks for the SPN of that name.{flush}"
+                let clause = format!(
+                    "replace the CNAME {alias} with an A record in DNS, so that {from} asks for the SPN of that name"
                 );
-                (sentence, vec![], "an administrator of DNS".to_owned())
+                (clause, "an administrator of DNS".to_owned())
             }
             CallChange::IncludePortInSpn => {
-                let commands = [
-                    format!("# To connect from {}:", escape_comment(computer)),
-                    format!(
-                        "Enter-PSSession -ComputerName {} -SessionOption (New-PSSessionOption -IncludePortInSPN)",
-                        literal(&host)
-                    ),
-                ];
-                let commands = commands.into_iter().filter(|_| !is_linux).collect();
-                (format!("Let {from} include the port in the SPN of {service}."), commands, caller)
+                (format!("configure {from} to include the port in the SPN of {service}"), caller)
             }
             CallChange::SetAuthentication(Authentication::CredSsp) => {
-                return self.describe_credssp(hop, &host, is_linux);
+                return self.describe_credssp(hop, is_linux);
             }
             CallChange::SetAuthentication(_) => {
-                (format!("Let {from} use Negotiate for {service}."), vec![], caller)
+                (format!("configure {from} to use Negotiate for {service}"), caller)
             }
             CallChange::AllowAutomaticLogon => {
                 let site = truncate_identifier(&host);
                 let zone =
-                    if is_linux { "" } else { "the zone Local intranet or, if that policy is set, to " };
-                let sentence = format!(
-                    "Add {site} to {zone}AuthServerAllowlist of Edge and Chrome; in Firefox, to network.negotiate-auth.trusted-uris."
+                    if is_linux { "" } else { "the Local intranet zone or, if that policy is set, to " };
+                let clause = format!(
+                    "add {site} to {zone}AuthServerAllowlist of Edge and Chrome; in Firefox, to network.negotiate-auth.trusted-uris"
                 );
-                (sentence, vec![], format!("whoever sets the browser policy of {}", display_host(computer)))
+                (clause, format!("whoever sets the browser policy of {}", display_host(computer)))
             }
             CallChange::AvoidExecuteAs => {
-                let sentence = "Start the package under a Windows login without EXECUTE AS. In a job, use an SSIS step, not a T-SQL step.";
-                (sentence.to_owned(), vec![], administrator_of(&service))
+                let clause = "start the package under a Windows login without EXECUTE AS; in a job, use an SSIS step, not a T-SQL step";
+                (clause.to_owned(), administrator_of(&service))
             }
             CallChange::ConnectAsAccount(account) => {
                 let who = if *account == CallAccount::OriginalCaller {
@@ -117,32 +118,34 @@ impl<'a> CallChainWithFix<'a> {
                 } else {
                     format!("{caller}, with {}", administrator_of(&service))
                 };
-                (self.describe_new_identity(hop, account), vec![], who)
+                (self.describe_new_identity(hop, account), who)
             }
         };
-        FixStepV1 { change: sentence, commands, who }
+        let change = match change {
+            // These are made elsewhere, or on both sides, and say so themselves.
+            CallChange::UseDnsARecord | CallChange::ConnectAsAccount(CallAccount::SqlLogin(_)) => clause,
+            _ => format!("on {}, {clause}", self.calling_servers(hop)),
+        };
+        FixStepV1 { change, commands: Vec::new(), who }
     }
 
-    fn describe_credssp(self, hop: usize, host: &str, is_linux: bool) -> FixStepV1 {
+    fn describe_credssp(self, hop: usize, is_linux: bool) -> FixStepV1 {
         let (from, to) = (display_caller(self.call_route, hop), self.hop_endpoint(hop));
-        let on = |computer: &str| format!("# As administrator on {}:", escape_comment(computer));
-        let mut commands = vec![on(to.computer), "Enable-WSManCredSSP -Role Server -Force".to_owned()];
         let mut who = administrator_of(&display_host(to.computer));
         if !is_linux {
-            let computer = self.calling_computer(hop);
-            commands.extend([
-                on(computer),
-                format!("Enable-WSManCredSSP -Role Client -DelegateComputer {} -Force", literal(host)),
-            ]);
-            who += &format!(" and of {}", display_host(computer));
+            who += &format!(" and of {}", display_host(self.calling_computer(hop)));
         }
         let how = if is_linux {
             "in Ansible, ansible_winrm_transport: credssp"
         } else {
             "-Authentication Credssp, and -Credential"
         };
-        let change = format!("Let {from} connect to {} with CredSSP ({how}).", quoted_name(&to.service.name));
-        FixStepV1 { change, commands, who }
+        let change = format!(
+            "on {}, configure {from} to connect to {} with CredSSP ({how})",
+            self.calling_servers(hop),
+            quoted_name(&to.service.name)
+        );
+        FixStepV1 { change, commands: Vec::new(), who }
     }
 
     fn describe_new_identity(self, hop: usize, account: &CallAccount) -> String {
@@ -151,39 +154,48 @@ impl<'a> CallChainWithFix<'a> {
         let caller = hop.checked_sub(1).map(|before| self.hop_endpoint(before).service.service_type);
         match (account, caller) {
             (CallAccount::OriginalCaller, None) => {
-                format!("Let {from} connect to {service} with Windows authentication.")
+                format!("configure {from} to connect to {service} with Windows authentication")
             }
             (CallAccount::OriginalCaller, Some(ServiceType::AspNetCore)) => format!(
-                "Let {from} impersonate its caller when it calls {service}: wrap the call in WindowsIdentity.RunImpersonated."
+                "configure {from} to impersonate its caller when it calls {service}: wrap the call in WindowsIdentity.RunImpersonated"
             ),
             (CallAccount::OriginalCaller, _) => {
-                format!("Let {from} impersonate its caller when it calls {service}.")
+                format!("configure {from} to impersonate its caller when it calls {service}")
             }
             (CallAccount::OwnServiceAccount, _) => {
-                format!("Let {from} call {service} with its own account, and give that account access.")
+                format!(
+                    "configure {from} to call {service} with its own account, and give that account access"
+                )
             }
             (CallAccount::SqlLogin(_), Some(ServiceType::SsisCatalog)) => {
                 format!(
-                    "Create a SQL login on {service}, and store it in the connection manager of the package."
+                    "on {}, create a SQL login for {service}; on {}, store it in the package's connection manager",
+                    servers_of(self.hop_endpoint(hop)),
+                    self.calling_servers(hop)
                 )
             }
             (CallAccount::SqlLogin(_), _) => {
-                format!("Create a SQL login on {service}, and let {from} use it.")
+                format!(
+                    "on {}, create a SQL login for {service}; on {}, configure {from} to use it",
+                    servers_of(self.hop_endpoint(hop)),
+                    self.calling_servers(hop)
+                )
             }
             (CallAccount::WindowsLogin(proxy), Some(ServiceType::SsisCatalog)) => {
                 let (trusts, computer) = (&self.call_route.trusts, self.calling_computer(hop));
                 let domain =
                     trusts.account_of(proxy, computer).and_then(|name| trusts.domain_of_account(&name));
                 format!(
-                    "Run the package from the SSIS step of an Agent job on {}, with a proxy{} that has access to {service}. The user only starts the job.",
-                    display_host(computer),
+                    "run the package from the SSIS step of an Agent job, with a proxy{} that has access to {service}; the user only starts the job",
                     domain
                         .map(|name| format!(" of the domain {}", truncate_identifier(name)))
                         .unwrap_or_default()
                 )
             }
             (CallAccount::WindowsLogin(_), None) => {
-                format!("Let {from} log on to {service} with an account of a domain that its server trusts.")
+                format!(
+                    "configure {from} to log on to {service} with an account of a domain that its server trusts"
+                )
             }
             (CallAccount::WindowsLogin(_), _) => {
                 let become_user =
@@ -193,7 +205,7 @@ impl<'a> CallChainWithFix<'a> {
                 } else {
                     "in PowerShell, -Credential"
                 };
-                format!("Give {from} the credentials of an account that has access to {service} ({how}).")
+                format!("give {from} the credentials of an account that has access to {service} ({how})")
             }
         }
     }
@@ -214,28 +226,68 @@ impl<'a> CallChainWithFix<'a> {
             }
             _ => "use a client library that can",
         };
-        let sentence = match change {
+        let clause = match change {
             ClientChange::RequestForwardableTickets => {
-                format!("Let {client} ask for a forwardable ticket (kinit -f).")
+                format!("configure {client} to ask for a forwardable ticket (kinit -f)")
             }
             ClientChange::SetTgtForwarding(TgtForwarding::Never) => {
-                format!("Turn off the delegation switch of {client}, so that the TGT stays on the client.")
+                format!("turn off the delegation switch of {client}, so that the TGT stays on the client")
             }
             ClientChange::SetTgtForwarding(TgtForwarding::IfTrusted) if is_linux => format!(
-                "Let {client} send the TGT ({switch}), only to trusted servers (enforce_ok_as_delegate = true in krb5.conf)."
+                "configure {client} to send the TGT ({switch}), only to trusted servers (enforce_ok_as_delegate = true in krb5.conf)"
             ),
-            ClientChange::SetTgtForwarding(_) => format!("Let {client} send the TGT ({switch})."),
+            ClientChange::SetTgtForwarding(_) => format!("configure {client} to send the TGT ({switch})"),
             ClientChange::AllowImpersonationLevel(level) => {
                 format!(
-                    "Set the impersonation level of {client} to {}.",
+                    "set the impersonation level of {client} to {}",
                     edits::impersonation_level_name(*level)
                 )
             }
         };
         FixStepV1 {
-            change: sentence,
+            change: format!("on {}, {clause}", self.calling_servers(0)),
             commands: Vec::new(),
-            who: format!("whoever sets up the program of {client}"),
+            who: format!("whoever configures the client program of {client}"),
+        }
+    }
+
+    /// Lists the commands of a change that run at the two ends of a call.
+    pub(super) fn local_commands(self, change: &RouteChange) -> Vec<LocalCommand<'a>> {
+        let RouteChange::Call(position, change) = change else { return Vec::new() };
+        let hop = self.call_route.legs.iter().position(|leg| leg.call.index_in_file == *position);
+        let hop = hop.expect("a fix changes its own chain");
+        let to = self.hop_endpoint(hop);
+        let host = literal(&to.called_host(&self.call_route.legs[hop].call));
+        let is_windows = hop > 0 || !self.call_route.client.runs_linux();
+        let on_caller = |lead, command| {
+            is_windows.then(|| LocalCommand { lead, computer: self.calling_computer(hop), command })
+        };
+        match change {
+            CallChange::IncludePortInSpn => {
+                let option = "-SessionOption (New-PSSessionOption -IncludePortInSPN)";
+                Vec::from_iter(on_caller(
+                    "to connect from",
+                    format!("Enter-PSSession -ComputerName {host} {option}"),
+                ))
+            }
+            CallChange::SetAuthentication(Authentication::CredSsp) => {
+                let lead = "as administrator on";
+                let command = "Enable-WSManCredSSP -Role Server -Force".to_owned();
+                let mut commands = vec![LocalCommand { lead, computer: to.computer, command }];
+                commands.extend(on_caller(
+                    lead,
+                    format!("Enable-WSManCredSSP -Role Client -DelegateComputer {host} -Force"),
+                ));
+                commands
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    fn calling_servers(self, hop: usize) -> String {
+        match hop.checked_sub(1) {
+            Some(before) => servers_of(self.hop_endpoint(before)),
+            None => display_server(self.calling_computer(0)),
         }
     }
 
@@ -243,6 +295,18 @@ impl<'a> CallChainWithFix<'a> {
         hop.checked_sub(1).map_or(self.call_route.client_computer(self.role_placement), |before| {
             self.hop_endpoint(before).computer
         })
+    }
+}
+
+/// Names the servers on which a service must be configured.
+fn servers_of(endpoint: ServiceEndpoint<'_>) -> String {
+    let server = display_server(endpoint.computer);
+    if endpoint.service.is_listener {
+        format!("{server} and every other replica")
+    } else if endpoint.service.role.is_some() {
+        format!("{server} and every other node")
+    } else {
+        server
     }
 }
 

@@ -11,11 +11,17 @@ use callboard_sim::verdict::CallChainBreak;
 use callboard_validator::document::keys::Key;
 use callboard_validator::written;
 
-use super::error::describe_error;
-use super::fixes::fix_to_json;
+use super::error::describe_ranked_cause;
+use super::fixes::describe_fix;
 use super::wording::CallChainDescriber;
-use crate::json::chains::{BrokenChainV1, ChainBaselineV1, ChainHopV1, ChainQuestionV1, ChainV1};
+use crate::analysis::chains::causes::{other_faults, rank_causes};
+use crate::analysis::chains::without_repeats;
+use crate::json::chains::{
+    BrokenChainV1, ChainBaselineV1, ChainClauses, ChainErrorV1, ChainHopV1, ChainQuestionV1, ChainV1,
+};
 use crate::json::hops::protocol_exchange_to_json;
+use crate::json::parts::StepV1;
+use crate::text::phrases::{capitalize, to_sentence};
 
 pub(crate) fn from_break(estate: &Estate, broken: &CallChainBreak) -> BrokenChainV1 {
     BrokenChainV1 {
@@ -36,21 +42,39 @@ pub(crate) fn from_regression(estate: &Estate, change: &ChainRegression) -> Chai
 
 /// Converts the result of a chain of calls to JSON, with a message taken as a fact.
 pub(crate) fn with_error(estate: &Estate, answer: &ChainAnswer, reported: &ReportedError) -> ChainV1 {
-    let simulated = from_answer(estate, answer);
-    let Some(trace) = &answer.error_trace else { return simulated };
-    let error = describe_error(reported, answer, trace);
-    if trace.outcome == answer.outcome {
-        return ChainV1 { error: Some(error), ..simulated };
+    let mut chain = from_answer(estate, answer);
+    let Some(trace) = &answer.error_trace else { return chain };
+    let wording = CallChainDescriber::of(answer);
+    let others: Vec<StepV1> =
+        other_faults(answer, trace).iter().map(|cause| wording.describe_cause(cause)).collect();
+    let error = ChainErrorV1 {
+        hops: trace.hops.iter().map(|hop| hop + 1).collect(),
+        simulated: trace.simulated_at.is_some(),
+        causes: rank_causes(reported, answer, trace)
+            .iter()
+            .map(|cause| describe_ranked_cause(answer, cause))
+            .collect(),
+        other_faults: others.iter().map(cause_to_sentence).collect(),
+    };
+    if trace.outcome != answer.outcome {
+        let as_stated = chain;
+        chain = from_outcome(estate, CallChainDescriber { outcome: &trace.outcome, ..wording });
+        chain.causes = error.causes.iter().map(|cause| cause.text.clone()).collect();
+        chain.after_failover = as_stated.after_failover;
+        if error.simulated {
+            chain.kerberos_fix = as_stated.kerberos_fix;
+            chain.clauses.kerberos_fix = as_stated.clauses.kerberos_fix;
+        }
     }
-    ChainV1 {
-        causes: error.causes.iter().map(|cause| cause.text.clone()).collect(),
-        kerberos_fix: if error.simulated { simulated.kerberos_fix } else { None },
-        after_failover: simulated.after_failover,
-        error: Some(error),
-        ..from_outcome(
-            estate,
-            CallChainDescriber { outcome: &trace.outcome, ..CallChainDescriber::of(answer) },
-        )
+    chain.clauses.other_faults = others;
+    chain.error = Some(error);
+    chain
+}
+
+fn cause_to_sentence(cause: &StepV1) -> String {
+    match cause.commands.first() {
+        Some(command) => format!("{}: {}", capitalize(&cause.text), command.text),
+        None => to_sentence(&cause.text),
     }
 }
 
@@ -77,7 +101,7 @@ fn ask_for_fact(answer: &ChainAnswer) -> Option<ChainQuestionV1> {
     };
     let hop = answer.outcome.failure_causes.iter().find(needs_port)?.hop_index;
     let text = format!(
-        "the port of {}, which a list for constrained delegation needs; it must not be dynamic",
+        "the port of {}, which constrained delegation requires; it must not be dynamic",
         wording.display_callee(hop)
     );
     Some(question(&FactOwner::Service(answer.route.legs[hop].service.name.clone()), ChainFact::Port, text))
@@ -98,25 +122,39 @@ pub(crate) fn from_answer(estate: &Estate, answer: &ChainAnswer) -> ChainV1 {
         .as_ref()
         .map(|all| all.iter().map(|one| wording.describe_default(one)).collect());
     let mut assumed: Vec<String> = defaults.iter().flatten().map(|default| default.assumed.clone()).collect();
-    for text in other_assumptions(answer).map(|assumption| wording.describe_assumption(assumption)) {
-        if !assumed.iter().any(|known| known.starts_with(&text)) {
-            assumed.push(text);
-        }
-    }
+    let others = without_repeats(other_assumptions(answer).filter(|one| !is_deciding_default(answer, one)));
+    assumed.extend(others.into_iter().map(|one| wording.describe_assumption(one)));
+    let mut chain = from_outcome(estate, wording);
+    (chain.fixes, chain.clauses.fixes) =
+        answer.fixes.iter().flatten().map(|fix| describe_fix(answer, fix)).unzip();
+    (chain.kerberos_fix, chain.clauses.kerberos_fix) =
+        answer.kerberos_fix.as_ref().map(|fix| describe_fix(answer, fix)).unzip();
     let doubtful = answer.deciding_defaults.iter().flatten().filter(|one| one.is_doubtful);
     ChainV1 {
         assumed,
         defaults,
         doubtful_defaults: doubtful.map(|one| wording.describe_default_without_key(one)).collect(),
-        suspects: wording.list_suspects(),
+        suspects: wording.simulated().suspects().iter().map(|one| wording.describe_suspect(one)).collect(),
         after_failover: !answer.is_placement_from_estate,
-        fixes: answer.fixes.iter().flatten().map(|fix| fix_to_json(answer, fix)).collect(),
         fixes_omitted: answer.fixes.is_none(),
         before,
-        kerberos_fix: answer.kerberos_fix.as_ref().map(|fix| fix_to_json(answer, fix)),
         question: ask_for_fact(answer),
-        ..from_outcome(estate, wording)
+        ..chain
     }
+}
+
+/// Whether an assumption of the recommended fix is already listed among the deciding defaults.
+fn is_deciding_default(answer: &ChainAnswer, assumption: &ChainAssumption) -> bool {
+    let (owner, fact) = match assumption {
+        ChainAssumption::IisKernelModeAuth(service) => {
+            (FactOwner::Service(service.clone()), ChainFact::AppPoolCredentials)
+        }
+        ChainAssumption::AccountHasServiceSpns { account, .. } => {
+            (FactOwner::Account(account.clone()), ChainFact::Spns)
+        }
+        _ => return false,
+    };
+    answer.deciding_defaults.iter().flatten().any(|one| one.owner == owner && one.fact == fact)
 }
 
 /// Iterates over the assumptions that are no deciding defaults: those that no key states, and those of the
@@ -180,6 +218,11 @@ fn from_outcome(estate: &Estate, wording: CallChainDescriber<'_>) -> ChainV1 {
         rules: hop.rule_ids.clone(),
         steps: hop.auth_steps.iter().map(protocol_exchange_to_json).collect(),
     };
+    let clauses = ChainClauses {
+        summary: wording.summarize_outcome(),
+        causes: outcome.failure_causes.iter().map(|cause| wording.describe_cause(cause)).collect(),
+        ..ChainClauses::default()
+    };
     ChainV1 {
         path: route.client_and_service_names().map(str::to_owned).collect(),
         placement: (!placement.0.is_empty()).then(|| owners.collect()),
@@ -187,8 +230,10 @@ fn from_outcome(estate: &Estate, wording: CallChainDescriber<'_>) -> ChainV1 {
         verdict: outcome.verdict.name(),
         failing_hop: outcome.failing_hop().map(|index| index + 1),
         cause_hop: outcome.first_hop_to_repair().map(|index| index + 1),
-        summary: wording.summarize_outcome(),
-        causes: outcome.failure_causes.iter().map(|cause| wording.describe_cause(cause)).collect(),
+        // It begins with a name, which keeps its letter case.
+        summary: format!("{}.", clauses.summary),
+        causes: clauses.causes.iter().map(cause_to_sentence).collect(),
+        clauses,
         hops: outcome.hops.iter().enumerate().map(hop).collect(),
         message: outcome.error_message.clone(),
         fixes: Vec::new(),

@@ -1,4 +1,4 @@
-//! Describes each change to the directory that fixes a chain of calls: as a sentence, as PowerShell commands, and by
+//! Describes each change to the directory that fixes a chain of calls: as a clause, as PowerShell commands, and by
 //! who may make it.
 
 use callboard_sim::call_chain::{AccountChange, RouteChange, TrustChange};
@@ -27,9 +27,13 @@ impl CallChainWithFix<'_> {
                     RouteChange::Account(_, change) => change.spn(),
                     _ => None,
                 });
-                let (sentence, commands) =
+                let (clause, commands) =
                     self.describe_account_change(name, change, &spns.collect::<Vec<_>>());
-                FixStepV1 { change: sentence, commands, who: self.who_may_change(name, change) }
+                FixStepV1 {
+                    change: format!("in AD, {clause}"),
+                    commands,
+                    who: self.who_may_change(name, change),
+                }
             }
             RouteChange::Service(name, change) => {
                 let hop = self.call_route.legs.iter().position(|leg| leg.service.name == *name);
@@ -66,20 +70,20 @@ impl CallChainWithFix<'_> {
         };
         let control = |setting: &str| [format!("Set-ADAccountControl -Identity {identity} {setting}")];
         match change {
-            AccountChange::AddSpn(_) => step(format!("Register {names} for {who}."), setspn("-S")),
-            AccountChange::RemoveSpn(_) => step(format!("Remove {names} from {who}."), setspn("-D")),
+            AccountChange::AddSpn(_) => step(format!("register {names} for {who}"), setspn("-S")),
+            AccountChange::RemoveSpn(_) => step(format!("remove {names} from {who}"), setspn("-D")),
             AccountChange::AllowDelegationTo(_) => step(
-                format!("Allow {who} to delegate to {names} (constrained delegation)."),
+                format!("allow {who} to delegate to {names} (constrained delegation)"),
                 spns.iter().map(|spn| format!("{set} -Add @{{ 'msDS-AllowedToDelegateTo' = {} }}", literal(spn))),
             ),
             AccountChange::RemoveDelegationTo(_) => step(
-                format!("Remove {names} from the list of {who}, where it has no effect."),
+                format!("remove {names} from the delegation list of {who}, where it has no effect"),
                 spns.iter().map(|spn| format!("{set} -Remove @{{ 'msDS-AllowedToDelegateTo' = {} }}", literal(spn))),
             ),
             AccountChange::AllowToAuthenticate(user) => {
                 let grant = literal(&format!("{}:CA;Allowed to Authenticate", account_argument(route, user)));
                 step(
-                    format!("Grant {} the right \"Allowed to authenticate\" on {who}.", format_account(route, user)),
+                    format!("grant {} the right \"Allowed to authenticate\" on {who}", format_account(route, user)),
                     [format!("{} /G {grant}", dsacls(route, name))],
                 )
             }
@@ -95,45 +99,45 @@ impl CallChainWithFix<'_> {
                     format!("$allowed = @(({get} -Properties {RBCD_PROPERTY}).{RBCD_PROPERTY})"),
                     format!("{set} -{RBCD_PROPERTY} ($allowed + {front})"),
                 ];
-                step(format!("Let {who} accept delegation from {from} (resource-based)."), commands)
+                step(format!("let {who} accept delegation from {from} (resource-based)"), commands)
             }
             AccountChange::AllowProtocolTransition => step(
-                format!("Allow {who} to use any protocol (protocol transition)."),
+                format!("allow {who} to use any protocol (protocol transition)"),
                 control("-TrustedToAuthForDelegation $true"),
             ),
             AccountChange::TrustForDelegation => {
-                step(format!("Trust {who} for unconstrained delegation."), control("-TrustedForDelegation $true"))
+                step(format!("trust {who} for unconstrained delegation"), control("-TrustedForDelegation $true"))
             }
             AccountChange::DisableUnconstrainedDelegation => step(
-                format!("Turn off unconstrained delegation for {who}. Every other server that it delegates to then needs an entry on its list."),
+                format!("turn off unconstrained delegation for {who}; every other server that it delegates to then needs an entry on its list"),
                 control("-TrustedForDelegation $false"),
             ),
             AccountChange::JoinAuthorizationAccessGroup => step(
-                format!("Add {who} to {AUTHORIZATION_ACCESS_GROUP}."),
+                format!("add {who} to {AUTHORIZATION_ACCESS_GROUP}"),
                 [format!("Add-ADGroupMember -Identity '{AUTHORIZATION_ACCESS_GROUP_SID}' -Members {identity}")],
             ),
             AccountChange::JoinAuthorizationAccessGroupOf(user) => step(
-                format!("Add {who} to {AUTHORIZATION_ACCESS_GROUP} of {}, the user's domain.", domain_of(route, user)),
+                format!("add {who} to {AUTHORIZATION_ACCESS_GROUP} of {}, the user's domain", domain_of(route, user)),
                 [format!("Add-ADGroupMember -Identity '{AUTHORIZATION_ACCESS_GROUP_SID}' -Members ({get}){}", server_option(route, user))],
             ),
             AccountChange::ClearSensitiveFlag => step(
-                format!("Clear \"Account is sensitive and cannot be delegated\" for {who}."),
+                format!("clear \"Account is sensitive and cannot be delegated\" for {who}"),
                 control("-AccountNotDelegated $false"),
             ),
             AccountChange::LeaveProtectedUsers => step(
-                format!("Remove {who} from Protected Users."),
+                format!("remove {who} from Protected Users"),
                 [format!("Remove-ADGroupMember -Identity 'Protected Users' -Members {identity} -Confirm:$false")],
             ),
-            AccountChange::Enable => step(format!("Enable {who}."), [format!("Enable-ADAccount -Identity {identity}")]),
+            AccountChange::Enable => step(format!("enable {who}"), [format!("Enable-ADAccount -Identity {identity}")]),
             AccountChange::ResetPassword => step(
-                format!("Set the password of {who} again, which creates its AES keys. Its services need the password too."),
+                format!("reset the password of {who} to create its AES keys, and update it in its services"),
                 // A computer must change its password itself, or it loses its trust relationship.
                 (!name.ends_with('$')).then(|| {
                     format!("Set-ADAccountPassword -Identity {identity} -Reset -NewPassword (Read-Host -AsSecureString -Prompt 'Password')")
                 }),
             ),
             AccountChange::SetEncryptionTypes(types) => step(
-                format!("Let {who} use {}.", if types.has(Cipher::Rc4) { "RC4 as well as AES" } else { "AES" }),
+                format!("let {who} use {}", if types.has(Cipher::Rc4) { "RC4 as well as AES" } else { "AES" }),
                 [format!("{set} -Replace @{{ 'msDS-SupportedEncryptionTypes' = {} }}", types.bits())],
             ),
         }
@@ -160,11 +164,11 @@ impl CallChainWithFix<'_> {
                 format!("a domain administrator of {}", domain_of(self.call_route, user))
             }
             _ if self.call_route.directory.account(name).is_some_and(Account::is_domain_controller) => admin,
-            AddSpn(_) | RemoveSpn(_) => format!("{admin}, or whoever may write the SPNs of the account"),
-            AllowToAuthenticate(_) => format!("whoever may change the permissions of {account}"),
-            ResetPassword => format!("whoever may reset the password of {account}"),
+            AddSpn(_) | RemoveSpn(_) => format!("{admin}, or anyone who can write the account's SPNs"),
+            AllowToAuthenticate(_) => format!("anyone who can change the permissions of {account}"),
+            ResetPassword => format!("anyone who can reset the password of {account}"),
             AcceptDelegationFrom(_) | ClearSensitiveFlag | Enable | SetEncryptionTypes(_) => {
-                format!("whoever may change {account}, who need not be a domain administrator")
+                format!("anyone with write access to {account}")
             }
         }
     }
@@ -186,18 +190,18 @@ fn describe_trust_change(direction: &TrustDirection, change: &TrustChange) -> Fi
             } else {
                 "have a two-way forest trust"
             };
-            let sentence = format!(
-                "Check that {users} and {servers} {trust}, which this fix assumes, and state it in the estate."
+            let clause = format!(
+                "check that {users} and {servers} {trust}, which this fix assumes, and add that to the file"
             );
             (
-                step(sentence, [format!("Get-ADTrust -Filter * -Server {trusting}")]),
+                step(clause, [format!("Get-ADTrust -Filter * -Server {trusting}")]),
                 "any user, for the check".to_owned(),
             )
         }
         TrustChange::CreateForestTrust => (
             step(
                 format!(
-                    "Create a two-way forest trust between the forests of {users} and {servers}, in place of any external trust (Active Directory Domains and Trusts)."
+                    "create a two-way forest trust between the forests of {users} and {servers}, in place of any external trust (Active Directory Domains and Trusts)"
                 ),
                 [],
             ),
@@ -206,7 +210,7 @@ fn describe_trust_change(direction: &TrustDirection, change: &TrustChange) -> Fi
         TrustChange::MakeTwoWay => (
             step(
                 format!(
-                    "Make the trust between {users} and {servers} two-way (Active Directory Domains and Trusts)."
+                    "make the trust between {users} and {servers} two-way (Active Directory Domains and Trusts)"
                 ),
                 [],
             ),
@@ -214,7 +218,7 @@ fn describe_trust_change(direction: &TrustDirection, change: &TrustChange) -> Fi
         ),
         TrustChange::EnableTgtDelegation => (
             step(
-                format!("Enable TGT delegation from {users} to {servers}."),
+                format!("enable TGT delegation from {users} to {servers}"),
                 [format!(
                     "netdom trust {trusted} {} /EnableTGTDelegation:Yes",
                     literal(&format!("/domain:{}", direction.trusting))
@@ -225,7 +229,7 @@ fn describe_trust_change(direction: &TrustDirection, change: &TrustChange) -> Fi
         TrustChange::RouteSuffix(suffix) => (
             step(
                 format!(
-                    "Add {} as a UPN suffix in {servers}. Then enable its routing in {users} (Active Directory Domains and Trusts, Name Suffix Routing).",
+                    "add {} as a UPN suffix in {servers}; then enable its routing in {users} (Active Directory Domains and Trusts, Name Suffix Routing)",
                     truncate_identifier(suffix)
                 ),
                 [format!(

@@ -1,16 +1,16 @@
-//! Describes the result and the assumptions of a chain of calls in sentences, and formats the names in them.
+//! Describes the result and the assumptions of a chain of calls in clauses, and formats the names in them.
 
 use callboard_sim::call_chain::{
     CallChainOutcome, CallRoute, ChainAnswer, ChainAssumption, ChainFault, ChainVerdict, FailureCause,
     OTHER_ACCOUNT,
 };
-use callboard_sim::delegation::account::AccountKind;
 use callboard_sim::delegation::policy::KdcUpdate;
 use callboard_sim::delegation::trust::logon_name;
-use callboard_sim::model::call::ProcessIdentity;
+use callboard_sim::model::call::{ProcessIdentity, short_host_name};
 use callboard_sim::model::fact::{ChainFact, FactOwner};
 use callboard_sim::second_hop::placement::RolePlacement;
 
+use crate::analysis::chains::{SimulatedChain, is_computer_account};
 use crate::text::phrases::{display_host, join_list, quoted_name, truncate_chars};
 
 /// The maximum length of an account or SPN in a sentence. JSON fields and commands are never truncated.
@@ -38,14 +38,26 @@ pub(super) fn format_account(route: &CallRoute, account: &str) -> String {
     })
 }
 
-pub(super) fn is_computer_account(route: &CallRoute, account: &str) -> bool {
-    let kind = route.directory.account(account).map(|account| account.kind);
-    matches!(kind, Some(AccountKind::Computer | AccountKind::VirtualComputerObject))
-}
-
 /// Formats the DNS name of an account's domain, or "the domain" if the estate has only one.
 pub(super) fn domain_of(route: &CallRoute, account: &str) -> String {
     route.trusts.domain_of_account(account).map_or_else(|| "the domain".to_owned(), truncate_identifier)
+}
+
+/// Formats a computer by its short name.
+pub(crate) fn display_server(computer: &str) -> String {
+    display_host(if computer.parse::<std::net::IpAddr>().is_ok() {
+        computer
+    } else {
+        short_host_name(computer)
+    })
+}
+
+/// Formats a service with its server, unless it is named after that.
+pub(crate) fn service_on_server(service: &str, computer: &str) -> String {
+    if service.eq_ignore_ascii_case(short_host_name(computer)) {
+        return quoted_name(service);
+    }
+    format!("{} on {}", quoted_name(service), display_server(computer))
 }
 
 /// Formats the name of the client or service that makes a call, for use in a sentence.
@@ -53,7 +65,7 @@ pub(super) fn display_caller(route: &CallRoute, hop: usize) -> String {
     if hop == 0 { display_host(&route.client.name) } else { quoted_name(route.caller_name(hop)) }
 }
 
-/// Builds the sentences that describe one simulated outcome of a chain of calls.
+/// Builds the clauses that describe one simulated outcome of a chain of calls.
 #[derive(Clone, Copy)]
 pub(super) struct CallChainDescriber<'a> {
     pub(super) call_route: &'a CallRoute,
@@ -73,11 +85,21 @@ impl<'a> CallChainDescriber<'a> {
         }
     }
 
+    pub(super) fn simulated(self) -> SimulatedChain<'a> {
+        let CallChainDescriber { call_route, role_placement, outcome, needed_fact } = self;
+        SimulatedChain { call_route, role_placement, outcome, needed_fact }
+    }
+
     pub(super) fn summarize_outcome(self) -> String {
-        let last = self.call_route.legs.len() - 1;
-        let (client, end) = (display_caller(self.call_route, 0), self.display_callee(last));
+        let hops = &self.outcome.hops;
+        let last = hops.len() - 1;
         let at = self.outcome.stopped_at_hop.unwrap_or(last);
-        let (from, to) = (display_caller(self.call_route, at), self.display_callee(at));
+        let located =
+            |hop: usize| service_on_server(&self.call_route.legs[hop].service.name, &hops[hop].to_computer);
+        let client = display_caller(self.call_route, 0);
+        let end = located(last);
+        let from = display_server(&hops[at].from_computer);
+        let to = display_server(&hops[at].to_computer);
         let arrival =
             truncate_identifier(self.outcome.hops[at].authenticated_account.as_deref().unwrap_or_default());
         let is_service_anonymous = matches!(
@@ -85,31 +107,33 @@ impl<'a> CallChainDescriber<'a> {
             [FailureCause { fault: ChainFault::NoDomainIdentity, .. }]
         );
         match self.outcome.verdict {
-            ChainVerdict::AsUser => format!("{client} reaches {end} as {arrival}."),
+            ChainVerdict::AsUser => format!("{client} reaches {end} as {arrival}"),
             ChainVerdict::AsServiceAccount => {
-                format!("{client} reaches {end} as {arrival}, the account of a service, not as the user.")
+                format!("{client} reaches {end} as {arrival}, a service account, not as the user")
             }
-            ChainVerdict::AsStoredLogin => format!("{client} reaches {end} as {arrival}, a stored login."),
-            ChainVerdict::Anonymous if self.rejects_anonymous_session() => {
-                let reason = match is_service_anonymous {
-                    true => "has no credentials for the network",
-                    false => "cannot pass the user's credentials on (double hop)",
+            ChainVerdict::AsStoredLogin => format!("{client} reaches {end} as {arrival}, a stored login"),
+            ChainVerdict::Anonymous => {
+                let reason = if is_service_anonymous {
+                    format!("{from} has no network credentials to send to {to}")
+                } else {
+                    format!("{from} cannot pass the user's credentials to {to} (double hop)")
                 };
-                format!("{client} gets no session on {to}: {from} {reason}.")
+                let service = self.display_callee(at);
+                if self.rejects_anonymous_session() {
+                    format!("{reason}, so {client} gets no session on {service}")
+                } else {
+                    format!("{reason}, so {client} reaches {service} as {arrival}")
+                }
             }
-            ChainVerdict::Anonymous if is_service_anonymous => {
-                format!("{client} reaches {to} as {arrival}: {from} has no credentials for the network.")
-            }
-            ChainVerdict::Anonymous => format!(
-                "{client} reaches {to} as {arrival}: {from} cannot pass the user's credentials on (double hop)."
+            ChainVerdict::Refused if last == 0 => format!("{client} cannot log on to {end}"),
+            ChainVerdict::Refused => format!(
+                "{client} does not reach {}: the logon from {from} to {to} fails",
+                self.display_callee(last)
             ),
-            ChainVerdict::Refused if last == 0 => format!("{client} cannot log on to {end}."),
-            ChainVerdict::Refused => format!("{client} does not reach {end}: {from} cannot log on to {to}."),
-            ChainVerdict::Unknown => {
-                format!(
-                    "callboard cannot tell whether {client} reaches {end}: the call from {from} to {to} is uncertain."
-                )
-            }
+            ChainVerdict::Unknown => format!(
+                "callboard cannot tell whether {client} reaches {}: the logon from {from} to {to} is uncertain",
+                self.display_callee(last)
+            ),
         }
     }
 

@@ -8,11 +8,11 @@ use callboard_sim::trade_off::TradeOffMeasurements;
 
 use self::table::Column;
 use super::phrases::wording::{format_access_verdict, simulation_disclaimer};
-use super::{Answer, Headline, OldWeight, Urgency};
+use super::{Answer, Headline, Statement};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::comparison::{CellV1, ComparisonV1, ValuePerEstateV1, ValueV1};
-use crate::json::parts::{CommandV1, ToneV1};
-use crate::text::phrases::{display_duration, join_list, quote_argument, quoted_name};
+use crate::json::parts::{LabelV1, ToneV1};
+use crate::text::phrases::{display_duration, join_list, quoted_name};
 
 /// The labels for each row of the `compare` table: its heading, and a phrase that states the advantage of the
 /// best way of hosting SSIS in that row. The last row is not in the JSON result.
@@ -20,10 +20,7 @@ const COMPARISON_ROW_LABELS: [(&str, &str); 6] = [
     ("Clients can manage packages in msdb", "clients can manage packages in msdb"),
     ("Load above a node's capacity, with all nodes up", "nodes are less overloaded"),
     ("Network traffic per package", "there is less network traffic"),
-    (
-        "SSIS is up without msdb, per SQL Server restart",
-        "users spend less time with an SSIS that has lost its msdb",
-    ),
+    ("SSIS is up without msdb, per SQL Server restart", "SSIS spends less time without its msdb"),
     ("SSIS is offline when it moves", "SSIS moves faster"),
     ("SQL Server is offline when SSIS moves", "SQL Server has less downtime when SSIS moves"),
 ];
@@ -43,16 +40,16 @@ pub(crate) fn comparison_answer(
         .map(|row| row.cells.named().map(|(_, one)| table_cell_with_score(one)).collect())
         .collect();
     rows.push(columns.named().map(|(_, column)| sql_outage_cell(&column.measured)).collect());
-    let mut answer = Answer::default();
-    answer.head(Headline::new(ToneV1::Neutral, "TRADE-OFF").saying("what each place for SSIS is good for"));
+    let mut answer = problems;
+    answer.head(Headline::new(ToneV1::Neutral, "TRADE-OFF").saying("the advantages of each SSIS placement"));
     let line = |(cells, (heading, _)): (&Vec<TableCellWithScore>, (&str, _))| {
         [heading.to_owned()].into_iter().chain(cells.iter().map(|(text, _)| text.clone())).collect()
     };
     answer.table = TableV1::of(&[""], rows.iter().zip(COMPARISON_ROW_LABELS).map(line).collect(), rows.len());
     for (at, (_, estate)) in result.estates.named().enumerate() {
         let (heading, place) = match estate.placement {
-            "same-group" => ("SAME ROLE", "in the role of SQL Server"),
-            "different-group" => ("OWN ROLE", "in a role of its own"),
+            "same-group" => ("SAME ROLE", "in the SQL Server role"),
+            "different-group" => ("OWN ROLE", "in its own role"),
             _ => ("NOT CLUSTERED", "outside the cluster"),
         };
         let is_best = |cells: &[TableCellWithScore]| {
@@ -63,22 +60,11 @@ pub(crate) fn comparison_answer(
         let strengths = join_list(won.map(|(_, (_, strength))| strength.to_owned()), "and");
         let strengths = if strengths.is_empty() { "nothing in this table is better" } else { &strengths };
         let name = quoted_name(&estate.name);
-        answer.say(OldWeight::Headline, [format!("With SSIS {place} ({name}), {strengths}.")]);
+        answer.state(LabelV1::Result, [format!("with SSIS {place} ({name}), {strengths}")]);
         answer.table.columns.push(heading.to_owned());
     }
-    answer.notes(result.notes.iter().map(|note| format!("Note: {note}")));
-    let AnswerV1 { mut sentences, to_do, .. } = problems.finish();
-    let validations =
-        result.estates.named().map(|(_, estate)| format!("validate {}", quote_argument(&estate.path)));
-    answer.expect_commands(validations.map(CommandV1::callboard));
-    // The estates are variants of one cluster, so they tend to share a problem.
-    sentences.dedup();
-    answer.notes(sentences);
-    answer.urge(Urgency::Preparation, to_do);
-    answer.advise(
-        "Choose by the row that matters to you. Microsoft recommends running SSIS on each node, \
-             outside the cluster.",
-    );
+    answer.state(LabelV1::Note, result.notes.iter().cloned());
+    answer.add(Statement::to_do("decide by the row that matters most; Microsoft recommends running SSIS on each node, outside the cluster"));
     let inputs = result.rows.iter().flat_map(|row| row.cells.named()).flat_map(|(_, cell)| &cell.inputs);
     answer.assumed = inputs
         .filter(|input| input.assumed)

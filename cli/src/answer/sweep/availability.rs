@@ -10,19 +10,18 @@ use crate::analysis::recovery::MIN_SEARCHED_DOWNTIMES;
 use crate::analysis::sweep::SweepResult;
 use crate::answer::model::Topic;
 use crate::answer::model::fetch::Source;
-
 use crate::answer::phrases::data_loss::{describe_data_loss, describe_faults};
 use crate::answer::phrases::wording::quoted_group_name;
 use crate::answer::phrases::{failure_causes, recovery};
-use crate::answer::{Answer, OldWeight, Unknown};
+use crate::answer::{Answer, Statement, Unknown};
 use crate::json::advice::AdviceV1;
 use crate::json::availability::AvailabilityGroupDowntimeV1;
-use crate::json::parts::{LabelV1, LineV1};
+use crate::json::parts::LabelV1;
 use crate::text::count_with_noun;
 use crate::text::phrases::{display_duration, join_list, singular_or_plural, to_sentence};
 
 const MAX_LISTED_DOWNTIMES: usize = MIN_SEARCHED_DOWNTIMES;
-const NO_SEARCH: &str = "For a recovery, give these faults to `callboard what-if`.";
+const NO_SEARCH: &str = "for the recovery steps, give these faults to `callboard what-if`";
 
 /// Adds a count of the faults that keep an availability group down, and a summary of the first few cases.
 pub(in crate::answer) fn add_downtime_summary(answer: &mut Answer, sweep: &SweepResult) {
@@ -41,11 +40,14 @@ pub(in crate::answer) fn add_downtime_summary(answer: &mut Answer, sweep: &Sweep
         );
     }
     if found.skipped_sequence_count > 0 {
-        answer.note(format!(
-            "For the availability groups, {} of {} were not tried; choose faults with --only.",
-            found.skipped_sequence_count,
-            count_with_noun(found.tried_sequence_count + found.skipped_sequence_count, "sequence")
-        ));
+        answer.state(
+            LabelV1::Note,
+            [format!(
+                "for the availability groups, {} of {} were not tested; select faults with --only",
+                found.skipped_sequence_count,
+                count_with_noun(found.tried_sequence_count + found.skipped_sequence_count, "sequence")
+            )],
+        );
     }
     let count = |wanted: &dyn Fn(&AvailabilityGroupDowntime, &FaultSequence) -> bool| -> usize {
         found
@@ -67,13 +69,12 @@ pub(in crate::answer) fn add_downtime_summary(answer: &mut Answer, sweep: &Sweep
         return;
     }
     let has_several = estate.availability_groups.len() > 1;
-    answer.say_as(
+    answer.state(
         LabelV1::Data,
-        OldWeight::Note,
         [format!(
-            "{} stays down after {}; {} (--show groups):",
+            "{} stays down after {}; {} (--show groups)",
             if has_several {
-                "An availability group".to_owned()
+                "an availability group".to_owned()
             } else {
                 quoted_group_name(estate, found.downtimes[0].availability_group)
             },
@@ -91,14 +92,16 @@ pub(in crate::answer) fn add_downtime_summary(answer: &mut Answer, sweep: &Sweep
             String::new()
         };
         let case = format!(
-            "If {}: {subject}{}; {}",
+            "if {}: {subject}{}; {}",
             describe_faults(estate, downtime),
             describe_duration(downtime),
             describe_data_loss(estate, downtime),
         );
-        answer.show(LineV1::new(LabelV1::Data, &case));
         let recovery = recovery.map_or(NO_SEARCH.to_owned(), |recovery| recovery::summary(estate, recovery));
-        answer.detail(OldWeight::Note, [format!("- {case}. {recovery}")]);
+        answer.add(Statement::new(LabelV1::Data, case).with_detail(recovery));
+    }
+    if let more @ 1.. = found.downtimes.len().saturating_sub(MAX_LISTED_DOWNTIMES) {
+        answer.state(LabelV1::Data, [format!("{} (--show groups)", count_with_noun(more, "more case"))]);
     }
 }
 
@@ -123,10 +126,10 @@ pub(crate) fn downtime_detail_lines(sweep: &SweepResult) -> Vec<String> {
     }
     lines.push(match sweep.availability_groups.longest_outage {
         Some(longest) => format!(
-            "  Other interruptions end by themselves, within {} in all, and lose no data.",
+            "  Other outages recover automatically, within {} in total, with no data loss.",
             display_duration(longest)
         ),
-        None => "  Nothing else interrupts a group.".to_owned(),
+        None => "  Nothing else interrupts an availability group.".to_owned(),
     });
     lines
 }
@@ -153,8 +156,8 @@ fn full_advice(
     recovery: Option<&Recovery>,
 ) -> Vec<AdviceV1> {
     let role = estate.resources[downtime.availability_group].group;
-    let mut advice =
-        recovery.map_or(vec![AdviceV1::other(NO_SEARCH)], |found| recovery::advice(estate, found));
+    let mut advice = recovery
+        .map_or(vec![AdviceV1::other(to_sentence(NO_SEARCH))], |found| recovery::advice(estate, found));
     advice.extend(
         failure_causes::advice_on_cause(estate, role, &downtime.cause).and_then(|fix| fix.to_advice()),
     );
@@ -162,9 +165,9 @@ fn full_advice(
 }
 
 fn describe_duration(downtime: &AvailabilityGroupDowntime) -> String {
-    let luck = if downtime.depends_on_chance { "with bad luck " } else { "" };
+    let luck = if downtime.depends_on_chance { "in the worst case " } else { "" };
     match downtime.recovers_after {
         Some(time) => format!("{luck}down for {}, until a retry", display_duration(time)),
-        None => format!("{luck}down until somebody acts"),
+        None => format!("{luck}down until manual recovery"),
     }
 }

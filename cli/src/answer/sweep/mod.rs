@@ -7,24 +7,25 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::time::SimTime;
 use callboard_sim::model::verb::Action;
 use callboard_sim::promise;
+use callboard_sim::verdict::{lacks_quorum, roles_without_resources};
 use callboard_validator::finding::Report;
 use callboard_validator::written;
 
 use super::phrases::actions::{describe_action, describe_action_sequence};
 use super::phrases::wording::{self, format_roles};
-use super::phrases::{existing_problems, shared_volumes};
-use super::simulation::uncertainty;
-use super::{Answer, Headline, OldWeight, Priority, chains};
+use super::phrases::{existing_problems, shared_volumes, unknown};
+use super::{Answer, Headline, Priority, Statement, Weight, chains};
 use crate::analysis::sweep::SweepResult;
 use crate::analysis::sweep_rows::{FaultEffect, FaultTableRow, SingleFaultTable};
 use crate::json::answer::TableV1;
-use crate::json::parts::{CommandV1, LabelV1, LineV1, ToneV1};
+use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
 use crate::json::sweep::SweepV1;
 use crate::text::count_with_noun;
-use crate::text::phrases::{display_duration, quote_argument, singular_or_plural};
+use crate::text::phrases::{display_duration, join_list, quote_argument, singular_or_plural};
 
 const MAX_TABLE_ROWS: usize = 12;
+const MAX_LISTED_PROMISES: usize = 5;
 
 /// Converts the result of a sweep to JSON, with its sentences.
 pub(crate) fn sweep_to_json(sweep: &SweepResult) -> SweepV1 {
@@ -38,15 +39,7 @@ pub(crate) fn sweep_to_json(sweep: &SweepResult) -> SweepV1 {
 pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1, report: &Report) -> Answer {
     let estate = &sweep.vocabulary.estate;
     let single_faults = SingleFaultTable::from_sweep(sweep);
-    let caveat = uncertainty::sweep_caveat(estate, &sweep.evidence);
-    let mut answer = Answer::default();
-    let count = single_fault_headline(sweep, &single_faults);
-    let defaults = if caveat.is_some() { "With the defaults: " } else { "" };
-    let so_far = if result.complete { "" } else { "INCOMPLETE: so far, " };
-    answer.detail(OldWeight::Headline, [format!("{defaults}{so_far}{count}")]);
-    answer
-        .head(headline(sweep, result, &single_faults, caveat.is_some()).saying(format!("{defaults}{count}")));
-    answer.detail(OldWeight::Lead, caveat);
+    let mut answer = open_answer(sweep, result, &single_faults);
     answer.reasons = (sweep.evidence.decisive_unknown_settings())
         .map(|fact| {
             VerdictReasonV1::new(VerdictReasonKind::MissingFact, fact.key).with_object(estate, fact.of)
@@ -54,38 +47,27 @@ pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1, report: &Repor
         .collect();
     if let count @ 1.. = single_faults.count_faults(FaultEffect::WrongConfiguration) {
         let faults = count_with_noun(count, "fault");
-        let problem = format!("After {faults} SSIS is online with the wrong configuration.");
-        answer.say_as(LabelV1::Problem, OldWeight::Note, [problem]);
+        answer.state(
+            LabelV1::Problem,
+            [format!("{faults} would leave SSIS online with the wrong configuration")],
+        );
     }
     if !result.complete {
-        answer.say_as(
-            LabelV1::Caution,
-            OldWeight::Note,
-            [format!("Not tried: {}.", result.not_visited.join("; "))],
-        );
-        if !sweep.found.partly_explored_roles.is_empty() {
-            let roles = format_roles(estate, &sweep.found.partly_explored_roles);
-            answer.note(format!(
-"The roles {roles} depend on each other, and their random outcomes have too many combinations."));
-        }
-        answer.advise(
-            "To try everything, raise --max-states, or narrow the question with --only, --typical or \
-                 --mode settled.",
-        );
+        add_untested_cases(&mut answer, sweep, result);
     }
     super::broken_chains::add_chains_to_sweep(&mut answer, &sweep.path, estate, &sweep.chains);
     add_promise_results(&mut answer, sweep, result);
     availability::add_downtime_summary(&mut answer, sweep);
     if let Some(names) = &result.assumptions_that_matter {
-        answer.note(match names.is_empty() {
-            true => "No other value of an assumption changes whether a promise is kept.".to_owned(),
-            false => {
-                format!("Whether a promise is kept depends on what is assumed for {}.", names.join(", "))
-            }
-        });
+        let note = if names.is_empty() {
+            "no assumed value changes whether an objective is met".to_owned()
+        } else {
+            format!("whether the objectives are met depends on the values assumed for {}", names.join(", "))
+        };
+        answer.state(LabelV1::Note, [note]);
     }
     if sweep.witness_site_risk.worsens_result {
-        answer.unknown.push(super::phrases::unknown::witness_site());
+        answer.unknown.push(unknown::witness_site());
     }
     let all_roles = estate.groups.ids().filter(|group| !impact::services(estate, *group).is_empty()).count();
     answer.table = TableV1::of(
@@ -93,29 +75,80 @@ pub(crate) fn sweep_answer(sweep: &SweepResult, result: &SweepV1, report: &Repor
         single_faults.rows.iter().map(|row| fault_table_row(estate, row, all_roles)).collect(),
         MAX_TABLE_ROWS,
     );
-    let promise_command = first_broken_promise_command(sweep);
-    if let Some(command) = &promise_command {
-        answer.advise_command(
-            Priority::Proceed,
-            "Start with the first broken promise",
-            CommandV1::whole(command),
-        );
-    }
-    let repair_command =
-        single_faults.first_fault_needing_repair().map(|worst| what_if_command(sweep, worst));
-    if let Some(command) = repair_command.filter(|command| Some(command) != promise_command.as_ref()) {
-        let verb = if promise_command.is_some() { "Then look at" } else { "Start with" };
-        let text = format!("{verb} the first fault that needs a person");
-        answer.advise_command(Priority::Proceed, &text, CommandV1::whole(&command));
-    }
+    advise_what_if(&mut answer, sweep, &single_faults);
     let unread = &sweep.evidence.unknown_settings;
     existing_problems::add_problems_and_missing_facts(&mut answer, &sweep.path, estate, report, unread);
-    answer.notes(shared_volumes::unsimulated_volume_note(&report.shared_volumes));
+    answer.state(LabelV1::Note, shared_volumes::unsimulated_volume_note(&report.shared_volumes));
     answer.assumed = sweep.found.knobs.iter().map(|one| wording::format_assumption(estate, one)).collect();
     answer.basis = wording::simulation_disclaimer(&sweep.path);
-    let report = CommandV1::callboard(format!("report {}", quote_argument(&sweep.path)));
-    answer.propose(Priority::Look, LineV1::next("see the result as a page").with_commands([report]));
+    answer.suggest(
+        Priority::Look,
+        "see the results as a report",
+        format!("report {}", quote_argument(&sweep.path)),
+    );
     answer
+}
+
+/// Begins the answer with its headline, and with the missing facts on which that depends.
+fn open_answer(sweep: &SweepResult, result: &SweepV1, faults: &SingleFaultTable<'_>) -> Answer {
+    let estate = &sweep.vocabulary.estate;
+    let missing = unknown::summarize_missing_facts(estate, sweep.evidence.decisive_unknown_settings());
+    let mut verdict = headline(sweep, result, faults, missing.is_some());
+    let mut condition = if missing.is_some() { "assuming default settings, " } else { "" };
+    if lacks_quorum(estate) {
+        verdict.tone = ToneV1::Bad;
+        condition = "the cluster is already down; beyond that, ";
+    }
+    let so_far = if result.complete { "" } else { "so far, " };
+    let mut answer =
+        Answer::new(verdict.saying(format!("{condition}{so_far}{}", single_fault_headline(sweep, faults))));
+    if let Some(facts) = missing {
+        answer.add(
+            Statement::new(LabelV1::Caution, format!("the result depends on {facts}"))
+                .weighing(Weight::Verbose),
+        );
+        let empty: Vec<String> =
+            roles_without_resources(estate).map(|role| wording::format_role(estate, role)).collect();
+        if !empty.is_empty() {
+            let roles = join_list(empty, "and");
+            answer.state(
+                LabelV1::Caution,
+                [format!("nothing was simulated for {roles}, whose resources were not collected")],
+            );
+        }
+    }
+    answer
+}
+
+fn add_untested_cases(answer: &mut Answer, sweep: &SweepResult, result: &SweepV1) {
+    answer.state(LabelV1::Caution, [format!("not tested: {}", result.not_visited.join("; "))]);
+    if !sweep.found.partly_explored_roles.is_empty() {
+        let roles = format_roles(&sweep.vocabulary.estate, &sweep.found.partly_explored_roles);
+        let note = format!(
+            "the roles {roles} depend on each other, and their random outcomes have too many combinations"
+        );
+        answer.state(LabelV1::Note, [note]);
+    }
+    answer.add(Statement::to_do("to test everything, raise --max-states, or narrow the sweep with --only, --typical or --mode settled"));
+}
+
+/// Points to the simulations of the first missed objective and of the first fault without automatic recovery.
+fn advise_what_if(answer: &mut Answer, sweep: &SweepResult, faults: &SingleFaultTable<'_>) {
+    let missed = first_broken_promise_command(sweep);
+    let manual = faults.first_fault_needing_repair().map(|worst| what_if_command(sweep, worst));
+    let manual = manual.filter(|command| Some(command) != missed.as_ref());
+    let steps = [
+        ("start with the first missed objective", missed),
+        ("review the first fault that needs manual recovery", manual),
+    ];
+    for (clause, command) in steps {
+        let Some(command) = command else { continue };
+        answer.add(
+            Statement::to_do(clause)
+                .with_commands([CommandV1::whole(&command)])
+                .claiming_next(Priority::Proceed),
+        );
+    }
 }
 
 fn headline(
@@ -175,14 +208,14 @@ fn single_fault_headline(sweep: &SweepResult, single_faults: &SingleFaultTable<'
     let offline = single_faults.count_faults(FaultEffect::OfflineUntilRepaired);
     let longest = single_faults.longest_outage().map(display_duration);
     match (offline, longest) {
-        (0, None) => format!("0 of {faults} would interrupt a role."),
+        (0, None) => format!("0 of {faults} would interrupt a role"),
         (0, Some(longest)) => {
-            format!("0 of {faults} would leave a role offline. The longest outage is {longest}.")
+            format!("0 of {faults} would leave a role offline; the longest downtime is {longest}")
         }
-        (_, None) => format!("{offline} of {faults} would leave a role offline."),
+        (_, None) => format!("{offline} of {faults} would leave a role offline"),
         (_, Some(longest)) => format!(
-            "{offline} of {faults} would leave a role offline. Other outages end by themselves within \
-             {longest}."
+            "{offline} of {faults} would leave a role offline; other outages recover automatically within \
+             {longest}"
         ),
     }
 }
@@ -221,27 +254,30 @@ fn fault_table_row(estate: &Estate, row: &FaultTableRow<'_>, all_roles: usize) -
 fn add_promise_results(answer: &mut Answer, sweep: &SweepResult, result: &SweepV1) {
     let estate = &sweep.vocabulary.estate;
     let count = |held| result.promises.iter().filter(|promise| promise.held == held).count();
-    let all = count_with_noun(result.promises.len(), "promise");
+    let all = count_with_noun(result.promises.len(), "objective");
     let open = match count(None) {
         0 => String::new(),
         open => format!("; {open} could not be fully tested"),
     };
     if result.promises.is_empty() {
-        return answer.advise("To test recovery times and double faults, add [[promise]] to the estate.");
+        return answer.add(Statement::to_do(
+            "to test recovery objectives (RTO) and double faults, add a [[promise]] to the estate file",
+        ));
     }
     let label = if count(Some(false)) > 0 { LabelV1::Problem } else { LabelV1::Result };
     let totals = match count(Some(false)) {
         0 => format!(
-            "{} of {all} in the file kept{open}; each covers only the faults that it names.",
+            "{} of {all} in the file met{open}; each covers only the faults that it lists",
             count(Some(true))
         ),
-        broken => format!("{broken} of {all} {} broken{open}:", singular_or_plural(broken, "is", "are")),
+        broken => format!("{broken} of {all} {} not met{open}", singular_or_plural(broken, "is", "are")),
     };
-    answer.say_as(label, OldWeight::Note, [totals]);
-    for (promise, when) in describe_broken_promises(sweep) {
+    answer.state(label, [totals]);
+    let missed = describe_broken_promises(sweep).map(|(promise, when)| {
         let promise = wording::describe_promise(estate, &estate.promises[promise]);
-        answer.say_as(label, OldWeight::Note, [format!("- {promise}: {when}.")]);
-    }
+        format!("{promise}: {when}")
+    });
+    answer.state_first(MAX_LISTED_PROMISES, label, missed);
 }
 
 /// Returns, for each promise of the estate that is violated, its index and a clause that names the faults

@@ -46,16 +46,15 @@ impl DomainChange {
         Some(before)
     }
 
-    /// Describes the domain change as the start of a sentence, such as "With NTLM blocked"; `None` if there
+    /// Describes the domain change as the start of a clause, such as "with NTLM blocked"; `None` if there
     /// is no change.
     pub(super) fn describe_change(&self) -> Option<String> {
-        let update =
-            self.kdc_update.map(|update| format!("the update of {update} on the domain controllers"));
+        let update = self.kdc_update.map(|update| format!("the {update} update on the domain controllers"));
         let ntlm = self
             .ntlm
             .map(|ntlm| format!("NTLM {}", if ntlm == NtlmOption::Blocked { "blocked" } else { "allowed" }));
         let parts: Vec<String> = update.into_iter().chain(ntlm).collect();
-        (!parts.is_empty()).then(|| format!("With {}", parts.join(" and ")))
+        (!parts.is_empty()).then(|| format!("with {}", parts.join(" and ")))
     }
 
     /// Returns a caveat if the update makes AES the default, and the estate does not state whether its
@@ -76,7 +75,7 @@ impl DomainChange {
             accounts.filter(|name| !name.ends_with('$') && !states_keys(name)).collect();
         (self.kdc_update.is_some() && brings_aes && !unstated.is_empty()).then(|| {
             format!(
-                "whether {} {} AES keys; that is assumed until you state `has-aes-keys`",
+                "whether {} {} AES keys; that is assumed until you set `has-aes-keys`",
                 join_list(unstated.iter().map(|name| display_host(name)), "and"),
                 singular_or_plural(unstated.len(), "has", "have")
             )

@@ -18,7 +18,8 @@ use clap::ValueEnum;
 use super::KdcOption;
 use super::domain_change::DomainChange;
 use super::selection::HopFilter;
-use crate::answer::{self, Answer, OldWeight};
+use crate::answer::hop::package_stores;
+use crate::answer::{self, Answer};
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::commands::read_estate_cluster_optional;
 use crate::error::Error;
@@ -27,7 +28,6 @@ use crate::inputs;
 use crate::io::Io;
 use crate::json::chains::ChainV1;
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
-use crate::json::parts::LabelV1;
 use crate::render;
 use crate::render::hops::{CALL_CHAIN_SECTIONS, SECTION_NAMES, SSIS_SECTIONS};
 use crate::render::layout::LayoutWriter;
@@ -88,7 +88,7 @@ impl HopFailOn {
 
     fn from_ssis_request(hop: &PackageStoreRequestV1) -> Option<HopFailOn> {
         let is_unknown = hop.outcome == RequestVerdict::Unknown;
-        (!answer::hops::is_access_allowed(hop)).then_some(if is_unknown {
+        (!package_stores::is_access_allowed(hop)).then_some(if is_unknown {
             HopFailOn::Unknown
         } else {
             HopFailOn::Broken
@@ -147,29 +147,27 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         None => answer::chains::result::from_answer(&estate, chain),
     };
     hops.chains = chains.iter().map(to_json).collect();
-    let mut stores_answer =
-        (!rows.is_empty()).then(|| answer::hops::package_store_access_answer(&name, &estate, &hops));
-    if let (Some(answer), Some(policy), Some(change)) =
-        (&mut stores_answer, baseline, args.change.describe_change())
-    {
-        let mut earlier = estate.clone();
-        earlier.domain.controller_policy = policy;
-        earlier.domain.clear_directory_cache();
-        let before =
-            HopsV1::of(&earlier, args.mode.0, &simulate_store_access(&earlier, &filter, args, &name)?);
-        answer.say_as(
-            LabelV1::Result,
-            OldWeight::Lead,
-            [answer::hops::describe_lost_access(&change, &before, &hops)],
-        );
+    let mut stores_answer = None;
+    if !rows.is_empty() {
+        let mut effect = None;
+        if let Some((policy, change)) = baseline.zip(args.change.describe_change()) {
+            let mut earlier = estate.clone();
+            earlier.domain.controller_policy = policy;
+            earlier.domain.clear_directory_cache();
+            let before =
+                HopsV1::of(&earlier, args.mode.0, &simulate_store_access(&earlier, &filter, args, &name)?);
+            effect = Some(package_stores::describe_lost_access(&change, &before, &hops));
+        }
+        stores_answer = Some(package_stores::package_store_access_answer(&name, &estate, &hops, effect));
     }
     let mut chains_answer = match &error {
         _ if hops.chains.is_empty() => None,
-        Some(error) => Some(answer::chains::error_answer::error_answer(&name, &hops.chains, error)),
+        Some(error) => Some(answer::hop::error::error_answer(&name, &hops.chains, error)),
         None => Some(build_chain_answer(&name, &estate, &hops, args, baseline)),
     };
     if let Some(answer) = stores_answer.as_mut().or(chains_answer.as_mut()) {
         add_estate_problems(answer, &name, &estate, &report, !rows.is_empty());
+        answer::hop::qualify_if_cluster_is_down(answer, &estate, &hops);
     }
     if let (Some(answer), None) = (&chains_answer, &stores_answer) {
         hops.assumed.clone_from(&answer.assumed);
@@ -233,12 +231,11 @@ fn build_chain_answer(
     args: &Args,
     baseline: Option<DomainPolicy>,
 ) -> Answer {
-    let lists_fixes = args.format == HopsFormat::Text && args.view.is_section_requested("fixes");
     let change = args.change.describe_change();
-    let mut answer = answer::chains::chains_answer(name, &hops.chains, change.as_deref(), lists_fixes);
-    answer
-        .unknown
-        .extend(baseline.and_then(|policy| args.change.aes_keys_caveat(estate, policy)).map(Into::into));
+    let mut answer = answer::hop::chains::chains_answer(name, &hops.chains, change.as_deref());
+    if let Some(fact) = baseline.and_then(|policy| args.change.aes_keys_caveat(estate, policy)) {
+        answer.lacks(fact);
+    }
     answer
 }
 
@@ -277,20 +274,16 @@ fn write_hop_results(
         }
     };
     match answers {
-        (Some(mut chains), stores) if format == AnswerFormat::Text && args.error.is_none() => {
-            // In sentences the two answers stand apart. The labelled lines have one verdict for both.
-            let of_chains = chains.clone().finish();
-            let of_stores = stores.clone().map(Answer::finish);
-            stores.into_iter().for_each(|stores| chains.append(stores));
-            let answer = chains.finish();
+        (Some(chains), stores) if format == AnswerFormat::Text && args.error.is_none() => {
+            let store_table = stores.as_ref().map(|stores| stores.table.clone()).unwrap_or_default();
+            let offered = args.view.sections_to_suggest(if stores.is_some() {
+                SECTION_NAMES
+            } else {
+                CALL_CHAIN_SECTIONS
+            });
+            let answer = join_answers((Some(chains), stores)).finish();
             let sentences = |layout: &mut LayoutWriter<'_>| {
-                let Some(of_stores) = &of_stores else {
-                    let offered = args.view.sections_to_suggest(CALL_CHAIN_SECTIONS);
-                    return render::chains::print_answer(name, &of_chains, &hops.chains, offered, layout);
-                };
-                render::chains::print_answer(name, &of_chains, &hops.chains, &[], layout)?;
-                writeln!(layout.out)?;
-                render::answer::print_answer(of_stores, args.view.sections_to_suggest(SECTION_NAMES), layout)
+                render::hops::print_with_stores(&answer, &store_table, offered, layout)
             };
             render::parts::announce_verdict(&answer.parts, io)?;
             args.view.print(&answer, &sentences, io)?;

@@ -80,6 +80,32 @@ pub struct ChainV1 {
     /// Whether the call arrives without credentials at a service that rejects anonymous callers outright.
     #[serde(skip)]
     pub(crate) opens_no_session: bool,
+    #[serde(skip)]
+    pub(crate) clauses: ChainClauses,
+}
+
+/// The clauses from which both the sentences of a [`ChainV1`] and the statements of an answer are drawn.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct ChainClauses {
+    pub(crate) summary: String,
+    /// The causes, each with the command that settles it, if there is one.
+    pub(crate) causes: Vec<StepV1>,
+    pub(crate) fixes: Vec<FixClauses>,
+    pub(crate) kerberos_fix: Option<FixClauses>,
+    /// The faults that would give another message than that of `--error`.
+    pub(crate) other_faults: Vec<StepV1>,
+}
+
+/// The clauses behind a [`ChainFixV1`].
+#[derive(Debug, Clone)]
+pub(crate) struct FixClauses {
+    /// The changes, followed by the restarts and ticket purges.
+    pub(crate) steps: Vec<StepV1>,
+    /// All changes in one clause.
+    pub(crate) change: String,
+    pub(crate) result: String,
+    pub(crate) cautions: Vec<String>,
+    pub(crate) who: Vec<String>,
 }
 
 /// A fact that a fix waits for.
@@ -138,6 +164,9 @@ pub struct ErrorCauseV1 {
     pub is_stated: bool,
     #[serde(skip)]
     pub(crate) odds: Odds,
+    /// The clauses behind `cautions`.
+    #[serde(skip)]
+    pub(crate) caution_clauses: Vec<String>,
 }
 
 /// A key that the estate leaves out, and whose default decides the result of a chain of calls.

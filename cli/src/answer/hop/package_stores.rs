@@ -7,12 +7,12 @@ use callboard_sim::model::client::Access;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::service::ServiceKind;
 
-use super::phrases::wording::{describe_refusal, format_access_verdict, simulation_disclaimer};
-use super::{Answer, Headline, OldWeight, Priority};
+use crate::answer::phrases::wording::{describe_refusal, format_access_verdict, simulation_disclaimer};
+use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::json::answer::TableV1;
 use crate::json::hops::{HopsV1, PackageStoreRequestV1};
-use crate::json::parts::{CommandV1, LabelV1, LineV1, ToneV1};
-use crate::text::phrases::{display_host, join_list, to_sentence, truncate_chars};
+use crate::json::parts::{CommandV1, LabelV1, ToneV1};
+use crate::text::phrases::{display_host, join_list, truncate_chars};
 
 const MAX_TABLE_ROWS: usize = 10;
 const MAX_LISTED_ITEMS: usize = 3;
@@ -21,22 +21,15 @@ const MAX_LISTED_ITEMS: usize = 3;
 /// on other nodes.
 type PackageStoreAccessResults<'a> = &'a [PackageStoreRequestV1];
 
-pub(crate) fn package_store_access_answer(path: &str, estate: &Estate, result: &HopsV1) -> Answer {
+/// Builds the answer. `effect` describes what a simulated change to the domain does, and takes line 1.
+pub(crate) fn package_store_access_answer(
+    path: &str,
+    estate: &Estate,
+    result: &HopsV1,
+    effect: Option<String>,
+) -> Answer {
     if !estate.services.iter().any(|service| matches!(service.kind, ServiceKind::Ssis { .. })) {
-        let (lack, advice) = if estate.call_graph.calls.is_empty() {
-            (
-                "describes no call and has no SSIS service",
-                "Add a [[client]], a [[service]] for each server, and a [[call]] with `from` and `to` for each connection. For an example: callboard explain shipped:listener-with-two-accounts",
-            )
-        } else {
-            ("has no SSIS service", "If SSIS is installed, add it to each node as [[node.service]].")
-        };
-        let mut answer = Answer::of_sentence(format!("The estate {lack}, so there is no hop to show."));
-        answer.head(Headline::new(ToneV1::Neutral, "NO HOP"));
-        answer.expect_commands([CommandV1::callboard("explain shipped:listener-with-two-accounts")]);
-        answer.advise(advice);
-        answer.basis = simulation_disclaimer(path);
-        return answer;
+        return answer_without_ssis(path, estate);
     }
     let pairs: Vec<PackageStoreAccessResults<'_>> =
         result.hops.chunk_by(|a, b| (&a.client, &a.target) == (&b.client, &b.target)).collect();
@@ -57,54 +50,84 @@ pub(crate) fn package_store_access_answer(path: &str, estate: &Estate, result: &
         .collect();
     blocked.sort_by_key(|(today, _)| *today);
     let clients: BTreeSet<String> = asked.iter().map(|pair| who(&pair[0])).collect();
-    let mut answer = Answer::default();
-    let problem = |(today, hop): &(bool, &PackageStoreRequestV1)| {
-        let (who, store, why) = (who(hop), &hop.target, denial_reason(hop));
-        to_sentence(&match today {
-            false => format!("{who} can't manage packages in {store} ({why})"),
-            true => format!(
-                "{who} can manage packages in {store} today, but not after a failover to {} ({why})",
-                hop.placement
-            ),
-        })
-    };
-    if let Some((works_today, first)) = blocked.first() {
-        answer.head(if first.outcome == RequestVerdict::Unknown {
+    let mut clauses = Vec::from_iter(effect);
+    clauses.extend(blocked.iter().map(|(works_today, hop)| describe_denial(&who(hop), hop, *works_today)));
+    let verdict = match blocked.first() {
+        Some((_, first)) if first.outcome == RequestVerdict::Unknown => {
             Headline::new(ToneV1::Unknown, "UNKNOWN")
-        } else {
-            Headline::new(ToneV1::Bad, if *works_today { "FAILS AFTER A FAILOVER" } else { "FAILS" })
-        });
-        answer.say_as(
-            LabelV1::Problem,
-            OldWeight::Headline,
-            blocked.iter().take(MAX_LISTED_ITEMS).map(problem),
-        );
-        if first.outcome == RequestVerdict::DeniedDoubleHop {
-            let cause = "SSIS can't pass the user's credentials on, and Microsoft supports no delegation for it. \
-                 Scheduled packages still run.";
-            answer.say_as(LabelV1::Cause, OldWeight::Note, [cause.to_owned()]);
         }
-        for (at, remedy) in first.remedies.iter().take(MAX_LISTED_ITEMS).enumerate() {
-            answer.advise_in_detail(to_sentence(&format!(
-                "{}{}",
-                if at == 0 { "" } else { "or " },
-                remedy.change
-            )));
-            answer.show(LineV1::new(if at == 0 { LabelV1::Fix } else { LabelV1::Or }, &remedy.change));
-            answer.propose(Priority::Fix, LineV1::next(&remedy.change));
+        Some((true, _)) => Headline::new(ToneV1::Bad, "FAILS AFTER A FAILOVER"),
+        Some((false, _)) => Headline::new(ToneV1::Bad, "FAILS"),
+        None => {
+            clauses.push(format!(
+                "{} can manage packages in every store listed below",
+                join_list(clients, "and")
+            ));
+            Headline::new(ToneV1::Good, "WORKS")
         }
-        answer.propose(Priority::Look, LineV1::next("see where it is refused, with `--show exchanges`"));
-    } else {
-        let all =
-            format!("{} can manage the packages in every store listed below", join_list(clients, "and"));
-        answer.head(Headline::new(ToneV1::Good, "WORKS"));
-        answer.say(OldWeight::Headline, [to_sentence(&all)]);
+    };
+    let mut answer = Answer::new(verdict.saying(clauses.remove(0)));
+    let label = if blocked.is_empty() { LabelV1::Result } else { LabelV1::Problem };
+    answer.state_first(MAX_LISTED_ITEMS - 1, label, clauses);
+    if let Some((_, first)) = blocked.first() {
+        add_cause_and_fixes(&mut answer, first);
     }
     answer.table = access_table(&pairs, is_node);
     add_unknown_settings(&mut answer, estate, result);
     answer.assumed.clone_from(&result.assumed);
     answer.basis = simulation_disclaimer(path);
     answer
+}
+
+fn answer_without_ssis(path: &str, estate: &Estate) -> Answer {
+    let headline = Headline::new(ToneV1::Neutral, "NO HOP");
+    let mut answer = Answer::default();
+    if estate.call_graph.calls.is_empty() {
+        answer.head(headline.saying("the file describes no calls and no SSIS service"));
+        let advice = "add a [[client]], a [[service]] for each server, and a [[call]] with `from` and `to` \
+                      for each connection; for an example";
+        answer.add(
+            Statement::to_do(advice)
+                .with_commands([CommandV1::callboard("explain shipped:listener-with-two-accounts")]),
+        );
+    } else {
+        answer.head(headline.saying("the file describes no SSIS service"));
+        answer.add(Statement::to_do("if SSIS is installed, add it to each node as [[node.service]]"));
+    }
+    answer.basis = simulation_disclaimer(path);
+    answer
+}
+
+/// Describes a request that is not known to be allowed. `works_today` is the result with the current owners.
+pub(crate) fn describe_denial(who: &str, hop: &PackageStoreRequestV1, works_today: bool) -> String {
+    let PackageStoreRequestV1 { target: store, placement, .. } = hop;
+    if hop.outcome == RequestVerdict::Unknown {
+        let when = if works_today { format!(" with {placement}") } else { String::new() };
+        return format!("it is unknown whether {who} can manage packages in {store}{when}");
+    }
+    let why = denial_reason(hop);
+    if works_today {
+        format!("{who} can manage packages in {store} today, but not with {placement} ({why})")
+    } else {
+        format!("{who} can't manage packages in {store} ({why})")
+    }
+}
+
+fn add_cause_and_fixes(answer: &mut Answer, denied: &PackageStoreRequestV1) {
+    if denied.outcome == RequestVerdict::DeniedDoubleHop {
+        let cause = "SSIS can't pass on the user's credentials, and Microsoft does not support delegation for \
+                     it; scheduled packages still run";
+        answer.add(Statement::new(LabelV1::Cause, cause));
+    }
+    if let Some((best, others)) = denied.remedies.split_first() {
+        answer.add(Statement::new(LabelV1::Fix, &best.change).simulated().claiming_next(Priority::Fix));
+        answer.state_first(
+            MAX_LISTED_ITEMS - 1,
+            LabelV1::Or,
+            others.iter().map(|other| other.change.clone()),
+        );
+    }
+    answer.add(Statement::next(Priority::Look, "see which step fails, with `--show exchanges`"));
 }
 
 /// Adds the DCOM and Active Directory settings that decide access, but are missing from the estate.
@@ -117,7 +140,7 @@ fn add_unknown_settings(answer: &mut Answer, estate: &Estate, result: &HopsV1) {
         .collect();
     if !unstated.is_empty() {
         answer.lacks(format!(
-            "who has DCOM access on {}; everybody is assumed until you state `dcom-access`",
+            "who has DCOM access on {}; callboard assumes everyone until you set `dcom-access`",
             join_list(unstated, "and")
         ));
     }
@@ -152,7 +175,7 @@ fn access_table(
     table
 }
 
-/// Describes how a change to the domain, such as "With NTLM blocked", affects the access to package stores.
+/// Describes how a change to the domain, such as "with NTLM blocked", affects the access to package stores.
 pub(crate) fn describe_lost_access(change: &str, before: &HopsV1, after: &HopsV1) -> String {
     let stopped = before
         .hops
@@ -162,8 +185,8 @@ pub(crate) fn describe_lost_access(change: &str, before: &HopsV1, after: &HopsV1
     let stopped: BTreeSet<String> =
         stopped.map(|(_, hop)| format!("{} to {}", display_host(&hop.client), hop.target)).collect();
     match stopped.is_empty() {
-        true => format!("{change}, nobody loses access to a package store."),
-        false => format!("{change}, access stops working from {}.", join_list(stopped, "and")),
+        true => format!("{change}, nobody loses access to a package store"),
+        false => format!("{change}, access stops working from {}", join_list(stopped, "and")),
     }
 }
 
@@ -173,7 +196,7 @@ pub(crate) fn is_access_allowed(hop: &PackageStoreRequestV1) -> bool {
     hop.outcome == RequestVerdict::Allowed && hop.steps.last().is_none_or(|step| step.allowed)
 }
 
-pub(crate) fn denial_reason(hop: &PackageStoreRequestV1) -> &str {
+fn denial_reason(hop: &PackageStoreRequestV1) -> &str {
     match hop.outcome {
         RequestVerdict::Allowed => "Kerberos refuses it",
         refusal => describe_refusal(refusal),

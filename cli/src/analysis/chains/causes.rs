@@ -1,0 +1,180 @@
+//! Selects and ranks the causes of a logon error on one chain.
+
+use std::cmp::Reverse;
+
+use callboard_sim::call_chain::{
+    CallChainFix, ChainAnswer, ChainFault, ErrorTrace, FailureCause, Odds, ReportedError, Symptom,
+    TracedCause, Variant,
+};
+use callboard_sim::model::call::CalledService;
+use callboard_sim::model::fact::{ChainFact, FactOwner};
+use callboard_sim::model::service_type::TicketDecryptionAccount;
+
+use super::SimulatedChain;
+use crate::reference::symptoms::{CAUSES, Cause, Situation};
+
+pub(crate) struct RankedCause<'a> {
+    /// The call that would give the message.
+    pub(crate) hop: usize,
+    pub(crate) odds: Odds,
+    pub(crate) evidence: Evidence<'a>,
+}
+
+/// The reason to suspect a cause.
+pub(crate) enum Evidence<'a> {
+    /// The chain gives the message as it is. A check of the fact confirms that.
+    Simulated {
+        cause: FailureCause,
+        owner: FactOwner,
+        fact: ChainFact,
+        is_stated: bool,
+        service_without_account: Option<&'a CalledService>,
+    },
+    /// The chain gives the message with another value of a default.
+    OtherValue { variant: &'a Variant, earlier_ntlm_hop: Option<usize>, fix: Option<&'a CallChainFix> },
+    /// The call fits a known cause that cannot be simulated.
+    Row { row: &'static Cause, call: Situation<'a> },
+}
+
+impl RankedCause<'_> {
+    fn repeats(&self, other: &Self) -> bool {
+        use Evidence::*;
+        match (&self.evidence, &other.evidence) {
+            (Simulated { cause, .. }, Simulated { cause: known, .. }) => cause == known,
+            (OtherValue { variant, .. }, OtherValue { variant: known, .. }) => {
+                variant.owner == known.owner && variant.fact == known.fact
+            }
+            (Row { row, .. }, Row { row: known, .. }) => {
+                row.id == known.id && (self.hop == other.hop || !differs_by_call(row))
+            }
+            _ => false,
+        }
+    }
+}
+
+/// Whether a row has a placeholder for one end of a call. The other rows are about the user or the domain.
+fn differs_by_call(row: &Cause) -> bool {
+    let mut placeholders = row.text.split(['{', '}']).skip(1).step_by(2);
+    placeholders.any(|name| !matches!(name, "user" | "arrived"))
+}
+
+/// Lists the causes that would give a message, the likeliest first.
+pub(crate) fn rank_causes<'a>(
+    error: &'a ReportedError,
+    answer: &'a ChainAnswer,
+    trace: &'a ErrorTrace,
+) -> Vec<RankedCause<'a>> {
+    let mut found = trace.simulated_at.map_or_else(Vec::new, |hop| SimulatedChain::of(answer).causes_at(hop));
+    // If the message stays whatever the estate leaves out, its stated facts are the cause.
+    let is_certain = trace.simulated_at.is_some()
+        && trace.best_outcome == answer.outcome
+        && found.iter().all(|cause| matches!(cause.evidence, Evidence::Simulated { is_stated: true, .. }));
+    if !is_certain {
+        found.extend(fitting_rows(error, answer, trace));
+        found.extend(trace.causes.iter().map(from_other_value));
+    }
+    found.sort_by_key(|cause| Reverse(cause.odds));
+    let mut causes = Vec::new();
+    for cause in found {
+        if !causes.iter().any(|known| cause.repeats(known)) {
+            causes.push(cause);
+        }
+    }
+    causes
+}
+
+/// Returns the faults that the estate states, and that would give another message.
+pub(crate) fn other_faults<'a>(answer: &'a ChainAnswer, trace: &ErrorTrace) -> &'a [FailureCause] {
+    let fails_otherwise = trace.simulated_at.is_none() && trace.best_outcome.stopped_at_hop.is_some();
+    if fails_otherwise { &answer.outcome.failure_causes } else { &[] }
+}
+
+/// Lists the common causes of a message on any chain, those without a condition first.
+pub(crate) fn common_rows(symptom: Symptom) -> Vec<&'static Cause> {
+    let mut rows: Vec<&Cause> = CAUSES.iter().filter(|row| row.odds(symptom) >= Some(Odds::Common)).collect();
+    rows.sort_by_key(|row| (!row.only.is_empty(), Reverse(row.odds(symptom))));
+    rows
+}
+
+fn fitting_rows<'a>(
+    error: &'a ReportedError,
+    answer: &'a ChainAnswer,
+    trace: &'a ErrorTrace,
+) -> Vec<RankedCause<'a>> {
+    let route = &answer.route;
+    let is_reached = |hop: &usize| {
+        *hop == trace.hops[0] || trace.best_outcome.stopped_at_hop.is_none_or(|stop| *hop <= stop)
+    };
+    let mut causes = Vec::new();
+    for hop in trace.hops.iter().copied().filter(is_reached) {
+        let to = route.endpoint(hop, &answer.role_placement);
+        for row in CAUSES {
+            let call = Situation { error, route, hop, outcome: &trace.best_outcome.hops[hop], to };
+            if let Some(odds) = row.odds(error.symptom)
+                && (row.applies)(&call)
+            {
+                causes.push(RankedCause { hop, odds, evidence: Evidence::Row { row, call } });
+            }
+        }
+    }
+    causes
+}
+
+fn from_other_value(TracedCause { variant, hop, fix }: &TracedCause) -> RankedCause<'_> {
+    let uses_ntlm_earlier =
+        |cause: &&FailureCause| cause.hop_index < *hop && matches!(cause.fault, ChainFault::NoKerberos(_));
+    let earlier_ntlm_hop =
+        variant.outcome.failure_causes.iter().find(uses_ntlm_earlier).map(|cause| cause.hop_index);
+    // The value that was tried for these is made up, and a fix would name it.
+    let is_made_up =
+        matches!(variant.fact, ChainFact::Host | ChainFact::CnameOf | ChainFact::Port | ChainFact::Instance);
+    let fix = fix.as_ref().filter(|_| !is_made_up);
+    RankedCause {
+        hop: *hop,
+        odds: variant.odds,
+        evidence: Evidence::OtherValue { variant, earlier_ntlm_hop, fix },
+    }
+}
+
+impl<'a> SimulatedChain<'a> {
+    /// Lists the faults for which the chain gives the message as it is.
+    fn causes_at(self, hop: usize) -> Vec<RankedCause<'a>> {
+        let faults = match &self.outcome.hops[hop].ntlm_reason {
+            Some(reason) if self.outcome.stopped_at_hop != Some(hop) && !self.drops_user() => {
+                vec![FailureCause { hop_index: hop, fault: ChainFault::NoKerberos(reason.clone()) }]
+            }
+            _ => self.outcome.failure_causes.clone(),
+        };
+        let rank = |cause: FailureCause| {
+            let (owner, fact) = self.fact_behind(&cause)?;
+            let evidence = Evidence::Simulated {
+                is_stated: !self.rests_on_default(&cause),
+                service_without_account: self.assumed_user_of(&owner),
+                cause,
+                owner,
+                fact,
+            };
+            Some(RankedCause { hop, odds: Odds::Expected, evidence })
+        };
+        faults.into_iter().filter_map(rank).collect()
+    }
+
+    /// Returns the service that has this account only by default. If that guess is wrong, so is the check.
+    fn assumed_user_of(self, owner: &FactOwner) -> Option<&'a CalledService> {
+        let FactOwner::Account(account) = owner else { return None };
+        let has_account = |hop| {
+            let to = self.call_route.endpoint(hop, self.role_placement);
+            to.service.service_type.properties().ticket_decryption_account
+                != TicketDecryptionAccount::Computer
+                && to.network_account().is_some_and(|own| own.eq_ignore_ascii_case(account))
+        };
+        let mut services = self.call_route.legs.iter().map(|leg| &leg.service).enumerate();
+        services
+            .find(|(hop, service)| service.identity_is_assumed && has_account(*hop))
+            .map(|(_, service)| service)
+    }
+
+    fn drops_user(self) -> bool {
+        self.outcome.failure_causes.iter().any(|cause| cause.fault == ChainFault::ServiceDoesNotImpersonate)
+    }
+}

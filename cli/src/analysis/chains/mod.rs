@@ -1,0 +1,51 @@
+//! Conclusions from a simulated chain of calls: the causes of a message, what else to suspect, and what a fix
+//! needs in order to take effect.
+
+mod basis;
+pub(crate) mod causes;
+pub(crate) mod refresh;
+pub(crate) mod suspects;
+#[cfg(test)]
+mod tests;
+
+use callboard_sim::call_chain::{CallChainOutcome, CallRoute, ChainAnswer};
+use callboard_sim::delegation::account::AccountKind;
+use callboard_sim::model::fact::{ChainFact, FactOwner};
+use callboard_sim::second_hop::placement::RolePlacement;
+
+/// A chain of calls with one of its outcomes.
+#[derive(Clone, Copy)]
+pub(crate) struct SimulatedChain<'a> {
+    pub(crate) call_route: &'a CallRoute,
+    pub(crate) role_placement: &'a RolePlacement,
+    pub(crate) outcome: &'a CallChainOutcome,
+    /// The default on which it rests that an SPN is in the wrong place.
+    pub(crate) needed_fact: Option<&'a (FactOwner, ChainFact)>,
+}
+
+impl<'a> SimulatedChain<'a> {
+    fn of(answer: &'a ChainAnswer) -> Self {
+        SimulatedChain {
+            call_route: &answer.route,
+            role_placement: &answer.role_placement,
+            outcome: &answer.outcome,
+            needed_fact: answer.needed_fact.as_ref(),
+        }
+    }
+}
+
+pub(crate) fn is_computer_account(route: &CallRoute, account: &str) -> bool {
+    let kind = route.directory.account(account).map(|account| account.kind);
+    matches!(kind, Some(AccountKind::Computer | AccountKind::VirtualComputerObject))
+}
+
+/// Keeps the first of equal items, in their order.
+pub(crate) fn without_repeats<T: PartialEq>(items: impl IntoIterator<Item = T>) -> Vec<T> {
+    let mut distinct = Vec::new();
+    for item in items {
+        if !distinct.contains(&item) {
+            distinct.push(item);
+        }
+    }
+    distinct
+}

@@ -1,0 +1,182 @@
+//! The answer of `hop --error`: the causes of a message on the chain that it fits best.
+
+use callboard_sim::call_chain::{Odds, ReportedError, Symptom};
+
+use super::statements;
+use crate::answer::chains::checks::place;
+use crate::answer::chains::describe_owner_nodes;
+use crate::answer::chains::wording::{display_server, service_on_server};
+use crate::answer::{Answer, Headline, Priority, Statement, Weight};
+use crate::json::advice::AdviceV1;
+use crate::json::chains::{ChainErrorV1, ChainV1, ErrorCauseV1};
+use crate::json::parts::{CommandV1, LabelV1, StepV1, ToneV1};
+use crate::text::count_with_noun;
+use crate::text::phrases::join_list;
+
+/// The most causes that fit a screen, alone and beside the steps of a fix.
+const MAX_CAUSES: usize = 7;
+const MAX_CAUSES_BESIDE_FIX: usize = 4;
+
+/// Lists the chains that the message can be about, beginning with the one that explains it best.
+pub(crate) fn rank_by_error(chains: &[ChainV1]) -> Vec<(&ChainV1, &ChainErrorV1)> {
+    let mut meant: Vec<_> = chains.iter().filter_map(|chain| Some((chain, chain.error.as_ref()?))).collect();
+    meant.sort_by_key(|(chain, error)| (!error.simulated, error.causes.is_empty(), chain.after_failover));
+    meant
+}
+
+pub(crate) fn error_answer(file: &str, chains: &[ChainV1], reported: &ReportedError) -> Answer {
+    let meant = rank_by_error(chains);
+    let mut answer = match meant.first() {
+        _ if reported.symptom == Symptom::Unknown => unknown_message(),
+        None => no_such_call(reported),
+        Some((chain, error)) => {
+            let mut answer = causes_answer(file, chain, error, reported.symptom);
+            let others =
+                meant.iter().filter(|(other, _)| other.path != chain.path && !other.after_failover).count();
+            if others > 0 {
+                let others = count_with_noun(others, "other chain");
+                let note = format!("the message also fits {others}; select one with --client and --target");
+                answer.state(LabelV1::Note, [note]);
+            }
+            answer
+        }
+    };
+    answer.basis = format!("Simulated from {file} and your message; nothing was changed.");
+    answer
+}
+
+fn unknown_message() -> Answer {
+    let headline = Headline::new(ToneV1::Unknown, "UNKNOWN MESSAGE");
+    let mut answer =
+        Answer::new(headline.saying("callboard does not recognize this message as a logon error"));
+    answer.add(Statement::new(
+        LabelV1::Note,
+        "it may only wrap the real error; look for an inner exception, or check the server's log",
+    ));
+    answer.suggest(Priority::Fetch, "search all known messages", "explain \"MESSAGE\"");
+    answer
+}
+
+fn no_such_call(reported: &ReportedError) -> Answer {
+    let headline = Headline::new(ToneV1::Unknown, "UNKNOWN");
+    let mut answer = Answer::new(headline.saying("no call in the file can produce this message"));
+    if !reported.targets.is_empty() {
+        let kinds = join_list(reported.targets.iter().map(|kind| kind.properties().name.to_owned()), "or");
+        answer.state(LabelV1::Cause, [format!("it comes from a Windows logon to a service of kind {kinds}")]);
+    }
+    answer.add(Statement::to_do("add the service that rejects the logon to the file, with the call to it"));
+    answer
+}
+
+fn causes_answer(file: &str, chain: &ChainV1, error: &ChainErrorV1, symptom: Symptom) -> Answer {
+    let verdict = match chain.failing_hop {
+        _ if symptom == Symptom::UsesNtlm => Headline::new(ToneV1::Caution, "USES NTLM"),
+        Some(hop) => Headline::new(ToneV1::Bad, format!("FAILS AT HOP {hop}")),
+        None => Headline::new(ToneV1::Bad, "FAILS"),
+    };
+    let owners = describe_owner_nodes(chain).map(|owners| format!(", with {owners}")).unwrap_or_default();
+    let mut answer = Answer::new(verdict.saying(summarize(chain, error, symptom) + &owners));
+    statements::add_path(&mut answer, chain);
+    let warn = |fault: &StepV1| {
+        let clause = format!("the file shows another problem: {}", fault.text);
+        vec![Statement::new(LabelV1::Warning, clause).with_commands(fault.commands.clone())]
+    };
+    answer.add_first(1, chain.clauses.other_faults.iter().map(warn).collect());
+    let Some(first) = error.causes.first() else {
+        answer.add(Statement::new(
+            LabelV1::Cause,
+            "the file rules out every cause that callboard knows, so it may be out of date",
+        ));
+        statements::suggest_collector(&mut answer, file, "update the file");
+        return answer;
+    };
+    let fix = chain.clauses.fixes.first().or(chain.clauses.kerberos_fix.as_ref());
+    add_causes(&mut answer, &error.causes, if fix.is_some() { MAX_CAUSES_BESIDE_FIX } else { MAX_CAUSES });
+    statements::add_question(&mut answer, chain);
+    if let Some(fix) = fix {
+        statements::add_fix(&mut answer, chain, fix, if first.is_stated { "" } else { "for cause 1: " });
+    }
+    for (number, cause) in (1..).zip(&error.causes) {
+        let weight = if number == 1 && fix.is_none() { Weight::Normal } else { Weight::Verbose };
+        answer.add_group(fix_for_cause(number, cause).into_iter().map(|one| one.weighing(weight)).collect());
+    }
+    if error.causes.iter().any(|cause| cause.table.is_some() && !cause.is_stated)
+        && statements::example_name(file).is_none()
+    {
+        statements::suggest_collector(&mut answer, file, "confirm the cause before any change");
+    } else if !first.is_stated || fix.is_none() {
+        answer.add(Statement::next(Priority::Fetch, "confirm the cause first, with its command above"));
+    }
+    answer
+}
+
+fn summarize(chain: &ChainV1, error: &ChainErrorV1, symptom: Symptom) -> String {
+    let hop = match (chain.failing_hop, &error.hops[..]) {
+        (Some(hop), _) | (None, &[hop]) => &chain.hops[hop - 1],
+        (None, hops) => {
+            let describe = |number: &usize| {
+                let hop = &chain.hops[number - 1];
+                format!(
+                    "hop {number} ({} to {})",
+                    display_server(&hop.from_computer),
+                    display_server(&hop.to_computer)
+                )
+            };
+            return format!("the message comes from {}", join_list(hops.iter().map(describe), "or"));
+        }
+    };
+    let from = display_server(&hop.from_computer);
+    let to = service_on_server(&hop.to, &hop.to_computer);
+    match symptom {
+        Symptom::UsesNtlm => format!("the logon from {from} to {to} works, but not with Kerberos"),
+        Symptom::Anonymous => {
+            format!("{from} cannot pass the user's credentials to {}", display_server(&hop.to_computer))
+        }
+        Symptom::LoginFailed | Symptom::Forbidden => {
+            format!("{to} authenticates the caller from {from}, but denies that account access")
+        }
+        _ => format!("the logon from {from} to {to} fails"),
+    }
+}
+
+fn add_causes(answer: &mut Answer, causes: &[ErrorCauseV1], limit: usize) {
+    let check = |cause: &ErrorCauseV1| {
+        let clause = match &cause.run_on {
+            Some(computer) => format!("{}; check{}", cause.text, place(Some(computer))),
+            None => cause.text.clone(),
+        };
+        StepV1::new(clause, [CommandV1::on_server(&cause.command)])
+    };
+    let shown = causes.iter().take(limit).filter(|cause| cause.odds > Odds::Remote).count().max(1);
+    let lead = match causes {
+        [first, ..] if first.is_stated => "according to the file, with a command to confirm it",
+        [_] => "the only one that fits, with a command to confirm it",
+        _ => "most likely first, each with a command to confirm it",
+    };
+    let rest =
+        if shown < causes.len() { format!("; {} more (-v)", causes.len() - shown) } else { String::new() };
+    let mut group = vec![
+        Statement::new(LabelV1::Cause, format!("{lead}{rest}")).with_steps(causes[..shown].iter().map(check)),
+    ];
+    for (number, StepV1 { text, commands }) in (1..).zip(causes.iter().map(check)).skip(shown) {
+        group.push(
+            Statement::new(LabelV1::Cause, format!("({number}) {text}"))
+                .with_commands(commands)
+                .weighing(Weight::Verbose),
+        );
+    }
+    // The checks are work for the reader, so scripts find them in `to_do`.
+    answer.add_group(group.into_iter().map(|cause| cause.with_advice(AdviceV1::default())).collect());
+}
+
+fn fix_for_cause(number: usize, cause: &ErrorCauseV1) -> Vec<Statement> {
+    let Some(change) = &cause.cure else { return Vec::new() };
+    let clause = format!("for cause {number}: {change}");
+    let fix = if cause.table.is_some() {
+        Statement::new(LabelV1::Fix, format!("{clause} (simulated)")).simulated()
+    } else {
+        Statement::new(LabelV1::Fix, clause).not_simulated()
+    };
+    let warnings = cause.caution_clauses.iter().map(|caution| Statement::new(LabelV1::Warning, caution));
+    [fix].into_iter().chain(warnings).collect()
+}

@@ -1,0 +1,172 @@
+//! Line 1, the path, the fix and the assumptions of the worst chain of calls.
+
+use callboard_sim::call_chain::{ChainVerdict, HopProtocol};
+use callboard_validator::files::BUILT_IN_FILE_PREFIX;
+
+use crate::answer::chains::checks::place;
+use crate::answer::{Answer, Headline, Priority, Statement, Weight};
+use crate::json::chains::{ChainDefaultV1, ChainV1, FixClauses};
+use crate::json::parts::{CommandV1, LabelV1, ToneV1};
+use crate::text::count_with_noun;
+use crate::text::phrases::{display_host, quote_argument};
+
+/// The number of deciding defaults that are shown for a chain that works.
+const LIKELIEST_DEFAULTS: usize = 3;
+const MAX_ALTERNATIVE_FIXES: usize = 2;
+
+/// Returns the verdict word and its tone, to which the caller adds the clause.
+pub(crate) fn verdict(worst: &ChainV1) -> Headline {
+    match (worst.arrival, worst.failing_hop) {
+        (ChainVerdict::Refused, _) if worst.question.is_some() => Headline::new(ToneV1::Unknown, "MAY FAIL"),
+        (ChainVerdict::Unknown, _) => Headline::new(ToneV1::Unknown, "UNKNOWN"),
+        (arrival, _) if arrival.is_success() && worst.causes.is_empty() && worst.doubts.is_empty() => {
+            Headline::new(ToneV1::Good, "WORKS")
+        }
+        (arrival, _) if arrival.is_success() => Headline::new(ToneV1::Caution, "WORKS, BUT"),
+        _ if worst.after_failover => Headline::new(ToneV1::Bad, "FAILS AFTER A FAILOVER"),
+        (_, Some(hop)) => Headline::new(ToneV1::Bad, format!("FAILS AT HOP {hop}")),
+        (_, None) => Headline::new(ToneV1::Bad, "FAILS"),
+    }
+}
+
+/// Adds the path of a chain, and the message that its user would see.
+pub(super) fn add_path(answer: &mut Answer, chain: &ChainV1) {
+    let Some(first) = chain.hops.first() else { return };
+    let station = |name: &str, computer: &str| format!("{} ({})", display_host(name), display_host(computer));
+    let mut path = station(&first.from, &first.from_computer);
+    for (number, hop) in (1..).zip(&chain.hops) {
+        let protocol = match hop.over {
+            HopProtocol::Ntlm if hop.local => Some("local"),
+            HopProtocol::Kerberos => Some("Kerberos"),
+            HopProtocol::Ntlm => Some("NTLM"),
+            HopProtocol::CredSsp => Some("CredSSP"),
+            HopProtocol::Unknown if chain.failing_hop.is_some_and(|at| at <= number) => None,
+            HopProtocol::Unknown => Some("unknown"),
+            HopProtocol::None => None,
+        };
+        let failure = match chain.failing_hop {
+            Some(at) if at < number => Some("not reached"),
+            Some(at) if at > number => None,
+            Some(_) if chain.opens_no_session => Some("no session"),
+            Some(_) if chain.arrival == ChainVerdict::Anonymous => Some("anonymous"),
+            Some(_) => Some("refused"),
+            None => None,
+        };
+        let arrow = Vec::from_iter(protocol.into_iter().chain(failure)).join(", ");
+        path += &format!(" --{arrow}--> {}", station(&hop.to, &hop.to_computer));
+    }
+    answer.add(Statement::verbatim(LabelV1::Path, path));
+    if chain.error.is_none() {
+        answer.add_all(message(chain));
+    }
+}
+
+fn message(chain: &ChainV1) -> Option<Statement> {
+    let condition =
+        if chain.arrival == ChainVerdict::AsServiceAccount { "if it has no access: " } else { "" };
+    Some(Statement::verbatim(LabelV1::Message, format!("{condition}{}", chain.message.as_ref()?)))
+}
+
+/// Returns a fix as numbered steps, followed by its side effects.
+pub(crate) fn fix_with_warnings(chain: &ChainV1, fix: &FixClauses, lead: &str) -> Vec<Statement> {
+    let result = if chain.fixes.is_empty() { "every hop uses Kerberos" } else { &fix.result };
+    let steps = Statement::new(LabelV1::Fix, format!("{lead}after these steps, {result} (simulated)"));
+    let mut group = vec![steps.with_steps(fix.steps.clone()).simulated()];
+    group.extend(fix.cautions.iter().map(|caution| Statement::new(LabelV1::Warning, caution)));
+    group
+}
+
+pub(crate) fn handover(fix: &FixClauses) -> Statement {
+    Statement::next(Priority::Proceed, format!("hand the fix to {}", fix.who.join("; and to ")))
+}
+
+/// Adds the safest fix, and counts the others.
+pub(super) fn add_fix(answer: &mut Answer, chain: &ChainV1, best: &FixClauses, condition: &str) {
+    let mut group = fix_with_warnings(chain, best, condition);
+    if let others @ 1.. = chain.fixes.len().saturating_sub(1) {
+        let count = format!("{} (--show fixes)", count_with_noun(others, "more option"));
+        group.push(Statement::new(LabelV1::Or, count).weighing(Weight::Count).without_advice());
+    }
+    for (rank, (fix, clauses)) in chain.fixes.iter().zip(&chain.clauses.fixes).enumerate().skip(1) {
+        // A switch in the client is often the quickest fix, so it is offered wherever it ranks.
+        if rank <= MAX_ALTERNATIVE_FIXES || fix.edits.iter().all(|edit| edit.table == "client") {
+            let other = Statement::new(LabelV1::Or, &clauses.change)
+                .with_detail(format!("then {}", clauses.result))
+                .with_details(clauses.cautions.clone());
+            group.push(other.simulated().weighing(Weight::Verbose));
+        }
+    }
+    answer.add_group(group);
+    answer.add(handover(best));
+}
+
+/// Asks for the fact that a fix waits for.
+pub(super) fn add_question(answer: &mut Answer, chain: &ChainV1) {
+    let Some(question) = &chain.question else { return };
+    answer.add(Statement::new(LabelV1::Unknown, &question.text));
+    let clause = format!(
+        "look it up{}, and add it to the file as `{}`",
+        place(question.run_on.as_deref()),
+        question.key
+    );
+    answer.add(
+        Statement::to_do(clause)
+            .with_commands([CommandV1::on_server(&question.command)])
+            .claiming_next(Priority::Objection),
+    );
+}
+
+/// Suggests the script that collects the facts about the chains of a file.
+pub(super) fn suggest_collector(answer: &mut Answer, file: &str, purpose: &str) {
+    let arguments = format!("hop {} --collector -o collect-chain.ps1", quote_argument(file));
+    answer.suggest(
+        Priority::Fetch,
+        &format!("{purpose}; this writes a read-only script that collects the settings"),
+        arguments,
+    );
+}
+
+/// Adds the defaults that decide the result and are often wrong, each with its check. The closing line counts all.
+pub(super) fn add_defaults(answer: &mut Answer, file: &str, chain: &ChainV1) {
+    let is_asked = |key: &str| chain.question.as_ref().is_some_and(|question| question.key == key);
+    let defaults: Vec<_> = chain.doubtful_defaults.iter().filter(|default| !is_asked(default.key)).collect();
+    let shown =
+        if chain.arrival.is_success() && chain.kerberos_fix.is_none() { LIKELIEST_DEFAULTS } else { 1 };
+    for (rank, default) in defaults.iter().enumerate().take(LIKELIEST_DEFAULTS) {
+        answer.add(default_with_check(default).weighing(if rank < shown {
+            Weight::Normal
+        } else {
+            Weight::Verbose
+        }));
+    }
+    answer.add_all(other_assumptions(chain).map(|assumption| assumption.weighing(Weight::Verbose)));
+    if let Some(name) = example_name(file) {
+        let copy = format!("example {} -o my.toml", quote_argument(name));
+        answer.suggest(Priority::Fix, "this is an example; copy it, and put in your own names", copy);
+    } else if !defaults.is_empty() {
+        suggest_collector(answer, file, "verify the assumptions first");
+    }
+}
+
+fn default_with_check(default: &ChainDefaultV1) -> Statement {
+    let clause = format!("{}; check{}", default.assumed, place(default.run_on.as_deref()));
+    Statement::new(LabelV1::Assumed, clause).with_commands([CommandV1::on_server(&default.command)])
+}
+
+/// Returns the assumptions that no command checks. They follow the defaults in `assumed`.
+fn other_assumptions(chain: &ChainV1) -> impl Iterator<Item = Statement> {
+    let others = chain.assumed.iter().skip(chain.defaults.as_ref().map_or(0, Vec::len));
+    others.map(|clause| Statement::new(LabelV1::Assumed, clause))
+}
+
+/// Returns the message that users see, and everything that is assumed.
+pub(crate) fn message_and_assumptions(chain: &ChainV1) -> Vec<Statement> {
+    let defaults = chain.defaults.iter().flatten().map(default_with_check);
+    message(chain).into_iter().chain(defaults).chain(other_assumptions(chain)).collect()
+}
+
+/// Returns the name by which `callboard example` knows a shipped file.
+pub(super) fn example_name(file: &str) -> Option<&str> {
+    let path = file.strip_prefix(BUILT_IN_FILE_PREFIX)?;
+    Some(path.rsplit('/').next().unwrap_or(path).trim_end_matches(".toml"))
+}
