@@ -4,9 +4,11 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
+use callboard_sim::impact::is_needed_by_clients;
 use callboard_sim::model::availability_group::DataLoss;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{NodeId, ReplicaId, ResourceId};
+use callboard_sim::model::object::Object;
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::verb::Action;
@@ -105,19 +107,26 @@ pub(crate) fn list<'a, T>(
         let is_covered = is_power_loss(worst)
             || *worst == Action::WitnessLoss
             || part.kind.is_server_or_site() && !harm.is_some_and(Harm::lasts);
-        if is_covered || part.is_helper(estate) && part.kind != ComponentKind::Disk {
+        if is_covered || part.is_helper(estate) {
             continue;
         }
         let is_own = |fault: &Action| faults_of(part).any(|own| own == fault);
-        let (recovery, mut data) = risks.judge(recovery_of_component(part.survives, harm), &is_own);
-        if part.kind == ComponentKind::Disk && recovery == RecoveryMode::Manual {
-            data = DataRisk::SinceBackup;
-        }
+        // A sweep watches only services, so it misses a disk that stays lost while they restart without it.
+        let (recovery, data) = match risks.judge(recovery_of_component(part.survives, harm), &is_own) {
+            (RecoveryMode::ForcedFailover(node), data) => (RecoveryMode::ForcedFailover(node), data),
+            _ if is_data_disk(estate, worst) => (RecoveryMode::Manual, DataRisk::SinceBackup),
+            judged => judged,
+        };
         let needs_person = matches!(recovery, RecoveryMode::Manual | RecoveryMode::ForcedFailover(_));
         let scope = if needs_person { Scope::OneKind(part.kind) } else { Scope::AnyKind };
         add(scope, FailureRow { losses: Vec::new(), components: vec![part], recovery, downtime, data });
     }
     rows.into_values().collect()
+}
+
+fn is_data_disk(estate: &Estate, fault: &Action) -> bool {
+    let Object::Resource(target) = fault.target().0 else { return false };
+    estate.resources[target].is_disk() && is_needed_by_clients(estate, target)
 }
 
 fn faults_of<'a, T>(part: &'a Component<'a, T>) -> impl Iterator<Item = &'a Action> {

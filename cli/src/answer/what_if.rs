@@ -112,17 +112,19 @@ fn propose_next_step(answer: &mut Answer, path: &str, is_safe_patch: bool) {
 /// its verdict is worse.
 pub(crate) fn add_patch_plan(answer: &mut Answer, plan: &PlanV1) {
     const MAX_REASONS: usize = 3;
-    let reasons: Vec<String> = if plan.gate.open {
+    let reasons: Vec<Statement> = if plan.gate.open {
         let doubts = plan.warnings.iter().filter(|one| one.weight == WarningWeight::Doubt);
-        let all = doubts.map(|one| &one.reason.text).chain(&plan.preparations).chain(&plan.not_included);
-        all.map(|text| format!("from the patch plan: {text}"))
-            .chain(plan.unsimulated_steps_notice())
-            .collect()
+        let doubts = doubts.map(|one| one.reason.to_statement(LabelV1::Caution));
+        let tasks = plan.preparations.iter().chain(&plan.not_included);
+        let tasks = tasks.map(|text| Statement::verbatim(LabelV1::Caution, text));
+        let unsimulated =
+            plan.unsimulated_steps_notice().map(|clause| Statement::new(LabelV1::Caution, clause));
+        doubts.chain(tasks).chain(unsimulated).map(|one| one.introduced_by("from the patch plan: ")).collect()
     } else {
-        plan.gate.reason_texts().map(|text| format!("the patch plan is blocked: {text}")).collect()
+        let blockers = plan.gate.reasons.iter().map(|reason| reason.to_statement(LabelV1::Warning));
+        blockers.map(|one| one.introduced_by("the patch plan is blocked: ")).collect()
     };
-    let label = if plan.gate.open { LabelV1::Caution } else { LabelV1::Warning };
-    answer.state_first(MAX_REASONS, label, reasons);
+    answer.add_first(MAX_REASONS, reasons.into_iter().map(|reason| vec![reason]).collect());
 }
 
 /// Says that the failure of a resource is over once the cluster has restarted it, if that is how the run ends.

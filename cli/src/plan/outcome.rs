@@ -85,9 +85,14 @@ fn explains(plan: &Plan, estate: &Estate, symptom: &Symptom, blocker: &Overridab
 /// Returns true if a recovery objective is missed after a step, but not at the end of the plan.
 pub(crate) fn misses_objective_temporarily(plan: &Plan, step: &SimulatedStep) -> bool {
     let gate = &plan.safety_gate;
-    step.checks.broken_promises.iter().any(|objective| {
-let blocks = |one: &OverridableBlocker| matches!(one, OverridableBlocker::PromiseBroken(key) if key == objective);
-let warns = |one: &PlanWarning| matches!(one, PlanWarning::PromiseNotKept(key) if key == objective);
-!gate.overridable_blockers.iter().any(blocks) && !gate.warnings.iter().any(warns)
-})
+    let blocking = gate.overridable_blockers.iter().filter_map(|one| match one {
+        OverridableBlocker::PromiseBroken(objective) => Some(objective),
+        _ => None,
+    });
+    let warned = gate.warnings.iter().filter_map(|one| match one {
+        PlanWarning::PromiseNotKept(objective) => Some(objective),
+        _ => None,
+    });
+    let lasting: Vec<_> = blocking.chain(warned).collect();
+    step.checks.broken_promises.iter().any(|objective| !lasting.contains(&objective))
 }

@@ -82,5 +82,6 @@ fn reasons(parts: &PartsV1) -> Vec<&LineV1> {
     let losses = parts.lines().filter(|line| matches!(line.label, Data | Outage));
     let advice =
         parts.lines().find(|line| matches!(line.label, Fix | Recover) && parts.next.commands.is_empty());
-    reasons.take(MAX_REASONS).chain(losses).chain(advice).collect()
+    let effects = parts.lines().filter(|line| line.label == Effect).take(MAX_REASONS);
+    reasons.take(MAX_REASONS).chain(losses).chain(effects).chain(advice).collect()
 }

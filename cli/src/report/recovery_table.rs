@@ -40,11 +40,13 @@ fn describe_failures(exam: &Exam, estate: &Estate, row: &Row<'_>) -> String {
         let names = all.into_iter().chain(named.map(|fault| name_loss(&exam.estate, fault)));
         return format!("{} is lost", join_list(names, "or"));
     };
-    if row.components.iter().all(|part| part.kind == first.kind) {
-        return describe_condition(estate, &row.components);
-    }
     let count: usize = row.components.iter().map(|part| part.names.len()).sum();
-    format!("one of {count} other components fails")
+    let is_one_kind = row.components.iter().all(|part| part.kind == first.kind);
+    if count == 1 || is_one_kind && row.recovery != RecoveryMode::Automatic {
+        describe_condition(estate, &row.components)
+    } else {
+        format!("one of {count} other components fails")
+    }
 }
 
 fn describe_recovery(estate: &Estate, recovery: RecoveryMode) -> String {

@@ -62,7 +62,7 @@ impl StateReasonCollector<'_> {
         let runs = state.machine == Machine::On;
         self.add_reason_if(state.machine == Machine::Off, "the machine is off", &["wsfc:W-NODE-04"]);
         let is_frozen = self.world.links.frozen_nodes.contains(node);
-        self.add_reason_if(runs && is_frozen, "the machine stands still", &[]);
+        self.add_reason_if(runs && is_frozen, "the machine hangs", &[]);
         self.add_reason_if(runs && !is_frozen && state.cut_off, "none of its network adapters works", &[]);
         self.add_reason_if(state.machine == Machine::Booting, "Windows is starting", &[]);
         if let Some(until) = state.quarantined_until.filter(|until| *until > self.world.now) {
@@ -202,7 +202,7 @@ impl StateReasonCollector<'_> {
     /// Adds to the explanation of a state that the owner node is running but unreachable, if that is so.
     fn explain_unreachable_owner(&mut self, owner: NodeId) {
         let how =
-            if self.world.links.frozen_nodes.contains(owner) { "stands still" } else { "has no network" };
+            if self.world.links.frozen_nodes.contains(owner) { "hangs" } else { "has no network" };
         let text = format!("its owner node {} {how}", self.node_name(owner));
         self.add_reason_if(self.world.is_alive(owner) && self.world.nodes[owner].cut_off, text, &[]);
     }

@@ -145,7 +145,7 @@ verbs! {
     ClientSave "client-save" Client ["store", "package"], [], "the client saves a package";
     Clock "clock" None ["time-of-day"], [], "sets the cluster's local time of day";
     NodeHang "node-hang" Node [], ["lasts"],
-        "the whole machine stands still, as during a snapshot, and then goes on",
+        "the whole machine hangs, as during a snapshot, and then resumes",
         Hangs ["wsfc:W-HB-02"];
     Failover "failover" Group [], ["to", "allow-data-loss"],
         "fails an availability group over in SQL Server, to the replica on `to` or the first synchronized one; `allow-data-loss` forces it";

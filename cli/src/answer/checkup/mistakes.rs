@@ -193,7 +193,7 @@ fn describe_offline_cause(estate: &Estate, role: GroupId, cause: &OfflineCause) 
         }
         OfflineCause::OutOfReach(node) => {
             format!(
-                "{} does not route its address to {}",
+                "{} does not route its address to {}, so clients time out",
                 estate.cluster.platform.title(),
                 format_node(estate, *node)
             )

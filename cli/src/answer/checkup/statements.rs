@@ -20,20 +20,26 @@ pub(crate) enum Form {
 
 /// Adds the problems of the estate at `path`, with their fixes and the next step.
 pub(crate) fn add_problems(answer: &mut Answer, path: &str, problems: &ProblemsV1, form: Form) {
-    for (lead, list) in [(BROKEN_NOW, &problems.broken_now), ("", &problems.mistakes)] {
+    for (is_state, list) in [(true, &problems.broken_now), (false, &problems.mistakes)] {
+        let lead = if is_state { BROKEN_NOW } else { "" };
         let statements = |one: &ProblemV1| match form {
             Form::AsCause => as_cause(one),
             Form::BesideFindings if !one.findings.is_empty() => {
-                Vec::from_iter((!one.faults.is_empty()).then(|| summary(LabelV1::Problem, lead, one)))
+                // Without a fault or a state behind it, the problem is the finding itself.
+                let says_more = is_state || !one.faults.is_empty() || one.cause.is_some();
+                Vec::from_iter(says_more.then(|| summary(LabelV1::Problem, lead, one)))
             }
             Form::Full | Form::BesideFindings => in_full(lead, one),
         };
         answer.add_first(MAX_LISTED, list.iter().map(statements).collect());
     }
-    if problems.has_cure() {
-        // What is broken now comes first, and its fix has an earlier claim.
-        let priority = if problems.broken_now.is_empty() { Priority::Fix } else { Priority::Advice };
-        suggest_fix_plan(answer, priority, path);
+    if problems.has_cure() && problems.broken_now.is_empty() {
+        suggest_fix_plan(answer, Priority::Fix, path);
+    } else if problems.has_cure() {
+        answer.add(
+            Statement::to_do("once that is repaired, plan the configuration fix")
+                .with_commands([fix_command(path)]),
+        );
     }
     answer.problems = Some(problems.clone());
 }

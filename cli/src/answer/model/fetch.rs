@@ -1,5 +1,7 @@
 //! Turns missing facts into things to fetch: one for each run of the collector, the query or a command.
 
+use std::collections::BTreeSet;
+
 use callboard_validator::keys::ExportSource;
 
 use super::Unknown;
@@ -14,6 +16,8 @@ const MAX_SINGLE_FACTS: usize = 3;
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Source {
     Collector,
+    /// The collector, on the nodes that alone show the fact; on each node if none is named.
+    CollectorOn(BTreeSet<String>),
     Query,
     /// A cmdlet whose output `import` reads. The collector runs it too.
     Cmdlet(&'static str),
@@ -34,34 +38,59 @@ impl Source {
         use ExportSource::*;
         match export {
             Replicas => Source::Query,
-            ResourceParameters | Checkpoints | Volumes | Services | SsisSettings | Accounts => {
-                Source::Collector
-            }
+            ResourceParameters | Checkpoints | Accounts => Source::Collector,
+            // Only a node itself shows its services, registry and files.
+            Volumes | Services | SsisSettings => Source::CollectorOn(BTreeSet::new()),
             cmdlet => Source::Cmdlet(cmdlet.command()),
         }
     }
 
     fn is_read_by_collector(&self) -> bool {
-        matches!(self, Source::Collector | Source::Query | Source::Cmdlet(_))
+        matches!(self, Source::Collector | Source::CollectorOn(_) | Source::Query | Source::Cmdlet(_))
     }
 
     /// Returns a clause that says how to collect a fact, and its commands.
-    pub(crate) fn instruction(&self) -> Option<(&'static str, Vec<CommandV1>)> {
+    pub(crate) fn instruction(&self) -> Option<(String, Vec<CommandV1>)> {
+        let collect_on = |place: &str| {
+            let commands = vec![collector_command(), CommandV1::on_server(r".\collect.ps1 -All")];
+            (format!("run the collector on {place} and import its output"), commands)
+        };
         Some(match self {
-            Source::Collector => (
-                "run the collector on a node and import its output",
-                vec![collector_command(), CommandV1::on_server(r".\collect.ps1 -All")],
-            ),
+            Source::Collector => collect_on("any node"),
+            Source::CollectorOn(nodes) if nodes.is_empty() => collect_on("each node"),
+            Source::CollectorOn(nodes) => collect_on(&join_list(nodes.iter().cloned(), "and")),
             Source::Query => (
-                "run the replica query on the primary and import the result",
+                "run the replica query on the primary and import the result".to_owned(),
                 vec![CommandV1::callboard("import --query -o replicas.sql")],
             ),
             Source::Cmdlet(cmdlet) => {
-                ("run this on any node and import its output", vec![CommandV1::on_server(*cmdlet)])
+                ("run this on any node and import its output".to_owned(), vec![CommandV1::on_server(*cmdlet)])
             }
-            Source::Command(text, command) => (*text, vec![command.clone()]),
+            Source::Command(text, command) => ((*text).to_owned(), vec![command.clone()]),
             Source::None => return None,
         })
+    }
+
+    /// Narrows a run of the collector on each node to these nodes.
+    pub(crate) fn on_nodes(self, nodes: impl IntoIterator<Item = String>) -> Source {
+        match self {
+            Source::CollectorOn(_) => Source::CollectorOn(nodes.into_iter().collect()),
+            other => other,
+        }
+    }
+
+    /// Returns the run of the collector that also reads what `other` does.
+    fn covering(self, other: &Source) -> Source {
+        match (self, other) {
+            (Source::CollectorOn(these), Source::CollectorOn(those))
+                if these.is_empty() || those.is_empty() =>
+            {
+                Source::CollectorOn(BTreeSet::new())
+            }
+            (Source::CollectorOn(these), Source::CollectorOn(those)) => Source::CollectorOn(&these | those),
+            (_, Source::CollectorOn(_)) => other.clone(),
+            (own, _) => own,
+        }
     }
 }
 
@@ -110,8 +139,9 @@ pub(super) fn errands(mut facts: Vec<Unknown>) -> Vec<Errand> {
     let mut exports = facts.iter().map(|fact| &fact.source).filter(|source| source.is_read_by_collector());
     let first = exports.next();
     if exports.any(|source| Some(source) != first) {
+        let shared = facts.iter().fold(Source::Collector, |shared, fact| shared.covering(&fact.source));
         for fact in facts.iter_mut().filter(|fact| fact.source.is_read_by_collector()) {
-            fact.source = Source::Collector;
+            fact.source = shared.clone();
         }
     }
     let mut by_source: Vec<(Source, Vec<String>)> = Vec::new();

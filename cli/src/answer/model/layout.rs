@@ -63,6 +63,7 @@ impl Layout {
 
     /// Chooses the next step. Advice that becomes the next step loses its own line.
     fn take_next_step(&mut self) -> LineV1 {
+        let has_unknown = self.groups.iter().any(|group| group[0].label == LabelV1::Unknown);
         let candidates = self.groups.iter_mut().flat_map(|group| {
             let is_alone = group.len() == 1;
             group.iter_mut().filter_map(move |statement| {
@@ -74,7 +75,7 @@ impl Layout {
         let pointer = match candidates.min_by_key(|(claim, _)| *claim) {
             Some((_, best)) => match best.label {
                 LabelV1::Fix => "start with the first fix above, then check again",
-                LabelV1::Recover => "add the recovery above to your runbook",
+                LabelV1::Recover => "if this happens, follow the recovery above",
                 _ if !best.remarks.is_empty() => "start with the first task above",
                 _ => {
                     best.label = LabelV1::Next;
@@ -83,6 +84,7 @@ impl Layout {
             },
             // That callboard knows no step must not read as if all were well.
             None if self.headline.tone >= ToneV1::Unknown => "read the details with -v",
+            None if has_unknown => "check what is unknown above",
             None => "nothing to do",
         };
         Statement::new(LabelV1::Next, pointer).to_line()

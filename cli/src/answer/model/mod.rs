@@ -193,7 +193,7 @@ impl Answer {
                 statement.weight = Weight::Verbose;
             }
             if statement.advice.is_some() {
-                statement.clause = format!("for {file}, {}", statement.clause);
+                statement = statement.introduced_by(&format!("for {file}, "));
             }
             group.push(statement);
         }
@@ -236,10 +236,14 @@ impl Answer {
         self.unknown.retain(|fact| named.insert(fact.identity()));
         let deciding =
             self.unknown.iter().filter(|fact| fact.influence < SettingInfluence::AffectsOnlyDetails);
+        let minor = self.unknown.len() - deciding.clone().count();
         let errands = fetch::errands(deciding.cloned().collect());
         let mut closing = self.basis.clone();
         if !self.assumed.is_empty() {
             closing += &format!(" Assumed: {}.", count_with_noun(self.assumed.len(), "value"));
+        }
+        if minor > 0 {
+            closing += &format!(" Unknown: {}.", count_with_noun(minor, "detail"));
         }
         let sentences = self.sentences();
         let advice = self.advice();

@@ -175,6 +175,11 @@ impl Statement {
         self
     }
 
+    /// Puts words in front that say where the statement comes from.
+    pub(crate) fn introduced_by(self, lead: &str) -> Statement {
+        Statement { clause: format!("{lead}{}", self.clause), ..self }
+    }
+
     /// Says that advice which reads like a fix was not tried.
     pub(crate) fn not_simulated(self) -> Statement {
         Statement { clause: format!("{} (not simulated)", self.clause), ..self }

@@ -45,20 +45,22 @@ pub(crate) fn describe_unknown_configuration(
     service: ResourceId,
     gap: MissingInformation,
 ) -> Unknown {
-    let lacking = match gap {
+    let settings = Source::of_export(ExportSource::SsisSettings);
+    let (lacking, key, source) = match gap {
         MissingInformation::File(file) => {
-            format!("a copy of {} as `file`", quoted_name(&estate.files[file].path))
+            (format!("file {}", quoted_name(&estate.files[file].path)), "`file`", settings)
         }
-        MissingInformation::Registry(id) => {
-            format!("the registry export of {} as `registry`", format_node(estate, id))
+        MissingInformation::Registry(node) => {
+            let node = format_node(estate, node);
+            (format!("the registry of {node}"), "`registry`", settings.on_nodes([node]))
         }
         MissingInformation::Checkpoints => {
-            "what `Get-ClusterCheckpoint` shows as `[[checkpoint]]`".to_owned()
+            ("its checkpoint list".to_owned(), "`[[checkpoint]]`", Source::Collector)
         }
     };
     let service = format_resource(estate, service);
-    Unknown::new(format!("which configuration {service} reads"), Source::Collector)
-        .with_detail(format!("the estate file needs {lacking}"))
+    Unknown::new(format!("which configuration {service} reads: {lacking} was not collected"), source)
+        .with_detail(key)
         .about(Topic::Configuration, [service])
 }
 
@@ -85,7 +87,11 @@ pub(crate) fn list_missing_facts(answer: &mut Answer, estate: &Estate, facts: &[
                 .weighing(influence);
         };
         let phrase = describe_export(estate, export, &facts_by_source[&(influence, source)]);
-        Unknown::new(phrase, Source::of_export(export)).with_detail(keys).weighing(influence)
+        let nodes = facts.iter().filter_map(|fact| match fact.of {
+            Object::Node(node) => Some(format_node(estate, node)),
+            _ => None,
+        });
+        Unknown::new(phrase, Source::of_export(export).on_nodes(nodes)).with_detail(keys).weighing(influence)
     }));
 }
 

@@ -16,7 +16,7 @@ use crate::json::answer::{AnswerV1, InterruptedRoleV1};
 use crate::json::availability::DataLossV1;
 use crate::json::checkup::{ProblemV1, ProblemsV1};
 use crate::json::parts::{CommandV1, LabelV1};
-use crate::json::plan::{PlanV1, PlanWarningV1, SafetyCheckProblemV1, WarningWeight};
+use crate::json::plan::{PlanV1, PlanWarningV1, WarningWeight};
 use crate::json::reasons::{VerdictReasonKind, VerdictReasonV1};
 use crate::plan::document::Objectives;
 use crate::plan::outcome::{misses_objective_temporarily, plan_verdict};
@@ -159,16 +159,6 @@ fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
     );
 }
 
-impl SafetyCheckProblemV1 {
-    /// Returns the text of the plan file, with its command as data.
-    pub(crate) fn to_statement(&self, label: LabelV1) -> Statement {
-        match &self.instruction {
-            Some((text, command)) => Statement::verbatim(label, text).with_commands([command.clone()]),
-            None => Statement::verbatim(label, &self.text),
-        }
-    }
-}
-
 fn state_warning(warning: &PlanWarningV1) -> Statement {
     let is_risk = matches!(warning.weight, WarningWeight::LastingRisk | WarningWeight::GraveRisk);
     let label = if is_risk { LabelV1::Risk } else { LabelV1::Warning };
@@ -184,7 +174,7 @@ fn add_problems(answer: &mut Answer, plan: &Plan, document: &PlanV1, remaining: 
         (None, Some(left)) if !plan.is_patch_night => checkup::add_remaining(answer, &left.problems),
         // Patching changes no setting, so these are the problems of today, and can be fixed first.
         (None, Some(left)) if document.gate.open => {
-            checkup::add_problems(answer, &left.path, &left.problems, checkup::Form::Full)
+            checkup::add_problems(answer, &left.path, &left.problems, checkup::Form::Full);
         }
         (None, Some(left)) => add_problems_of_blocked_patch(answer, left),
         (None, None) if document.older_errors.is_empty() => {}

@@ -51,10 +51,7 @@ pub(super) fn add_unsimulated_health_checks(assessed: &AssessedRun<'_>, answer: 
         && estate.assumptions.has(assumed::LostWitnessShare::Fails)
         && estate.cluster.witness.is_some_and(|witness| shares_host_with_a_role(assessed, witness.resource))
     {
-        answer.lacks_detail(
-            "whether the lost share hangs its health check, which restarts other roles on that node; \
-                 try `dll-hang` on the witness",
-        );
+        answer.add(Statement::new(LabelV1::Note, "a lost share can also hang its health check and restart other roles; try `dll-hang` on the witness"));
     }
     let Some(release) = estate.sql_server.filter(|release| *release < SqlVersion::Sql2012) else { return };
     for (hung, _) in estate

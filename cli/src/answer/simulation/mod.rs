@@ -17,7 +17,7 @@ use std::collections::BTreeSet;
 use callboard_sim::impact::{Overload, RoleImpact, lost_coordinators};
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::fault_class::FaultClass;
-use callboard_sim::model::ids::NodeSet;
+use callboard_sim::model::ids::{NodeId, NodeSet};
 use callboard_sim::model::scenario::Scenario;
 use callboard_sim::model::time::{Millis, SimTime};
 use callboard_sim::model::verb::Action;
@@ -76,7 +76,7 @@ impl AssessedRun<'_> {
         if let (Some(steps), []) =
             (&effects.availability_group_effects.rolling_upgrade, &effects.failed_commands[..])
         {
-            upgrade::add_upgrade_steps(&mut answer, estate, steps);
+            upgrade::add_upgrade_steps(&mut answer, estate, steps, &self.restarted_nodes());
         }
         membership::add_split_brain_note(self, &mut answer);
         membership::add_unsimulated_health_checks(self, &mut answer);
@@ -154,6 +154,14 @@ impl AssessedRun<'_> {
 
     pub(crate) fn owner_name(&self, hit: &RoleImpact) -> String {
         format_node(self.estate(), self.run.last.groups[hit.role].owner)
+    }
+
+    fn restarted_nodes(&self) -> Vec<NodeId> {
+        let restarted = self.injected_actions.iter().filter_map(|(_, action)| match action {
+            Action::NodeReboot(node) => Some(*node),
+            _ => None,
+        });
+        restarted.collect()
     }
 
     fn lost_coordinators(&self) -> Vec<String> {

@@ -6,8 +6,7 @@ use callboard_sim::model::decision::ChoicePoint;
 use callboard_sim::model::estate::Estate;
 
 use callboard_sim::verdict::{
-    Assessment, DecidingRandomChoice, MissingEvidence, RunEffects, SettingInfluence, SweepUncertainty,
-    list_unknown_settings, roles_without_resources,
+    Assessment, DecidingRandomChoice, MissingEvidence, RunEffects, SettingInfluence, list_unknown_settings,
 };
 
 use super::AssessedRun;
@@ -141,7 +140,10 @@ pub(crate) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut 
             MissingEvidence::UnknownRequestResult(_) => {}
             MissingEvidence::UnknownDcomAccess(on) => {
                 let subject = format!("who has DCOM access on {}", format_node(estate, on));
-                answer.unknown.push(Unknown::new(subject, Source::Collector).with_detail("`dcom-access`"));
+                answer.unknown.push(
+                    Unknown::new(subject, Source::CollectorOn([format_node(estate, on)].into()))
+                        .with_detail("`dcom-access`"),
+                );
             }
             MissingEvidence::SettingChangeNotSimulated(_) => {
                 answer.lacks("what the change interrupts; try it on a test cluster");
@@ -248,21 +250,6 @@ pub(crate) fn add_missing_facts(answer: &mut Answer, estate: &Estate, assessment
         answer.add_all(risk.map(|clause| Statement::new(LabelV1::Risk, clause).weighing(Weight::Verbose)));
     }
     unknown::list_missing_facts(answer, estate, &assessment.unknown_settings);
-}
-
-/// Returns the warning that a sweep's result depends on facts that are missing from the estate, if it does.
-pub(crate) fn sweep_caveat(estate: &Estate, evidence: &SweepUncertainty) -> Option<String> {
-    let facts = unknown::summarize_missing_facts(estate, evidence.decisive_unknown_settings())?;
-    let mut lead = format!("The result is unknown: it depends on {facts}.");
-    let empty: Vec<String> = roles_without_resources(estate).map(|one| format_role(estate, one)).collect();
-    if let count @ 1.. = empty.len() {
-        lead += &format!(
-            " Without {} resources, nothing is simulated of {}.",
-            singular_or_plural(count, "its", "their"),
-            join_list(empty, "and")
-        );
-    }
-    Some(lead)
 }
 
 /// Adds a warning to a comparison's answer if defaults replaced missing facts that could change the result.

@@ -35,8 +35,14 @@ pub(in crate::answer) fn risks_beyond_manual_failover(
     risks
 }
 
-/// Adds the manual steps of an availability group's rolling upgrade to the answer, in order.
-pub(in crate::answer) fn add_upgrade_steps(answer: &mut Answer, estate: &Estate, upgrade: &RollingUpgrade) {
+/// Adds the manual steps of an availability group's rolling upgrade to the answer, in order. `patched` are
+/// the nodes that it restarts.
+pub(in crate::answer) fn add_upgrade_steps(
+    answer: &mut Answer,
+    estate: &Estate,
+    upgrade: &RollingUpgrade,
+    mut patched: &[NodeId],
+) {
     let on =
         |replicas: &[(ResourceId, NodeId)]| -> NodeSet { replicas.iter().map(|(_, node)| *node).collect() };
     let (manual, synchronous) =
@@ -56,7 +62,7 @@ pub(in crate::answer) fn add_upgrade_steps(answer: &mut Answer, estate: &Estate,
         );
         answer.state(LabelV1::Risk, [risk]);
         let nodes = format_nodes(estate, manual);
-        steps.push(StepV1::new(format!("set {nodes} to manual failover before you patch"), []));
+        steps.push(StepV1::new(format!("set {nodes} to manual failover "), []));
         afterwards.push(format!("set {nodes} back to automatic failover"));
     }
     if !synchronous.is_empty() {
@@ -64,22 +70,29 @@ pub(in crate::answer) fn add_upgrade_steps(answer: &mut Answer, estate: &Estate,
         steps.push(StepV1::new(format!("make {nodes} synchronous for the failover"), []));
         afterwards.push(format!("make {nodes} asynchronous again"));
     }
+    let patch = |nodes: &[NodeId]| {
+        let names = Vec::from_iter(nodes.iter().map(|node| format_node(estate, *node))).join(", then ");
+        (!nodes.is_empty()).then(|| StepV1::new(format!("drain, patch, restart and resume {names}"), []))
+    };
     for failover in upgrade.failovers.iter().take(MAX_LISTED_FAILOVERS) {
-        let when = (failover.next_patched_node).map_or("after patching".to_owned(), |next| {
-            format!("before you patch {}", format_node(estate, next))
-        });
+        let next = patched.iter().position(|node| Some(*node) == failover.next_patched_node);
+        let (before, after) = patched.split_at(next.unwrap_or(patched.len()));
+        steps.extend(patch(before));
+        patched = after;
         let text = format!(
-            "{when}, wait until {} is SYNCHRONIZED, then run on it",
+            "when {0} is SYNCHRONIZED, fail over; run on {0}",
             format_node(estate, failover.target_node)
         );
         steps.push(StepV1::new(text, [failover_command(estate, failover.availability_group)]));
     }
     if let more @ 1.. = upgrade.failovers.len().saturating_sub(MAX_LISTED_FAILOVERS) {
         let more = count_with_noun(more, "more failover");
-        steps.push(StepV1::new(format!("{more}, which the plan lists"), []));
+        steps.push(StepV1::new(format!("{more} and the remaining nodes; the plan lists them"), []));
+    } else if !steps.is_empty() {
+        steps.extend(patch(patched));
     }
     if !afterwards.is_empty() {
-        steps.push(StepV1::new(format!("when patching is done, {}", join_list(afterwards, "and")), []));
+        steps.push(StepV1::new(format!("finally, {}", join_list(afterwards, "and")), []));
     }
     if !steps.is_empty() {
         answer.add(Statement::new(LabelV1::Steps, "").with_steps(steps));
