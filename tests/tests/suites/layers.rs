@@ -250,7 +250,9 @@ fn an_import_is_found_however_it_is_written() {
 
 #[test]
 fn nothing_in_answer_simulates() {
-    const SIMULATIONS: [&str; 8] = [
+    const SIMULATIONS: [&str; 10] = [
+        "simulate_chain",
+        "CAUSES",
         "Trial",
         "run::run(",
         "chain::simulate",
@@ -265,4 +267,30 @@ fn nothing_in_answer_simulates() {
         let found = SIMULATIONS.iter().find(|name| text.contains(**name));
         assert_eq!(found, None, "{}: simulate in `analysis/`, and pass the result", file.display());
     }
+}
+
+/// The shared modules of `answer`, from the top down. Each other module is the answer of one command.
+const SHARED_ANSWERS: &[&str] = &["simulation", "checkup", "broken_chains", "chains", "phrases", "model"];
+
+#[test]
+fn the_answer_of_a_command_uses_only_shared_modules() {
+    let root = workspace().join("cli/src");
+    let mut wrong = Vec::new();
+    for file in sources(&root.join("answer")) {
+        let module = module_of(&root, &file);
+        let Some(own) = module.get(1) else { continue };
+        let text = fs::read_to_string(&file).expect("a source is text");
+        for path in imports(&text, &module).iter().filter(|path| path[0] == "answer") {
+            // The types that `answer` exports are those of the model.
+            let is_other_module = |used: &&String| *used != own && used.starts_with(char::is_lowercase);
+            let Some(used) = path.get(1).filter(is_other_module) else { continue };
+            let depth = |name: &str| SHARED_ANSWERS.iter().position(|shared| *shared == name);
+            // `explain` answers about messages and about the logs that contain them.
+            let is_same_command = own == "incident" && used == "message";
+            if depth(used) <= depth(own) && !is_same_command {
+                wrong.push(format!("{}: {}", file.display(), path.join("::")));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }

@@ -23,7 +23,6 @@ labelled() {
             else if (match($0, /^(To do|Not checked)/)) label = substr($0, 1, RLENGTH)
             else label = $1
         }
-        label == "Effect" { label = "Impact" }
         index(wanted, "|" label "|")'
 }
 
