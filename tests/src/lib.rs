@@ -1,5 +1,6 @@
 //! What the suites share: the program run as a user runs it, and files that exist only in a test.
 
+pub mod answers;
 pub mod big_estate;
 pub mod browser;
 pub mod cases;
@@ -63,8 +64,7 @@ impl Said {
     }
 }
 
-/// Runs the program in this process, from the folder of the workspace. Answers are in whole sentences, which
-/// have every fact; [`laid_out`] has their default form.
+/// Runs the program in this process, from the folder of the workspace.
 pub fn callboard(arguments: &[&str]) -> Said {
     callboard_on(DiskFiles, arguments)
 }
@@ -76,10 +76,10 @@ pub fn callboard_on(files: impl Files, arguments: &[&str]) -> Said {
 
 /// The same from any folder. A process has one working folder: the tests of a suite agree on theirs.
 pub fn callboard_in(folder: &Path, files: impl Files, arguments: &[&str]) -> Said {
-    run_in(folder, files, arguments, |io| io.prefers_sentences = true)
+    run_in(folder, files, arguments, |_| ())
 }
 
-/// Runs the program with its default layout, in a terminal of this width or in a pipe.
+/// Runs the program in a terminal of this width or in a pipe.
 pub fn laid_out(files: impl Files, arguments: &[&str], width: Option<usize>) -> Said {
     run_in(&workspace(), files, arguments, |io| io.width = width)
 }

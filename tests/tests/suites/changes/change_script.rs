@@ -1,6 +1,7 @@
 //! The change script and the check list, run by a real PowerShell against the simulated cluster.
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
+use callboard_tests::answers::has_no_steps;
 use callboard_tests::changes::{Change, SHARE_FOR_DISK, clustering_ssis, estate, everyday};
 use callboard_tests::powershell;
 
@@ -16,14 +17,12 @@ pub(super) fn assert_arrived(change: &Change) -> usize {
         let goal = if state.starts_with("on-") { "@desired.toml" } else { "@current.toml" };
         let exported = change.run(&format!("serve @current.toml --state @{state} --export @{state}.d"));
         let rest = change.run(&format!("plan @{state}.d/estate.toml {goal}"));
+        assert!(has_no_steps(&rest.out), "{state}: {}{}{}", exported.err, rest.out, rest.err);
         assert!(
-            rest.out.starts_with("Nothing to change"),
-            "{state}: {}{}{}",
-            exported.err,
-            rest.out,
-            rest.err
+            state.starts_with("on-") || !rest.out.to_lowercase().contains("delete"),
+            "{state}: {}",
+            rest.out
         );
-        assert!(state.starts_with("on-") || !rest.out.contains("Delete"), "{state}: {}", rest.out);
     }
     states.len()
 }

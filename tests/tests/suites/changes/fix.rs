@@ -4,6 +4,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_tests::answers::{shown, shown_under};
 use callboard_tests::changes::Change;
 use callboard_tests::{callboard, drawn, workspace};
 use serde_json::{Value as Json, json};
@@ -156,7 +157,7 @@ fn mistakes_are_cured_or_named_and_each_change_is_needed() {
         );
 
         let plan = fix(&to_toml(&estate(&genes, &mistakes)));
-        assert_eq!(plan["gate"]["open"], true, "{context}: {}", plan["answer"]["sentences"]);
+        assert_eq!(plan["gate"]["open"], true, "{context}: {}", plan["gate"]);
         let [current, desired] = ["current", "desired"].map(|which| embedded(&plan, which));
         let (before, after) = (troubles(current), troubles(desired));
         assert!(!before.is_empty() && after.is_subset(&before), "{context}: {before:?} became {after:?}");
@@ -190,20 +191,20 @@ fn mistakes_are_cured_or_named_and_each_change_is_needed() {
 
 #[test]
 fn each_shipped_estate_has_nothing_to_fix_or_leads_with_its_mistake() {
-    const NO_WITNESS: &str = "1 mistake: the whole cluster can stop if N1 or N2 fails";
+    const NO_WITNESS: &str = "N1 or N2";
     let others = [
-        ("ag", "No mistake found, but not everything is known."),
+        ("ag", "UNKNOWN"),
         ("ag2", NO_WITNESS),
-        ("contoso", "1 mistake: \"Import service\" comes back on SQL2 with the wrong configuration"),
-        ("dr3", "1 mistake: the whole cluster can stop if subnet \"main\" fails"),
-        ("k2-before", "1 mistake: \"ServerName\" \".\" points to \"N1\""),
-        ("k2d-rates", "1 mistake: a promise is broken even without a fault"),
+        ("contoso", "Import service"),
+        ("dr3", "subnet \"main\""),
+        ("k2-before", "ServerName"),
+        ("k2d-rates", "even without"),
         ("m2", NO_WITNESS),
-        ("other-side", "1 mistake: "),
+        ("other-side", "Online"),
     ];
     let healthy = "ag2w ag3 app3 bare clustered-replica k2 k2a k2d m2w m3 m3w m4 m4w m5 m5w n3 replica-pair \
                    stand-alone two-data-centers two-subnets";
-    let all: Vec<_> = healthy.split(' ').map(|name| (name, "Nothing to fix")).chain(others).collect();
+    let all: Vec<_> = healthy.split(' ').map(|name| (name, "NOTHING TO FIX")).chain(others).collect();
     let files = workspace().join("scenarios/estates").read_dir().unwrap();
     assert_eq!(
         files.filter(|file| file.as_ref().unwrap().path().extension() == Some("toml".as_ref())).count(),
@@ -212,13 +213,15 @@ fn each_shipped_estate_has_nothing_to_fix_or_leads_with_its_mistake() {
     for (name, expected) in all {
         let said = callboard(&["report", &format!("scenarios/estates/{name}.toml"), "--format", "json"]);
         let answer = serde_json::from_str::<Json>(&said.out).unwrap()["answer"].take();
-        let lead = answer["sentences"][1].as_str().unwrap();
-        assert!(lead.starts_with(expected), "{name}: {lead}");
-        assert!(
-            !expected.starts_with("Nothing") || answer["to_do"] == json!([]),
-            "{name}: {}",
-            answer["to_do"]
-        );
+        let context = format!("{name}: {}", shown(&answer));
+        if ["NOTHING TO FIX", "UNKNOWN"].contains(&expected) {
+            assert_eq!(answer["parts"]["word"], expected, "{context}");
+            assert!(expected == "UNKNOWN" || answer["to_do"] == json!([]), "{context}");
+        } else {
+            assert_eq!(answer["parts"]["word"], "FIX NEEDED", "{context}");
+            assert_eq!(answer["problems"]["mistakes"].as_array().unwrap().len(), 1, "{context}");
+            assert!(shown_under(&answer, &["problem"]).contains(expected), "{context}");
+        }
     }
 }
 

@@ -1,6 +1,7 @@
 //! `plan`, `apply` and `gate`, as far as they need no PowerShell.
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
+use callboard_tests::answers::{has_irreversible_steps, has_no_steps, labelled};
 use callboard_tests::callboard;
 use callboard_tests::changes::{Change, SHARE_FOR_DISK, clustering_ssis, estate, everyday};
 use callboard_tests::fresh::{assert_golden, read};
@@ -25,7 +26,7 @@ fn assert_says(change: &Change, line: &str, code: u8, words: &str) {
 
 #[track_caller]
 fn assert_plan(change: &Change, code: u8, words: &str) {
-    assert_says(change, "plan @current.toml @desired.toml -o @plan.json -v", code, words);
+    assert_says(change, "plan @current.toml @desired.toml -o @plan.json --show gate,steps", code, words);
 }
 
 #[test]
@@ -34,13 +35,15 @@ fn everyday_changes_are_ready_and_have_a_way_back() {
     let mut text = String::new();
     for (name, change) in everyday() {
         let (said, plan) = change.plan("");
+        let other_lines = said.out.lines().count() - plan["steps"].as_array().unwrap().len();
         assert!(
-            said.code == 0 && said.out.lines().count() <= 25 && !said.out.contains("no way back"),
+            said.code == 0 && other_lines <= 19 && !has_irreversible_steps(&said.out),
             "{name}: {}",
             said.out
         );
         schema.assert_valid(&plan);
         text += &format!("{name}: {}\n", said.out.lines().next().unwrap());
+        text += &labelled(&said.out, &["Change", "Outage"]);
         for step in plan["steps"].as_array().unwrap() {
             text += &format!("  {}\n", step["title"].as_str().unwrap());
         }
@@ -62,7 +65,7 @@ fn every_shipped_estate_is_as_it_should_be() {
         if file.ends_with(".toml")
             && callboard_validator::check::estate(&callboard::files(), &file).estate.is_some()
         {
-            assert!(callboard(&["plan", &file, &file]).out.starts_with("Nothing to change"), "{file}");
+            assert!(has_no_steps(&callboard(&["plan", &file, &file]).out), "{file}");
         }
     }
 }
@@ -70,7 +73,7 @@ fn every_shipped_estate_is_as_it_should_be() {
 #[test]
 fn another_spelling_or_a_default_is_no_change() {
     let respelled = "resource = [{ name = 'SSIS', restart-action = 'RestartNoNotify', restart-period = '15min', possible-owners = 'n2, N1', depends-on = '[disk s] and [SQL Server]' }]";
-    assert_plan(&Change::of("k2", "", respelled), 0, "Nothing to change");
+    assert_plan(&Change::of("k2", "", respelled), 0, "NOTHING TO DO  ");
 }
 
 #[test]
@@ -108,7 +111,12 @@ fn a_promise_that_held_closes_the_gate_whichever_estate_makes_it() {
 #[test]
 fn a_failure_needs_a_way_on_or_back() {
     assert_plan(&Change::of("k2", "", NO_WITNESS), 1, "is lost in step 1, no way on or back");
-    assert_plan(&Change::of("m2w", "", ONLY_N1), 0, "If N1 is lost, it leaves App offline until you undo");
+    assert_says(
+        &Change::of("m2w", "", ONLY_N1),
+        "plan @current.toml @desired.toml --show failures",
+        0,
+        "If N1 is lost, it leaves App offline until you",
+    );
     assert_says(
         &Change::of("m2", "cluster.dynamic-quorum = 0", ""),
         "plan @current.toml --change patch",
@@ -246,14 +254,14 @@ fn an_edited_plan_is_refused_and_one_in_another_encoding_is_not() {
     }
     // `Value` sorts the keys, as `jq -S` does.
     change.write("sorted.json", &plan.to_string());
-    assert_says(&change, "apply @sorted.json", 0, "Rehearsed again");
+    assert_says(&change, "apply @sorted.json", 0, "READY  ");
     let redirected = format!("\u{feff}{}", change.read("plan.json").replace('\n', "\r\n"));
     std::fs::write(
         change.path("plan.json"),
         redirected.encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>(),
     )
     .unwrap();
-    assert_says(&change, "apply @plan.json", 0, "Rehearsed again");
+    assert_says(&change, "apply @plan.json", 0, "READY  ");
 }
 
 /// A folder whose `plan.json` was written by version 0.1.0, and the hash of that plan.
@@ -268,7 +276,7 @@ fn stored(name: &str) -> (Change, String) {
 fn a_plan_of_an_earlier_version_keeps_its_hash() {
     for (name, export) in [("cluster-ssis", "shipped:k2-before"), ("patch", "shipped:m2w")] {
         let (change, hash) = stored(name);
-        assert_says(&change, &format!("gate @plan.json --approved {hash} --current {export}"), 0, "Go.");
+        assert_says(&change, &format!("gate @plan.json --approved {hash} --current {export}"), 0, "GO  ");
         let earlier_script = format!("# An earlier runner, for {hash}");
         change.write("apply.ps1", &earlier_script);
         assert_says(&change, "apply @plan.json --backend script", 0, "kept as apply.ps1.old");
@@ -277,7 +285,7 @@ fn a_plan_of_an_earlier_version_keeps_its_hash() {
         change.write("plan.json", &change.read("plan.json").replacen("Read-", "Remove-", 1));
         assert_says(&change, "apply @plan.json", 2, "it was edited");
     }
-    assert_says(&stored("reworded").0, "apply @plan.json", 0, "the gate is open");
+    assert_says(&stored("reworded").0, "apply @plan.json", 0, "READY  ");
 }
 
 #[test]
@@ -287,12 +295,12 @@ fn a_plan_from_before_run_sql_keeps_its_hash_and_runs_no_statement() {
         &change,
         &format!("gate @plan.json --approved {hash} --current shipped:replica-pair"),
         0,
-        "Go.",
+        "GO  ",
     );
     assert_says(&change, "apply @plan.json --backend script", 0, "Wrote");
     let script = change.read("apply.ps1");
     assert!(script.contains("NoRunSql  = $true") && script.contains("Read-Replica -Group 'Sales AG'"));
-    assert_says(&change, "plan @plan.json -o @again.json", 0, "Ready");
+    assert_says(&change, "plan @plan.json -o @again.json", 0, "READY  ");
     assert_says(&change, "apply @again.json --backend script -o @again", 0, "Wrote");
     assert!(!change.read("again/apply.ps1").contains("NoRunSql  = $true"));
 }
@@ -301,7 +309,7 @@ fn a_plan_from_before_run_sql_keeps_its_hash_and_runs_no_statement() {
 fn a_plan_that_makes_a_listener_with_cmdlets_is_refused_with_that_reason() {
     let (change, _) = stored("listener-by-cmdlets");
     assert_says(&change, "apply @plan.json", 3, "listener with cluster cmdlets");
-    assert_says(&change, "plan @plan.json -o @again.json", 0, "Ready");
+    assert_says(&change, "plan @plan.json -o @again.json", 0, "READY  ");
 }
 
 #[test]
@@ -375,7 +383,7 @@ fn a_second_address_of_one_subnet_comes_and_goes_without_an_outage() {
     for change in [Change::between(&one, &two), Change::between(&two, &one)] {
         let (said, plan) = change.plan("");
         assert!(
-            said.code == 0 && plan["interruptions"] == json!([]) && !said.out.contains("no way back"),
+            said.code == 0 && plan["interruptions"] == json!([]) && !has_irreversible_steps(&said.out),
             "{}",
             said.out
         );
@@ -418,7 +426,7 @@ fn a_role_without_a_stated_owner_moves_only_if_it_must() {
     assert_plan(
         &Change::of("m2w", &format!("{only_n2}\ngroup = [{{ name = 'G', owner-node = 'N2' }}]"), unstated),
         0,
-        "Nothing to change",
+        "NOTHING TO DO  ",
     );
     assert_plan(&Change::of("m2w", ONLY_N1, &format!("{only_n2}\n{unstated}")), 0, "Move the role G to N2");
 }
@@ -428,11 +436,7 @@ fn nothing_stops_before_it_is_known_what_depends_on_it() {
     let unread = "resource = [{ name = 'SQLV1', depends-on = false, unknown = ['depends-on'] }]";
     let change = Change::of("k2", unread, "resource = [{ name = 'SQL IP', address = '192.0.2.11' }]");
     assert_plan(&change, 1, "Dependencies of SQLV1");
-    assert_plan(
-        &Change::of("k2", unread, "group = [{ name = 'SQLG', priority = 3000 }]"),
-        0,
-        "Uncertain: 1 step",
-    );
+    assert_plan(&Change::of("k2", unread, "group = [{ name = 'SQLG', priority = 3000 }]"), 0, "UNKNOWN  ");
 }
 
 #[test]
@@ -447,8 +451,8 @@ fn an_address_must_be_able_to_come_online() {
         ("address = '192.0.2.255'", 1, "is not a host address"),
         ("address = '192.0.2.40'", 1, "CLU032"),
         ("subnet-mask = '255.0.255.0'", 1, "is not a subnet mask"),
-        ("address = '192.0.2.254'", 0, "Ready"),
-        ("address = '10.9.9.9', subnet-mask = '255.255.255.255'", 0, "Ready"),
+        ("address = '192.0.2.254'", 0, "READY  "),
+        ("address = '10.9.9.9', subnet-mask = '255.255.255.255'", 0, "READY  "),
     ] {
         assert_plan(&Change::of("m2w", both, &format!("resource = [{{ name = 'A', {keys} }}]")), code, words);
     }

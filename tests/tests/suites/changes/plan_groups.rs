@@ -1,6 +1,7 @@
 //! Plans for databases, listeners, options and whole availability groups, and what they tell a change board.
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
+use callboard_tests::answers::labelled;
 use callboard_tests::changes::Change;
 use callboard_tests::groups::*;
 use serde_json::Value;
@@ -187,7 +188,11 @@ fn the_first_warning_says_what_is_lost() {
     ];
     for (change, words) in cases {
         let (said, _) = change.plan("");
-        assert!(said.out.lines().nth(1).unwrap().contains(words), "{}", said.out);
+        assert!(
+            labelled(&said.out, &["Data", "Warning", "Risk"]).lines().next().unwrap().contains(words),
+            "{}",
+            said.out
+        );
     }
     assert_eq!(kinds(&between(&[], &[&all_synchronous]).plan("").1["warnings"]), ["remote-commits"]);
 }

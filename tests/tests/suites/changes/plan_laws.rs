@@ -1,6 +1,7 @@
 //! Plans between drawn estates.
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
+use callboard_tests::answers::has_no_steps;
 use callboard_tests::changes::Change;
 use callboard_tests::{drawn, estates};
 
@@ -100,7 +101,7 @@ fn untidy_estates_get_a_plan_or_a_reason() {
         let (same, other) =
             (change.run("plan @current.toml @current.toml"), change.run("plan @current.toml @desired.toml"));
         assert!(
-            same.out.starts_with("Nothing to change") || same.err.contains("fix the errors"),
+            has_no_steps(&same.out) || same.err.contains("fix the errors"),
             "{seed}: {}{}",
             same.out,
             same.err

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_tests::answers::{has_irreversible_steps, labelled};
 use callboard_tests::changes::{Change, FCI, estate, new_disk, with_a_person};
 use callboard_tests::fresh::assert_golden;
 use serde_json::{Value, json};
@@ -30,7 +31,7 @@ fn procedures_with_a_person_are_ready_and_name_their_source() {
     let mut text = String::new();
     for (name, change) in with_a_person() {
         let (said, plan) = change.plan("");
-        assert!(said.code == 0 && !said.out.contains("no way back"), "{name}: {}", said.out);
+        assert!(said.code == 0 && !has_irreversible_steps(&said.out), "{name}: {}", said.out);
         let hash = plan["hash"].as_str().unwrap();
         for export in ["current", "desired"] {
             let gate = change.run(&format!("gate @plan.json --approved {hash} --current @{export}.toml"));
@@ -42,6 +43,7 @@ fn procedures_with_a_person_are_ready_and_name_their_source() {
         assert!(list.contains("](https://learn.microsoft.com/"), "{name}: {list}");
         assert!(!list.lines().any(|line| line.ends_with("...")), "{name}: {list}");
         text += &format!("{name}: {}\n  {}\n", said.out.lines().next().unwrap(), steps(&plan).join("\n  "));
+        text += &labelled(&said.out, &["Change", "Outage"]);
     }
     assert_golden("procedure-plans", &text);
 }
@@ -84,7 +86,8 @@ fn a_stored_plan_that_rebuilds_a_name_is_opened_and_made_again() {
         "{}",
         said.out
     );
-    assert!(change.run("plan @plan.json").out.starts_with("Ready: 1 step. Rename the resource SQL Name"));
+    let again = change.run("plan @plan.json").out;
+    assert!(again.starts_with("READY  1 step") && again.contains("Rename the resource SQL Name"), "{again}");
 }
 
 #[test]
@@ -126,7 +129,7 @@ fn a_network_comes_and_goes_with_its_only_node() {
     for change in [Change::between(&without, &with), Change::between(&with, &without)] {
         let (said, plan) = change.plan("");
         assert!(
-            said.code == 0 && !steps(&plan).concat().contains("West") && !said.out.contains("no way back"),
+            said.code == 0 && !steps(&plan).concat().contains("West") && !has_irreversible_steps(&said.out),
             "{}",
             said.out
         );
@@ -165,7 +168,9 @@ fn a_change_without_a_known_effect_is_unknown_and_for_a_person() {
             change.run("apply @plan.json").out,
         ] {
             assert!(
-                text.contains("not simulated") && !text.to_lowercase().contains("nothing is interrupted"),
+                text.contains("not simulated")
+                    && !text.to_lowercase().contains("nothing is interrupted")
+                    && !text.contains("no outage"),
                 "{text}"
             );
         }

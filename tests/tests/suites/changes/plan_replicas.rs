@@ -1,6 +1,7 @@
 //! Plans for availability groups with replicas: the rolling upgrade, other modes, another primary.
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
+use callboard_tests::answers::labelled;
 use callboard_tests::changes::{Change, estate};
 use serde_json::Value;
 
@@ -132,9 +133,9 @@ fn the_rehearsal_waits_for_a_replica_only_in_a_step_that_waits_for_it() {
 #[test]
 fn an_outage_that_lasts_as_long_as_an_update_has_no_figure() {
     let required = "resource = [{ name = 'Sales AG', required-synchronized-secondaries-to-commit = 1 }]";
-    let plan = patch(&sales(&[AUTOMATIC, AUTOMATIC], required));
+    let (said, plan) = Change::between(&sales(&[AUTOMATIC, AUTOMATIC], required), "").plan("--change patch");
     assert_eq!(plan["interruptions"][0]["waits_for_person"], true);
-    assert!(plan["answer"]["sentences"][0].as_str().unwrap().ends_with("for as long as the updates take."));
+    assert!(labelled(&said.out, &["Outage"]).contains("as long as the updates take"));
     assert!(each(&plan["warnings"], "kind").contains(&"commits-wait"));
     let plan = patch(&sales(&[AUTOMATIC; 3], &format!("node = [{{ name = 'N3' }}]\n{required}")));
     assert_eq!(plan["interruptions"][0]["waits_for_person"], false);

@@ -217,6 +217,7 @@ fn every_block_says_where_it_runs_and_is_printed_whole() {
         assert!(caption.contains("in Windows PowerShell as administrator on "), "{id}: {caption}");
         let printed = callboard(&["explain", &id]).out;
         assert!(text.lines().all(|line| printed.contains(&format!("{line}\n"))), "{printed}");
-        assert!(printed.contains("'Tonight''s"), "{id} does not say how to write an apostrophe");
+        let verbose = callboard(&["explain", &id, "-v"]).out;
+        assert!(verbose.contains("'Tonight''s"), "{id} does not say how to write an apostrophe");
     }
 }

@@ -202,6 +202,9 @@ fn nothing_fails_over_or_back_to_an_older_release() {
 #[test]
 fn a_recovery_prefers_a_secondary_that_still_gets_data() {
     let upgraded = "node = [{ name = 'N1', sql-server = '2022' }, { name = 'N3', sql-server = '2022' }]";
-    let answer = what_if("two-data-centers", upgraded, "node-power-off N1").to_string();
-    assert!(answer.contains("on N3: ALTER") && !answer.contains("on N2: ALTER"), "{answer}");
+    let answer = what_if("two-data-centers", upgraded, "node-power-off N1");
+    let steps =
+        answer["advice"].as_array().unwrap().iter().filter_map(|one| one["commands"].as_array()).flatten();
+    let failovers = steps.filter(|step| step["command"].to_string().contains("FAILOVER"));
+    assert_eq!(failovers.map(|step| &step["server"]).collect::<Vec<_>>(), ["N3"], "{answer}");
 }

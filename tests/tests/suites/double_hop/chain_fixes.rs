@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
+use callboard_tests::answers::labelled;
 use callboard_tests::chains::{ask, chains, estate};
 use callboard_tests::{Overlay, callboard, callboard_on};
 use serde_json::{Value, json};
@@ -116,7 +117,12 @@ fn remoting_without_credentials_opens_no_session() {
     let case = json!({ "chain": [{ "kind": "winrm" }, { "kind": "winrm" }] });
     assert_eq!(chain(&case)["verdict"], "anonymous");
     let said = ask("hop", &estate(&case), &[]).out;
-    assert!(said.starts_with(r#"Anna gets no session on "S2""#) && !said.contains("ANONYMOUS"), "{said}");
+    assert!(
+        said.starts_with("FAILS AT HOP 2")
+            && labelled(&said, &["Path"]).contains("no session")
+            && !said.contains("ANONYMOUS"),
+        "{said}"
+    );
 }
 
 #[test]
@@ -129,10 +135,14 @@ fn a_resource_based_setting_comes_before_another_service_account() {
 }
 
 #[test]
-fn the_list_of_fixes_says_how_to_impersonate_and_repeats_nothing() {
+fn the_answer_and_the_list_of_fixes_say_how_to_impersonate() {
     let said = callboard(&["hop", "shipped:aspnet-core-to-sql-server", "--show", "fixes"]).out;
     let (answer, fixes) = said.split_once("Fixes for").unwrap();
-    assert!(fixes.contains("WindowsIdentity.RunImpersonated") && !answer.contains("Simulated:"), "{said}");
+    assert!(
+        fixes.contains("WindowsIdentity.RunImpersonated")
+            && labelled(answer, &["Fix"]).contains("RunImpersonated"),
+        "{said}"
+    );
 }
 
 #[test]

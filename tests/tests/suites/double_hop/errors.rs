@@ -122,9 +122,9 @@ fn an_unknown_message_is_said_to_be_unknown() {
     {
         let chain = with_error(&estate, message).remove(0);
         assert_eq!((&chain["verdict"], &chain["error"]["causes"]), (&json!("unknown"), &json!([])));
-        assert!(ask("hop", &estate, &["--error", message]).out.contains("does not know this message"));
+        assert!(ask("hop", &estate, &["--error", message]).out.starts_with("UNKNOWN MESSAGE"));
     }
-    assert!(ask("hop", &estate, &["--error", "HTTP Error 401.2"]).out.contains("No call in the file"));
+    assert!(ask("hop", &estate, &["--error", "HTTP Error 401.2"]).out.contains("no call in the file"));
     assert_eq!(ask("hop", &estate, &["--error", "missing.txt"]).code, 2);
 }
 

@@ -13,6 +13,7 @@ use callboard_sim::model::scenario::Scenario;
 use callboard_sim::record_text;
 use callboard_sim::run::{self, Run};
 use callboard_sim::world::World;
+use callboard_tests::answers::labelled;
 use callboard_tests::fresh::assert_golden;
 use callboard_tests::traces::{self, shipped_scenarios, short_name};
 use callboard_tests::{Overlay, callboard, workspace};
@@ -223,7 +224,7 @@ fn the_seeds_own_order_is_found_before_the_run_and_seen_in_it() {
     let name = "scenarios/ssis/registry-key/s10-steps-to-the-letter.toml";
     let before = callboard(&["validate", name]);
     assert_eq!(before.code, 1);
-    assert!(before.out.contains("error   SSIS018"), "{}", before.out);
+    assert!(labelled(&before.out, &["Error"]).contains("SSIS018"), "{}", before.out);
     let run: Value = serde_json::from_str(&callboard(&["run", name, "--format", "json"]).out).unwrap();
     let ssis = &run["runs"][0]["final"]["resources"]["SSIS"];
     assert_eq!(ssis["state"], "Online");

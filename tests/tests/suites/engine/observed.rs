@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
+use callboard_tests::answers::shown_under;
 use callboard_tests::fresh::{assert_fresh, read};
 use callboard_tests::{Overlay, callboard, callboard_on};
 use serde_json::{Value, json};
@@ -105,7 +106,7 @@ fn a_survival_by_coin_toss_is_no_yes() {
             (&json!(verdict), by_coin_toss),
             "{question}"
         );
-        assert_eq!(answer["sentences"][0].to_string().contains("coin toss"), by_coin_toss);
+        assert_eq!(shown_under(answer, &["caution"]).contains("coin toss"), by_coin_toss);
     }
     assert!(callboard(&["what-if", "shipped:k2d", "witness-loss"]).out.contains("N1 and N2 must not fail"));
 }

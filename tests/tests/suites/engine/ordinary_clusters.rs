@@ -6,6 +6,7 @@ use callboard_sim::model::fault_class::FaultClass;
 use callboard_sim::model::ids::Id;
 use callboard_sim::model::object::Object;
 use callboard_sim::sweep::{Settings, explore_promises, vocabulary};
+use callboard_tests::answers::{shown, shown_under};
 use callboard_tests::fresh::read;
 use callboard_tests::{Overlay, callboard_on};
 use serde_json::{Value, json};
@@ -71,7 +72,7 @@ impl Changed {
 
     #[track_caller]
     fn says(&self, line: &str, words: &str) {
-        let answer = self.ask(line)["answer"].to_string();
+        let answer = shown(&self.ask(line)["answer"]);
         assert!(answer.contains(words), "{line}: {answer}");
     }
 
@@ -216,11 +217,12 @@ fn a_key_that_was_not_read_gives_no_finding_and_no_verdict() {
 #[test]
 fn answers_name_the_errors_of_their_roles() {
     let estate = Changed::of("two-subnets").with("resource", "MSDTC-DBDTC", "depends-on = ['DBDTC']");
-    for line in ["what-if|move|DBDTC", "sweep|--only|nodes", "sample|--runs|2"] {
+    estate.says("what-if|move|DBDTC", "no Physical Disk");
+    for line in ["sweep|--only|nodes", "sample|--runs|2"] {
         estate.says(line, "CLU016");
     }
     let other = estate.ask("what-if|move|DBFS")["answer"].take();
-    assert!(["sentences", "to_do", "parts"].iter().all(|shown| !other[shown].to_string().contains("CLU016")));
+    assert!(["CLU016", "no Physical Disk"].iter().all(|words| !shown(&other).contains(words)));
 }
 
 #[test]
@@ -419,7 +421,8 @@ fn a_release_has_only_its_own_properties_and_size() {
 #[test]
 fn the_address_of_the_other_subnet_is_offline_and_healthy() {
     let estate = Changed::of("two-subnets").with("resource", "Orders IP West", "state = 'Offline'");
-    estate.says("what-if|move|Orders|to=DB3", "offline for 17 s and then runs on DB3");
+    let role = &estate.ask("what-if|move|Orders|to=DB3")["answer"]["roles"][0];
+    assert_eq!((&role["offline_ms"], &role["node"]), (&json!(17_000), &json!("DB3")));
     let stopped = estate.with("resource", "Orders IP West", "persistent-state = 0");
     assert_eq!(stopped.verdict("move|Orders|to=DB3"), "no");
 }
@@ -427,7 +430,7 @@ fn the_address_of_the_other_subnet_is_offline_and_healthy() {
 #[test]
 fn a_name_that_changes_its_subnet_needs_dns() {
     let estate = Changed::of("two-subnets");
-    estate.says("what-if|move|Orders|to=DB3", "with MultiSubnetFailover=True connect at once");
+    estate.says("what-if|move|Orders|to=DB3", "without MultiSubnetFailover=True");
     estate.says("what-if|dns-loss|then|move|Orders|to=DB3", "the new address was not registered");
     assert_eq!(
         ["DB3", "DB2"].map(|to| estate.verdict(&format!("dns-loss|then|move|Orders|to={to}"))),
@@ -438,14 +441,14 @@ fn a_name_that_changes_its_subnet_needs_dns() {
 #[test]
 fn a_paused_partner_is_named_as_the_cause() {
     let estate = Changed::of("two-subnets").with("node", "DB2", "state = 'Paused'");
-    estate.says("what-if|node-power-off|DB1", "Resume DB2.");
-    estate.says("what-if|patch|DB1", "First resume DB2");
+    estate.says("what-if|node-power-off|DB1", "Resume-ClusterNode -Name 'DB2'");
+    estate.says("what-if|patch|DB1", "first resume DB2");
 }
 
 #[test]
 fn a_risk_ends_when_a_node_that_was_paused_from_the_start_is_resumed() {
     let estate = Changed::of("ag2w").with("node", "N1", "state = 'Paused'");
-    estate.says("what-if|patch|N1", "Until N1 is back, N2");
+    estate.says("what-if|patch|N1", "until N1 is back, N2");
     assert!(
         estate.ask("what-if|patch|N1")["answer"]["risks"]
             .as_array()
@@ -453,13 +456,16 @@ fn a_risk_ends_when_a_node_that_was_paused_from_the_start_is_resumed() {
             .iter()
             .all(|risk| risk["while_away"] == json!(["N1"]))
     );
-    Changed::of("ag2w").says("what-if|witness-loss|then|patch|N1", "While N1 is paused or down, N1");
+    Changed::of("ag2w").says("what-if|witness-loss|then|patch|N1", "while N1 is paused or down, N1");
 }
 
 #[test]
 fn only_a_role_that_served_comes_back_and_only_unaided_by_itself() {
     let estate = Changed::of("two-subnets");
-    estate.says("what-if|offline|DBFS|then|online|DBFS|then|move|DBDTC", "and come back.");
+    let outage = |line: &str| shown_under(&estate.ask(line)["answer"], &["outage"]);
+    let aided = outage("what-if|offline|DBFS|then|online|DBFS|then|move|DBDTC");
+    assert!(aided.contains("2 roles") && !aided.contains("by themselves"), "{aided}");
+    assert!(outage("what-if|move|DBFS|then|move|DBDTC").contains("by themselves"));
     let idle = estate.with("resource", "File Server (DBFS)", "state = 'Offline'");
     idle.says("what-if|move|DBFS", "no role is interrupted");
 }

@@ -4,6 +4,7 @@
 
 use std::fmt::Write;
 
+use callboard_tests::answers::shown;
 use callboard_tests::changes::{Change, estate};
 use callboard_tests::drawn;
 use callboard_validator::import::{EXPORT_SCRIPT_TEXT, REPLICA_QUERY};
@@ -149,7 +150,7 @@ fn assert_query_suffices(seeds: std::ops::Range<u64>) {
         for node in (1..=running).map(|node| format!("N{node}")) {
             let [whole, read] = ["current.toml", "result.txt"].map(|file| lose(&change, file, &node));
             assert_eq!(outcome(&read), outcome(&whole), "seed {seed}, {node}:\n{text}\n{read:#}");
-            assert!(read["sentences"].to_string().contains("knows no other roles"), "{read}");
+            assert!(shown(&read).contains("other roles"), "{read}");
             verdicts.insert(outcome(&read).0.to_owned());
         }
     }

@@ -5,6 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
+use callboard_tests::answers::labelled;
 use callboard_tests::fresh::assert_golden;
 use callboard_tests::fuzzing::Target;
 use callboard_tests::{callboard, drawn, powershell, workspace};
@@ -356,7 +357,11 @@ fn a_run_says_where_the_record_and_the_simulation_first_differ() {
         );
         let said = callboard_tests::callboard_on(found.files, &["run", found.scenarios.first().unwrap()]);
         assert_eq!(said.code, u8::from(unmet.is_some()), "{said:?}");
-        assert!(unmet.is_none_or(|name| said.out.lines().nth(1).unwrap().contains(name)), "{}", said.out);
+        assert!(
+            unmet.is_none_or(|name| labelled(&said.out, &["Problem"]).lines().next().unwrap().contains(name)),
+            "{}",
+            said.out
+        );
     }
 }
 
@@ -425,10 +430,7 @@ fn the_collector_runs_in_powershell_and_its_file_is_imported_and_redacted() {
         .unwrap();
     assert!(String::from_utf8_lossy(&output.stdout).contains("Everything could be read."), "{output:?}");
     let said = callboard(&["import", &path(""), "-o", &path("prod")]);
-    assert!(
-        said.out.starts_with("Imported cluster ALMA with 3 nodes, 5 roles, 28 resources and 3 accounts"),
-        "{said:?}"
-    );
+    assert!(said.out.contains("ALMA: 3 nodes, 5 roles, 28 resources and 3 accounts"), "{said:?}");
     // The sample is of an earlier collector, which did not ask for these.
     let mut estate = fs::read_to_string(path("prod/estate.toml")).unwrap();
     for (line, count) in [
@@ -445,9 +447,7 @@ fn the_collector_runs_in_powershell_and_its_file_is_imported_and_redacted() {
     });
     assert_eq!(now, then);
     assert!(
-        callboard(&["redact", &path("prod/estate.toml"), "-o", &path("copy")])
-            .out
-            .contains("It has the same")
+        callboard(&["redact", &path("prod/estate.toml"), "-o", &path("copy")]).out.contains("has the same")
     );
     let copy = fs::read_to_string(path("copy/estate.toml")).unwrap().to_lowercase();
     assert_eq!(["alma", "7bb2d3b9", "1111111111", "sales"].iter().find(|word| copy.contains(**word)), None);
@@ -531,7 +531,7 @@ fn a_sweep_says_that_shared_volumes_are_not_simulated() {
     let estate = text(&imported(&pasted(paste))).into_bytes();
     let files = callboard_tests::Overlay(BTreeMap::from([("-".to_owned(), estate)]));
     let out = callboard_tests::callboard_on(files, &["sweep", "-", "--typical"]).out;
-    assert!(out.contains("Not simulated: the paused or redirected I/O"), "{out}");
+    assert!(out.contains("paused or redirected I/O"), "{out}");
 }
 
 #[test]

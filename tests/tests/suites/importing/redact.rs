@@ -46,10 +46,12 @@ fn redacted(estate: &str, export: &str) -> (String, Redaction) {
 fn an_answer_about_the_copy_translates_back() {
     let folder = Folder::new();
     let said = folder.redact("shipped:k2d", &[]);
-    assert!(said.code == 0 && said.out.contains("It has the same"), "{said:?}");
+    assert!(said.code == 0 && said.out.contains("has the same"), "{said:?}");
     let original = callboard(&["what-if", "shipped:k2d", "lose", "N2"]).out;
     let restored = folder.restored(&["lose", "node-2"]);
-    assert_eq!(restored.split("Simulated from").next(), original.split("Simulated from").next());
+    // Names in lower case, as the copy has them, are quoted; the next step names the file.
+    let statements = |answer: &str| answer.split_once("\nNext ").unwrap().0.replace('"', "");
+    assert_eq!(statements(&restored), statements(&original));
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
+use callboard_tests::answers::labelled;
 use callboard_tests::fresh::read;
 use callboard_tests::{Overlay, Said, callboard, callboard_on};
 use callboard_validator::check;
@@ -204,11 +205,8 @@ fn what_is_doubtful_is_said_by_every_command() {
         ] {
             let said =
                 with(plain, typed, &command.replace(" E", &format!(" {K2D}")).split(' ').collect::<Vec<_>>());
-            let is_warned = said
-                .out
-                .lines()
-                .chain(said.err.lines())
-                .any(|line| line.contains("warning") && line.contains(warning));
+            let is_warned =
+                (labelled(&said.out, &["Warning"]) + &labelled(&said.err, &["warning:"])).contains(warning);
             assert!(said.code < 2 && is_warned, "{command}, {typed}: {}", said.err);
         }
     }

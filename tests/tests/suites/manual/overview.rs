@@ -65,7 +65,7 @@ fn every_listed_example_can_be_copied_and_read() {
         let copy = folder.path().join(format!("{name}.toml")).display().to_string();
         assert_eq!(callboard(&["example", name, "-o", &copy]).out, "");
         let findings = callboard(&["validate", &copy, "--only", "SYN"]).out;
-        assert!(findings.starts_with("No errors"), "{findings}");
+        assert!(findings.starts_with("NO ERRORS"), "{findings}");
     });
     assert!(copies.count() > 30);
 }

@@ -356,7 +356,7 @@ fn the_page_of_a_rule_is_shown_as_ever() {
 
 #[test]
 fn an_answer_reads_cause_fix_message_rules_sources() {
-    let said = callboard(&["explain", "SSIS", "Login", "failed", "for", "user", "'(null)'"]);
+    let said = callboard(&["explain", "SSIS", "Login", "failed", "for", "user", "'(null)'", "-v"]);
     assert_eq!(said.code, 0);
     let places = [
         "M-3 · double hop",
@@ -369,9 +369,9 @@ fn an_answer_reads_cause_fix_message_rules_sources() {
     ]
     .map(|part| said.out.find(part).unwrap_or_else(|| panic!("no {part}: {}", said.out)));
     assert!(places.is_sorted(), "{}", said.out);
-    assert!(said.out.ends_with("(documented)\n"), "{}", said.out);
+    assert!(said.out.contains("(documented)\n"), "{}", said.out);
     let several = callboard(&["explain", "18456", "--format", "text"]);
-    assert!(several.out.starts_with("2 answers to `18456`, the most likely first\n"), "{}", several.out);
+    assert!(several.out.starts_with("2 MATCHES"), "{}", several.out);
 }
 
 #[test]
@@ -418,7 +418,6 @@ fn explain_input(input: &[u8]) -> Said {
     files.0.insert("-".to_owned(), input.to_vec());
     let mut io = Io::captured(&mut out, &mut err);
     io.files = Box::new(files);
-    io.prefers_sentences = true;
     let code = callboard::run(["callboard", "explain", "-"].map(Into::into), &mut io).code();
     drop(io);
     Said { out: String::from_utf8(out).unwrap(), err: String::from_utf8(err).unwrap(), code }
@@ -427,7 +426,7 @@ fn explain_input(input: &[u8]) -> Said {
 #[test]
 fn standard_input_may_hold_anything() {
     let said = explain_input(b"error:\r\n\"Class not\r\nregistered\" \xff\xfe\r\n");
-    assert!(said.code == 0 && said.out.starts_with("REGDB_E_CLASSNOTREG · "), "{}", said.out);
+    assert!(said.code == 0 && said.out.contains("REGDB_E_CLASSNOTREG · "), "{}", said.out);
     assert_eq!(explain_input(&[0xff; 1000]).code, 4);
     assert_eq!(explain_input(b"").code, 4);
 }
@@ -455,6 +454,6 @@ fn an_answer_is_headed_by_the_number_that_was_pasted() {
         ),
     ] {
         let out = callboard(&["explain", query]).out;
-        assert!(out.lines().any(|line| line.starts_with(heading)), "{out}");
+        assert!(out.lines().any(|line| line.contains(heading)), "{out}");
     }
 }

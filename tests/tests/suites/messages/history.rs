@@ -6,6 +6,7 @@
 use std::collections::BTreeSet;
 use std::fs;
 
+use callboard_tests::answers::labelled;
 use callboard_tests::callboard;
 use callboard_tests::fuzzing::Target;
 use callboard_validator::logs::{Host, LogSet};
@@ -323,11 +324,11 @@ fn each_rehearsal_ends_as_its_incident_did() {
         .map(|one| (one["rehearse"].as_str().unwrap(), one["changes"][0]["outcome"].as_str()));
     for (command, outcome) in BTreeSet::from_iter(rehearsals) {
         let expected = match outcome {
-            Some("moved") => "then runs on N2.",
-            Some(_) => "then runs on N1.",
-            None => "no role is interrupted.",
+            Some("moved") => "-> N2",
+            Some(_) => "on N1",
+            None => "no role",
         };
         let said = callboard(&super::arguments(command)[1..]);
-        assert!(said.out.lines().next().unwrap().ends_with(expected), "{command}: {}", said.out);
+        assert!(labelled(&said.out, &["Outage"]).contains(expected), "{command}: {}", said.out);
     }
 }

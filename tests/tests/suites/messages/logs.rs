@@ -134,12 +134,8 @@ fn every_cause_is_the_first_word_and_its_rehearsal_runs() {
         if cause.is_empty() || !seen.insert(cause.clone()) {
             continue;
         }
-        let said = explain(text.into_bytes(), &[]);
-        assert!(
-            said.out.starts_with(&format!("{cause}: ")) && said.out.contains("\nTo do: "),
-            "{}",
-            said.out
-        );
+        let said = explain(text.into_bytes(), &["-v"]);
+        assert!(said.out.contains(&format!("\n{cause}: ")) && said.out.contains("\nTo do: "), "{}", said.out);
         let command = said.out.lines().find_map(|line| line.strip_prefix("    callboard "));
         assert_eq!(command.is_none(), cause == "unknown", "{}", said.out);
         let words = super::arguments(command.unwrap_or("--version"));
@@ -151,11 +147,7 @@ fn every_cause_is_the_first_word_and_its_rehearsal_runs() {
 #[test]
 fn a_log_without_an_incident_does_not_say_that_all_is_well() {
     let said = explain(excerpt("The noise").into_bytes(), &[]);
-    assert!(
-        said.code == 0 && said.out.starts_with("Nothing in these lines shows a failover"),
-        "{}",
-        said.out
-    );
+    assert!(said.code == 0 && said.out.starts_with("NO INCIDENT"), "{}", said.out);
 }
 
 #[test]

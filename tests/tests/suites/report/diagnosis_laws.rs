@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use callboard_tests::answers::{plain_words, shown};
 use callboard_tests::changes::Change;
 use callboard_tests::drawn;
 use serde_json::{Value as Json, json};
@@ -270,8 +271,8 @@ fn a_patch_night_has_one_verdict() {
             assert_eq!(asked["answer"]["verdict"], plan["answer"]["verdict"], "{context}");
         } else {
             let reason = string(&plan["gate"]["reasons"][0]["text"]);
-            let mut sentences = items(&asked["answer"]["sentences"]).iter();
-            assert!(sentences.any(|one| string(one).contains(reason)), "{context}: {reason}");
+            let said = shown(&asked["answer"]);
+            assert!(plain_words(&said).contains(&plain_words(reason)), "{context}: {reason}\n{said}");
         }
     }
     assert_eq!(gates.len(), 2);

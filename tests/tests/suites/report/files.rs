@@ -21,7 +21,7 @@ fn a_named_file_is_replaced_only_if_it_is_a_page_or_a_report() {
     ] {
         let said = write(name);
         assert!(
-            said.code == 0 && said.out.starts_with("Would \"M2\" survive?") && said.err.contains(name),
+            said.code == 0 && said.out.starts_with("FIX NEEDED  M2") && said.err.contains(name),
             "{said:?}"
         );
         assert!(fs::read_to_string(path(name)).unwrap().starts_with(start));

@@ -1,5 +1,6 @@
 //! The content of the pages.
 
+use callboard_tests::answers::{plain_words, shown_under};
 use callboard_tests::{Overlay, callboard};
 
 use super::{
@@ -215,7 +216,9 @@ fn the_page_of_a_what_if_has_its_answer_and_its_exit_code() {
     let (said, answer) =
         (callboard(&[&question[..], &["--format", "html"]].concat()), json(&question)["answer"].take());
     assert!(said.code == 1 && said.out.starts_with("<!doctype html>"));
-    assert!(items(&answer["sentences"]).iter().all(|sentence| text(&said.out).contains(string(sentence))));
+    let (page, lines) =
+        (plain_words(&text(&said.out)), shown_under(&answer, &["problem", "cause", "outage", "fix"]));
+    assert!(!lines.is_empty() && lines.lines().all(|line| page.contains(&plain_words(line))), "{lines}");
     assert!(said.out.contains("data-state=\"wrong\" data-label=\"wrong configuration\" data-node=\"SQL2\""));
 }
 

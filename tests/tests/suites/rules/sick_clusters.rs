@@ -85,8 +85,8 @@ fn the_text_groups_the_findings_of_a_rule_and_json_keeps_each() {
         "windows-server = '2022'\nnode = [{{ name = 'A' }}]\ngroup = [{{ name = 'G' }}]\n{}",
         resources.collect::<String>()
     );
-    let text = on_folder("validate", &[("estate.toml", &estate)], &[]).out;
-    assert!(text.matches("CLU010").count() == 1 && text.contains("49 more"), "{text}");
+    let text = on_folder("validate", &[("estate.toml", &estate)], &["--only", "CLU010"]).out;
+    assert!(text.matches("CLU010 ").count() == 1 && text.contains("49 more"), "{text}");
     let json = on_folder("validate", &[("estate.toml", &estate)], &["--format", "json"]).out;
     let json: Value = serde_json::from_str(&json).unwrap();
     assert_eq!(json["findings"].as_array().unwrap().iter().filter(|one| one["rule"] == "CLU010").count(), 50);

@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
+use callboard_tests::answers::{headline, shown_under};
 use callboard_tests::{Overlay, Said, callboard_on};
 use serde_json::{Value, json};
 
@@ -46,7 +47,7 @@ fn what_if_and_sweep_agree_that_a_site_takes_its_witness_share_with_it() {
                 survives.map_or(&["unknown"], |survives| if survives { &["yes", "yes-if"] } else { &["no"] });
             assert!(verdicts.contains(&answer["verdict"].as_str().unwrap()), "{answer}");
             assert_eq!(
-                answer["unknown"].to_string().contains("witness share"),
+                shown_under(answer, &["unknown"]).contains("witness share"),
                 survives.is_none(),
                 "{answer}"
             );
@@ -73,7 +74,7 @@ fn the_answer_tells_together_from_one_after_the_other() {
         [("A1 A2", "at the same moment"), ("A1 then lose A2", "one after the other"), ("North", "together")]
     {
         let answer = &json_of(&[&estate], &format!("what-if a.toml lose {verbs}"))["answer"];
-        assert!(answer["sentences"][0].as_str().unwrap().contains(words), "{answer}");
+        assert!(headline(answer).contains(words), "{answer}");
     }
 }
 
@@ -108,7 +109,7 @@ fn a_helper_that_hangs_is_no_outage_of_its_database() {
     let resources = "{ name = 'SQL Server', type = 'SQL Server', group = 'SQL' },
         { name = 'CEIP', type = 'Generic Service', group = 'SQL', service-name = 'CEIP', restart-action = 1 }";
     let answer = &json_of(&[&pair("{ name = 'SQL' }", resources)], "sweep a.toml --only hangs")["answer"];
-    assert!(answer["sentences"][0].as_str().unwrap().starts_with("0 of "), "{answer}");
+    assert!(headline(answer).contains("  0 of "), "{answer}");
     assert!(answer["table"].to_string().contains("database online; helper down until repaired"), "{answer}");
 }
 

@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
+use callboard_tests::answers::{headline, labelled, shown};
 use callboard_tests::estates::made;
 use callboard_tests::fresh::{assert_golden, read};
 use callboard_tests::{Overlay, Said, callboard, callboard_on, drawn, twin};
@@ -73,17 +74,17 @@ fn every_answer_fits_a_screen_and_is_the_same_in_every_format() {
     ] {
         let [text, brief, json] =
             ["text", "brief", "json"].map(|format| ask(&format!("{line} --format {format}")).out);
-        assert!(text.lines().count() <= 25 || line.starts_with("validate"), "{line}\n{text}");
+        assert!(text.lines().count() <= 30 || line.starts_with("validate"), "{line}\n{text}");
         assert!(brief.lines().count() <= 30 && brief.chars().count() <= 2_000, "{line}\n{brief}");
         assert!(json.starts_with("{\n  \"answer\": "), "{line}: {}", ask(line).err);
         let json: Value = serde_json::from_str(&json).unwrap();
-        let sentences: String = json["answer"]["sentences"]
-            .as_array()
-            .unwrap()
-            .iter()
-            .map(|one| format!("{}\n", one.as_str().unwrap()))
-            .collect();
-        assert!(text.starts_with(&sentences) && brief.contains(&sentences), "{line}\n{sentences}\n{text}");
+        let answer = &json["answer"];
+        assert!(text.starts_with(&headline(answer)), "{line}\n{text}");
+        assert!(
+            shown(answer).lines().flat_map(|one| one.split("  ")).all(|part| text.contains(part)),
+            "{line}\n{text}"
+        );
+        assert_eq!(labelled(&brief, &["Next"]), labelled(&text, &["Next"]), "{line}");
         all += &format!("$ {line}\n{text}\n");
     }
     assert_golden("answers", &all);
@@ -121,7 +122,7 @@ fn the_verdict_says_whether_it_is_safe_and_fail_on_follows_it() {
             fails_on,
             "{question}"
         );
-        all += &format!("$ {question}\n{}\n", said.out);
+        all += &format!("$ {question}\n{}\n", ask(&format!("what-if {question}")).out);
     }
     assert_golden("verdicts", &all);
 }
@@ -150,7 +151,7 @@ fn it_is_never_yes_where_a_role_stays_offline() {
             {
                 lost_roles += 1;
                 assert_eq!(json["answer"]["verdict"], "no", "{seed}: {words:?}");
-                assert!(json["answer"]["sentences"].to_string().contains(role), "{seed}: {}", json["answer"]);
+                assert!(shown(&json["answer"]).contains(role), "{seed}: {}", json["answer"]);
             }
         }
     }

@@ -4,6 +4,7 @@
 
 use std::fmt::Write;
 
+use callboard_tests::answers::{ADVICE, headline, shown, shown_under};
 use callboard_tests::{Overlay, Said, callboard_on, workspace};
 use proptest::prelude::*;
 use serde_json::{Value, json};
@@ -46,6 +47,14 @@ fn items(list: &Value) -> &[Value] {
     list.as_array().map_or(&[], Vec::as_slice)
 }
 
+/// Asserts that the lines with these labels have the texts, in this order.
+#[track_caller]
+fn assert_shows(answer: &Value, labels: &[&str], texts: &[&str]) {
+    let lines = shown_under(answer, labels);
+    let rest = texts.iter().try_fold(lines.as_str(), |rest, text| Some(rest.split_once(text)?.1));
+    assert!(rest.is_some(), "{texts:?} under {labels:?}:\n{}", shown(answer));
+}
+
 fn has_reason(answer: &Value, kind: &str) -> bool {
     items(&answer["reasons"]).iter().any(|one| one["kind"] == kind)
 }
@@ -55,7 +64,8 @@ fn the_four_usual_questions_get_their_answers() {
     let (sites, manual) = (estate(SITES, &[]), estate(SITES, &[]).replace("\"AUTOMATIC\"", "\"MANUAL\""));
     let lost = what_if(&sites, "lose N1");
     assert_eq!(lost["verdict"], "yes-if");
-    assert_eq!(lost["sentences"][1], "No committed data is lost: N2 was synchronized.");
+    assert_eq!(lost["data_loss"][0]["loss"], "none");
+    assert_shows(&lost, &["data"], &["no ", "N2", "synchronized"]);
 
     let disaster = what_if(&sites, "lose N1 N2");
     assert_eq!(disaster["verdict"], "no");
@@ -64,41 +74,33 @@ fn the_four_usual_questions_get_their_answers() {
         json!([{"role": "Orders", "to": "N3", "failover": "forced", "done": false, "loss": "possible",
                 "estimate_ms": 4000, "databases": ["Billing", "Orders"]}])
     );
+    assert_shows(&disaster, &["recover"], &["N1", "Orders", "(simulated)"]);
+    assert_shows(
+        &disaster,
+        &["or"],
+        &["data", "-Name 'N3' -FixQuorum", "[Orders AG] FORCE_FAILOVER_ALLOW_DATA_LOSS"],
+    );
     assert_eq!(
-        disaster["to_do"],
-        json!([
-            "Bring N1 back. Simulated: \"Orders\" is then online, and no committed data is lost.",
-            "If you can't, force quorum on N3, then force a failover of \"Orders\" to N3. Simulated: \"Orders\" \
-             is then online, but committed data can be lost. To fail over, run on N3: ALTER AVAILABILITY GROUP \
-             [Orders AG] FORCE_FAILOVER_ALLOW_DATA_LOSS"
-        ])
+        items(&disaster["advice"]).iter().map(|one| one["loses_data"] == true).collect::<Vec<_>>(),
+        [false, true]
     );
 
     let patch = what_if(&manual, "patch");
     assert_eq!(patch["verdict"], "yes-if");
-    assert_eq!(
-        patch["sentences"][0],
-        "If you patch N3, N2 and N1 in turn, role \"Orders\" is offline for 10 s and then runs on N2. No committed data is lost."
-    );
-    assert_eq!(patch["sentences"][0], what_if(&sites, "patch")["sentences"][0]);
+    assert!(headline(&patch).contains("N3, N2 and N1"), "{}", headline(&patch));
+    assert_shows(&patch, &["outage"], &["Orders", "10 s", "N2"]);
+    assert_eq!(patch["data_loss"][0]["loss"], "none");
+    assert_eq!(patch["roles"], what_if(&sites, "patch")["roles"]);
     assert!(
         items(&patch["risks"])
             .iter()
             .any(|risk| risk["while_away"] == json!(["N2"]) && risk["data_loss"] == json!(["Orders"]))
     );
-    assert_eq!(
-        patch["to_do"],
-        json!([
-            "Before you patch N1, wait until N2 is synchronized and run there: ALTER AVAILABILITY GROUP [Orders AG] FAILOVER"
-        ])
-    );
+    assert_shows(&patch, ADVICE, &["N2", "synchronized", "ALTER AVAILABILITY GROUP [Orders AG] FAILOVER"]);
 
     let refused = what_if(&sites, "failover Orders to N3");
     assert_eq!((&refused["verdict"], &refused["reasons"][0]["sql_error"]), (&json!("no"), &json!(41142)));
-    assert_eq!(
-        refused["to_do"],
-        json!(["Fail over to N2. Or make N3 synchronous, and wait until it is synchronized. Not simulated."])
-    );
+    assert_shows(&refused, ADVICE, &["N2", "N3 synchronous"]);
 }
 
 #[test]
@@ -128,13 +130,13 @@ fn a_group_that_stays_down_has_a_cause_and_a_way_forward() {
     let required =
         estate(PAIR, &[("databases", "required-synchronized-secondaries-to-commit = 1\ndatabases")]);
     for (text, steps, cause, advice) in [
-        (&manual, "lose N1", "manual-failover", "run on N2: ALTER AVAILABILITY GROUP [Sales AG] FAILOVER"),
+        (&manual, "lose N1", "manual-failover", "ALTER AVAILABILITY GROUP [Sales AG] FAILOVER"),
         (&manual.replace("Sales AG", "A]; --"), "lose N1", "manual-failover", "GROUP [A]]; --] FAILOVER"),
         (
             &pair_with("synchronization-state = 'SYNCHRONIZING'"),
             "lose N1",
             "not-synchronized",
-            "Bring N1 back. Simulated: \"Sales\" is then online, and no committed data is lost.",
+            "bring N1 back",
         ),
         (
             &pair_with("synchronization-state = 'NOT SYNCHRONIZING'"),
@@ -152,15 +154,20 @@ fn a_group_that_stays_down_has_a_cause_and_a_way_forward() {
             &estate(PAIR, &[]),
             "service-kill MSSQLSERVER node=N2 then lose N1",
             "instance-not-running",
-            "If you can't, start SQL Server on N2",
+            "start SQL Server on N2",
         ),
-        (&required, "lose N2", "too-few-secondaries", "Bring N2 back"),
-        (&estate(SITES, &[]), "lose N1 N2 then node-start N3 how=force-quorum", "forced-quorum", "run on N3"),
+        (&required, "lose N2", "too-few-secondaries", "bring N2 back"),
+        (
+            &estate(SITES, &[]),
+            "lose N1 N2 then node-start N3 how=force-quorum",
+            "forced-quorum",
+            "Orders to N3",
+        ),
         (
             &estate(PAIR, &[]).replace("Sales AG", "AG"),
             "service-kill AG then service-start AG then service-kill AG",
             "failover-threshold",
-            "Start SQL Server on N2. Simulated:",
+            "start SQL Server on N2",
         ),
     ] {
         let answer = what_if(text, steps);
@@ -170,10 +177,7 @@ fn a_group_that_stays_down_has_a_cause_and_a_way_forward() {
             (&json!("no"), Some(&json!(cause))),
             "{answer:#}"
         );
-        assert!(
-            items(&answer["to_do"]).iter().any(|one| one.as_str().unwrap().contains(advice)),
-            "{answer:#}"
-        );
+        assert_shows(&answer, ADVICE, &[advice]);
     }
 }
 
@@ -182,7 +186,7 @@ fn a_failover_that_misses_its_target_fails() {
     let answer = what_if(&pair_with("granted-to-system = []"), "failover Sales to N2");
     assert_eq!(answer["verdict"], "no");
     assert!(
-        has_reason(&answer, "order-failed") && answer["to_do"].to_string().contains("GRANT"),
+        has_reason(&answer, "order-failed") && shown_under(&answer, ADVICE).contains("GRANT"),
         "{answer:#}"
     );
 }
@@ -202,7 +206,8 @@ fn what_nobody_has_read_about_replicas_is_unknown_where_it_decides() {
         let answer = what_if(text, steps);
         assert_eq!(answer["verdict"], verdict, "{steps}: {answer:#}");
         assert!(
-            verdict != "unknown" || answer["unknown"].to_string().contains("callboard import --query"),
+            verdict != "unknown"
+                || shown_under(&answer, &["unknown", "next"]).contains("callboard import --query"),
             "{answer:#}"
         );
     }
@@ -237,7 +242,7 @@ fn clients_of_a_listener_are_told_apart() {
 #[test]
 fn ssisdb_gets_a_warning_at_a_failover_and_at_a_patch() {
     let catalog = estate(PAIR, &[("[\"Sales\"]", "[\"Sales\", \"SSISDB\"]")]);
-    let says = |steps, words| what_if(&catalog, steps)["sentences"].to_string().contains(words);
+    let says = |steps, words| shown(&what_if(&catalog, steps)).contains(words);
     assert_eq!([says("lose N1", "master key"), says("lose N1", "(912)")], [true, false]);
     assert_eq!([says("lose N2", "SSISDB"), says("patch N2", "(912)")], [false, true]);
 }
@@ -406,7 +411,7 @@ proptest! {
             prop_assert!(failover["loss"] == "none" || failover["failover"] == "forced", "{typical:#}");
             prop_assert!(failover["loss"] == "none" && failover["done"] == true || rank(&typical) >= 2, "{typical:#}");
         }
-        prop_assert!(!typical["to_do"].to_string().contains("owner"), "{typical:#}");
+        prop_assert!(!shown_under(&typical, ADVICE).contains("owner"), "{typical:#}");
         prop_assert!(typical["verdict"] != "no" || typical["to_do"] != json!([]), "{typical:#}");
     }
 

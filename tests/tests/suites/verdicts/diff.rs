@@ -97,8 +97,12 @@ fn a_run_and_what_was_written_of_it_are_the_same() {
         .insert("if.json".to_owned(), written(&["what-if", K2, "node-power-off", "N1", "--format", "json"]));
     let ask = |a: &str, b: &str| callboard_on(files.clone(), &["diff", a, b, "-v"]);
     assert!(ask(scenario, "run.json").out.ends_with("no difference in 1 of 1 run\n"));
-    let all = ask("all.json", "all.json");
-    assert!(all.code == 0 && !all.out.contains("\nin "), "{}", all.out.lines().last().unwrap());
+    let all = callboard_on(files.clone(), &["diff", "all.json", "all.json", "--show", "differences"]);
+    assert!(
+        all.code == 0 && all.out.starts_with("SAME  ") && !all.out.contains("\nin "),
+        "{}",
+        all.out.lines().last().unwrap()
+    );
     let apart = ask("if.json", "run.json");
     assert!(
         apart.code == 0 && apart.out.contains("no difference in 0 of 1 run"),

@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
+use callboard_tests::answers::labelled;
 use callboard_tests::pages::laid_over;
 use callboard_tests::{Overlay, callboard, callboard_on, drawn, estates, workspace};
 use callboard_validator::{check, settings};
@@ -38,13 +39,9 @@ fn of_role(setting: &str) -> String {
 #[test]
 fn a_setting_that_no_single_fault_shows_is_in_the_answer() {
     let said = callboard_on(changed("", &of_role("failover-period = 2")), &["diff", A, B]);
+    assert!(said.out.starts_with("DIFFERENT  "), "{}", said.out);
     assert!(
-        said.out.starts_with(&format!("{B} has other settings than {A}, and the same results")),
-        "{}",
-        said.out
-    );
-    assert!(
-        said.out.contains("1 setting differs:\n- role ISG: failover-period = not stated -> 2\n"),
+        labelled(&said.out, &["Change"]).contains("role ISG: failover-period = not stated -> 2\n"),
         "{}",
         said.out
     );

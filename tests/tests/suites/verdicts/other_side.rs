@@ -2,6 +2,7 @@
 
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
+use callboard_tests::answers::shown;
 use callboard_tests::changes::Change;
 use callboard_tests::groups::{NO_LISTENER, between, primary, resource, with_keys};
 use serde_json::Value;
@@ -90,7 +91,7 @@ fn each_side_effect_is_said_only_where_it_applies() {
         "land on the primary",
         "are refused",
         "redo queue",
-        "not compared",
+        "linked servers",
         "no listener",
         "app3",
     ];
@@ -131,7 +132,7 @@ fn each_side_effect_is_said_only_where_it_applies() {
     ];
     for (patches, question, expected) in cases {
         let answer = what_if(&estate(patches), question);
-        let text = format!("{} {}", answer["sentences"], answer["unknown"]).to_lowercase();
+        let text = shown(&answer).to_lowercase();
         let said: Vec<&str> = WORDS.into_iter().filter(|words| text.contains(words)).collect();
         assert_eq!(said, *expected, "{question} with {patches:?}: {text}");
         assert!(answer["verdict"].as_str().unwrap().starts_with("yes"), "{question}: {answer:#}");

@@ -5,6 +5,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
+use callboard_tests::answers::{shown, shown_under};
 use callboard_tests::fresh::read;
 use callboard_tests::{Overlay, callboard_on};
 use proptest::prelude::*;
@@ -392,7 +393,7 @@ proptest! {
         let (result, swept) = (ask(&estate, &["what-if"], &["lose", "N1"]), ask(&estate, &["sweep"], &["--only", "nodes"]));
         let answer = &result["answer"];
         if result["before"]["quorum"]["held"] == false {
-            prop_assert!(swept["answer"]["sentences"][0].as_str().unwrap().contains("is down before"));
+            prop_assert!(shown(&swept["answer"]).contains("is down before"));
             return Ok(());
         }
         let points = swept["points_of_failure"].as_array().unwrap();
@@ -422,12 +423,12 @@ proptest! {
     }
 
     #[test]
-    fn a_stop_of_the_cluster_is_in_the_first_sentence(cluster in untidy(), steps in prop::sample::select(&STEPS[..])) {
+    fn a_stop_of_the_cluster_is_shown_as_a_problem(cluster in untidy(), steps in prop::sample::select(&STEPS[..])) {
         let result = ask(&cluster.text(""), &["what-if"], steps);
         let stops = result["before"]["quorum"]["held"] == true && result["after"]["quorum"]["held"] == false;
         prop_assert!(!stops || has_reason(&result["answer"], &["cluster-stops"]));
         if has_reason(&result["answer"], &["cluster-stops"]) {
-            prop_assert!(result["answer"]["sentences"][0].as_str().unwrap().contains("whole cluster"), "{:#}", result["answer"]);
+            prop_assert!(shown_under(&result["answer"], &["caution", "problem"]).contains("whole cluster"), "{:#}", result["answer"]);
         }
     }
 }
