@@ -8,9 +8,10 @@ use callboard_tests::answers::shown;
 use callboard_tests::changes::{Change, estate};
 use callboard_tests::drawn;
 use callboard_validator::import::{EXPORT_SCRIPT_TEXT, REPLICA_QUERY};
-use serde_json::{Value, json};
+use serde_json::Value;
 
-use crate::changes::serve::{answers, holds};
+use super::saved_results;
+use crate::changes::serve::holds;
 
 /// A cluster with one or two groups, whose modes, states, votes, subnets and listeners a seed draws.
 /// Returns its text and the number of its nodes. N1 runs, and has a replica of each group.
@@ -106,23 +107,7 @@ fn draw_estate(seed: u64) -> (String, usize) {
 
 /// The results of the query on an instance, as `sqlcmd -W` prints them.
 pub(super) fn query(change: &Change, server: &str, faults: &str) -> String {
-    let request = json!({ "do": "sql", "name": server, "text": REPLICA_QUERY, "how": "batch", "on": server, "faults": faults });
-    let said = answers(&change.path("current.toml"), &[request]).remove(0);
-    assert!(said["error"].is_null() && (!faults.is_empty() || said["result"]["error"].is_null()), "{said}");
-    let cell = |value: &Value| match value.get("id").unwrap_or(value) {
-        Value::Null => "NULL".to_owned(),
-        Value::Bool(flag) => u8::from(*flag).to_string(),
-        Value::String(text) => text.clone(),
-        other => other.to_string(),
-    };
-    let line =
-        |cells: &Value| cells.as_array().unwrap().iter().map(cell).collect::<Vec<_>>().join(" ") + "\n";
-    let table = |table: &Value| {
-        let heading = line(&table["columns"]);
-        let dashes = heading.replace(|c: char| !c.is_whitespace(), "-");
-        heading + &dashes + &table["rows"].as_array().unwrap().iter().map(line).collect::<String>()
-    };
-    said["result"]["tables"].as_array().unwrap().iter().map(table).collect()
+    saved_results::unpadded(&saved_results::run_query(change, server, faults, 0))
 }
 
 fn lose(change: &Change, file: &str, node: &str) -> Value {

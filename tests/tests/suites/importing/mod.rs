@@ -1,9 +1,12 @@
 //! `import` and `redact`.
 
 mod collect_all;
+mod collected_fields;
+mod fact_laws;
 mod import;
 mod import_laws;
 mod import_replicas;
 mod redact;
 mod redact_laws;
+mod saved_results;
 mod server_objects;

@@ -1,0 +1,219 @@
+//! However the results of a cluster are saved, named, mixed or damaged, its report shows its fault or says on which
+//! server it could not check. A healthy cluster gets no fault, and importing first changes nothing.
+
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use std::fs;
+
+use callboard_tests::changes::Change;
+use callboard_tests::drawn;
+use serde_json::Value;
+
+use super::saved_results::{FORMATS, Format, Grid, merged, run_query};
+
+const TODAY: i64 = 20_000;
+
+/// A text that the report must show, the keys of a server object that has it, and the keys of replica N2.
+const FAULTS: [[&str; 3]; 6] = [
+    ["billing", "kind = 'login', missing-on = ['N2']", ""],
+    ["billing", "kind = 'login', differs-on = ['N2']", ""],
+    ["billing", "kind = 'login', disabled-on = ['N2']", ""],
+    ["billing", "kind = 'job', missing-on = ['N2']", ""],
+    ["Ledger", "kind = 'login'", "synchronization-state = 'NOT SYNCHRONIZING',"],
+    ["backed up", "kind = 'login'", "log-backups = [],"],
+];
+
+#[derive(Debug, Clone, Copy, PartialEq)]
+enum Mishap {
+    None,
+    OlderResults,
+    OnlyAnOldSecondary,
+    PartialList,
+    NarrowColumns,
+    TruncatedFile,
+    TwoSteps,
+    NewResultOfOneReplica,
+}
+
+const MISHAPS: [Mishap; 8] = [
+    Mishap::None,
+    Mishap::OlderResults,
+    Mishap::OnlyAnOldSecondary,
+    Mishap::PartialList,
+    Mishap::NarrowColumns,
+    Mishap::TruncatedFile,
+    Mishap::TwoSteps,
+    Mishap::NewResultOfOneReplica,
+];
+
+struct Genes(std::vec::IntoIter<u8>);
+
+impl Genes {
+    fn below(&mut self, limit: usize) -> usize {
+        usize::from(self.0.next().unwrap()) % limit
+    }
+}
+
+pub(super) fn cluster(count: usize, object: &str, secondary: &str) -> String {
+    let modes = ["'SYNCHRONOUS_COMMIT', failover-mode = 'AUTOMATIC'", "'ASYNCHRONOUS_COMMIT', failover-mode = 'MANUAL'"];
+    let keys = ["", secondary, "backup-priority = 0, estimated-data-loss = 4,"];
+    let replica = |at: usize| {
+        format!("{{ {} availability-group = 'Sales', replica-server-name = 'N{}', availability-mode = {} }}", keys[at], at + 1, modes[at / 2])
+    };
+    format!(
+        "windows-server = '2022'
+         sql-server = '2022'
+         cluster.name = 'CLU'
+         quorum.quorum-resource = 'Cloud Witness'
+         node = [{}]
+         network = [{{ name = 'LAN', address = '10.0.0.0', address-mask = '255.255.255.0' }}]
+         group = [{{ name = 'Cluster Group', owner-node = 'N1' }}, {{ name = 'Sales', owner-node = 'N1' }}]
+         resource = [
+             {{ name = 'Cloud Witness', type = 'Cloud Witness', group = 'Cluster Group' }},
+             {{ name = 'IP', type = 'IP Address', group = 'Sales', network = 'LAN', address = '10.0.0.9' }},
+             {{ name = 'L', type = 'Network Name', group = 'Sales', dns-name = 'L', depends-on = '[IP]' }},
+             {{ name = 'Sales', type = 'SQL Server Availability Group', group = 'Sales', databases = ['Ledger'], depends-on = '[L]' }},
+         ]
+         replica = [{}]
+         server-object = [
+             {{ availability-group = 'Sales', name = 'billing', {object} }},
+             {{ availability-group = 'Sales', name = 'shop', kind = 'login' }},
+             {{ availability-group = 'Sales', name = 'Load the orders of last night, and wait...', kind = 'job' }},
+         ]\n",
+        Vec::from_iter((1..=count).map(|node| format!("{{ name = 'N{node}' }}"))).join(", "),
+        Vec::from_iter((0..count).map(replica)).join(", "),
+    )
+}
+
+fn results(estate: &str, count: usize, day: i64) -> Vec<Vec<Grid>> {
+    let change = Change::between(estate, "");
+    (1..=count).map(|node| run_query(&change, &format!("N{node}"), "", day)).collect()
+}
+
+/// Returns the files of each import. `old` has the fault if `new` does not, and the reverse.
+fn spoil(mishap: Mishap, save: Format, mut new: Vec<Vec<Grid>>, old: &[Vec<Grid>], genes: &mut Genes) -> Vec<Vec<String>> {
+    let all = |results: &[Vec<Grid>]| -> Vec<String> { results.iter().flat_map(|grids| save(grids)).collect() };
+    let victim = genes.below(2);
+    match mishap {
+        Mishap::None => {}
+        Mishap::OlderResults => new.extend_from_slice(old),
+        Mishap::OnlyAnOldSecondary => new[1].clone_from(&old[1]),
+        Mishap::PartialList => {
+            let list = format!("SqlInstance : N{}\nName        : shop\nLoginType   : SqlLogin\n", victim + 1);
+            return vec![[all(&new), vec![list]].concat()];
+        }
+        Mishap::NarrowColumns => {
+            let width = 20 + genes.below(22);
+            let facts = new[victim].iter_mut().filter(|grid| grid.columns[0] == "read_on");
+            facts.flat_map(|grid| &mut grid.rows).flatten().for_each(|cell| cell.truncate(width));
+        }
+        Mishap::TruncatedFile => {
+            let mut files = save(&new.remove(victim));
+            let at = genes.below(files.len());
+            let length = files[at].len() * genes.below(100) / 100;
+            files[at].truncate(length);
+            return vec![[all(&new), files].concat()];
+        }
+        Mishap::TwoSteps => return vec![save(&new.remove(victim)), all(&new)],
+        Mishap::NewResultOfOneReplica => return vec![all(old), save(&new[1])],
+    }
+    vec![all(&new)]
+}
+
+fn report(change: &Change, folder: &str) -> Value {
+    let said = change.run(&format!("report @{folder} --format json"));
+    serde_json::from_str::<Value>(&said.out).unwrap_or_else(|_| panic!("{said:?}"))["answer"].take()
+}
+
+/// Returns the lines of the default output that have one of these labels; all if there is none.
+fn lines(answer: &Value, labels: &[&str]) -> String {
+    let blocks = answer["parts"]["blocks"].as_array().unwrap().iter();
+    let lines = blocks.filter_map(|block| block["lines"].as_array()).flatten();
+    let lines = lines.filter(|line| labels.is_empty() || labels.iter().any(|label| line["label"] == *label));
+    lines.map(|line| format!("{}: {}\n", line["label"], line["text"])).collect::<Vec<_>>().concat()
+}
+
+/// Returns how a law is broken, if one is.
+fn check(seed: usize, has_fault: bool) -> Option<String> {
+    let mut genes = Genes(drawn::bytes(seed as u64, 400).into_iter());
+    let (format, save) = FORMATS[seed % FORMATS.len()];
+    let mishap = MISHAPS[seed % MISHAPS.len()];
+    let count = 2 + genes.below(2);
+    let [sign, object, secondary] = FAULTS[genes.below(FAULTS.len())];
+    let estates = [cluster(count, object.split(',').next().unwrap(), ""), cluster(count, object, secondary)];
+    let age = if mishap == Mishap::NewResultOfOneReplica { 0 } else { 30 };
+    let old = results(&estates[usize::from(!has_fault)], count, TODAY - age);
+    let new = results(&estates[usize::from(has_fault)], count, TODAY);
+    let imports = spoil(mishap, save, new, &old, &mut genes);
+
+    let change = Change::between("", "");
+    for (step, files) in imports.iter().enumerate() {
+        fs::create_dir(change.path(&format!("step{step}"))).unwrap();
+        for (at, text) in files.iter().enumerate() {
+            change.write(&format!("step{step}/{}-{at}.txt", genes.below(100)), text);
+        }
+        let said = change.run(&format!("import @step{step} -o @prod"));
+        assert_eq!(said.code, 0, "seed {seed}: {said:?}");
+    }
+    let answer = report(&change, "prod");
+    let word = answer["parts"]["word"].as_str().unwrap();
+    let loses_facts = matches!(mishap, Mishap::OnlyAnOldSecondary | Mishap::NarrowColumns | Mishap::TruncatedFile);
+    let doubts = lines(&answer, &["caution", "unknown", "not-checked"]);
+    let holds = if has_fault {
+        word != "NOTHING TO FIX" && lines(&answer, &[]).contains(sign)
+            || loses_facts && (doubts.contains("N1") || doubts.contains("N2"))
+    } else {
+        word == "NOTHING TO FIX" || loses_facts && word == "UNKNOWN"
+    };
+    let findings = |answer: &Value| lines(answer, &["problem", "broken", "warning", "caution", "not-checked"]);
+    let is_same = imports.len() > 1 || {
+        let direct = report(&change, "step0");
+        direct["parts"]["word"] == word && findings(&direct) == findings(&answer)
+    };
+    (!holds || !is_same).then(|| {
+        format!(
+            "seed {seed}, {format}, {mishap:?}, fault {has_fault} ({object} {secondary}), same as its files {is_same}: {word}\n{}",
+            lines(&answer, &[])
+        )
+    })
+}
+
+fn assert_laws(seeds: std::ops::Range<usize>) {
+    let broken: Vec<String> = seeds.flat_map(|seed| [check(seed, true), check(seed, false)]).flatten().collect();
+    assert!(broken.is_empty(), "{}", broken.join("\n"));
+}
+
+#[test]
+fn no_fault_is_lost_or_invented() {
+    assert_laws(0..FORMATS.len());
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn no_fault_is_lost_or_invented_with_any_mishap_in_any_format() {
+    assert_laws(FORMATS.len()..2 * FORMATS.len() * MISHAPS.len());
+}
+
+#[test]
+fn the_results_of_two_clusters_are_split_although_their_groups_have_one_name() {
+    let sound = results(&cluster(2, "kind = 'login'", ""), 2, TODAY);
+    let mut faulty = results(&cluster(2, FAULTS[0][1], ""), 2, TODAY);
+    for cell in faulty.iter_mut().flatten().flat_map(|grid| &mut grid.rows).flatten() {
+        if ["N1", "N2", "CLU"].contains(&cell.as_str()) {
+            cell.push('B');
+        }
+    }
+    let mixed = [&faulty[1], &sound[0], &faulty[0], &sound[1]].map(Vec::clone);
+    let merged = FORMATS[..5].iter().map(|(format, save)| (format, save(&merged(&mixed))));
+    let appended = [0, 1, 5, 6].map(|at| (&FORMATS[at].0, FORMATS[at].1(&mixed.concat())));
+    for (format, files) in merged.chain(appended) {
+        let change = Change::between("", "");
+        fs::create_dir(change.path("all")).unwrap();
+        files.iter().enumerate().for_each(|(at, text)| change.write(&format!("all/{at}.txt"), text));
+        for (name, word) in [("CLU", "NOTHING TO FIX"), ("CLUB", "FIX NEEDED")] {
+            let said = change.run(&format!("import @all --cluster {name} -o @{name}"));
+            assert!(said.out.contains("2 nodes, 1 role"), "{format}: {said:?}");
+            assert_eq!(report(&change, name)["parts"]["word"], word, "{format}: {said:?}");
+        }
+    }
+}
