@@ -101,7 +101,8 @@ pub(super) fn is_safe_to_keep(key: &str, text: &str) -> bool {
             releases::parse_windows_release(text).is_some_and(|release| release.name() == text)
         }
         Some(Key::ProductVersion) => {
-            releases::parse_sql_release(text).is_some() && text.chars().all(|c| c.is_ascii_digit() || c == '.')
+            releases::parse_sql_release(text).is_some()
+                && text.chars().all(|c| c.is_ascii_digit() || c == '.')
         }
         Some(Key::SqlServerRelease) => is_sql_release(text),
         Some(Key::Profile) if strip_prefix_ignore_case(text, "sql").is_some_and(is_sql_release) => true,

@@ -18,7 +18,10 @@ use super::saved_results::{json_rows, run_query};
 
 /// The file with the values to try, further rows for the samples, and the unused fields.
 fn fixture() -> Value {
-    toml::from_str(&fs::read_to_string(workspace().join("tests/tests/fixtures/collected-fields.toml")).unwrap()).unwrap()
+    toml::from_str(
+        &fs::read_to_string(workspace().join("tests/tests/fixtures/collected-fields.toml")).unwrap(),
+    )
+    .unwrap()
 }
 
 /// Returns the files that an import writes. The estate has its findings.
@@ -76,12 +79,15 @@ fn each_column_and_each_kind_of_row_of_the_query_is_used() {
     let grids = ["N1", "N2", "N3"].map(|server| run_query(&change, server, "", 20_000)).concat();
     let rows = json_rows(&grids);
     // The rows of the fixture can't know the id of the group.
-    let rows: Value = rows.to_string().replace(rows[0]["group_id"].as_str().unwrap(), "GROUP").parse().unwrap();
+    let rows: Value =
+        rows.to_string().replace(rows[0]["group_id"].as_str().unwrap(), "GROUP").parse().unwrap();
     let sample = Sample::new(json!({ "schema": "collected/1", "sql_server": rows }), "query");
     let mut columns: BTreeSet<String> = grids.into_iter().flat_map(|grid| grid.columns).collect();
     columns.retain(|column| !sample.uses("sql_server", column, |row| row.get(column).is_some()));
-    let is_keyword = |text: &&str| text.contains('_') && text.chars().all(|c| c.is_ascii_uppercase() || c == '_');
-    let mut keywords: BTreeSet<String> = REPLICA_QUERY.split('\'').filter(is_keyword).map(str::to_owned).collect();
+    let is_keyword =
+        |text: &&str| text.contains('_') && text.chars().all(|c| c.is_ascii_uppercase() || c == '_');
+    let mut keywords: BTreeSet<String> =
+        REPLICA_QUERY.split('\'').filter(is_keyword).map(str::to_owned).collect();
     assert!(keywords.contains("HAS_LOGIN"));
     keywords.retain(|keyword| !sample.uses("sql_server", "fact", |row| row["fact"] == *keyword));
     sample.assert_only_listed_are(&(&columns | &keywords));
@@ -98,15 +104,20 @@ fn lists_after<'a>(block: &'a str, start: &'a str) -> impl Iterator<Item = &'a s
 
 fn fields_of(block: &str) -> Vec<&str> {
     let tables = block.split("[ordered]@{").skip(1).map(|rest| rest.split(" }\n").next().unwrap());
-    let keys = tables.flat_map(|table| table.split([';', '\n'])).filter_map(|entry| entry.trim().split_once(" = "));
+    let keys =
+        tables.flat_map(|table| table.split([';', '\n'])).filter_map(|entry| entry.trim().split_once(" = "));
     let keys = keys.map(|(key, _)| key).filter(|key| key.chars().all(char::is_alphanumeric));
-    lists_after(block, "Select-Text ").chain(lists_after(block, "$attributes = [string[]](")).chain(keys).collect()
+    lists_after(block, "Select-Text ")
+        .chain(lists_after(block, "$attributes = [string[]]("))
+        .chain(keys)
+        .collect()
 }
 
 #[test]
 #[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
 fn each_field_of_the_collector_is_used() {
-    let file = decode(fs::read(workspace().join("tests/tests/exports/alma.collected.json")).unwrap()).unwrap();
+    let file =
+        decode(fs::read(workspace().join("tests/tests/exports/alma.collected.json")).unwrap()).unwrap();
     let sample = Sample::new(file.text.parse().unwrap(), "collector");
     let mut unused = BTreeSet::new();
     let body = EXPORT_SCRIPT_TEXT.split_once("#---- The cluster").unwrap().1;
@@ -117,7 +128,10 @@ fn each_field_of_the_collector_is_used() {
         assert!(!fields.is_empty() || is_made_of_others, "the fields of `{part}` were not found");
         fields.retain(|field| !sample.uses(part, field, |_| true));
         if part == "parameters" {
-            fields.extend(lists_after(block, "$names = ").filter(|name| !sample.uses(part, "Value", |row| row["Name"] == *name)));
+            fields.extend(
+                lists_after(block, "$names = ")
+                    .filter(|name| !sample.uses(part, "Value", |row| row["Name"] == *name)),
+            );
         }
         unused.extend(fields.into_iter().map(|field| format!("{part}.{field}")));
     }

@@ -55,10 +55,18 @@ impl Genes {
 }
 
 pub(super) fn cluster(count: usize, object: &str, secondary: &str) -> String {
-    let modes = ["'SYNCHRONOUS_COMMIT', failover-mode = 'AUTOMATIC'", "'ASYNCHRONOUS_COMMIT', failover-mode = 'MANUAL'"];
+    let modes = [
+        "'SYNCHRONOUS_COMMIT', failover-mode = 'AUTOMATIC'",
+        "'ASYNCHRONOUS_COMMIT', failover-mode = 'MANUAL'",
+    ];
     let keys = ["", secondary, "backup-priority = 0, estimated-data-loss = 4,"];
     let replica = |at: usize| {
-        format!("{{ {} availability-group = 'Sales', replica-server-name = 'N{}', availability-mode = {} }}", keys[at], at + 1, modes[at / 2])
+        format!(
+            "{{ {} availability-group = 'Sales', replica-server-name = 'N{}', availability-mode = {} }}",
+            keys[at],
+            at + 1,
+            modes[at / 2]
+        )
     };
     format!(
         "windows-server = '2022'
@@ -91,8 +99,15 @@ fn results(estate: &str, count: usize, day: i64) -> Vec<Vec<Grid>> {
 }
 
 /// Returns the files of each import. `old` has the fault if `new` does not, and the reverse.
-fn spoil(mishap: Mishap, save: Format, mut new: Vec<Vec<Grid>>, old: &[Vec<Grid>], genes: &mut Genes) -> Vec<Vec<String>> {
-    let all = |results: &[Vec<Grid>]| -> Vec<String> { results.iter().flat_map(|grids| save(grids)).collect() };
+fn spoil(
+    mishap: Mishap,
+    save: Format,
+    mut new: Vec<Vec<Grid>>,
+    old: &[Vec<Grid>],
+    genes: &mut Genes,
+) -> Vec<Vec<String>> {
+    let all =
+        |results: &[Vec<Grid>]| -> Vec<String> { results.iter().flat_map(|grids| save(grids)).collect() };
     let victim = genes.below(2);
     match mishap {
         Mishap::None => {}
@@ -157,7 +172,8 @@ fn check(seed: usize, has_fault: bool) -> Option<String> {
     }
     let answer = report(&change, "prod");
     let word = answer["parts"]["word"].as_str().unwrap();
-    let loses_facts = matches!(mishap, Mishap::OnlyAnOldSecondary | Mishap::NarrowColumns | Mishap::TruncatedFile);
+    let loses_facts =
+        matches!(mishap, Mishap::OnlyAnOldSecondary | Mishap::NarrowColumns | Mishap::TruncatedFile);
     let doubts = lines(&answer, &["caution", "unknown", "not-checked"]);
     let holds = if has_fault {
         word != "NOTHING TO FIX" && lines(&answer, &[]).contains(sign)
@@ -165,7 +181,8 @@ fn check(seed: usize, has_fault: bool) -> Option<String> {
     } else {
         word == "NOTHING TO FIX" || loses_facts && word == "UNKNOWN"
     };
-    let findings = |answer: &Value| lines(answer, &["problem", "broken", "warning", "caution", "not-checked"]);
+    let findings =
+        |answer: &Value| lines(answer, &["problem", "broken", "warning", "caution", "not-checked"]);
     let is_same = imports.len() > 1 || {
         let direct = report(&change, "step0");
         direct["parts"]["word"] == word && findings(&direct) == findings(&answer)
@@ -179,7 +196,8 @@ fn check(seed: usize, has_fault: bool) -> Option<String> {
 }
 
 fn assert_laws(seeds: std::ops::Range<usize>) {
-    let broken: Vec<String> = seeds.flat_map(|seed| [check(seed, true), check(seed, false)]).flatten().collect();
+    let broken: Vec<String> =
+        seeds.flat_map(|seed| [check(seed, true), check(seed, false)]).flatten().collect();
     assert!(broken.is_empty(), "{}", broken.join("\n"));
 }
 

@@ -47,9 +47,13 @@ pub(super) const FORMATS: [(&str, Format); 9] = [
     ("grids without headers", |grids| grids.iter().map(|grid| lines(&grid.rows, ",")).collect()),
     ("Format-List", |grids| vec![objects(grids, ["", "\n"], |name, cell| format!("{name:45} : {cell}\n"))]),
     ("JSON", |grids| vec![format!("{:#}", json_rows(grids))]),
-    ("collect.ps1", |grids| vec![format!("{{\"schema\": \"collected/1\", \"sql_server\": {:#}}}", json_rows(grids))]),
+    ("collect.ps1", |grids| {
+        vec![format!("{{\"schema\": \"collected/1\", \"sql_server\": {:#}}}", json_rows(grids))]
+    }),
     ("CLIXML", |grids| {
-        let rows = objects(grids, ["<Obj><MS>", "</MS></Obj>\n"], |name, cell| format!("<S N=\"{name}\">{cell}</S>"));
+        let rows = objects(grids, ["<Obj><MS>", "</MS></Obj>\n"], |name, cell| {
+            format!("<S N=\"{name}\">{cell}</S>")
+        });
         vec![format!("<Objs Version=\"1.1.0.1\">\n{rows}</Objs>")]
     }),
 ];
@@ -73,7 +77,8 @@ pub(super) fn unpadded(grids: &[Grid]) -> String {
 fn padded(grid: &Grid) -> String {
     let dashes = vec!["-".repeat(64); grid.columns.len()];
     let rows = [&grid.columns, &dashes].into_iter().chain(&grid.rows);
-    let rows: Vec<Vec<String>> = rows.map(|row| row.iter().map(|cell| format!("{cell:64}")).collect()).collect();
+    let rows: Vec<Vec<String>> =
+        rows.map(|row| row.iter().map(|cell| format!("{cell:64}")).collect()).collect();
     format!("{}\n({} rows affected)\n", lines(&rows, " "), grid.rows.len())
 }
 
@@ -82,7 +87,12 @@ fn objects(grids: &[Grid], [start, end]: [&str; 2], property: fn(&str, &str) -> 
     for grid in grids {
         for row in &grid.rows {
             text += start;
-            text.extend(grid.columns.iter().zip(row).map(|(name, cell)| property(name, if cell == "NULL" { "" } else { cell })));
+            text.extend(
+                grid.columns
+                    .iter()
+                    .zip(row)
+                    .map(|(name, cell)| property(name, if cell == "NULL" { "" } else { cell })),
+            );
             text += end;
         }
     }
@@ -91,7 +101,9 @@ fn objects(grids: &[Grid], [start, end]: [&str; 2], property: fn(&str, &str) -> 
 
 pub(super) fn json_rows(grids: &[Grid]) -> Value {
     let value = |cell: &String| if cell == "NULL" { Value::Null } else { json!(cell) };
-    let object = |grid: &Grid, row: &[String]| Value::from_iter(grid.columns.iter().cloned().zip(row.iter().map(value)));
+    let object = |grid: &Grid, row: &[String]| {
+        Value::from_iter(grid.columns.iter().cloned().zip(row.iter().map(value)))
+    };
     grids.iter().flat_map(|grid| grid.rows.iter().map(move |row| object(grid, row))).collect()
 }
 
@@ -101,7 +113,9 @@ pub(super) fn merged(results: &[Vec<Grid>]) -> Vec<Grid> {
     let grid = |at: usize| Grid {
         columns: with("Server Name".to_owned(), &results[0][at].columns),
         rows: (results.iter().enumerate())
-            .flat_map(|(server, grids)| grids[at].rows.iter().map(move |row| with(format!("server{server}"), row)))
+            .flat_map(|(server, grids)| {
+                grids[at].rows.iter().map(move |row| with(format!("server{server}"), row))
+            })
             .collect(),
     };
     (0..results[0].len()).map(grid).collect()
