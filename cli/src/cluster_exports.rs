@@ -111,14 +111,6 @@ pub(crate) fn is_recognized_export(bytes: &[u8]) -> bool {
 /// Imports an export or a folder of exports, and returns the name under which [`Io::files`] serves the
 /// estate.
 pub(crate) fn import_as_virtual_estate(path: &Path, io: &mut Io<'_>) -> Result<Option<String>, Error> {
-    Ok(import_and_warn(path, io)?.map(|(estate, _)| estate))
-}
-
-/// The same, with the notes of the import.
-pub(crate) fn import_and_warn(
-    path: &Path,
-    io: &mut Io<'_>,
-) -> Result<Option<(String, import::Notes)>, Error> {
     let Some((name, imported)) = import_if_export(path, io)? else { return Ok(None) };
     let (estate, notes) = add_estate_to_file_reader(&name, imported, io)?;
     for finding in notes.findings.iter().take(MAX_PRINTED_IMPORT_WARNINGS) {
@@ -127,7 +119,7 @@ pub(crate) fn import_and_warn(
     if let more @ 1.. = notes.findings.len().saturating_sub(MAX_PRINTED_IMPORT_WARNINGS) {
         writeln!(io.err, "warning: {more} more: callboard import {}", printable(&quote_argument(&name)))?;
     }
-    Ok(Some((estate, notes)))
+    Ok(Some(estate))
 }
 
 /// Makes an imported estate readable through [`Io::files`], and returns the file name to read it by, with the

@@ -115,21 +115,6 @@ impl ResolvedPath {
     }
 }
 
-/// Resolves a path to the name of an estate, with the warnings of its import that the estate does not show.
-pub(crate) fn resolve_estate_with_warnings(
-    path: &Path,
-    io: &mut Io<'_>,
-) -> Result<(String, Vec<import::Note>), Error> {
-    let imported = match wildcards::expand_argument(path).as_slice() {
-        [one] => cluster_exports::import_and_warn(one, io)?,
-        _ => None,
-    };
-    match imported {
-        Some((estate, notes)) => Ok((estate, notes.findings_not_in_estate())),
-        None => Ok((resolve_file(path, io)?, Vec::new())),
-    }
-}
-
 /// Says what a file is, if it is a log, a script or the like. Parsing it would only list errors.
 pub(crate) fn identify_foreign_file(name: &str, files: &dyn Files) -> Option<import::ForeignFile> {
     // A pipe can be read only once, and an estate may quote a log in a comment.

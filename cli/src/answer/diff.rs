@@ -6,111 +6,182 @@ use callboard_sim::model::time::Millis;
 use super::phrases::wording::{format_access_verdict, simulation_disclaimer, spell_out_states};
 use super::phrases::{data_loss, validation};
 use super::simulation::uncertainty;
-use super::{Answer, Headline, OldWeight, broken_chains};
+use super::{Answer, Headline, Statement, broken_chains};
 use crate::analysis::difference::comparison::UnmatchedItemKind;
+use crate::analysis::difference::knowledge::{Exclusive, ReplicaFact, ReplicaGaps};
 use crate::analysis::difference::summary::{ChangeDirection, ChangeRow, ComparedValue, ComparisonSummary};
 use crate::analysis::findings::FindingChanges;
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::diff::{DiffV1, SettingDifferenceV1};
 use crate::json::parts::{LabelV1, ToneV1};
-use crate::text::count_with_noun;
-use crate::text::phrases::{display_duration, join_list, quoted_name, singular_or_plural, truncate_chars};
+use crate::text::phrases::{
+    display_duration, display_host, join_list, quoted_name, singular_or_plural, truncate_chars,
+};
+use crate::text::side_effects::describe_gaps;
+use crate::text::{count_with_noun, printable};
 
 const MAX_TABLE_ROWS: usize = 14;
 const MAX_LISTED_CHANGED_SETTINGS: usize = 5;
+const MAX_LISTED: usize = 3;
 
-/// Builds the answer for two clusters or two sets of runs. The gaps are sentences on what a replica lacks in only
-/// one of them. `unread` has the estates that lack facts.
+/// Builds the answer for two clusters or two sets of runs. `unread` has the estates that lack facts.
 pub(crate) fn diff_answer(
     diff: &DiffV1,
     summary: &ComparisonSummary,
     changes: &FindingChanges,
-    [old_gaps, new_gaps]: [Vec<String>; 2],
+    [before, after]: &[Exclusive; 2],
     unread: &[(String, Box<Estate>)],
 ) -> AnswerV1 {
-    let compared =
-        count_with_noun(diff.compared, if diff.kind == "estates" { "simulated case" } else { "run" });
-    let (a, b) = (&diff.a, &diff.b);
-    let result = match (summary.better_case_count, summary.worse_case_count) {
-        (0, 0) if diff.differences.is_empty() && !diff.settings.is_empty() => {
-            format!("{b} has other settings than {a}, and the same results in {compared}.")
-        }
-        (0, 0) if diff.differences.is_empty() => format!("No difference between {a} and {b} in {compared}."),
-        (0, 0) => format!(
-            "{b} is neither better nor worse than {a}; details differ in {} of {compared}.",
-            diff.compared - diff.same
-        ),
-        (better, 0) => format!("{b} is better than {a} in {better} of {compared}, and worse in none."),
-        (0, worse) => format!("{b} is worse than {a} in {worse} of {compared}, and better in none."),
-        (better, worse) => {
-            format!(
-                "{b} is partly better and partly worse than {a}: of {compared}, {better} show a gain and \
-                 {worse} a loss."
-            )
-        }
-    };
-    let findings = validation::describe_finding_changes(changes, a, b);
-    let mut answer = open_answer(diff, [&new_gaps[..], &old_gaps[..], &findings[..]].concat(), &result);
+    let DiffV1 { a, b, .. } = diff;
+    let mut answer = open_answer(diff);
     let is_worse = summary.worse_case_count > 0
-        || !new_gaps.is_empty()
+        || !after.gaps.is_empty()
         || !changes.new_errors.is_empty()
         || changes.first_new_finding.is_some()
-        || !changes.lost_coordinators.is_empty();
-    let is_better =
-        summary.better_case_count > 0 || changes.first_corrected_finding.is_some() || !old_gaps.is_empty();
-    answer.head(headline(diff, is_worse, is_better));
+        || !changes.lost_coordinators.is_empty()
+        || diff.chains.iter().any(|chain| chain.is_worse);
+    let looks_better =
+        summary.better_case_count > 0 || changes.first_corrected_finding.is_some() || !before.gaps.is_empty();
+    let findings = validation::describe_finding_changes(changes, a, b);
+    let mut results = [only_in(b, &after.gaps), findings, only_in(a, &before.gaps)].concat();
+    if results.is_empty() || !diff.differences.is_empty() {
+        results.push(describe_cases(diff, summary));
+    }
+    let unknown = Headline::new(ToneV1::Unknown, "UNKNOWN");
+    answer.head(if !is_worse && !after.unchecked_gaps.is_empty() {
+        unknown.continued(format!("whether {b} is worse: it has a problem that was not checked in {a}"))
+    } else if !is_worse && (looks_better && before.knows_more() || !before.unchecked_gaps.is_empty()) {
+        unknown.continued(format!("whether {b} is better: it lacks facts that {a} has"))
+    } else {
+        headline(diff, is_worse, looks_better && !before.knows_more()).saying(results.remove(0))
+    });
+    if answer.tone() == ToneV1::Unknown {
+        results = only_in(a, &before.gaps);
+    }
+    answer.state_first(MAX_LISTED_CHANGED_SETTINGS, LabelV1::Result, results);
+    for (file, other, own) in [(a, b, before), (b, a, after)] {
+        let clauses = own.unchecked_gaps.iter().map(|gaps| {
+            format!("in {file}, {}; that was not checked in {other}", describe_replica_gaps(gaps))
+        });
+        answer.state_first(MAX_LISTED, LabelV1::Problem, clauses);
+    }
+    let lost = before.facts.iter().map(|(server, facts)| {
+        format!(
+            "in {b}, on {}: {}",
+            display_host(server),
+            join_list(facts.iter().copied().map(name_fact), "and")
+        )
+    });
+    answer.state_first(MAX_LISTED, LabelV1::NotChecked, lost);
+    let warnings =
+        after.import_warnings.iter().map(|text| format!("new import warning in {b}: {}", printable(text)));
+    answer.state_first(MAX_LISTED, LabelV1::Caution, warnings);
     for (path, estate) in unread {
         uncertainty::add_comparison_caveat(&mut answer, path, estate);
     }
-    if !diff.incomplete.is_empty() {
-        let faults = count_with_noun(diff.incomplete.len(), "fault");
-        let caution = format!("INCOMPLETE: not every random outcome was tried for {faults}.");
-        answer.say_as(LabelV1::Caution, OldWeight::Note, [caution]);
-    }
-    for (file, only) in [a, b].into_iter().zip(&summary.unmatched_items).filter(|(_, only)| !only.is_empty())
-    {
-        let (faults, named): (Vec<_>, Vec<_>) =
-            only.iter().partition(|(item, _)| *item == UnmatchedItemKind::Fault);
-        let named = named
-            .iter()
-            .map(|(item, item_name)| format!("{}{}", item.label_prefix(), quoted_name(item_name)));
-        let faults = (!faults.is_empty()).then(|| count_with_noun(faults.len(), "fault"));
-        answer.note(format!("Only in {file}, so not compared: {}.", join_list(named.chain(faults), "and")));
-    }
-    answer.say_as(LabelV1::Change, OldWeight::Note, describe_changed_settings(&diff.settings));
-    if !changes.excluded_resources.is_empty() {
-        answer.note(format!(
-            "Not compared, because one estate lacks the dependency on the disks: {}.",
-            join_list(changes.excluded_resources.iter().map(|one| quoted_name(one)), "and")
-        ));
-    }
+    add_limits(&mut answer, diff, summary, changes);
     answer.table = TableV1::of(
         &["", "WHAT", "BEFORE", "AFTER", "WHEN"],
         summary.rows.iter().map(change_table_row).collect(),
         MAX_TABLE_ROWS,
     );
     if summary.worse_case_count > 0 {
-        answer.advise("Check the rows marked worse before you make this change.");
+        answer.add(Statement::to_do("check the rows marked worse before you make this change"));
+    } else if answer.tone() == ToneV1::Unknown && before.knows_more() {
+        answer.add(Statement::to_do(format!("collect the missing facts for {b}, and compare again")));
     }
     answer.finish()
 }
 
+fn describe_replica_gaps(ReplicaGaps { group, gaps }: &ReplicaGaps) -> String {
+    format!(
+        "{} would not work on {}: {}",
+        quoted_name(group),
+        display_host(&gaps[0].replica),
+        describe_gaps(gaps)
+    )
+}
+
+fn only_in(file: &str, gaps: &[ReplicaGaps]) -> Vec<String> {
+    gaps.iter().map(|gaps| format!("only in {file}, {}", describe_replica_gaps(gaps))).collect()
+}
+
+fn name_fact(fact: ReplicaFact) -> String {
+    match fact {
+        ReplicaFact::Modes => "the replica's modes",
+        ReplicaFact::State => "the synchronization state",
+        ReplicaFact::Objects(kind) => kind.info().plural,
+        ReplicaFact::LogBackups => "log backups",
+        ReplicaFact::Account => "the service account",
+    }
+    .to_owned()
+}
+
+fn describe_cases(diff: &DiffV1, summary: &ComparisonSummary) -> String {
+    let DiffV1 { a, b, .. } = diff;
+    let compared =
+        count_with_noun(diff.compared, if diff.kind == "estates" { "simulated case" } else { "run" });
+    match (summary.better_case_count, summary.worse_case_count) {
+        (0, 0) if diff.differences.is_empty() => describe_same_results(diff, &compared),
+        (0, 0) => format!(
+            "{b} is neither better nor worse than {a}; details differ in {} of {compared}",
+            diff.compared - diff.same
+        ),
+        (better, 0) => format!("{b} is better than {a} in {better} of {compared}, and worse in none"),
+        (0, worse) => format!("{b} is worse than {a} in {worse} of {compared}, and better in none"),
+        (better, worse) => format!("{b} is better than {a} in {better} of {compared}, and worse in {worse}"),
+    }
+}
+
+fn describe_same_results(DiffV1 { a, b, chains, settings, .. }: &DiffV1, compared: &str) -> String {
+    if !chains.is_empty() {
+        format!("users authenticate differently in {b}")
+    } else if settings.is_empty() {
+        format!("no difference between {a} and {b} in {compared}")
+    } else {
+        format!("{b} has other settings than {a}, and the same results in {compared}")
+    }
+}
+
+/// Says what the simulated cases leave out.
+fn add_limits(answer: &mut Answer, diff: &DiffV1, summary: &ComparisonSummary, changes: &FindingChanges) {
+    if !diff.incomplete.is_empty() {
+        let faults = count_with_noun(diff.incomplete.len(), "fault");
+        answer.state(
+            LabelV1::Caution,
+            [format!("INCOMPLETE: not every random outcome was tried for {faults}")],
+        );
+    }
+    for (file, only) in
+        [&diff.a, &diff.b].into_iter().zip(&summary.unmatched_items).filter(|(_, only)| !only.is_empty())
+    {
+        let (faults, named): (Vec<_>, Vec<_>) =
+            only.iter().partition(|(item, _)| *item == UnmatchedItemKind::Fault);
+        let named = named.iter().map(|(item, name)| format!("{}{}", item.label_prefix(), quoted_name(name)));
+        let faults = (!faults.is_empty()).then(|| count_with_noun(faults.len(), "fault"));
+        answer.state(
+            LabelV1::Note,
+            [format!("only in {file}, so not compared: {}", join_list(named.chain(faults), "and"))],
+        );
+    }
+    if !changes.excluded_resources.is_empty() {
+        let names = join_list(changes.excluded_resources.iter().map(|one| quoted_name(one)), "and");
+        answer.state(
+            LabelV1::Note,
+            [format!("not compared, because one file lacks the dependency on the disks: {names}")],
+        );
+    }
+}
+
 /// Builds the answer for two estates of which at least one has no cluster.
 pub(crate) fn unclustered_diff_answer(diff: &DiffV1) -> AnswerV1 {
-    let (a, b, chains) = (&diff.a, &diff.b, count_with_noun(diff.compared, "chain"));
-    let result = match diff.settings.is_empty() {
-        true => format!("No difference between {a} and {b}."),
-        false => format!("{b} has other settings than {a}, and the same results in {chains}."),
-    };
-    let mut answer = open_answer(diff, Vec::new(), &result);
-    answer.head(headline(diff, false, false));
-    answer.say_as(LabelV1::Change, OldWeight::Note, describe_changed_settings(&diff.settings));
+    let mut answer = open_answer(diff);
+    let result = describe_same_results(diff, &count_with_noun(diff.compared, "chain"));
+    answer.head(headline(diff, diff.chains.iter().any(|chain| chain.is_worse), false).saying(result));
     answer.finish()
 }
 
-/// Chooses the verdict. `is_worse` and `is_better` are about the cluster, without its chains of calls.
 fn headline(diff: &DiffV1, is_worse: bool, is_better: bool) -> Headline {
-    let is_worse = is_worse || diff.chains.iter().any(|chain| chain.is_worse);
     let is_same = diff.differences.is_empty() && diff.chains.is_empty() && diff.settings.is_empty();
     match (is_worse, is_better) {
         (true, true) => Headline::new(ToneV1::Bad, "PARTLY WORSE"),
@@ -120,36 +191,23 @@ fn headline(diff: &DiffV1, is_worse: bool, is_better: bool) -> Headline {
     }
 }
 
-/// Begins an answer with what no simulated fault shows, chains of calls and `findings`, and then the `result`.
-fn open_answer(diff: &DiffV1, findings: Vec<String>, result: &str) -> Answer {
+/// Begins an answer with the chains of calls and the settings that differ.
+fn open_answer(diff: &DiffV1) -> Answer {
     let mut answer = Answer::default();
     broken_chains::add_chains_to_diff(&mut answer, diff);
-    let apart = if findings.is_empty() { "" } else { "Apart from that: " };
-    // If only chains differ, they are the headline: it would otherwise say that all results are the same.
-    let only_chains = diff.differences.is_empty() && !diff.chains.is_empty();
-    let result = (!only_chains).then(|| format!("{apart}{result}"));
-    answer.say(OldWeight::Headline, findings.into_iter().chain(result));
+    let settings = diff.settings.iter().take(MAX_LISTED_CHANGED_SETTINGS);
+    answer.add_all(
+        settings.map(|setting| Statement::verbatim(LabelV1::Change, describe_changed_setting(setting, 60))),
+    );
+    if let more @ 1.. = diff.settings.len().saturating_sub(MAX_LISTED_CHANGED_SETTINGS) {
+        let differ = singular_or_plural(more, "differs", "differ");
+        answer.state(
+            LabelV1::Change,
+            [format!("{} {differ} (--show settings)", count_with_noun(more, "more setting"))],
+        );
+    }
     answer.basis = simulation_disclaimer("both files");
     answer
-}
-
-/// Returns a heading with the number of changed settings, followed by the first few of them.
-fn describe_changed_settings(changed: &[SettingDifferenceV1]) -> Vec<String> {
-    let count = changed.len();
-    let heading = match count {
-        0 => return Vec::new(),
-        1..=MAX_LISTED_CHANGED_SETTINGS => format!(
-            "{} {}:",
-            count_with_noun(count, "setting"),
-            singular_or_plural(count, "differs", "differ")
-        ),
-        _ => format!("{count} settings differ (--show settings), such as:"),
-    };
-    let lines = changed
-        .iter()
-        .take(MAX_LISTED_CHANGED_SETTINGS)
-        .map(|setting| format!("- {}", describe_changed_setting(setting, 60)));
-    std::iter::once(heading).chain(lines).collect()
 }
 
 /// Formats a changed setting on one line, with names and values truncated to `max_chars` characters.

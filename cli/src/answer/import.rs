@@ -6,14 +6,12 @@ use callboard_validator::import::{COLLECTED_ALL_FORMAT, ChainSummary, Imported};
 use callboard_validator::keys::Key;
 
 use super::model::fetch::{self, Source};
-use super::{Answer, Headline, OldWeight, Priority, Unknown};
+use super::{Answer, Headline, Priority, Statement, Unknown};
 use crate::json::answer::{AnswerV1, TableV1};
 use crate::json::import::ImportV1;
-use crate::json::parts::{CommandV1, LabelV1, LineV1, ToneV1};
+use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::text::count_with_noun;
-use crate::text::phrases::{
-    display_host, join_list, quote_argument, singular_or_plural, to_sentence, truncate_chars,
-};
+use crate::text::phrases::{display_host, join_list, quote_argument, singular_or_plural, truncate_chars};
 
 const MAX_LISTED_FINDINGS: usize = 4;
 const MAX_TABLE_ROWS: usize = 8;
@@ -29,59 +27,47 @@ pub(crate) fn import_answer(imported: &Imported, result: &ImportV1) -> AnswerV1 
         .cluster
         .as_ref()
         .map_or("a cluster".to_owned(), |name| format!("cluster {}", display_host(name)));
-    let sentence = match &result.estate {
-        Some(estate) if imported.has_only_accounts && imported.chain.is_some() => {
-            format!("Imported {} into {estate}.", describe_chain_facts(imported))
-        }
-        Some(estate) if imported.has_only_accounts => {
-            format!("Imported {} into {estate}.", found.as_deref().unwrap_or_default())
-        }
-        Some(estate) => format!(
-            "Imported {cluster}{} into {estate}.",
-            found.as_ref().map_or(String::new(), |found| format!(" with {found}"))
-        ),
-        None => format!(
-            "No estate was written: the files {}describe no cluster.",
-            found.as_ref().map_or(String::new(), |found| format!("have {found}, but "))
-        ),
-    };
-    let mut answer = Answer::default();
-    answer.detail(OldWeight::Headline, [sentence]);
-    let contents = if imported.has_only_accounts && imported.chain.is_some() {
+    let contents = if result.estate.is_none() {
+        format!(
+            "the files {}describe no cluster",
+            found.map_or(String::new(), |found| format!("have {found}, but "))
+        )
+    } else if imported.has_only_accounts && imported.chain.is_some() {
         describe_chain_facts(imported)
     } else if imported.has_only_accounts {
         found.unwrap_or_default()
     } else {
         format!("{cluster}{}", found.map_or(String::new(), |found| format!(": {found}")))
     };
-    answer.head(headline(result, &contents));
+    let mut answer = Answer::new(headline(result).saying(contents));
     if let Some(estate) = &result.estate {
         let others = imported.files.0.len().saturating_sub(1);
         let more =
             if others > 0 { format!(" and {}", count_with_noun(others, "more file")) } else { String::new() };
-        answer.show(LineV1::verbatim(LabelV1::Wrote, format!("{estate}{more}")));
+        answer.add(Statement::verbatim(LabelV1::Wrote, format!("{estate}{more}")));
     }
     for finding in result.findings.iter().take(MAX_LISTED_FINDINGS) {
         let text = format!("{}: {}", finding.place, truncate_chars(&finding.text, 300));
-        answer.detail(OldWeight::Note, [format!("Finding at {text}.")]);
-        answer.show(LineV1::verbatim(LabelV1::Warning, text));
+        answer.add(Statement::verbatim(LabelV1::Warning, text));
     }
     if let more @ 1.. = result.findings.len().saturating_sub(MAX_LISTED_FINDINGS) {
-        let more = format!("{} (--show findings).", count_with_noun(more, "more finding"));
-        answer.say_as(LabelV1::Warning, OldWeight::Note, [more]);
+        answer.state(
+            LabelV1::Warning,
+            [format!("{} (--show findings)", count_with_noun(more, "more finding"))],
+        );
     }
-    for remark in imported.notes.remarks.iter().take(MAX_LISTED_FINDINGS) {
-        answer.note(to_sentence(&truncate_chars(remark, 300)));
-    }
+    let remarks = imported
+        .notes
+        .remarks
+        .iter()
+        .map(|remark| vec![Statement::verbatim(LabelV1::Note, truncate_chars(remark, 300))]);
+    answer.add_first(MAX_LISTED_FINDINGS, remarks.collect());
     if let count @ 1.. = result.not_understood.len() {
-        answer.say_as(
+        let items = count_with_noun(count, "item");
+        let were = singular_or_plural(count, "was", "were");
+        answer.state(
             LabelV1::Skipped,
-            OldWeight::Note,
-            [format!(
-                "{} in the files {} not in the estate (--show not-understood).",
-                count_with_noun(count, "item"),
-                singular_or_plural(count, "is", "are")
-            )],
+            [format!("{items} in the files {were} not imported (--show not-understood)")],
         );
     }
     add_next_steps(&mut answer, imported, result);
@@ -98,13 +84,13 @@ pub(crate) fn import_answer(imported: &Imported, result: &ImportV1) -> AnswerV1 
     answer.finish()
 }
 
-fn headline(result: &ImportV1, contents: &str) -> Headline {
+fn headline(result: &ImportV1) -> Headline {
     if result.estate.is_none() {
         Headline::new(ToneV1::Bad, "NOT IMPORTED")
     } else if result.unknown.is_empty() && result.findings.is_empty() {
-        Headline::new(ToneV1::Good, "IMPORTED").saying(contents)
+        Headline::new(ToneV1::Good, "IMPORTED")
     } else {
-        Headline::new(ToneV1::Caution, "IMPORTED, WITH GAPS").saying(contents)
+        Headline::new(ToneV1::Caution, "IMPORTED, WITH GAPS")
     }
 }
 
@@ -122,19 +108,22 @@ fn describe_chain_facts(imported: &Imported) -> String {
 fn add_chain_steps(answer: &mut Answer, chain: &ChainSummary, estate: &str) {
     let hop = command("hop", estate);
     if !chain.has_calls {
-        let text = "Add a [[client]] and its [[call]], or import your chain file with these files. Then";
-        return answer.advise_command(Priority::Proceed, text, hop);
+        let text = "add a [[client]] and its [[call]], or import your chain file with these files; then run";
+        return advise(answer, Priority::Proceed, text, hop);
     }
     let collect =
         CommandV1::callboard(format!("hop {} --collector -o collect-chain.ps1", quote_argument(estate)));
-    answer.advise_command(Priority::Proceed, "Follow the calls", hop);
+    advise(answer, Priority::Proceed, "follow the calls", hop);
     if !chain.unread_computers.is_empty() {
         let computers = join_list(chain.unread_computers.iter().map(|name| display_host(name)), "and");
         let subject = format!("the settings of {computers}");
-        let how = "Run this script there, and import its file into the same folder";
-        let fact = Unknown::from(format!("{subject}. {how}: {}", collect.text));
-        answer.unknown.push(fact.read_by(Source::Command(how, collect), subject));
+        let how = "run this script there, and import its file into the same folder";
+        answer.unknown.push(Unknown::new(subject, Source::Command(how, collect)));
     }
+}
+
+fn advise(answer: &mut Answer, priority: Priority, clause: &str, command: CommandV1) {
+    answer.add(Statement::to_do(clause).with_commands([command]).claiming_next(priority));
 }
 
 fn command(name: &str, file: &str) -> CommandV1 {
@@ -143,8 +132,8 @@ fn command(name: &str, file: &str) -> CommandV1 {
 
 fn add_next_steps(answer: &mut Answer, imported: &Imported, result: &ImportV1) {
     let Some(estate) = &result.estate else {
-        let text = "Add the output of Get-ClusterNode and Get-ClusterResource, or the file that this script writes on a node";
-        return answer.advise_command(Priority::Fetch, text, fetch::collector_command());
+        let text = "add the output of Get-ClusterNode and Get-ClusterResource, or the file that this script writes on a node";
+        return advise(answer, Priority::Fetch, text, fetch::collector_command());
     };
     if let Some(chain) = &imported.chain {
         add_chain_steps(answer, chain, estate);
@@ -153,33 +142,32 @@ fn add_next_steps(answer: &mut Answer, imported: &Imported, result: &ImportV1) {
         }
     }
     if imported.has_only_accounts {
-        answer.advise_command(Priority::Proceed, "Check the SPNs", command("validate", estate));
-        return answer.advise_command(
-            Priority::Look,
-            "Follow the calls that it describes",
-            command("hop", estate),
-        );
+        advise(answer, Priority::Proceed, "check the SPNs", command("validate", estate));
+        return advise(answer, Priority::Look, "follow the calls that it describes", command("hop", estate));
     }
     if imported.counts[0] == 0 {
-        let text = "No file names a node. Import the output of this into the same folder";
-        answer.advise_command(Priority::Fetch, text, CommandV1::on_server("Get-ClusterNode | Format-List *"));
+        let text = "no file names a node; import the output of this into the same folder";
+        advise(answer, Priority::Fetch, text, CommandV1::on_server("Get-ClusterNode | Format-List *"));
     }
     if imported.unknown.contains("windows-server") {
-        answer.advise(
-            "No file names the release of Windows Server. Import again with it, as in --windows-server 2019",
-        );
+        let clause =
+            "no file names the version of Windows Server; import again with it, as in --windows-server 2019";
+        answer.add(Statement::to_do(clause));
     }
     if !answer.has_advice() {
-        answer.advise_in_detail(format!("Check it: {}", command("validate", estate).text));
         // The report has the findings of `validate`, and says what they mean for a failover.
-        let report =
-            LineV1::next("see whether it would survive a failure").with_commands([command("report", estate)]);
-        answer.propose(Priority::Proceed, report);
+        advise(
+            answer,
+            Priority::Proceed,
+            "see whether it would survive a failure",
+            command("report", estate),
+        );
     }
     if let Some(scenario) = result.scenarios.last() {
-        answer.advise_command(
+        advise(
+            answer,
             Priority::Look,
-            "Compare a recorded failover with the simulation",
+            "compare a recorded failover with the simulation",
             command("run", scenario),
         );
     }
@@ -199,14 +187,8 @@ fn describe_gaps(imported: &Imported, keys: &[String]) -> Unknown {
         subject.clone_from(&keys);
     }
     if imported.formats.iter().any(|(_, format)| *format == COLLECTED_ALL_FORMAT) {
-        let advice = "An answer that needs one of them says how to add it";
-        let fact = Unknown::from(format!("{keys}, where the estate says so. {advice}"));
-        return fact.read_by(Source::None, format!("{subject}, in part. {advice}"));
+        let phrase = format!("{subject}, in part; an answer that needs one of them says how to add it");
+        return Unknown::new(phrase, Source::None).with_detail(keys);
     }
-    let advice = "Most is read by running this script on a node, with -All";
-    let fact = Unknown::from(format!(
-        "{keys}, where the estate says so. {advice}: {}",
-        fetch::collector_command().text
-    ));
-    fact.read_by(Source::Collector, format!("{subject}, at least in part"))
+    Unknown::new(format!("{subject}, at least in part"), Source::Collector).with_detail(keys)
 }

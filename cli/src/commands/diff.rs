@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
+use crate::analysis::difference::knowledge::Exclusive;
 use crate::analysis::findings::FindingChanges;
 use crate::analysis::outcome::SimulationResult;
 use crate::analysis::outcome::{Outcome, RunOptions};
 use crate::answer;
 use crate::commands::options::view::{AnswerFormat, VerbosityOptions, set_show_values};
 use crate::progress::ProgressLine;
-use crate::text::side_effects::describe_own_gaps;
 use callboard_sim::history::record::RecordKind;
 use callboard_sim::impact;
 use callboard_sim::model::estate::Estate;
@@ -73,11 +73,11 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
     let mut finding_changes = FindingChanges::default();
     let mut with_unread = Vec::new();
     let mut chain_differences = Vec::new();
-    let mut gaps = [Vec::new(), Vec::new()];
+    let mut exclusive = <[Exclusive; 2]>::default();
     let comparison = match (read_diff_input(&a, io)?, read_diff_input(&b, io)?) {
         (DiffInput::Estate(input_a, findings_a), DiffInput::Estate(input_b, findings_b)) => {
             chain_differences = chains::compare_chains(&input_a, &input_b).0;
-            gaps = [describe_own_gaps(&a, &input_a, &input_b), describe_own_gaps(&b, &input_b, &input_a)];
+            exclusive = [Exclusive::to(&input_a, &input_b), Exclusive::to(&input_b, &input_a)];
             finding_changes = FindingChanges::between((&input_a, &findings_a), (&input_b, &findings_b));
             let both =
                 [(&a, &input_a), (&b, &input_b)].into_iter().filter(|(_, estate)| !estate.unknown.is_empty());
@@ -113,7 +113,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         chains: chain_differences.into_iter().map(CallChainDifferenceV1::from_difference).collect(),
         ..DiffV1::of(a, b, comparison)
     };
-    let answer = answer::diff::diff_answer(&result, &summary, &finding_changes, gaps, &with_unread);
+    let answer = answer::diff::diff_answer(&result, &summary, &finding_changes, &exclusive, &with_unread);
     write_diff(args, &answer, &result, io)
 }
 

@@ -171,7 +171,7 @@ pub(super) fn is_plan_file(path: &Path, io: &Io<'_>) -> bool {
 }
 
 fn add_estate_report(page: &mut ReportV1, path: &Path, io: &mut Io<'_>) -> Result<(), Error> {
-    let (name, warnings) = inputs::resolve_estate_with_warnings(path, io)?;
+    let name = inputs::resolve_estate(path, io)?;
     let (estate, report) = read_estate_cluster_optional(&name, io)?;
     if estate.cluster.nodes.is_empty() {
         page.without_cluster.push(ServiceCallsReportV1::new(name, &estate, &report));
@@ -180,7 +180,7 @@ fn add_estate_report(page: &mut ReportV1, path: &Path, io: &mut Io<'_>) -> Resul
     let examined = sweep::sweep_with_defaults(name, &estate, report, None, io)?;
     let _progress = ProgressLine::start("simulating the replays", io);
     let describe = || ClusterDescription::read(io.files.as_ref(), &examined.fault_sweep_result.path);
-    page.estates.push(EstateReportV1::from_analysis(&examined, &warnings, describe, &io.stop));
+    page.estates.push(EstateReportV1::from_analysis(&examined, describe, &io.stop));
     Ok(())
 }
 
@@ -219,5 +219,5 @@ fn embedded_estate_report(
     let Some(estate) = report.estate.take() else { return Ok(None) };
     let examined = sweep::sweep_with_defaults(ESTATE_FILE.to_owned(), &estate, report, Some(1), io)?;
     // The page of a plan shows no cures.
-    Ok(Some(EstateReportV1::from_analysis(&examined, &[], || None, &io.stop)))
+    Ok(Some(EstateReportV1::from_analysis(&examined, || None, &io.stop)))
 }

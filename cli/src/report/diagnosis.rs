@@ -5,7 +5,6 @@ use callboard_sim::model::time::Millis;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::diagnosis::Loss;
 use callboard_sim::verdict::survival::{ComponentKind, worst_damage_and_outage};
-use callboard_validator::import::Note;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -59,11 +58,10 @@ impl DiagnosisV1 {
     pub(super) fn new(
         path: &str,
         checkup: &Checkup,
-        warnings: &[Note],
         estate: &Estate,
         parts: &[Component<'_>],
     ) -> DiagnosisV1 {
-        let (problems, exam) = (checkup::describe_problems(checkup, warnings), &checkup.exam);
+        let (problems, exam) = (checkup::describe_problems(checkup), &checkup.exam);
         let replay_of = |fault: &String| {
             let mut cases = parts.iter().flat_map(|part| &part.cases);
             Some(cases.find(|case| describe_action(estate, case.fault) == *fault)?.replay.as_ref()?.number)
@@ -84,11 +82,11 @@ impl DiagnosisV1 {
     }
 
     /// Begins the answer about the cluster `name`, whose estate is at `path`.
-    pub(super) fn to_answer(&self, name: &str, path: &str, checkup: &Checkup, warnings: &[Note]) -> Answer {
+    pub(super) fn to_answer(&self, name: &str, path: &str, checkup: &Checkup) -> Answer {
         let mut answer = Answer::new(self.headline_of(name));
         checkup::add_problems(&mut answer, path, &self.problems, checkup::Form::Full);
         answer.state(LabelV1::Risk, describe_exposure(&checkup.exam));
-        checkup::add_reservations(&mut answer, checkup, warnings);
+        checkup::add_reservations(&mut answer, checkup);
         answer.state(LabelV1::Note, unknown::describe_reading(&checkup.exam.estate));
         let contents =
             if self.limits.is_empty() { "a replay of each failure" } else { "the manual recovery steps" };

@@ -10,7 +10,6 @@ use callboard_sim::verdict::survival::{Survival, Survives, Swept};
 use callboard_sim::world::World;
 use callboard_validator::change::ClusterDescription;
 use callboard_validator::finding::Report;
-use callboard_validator::import::Note;
 use schemars::JsonSchema;
 use serde::Serialize;
 
@@ -88,7 +87,6 @@ impl EstateReportV1 {
     /// `describe` reads the estate in its editable form, which is needed only to search for cures.
     pub(crate) fn from_analysis(
         examined: &EstateAnalysis,
-        import_warnings: &[Note],
         describe: impl FnOnce() -> Option<ClusterDescription>,
         stop: &AtomicBool,
     ) -> EstateReportV1 {
@@ -106,10 +104,10 @@ impl EstateReportV1 {
         let mut verdict = describe_caveats(swept, is_complete, &world);
         let roles = roles::reported_roles(estate);
         verdict.extend(statements::build_survival_verdict(estate, &parts));
-        let diagnosis = DiagnosisV1::new(&swept.path, &checkup, import_warnings, estate, &parts);
+        let diagnosis = DiagnosisV1::new(&swept.path, &checkup, estate, &parts);
         let findings = FindingGroupsV1::from_validation(estate, report, &parts);
         let name = super::estate_display_name(estate, &swept.path);
-        let mut answer = diagnosis.to_answer(&quoted_name(&name), &swept.path, &checkup, import_warnings);
+        let mut answer = diagnosis.to_answer(&quoted_name(&name), &swept.path, &checkup);
         unknown::list_missing_facts(
             &mut answer,
             &checkup.exam.estate,
@@ -134,7 +132,7 @@ impl EstateReportV1 {
                 estate,
                 &diagnosis,
                 &findings,
-                unknown.first().filter(|_| diagnosis.problems.undecided.len() > import_warnings.len()),
+                unknown.first().filter(|_| diagnosis.problems.undecided.len() > estate.import_warnings.len()),
                 &parts,
             ),
             diagnosis,

@@ -18,14 +18,20 @@ pub(super) struct SourceV1 {
 }
 
 impl SourceV1 {
-    /// Returns `None` if no node has a `read-at` that is a time.
+    /// Returns `None` if no node or replica has a `read-at` that is a time.
     pub(super) fn of(estate: &Estate) -> Option<SourceV1> {
-        let (days, nodes): (Vec<_>, Vec<_>) = (estate.cluster.nodes.iter())
-            .filter_map(|node| {
-                let time: Timestamp = node.read_at.as_ref()?.parse().ok()?;
-                Some((Offset::UTC.to_datetime(time).date(), node.name.clone()))
-            })
-            .unzip();
+        let of_nodes = estate.cluster.nodes.iter().map(|node| (&node.name, &node.read_at));
+        let of_replicas = estate.replicas.iter().map(|replica| (&replica.server_name, &replica.read_at));
+        let mut days = Vec::new();
+        let mut nodes = Vec::new();
+        for (name, time) in of_nodes.chain(of_replicas) {
+            let Some(time) = time.as_ref().and_then(|time| time.parse::<Timestamp>().ok()) else { continue };
+            days.push(Offset::UTC.to_datetime(time).date());
+            let host = name.split('\\').next().unwrap_or(name).to_owned();
+            if !nodes.contains(&host) {
+                nodes.push(host);
+            }
+        }
         Some(SourceV1 { from: days.iter().min()?.to_string(), to: days.iter().max()?.to_string(), nodes })
     }
 }

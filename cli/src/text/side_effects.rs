@@ -1,8 +1,7 @@
 //! Words what a change of state costs an availability group, for answers and plans alike.
 
 use callboard_sim::impact::{Gap, SideEffect};
-use callboard_sim::model::estate::Estate;
-use callboard_sim::model::server_object::{Cost, Difference, ServerObjectKind};
+use callboard_sim::model::server_object::{Difference, ServerObjectKind};
 
 use super::count_with_noun;
 use super::phrases::{display_duration, display_host, join_list, quoted_name, singular_or_plural};
@@ -122,29 +121,6 @@ pub(crate) fn describe_gaps_with_harm(gaps: &[Gap]) -> String {
         [only] => format!("{} there, so {}", describe_gaps(gaps), only.kind.info().harm),
         _ => describe_gaps(gaps),
     }
-}
-
-/// Returns a sentence for each replica with gaps that only the estate of `file` has.
-pub(crate) fn describe_own_gaps(file: &str, estate: &Estate, other: &Estate) -> Vec<String> {
-    let shared: Vec<Gap> =
-        other.replicas.ids().flat_map(|replica| Gap::find(other, replica, Cost::NotWorking)).collect();
-    let is_shared = |gap: &Gap| {
-        shared.iter().any(|one| (one.kind, &one.name, &one.replica) == (gap.kind, &gap.name, &gap.replica))
-    };
-    let mut sentences = Vec::new();
-    for (id, replica) in estate.replicas.pairs() {
-        let mut gaps = Gap::find(estate, id, Cost::NotWorking);
-        gaps.retain(|gap| !is_shared(gap));
-        if !gaps.is_empty() {
-            let group = quoted_name(&estate.resources[replica.availability_group].name);
-            let server = display_host(&replica.server_name);
-            sentences.push(format!(
-                "Only in {file}, this keeps {group} from working on {server}: {}.",
-                describe_gaps(&gaps)
-            ));
-        }
-    }
-    sentences
 }
 
 /// What a person does about one [`Gap`].

@@ -201,8 +201,7 @@ impl StateReasonCollector<'_> {
 
     /// Adds to the explanation of a state that the owner node is running but unreachable, if that is so.
     fn explain_unreachable_owner(&mut self, owner: NodeId) {
-        let how =
-            if self.world.links.frozen_nodes.contains(owner) { "hangs" } else { "has no network" };
+        let how = if self.world.links.frozen_nodes.contains(owner) { "hangs" } else { "has no network" };
         let text = format!("its owner node {} {how}", self.node_name(owner));
         self.add_reason_if(self.world.is_alive(owner) && self.world.nodes[owner].cut_off, text, &[]);
     }

@@ -157,6 +157,12 @@ pub fn has_only_accounts(files: &dyn Files, name: &str) -> bool {
     })
 }
 
+/// Whether a file is an estate that rests on the answers of `callboard new cluster`.
+#[doc(hidden)]
+pub fn is_from_answers(files: &dyn Files, name: &str) -> bool {
+    read_file_start(files, name, FileNameOrigin::Typed).is_ok_and(|text| answers::extract(&text).is_some())
+}
+
 /// Whether an import would take anything from a file.
 pub fn has_facts(files: &dyn Files, name: &str) -> bool {
     is_export(files, name, FileNameOrigin::Typed)

@@ -6,6 +6,7 @@ pub(crate) mod chains;
 pub mod compare;
 pub mod comparison;
 pub mod estates;
+pub(crate) mod knowledge;
 mod lasting_changes;
 mod outcomes;
 pub mod runs;

@@ -10,6 +10,9 @@ use super::compare::Difference;
 use super::comparison::{Comparison, UnmatchedItemKind};
 use super::estates::NO_FAULT;
 
+/// The change of a lag that is always noise. For a long lag it is a tenth of it.
+const LAG_TOLERANCE: Millis = Millis(60_000);
+
 /// The way in which an object's result differs between two compared inputs. The variants are sorted by
 /// importance, highest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -194,11 +197,12 @@ fn change_rows(
     rows
 }
 
-/// Classifies a change in data loss. An unknown loss or estimate is neither better nor worse.
+/// Classifies a change in data loss. An unknown loss or estimate is neither better nor worse, and nor is a lag
+/// that differs only as two measurements do.
 fn data_loss_kind(losses: &[DataLoss; 2]) -> DifferenceKind {
     let is_comparable = match losses {
         [DataLoss::Possible { estimate: a }, DataLoss::Possible { estimate: b }] => {
-            a.is_some() && b.is_some()
+            a.zip(*b).is_some_and(|(a, b)| a.0.abs_diff(b.0) > LAG_TOLERANCE.0.max(a.0.min(b.0) / 10))
         }
         _ => !losses.contains(&DataLoss::Unknown),
     };

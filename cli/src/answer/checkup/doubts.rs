@@ -6,26 +6,25 @@ use callboard_sim::model::estate::Estate;
 use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::verdict::diagnosis::Doubt;
 use callboard_sim::verdict::{MissingEvidence, SettingInfluence, UnknownSetting};
-use callboard_validator::import::Note;
 
 use super::name_loss;
 use crate::analysis::checkup::Exam;
 use crate::answer::Statement;
+use crate::answer::phrases::origin;
 use crate::answer::phrases::unknown::summarize_missing_facts;
 use crate::answer::phrases::wording::{describe_promise, format_resource, format_role};
 use crate::json::parts::LabelV1;
 use crate::text::phrases::join_list;
-use crate::text::printable;
 
 /// Returns a statement for each warning of an import, and for each reason why a loss, a state or a promise
 /// can't be judged.
-pub(super) fn describe(exam: &Exam, warnings: &[Note]) -> Vec<Statement> {
+pub(super) fn describe(exam: &Exam) -> Vec<Statement> {
     let Exam { estate, diagnosis, .. } = exam;
     let unknown = |clause: String| Statement::new(LabelV1::Unknown, clause);
     let depends_on = |facts: &[UnknownFact]| {
         summarize_missing_facts(estate, facts.iter().copied()).map(|facts| format!("that depends on {facts}"))
     };
-    let mut statements: Vec<Statement> = warnings.iter().map(describe_warning).collect();
+    let mut statements: Vec<Statement> = origin::import_warnings(estate).collect();
     let mut by_reason: BTreeMap<Option<String>, Vec<String>> = BTreeMap::new();
     for loss in &diagnosis.losses {
         if let Some(doubt) = &loss.doubt {
@@ -72,11 +71,6 @@ fn facts_of_losses(exam: &Exam) -> Vec<UnknownFact> {
         }
     }
     facts
-}
-
-fn describe_warning(warning: &Note) -> Statement {
-    let clause = format!("import warning at {}: {}", warning.place, warning.text);
-    Statement::new(LabelV1::Caution, printable(&clause))
 }
 
 /// Returns the reason for a doubt; `None` if that is a fact to collect, which gets a line of its own.

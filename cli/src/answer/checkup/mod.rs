@@ -13,7 +13,6 @@ use std::collections::BTreeSet;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::verb::Action;
 use callboard_sim::verdict::HarmedObject;
-use callboard_validator::import::Note;
 
 pub(crate) use self::doubts::deciding_facts;
 pub(super) use self::run::add_to_run;
@@ -23,6 +22,7 @@ use super::phrases::validation::finding_clause;
 use super::phrases::wording::{format_node, format_site};
 use super::{Answer, Headline, Priority, Statement};
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom};
+use crate::answer::phrases::origin;
 use crate::json::checkup::{ProblemV1, ProblemsV1, StatusV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::text::count_with_noun;
@@ -31,8 +31,7 @@ use crate::text::phrases::quote_argument;
 /// The most problems of one kind in a short answer.
 const MAX_LISTED: usize = 3;
 
-/// `warnings` are those of an import. The simulation does not know of them, so they leave its result open.
-pub(crate) fn describe_problems(checkup: &Checkup, warnings: &[Note]) -> ProblemsV1 {
+pub(crate) fn describe_problems(checkup: &Checkup) -> ProblemsV1 {
     let exam = &checkup.exam;
     let (broken_now, mistakes): (Vec<_>, Vec<_>) =
         checkup.problems.iter().partition(|one| one.is_broken_now());
@@ -40,7 +39,7 @@ pub(crate) fn describe_problems(checkup: &Checkup, warnings: &[Note]) -> Problem
     ProblemsV1 {
         broken_now: broken_now.into_iter().map(|one| describe_problem(exam, one)).collect(),
         mistakes: mistakes.into_iter().map(|one| describe_problem(exam, one)).collect(),
-        undecided: doubts::describe(exam, warnings).iter().map(Statement::to_sentence).collect(),
+        undecided: doubts::describe(exam).iter().map(Statement::to_sentence).collect(),
         other_warnings: others.len(),
         other_side: other_side::describe_warnings(&others),
         not_compared: other_side::describe_unread(&exam.estate).as_ref().map(Statement::to_sentence),
@@ -48,8 +47,8 @@ pub(crate) fn describe_problems(checkup: &Checkup, warnings: &[Note]) -> Problem
 }
 
 /// Adds what a report says beside the problems: the doubts, the warnings, and what was not checked.
-pub(crate) fn add_reservations(answer: &mut Answer, checkup: &Checkup, import_warnings: &[Note]) {
-    let doubts = doubts::describe(&checkup.exam, import_warnings);
+pub(crate) fn add_reservations(answer: &mut Answer, checkup: &Checkup) {
+    let doubts = doubts::describe(&checkup.exam);
     answer.add_first(MAX_LISTED, doubts.into_iter().map(|doubt| vec![doubt]).collect());
     answer.state_first(
         MAX_LISTED,
@@ -57,6 +56,7 @@ pub(crate) fn add_reservations(answer: &mut Answer, checkup: &Checkup, import_wa
         checkup.other_warnings().into_iter().map(finding_clause),
     );
     answer.add_all(other_side::describe_unread(&checkup.exam.estate));
+    answer.state(LabelV1::NotChecked, origin::describe_unread_backups(&checkup.exam.estate));
 }
 
 /// Returns the verdict on a cluster, without its clause.

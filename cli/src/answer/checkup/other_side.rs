@@ -1,5 +1,7 @@
 //! Words what does not move with an availability group: as a mistake with its cure, or as a note.
 
+use std::collections::BTreeSet;
+
 use callboard_sim::impact::Gap;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, ReplicaId};
@@ -13,7 +15,7 @@ use crate::answer::phrases::validation::finding_clause;
 use crate::answer::phrases::wording::format_role;
 use crate::json::checkup::ProblemV1;
 use crate::text::count_with_noun;
-use crate::text::phrases::{display_host, to_sentence};
+use crate::text::phrases::{display_host, join_list, to_sentence};
 use crate::text::side_effects::{Cure, describe_copy_side_effect};
 
 /// The rules on what a failover leaves behind, the most serious first.
@@ -78,13 +80,22 @@ pub(super) fn describe_warnings(warnings: &[&Finding]) -> Vec<String> {
 
 /// Says which kinds of object were not read on every replica.
 pub(super) fn describe_unread(estate: &Estate) -> Option<Statement> {
-    let is_unread = |kind: &ServerObjectKind| {
-        estate.availability_groups.iter().any(|group| {
-            group.replicas.len() > 1
-                && group.kinds_left_behind().any(|own| own == *kind)
-                && group.replicas.iter().any(|id| !estate.replicas[*id].compared.contains(kind))
-        })
-    };
-    let unread: Vec<ServerObjectKind> = ServerObjectKind::all().filter(is_unread).collect();
-    if unread.is_empty() { None } else { Some(replicas::not_compared(&unread)) }
+    let mut kinds: BTreeSet<ServerObjectKind> = BTreeSet::new();
+    let mut servers = BTreeSet::new();
+    for group in estate.availability_groups.iter().filter(|group| group.replicas.len() > 1) {
+        for replica in group.replicas.iter().map(|id| &estate.replicas[*id]) {
+            for kind in group.kinds_left_behind().filter(|kind| !replica.compared.contains(kind)) {
+                kinds.insert(kind);
+                servers.insert(display_host(&replica.server_name));
+            }
+        }
+    }
+    if kinds.is_empty() {
+        return None;
+    }
+    let statement = replicas::not_compared(&Vec::from_iter(kinds));
+    let was_any_read = estate.replicas.iter().any(|replica| !replica.compared.is_empty());
+    Some(statement.with_remarks(
+        was_any_read.then(|| format!("they were not collected on {}", join_list(servers, "and"))),
+    ))
 }

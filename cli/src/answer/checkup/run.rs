@@ -52,7 +52,7 @@ pub(crate) fn add_to_run(answer: &mut Answer, path: &str, checkup: &Checkup, har
             format!("report {}", quote_argument(path)),
         );
     }
-    answer.problems = Some(describe_problems(checkup, &[]));
+    answer.problems = Some(describe_problems(checkup));
 }
 
 /// Takes back what the run alone says about these harms, where the problem has a deeper cause or a tried fix.

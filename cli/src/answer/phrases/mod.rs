@@ -4,6 +4,7 @@ pub(crate) mod actions;
 pub(crate) mod data_loss;
 pub(crate) mod existing_problems;
 pub(crate) mod failure_causes;
+pub(crate) mod origin;
 mod plan_reasons;
 pub(crate) mod recovery;
 pub(crate) mod replicas;

@@ -146,7 +146,7 @@ pub(crate) fn describe_reading(estate: &Estate) -> impl Iterator<Item = String> 
     let has_stated_vote = estate.cluster.nodes.iter().any(|node| node.starts_without_vote);
     let start = has_stated_vote.then(|| World::new(&Scenario::without_script(estate.clone())));
     let vote = start.and_then(|start| describe_stated_vote(estate, &start));
-    vote.into_iter().chain(describe_other_roles(estate))
+    vote.into_iter().chain(describe_other_roles(estate)).chain(super::origin::describe_answers(estate))
 }
 
 /// Summarizes the facts that an estate does not state, as a short noun phrase; `None` if there are none.

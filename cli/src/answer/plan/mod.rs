@@ -12,6 +12,7 @@ use callboard_validator::change::Setting;
 use super::phrases::wording::describe_promise;
 use super::phrases::{risks, unknown};
 use super::{Answer, Priority, Statement, Weight, checkup};
+use crate::answer::phrases::origin;
 use crate::json::answer::{AnswerV1, InterruptedRoleV1};
 use crate::json::availability::DataLossV1;
 use crate::json::checkup::{ProblemV1, ProblemsV1};
@@ -152,6 +153,7 @@ fn add_outages(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
 fn add_warnings(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
     let warnings = document.warnings_by_weight().into_iter().map(|warning| vec![state_warning(warning)]);
     answer.add_first(MAX_WARNINGS, warnings.collect());
+    origin::add_cautions(answer, plan.initial_cluster.estate());
     let missing = document.steps_where(|step| misses_objective_temporarily(plan, &plan.steps[step.id - 1]));
     answer.state(
         LabelV1::Note,

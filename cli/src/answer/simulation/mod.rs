@@ -31,6 +31,7 @@ use super::phrases::wording::{self, format_node, format_resource, format_resourc
 use super::phrases::{existing_problems, failure_causes, recovery, risks, unknown};
 use super::{Answer, Statement};
 use crate::analysis::recovery::WaysOut;
+use crate::answer::phrases::origin;
 use crate::json::answer::{InterruptedRoleV1, TableV1};
 use crate::json::parts::LabelV1;
 use crate::json::reasons::VerdictReasonV1;
@@ -91,6 +92,11 @@ impl AssessedRun<'_> {
             answer.state(LabelV1::Note, unknown::describe_stated_vote(estate, self.initial_state));
         }
         answer.state(LabelV1::Note, unknown::describe_other_roles(estate));
+        answer.state(
+            LabelV1::Effect,
+            origin::describe_lost_readers(estate, |node| self.lost_nodes().contains(node)),
+        );
+        origin::add_cautions(&mut answer, estate);
         uncertainty::add_missing_facts(&mut answer, estate, assessment);
         self.add_assumptions(&mut answer);
 

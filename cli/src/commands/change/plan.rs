@@ -248,11 +248,11 @@ pub(in crate::commands) fn list_remaining_problems(
     let describe = || plan.is_patch_night.then(|| cluster.description().clone());
     let mut checkup = Checkup::unasked(report.estate.as_deref()?, &report.findings, describe, &io.stop)?;
     let path = estate_name.unwrap_or_else(|| "ESTATE".to_owned());
-    let problems = answer::checkup::describe_problems(&checkup, &[]);
+    let problems = answer::checkup::describe_problems(&checkup);
     let all = std::mem::take(&mut checkup.problems);
     let [blocking, others] = split_by_blocking(plan, &checkup.exam.estate, all).map(|selected| {
         checkup.problems = selected;
-        answer::checkup::describe_problems(&checkup, &[])
+        answer::checkup::describe_problems(&checkup)
     });
     Some(Remaining { problems, blocking, others, path })
 }
@@ -297,7 +297,7 @@ fn find_cures(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
             help: "--update and --since go with --change patch".to_owned(),
         });
     }
-    let (name, warnings) = inputs::resolve_estate_with_warnings(&args.current, io)?;
+    let name = inputs::resolve_estate(&args.current, io)?;
     let (estate, report) = read_estate(&name, io)?;
     let current = ClusterDescription::read(io.files.as_ref(), &name).ok_or(Error::NothingToPlay { name })?;
     let _progress = ProgressLine::start("looking for fixes", io);
@@ -314,7 +314,7 @@ fn find_cures(args: &Args, io: &mut Io<'_>) -> Result<PlanInputsV1, Error> {
         update: None,
         since: None,
         overridden: args.overridden.clone(),
-        problems: Some(answer::checkup::describe_problems(&checkup, &warnings)),
+        problems: Some(answer::checkup::describe_problems(&checkup)),
         sets_modes_by_node: false,
     })
 }

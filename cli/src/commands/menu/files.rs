@@ -24,6 +24,8 @@ pub(super) struct Sorted<'a> {
     /// Files that an estate may name, and that can be checked by themselves.
     pub(super) parts: Vec<&'a str>,
     logs: Vec<&'a str>,
+    /// The estates of `new cluster`, to which exports add.
+    described: Vec<&'a str>,
     /// The newest file that has a logon error.
     pub(super) logon_error: Option<&'a str>,
     /// What each file is.
@@ -57,6 +59,7 @@ impl<'a> Sorted<'a> {
         let takes = |command| commands.contains(&command);
         self.logs.extend(takes(FileCommand::Explain).then_some(name));
         let (list, what) = if has_extension(name, &["toml"]) || commands == [FileCommand::Validate] {
+            self.described.extend(import::is_from_answers(files, name).then_some(name));
             (&mut self.estates, "estate")
         } else if has_extension(name, &["json"]) && is_plan_file(name.as_ref(), io) {
             (&mut self.plans, "plan")
@@ -85,13 +88,17 @@ impl<'a> Sorted<'a> {
         last.filter(|name| self.estates.contains(name))
     }
 
-    /// Lists the files to import. Facts add to an estate of the user, but exports would replace it.
+    /// Lists the files to import. Facts add to an estate of the user, but exports replace any that `new`
+    /// did not write.
     pub(super) fn to_import(&self) -> Vec<&'a str> {
         match (self.estate(), self.facts.is_empty()) {
             (Some(_), true) => Vec::new(),
             (Some(estate), false) => [&[estate], &self.facts[..]].concat(),
             (None, true) if self.exports.is_empty() => Vec::new(),
-            (None, _) => [&self.exports[..], &self.facts, &self.parts].concat(),
+            (None, _) => {
+                let described = self.estates.last().copied().filter(|name| self.described.contains(name));
+                [described.as_slice(), &self.exports, &self.facts, &self.parts].concat()
+            }
         }
     }
 

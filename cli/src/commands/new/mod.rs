@@ -15,7 +15,7 @@ use clap::Subcommand;
 
 use self::draft::Draft;
 use super::example::write_new_file;
-use crate::answer::{Answer, Headline, OldWeight, Priority};
+use crate::answer::{Answer, Headline, Priority, Statement};
 use crate::disk::{STANDARD_INPUT, portable_file_name};
 use crate::error::Error;
 use crate::exit::Exit;
@@ -24,7 +24,7 @@ use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::render;
 use crate::render::layout::LayoutWriter;
 use crate::render::parts::Detail;
-use crate::text::phrases::{quote_argument, to_sentence};
+use crate::text::phrases::quote_argument;
 
 pub(super) use chain::ChainAnswers;
 pub(super) use cluster::ClusterAnswers;
@@ -65,9 +65,9 @@ pub(crate) fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         Subject::Chain(given) => given.to_draft()?,
     };
     let (default_name, purpose, next) = match args.subject {
-        Subject::Cluster(_) => ("cluster.toml", "See whether it would survive", "report"),
+        Subject::Cluster(_) => ("cluster.toml", "see whether it would survive", "report"),
         Subject::Chain(_) => {
-            ("chain.toml", "See who arrives; add --error with the message that you got", "hop")
+            ("chain.toml", "see who arrives; add --error with the message that you got", "hop")
         }
     };
     let text = draft.to_text();
@@ -96,11 +96,10 @@ fn invalid(what: &'static str, help: &str) -> Error {
 }
 
 fn print_answer(draft: Draft, purpose: &str, next: CommandV1, io: &mut Io<'_>) -> Result<(), Error> {
-    let mut answer = Answer::of_sentence(to_sentence(&draft.summary));
-    answer.head(Headline::new(ToneV1::Neutral, "DESCRIBED"));
-    answer.say_as(LabelV1::Assumed, OldWeight::Note, draft.assumed);
+    let mut answer = Answer::new(Headline::new(ToneV1::Neutral, "DESCRIBED").saying(draft.summary));
+    answer.state(LabelV1::Assumed, draft.assumed);
     draft.unknown.into_iter().for_each(|fact| answer.lacks(fact));
-    answer.advise_command(Priority::Proceed, purpose, next);
+    answer.add(Statement::next(Priority::Proceed, purpose).with_commands([next]));
     answer.basis = "Made from your answers; nothing was read from your servers.".to_owned();
     let answer = answer.finish();
     let sentences = |layout: &mut LayoutWriter<'_>| render::answer::print_answer(&answer, &[], layout);

@@ -121,7 +121,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
 fn list_problems(name: &str, report: &Report, io: &Io<'_>) -> Option<ProblemsV1> {
     let describe = || ClusterDescription::read(io.files.as_ref(), name);
     let checkup = Checkup::unasked(report.estate.as_deref()?, &report.findings, describe, &io.stop)?;
-    Some(answer::checkup::describe_problems(&checkup, &[]))
+    Some(answer::checkup::describe_problems(&checkup))
 }
 
 /// Checks each file alone, then cross-checks the files that no estate refers to. Returns the names, the

@@ -78,7 +78,7 @@ fn facts(imported: &Imported) -> BTreeMap<String, String> {
                     add(
                         &format!(
                             "{path}/{}",
-                            ["name", "path", "resource", "to", "replica-server-name"]
+                            ["name", "path", "resource", "to", "replica-server-name", "text"]
                                 .iter()
                                 .find_map(|key| item.get(key)?.as_str())
                                 .unwrap()

@@ -12,3 +12,15 @@ collected() {
   "ssis_files": [{ "Path": "$4:\\\\ssis.xml", $3 }] }
 END
 }
+
+# Puts the results of two replicas into a folder. N2 lacks the login billing_app.
+pair() { mkdir "$1" && cp "$PROJECT/tests/tests/replicas/pair-n1.txt" "$1/n1.txt" && cp "$PROJECT/tests/tests/replicas/pair-n2.txt" "$1/n2.txt"; }
+
+# Adds that login to the result of N2, with this name.
+with_login() { sed "/HAS_LOGIN.*shop_app/i N2\tHAS_LOGIN\tenabled\t0xF05EF2F966F57AB2A57ECB4F69976CCA\t${1:-billing_app}"; }
+
+# Imports into `prod`, and prints the warnings and the differences between the replicas.
+compare() {
+    callboard import "$@" -o prod | labelled Warning Exit
+    sed -n '/^\[\[server-object/,/^$/p' prod/estate.toml | grep -E '^(name|needed|unknown|[a-z]+-on) ' || echo 'no difference'
+}

@@ -49,10 +49,11 @@ impl<'a> Comparison<'a> {
         self.add_lacking(&sides, &mut differing);
         let mut compared: Vec<String> = (sides.iter())
             .filter(|side| side.objects.basis.completeness == Completeness::Complete && !side.is_outdated)
+            .filter(|side| !side.objects.basis.has_partial_details())
             .map(|side| side.replica.to_owned())
             .collect();
         // A contained group may use the linked servers and credentials of its own master database.
-        if compared.len() < 2 || self.group.is_contained && self.kind != ServerObjectKind::Database {
+        if self.group.is_contained && self.kind != ServerObjectKind::Database {
             compared.clear();
         }
         let mut result = Stored { compared, differing };

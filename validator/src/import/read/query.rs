@@ -60,8 +60,8 @@ fn read_bare_rows(lines: &[ConsoleLine<'_>], export: &mut ParsedExport) -> Optio
         Some(table) if table.columns[0].name == "member_name" => merged
             .find(|other| other.columns.len() == table.columns.len() + 1 && fits(other))
             .unwrap_or(table),
-        Some(table) if export.records.last().is_none_or(|above| above.registered_server.is_none()) => table,
-        plain => merged.find(fits).or(plain)?,
+        Some(table) => table,
+        None => merged.find(fits)?,
     };
     let count = export.records.len();
     export.records.extend(lines.iter().map_while(|line| table.parse_row(line)));

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(super) use self::renamed::correct_server_names;
 pub(super) use self::superseded::drop_superseded;
 use super::origin::Origin;
-use super::record::{ExportRecord, ParsedExport};
+use super::record::{ExportRecord, ParsedExport, PropertyValue};
 use super::replicas::last_commit_seconds;
 use super::views::{SCRIPT_MARKER, View};
 use crate::words::names::{folded, same_name};
@@ -152,6 +152,7 @@ pub(super) fn assign_clusters(exports: &mut [ParsedExport]) {
         .filter_map(|row| Some((row.registered_server.clone()?, row.cluster_name()?.to_owned())))
         .collect();
     for export in exports {
+        export.records.iter_mut().for_each(|row| detach_server(row, &by_server));
         for run in split_tables(export) {
             let named =
                 only(run.iter().filter_map(|at| export.records[*at].cluster_name())).map(str::to_owned);
@@ -161,6 +162,18 @@ pub(super) fn assign_clusters(exports: &mut [ParsedExport]) {
                 export.records[at].cluster_argument = Some(cluster.clone());
             }
         }
+    }
+}
+
+/// Without headers, the registered server before a listener's row looks like the beginning of its group's name.
+fn detach_server(row: &mut ExportRecord, known: &BTreeMap<String, String>) {
+    if let (None, Some(first)) = (&row.registered_server, row.properties.first_mut())
+        && let ("groupname", PropertyValue::Text(cell)) = (first.normalized_name.as_str(), &mut first.value)
+        && let Some((server, group)) = cell.split_once([',', ';', '\t', '|'])
+        && known.contains_key(server)
+    {
+        row.registered_server = Some(server.to_owned());
+        *cell = group.to_owned();
     }
 }
 

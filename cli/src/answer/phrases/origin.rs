@@ -1,0 +1,57 @@
+//! Says where the facts of an estate come from, and what their collection left open.
+
+use std::collections::BTreeSet;
+
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::NodeId;
+
+use crate::answer::{Answer, Statement};
+use crate::json::parts::LabelV1;
+use crate::text::phrases::{display_host, join_list};
+use crate::text::printable;
+
+pub(crate) fn import_warnings(estate: &Estate) -> impl Iterator<Item = Statement> {
+    estate.import_warnings.iter().map(|warning| {
+        let clause = format!("import warning at {}: {}", warning.source, warning.text);
+        Statement::new(LabelV1::Caution, printable(&clause))
+    })
+}
+
+pub(crate) fn describe_answers(estate: &Estate) -> Option<String> {
+    let clause = "this rests on your answers to `callboard new` and on its defaults; import the real cluster before you rely on it";
+    estate.is_from_answers.then(|| clause.to_owned())
+}
+
+/// Adds the doubts about its facts to an answer that is not a report.
+pub(crate) fn add_cautions(answer: &mut Answer, estate: &Estate) {
+    answer.state(LabelV1::Caution, describe_answers(estate));
+    answer.add_first(1, import_warnings(estate).map(|warning| vec![warning]).collect());
+}
+
+/// Names the replicas whose log backups were not read, if those that were read leave a database without any.
+pub(crate) fn describe_unread_backups(estate: &Estate) -> Option<String> {
+    let mut unread = BTreeSet::new();
+    for group in &estate.availability_groups {
+        let replicas = || group.replicas.iter().map(|id| &estate.replicas[*id]);
+        let taken: BTreeSet<&String> =
+            replicas().filter_map(|one| one.log_backups.as_ref()).flatten().collect();
+        let was_queried = replicas().any(|one| one.log_backups.is_some() || one.read_at.is_some());
+        if was_queried && group.databases.iter().flatten().any(|database| !taken.contains(database)) {
+            unread.extend(
+                replicas().filter(|one| one.log_backups.is_none()).map(|one| display_host(&one.server_name)),
+            );
+        }
+    }
+    (!unread.is_empty()).then(|| format!("log backups on {}", join_list(unread, "and")))
+}
+
+/// Names the computers that were reading from a secondary on a lost node.
+pub(crate) fn describe_lost_readers(estate: &Estate, is_lost: impl Fn(NodeId) -> bool) -> Vec<String> {
+    let read = estate.replicas.pairs().filter(|(_, replica)| !replica.readers.is_empty());
+    let lost = read.filter(|(id, _)| estate.replica_nodes(*id).iter().all(&is_lost));
+    lost.map(|(_, replica)| {
+        let hosts = join_list(replica.readers.iter().map(|host| display_host(host)), "and");
+        format!("readers on {hosts} lose their connections to {}", display_host(&replica.server_name))
+    })
+    .collect()
+}
