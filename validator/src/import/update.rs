@@ -67,6 +67,7 @@ fn merge_tables(
     domains: &Trusts,
     disagreements: &mut Vec<MergeConflict>,
 ) {
+    let was_written_by_hand = last.is_empty() && !edited.is_empty();
     let keys: Vec<&str> =
         new.iter().chain(last.iter().filter(|(key, _)| !new.contains_key(key))).map(|(key, _)| key).collect();
     for key in keys {
@@ -116,7 +117,7 @@ fn merge_tables(
                         .collect()
                 });
             // The lists of an account come from the export even there.
-            let is_by_hand = last.is_empty() && !edited.is_empty() && !table_label.starts_with("account ");
+            let is_by_hand = was_written_by_hand && !table_label.starts_with("account ");
             if old_item == new_item || is_by_hand {
                 continue;
             }

@@ -95,7 +95,10 @@ pub(super) fn describe_unread(estate: &Estate) -> Option<Statement> {
     }
     let statement = replicas::not_compared(&Vec::from_iter(kinds));
     let was_any_read = estate.replicas.iter().any(|replica| !replica.compared.is_empty());
-    Some(statement.with_remarks(
-        was_any_read.then(|| format!("they were not collected on {}", join_list(servers, "and"))),
-    ))
+    Some(statement.with_remarks(was_any_read.then(|| {
+        format!(
+            "no complete, current list from {}; run the replica query there, with the rights that it names",
+            join_list(servers, "and")
+        )
+    })))
 }

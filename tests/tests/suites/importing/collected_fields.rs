@@ -85,7 +85,7 @@ fn each_column_and_each_kind_of_row_of_the_query_is_used() {
     let mut columns: BTreeSet<String> = grids.into_iter().flat_map(|grid| grid.columns).collect();
     columns.retain(|column| !sample.uses("sql_server", column, |row| row.get(column).is_some()));
     let is_keyword =
-        |text: &&str| text.contains('_') && text.chars().all(|c| c.is_ascii_uppercase() || c == '_');
+        |text: &&str| text.find('_') > Some(0) && text.chars().all(|c| c.is_ascii_uppercase() || c == '_');
     let mut keywords: BTreeSet<String> =
         REPLICA_QUERY.split('\'').filter(is_keyword).map(str::to_owned).collect();
     assert!(keywords.contains("HAS_LOGIN"));

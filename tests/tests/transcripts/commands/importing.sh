@@ -15,9 +15,9 @@ END
 callboard import groups.txt
 #> IMPORTED, WITH GAPS  a cluster: 1 role
 #>
-#> To do    no file names the release of Windows Server; import again with it, as in --windows-server 2019
+#> To do    no file names the version of Windows Server; import again with it, as in --windows-server 2019
 #> Unknown  some settings of the cluster, the quorum settings, the nodes, the networks, the roles and 5 more, at least in part
-#>          to read it, get the collector, run it on a node, and import its file:
+#>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
 #> Wrote    imported/estate.toml and 1 more file
@@ -32,10 +32,10 @@ callboard what-if groups.txt move Shop
 ## A file of no known format fails the import
 echo 'Milk, eggs, bread' > list.txt
 callboard import list.txt
-#> NOT IMPORTED  no estate was written: the files describe no cluster
+#> NOT IMPORTED  the files describe no cluster
 #>
 #> Warning  list.txt:1: nothing was taken from it: it is no known export
-#> Skipped  1 item in the files is not in the estate (--show not-understood)
+#> Skipped  1 item in the files was not imported (--show not-understood)
 #>
 #> FILE      READ AS
 #> list.txt  no known export

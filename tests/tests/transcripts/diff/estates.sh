@@ -39,8 +39,7 @@ estate 40s 0 > b.toml
 callboard diff a.toml b.toml | without_basis
 #> WORSE  b.toml is worse than a.toml in 12 of 28 simulated cases, and better in none
 #>
-#> Change   3 settings differ:
-#>          resource Agent: restart-action = 1 -> 0
+#> Change   resource Agent: restart-action = 1 -> 0
 #>          resource Backup disk: restart-action = 1 -> 0
 #>          resource SQL: online-time = 10s -> 40s
 #>
@@ -65,14 +64,12 @@ sed "s/, depends-on = .*\]//; /Disk S/s/group = 'Data'/group = 'Available Storag
 callboard diff a.toml b.toml --show differences | without_basis
 #> WORSE  b.toml is worse at a failover: SQL depends on no disk, and disks with volumes outside its role do not move with it: Disk S (CLU027)
 #>
-#> Change   3 settings differ:
-#>          resource Disk S: group = Data -> Available Storage
+#> Change   resource Disk S: group = Data -> Available Storage
 #>          resource SQL: depends-on = Disk S -> not stated
 #>          role Available Storage is added
-#> Result   apart from that: b.toml has other settings than a.toml, and the same results in 20 simulated cases
-#> Note     not compared, because one estate lacks the dependency on the disks: "Disk S" and SQL
+#> Note     not compared, because one file lacks the dependency on the disks: "Disk S" and SQL
 #>
-#> Next     read the details, with -v
+#> Next     read the details with -v
 #>
 #> a  a.toml
 #> b  b.toml
@@ -92,8 +89,7 @@ done
 callboard diff old.toml new.toml --show settings | without_basis
 #> DIFFERENT  new.toml has other settings than old.toml, and the same results in 40 simulated cases
 #>
-#> Change   1 setting differs:
-#>          node N2: registry key 130\ssis\serviceconfigfile = S:/SSIS/old.ini.xml -> S:/SSIS/new.ini.xml
+#> Change   node N2: registry key 130\ssis\serviceconfigfile = S:/SSIS/old.ini.xml -> S:/SSIS/new.ini.xml
 #>
 #> Next     nothing to do
 #>
@@ -119,5 +115,4 @@ volumes = ["L:"]
 END
 sed "s/svc-sql2/svc-sql1/; s/\"L:\"/'E:\\\\Log'/" a.toml > b.toml
 callboard diff a.toml b.toml | labelled Verdict Result
-#> WORSE  Chains of calls differ between a.toml and b.toml in 1 case, and 0 are worse
-#> Result   b.toml is worse at a failover: Log is mounted at "E:\Log" on Root, but does not depend on it, so its path can be missing while it is online (CLU037)
+#> WORSE  b.toml is worse at a failover: Log is mounted at "E:\Log" on Root, but does not depend on it, so its path can be missing while it is online (CLU037)

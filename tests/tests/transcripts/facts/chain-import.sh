@@ -7,7 +7,7 @@ causes shop
 #> IMPORTED  3 accounts and 3 settings
 #>
 #> Unknown  the settings of WS1 and WEB1
-#>          to read it, run this script there, and import its file into the same folder:
+#>          to collect it, run this script there, and import its file into the same folder:
 #>            callboard hop shop/estate.toml --collector -o collect-chain.ps1
 #>
 #> Next     follow the calls:
@@ -28,8 +28,8 @@ causes shop
 #>
 #>       "verdict": "anonymous",
 #>       "causes": [
-#>         "\"Shop\" cannot use Kerberos for \"Orders\", because no account has the SPN MSSQLSvc/DB1.contoso.example:49974, as far as the file says.",
-#>         "The computer account WEB1$ is not allowed to delegate, as far as the file says."
+#>         "\"Shop\" cannot use Kerberos for \"Orders\", because no account has the SPN MSSQLSvc/DB1.contoso.example:49974 (assumed).",
+#>         "The computer account WEB1$ is not trusted for delegation (assumed)."
 #>       ],
 
 ## A fact replaces what the chain file says, and the import reports it
@@ -58,7 +58,7 @@ causes shop
 #>       "verdict": "anonymous",
 #>       "causes": [
 #>         "\"Shop\" cannot use Kerberos for \"Orders\", because the SPN MSSQLSvc/DB1.contoso.example:1433 is a duplicate: CONTOSO\\svc-sql and CONTOSO\\OTHER-ACCOUNT have it.",
-#>         "The computer account WEB1$ is not allowed to delegate, as far as the file says."
+#>         "The computer account WEB1$ is not trusted for delegation (assumed)."
 #>       ],
 #>       "verdict": "anonymous",
 #>       "causes": [
@@ -75,7 +75,7 @@ sed -n '/^\[\[service/,/^$/p' db1/estate.toml
 #> IMPORTED  3 accounts and 6 settings
 #>
 #>
-#> Next     add a [[client]] and its [[call]], or import your chain file with these files; then:
+#> Next     add a [[client]] and its [[call]], or import your chain file with these files; then run:
 #>            callboard hop db1/estate.toml
 #> [[service]]
 #> name = 'DB1\SALES'
@@ -123,8 +123,8 @@ causes shop
 #>       "verdict": "as-user",
 #>       "verdict": "anonymous",
 #>       "causes": [
-#>         "Anna logs on to \"Shop\" with NTLM, because no account has the SPN HTTP/shop.contoso.example, as far as the file says. NTLM cannot be passed on.",
-#>         "The computer account WEB1$ may delegate with \"Kerberos only\", and has no ticket of the user: the user logged on with NTLM."
+#>         "Client Anna logs on to \"Shop\" with NTLM, because no account has the SPN HTTP/shop.contoso.example (assumed); NTLM credentials cannot be delegated.",
+#>         "The computer account WEB1$ may delegate with \"Kerberos only\", and has no ticket for the user: the user logged on with NTLM."
 #>       ],
 
 ## If the search for SPNs was refused, a stated holder stays and nothing counts as searched
@@ -185,7 +185,7 @@ callboard import my.toml local.csv -o local | labelled Verdict Warning
 #> IMPORTED  1 setting
 #>       "verdict": "unknown",
 #>       "causes": [
-#>         "The call was seen to use NTLM, but by the estate it uses Kerberos. So MSSQLSvc/DB1.contoso.example:1433 is missing or on two accounts, or the caller uses another name. After a repair, remove `observed-authentication`."
+#>         "The call was seen to use NTLM, but according to the file it uses Kerberos, so MSSQLSvc/DB1.contoso.example:1433 is missing or on two accounts, or the caller uses another name; once it is fixed, remove `observed-authentication`."
 #>       ],
 #> IMPORTED, WITH GAPS  no new fact
 #> Warning  local.csv: nothing was taken from it: a local connection or a SQL login says nothing about Kerberos. Connect from another computer with Windows authentication

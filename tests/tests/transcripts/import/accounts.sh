@@ -109,8 +109,8 @@ Registered ServicePrincipalNames for CN=Doe\, Max,OU=Staff,DC=corp,DC=example:
 END
 callboard import nodes.csv setspn.txt | labelled Verdict Warning Note Assumed Skipped
 #> IMPORTED, WITH GAPS  a cluster: 1 node and 2 accounts
-#> Note     Assumed: the logon name of `Doe, Jo` is the same as its common name (CN), which is all that the file has; if not, import the output with its command
-#>          Assumed: the logon name of `Doe, Max` is the same as its common name (CN), which is all that the file has; if not, import the output with its command
+#> Note     assumed: the logon name of `Doe, Jo` is the same as its common name (CN), which is all that the file has. If not, import the output with its command
+#>          assumed: the logon name of `Doe, Max` is the same as its common name (CN), which is all that the file has. If not, import the output with its command
 
 ## Of more than 500 accounts, those of the cluster and of SQL Server stay, and those that delegate
 cat > n1.json <<'END'
@@ -134,7 +134,7 @@ grep -c '^\[\[directory.account' all/estate.toml
 #> 500
 echo 'svc-mail,SMTP/mail,' >> accounts.csv
 callboard import n1.json accounts.csv -o some --show not-understood | grep -e 'items in' -e 'csv:502'
-#> Skipped  496 items in the files are not in the estate (--show not-understood)
+#> Skipped  496 items in the files were not imported (--show not-understood)
 #>   accounts.csv:502: an account that has nothing to do with the estate
 sed -n '/^\[\[directory/,$p' some/estate.toml | grep ^name
 #> name = "N1$"

@@ -11,10 +11,10 @@ callboard import nodes.txt | labelled Verdict Warning Unknown Next
 #> IMPORTED, WITH GAPS  a cluster: 2 nodes
 #> Warning  nodes.txt:4: node `N2` is Down
 #> Unknown  some settings of the cluster, the quorum settings, the nodes, the networks, the resources and 4 more, at least in part
-#>          to read it, get the collector, run it on a node, and import its file:
+#>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
-#> Next     no file names the release of Windows Server; import again with it, as in --windows-server 2019
+#> Next     no file names the version of Windows Server; import again with it, as in --windows-server 2019
 cat imported/estate.toml
 #> # Written by `callboard import`. Correct it and add to it: the next import into this folder keeps your changes.
 #> unknown = ["checkpoint", "directory", "network", "resource", "windows-server"]
@@ -118,7 +118,6 @@ release 14393 17763 10
 printf 'Name,Id,State,BuildNumber\nN1,1,Up,99999\n' > nodes.csv
 printf 'Name : PROD\nClusterFunctionalLevel : 10\n' > cluster.txt
 callboard import nodes.csv cluster.txt --show not-understood | grep -i -e release -e upgrade
-#> Next     no file names the release of Windows Server; import again with it, as in --windows-server 2019
 #>   nodes.csv:2: the build 99999, which is no known release of Windows Server
 
 ## Of the types of quorum only "disk only" is written, and no witness is a fact too
@@ -190,7 +189,7 @@ END
 callboard import nodes.csv | labelled Verdict Warning Note Assumed Skipped
 #> IMPORTED, WITH GAPS  a cluster: 4 nodes
 #> Warning  nodes.csv:4: node `N3` is Joining
-#> Note     Dynamic quorum had taken the vote of `N2`; answers start from that, but the vote can move
+#> Note     dynamic quorum had taken the vote of `N2`; answers start from that, but the vote can move
 sed -n '/"N3"/,/^$/p' imported/estate.toml
 #> name = "N3"
 #> node-id = 3

@@ -337,7 +337,7 @@ callboard import nodes.csv notes.txt | labelled Verdict Warning Exit
 #> IMPORTED, WITH GAPS  a cluster: 1 node
 #> Warning  notes.txt:1: nothing was taken from it: it is no known export
 callboard import notes.txt -o other | labelled Verdict Warning Exit
-#> NOT IMPORTED  no estate was written: the files describe no cluster
+#> NOT IMPORTED  the files describe no cluster
 #> Warning  notes.txt:1: nothing was taken from it: it is no known export
 #> [exit 2]
 
@@ -413,10 +413,10 @@ sed 's/^priority.*/priority = 3000/' prod/estate.toml > wanted.toml
 callboard plan prod/estate.toml wanted.toml -o plan.json > /dev/null
 sed 's/N1/N2/' exports/monday.csv > exports/tuesday.csv
 callboard apply plan.json --current exports
-#> STALE  the exports leave open how the cluster stands. Export again, into an empty folder
+#> STALE  the exports leave the state of the cluster unclear
 #>
-#> Problem  exports/tuesday.csv:2: `owner-node` of `Sales` is N2 here, but N1 at exports/monday.csv:2, which the estate has
+#> Problem  exports/tuesday.csv:2: `owner-node` of `Sales` is "N2" here, but "N1" at exports/monday.csv:2, which the estate has
 #>
-#> Next     do not run it; look at the differences, and make a new plan
+#> Next     export again, into an empty folder
 #> The plan was simulated again; your cluster was not touched.
 #> [exit 3]

@@ -19,6 +19,7 @@ callboard import march.json -o again | labelled Warning; grep -e Removed -e Adde
 #> Warning  march.json:3: `owner-node` of `ETL` is "N1" here, but "N2" at april.json:3, which the estate has
 #>          march.json:3: `Removed` is left out, because a newer file does not have it
 #> name = "Added"
+#> text = "`Removed` is left out, because a newer file does not have it"
 #> IMPORTED, WITH GAPS  a cluster: 2 nodes, 1 role and 2 resources
 #> Warning  march.json:1: this file is older than one that was imported before, and replaces its values; import both together
 #> owner-node = "N1"

@@ -45,7 +45,7 @@ callboard import setspn.txt -o shop | labelled Warning | wc -l; grep MSSQLSvc sh
 #>
 #> To do    follow the calls that it describes:
 #>            callboard hop shop/estate.toml
-#> Note     Assumed: no account may delegate, unless the estate says so; the files do not show it; the output of `Get-ADUser NAME -Properties *` or `Get-ADComputer NAME -Properties *` does
+#> Note     assumed: no account may delegate, unless the estate says so. The files do not show it; the output of `Get-ADUser NAME -Properties *` or `Get-ADComputer NAME -Properties *` does
 #>
 #> Next     check the SPNs:
 #>            callboard validate shop/estate.toml
@@ -74,7 +74,7 @@ callboard import setspn.txt -o shop | labelled Warning | wc -l; grep MSSQLSvc sh
 printf 'Registered ServicePrincipalNames for CN=SQL Service,DC=corp,DC=example:\n\tMSSQLSvc/db1:1433\n' > setspn.txt
 callboard import setspn.txt | grep CN
 
-#> Note     Assumed: the logon name of `SQL Service` is the same as its common name (CN), which is all that the file has; if not, import the output with its command
+#> Note     assumed: the logon name of `SQL Service` is the same as its common name (CN), which is all that the file has. If not, import the output with its command
 ## The duplicates of `setspn -X` are on both accounts
 cat > x.txt <<'END'
 Checking domain DC=corp,DC=example
@@ -180,11 +180,11 @@ printf 'setspn -L svc-old\nRegistered ServicePrincipalNames for CN=Old,DC=corp,D
 callboard import setspn.txt -o shop | head -1
 callboard validate shop/estate.toml | labelled Verdict Warning
 callboard hop shop/estate.toml | head -1
-#> WORKS  Anna reaches Orders as CORP\anna
+#> WORKS  Anna reaches Orders on DB1 as CORP\anna
 #> IMPORTED  1 account
 #> 1 WARNING  in shop/estate.toml
 #> Warning  DEL005 shop/estate.toml:14: the SPN `MSSQLSvc/db1.corp.example:1433` is registered on `svc-old`, but service `Orders` uses the key of `svc-sql`, so it cannot decrypt the tickets of its clients
-#> FAILS AT HOP 2  Anna does not reach Orders: Shop cannot log on to Orders
+#> FAILS AT HOP 2  Anna does not reach Orders: the logon from WEB1 to DB1 fails
 ## A list that PowerShell has cut off keeps its entries, and proves nothing about the rest
 mkdir shop
 callboard explain shipped:linked-server --output shop/estate.toml > /dev/null
@@ -201,7 +201,8 @@ callboard hop shop/estate.toml | labelled Verdict Cause Unknown
 #> Warning  ad.txt:2: the export shows `ms-ds-allowed-to-delegate-to` of `svc-sql` only in part, so it is listed under `unknown`. To get all of it, end the command with `| ConvertTo-Json`
 #> ms-ds-allowed-to-delegate-to = ["cifs/A.contoso.example", "cifs/B.contoso.example", "cifs/C.contoso.example", "cifs/D.contoso.example"]
 #> unknown = ["ms-ds-allowed-to-delegate-to"]
-#> UNKNOWN  callboard cannot tell whether Anna reaches Stock: the call from Orders to Stock is uncertain
-#> Cause    the list `ms-ds-allowed-to-delegate-to` of CONTOSO\svc-sql was not read in full, and the entry that this call needs may be in the rest; to read it: (Get-ADUser -Identity 'svc-sql' -Properties msDS-AllowedToDelegateTo).'msDS-AllowedToDelegateTo'
-#> FAILS AT HOP 2  Anna reaches Stock as NT AUTHORITY\ANONYMOUS LOGON: Orders cannot pass the user's credentials on (double hop)
-#> Cause    the account CONTOSO\svc-sql is allowed to delegate, but MSSQLSvc/DB2.contoso.example:1433 is not on its list
+#> UNKNOWN  callboard cannot tell whether Anna reaches Stock: the logon from DB1 to DB2 is uncertain
+#> Cause    the list `ms-ds-allowed-to-delegate-to` of CONTOSO\svc-sql was only partly collected, so it may contain the entry that this call needs; to check:
+#>            (Get-ADUser -Identity 'svc-sql' -Properties msDS-AllowedToDelegateTo).'msDS-AllowedToDelegateTo'
+#> FAILS AT HOP 2  DB1 cannot pass the user's credentials to DB2 (double hop), so Anna reaches Stock as NT AUTHORITY\ANONYMOUS LOGON
+#> Cause    the account CONTOSO\svc-sql uses constrained delegation, but MSSQLSvc/DB2.contoso.example:1433 is not on its delegation list

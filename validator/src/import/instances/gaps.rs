@@ -61,7 +61,11 @@ impl<'a> Affected<'a> {
 
     fn name(&self) -> String {
         let parts: Vec<&str> = self.parts.iter().map(|info| info.plural).collect();
-        format!("the {} of `{}`", parts.join(", "), self.first.server)
+        let parts = match &parts[..] {
+            [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
+            _ => parts.concat(),
+        };
+        format!("the {parts} of `{}`", self.first.server)
     }
 }
 

@@ -61,6 +61,8 @@ impl<'a> Cells<'a> {
         for row in rows {
             row.is_detail_partial |= is_full(&row.detail) || is_truncated_sid(&row.detail);
             row.is_damaged |= is_full(&row.name)
+                // A name that was truncated after blanks has lost those too.
+                || limit.is_some_and(|limit| width(&row.name) + 2 >= limit) && self.continues(&row.name, &row.name)
                 || strip_ellipsis(&row.name).is_some_and(|start| self.continues(start, &row.name))
                 || row.is_detail_partial
                     && matches!(row.subject, Subject::Route | Subject::RoutingUrl | Subject::LogBackup);

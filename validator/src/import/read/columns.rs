@@ -129,7 +129,7 @@ macro_rules! replica_columns {
             "group_id name resource_id resource_group_id failure_condition_level health_check_timeout \
              automated_backup_preference automated_backup_preference_desc version basic_features dtc_support \
              db_failover is_distributed cluster_type cluster_type_desc required_synchronized_secondaries_to_commit \
-             sequence_number is_contained"
+             sequence_number is_contained read_at"
         )
     };
 }

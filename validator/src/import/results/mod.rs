@@ -41,9 +41,10 @@ impl QueryResult {
 
     fn new(records: Vec<usize>, export: &ParsedExport) -> QueryResult {
         let rows = || records.iter().map(|at| &export.records[*at]);
+        let stated = rows().find_map(|row| row.sql_value(&["readat"])?.parse().ok());
         let mut origin = Origin {
             file: export.name.clone(),
-            time: export.export_time.map(|time| time.as_second()),
+            time: stated.or(export.export_time).map(|time| time.as_second()),
             ..Origin::default()
         };
         for row in rows() {
