@@ -43,7 +43,7 @@ Describe 'The script changes nothing' {
     It 'by construction: it has only commands that read, and New-Item once' { Find-Change $Source | Should -BeNullOrEmpty }
     It 'and this proof would find <_>' -ForEach $forbidden { Find-Change "$Source`n$_" | Should -Not -BeNullOrEmpty }
     It 'and a query with <_>' -ForEach 'INTO x FROM', 'DROP DATABASE x SELECT 1 FROM', '; USE x; SELECT 1 FROM' {
-        Find-Change $Source.Replace('SELECT * FROM', "SELECT * $_") | Should -Not -BeNullOrEmpty
+        Find-Change $Source.Replace('quorum_state_desc FROM', "quorum_state_desc $_") | Should -Not -BeNullOrEmpty
     }
     It 'and dynamic SQL with <New>' -ForEach @(
         @{ Old = 'FROM msdb.dbo.sysjobs j'; New = 'INTO x FROM msdb.dbo.sysjobs j' }
@@ -51,7 +51,8 @@ Describe 'The script changes nothing' {
         @{ Old = 'Read-Result $Server $objects'; New = 'Read-Result $Server $Folder' }
         @{ Old = '$results = New-Object'; New = '$Text = $Folder; $results = New-Object' }
         @{ Old = 'QUOTENAME(d.name)'; New = 'd.name' }
-        @{ Old = 'sp_executesql @users'; New = 'sp_executesql @other' }
+        @{ Old = 'sp_executesql @all_users'; New = 'sp_executesql @other' }
+        @{ Old = "N'<')"; New = "N']; DROP LOGIN x --')" }
     ) { Find-Change $Source.Replace($Old, $New) | Should -Not -BeNullOrEmpty }
     It 'on the made-up cluster' {
         function Get-All { Get-ClusterGroup; Get-ClusterResource; Get-ClusterNode; Get-Cluster; Get-ChildItem HKLM:\ -Recurse; Get-ChildItem $Alma.Disk -Recurse | Select-Object FullName, LastWriteTime }

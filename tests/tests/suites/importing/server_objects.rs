@@ -106,7 +106,7 @@ fn assert_missing_rights_invent_nothing(seeds: std::ops::Range<u64>) {
         assert!(found.is_subset(&stated), "seed {seed}, {right}:\n{read}");
         let is_lost = stated.difference(&found).any(|[.., replica]| replica == "N2");
         let answer = answer(&change, "read/estate.toml", "lose N1").to_string();
-        assert!(!is_lost || answer.contains("ot compared"), "seed {seed}, {right}:\n{read}\n{answer}");
+        assert!(!is_lost || answer.contains("not-checked"), "seed {seed}, {right}:\n{read}\n{answer}");
     }
 }
 

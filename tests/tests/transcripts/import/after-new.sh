@@ -16,9 +16,7 @@ callboard report prod | labelled Verdict
 #> name = "billing_app"
 #> missing-on = ["N2"]
 #> # Written by `callboard import`. Correct it and add to it: the next import into this folder keeps your changes.
-#> unknown = ["node-id", "service"]
 #> node-id = 7
-#> unknown = ["node-id", "service"]
 #> FIX NEEDED  CLU1 does not survive the loss of N1
 
 ## A real export leaves nothing of the answers, whatever they were
@@ -30,14 +28,8 @@ for answers in 'N1,N2 --name Sales --failover manual --witness disk' 'A,B,C --fa
     callboard import cluster.toml r -o prod | labelled Warning
     callboard diff plain prod | labelled Verdict Change
 done
-#> DIFFERENT  prod/estate.toml has other settings than plain/estate.toml, and the same results in 23 simulated cases
-#> Change   cluster: cross-subnet-threshold = unknown -> not stated
-#>          cluster: dynamic-quorum = unknown -> not stated
-#>          cluster: same-subnet-threshold = unknown -> not stated
-#> DIFFERENT  prod/estate.toml has other settings than plain/estate.toml, and the same results in 23 simulated cases
-#> Change   cluster: cross-subnet-threshold = unknown -> not stated
-#>          cluster: dynamic-quorum = unknown -> not stated
-#>          cluster: same-subnet-threshold = unknown -> not stated
+#> SAME  no difference between plain/estate.toml and prod/estate.toml in 23 simulated cases
+#> SAME  no difference between plain/estate.toml and prod/estate.toml in 23 simulated cases
 
 ## A what-if and a plan say that they rest on answers
 callboard new cluster --servers N1,N2 --witness cloud > /dev/null

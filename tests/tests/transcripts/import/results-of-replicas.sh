@@ -77,7 +77,7 @@ compare open.txt
 pair r
 sed -i '/HAS_USER.*billing/d; /HAS_USER.*shop/q' r/n1.txt
 compare r
-#> Warning  r/n1.txt:71: the database users, sessions of `N1` are truncated, so they were not fully checked; run the query there again, and save all of its output with `sqlcmd -W -u -o FILE`
+#> Warning  r/n1.txt:71: the database users and sessions of `N1` are truncated, so they were not fully checked; run the query there again, and save all of its output with `sqlcmd -W -u -o FILE`
 #>          r/n2.txt:51: the database users of `Sales` were not read, so it may need the logins that differ on N2: billing_app; run the query on the primary with access to its databases
 #> name = "billing_app"
 #> missing-on = ["N2"]
@@ -199,7 +199,7 @@ callboard report unread | labelled 'Not checked'
 #> UNKNOWN  whether before/as-imported is worse: it has a problem that was not checked in unread/as-imported
 #> BETTER  only in before/as-imported, Sales would not work on N2: login "billing_app" is missing
 #> Not checked  whether logins, jobs and other server objects match on all replicas
-#>          they were not collected on N2
+#>          no complete, current list from N2; run the replica query there, with the rights that it names
 #>          log backups on N2
 
 ## A few seconds more of lag are not worse
