@@ -93,7 +93,7 @@ pub(crate) fn list<'a, T>(
         let swept = own.flat_map(|part| &part.cases).map(|case| worst_damage_and_outage(&case.damage));
         let passing = swept.filter(|(harm, _)| *harm == Some(Harm::Outage)).map(|(_, time)| time);
         let downtime =
-            passing.chain(loss.outages.iter().filter_map(|hit| hit.offline)).max().unwrap_or_default();
+            passing.chain(loss.outages.iter().filter_map(|hit| hit.downtime())).max().unwrap_or_default();
         let (recovery, data) = risks.judge(recovery_of_loss(loss), &is_own);
         add(
             Scope::Losses,

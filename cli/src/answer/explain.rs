@@ -96,7 +96,7 @@ fn describe_move_with_instance(estate: &Estate, role: GroupId, takeover: &RoleTa
         return Some(format!("moves only with its instance {instance}"));
     };
     let mut hits = assessment.effects.interrupted_roles.iter();
-    Some(match hits.find(|hit| hit.role == role).map(|hit| hit.offline) {
+    Some(match hits.find(|hit| hit.role == role).map(|hit| hit.downtime()) {
         Some(Some(_)) => {
             format!("moves with its instance {instance} to {}", wording::format_node(estate, *owner))
         }

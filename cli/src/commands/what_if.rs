@@ -162,8 +162,7 @@ pub fn run(args: &Args, io: &mut Io<'_>) -> Result<Exit, Error> {
         assessment.as_mut().filter(|_| is_patch_night).and_then(|one| plan_patch(&name, one, io));
     let is_shown = args.format != WhatIfFormat::Lines;
     let needs_checkup = assessment.as_ref().is_some_and(|assessment| {
-        patch_plan.is_some()
-            || Checkup::is_warranted(&chain.scenario.estate, &report.findings, assessment.verdict)
+        is_patch_night || Checkup::is_warranted(&chain.scenario.estate, &report.findings, assessment.verdict)
     });
     let checkup = if is_shown && needs_checkup { check_up(&name, io) } else { None };
     drop(progress);

@@ -112,6 +112,9 @@ pub struct InterruptedRoleV1 {
     /// The time in which at least one of the role's interrupted resources is offline; null if they stay
     /// offline.
     pub offline_ms: Option<u64>,
+    /// The further time in which the databases stay closed for redo. Left out if none was measured.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub redo_ms: Option<u64>,
     /// Whether the resources stay offline until somebody acts.
     pub needs_person: bool,
     /// The node that owns the role at the end.

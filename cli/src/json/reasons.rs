@@ -290,6 +290,7 @@ fn describe_missing_information(estate: &Estate, missing: &MissingEvidence) -> (
         MissingEvidence::UnknownCallChainResult(one) => ("chain", vec![role_id_to_object(one)]),
         MissingEvidence::UnknownReplicaNodes(group) => ("replicas", vec![resource_id_to_object(group)]),
         MissingEvidence::RoleMayFailOnNode(..)
+        | MissingEvidence::DoubtfulFlaw(..)
         | MissingEvidence::ReplicasShareNode(..)
         | MissingEvidence::ListenerAccountChanges { .. } => {
             let doubted = missing.doubted_role(estate).into_iter();

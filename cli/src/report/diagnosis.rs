@@ -160,6 +160,9 @@ impl Losses {
             parts.iter().filter(|part| matches!(part.kind, ComponentKind::Server | ComponentKind::Site));
         let longest =
             lost_nodes.filter(is_survived).map(|part| worst_damage_and_outage(&part.damage).1).max();
+        let hits = losses.iter().filter(|loss| loss.is_survived()).flat_map(|loss| &loss.outages);
+        let longest =
+            longest.max(hits.filter(|hit| hit.redo > Millis::ZERO).filter_map(|hit| hit.downtime()).max());
         let is_every_server = losses.iter().all(|loss| !is_server(loss) || loss.is_survived());
         let survived = match is_every_server && !losses.is_empty() {
             true => {

@@ -1,10 +1,12 @@
 //! The drawing of a cluster: sites, nodes, roles on their owner nodes, replicas and the witness.
 
+use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::impact;
 use callboard_sim::model::availability_group::{ReplicaInstance, SynchronizationState};
 use callboard_sim::model::cluster::WitnessKind;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::{GroupId, NodeId, NodeSet};
+use callboard_sim::model::resource::ResourceKind;
 use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::world::World;
 use schemars::JsonSchema;
@@ -56,6 +58,9 @@ struct OwnedRoleV1 {
     /// The purpose of the role, such as `file server`.
     kind: String,
     status: LabeledState,
+    /// The DNS names of its listeners, if it has an availability group.
+    #[schemars(default)]
+    listeners: Vec<String>,
 }
 
 #[derive(Serialize, JsonSchema)]
@@ -68,6 +73,8 @@ struct DrawnReplicaV1 {
     is_automatic: bool,
     /// Whether the estate states that it gets no data from the primary.
     gets_no_data: bool,
+    #[schemars(default)]
+    is_primary: bool,
 }
 
 #[derive(Serialize, JsonSchema)]
@@ -122,6 +129,9 @@ fn draw_node(estate: &Estate, world: &World, roles: &[GroupId], node: NodeId) ->
     let mut replicas: Vec<DrawnReplicaV1> = hosted
         .map(|(id, replica)| DrawnReplicaV1 {
             role: estate.groups[estate.resources[replica.availability_group].group].name.clone(),
+            is_primary: estate
+                .availability_group(replica.availability_group)
+                .is_some_and(|group| AvailabilityGroupView { estate, world, group }.primary() == id),
             is_synchronous: world.replica(id).modes.is_synchronous(),
             is_automatic: world.replica(id).modes.is_automatic(),
             gets_no_data: replica.synchronization_state == SynchronizationState::NotSynchronizing,
@@ -154,7 +164,13 @@ fn draw_owned_role(estate: &Estate, world: &World, role: GroupId) -> OwnedRoleV1
     } else {
         LabeledState::from_role(estate, world, role, &services)
     };
+    let listeners = estate.listeners.iter().map(|listener| &estate.resources[listener.resource]);
+    let listeners = listeners.filter_map(|resource| match &resource.kind {
+        ResourceKind::NetworkName { dns_name } if resource.group == role => Some(dns_name.clone()),
+        _ => None,
+    });
     OwnedRoleV1 {
+        listeners: listeners.collect(),
         name: estate.groups[role].name.clone(),
         kind: roles::describe_role_purpose(estate, role),
         status,

@@ -26,6 +26,7 @@ use super::source::SourceV1;
 use super::statements::{self, VerdictStatementV1};
 use super::survival::{self, BareComponent, Component};
 use super::table::FailureTableV1;
+use super::takeover::{self, TakeoverRowV1};
 use crate::analysis::checkup::Checkup;
 use crate::analysis::single_failures;
 use crate::analysis::sweep::SweepResult;
@@ -74,6 +75,9 @@ pub(crate) struct EstateReportV1 {
     #[serde(skip)]
     pub(super) answer: Answer,
     drawing: ClusterDrawingV1,
+    /// Whether each node can take each role over, the worst first.
+    #[schemars(default)]
+    takeover: Vec<TakeoverRowV1>,
     /// Summaries of the cluster's roles. A long list is truncated.
     roles: Vec<RoleSummaryV1>,
     promises: Vec<PromiseResultV1>,
@@ -140,6 +144,7 @@ impl EstateReportV1 {
             unknown,
             answer,
             drawing: ClusterDrawingV1::from_cluster_state(estate, &world),
+            takeover: takeover::rows(&checkup.exam),
             roles: roles
                 .iter()
                 .take(MAX_LISTED_ROLES)

@@ -32,6 +32,7 @@ const SHARED_TEMPLATES: &[(&str, &str)] = &[
     ("cluster.html", include_str!("templates/cluster.html")),
     ("survival.html", include_str!("templates/survival.html")),
     ("diagnosis.html", include_str!("templates/diagnosis.html")),
+    ("takeover.html", include_str!("templates/takeover.html")),
     ("findings.html", include_str!("templates/findings.html")),
     ("failures.html", include_str!("templates/failures.html")),
     ("connections.html", include_str!("templates/connections.html")),

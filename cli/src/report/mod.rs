@@ -30,6 +30,7 @@ mod source;
 mod statements;
 mod survival;
 mod table;
+mod takeover;
 
 use std::path::Path;
 

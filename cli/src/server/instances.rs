@@ -2,16 +2,16 @@
 //! Remove node.
 
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::ids::{NodeId, ResourceId};
 use callboard_sim::model::resource::ResourceKind;
+use callboard_sim::model::service::{agent_service_name, engine_service_name};
 use callboard_validator::change::{Key, LiveCluster, Refusal, Setting, Value};
 use callboard_validator::words::names::same_name;
 use serde_json::{Value as Json, json};
 
 use super::language::service_start_name;
 use super::requests::CmdletRequest;
-
-const DEFAULT_INSTANCE: &str = "MSSQLSERVER";
 
 /// Returns each SQL Server resource with the name of its instance.
 fn sql_instances(estate: &Estate) -> impl Iterator<Item = (ResourceId, &str)> {
@@ -64,16 +64,14 @@ pub(super) fn instance_services(cluster: &LiveCluster, node: NodeId) -> Vec<Json
         })
     };
     for (engine, instance) in sql_instances(estate) {
-        let name = |default: &str, prefix: &str| match same_name(instance, DEFAULT_INSTANCE) {
-            true => default.to_owned(),
-            false => format!("{prefix}${instance}"),
-        };
         if cluster.read(&instance_installed_setting(estate, engine, node)) == Value::PRESENT {
-            services_on_node.push(service(engine, name(DEFAULT_INSTANCE, "MSSQL")));
-            services_on_node.extend(
-                agent_resources(estate, engine)
-                    .map(|agent| service(agent, name("SQLSERVERAGENT", "SQLAgent"))),
-            );
+            let agents = agent_resources(estate, engine).map(|agent| (agent, agent_service_name(instance)));
+            for (id, name) in [(engine, engine_service_name(instance))].into_iter().chain(agents) {
+                let mut flaws = estate.resources[id].flaws.iter();
+                if !flaws.any(|flaw| flaw.node == node && flaw.kind == FlawKind::ServiceMissing) {
+                    services_on_node.push(service(id, name));
+                }
+            }
         }
     }
     services_on_node

@@ -15,6 +15,7 @@ use callboard_validator::words::names::same_name;
 use callboard_validator::words::resource_types::ResourceType;
 use serde_json::{Value as Json, json};
 
+use super::installations::Installation;
 use super::instances;
 use super::language::{WindowsLanguage, service_start_name};
 use super::requests::CmdletRequest;
@@ -47,7 +48,11 @@ pub(super) fn node_os_to_json(cluster: &LiveCluster, id: NodeId) -> Json {
     let entries = registry.into_iter().flat_map(|all| all.values()).map(
         |(key, name, data)| json!({ "Key": key, "Name": name, "Type": data.type_name(), "Text": data.text }),
     );
-    json!({
+    let installations = Installation::all(cluster, id);
+    let of_instances: Vec<Json> = installations.iter().flat_map(|one| one.registry_values()).collect();
+    let keys = registry.into_iter().flat_map(|all| all.keys()).map(|key| json!(key));
+    let contents = contents.flat_map(|setting| file_system_entries(cluster, &setting));
+    let mut machine = json!({
         "Name": name,
         "IsOn": cluster.require_powered_on(name).is_ok(),
         "Platform": Platform::NAMED.iter().find(|(_, one)| *one == estate.cluster.platform).map(|(name, _)| name),
@@ -56,11 +61,15 @@ pub(super) fn node_os_to_json(cluster: &LiveCluster, id: NodeId) -> Json {
         "Updates": extras.installed_updates,
         "Services": node_services(cluster, id),
         "Processes": processes.map(process).collect::<Json>(),
-        "Keys": registry.into_iter().flat_map(|all| all.keys()).collect::<Json>(),
-        "Entries": entries.collect::<Json>(),
+        "Keys": keys.chain(of_instances.iter().map(|value| value["Key"].clone())).collect::<Json>(),
+        "Entries": entries.chain(of_instances).collect::<Json>(),
         "Drives": drives.collect::<String>(),
-        "Contents": contents.flat_map(|setting| file_system_entries(cluster, &setting)).collect::<Json>(),
-    })
+        "Contents": contents.chain(installations.iter().flat_map(|one| one.visible_folders())).collect::<Json>(),
+    });
+    if !installations.is_empty() {
+        machine["Certificates"] = installations.iter().filter_map(|one| one.certificate()).collect();
+    }
+    machine
 }
 
 fn file_system_entries(cluster: &LiveCluster, setting: &Setting) -> Vec<Json> {

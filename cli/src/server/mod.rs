@@ -4,6 +4,7 @@
 //! made here.
 
 mod directory;
+mod installations;
 mod instances;
 mod journal;
 mod language;

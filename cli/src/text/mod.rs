@@ -7,6 +7,7 @@ mod printable;
 pub mod prose;
 mod quoted;
 pub(crate) mod side_effects;
+pub(crate) mod takeover;
 pub(crate) mod transactions;
 pub(crate) mod tsql;
 

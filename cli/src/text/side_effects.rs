@@ -23,6 +23,8 @@ pub(crate) fn keyword(effect: &SideEffect) -> &'static str {
         SideEffect::ReadersOnPrimary => "readers-on-primary",
         SideEffect::ReadersLoseReplica(_) => "readers-lose-replica",
         SideEffect::BackupsSkipped => "backups-skipped",
+        SideEffect::BackupsEnd { .. } => "backups-end",
+        SideEffect::ReplicationWaits { .. } => "replication-waits",
         SideEffect::LogHeld(_) => "log-held",
         SideEffect::OtherDifferences(_) => "other-differences",
         SideEffect::NotCompared(_) => "not-compared",
@@ -54,7 +56,7 @@ pub(crate) fn describe(effect: &SideEffect, groups: &str, primary: &str) -> Stri
             display_host(server)
         ),
         SideEffect::Redo(time) => format!(
-            "the redo queue of {primary} adds about {} before the databases of {groups} can be used",
+            "the databases of {groups} open only after about {} of redo on {primary}",
             display_duration(*time)
         ),
         SideEffect::ReadersRefused => {
@@ -69,6 +71,17 @@ pub(crate) fn describe(effect: &SideEffect, groups: &str, primary: &str) -> Stri
         SideEffect::BackupsSkipped => {
             format!("backups are skipped, yet their jobs report success: no replica of {groups} is preferred")
         }
+        SideEffect::BackupsEnd { replica, job } => format!(
+            "log backups of {groups} may stop: {} is preferred for them, and has no enabled job like {}",
+            display_host(replica),
+            quoted_name(job)
+        ),
+        SideEffect::ReplicationWaits { databases, replicas } => format!(
+            "replication or CDC of {} stalls until {} {} back in {groups} or removed",
+            join_list(databases.iter().map(|name| quoted_name(name)), "and"),
+            list_hosts(replicas),
+            singular_or_plural(replicas.len(), "is", "are")
+        ),
         SideEffect::LogHeld(replicas) => format!(
             "the transaction log on {primary} can't be truncated until {} {} back in {groups} or removed",
             list_hosts(replicas),

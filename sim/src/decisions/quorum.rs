@@ -71,9 +71,12 @@ pub(crate) fn can_reach_witness(estate: &Estate, world: &World, nodes: NodeSet) 
         }
         _ => {
             let host = witness_share_node(estate, world);
+            let site = estate.cluster.sites.iter().find(|site| site.hosts_witness_share == Some(true));
             nodes.iter().any(|node| {
                 !world.nodes[node].cut_off
                     && host.is_none_or(|host| world.links.can_communicate(&estate.cluster, node, host))
+                    && site
+                        .is_none_or(|site| !world.links.is_cut_from_site(&estate.cluster, node, site.nodes))
             })
         }
     }

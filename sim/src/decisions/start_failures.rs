@@ -4,11 +4,19 @@
 use crate::model::estate::Estate;
 use crate::model::ids::ResourceId;
 use crate::model::resource::{ConfigurationDefect, IdentifierKind, SharedIdentifier};
+use crate::model::service::{Service, StartType};
 use crate::world::reason::Reason;
 use crate::world::{ResourceState, World};
 
-/// Returns the configuration error, if any, that keeps a resource from coming online on every node.
-pub(crate) fn misconfiguration_reason(estate: &Estate, resource: ResourceId) -> Option<Reason> {
+/// Returns the configuration error, if any, that keeps a resource from coming online on its owner node.
+pub(crate) fn misconfiguration_reason(
+    estate: &Estate,
+    world: &World,
+    resource: ResourceId,
+) -> Option<Reason> {
+    if let Some(flaw) = estate.resources[resource].start_blocker(world.owner_of(estate, resource)) {
+        return Some(Reason::CannotStart { flaw: flaw.kind });
+    }
     Some(match estate.resources[resource].configuration_defect? {
         ConfigurationDefect::MissingDependency(kind) => Reason::DependencyMissing { kind },
         ConfigurationDefect::InvalidAddress => Reason::AddressInvalid,
@@ -44,4 +52,12 @@ pub(crate) fn find_address_name_or_volume_conflict(
             Some((holder, reason))
         },
     )
+}
+
+/// Checks whether the Service Control Manager can start a service.
+pub(crate) fn check_service_start(service: &Service) -> Result<(), Reason> {
+    if service.start_type == StartType::Disabled {
+        return Err(Reason::ServiceDisabled);
+    }
+    service.start_blocker.map_or(Ok(()), |flaw| Err(Reason::CannotStart { flaw }))
 }

@@ -281,7 +281,7 @@ impl StateReasonCollector<'_> {
             "a restart would load a different configuration",
             &["wsfc:W-GS-02", "tension:T14"],
         );
-        if let Some(reason) = start_failures::misconfiguration_reason(self.estate, resource) {
+        if let Some(reason) = start_failures::misconfiguration_reason(self.estate, self.world, resource) {
             self.add_reason_if(true, format!("its next start will fail, because {reason}"), reason.rules());
         }
     }
@@ -318,7 +318,7 @@ impl StateReasonCollector<'_> {
             self.add_reason_if(true, text, &["wsfc:W-IP-01", "wsfc:W-DEP-06"]);
             return true;
         }
-        if let Some(reason) = start_failures::misconfiguration_reason(estate, resource) {
+        if let Some(reason) = start_failures::misconfiguration_reason(estate, world, resource) {
             self.add_reason(reason);
         }
         if let Some((holder, reason)) =

@@ -3,6 +3,8 @@
 mod aftermath;
 mod coordinators;
 mod overload;
+#[doc(hidden)]
+pub mod readiness;
 mod risk;
 mod roles;
 mod side_effects;

@@ -27,6 +27,16 @@ pub struct RoleImpact {
     pub offline: Option<Millis>,
     /// The number of separate outages.
     pub outages: usize,
+    /// The time for which the databases stay closed after the role is Online, while new primaries work off
+    /// their redo queues (`ag:AG-135`).
+    pub redo: Millis,
+}
+
+impl RoleImpact {
+    /// Returns the downtime that an application sees; `None` if it lasts to the end of the run.
+    pub fn downtime(&self) -> Option<Millis> {
+        self.offline.map(|offline| offline + self.redo)
+    }
 }
 
 /// Whether clients depend on a resource. They don't depend on the witness, the cluster's own name, or one of
@@ -60,9 +70,9 @@ pub fn services(estate: &Estate, role: GroupId) -> Vec<ResourceId> {
 pub fn downtime_per_role(estate: &Estate, run: &Run) -> Vec<RoleImpact> {
     let mut all: Vec<RoleImpact> = outages_by_role(estate, run)
         .into_iter()
-        .map(|(role, outages)| role_impact(estate, role, outages))
+        .map(|(role, outages)| role_impact(estate, role, outages, redo_time(estate, run, role)))
         .collect();
-    all.sort_by_key(|impact| impact.offline.map(std::cmp::Reverse));
+    all.sort_by_key(|impact| impact.downtime().map(std::cmp::Reverse));
     all
 }
 
@@ -78,7 +88,10 @@ pub fn downtime_beside_lasting_outages(estate: &Estate, run: &Run) -> Vec<RoleIm
         }
         let services = services(estate, role);
         outages.retain(|outage| services.contains(&outage.resource) && !lasting.contains(&outage.resource));
-        (!outages.is_empty()).then(|| RoleImpact { is_whole: false, ..role_impact(estate, role, outages) })
+        (!outages.is_empty()).then(|| RoleImpact {
+            is_whole: false,
+            ..role_impact(estate, role, outages, redo_time(estate, run, role))
+        })
     };
     outages_by_role(estate, run).into_iter().filter_map(of_role).collect()
 }
@@ -133,7 +146,19 @@ fn merge_overlapping_outages(role: GroupId, outages: &[Outage]) -> Vec<RoleOutag
     spans
 }
 
-fn role_impact(estate: &Estate, role: GroupId, mut outages: Vec<Outage>) -> RoleImpact {
+/// Adds up the measured redo of the replicas that become the primary. Each works off its queue only once.
+fn redo_time(estate: &Estate, run: &Run, role: GroupId) -> Millis {
+    let Some(group) = estate.availability_group_in_role(role) else { return Millis::ZERO };
+    let done =
+        || run.failovers.iter().filter(|one| one.availability_group == group.resource && one.at.is_some());
+    let promoted = group.replicas.iter().filter(|id| {
+        **id != group.initial_primary
+            && done().any(|one| estate.replica_nodes(**id).contains(one.new_primary_node))
+    });
+    promoted.filter_map(|id| estate.replicas[*id].redo_time).fold(Millis::ZERO, |sum, time| sum + time)
+}
+
+fn role_impact(estate: &Estate, role: GroupId, mut outages: Vec<Outage>, redo: Millis) -> RoleImpact {
     let services = services(estate, role);
     let mut prefer = |wanted: &dyn Fn(&Outage) -> bool| {
         if outages.iter().any(wanted) {
@@ -147,7 +172,7 @@ fn role_impact(estate: &Estate, role: GroupId, mut outages: Vec<Outage>) -> Role
     resources.dedup();
     let spans = merge_overlapping_outages(role, &outages);
     let offline = spans.iter().try_fold(Millis::ZERO, |sum, span| Some(sum + span.to?.since(span.from)));
-    RoleImpact { role, is_whole: resources == services, resources, offline, outages: spans.len() }
+    RoleImpact { role, is_whole: resources == services, resources, offline, outages: spans.len(), redo }
 }
 
 /// The SSIS services that run with another configuration than the intended one.

@@ -6,6 +6,7 @@
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::availability::duties::ReadRoute;
 use crate::model::estate::Estate;
+use crate::model::flaw::FlawKind;
 use crate::model::ids::{ReplicaId, ResourceId};
 use crate::model::server_object::{Cost, Difference, ServerObjectKind};
 use crate::model::time::Millis;
@@ -90,6 +91,20 @@ pub enum SideEffect {
     OtherDifferences(usize),
     /// These kinds of object were not read on both the old and the new primary.
     NotCompared(Vec<ServerObjectKind>),
+    /// The replica that is now preferred for backups has no job for them.
+    BackupsEnd {
+        /// The preferred replica.
+        replica: String,
+        /// The job that takes the log backups on another replica.
+        job: String,
+    },
+    /// Replication and change data capture read only the log that these secondaries have, and they get none.
+    ReplicationWaits {
+        /// The replicated databases.
+        databases: Vec<String>,
+        /// The secondaries.
+        replicas: Vec<String>,
+    },
 }
 
 impl SideEffect {
@@ -104,6 +119,8 @@ impl SideEffect {
             | SideEffect::ReadersOnPrimary
             | SideEffect::ReadersLoseReplica(_)
             | SideEffect::JobsDisabled(_)
+            | SideEffect::BackupsEnd { .. }
+            | SideEffect::ReplicationWaits { .. }
             | SideEffect::BackupsSkipped => true,
             SideEffect::LogHeld(_) | SideEffect::OtherDifferences(_) | SideEffect::NotCompared(_) => false,
         }
@@ -199,6 +216,8 @@ impl<'a> Change<'a> {
         if has_backups(self.earlier) && !has_backups(self.now) {
             all.push(SideEffect::BackupsSkipped);
         }
+        all.extend(self.backup_job());
+        all.extend(self.replication());
         all.extend(self.log());
         if has_failed_over {
             all.extend(effect_of(self.gaps(Cost::NoneKnown), |gaps| {
@@ -248,12 +267,39 @@ impl<'a> Change<'a> {
         effect_of(lost.collect(), SideEffect::ReadersLoseReplica)
     }
 
-    fn log(self) -> Option<SideEffect> {
+    fn backup_job(self) -> Option<SideEffect> {
+        let preferred =
+            |view: AvailabilityGroupView<'a>| view.backup_replica(|replica| view.takes_part(replica));
+        let flaws = self.now.estate.resources[self.now.group.resource].flaws.iter();
+        let flaw = flaws
+            .filter(|flaw| flaw.kind == FlawKind::NoBackupJob)
+            .find(|flaw| preferred(self.now).is_some_and(|id| self.now.replica_node(id) == flaw.node))?;
+        let replica = server_name(self.now, preferred(self.now)?);
+        let is_new = preferred(self.earlier) != find_replica(self.earlier, replica)
+            || find_replica(self.now, self.old_primary()) != Some(self.now.primary());
+        is_new.then(|| SideEffect::BackupsEnd { replica: replica.to_owned(), job: flaw.subject.clone() })
+    }
+
+    /// Names those of the secondaries that have stopped getting data for which `counts` holds.
+    fn newly_without_data(self, counts: impl Fn(ReplicaId) -> bool) -> Vec<String> {
         let took_part =
             |name: &&str| find_replica(self.earlier, name).is_some_and(|id| self.earlier.takes_part(id));
-        let without_data = self.now.secondaries().filter(|id| !self.now.gets_data(*id));
-        let names = without_data.map(|id| server_name(self.now, id)).filter(took_part).map(str::to_owned);
-        effect_of(names.collect(), SideEffect::LogHeld)
+        let without_data = self.now.secondaries().filter(|id| !self.now.gets_data(*id) && counts(*id));
+        without_data.map(|id| server_name(self.now, id)).filter(took_part).map(str::to_owned).collect()
+    }
+
+    fn replication(self) -> Option<SideEffect> {
+        let databases = &self.now.group.replicated_databases;
+        if databases.is_empty() {
+            return None;
+        }
+        let skips_asynchronous = self.now.estate.replicas[self.now.primary()].has_trace_flag_1448;
+        let awaited = self.newly_without_data(|id| self.now.is_synchronous(id) || !skips_asynchronous);
+        effect_of(awaited, |replicas| SideEffect::ReplicationWaits { databases: databases.clone(), replicas })
+    }
+
+    fn log(self) -> Option<SideEffect> {
+        effect_of(self.newly_without_data(|_| true), SideEffect::LogHeld)
     }
 
     fn not_compared(self) -> Option<SideEffect> {

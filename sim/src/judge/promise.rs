@@ -4,6 +4,7 @@
 //! until the cluster has settled. A promise without a limit must hold once the cluster has settled. Recovery
 //! exactly at the limit is in time.
 
+use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::clients;
 use crate::decisions::quiescence::{self, Quiescence};
 use crate::decisions::ssis;
@@ -40,7 +41,7 @@ fn is_condition_met(estate: &Estate, world: &World, condition: &Condition) -> bo
 }
 
 /// Returns the role that a condition of a promise expects to be Online, which there means usable by clients.
-/// The state that Windows reports can differ: a role with an IP address in each subnet is PartialOnline, and
+/// The state that Windows reports can differ: a role with a stopped helper service is PartialOnline, and
 /// one with a hung service is Online.
 fn role_promised_online(estate: &Estate, expected: &StateExpectation) -> Option<GroupId> {
     let Subject::Group(role) = expected.subject else { return None };
@@ -50,6 +51,39 @@ fn role_promised_online(estate: &Estate, expected: &StateExpectation) -> Option<
 
 fn first_unavailable_resource(estate: &Estate, world: &World, role: GroupId) -> Option<ResourceId> {
     estate.required_resources(role).find(|one| !world.serving(estate, *one))
+}
+
+/// Describes how a promise is violated in this state, if it is. A group that is Online by the `deadline` still
+/// misses it while its new primary redoes its queue (`ag:AG-135`).
+pub(crate) fn find_violation(
+    estate: &Estate,
+    world: &World,
+    promise: &Promise,
+    deadline: Option<SimTime>,
+) -> Option<String> {
+    if !holds(estate, world, promise) {
+        return Some(describe_violation(estate, world, promise));
+    }
+    let deadline = deadline?;
+    promise.conditions.iter().find_map(|condition| {
+        let Condition::Is(expected) = condition else { return None };
+        let group = match expected.subject {
+            Subject::Group(role) => estate.availability_group_in_role(role)?,
+            Subject::Resource(resource) => estate.availability_group(resource)?,
+            Subject::Node(_) => return None,
+        };
+        let primary = AvailabilityGroupView { estate, world, group }.primary();
+        let redo = estate.replicas[primary].redo_time.filter(|_| primary != group.initial_primary)?;
+        let is_late =
+            world.serving(estate, group.resource) && world.resources[group.resource].since + redo > deadline;
+        is_late.then(|| {
+            format!(
+                "{} is Online, but its databases need {} of redo",
+                expected.subject.name(estate),
+                redo.human_readable()
+            )
+        })
+    })
 }
 
 /// Whether a promise depends on an SSIS configuration that the estate doesn't include. A simulation can show
@@ -171,13 +205,9 @@ impl<'a> ScenarioPromiseChecker<'a> {
     /// as lasting until now.
     pub(crate) fn observe(&mut self, estate: &Estate, world: &World) {
         self.check_deadline(world.now);
-        self.current_violation = match holds(estate, world, self.promise) {
-            true => None,
-            false => {
-                let since = self.current_violation.take().map_or(world.now, |(since, _)| since);
-                Some((since, describe_violation(estate, world, self.promise)))
-            }
-        };
+        let since = self.current_violation.take().map_or(world.now, |(since, _)| since);
+        self.current_violation =
+            find_violation(estate, world, self.promise, self.deadline).map(|violation| (since, violation));
         if self.deadline.is_none() && !self.has_cluster_settled && self.has_settled_after_faults(world) {
             self.has_cluster_settled = true;
             self.first_breach = self.current_violation.clone().map(|(_, violation)| (world.now, violation));

@@ -10,6 +10,7 @@ mod surroundings;
 use std::sync::Arc;
 
 use crate::decisions::quiescence::{self, Quiescence};
+use crate::decisions::start_failures;
 use crate::engine::context::StepContext;
 use crate::engine::membership::votes;
 use crate::engine::operator::{script, settings};
@@ -24,7 +25,6 @@ use crate::model::effect::SettingSideEffects;
 use crate::model::estate::Estate;
 use crate::model::ids::{NodeSet, ReplicaId, ResourceId, ServiceId};
 use crate::model::scenario::{Action, Scenario, SettingTarget};
-use crate::model::service::StartType;
 use crate::model::time::{Millis, SimTime};
 use crate::run::step_limit;
 use crate::world::World;
@@ -141,9 +141,7 @@ impl Simulation {
     /// Starts a Windows service, like `Start-Service`.
     pub fn start_service(&mut self, service: ServiceId) -> Result<(), Reason> {
         if self.world.services[service].is_none() {
-            if self.estate().services[service].start_type == StartType::Disabled {
-                return Err(Reason::ServiceDisabled);
-            }
+            start_failures::check_service_start(&self.estate().services[service])?;
             self.run_engine_command(&|cx| {
                 services::start_service_outside_cluster(cx, service, Reason::Script);
             });

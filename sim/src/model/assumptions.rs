@@ -171,6 +171,8 @@ assumption_table! {
         "whether the cluster has its permissions on the instance of a replica without `granted-to-system`";
     TolerableLag "tolerable-lag" (Millis::seconds(900)), "ag:AG-51",
         "how far a replica may be behind before `report` counts that as broken";
+    TolerableRedo "tolerable-redo" (Millis::seconds(300)), "ag:AG-135",
+        "how long the redo of a synchronous replica may take before `report` counts that as broken";
 }
 
 impl Assumption {

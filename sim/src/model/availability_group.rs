@@ -45,6 +45,8 @@ pub struct AvailabilityGroup {
     pub server_objects: Arc<[ServerObject]>,
     /// The clients that bypass the listener, by name.
     pub direct_clients: Arc<[DirectClient]>,
+    /// The databases whose log is read by transactional replication or change data capture.
+    pub replicated_databases: Vec<String>,
 }
 
 impl AvailabilityGroup {
@@ -132,6 +134,10 @@ pub struct Replica {
     pub readers: Vec<String>,
     /// When the replica query ran on its instance, as the estate states it.
     pub read_at: Option<String>,
+    /// Whether its instance is known to have an enabled job for log backups.
+    pub has_backup_job: bool,
+    /// Whether trace flag 1448 lets replication go on without asynchronous secondaries while it is the primary.
+    pub has_trace_flag_1448: bool,
 }
 
 impl Replica {

@@ -15,6 +15,8 @@ pub mod estate;
 pub mod expectation;
 pub mod fact;
 pub mod fault_class;
+#[doc(hidden)]
+pub mod flaw;
 pub mod group;
 pub mod group_set;
 pub mod ids;

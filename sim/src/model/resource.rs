@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::capacity::Units;
 use super::dependency::DependencyExpression;
+use super::flaw::{CheckedNodes, Flaw};
 use super::ids::{CheckpointId, GroupId, IdVec, NetworkId, NodeId, NodeSet, ResourceId, ServiceId};
 use super::service::NetworkIdentity;
 use super::time::{Millis, Timing};
@@ -100,6 +101,11 @@ pub struct Resource {
     pub unreachable_on: NodeSet,
     /// The nodes whose own subnet does not have this IP address (`ag:AG-80`).
     pub nodes_in_other_subnets: NodeSet,
+    /// The things that it lacks on some nodes, in the order of their kinds.
+    #[doc(hidden)]
+    pub flaws: Vec<Flaw>,
+    #[doc(hidden)]
+    pub checked_on: CheckedNodes,
 }
 
 /// A configuration error with which a resource cannot come online on any node.

@@ -25,6 +25,9 @@ pub struct Service {
     /// Whether the service is only assumed to be installed, because the services of its node were not
     /// imported.
     pub is_assumed: bool,
+    /// The flaw that keeps the stand-alone instance of a replica from starting again.
+    #[doc(hidden)]
+    pub start_blocker: Option<super::flaw::FlawKind>,
 }
 
 /// The identity that a service has on the network (`delegation:D-37`).
@@ -97,4 +100,29 @@ pub enum StartType {
     Manual,
     /// The service cannot be started.
     Disabled,
+}
+
+/// Returns the name of the database engine service of a SQL Server instance.
+#[doc(hidden)]
+pub fn engine_service_name(instance: &str) -> String {
+    if is_default_instance(instance) { "MSSQLSERVER".to_owned() } else { format!("MSSQL${instance}") }
+}
+
+/// Returns the instance whose database engine has this service name; `None` for any other service.
+#[doc(hidden)]
+pub fn instance_of_engine_service(name: &str) -> Option<&str> {
+    match name.split_once('$') {
+        Some((prefix, instance)) => prefix.eq_ignore_ascii_case("MSSQL").then_some(instance),
+        None => name.eq_ignore_ascii_case("MSSQLSERVER").then_some(name),
+    }
+}
+
+/// Returns the name of the Agent service of a SQL Server instance.
+#[doc(hidden)]
+pub fn agent_service_name(instance: &str) -> String {
+    if is_default_instance(instance) { "SQLSERVERAGENT".to_owned() } else { format!("SQLAgent${instance}") }
+}
+
+fn is_default_instance(instance: &str) -> bool {
+    instance.trim().eq_ignore_ascii_case("MSSQLSERVER")
 }

@@ -2,7 +2,7 @@
 //! settled.
 
 use super::sweep_run::SweepRun;
-use crate::judge::promise::{describe_violation, holds};
+use crate::judge::promise::find_violation;
 use crate::model::estate::Estate;
 use crate::model::time::SimTime;
 
@@ -58,17 +58,15 @@ impl PromiseChecker {
         };
         let mut breaches = Vec::new();
         self.unbroken_promises.retain(|(promise, limit)| {
-            let stated = &estate.promises[*promise];
-            let broken = is_due(*limit) && !holds(estate, world, stated);
-            if broken {
-                let at = limit.map_or(world.now, |limit| limit.max(world.now));
-                breaches.push(PromiseViolation {
-                    promise: *promise,
-                    at,
-                    instead: describe_violation(estate, world, stated),
-                });
+            if !is_due(*limit) {
+                return true;
             }
-            !broken
+            let Some(instead) = find_violation(estate, world, &estate.promises[*promise], *limit) else {
+                return true;
+            };
+            let at = limit.map_or(world.now, |limit| limit.max(world.now));
+            breaches.push(PromiseViolation { promise: *promise, at, instead });
+            false
         });
         breaches
     }

@@ -5,6 +5,7 @@ use super::missing_evidence::MissingEvidence;
 use crate::decisions::availability::AvailabilityGroupView;
 use crate::model::availability_group::{AvailabilityGroup, ReplicaInstance};
 use crate::model::estate::Estate;
+use crate::model::flaw::FlawEffect;
 use crate::model::ids::{GroupId, ReplicaId, ResourceId};
 use crate::model::object::Object;
 use crate::world::World;
@@ -50,7 +51,10 @@ pub(super) fn roles(estate: &Estate) -> impl Iterator<Item = GroupId> {
         let has_accounts = pairs().any(|(from, to)| changes_account(estate, from, to));
         instances.chain(has_accounts.then_some(group.resource)).collect::<Vec<_>>()
     };
-    estate.availability_groups.iter().flat_map(of_group).map(|one| estate.resources[one].group)
+    let flawed = estate.resources.ids().filter(|one| {
+        estate.resources[*one].flaws.iter().any(|flaw| flaw.kind.info().effect == FlawEffect::Doubt)
+    });
+    estate.availability_groups.iter().flat_map(of_group).chain(flawed).map(|one| estate.resources[one].group)
 }
 
 /// Returns a failover cluster instance that has moved to the node of another replica (`ag:AG-93`).

@@ -18,6 +18,7 @@ use crate::impact::{self, RoleImpact, RunConsequences};
 use crate::model::availability_group::ReplicaInstance;
 use crate::model::effect::SettingEffect;
 use crate::model::estate::Estate;
+use crate::model::flaw::{Flaw, FlawEffect};
 use crate::model::ids::{ClientId, GroupId, NodeSet, ResourceId};
 use crate::model::object::Object;
 use crate::model::resource::ResourceKind;
@@ -60,6 +61,9 @@ pub struct RunEffects {
     /// The chains of service calls that worked before the run and are broken or unknown at its end, the
     /// broken ones first.
     pub regressed_call_chains: Vec<ChainRegression>,
+    /// The flaws that roles have on the nodes to which the run takes them.
+    #[doc(hidden)]
+    pub flaws: Vec<(ResourceId, Flaw)>,
 }
 
 /// A role that is offline at the end of a run.
@@ -139,6 +143,7 @@ impl RunEffects {
             pending_failbacks: pending_failbacks(run),
             availability_group_effects: AvailabilityGroupEffects::from_run(run, states),
             missing_evidence: Vec::new(),
+            flaws: Vec::new(),
             interrupted_roles: roles,
             lasting_consequences: aftermath,
         };
@@ -147,6 +152,7 @@ impl RunEffects {
             .sort_by_key(|change| !change.outcome_after_failover.verdict.is_broken());
         effects.roles_left_offline.sort_by_key(|lost| lost.recovers_at.is_some());
         effects.new_client_refusals = effects.find_new_client_refusals(run);
+        effects.flaws = effects.find_flaws(run);
         effects.missing_evidence = effects.find_missing_evidence(run, states, suspects);
         effects
     }
@@ -247,6 +253,16 @@ impl RunEffects {
         owners.difference(NodeSet::of(before.groups[role].owner))
     }
 
+    fn find_flaws(&self, run: &CompletedRun<'_>) -> Vec<(ResourceId, Flaw)> {
+        let mut all = Vec::new();
+        for &role in self.lasting_consequences.owners.keys() {
+            let is_met = |flaw: &Flaw| self.new_owners(run.initial_world(), role).contains(flaw.node);
+            let met = run.estate().flaws_of(role).filter(|(_, flaw)| is_met(flaw));
+            all.extend(met.map(|(resource, flaw)| (resource, flaw.clone())));
+        }
+        all
+    }
+
     fn find_new_client_refusals(&self, run: &CompletedRun<'_>) -> Vec<Answer> {
         let first = run.scenario.estate_version(run.initial_world().estate);
         let mut lost = impact::lost_access((first, run.initial_world()), (run.estate(), run.final_world()));
@@ -293,6 +309,10 @@ impl RunEffects {
                 *role,
                 self.new_owners(run.initial_world(), *role).iter().next()?,
             ))
+        }));
+        let doubtful = self.flaws.iter().filter(|(_, flaw)| flaw.kind.info().effect == FlawEffect::Doubt);
+        all.extend(doubtful.map(|(resource, flaw)| {
+            MissingEvidence::DoubtfulFlaw(estate.resources[*resource].group, flaw.node, flaw.kind)
         }));
         let reached = states.iter().chain([run.final_world()]);
         all.extend(reached.flat_map(|state| doubts::between(estate, run.initial_world(), state)));

@@ -2,6 +2,7 @@
 
 use crate::decisions::ssis::MissingInformation;
 use crate::model::estate::Estate;
+use crate::model::flaw::FlawKind;
 use crate::model::ids::{ClientId, GroupId, NodeId, ReplicaId, ResourceId};
 use crate::model::object::Object;
 
@@ -50,13 +51,18 @@ pub enum MissingEvidence {
         /// The node of the new primary.
         node: NodeId,
     },
+    /// The role comes online on a node on which it has a flaw whose effect is not known.
+    #[doc(hidden)]
+    DoubtfulFlaw(GroupId, NodeId, FlawKind),
 }
 
 impl MissingEvidence {
     /// Returns the role and the node, if a validation rule says that the role may not work there.
     pub fn doubted_role(self, estate: &Estate) -> Option<(GroupId, NodeId)> {
         match self {
-            MissingEvidence::RoleMayFailOnNode(role, node) => Some((role, node)),
+            MissingEvidence::RoleMayFailOnNode(role, node) | MissingEvidence::DoubtfulFlaw(role, node, _) => {
+                Some((role, node))
+            }
             MissingEvidence::ReplicasShareNode(replica, node)
             | MissingEvidence::ListenerAccountChanges { to: replica, node, .. } => {
                 Some((estate.resources[estate.replicas[replica].availability_group].group, node))

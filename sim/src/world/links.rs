@@ -114,6 +114,16 @@ impl Links {
         if shared.peek().is_none() { carries(None) } else { shared.any(|network| carries(Some(network))) }
     }
 
+    /// Whether the link between a node and another site is cut. The adapters of that site's nodes do not
+    /// matter to its other servers.
+    pub(crate) fn is_cut_from_site(&self, cluster: &Cluster, node: NodeId, site: NodeSet) -> bool {
+        !self.cut_routes.is_empty()
+            && !site.contains(node)
+            && routes_between(cluster, NodeSet::of(node), site, None)
+                .iter()
+                .all(|route| self.cut_routes.contains(route))
+    }
+
     /// Returns the nodes in `among` that `from` can reach over the network, including itself.
     pub fn reachable_nodes(&self, cluster: &Cluster, from: NodeId, among: NodeSet) -> NodeSet {
         among.iter().filter(|node| self.can_communicate(cluster, from, *node)).collect()

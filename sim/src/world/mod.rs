@@ -507,7 +507,19 @@ impl World {
         {
             return GroupState::Online;
         }
-        GroupState::of(estate.groups[group].resources.iter().map(|resource| self.resources[*resource].state))
+        let members = || estate.groups[group].resources.iter().copied();
+        let state = GroupState::of(members().map(|resource| self.resources[resource].state));
+        // Only the resources on which nothing depends must be online, so an address of another subnet need not.
+        let is_missing = |resource: ResourceId| {
+            self.resources[resource].state != ResourceState::Online
+                && estate.resources[resource].dependents.is_empty()
+                && !estate.is_alternative(resource)
+        };
+        if state == GroupState::PartialOnline && !members().any(is_missing) {
+            GroupState::Online
+        } else {
+            state
+        }
     }
 
     /// The node that owns a resource's group.

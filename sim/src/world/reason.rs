@@ -4,6 +4,7 @@
 use std::fmt;
 
 use crate::model::cluster::WitnessKind;
+use crate::model::flaw::FlawKind;
 use crate::model::time::{Millis, TypicalDuration};
 
 /// The situation in which Windows logs an event that explains why a state changed. The `windows_events`
@@ -369,6 +370,7 @@ reasons! {
     FailsOverWithoutEnd ("its role fails over without end, because it never reaches its failover threshold")
         &["wsfc:W-FO-04"];
     InstanceEnded ("SQL Server has ended") &["ag:AG-20", "observed:O-048"];
+    CannotStart { flaw: FlawKind } ("{}", flaw.info().summary) flaw.info().sources;
 }
 
 /// Describes how long a resource took to come online, including any disk arbitration.

@@ -12,6 +12,7 @@ mod description;
 mod drive_letter;
 mod edit;
 mod estate_files;
+mod flaws;
 mod groups;
 mod identity;
 mod listeners;

@@ -37,7 +37,7 @@ const KEYS_NEEDED_BY_RULES: &[(&[&str], KeyLookupScope, &[&str])] = &[
     ),
     (&["type"], KeyLookupScope::SameRole, &["CLU035", "CLU036"]),
     (&["resource"], KeyLookupScope::WholeEstate, &["SSIS026"]),
-    (&["quorum-resource"], KeyLookupScope::WholeEstate, &["CLU026", "CLU027"]),
+    (&["quorum-resource"], KeyLookupScope::WholeEstate, &["CLU026", "CLU027", "CLU072"]),
     (&["service"], KeyLookupScope::WholeEstate, &["SSIS033"]),
     (&["deadlock-timeout"], KeyLookupScope::SameResource, &["CLU013"]),
     (&["cross-subnet-threshold"], KeyLookupScope::WholeEstate, &["CLU012"]),

@@ -88,6 +88,21 @@ pub struct ReplicaDocument {
     pub readers: Vec<Located<String>>,
     /// When the replica query ran on this instance, such as `2026-05-04T10:00:05Z`. Default: unknown.
     pub read_at: Field<String>,
+    /// The enabled Agent jobs of this instance that take log backups. An empty list means none. Default: not
+    /// read.
+    pub log_backup_jobs: Field<Vec<Located<String>>>,
+    /// The databases that are TRUSTWORTHY on the primary, and not here. Default: none.
+    pub lacks_trustworthy: Vec<Located<String>>,
+    /// The databases whose owner has no login here, or that are TRUSTWORTHY and have another owner here.
+    /// Default: none.
+    pub lacks_owner: Vec<Located<String>>,
+    /// The databases with a master key for which this instance has no password. Default: none.
+    pub lacks_master_key: Vec<Located<String>>,
+    /// The databases with assemblies, if `clr enabled` is on for the primary and off here. Default: none.
+    pub lacks_clr: Vec<Located<String>>,
+    /// Whether trace flag 1448 is on, so that replication does not wait for asynchronous secondaries. Default
+    /// 0.
+    pub trace_flag_1448: Field<Flag>,
 }
 
 /// An object of a SQL Server instance that is not the same on all replicas of an availability group.

@@ -76,6 +76,9 @@ const PROPERTIES_WITHOUT_ESTATE_KEY: &[(ObjectKind, ValueSyntax, &str)] = &[
         "unconstraineddelegation=TrustedForDelegation trustedtoauth=TrustedToAuthForDelegation sensitive=AccountNotDelegated",
     ),
     (ObjectKind::Account, Text, "Sid DistinguishedName SamAccountName"),
+    (ObjectKind::Account, Number, "LockedOut PasswordExpired AccountExpired Exists"),
+    (ObjectKind::Service, TextOrEmpty, "PatchLevel=product-version certificate"),
+    (ObjectKind::Service, UnorderedList, "SystemFolders TempdbFolders DataFolders MissingFolders"),
     (ObjectKind::Account, UnorderedList, DUPLICATE_SPNS_PROPERTY),
 ];
 

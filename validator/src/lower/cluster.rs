@@ -279,7 +279,7 @@ impl Lowering<'_, '_> {
         let sites = survey.fault_domains().into_iter().map(|site| FaultDomain {
             name: site.name.to_owned(),
             nodes: site.nodes.iter().map(|node| self.ids.nodes[*node]).collect(),
-            hosts_witness_share: if is_on_a_file_server && !site.is_subnet {
+            hosts_witness_share: if is_on_a_file_server {
                 survey.witness_site().map(|own| same_name(own, site.name))
             } else {
                 Some(false)

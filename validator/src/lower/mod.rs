@@ -15,6 +15,7 @@ mod directory;
 mod expectations;
 mod expected_log;
 mod expected_replicas;
+mod flaws;
 mod group_sets;
 mod groups;
 mod health;
@@ -38,6 +39,7 @@ use callboard_sim::model::call::CallGraph;
 use callboard_sim::model::estate::{Estate, in_priority_order, virtual_machines};
 use callboard_sim::model::ids::*;
 use callboard_sim::model::rates::Rates;
+use callboard_sim::model::service::instance_of_engine_service;
 use callboard_sim::model::service::{Service, ServiceKind, StartType};
 use callboard_sim::model::version::ssis_versions_of_service;
 
@@ -319,6 +321,7 @@ impl Lowering<'_, '_> {
         resources::keep_instances_on_their_release(&mut estate);
         self.add_availability_groups(&mut estate);
         self.mark_unreachable_resources(&mut estate);
+        self.add_flaws(&mut estate);
         self.mark_standby_addresses_persistent(&mut estate);
         estate.call_graph = self.lower_call_graph(&estate);
         Some(estate)
@@ -345,10 +348,15 @@ impl Lowering<'_, '_> {
                 services.push(Service {
                     node: self.ids.nodes[node],
                     name: service.name.value.clone(),
-                    kind: self.classify_service(&service.name.value),
+                    kind: if self.survey.is_clustered_engine(node, document) {
+                        ServiceKind::Other
+                    } else {
+                        self.classify_service(&service.name.value)
+                    },
                     start_type,
                     account: document.account.text().unwrap_or("NT AUTHORITY\\NETWORK SERVICE").to_owned(),
                     recovery,
+                    start_blocker: None,
                     is_assumed: self
                         .survey
                         .services_assumed_installed
@@ -367,14 +375,7 @@ impl Lowering<'_, '_> {
         if let Some(version) = own.or(versions.first()) {
             return ServiceKind::Ssis(*version);
         }
-        match name.split_once('$') {
-            Some((prefix, instance)) if prefix.eq_ignore_ascii_case("MSSQL") => {
-                ServiceKind::SqlServer { instance: instance.to_owned() }
-            }
-            None if name.eq_ignore_ascii_case("MSSQLSERVER") => {
-                ServiceKind::SqlServer { instance: name.to_owned() }
-            }
-            _ => ServiceKind::Other,
-        }
+        instance_of_engine_service(name)
+            .map_or(ServiceKind::Other, |instance| ServiceKind::SqlServer { instance: instance.to_owned() })
     }
 }

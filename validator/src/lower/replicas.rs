@@ -138,6 +138,7 @@ impl Lowering<'_, '_> {
             ),
             databases,
             initial_possible_owners: None,
+            replicated_databases: names(&document.replicated_databases),
         }
     }
 
@@ -199,6 +200,8 @@ impl Lowering<'_, '_> {
                 .map(|balanced| balanced.iter().map(|position| ids[*position]).collect())
                 .collect(),
             redo_time: self.duration_if_set(Key::RedoTime, &document.redo_time),
+            has_backup_job: document.log_backup_jobs.value().is_some_and(|jobs| !jobs.is_empty()),
+            has_trace_flag_1448: self.is_flag_key_enabled(Key::TraceFlag1448, &document.trace_flag_1448),
             product_version: document.product_version.text().map(str::to_owned),
             log_backups: document.log_backups.value().map(|databases| names(databases)),
             suspended_databases: names(&document.suspended_databases),

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use callboard_sim::model::assumptions::{Assumption, Assumptions};
 use callboard_sim::model::dependency::{DependencyExpression, DependencyPart};
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::flaw::CheckedNodes;
 use callboard_sim::model::ids::*;
 use callboard_sim::model::resource::{
     ConfigurationDefect, MaintenanceMode, Resource, ResourceKind, RestartAction,
@@ -122,6 +123,8 @@ impl Lowering<'_, '_> {
             primary_replica_health_check: None,
             probe_port: document.probe_port.value().copied().unwrap_or_default(),
             unreachable_on: NodeSet::EMPTY,
+            flaws: Vec::new(),
+            checked_on: CheckedNodes::default(),
             nodes_in_other_subnets: self.nodes_in_other_subnets(index),
             is_transaction_coordinator: facts.kind == ResourceType::DistributedTransactionCoordinator,
         }

@@ -5,15 +5,22 @@ pub mod rule;
 
 mod ambiguous_name;
 mod another_second_hop;
+mod backups_end_at_failover;
+mod builds_differ;
 mod change_waits_for_restart;
 mod client_bypasses_listener;
 mod client_on_server;
+mod clients_may_be_refused;
+mod cluster_holds_unused_disks;
 mod cluster_service_not_automatic;
 mod clustered_service_starts_by_itself;
 mod clustered_ssis_service;
 mod configuration_file_off_group_disk;
 mod configuration_key_not_replicated;
 mod configurations_differ;
+mod database_disk_may_be_absent;
+mod database_disk_not_required;
+mod database_settings_stay_behind;
 mod deprecated_service;
 mod disk_not_required;
 mod disks_outside_the_role;
@@ -81,6 +88,7 @@ mod registry_export_syntax;
 mod rejected_replica;
 mod remote_client_without_dcom;
 mod replica_accounts_differ;
+mod replica_cannot_restart;
 mod replica_not_started_at_boot;
 mod required_provider_missing;
 mod resource_not_online;
@@ -90,6 +98,7 @@ mod routing_ends_at_failover;
 mod same_subnet_tolerates_more;
 mod server_name_is_not_virtual;
 mod service_accounts_differ;
+mod service_cannot_start;
 mod service_not_installed;
 mod service_starts_by_itself;
 mod side_service_fails_the_role_over;
@@ -228,6 +237,15 @@ pub static RULES: &[&Rule] = &[
     &client_bypasses_listener::RULE,
     &no_replica_for_backups::RULE,
     &routing_ends_at_failover::RULE,
+    &service_cannot_start::RULE,
+    &replica_cannot_restart::RULE,
+    &database_disk_may_be_absent::RULE,
+    &database_disk_not_required::RULE,
+    &clients_may_be_refused::RULE,
+    &builds_differ::RULE,
+    &backups_end_at_failover::RULE,
+    &database_settings_stay_behind::RULE,
+    &cluster_holds_unused_disks::RULE,
     &toml_syntax::RULE,
     &unknown_key::RULE,
     &wrong_value::RULE,

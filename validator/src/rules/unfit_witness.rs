@@ -176,10 +176,27 @@ fn check_witness_site(
         .filter_map(|node| Some(node.value.site.text()?.trim().to_lowercase()))
         .collect();
     let Some(site) = survey.share_containing(path).and_then(|share| share.site.text()) else { return };
-    if sites.len() == 2 && sites.contains(&site.trim().to_lowercase()) {
+    if sites.len() == 2
+        && sites.contains(&site.trim().to_lowercase())
+        && !is_main_site_of_manual_recovery(survey, site)
+    {
         let fact = format!("is in site `{site}`, so it fails together with the nodes there");
         let help = "if roles must fail over between the sites by themselves, move the witness to a third site; \
                     otherwise it belongs in the main site";
         report_witness_problem(survey, witness, place, &fact, help, findings);
     }
+}
+
+/// Returns whether the other site has no vote and gets roles only by a manual failover. Microsoft recommends
+/// a witness in the main site for that layout.
+fn is_main_site_of_manual_recovery(survey: &Survey, site: &str) -> bool {
+    let main = survey.nodes_of_site(site);
+    let stands_by = |node: usize| {
+        let has_no_vote =
+            survey.document.node[node].value.node_weight.value().is_some_and(|weight| !weight.0);
+        let groups = survey.resources_of_type(ResourceType::AvailabilityGroup);
+        let mut replicas = groups.filter_map(|group| survey.replica_on_node(group, node));
+        has_no_vote && !replicas.any(|replica| replica.availability_and_failover_modes.is_automatic())
+    };
+    (0..survey.nodes.len()).filter(|node| !main.contains(node)).all(stands_by)
 }

@@ -1,9 +1,14 @@
 //! Findings and phrases that several rules share.
 
+use std::collections::BTreeMap;
+
+use callboard_sim::model::flaw::FlawKind;
+
 use crate::finding::{Findings, Severity};
 use crate::source::Place;
-use crate::survey::Survey;
+use crate::survey::flaws::FlawFacts;
 use crate::survey::identifiers::{ComputerNameOwner, DuplicateIdentifier};
+use crate::survey::{ResourceType, Survey};
 use crate::syntax::nearest::join_names;
 
 /// The help text for an availability group, for which the usual advice to change the owners does not work.
@@ -67,5 +72,31 @@ fn duplicate_identifier_severity(survey: &Survey, resources: &[usize]) -> Severi
         (None, _) => Severity::Info,
         (Some(_), None) => Severity::Warning,
         (Some(_), Some(_)) => Severity::Error,
+    }
+}
+
+/// Reports the flaws that `selects` accepts, once for all nodes that share one. `harm` is the predicate that
+/// follows the name of the resource.
+pub(super) fn report_flaws(
+    survey: &Survey,
+    findings: &mut Findings<'_>,
+    harm: &str,
+    selects: impl Fn(FlawKind, ResourceType) -> bool,
+) {
+    let mut alike: BTreeMap<_, Vec<&FlawFacts>> = BTreeMap::new();
+    for flaw in &survey.flaws().found {
+        let resource = flaw.at.resource;
+        if selects(flaw.kind, survey.resources[resource].kind)
+            && survey.should_be_online(resource) != Some(false)
+        {
+            alike.entry((resource, flaw.kind, &flaw.subject.value)).or_default().push(flaw);
+        }
+    }
+    for ((resource, kind, subject), flaws) in alike {
+        let name = &survey.resources[resource].name.value;
+        let nodes = quoted_list(flaws.iter().map(|flaw| &survey.nodes[flaw.at.node].name.value));
+        let subject = format!("`{subject}`");
+        let message = format!("`{name}` {harm}: {}", (kind.info().problem)(&subject, &nodes));
+        findings.report(name, flaws[0].subject.place, message).help((kind.info().fix)(&subject, &nodes));
     }
 }

@@ -54,6 +54,7 @@ impl Survey {
             sql_servers: Vec::new(),
             dependency_problems: Vec::new(),
             identifier_problems: OnceLock::new(),
+            flaws: OnceLock::new(),
             default_possible_owners: PossibleOwnerNodes::default(),
             services_assumed_installed: BTreeSet::new(),
             keys_listed_as_unknown: BTreeSet::new(),

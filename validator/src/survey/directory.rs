@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use callboard_sim::delegation::trust::Trusts;
 use callboard_sim::model::service::NetworkIdentity;
+use callboard_sim::model::service::engine_service_name;
 
 use super::{ResourceType, Survey, folded, same_name};
 use crate::document::estate::AccountDocument;
@@ -107,7 +108,7 @@ impl Survey {
     pub(crate) fn clustered_sql_account(&self, resource: usize, instance: &str) -> Option<&str> {
         let owners = &self.resources[resource].owners;
         let installed = self
-            .installations_of(&sql_service_name(instance))
+            .installations_of(&engine_service_name(instance))
             .iter()
             .filter(|(node, _)| owners.contains(node));
         let mut on_nodes = installed.filter_map(|(node, service)| {
@@ -115,11 +116,6 @@ impl Survey {
         });
         self.document.resource[resource].value.service_account.text().or_else(|| on_nodes.next())
     }
-}
-
-/// Returns the name of the Windows service of a SQL Server instance.
-fn sql_service_name(instance: &str) -> String {
-    if same_name(instance, "MSSQLSERVER") { instance.to_owned() } else { format!("MSSQL${instance}") }
 }
 
 /// Returns the `sAMAccountName` of an account name that may include a domain.

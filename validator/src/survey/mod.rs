@@ -12,6 +12,7 @@ pub mod dependencies;
 pub(crate) mod directory;
 mod disks;
 pub mod files;
+pub(crate) mod flaws;
 mod heartbeats;
 pub(crate) mod identifiers;
 mod intent;
@@ -151,6 +152,7 @@ pub struct Survey {
     sql_servers: Vec<(usize, String, String)>,
     dependency_problems: Vec<DependencyProblem>,
     identifier_problems: OnceLock<identifiers::IdentifierProblems>,
+    flaws: OnceLock<flaws::Flaws>,
     default_possible_owners: PossibleOwnerNodes,
     /// The services that are assumed to be installed because the node's services were not read, as (node
     /// index, name).

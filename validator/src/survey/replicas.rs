@@ -5,6 +5,7 @@ use callboard_sim::model::availability_group::{
     SynchronizationState, SystemPermission,
 };
 use callboard_sim::model::server_object::ServerObjectKind;
+use callboard_sim::model::service::engine_service_name;
 use callboard_sim::model::version::SqlVersion;
 
 use super::unknown::EstateTableRef;
@@ -72,15 +73,6 @@ pub(crate) fn parse_sql_keyword<T: Copy>(
     let find =
         |written: &str| named.iter().find(|(name, _)| same_word(name, written)).map(|(_, value)| *value);
     parse_keyword_field(reader, field, find, &named.iter().map(|(name, _)| *name).collect::<Vec<_>>())
-}
-
-/// Returns the name of the Windows service of a SQL Server instance.
-pub(crate) fn sql_service_name(instance: &str) -> String {
-    if same_name(instance, DEFAULT_INSTANCE) {
-        DEFAULT_INSTANCE.to_owned()
-    } else {
-        format!("MSSQL${instance}")
-    }
 }
 
 impl Survey {
@@ -327,7 +319,7 @@ impl Survey {
         let by_netbios_name =
             || self.nodes.iter().position(|node| names::same_computer(&node.name.value, host));
         if let Some(node) = self.node(host).or_else(by_netbios_name) {
-            let service = Located::new(sql_service_name(instance.unwrap_or(DEFAULT_INSTANCE)), name.place);
+            let service = Located::new(engine_service_name(instance.unwrap_or(DEFAULT_INSTANCE)), name.place);
             return Some(InstanceRef::StandAlone(node, self.find_or_add_service(node, service)));
         }
         let clustered = self.sql_servers.iter().find(|(_, virtual_name, its_instance)| {

@@ -1,7 +1,8 @@
 //! The host names under which clients reach the SQL Servers of a cluster, and the accounts that answer there.
 
+use callboard_sim::model::service::instance_of_engine_service;
+
 use super::{ResourceType, Survey, same_name};
-use crate::words::names::strip_prefix_ignore_case;
 
 const DEFAULT_INSTANCE: &str = "MSSQLSERVER";
 
@@ -78,11 +79,7 @@ fn stand_alone_instances(survey: &Survey) -> impl Iterator<Item = (String, SqlHo
     survey.document.node.iter().flat_map(move |node| {
         node.value.service.iter().filter_map(move |service| {
             let (host, name) = (node.value.name.text()?, service.value.name.text()?);
-            let instance = if same_name(name, DEFAULT_INSTANCE) {
-                name
-            } else {
-                strip_prefix_ignore_case(name, "MSSQL$")?
-            };
+            let instance = instance_of_engine_service(name)?;
             let is_clustered =
                 survey.sql_servers().iter().any(|(.., clustered)| same_name(clustered, instance));
             let server = SqlHost {

@@ -4,8 +4,9 @@ use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::impact::Gap;
 use callboard_sim::model::availability_group::{AvailabilityGroup, ReplicaInstance};
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::flaw::{Flaw, FlawEffect, FlawKind};
 use callboard_sim::model::group::Priority;
-use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ReplicaId};
+use callboard_sim::model::ids::{GroupId, NodeId, NodeSet, ReplicaId, ResourceId};
 use callboard_sim::model::resource::{ResourceKind, RestartAction};
 use callboard_sim::model::server_object::Cost;
 use callboard_sim::model::service::StartType;
@@ -29,7 +30,8 @@ pub(super) fn candidates(exam: &Exam, symptom: &Symptom) -> Vec<Vec<Edit>> {
         Symptom::Finding(finding) => {
             let role = role_of_finding(&exam.estate, finding);
             let policy = role.map(|role| for_policy(&exam.estate, role, None));
-            vec![Vec::from_iter(suggestion(finding)), policy.unwrap_or_default()]
+            let flaws = role.map(|role| for_flaws(&exam.estate, role));
+            vec![Vec::from_iter(suggestion(finding)), policy.unwrap_or_default(), flaws.unwrap_or_default()]
         }
         Symptom::UnfitTarget(target) => vec![for_unfit_target(&exam.estate, target)],
         Symptom::Incomplete(incomplete) => vec![vec![Edit::Supply(incomplete.replica)]],
@@ -153,12 +155,23 @@ fn for_policy(estate: &Estate, role: GroupId, cause: Option<&OfflineCause>) -> V
     edits
 }
 
+/// Returns the fixes of the flaws that can keep a role from starting, on any node.
+fn for_flaws(estate: &Estate, role: GroupId) -> Vec<Edit> {
+    let fix = |(resource, flaw): (ResourceId, &Flaw)| match flaw.kind {
+        FlawKind::ServiceDisabled => Some(Edit::StartType(flaw.node, flaw.subject.clone(), "Manual")),
+        FlawKind::NodeNotRead | FlawKind::NeedUnknown => None,
+        kind => (kind.info().effect != FlawEffect::Warning).then(|| Edit::FixFlaw(resource, flaw.clone())),
+    };
+    estate.flaws_of(role).filter_map(fix).collect()
+}
+
 /// Returns the edits that let a role run on a node; `None` if that needs a new replica.
 fn for_target(estate: &Estate, role: GroupId, node: NodeId) -> Option<Vec<Edit>> {
     let mut edits = match estate.availability_group_in_role(role) {
         Some(group) => for_replica(estate, group, node)?,
         None => Vec::new(),
     };
+    edits.extend(for_flaws(estate, role));
     for id in estate.groups[role].resources.iter().copied() {
         let resource = &estate.resources[id];
         if !resource.possible_owners.contains(node) {

@@ -5,6 +5,7 @@ use callboard_sim::model::availability_group::{
     AvailabilityMode, FailoverMode, SynchronizationState, SystemPermission,
 };
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::flaw::Flaw;
 use callboard_sim::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
 use callboard_sim::model::server_object::Cost;
 use callboard_validator::change::{ClusterDescription, Key};
@@ -42,6 +43,8 @@ pub(crate) enum Edit {
     NodeAndDiskMajority,
     /// Gives a replica the objects that its group needs.
     Supply(ReplicaId),
+    /// The fix of a flaw that no step of a plan can make.
+    FixFlaw(ResourceId, Flaw),
 }
 
 impl Edit {
@@ -100,6 +103,7 @@ impl Edit {
                 let group = resource(&estate.replicas[*id].availability_group);
                 Some(to.with_supplied(group, &Gap::find(estate, *id, Cost::NotWorking)))
             }
+            Edit::FixFlaw(id, flaw) => to.with_flaw_fixed(resource(id), node(&flaw.node), flaw),
             Edit::Vote(id) => to.with_value(node(id), Key::NodeWeight, json!(1)),
             Edit::DynamicQuorum => to.with_value("", Key::DynamicQuorum, json!(1)),
             Edit::NodeAndDiskMajority => to.with_value("", Key::QuorumType, json!("NodeAndDiskMajority")),
@@ -132,7 +136,10 @@ impl Edit {
             Edit::Vote(node) => {
                 !estate.cluster.weighted_nodes().iter().any(|voter| are_near(estate, voter, node))
             }
-            Edit::Install(..) | Edit::RequiredSecondaries(..) | Edit::RelaxAntiAffinity => true,
+            Edit::FixFlaw(..)
+            | Edit::Install(..)
+            | Edit::RequiredSecondaries(..)
+            | Edit::RelaxAntiAffinity => true,
             _ => false,
         }
     }

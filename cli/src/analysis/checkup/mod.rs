@@ -10,6 +10,7 @@ mod exam;
 mod problem;
 mod search;
 mod symptom;
+mod takeover;
 
 use std::collections::BTreeSet;
 use std::sync::atomic::AtomicBool;
@@ -113,7 +114,11 @@ impl Checkup {
     /// Returns whether the answer to another question needs the list of problems: its verdict is not good, or
     /// the estate has a problem that shows without any fault. A sound cluster is spared the wait.
     pub(crate) fn is_warranted(estate: &Estate, findings: &[Finding], verdict: Verdict) -> bool {
-        verdict >= Verdict::Unknown || findings.iter().any(is_problem) || !find_defects(estate).is_empty()
+        let may_be_problem = |finding: &Finding| {
+            is_problem(finding)
+                || finding.severity == Severity::Warning && finding.implies(Implication::NoFailoverTarget)
+        };
+        verdict >= Verdict::Unknown || findings.iter().any(may_be_problem) || !find_defects(estate).is_empty()
     }
 
     pub(crate) fn mistakes(&self) -> impl Iterator<Item = &Problem> {

@@ -193,7 +193,7 @@ impl Cure {
             let Symptom::Harm(fault, harm) = symptom else { continue };
             let Some(loss) = after.diagnosis.loss(fault) else { continue };
             let own = loss.outages.iter().find(|one| HarmedObject::Role(one.role) == harm.victim);
-            cure.outage = cure.outage.max(own.and_then(|one| one.offline));
+            cure.outage = cure.outage.max(own.and_then(|one| one.downtime()));
             cure.is_in_doubt |= loss.doubt.is_some();
         }
         cure

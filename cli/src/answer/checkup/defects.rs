@@ -1,5 +1,7 @@
 //! Words what is broken now.
 
+use std::collections::BTreeSet;
+
 use callboard_sim::model::assumptions::Assumption;
 use callboard_sim::model::estate::Estate;
 use callboard_sim::model::ids::ReplicaId;
@@ -62,6 +64,12 @@ fn summarize(estate: &Estate, defect: &Defect) -> String {
                 (None, None) => format!("{name} is not synchronizing"),
             }
         }
+        Defect::LongRedo(replica) => format!(
+            "a failover to {} would need about {} of redo (assumed limit: {})",
+            name_replica(estate, *replica),
+            display_duration(estate.replicas[*replica].redo_time.unwrap_or_default()),
+            display_duration(estate.assumptions.time(Assumption::TolerableRedo))
+        ),
         // One reading shows no trend: the replica may have caught up since.
         Defect::ReplicaBehind(replica) => match describe_lag(estate, *replica) {
             Some(lag) => {
@@ -116,7 +124,7 @@ fn advise(estate: &Estate, defect: &Defect) -> String {
             "find out why {} lags: check log_send_queue_size in sys.dm_hadr_database_replica_states",
             server(replica)
         ),
-        Defect::ReplicaFarBehind(replica) => format!(
+        Defect::ReplicaFarBehind(replica) | Defect::LongRedo(replica) => format!(
             "find out why {} lags: check log_send_queue_size and redo_queue_size in \
              sys.dm_hadr_database_replica_states",
             server(replica)
@@ -137,4 +145,27 @@ fn list_missing_databases(estate: &Estate, replica: ReplicaId) -> Option<String>
 
 fn describe_lag(estate: &Estate, replica: ReplicaId) -> Option<String> {
     estate.replicas[replica].estimated_data_loss.filter(|lag| *lag > Millis::ZERO).map(display_duration)
+}
+
+/// Says that a primary keeps its log for the secondaries that get no data (`ag:AG-132`).
+pub(super) fn describe_held_log(estate: &Estate, defects: &[Defect]) -> Option<String> {
+    let holds_log = |id: &ReplicaId| {
+        let is_down = estate.replica_nodes(*id).iter().all(|node| defects.contains(&Defect::NodeDown(node)));
+        is_down
+            || defects.contains(&Defect::ReplicaWithoutData(*id))
+                && estate.replicas[*id].missing_databases.is_empty()
+    };
+    let names: BTreeSet<String> = estate
+        .replicas
+        .ids()
+        .filter(holds_log)
+        .map(|id| display_host(&estate.replicas[id].server_name))
+        .collect();
+    let verb = singular_or_plural(names.len(), "synchronizes", "synchronize");
+    (!names.is_empty() && !defects.contains(&Defect::NoQuorum)).then(|| {
+        format!(
+            "the primary's log cannot be truncated, and grows until {} {verb} again",
+            join_list(names, "and")
+        )
+    })
 }

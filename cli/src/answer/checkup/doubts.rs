@@ -15,6 +15,7 @@ use crate::answer::phrases::unknown::summarize_missing_facts;
 use crate::answer::phrases::wording::{describe_promise, format_resource, format_role};
 use crate::json::parts::LabelV1;
 use crate::text::phrases::join_list;
+use crate::text::takeover::{describe_fix, describe_flaw};
 
 /// Returns a statement for each warning of an import, and for each reason why a loss, a state or a promise
 /// can't be judged.
@@ -94,6 +95,10 @@ fn describe_evidence(estate: &Estate, doubt: &Doubt) -> Option<String> {
         }
         Some(MissingEvidence::RoleResourcesNotImported(role)) => {
             format!("the resources of {} were not collected", format_role(estate, *role))
+        }
+        Some(&MissingEvidence::DoubtfulFlaw(role, node, kind)) => {
+            let (_, flaw) = estate.flaws_of(role).find(|(_, flaw)| flaw.node == node && flaw.kind == kind)?;
+            format!("{}; {}", describe_flaw(estate, flaw), describe_fix(estate, flaw))
         }
         Some(MissingEvidence::RoleMayFailOnNode(role, _)) => {
             format!("a warning says that {} may not work on another node", format_role(estate, *role))

@@ -11,7 +11,9 @@ mod statements;
 use std::collections::BTreeSet;
 
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::ids::NodeSet;
 use callboard_sim::model::verb::Action;
+use callboard_sim::placement::possible_owners;
 use callboard_sim::verdict::HarmedObject;
 
 pub(crate) use self::doubts::deciding_facts;
@@ -23,6 +25,7 @@ use super::phrases::wording::{format_node, format_site};
 use super::{Answer, Headline, Priority, Statement};
 use crate::analysis::checkup::{Checkup, Exam, Problem, Remedy, Symptom};
 use crate::answer::phrases::origin;
+use crate::answer::phrases::takeover;
 use crate::json::checkup::{ProblemV1, ProblemsV1, StatusV1};
 use crate::json::parts::{CommandV1, LabelV1, ToneV1};
 use crate::text::count_with_noun;
@@ -57,6 +60,11 @@ pub(crate) fn add_reservations(answer: &mut Answer, checkup: &Checkup) {
     );
     answer.add_all(other_side::describe_unread(&checkup.exam.estate));
     answer.state(LabelV1::NotChecked, origin::describe_unread_backups(&checkup.exam.estate));
+    let estate = &checkup.exam.estate;
+    let passive =
+        |role| possible_owners(estate, role).difference(NodeSet::of(estate.groups[role].owner_node));
+    answer.add_all(takeover::unchecked_starts(estate, passive));
+    answer.state(LabelV1::Risk, defects::describe_held_log(estate, &checkup.exam.diagnosis.defects));
 }
 
 /// Returns the verdict on a cluster, without its clause.

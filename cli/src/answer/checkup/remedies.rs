@@ -16,6 +16,7 @@ use crate::answer::phrases::validation::help_clause;
 use crate::answer::phrases::wording::{format_node, format_resource, format_resources, format_role};
 use crate::json::checkup::{ProblemV1, RemedyV1};
 use crate::text::phrases::{display_host, quoted_name, rough_duration};
+use crate::text::takeover::describe_fix;
 use crate::text::tsql;
 
 /// Fills in `remedy`, `fix`, `result` and `price`.
@@ -138,6 +139,7 @@ fn describe_edit(estate: &Estate, edit: &Edit, all: &[Edit]) -> String {
         Edit::RelaxAntiAffinity => "stop enforcing anti-affinity".to_owned(),
         Edit::Vote(voter) => format!("give {} a vote", node(voter)),
         Edit::Supply(replica) => other_side::describe_supply(estate, *replica),
+        Edit::FixFlaw(_, flaw) => describe_fix(estate, flaw),
         Edit::DynamicQuorum => "turn dynamic quorum on".to_owned(),
         Edit::NodeAndDiskMajority => "change the quorum to node and disk majority".to_owned(),
     }

@@ -2,6 +2,7 @@
 
 use callboard_sim::model::availability_group::ReplicaInstance;
 use callboard_sim::model::estate::Estate;
+use callboard_sim::model::flaw::Flaw;
 use callboard_sim::model::ids::{GroupId, ResourceId};
 use callboard_sim::model::object::Object;
 use callboard_sim::verdict::{
@@ -14,10 +15,16 @@ use super::wording::{format_node, format_nodes, format_resource, format_resource
 use crate::answer::{Statement, Subject};
 use crate::json::parts::LabelV1;
 use crate::text::phrases::{display_duration, singular_or_plural};
+use crate::text::takeover::{describe_fix, describe_flaw};
 
 pub(crate) fn describe_resource_failure(estate: &Estate, failure: &ResourceFailure) -> String {
     let (resource, node) = (format_resource(estate, failure.resource), format_node(estate, failure.node));
-    format!("{resource} fails on {node} ({})", failure.reason)
+    match (failure.reason, estate.resources[failure.resource].start_blocker(failure.node)) {
+        (Reason::CannotStart { .. }, Some(flaw)) => {
+            format!("{resource} does not start on {node}: {}", describe_flaw(estate, flaw))
+        }
+        _ => format!("{resource} fails on {node} ({})", failure.reason),
+    }
 }
 
 /// Returns the availability group in a role. SQL Server manages its possible owners, so advice must never
@@ -29,6 +36,14 @@ pub(crate) fn availability_group_of_role(estate: &Estate, role: GroupId) -> Opti
 /// Describes why an administrator's action failed, and returns the advice if there is any.
 pub(crate) fn explain_failed_action(estate: &Estate, order: &FailedCommand) -> (String, Option<Statement>) {
     let (role, node) = (|id| format_role(estate, id), |id| format_node(estate, id));
+    if let Some(flaw) = flaw_of_refused_start(estate, order) {
+        let clause = format!(
+            "SQL Server does not start again on {}: {}",
+            node(flaw.node),
+            describe_flaw(estate, flaw)
+        );
+        return (clause, Some(Statement::to_do(format!("first {}", describe_fix(estate, flaw)))));
+    }
     let what = match (order.failure, &order.cause) {
         (CommandFailure::Refused(..), Some(CommandFailureCause::NotAPossibleOwner(..))) => {
             "the cluster refuses".to_owned()
@@ -228,4 +243,17 @@ pub(crate) fn advice_on_cause(estate: &Estate, id: GroupId, cause: &OfflineCause
         _ => return None,
     };
     Some(Statement::new(LabelV1::Fix, change).about(subject).not_simulated())
+}
+
+/// Returns the flaw that keeps the instance of a replica from starting, if that is what has failed.
+fn flaw_of_refused_start<'a>(estate: &'a Estate, order: &FailedCommand) -> Option<&'a Flaw> {
+    let CommandFailure::Refused(_, Object::Service(service)) = order.failure else { return None };
+    let Some(CommandFailureCause::RecordedInTrace(Reason::CannotStart { flaw: kind })) = order.cause else {
+        return None;
+    };
+    let service = &estate.services[service];
+    let mut flaws = estate.resources.iter().flat_map(|resource| &resource.flaws);
+    flaws.find(|flaw| {
+        flaw.kind == kind && flaw.node == service.node && flaw.service.as_ref() == Some(&service.name)
+    })
 }

@@ -10,6 +10,7 @@ pub(crate) mod recovery;
 pub(crate) mod replicas;
 pub(crate) mod risks;
 pub(crate) mod shared_volumes;
+pub(crate) mod takeover;
 pub(crate) mod unknown;
 pub(crate) mod validation;
 pub(crate) mod wording;

@@ -141,6 +141,11 @@ fn add_outages(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
         .iter()
         .map(|one| format!("{} is {}", quoted_name(&one.of), one.describe_duration(rough_duration)));
     answer.state_first(MAX_LISTED, LabelV1::Outage, clauses);
+    let redo = plan.longest_redo().map(crate::text::phrases::display_duration);
+    answer.state(
+        LabelV1::Outage,
+        redo.map(|time| format!("plus up to {time} of redo before the databases open")),
+    );
     let names = plan.workloads.names_except_auxiliary();
     let others_stay = names.iter().any(|name| outages.iter().all(|one| one.of != **name));
     if let Some(notice) = document.unsimulated_steps_notice() {
@@ -237,6 +242,7 @@ fn interrupted_roles(plan: &Plan, document: &PlanV1) -> Vec<InterruptedRoleV1> {
                 role: role.to_owned(),
                 resources: vec![one.of.clone()],
                 offline_ms: (!one.for_good).then_some(one.seconds * 1000),
+                redo_ms: None,
                 needs_person: one.waits_for_person,
                 node: plan.final_cluster.owner(role).unwrap_or_default().to_owned(),
             }),

@@ -32,6 +32,7 @@ use super::phrases::{existing_problems, failure_causes, recovery, risks, unknown
 use super::{Answer, Statement};
 use crate::analysis::recovery::WaysOut;
 use crate::answer::phrases::origin;
+use crate::answer::phrases::takeover;
 use crate::json::answer::{InterruptedRoleV1, TableV1};
 use crate::json::parts::LabelV1;
 use crate::json::reasons::VerdictReasonV1;
@@ -84,6 +85,9 @@ impl AssessedRun<'_> {
         answer.state(LabelV1::Effect, self.address_change());
         notes::add_failover_side_effects(&mut answer, estate, effects);
         side_effects::add_side_effects(&mut answer, estate, effects);
+        takeover::add_flaws(&mut answer, estate, &effects.flaws);
+        answer
+            .add_all(takeover::unchecked_starts(estate, |role| effects.new_owners(self.initial_state, role)));
         answer.state(LabelV1::Effect, self.failbacks());
         answer.state(LabelV1::Effect, self.broken_promises());
         answer.state(LabelV1::Effect, self.aborted_packages());
@@ -149,7 +153,7 @@ impl AssessedRun<'_> {
 
     /// Words how long a role is offline; `None` if it stays so.
     pub(crate) fn outage_length(&self, hit: &RoleImpact) -> Option<String> {
-        let time = display_duration(hit.offline?);
+        let time = display_duration(hit.downtime()?);
         Some(if self.upgrades_databases(hit) { format!("at least {time}") } else { time })
     }
 
@@ -290,6 +294,7 @@ impl AssessedRun<'_> {
             role: estate.groups[hit.role].name.clone(),
             resources: hit.resources.iter().map(|one| estate.resources[*one].name.clone()).collect(),
             offline_ms: hit.offline.map(|time| time.0),
+            redo_ms: Some(hit.redo.0).filter(|time| *time > 0),
             needs_person: hit.offline.is_none() && self.recovery_time(hit).is_none(),
             node: estate.cluster.nodes[self.run.last.groups[hit.role].owner].name.clone(),
         }

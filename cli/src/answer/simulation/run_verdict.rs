@@ -79,7 +79,7 @@ impl AssessedRun<'_> {
         let beside_lasting = impact::downtime_beside_lasting_outages(self.estate(), self.run);
         let hits = self.effects().interrupted_roles.iter().chain(&beside_lasting);
         let recovered: Vec<&RoleImpact> = hits.filter(|hit| hit.offline.is_some()).collect();
-        let Some(longest) = recovered.iter().max_by_key(|hit| hit.offline) else { return };
+        let Some(longest) = recovered.iter().max_by_key(|hit| hit.downtime()) else { return };
         let clause = if let [only] = recovered[..] {
             let is = if only.is_whole || only.resources.len() == 1 { "is" } else { "are" };
             format!(
@@ -96,7 +96,7 @@ impl AssessedRun<'_> {
             if recovered.iter().any(|hit| self.upgrades_databases(hit)) {
                 format!("{} roles come back{how}, once the database upgrade ends", recovered.len())
             } else {
-                let time = rough_duration(longest.offline.unwrap_or_default());
+                let time = rough_duration(longest.downtime().unwrap_or_default());
                 format!("{} roles come back{how} within {time}", recovered.len())
             }
         };
@@ -130,7 +130,7 @@ impl AssessedRun<'_> {
         let time = if self.upgrades_databases(hit) {
             self.outage_length(hit)
         } else {
-            hit.offline.map(rough_duration)
+            hit.downtime().map(rough_duration)
         };
         let time = time.unwrap_or_default();
         if hit.outages > 1 { format!("{time} in {} outages", hit.outages) } else { time }

@@ -77,6 +77,8 @@ fn to_statement(effect: &SideEffect, clause: String) -> Statement {
         | SideEffect::ClientsLeftBehind { .. }
         | SideEffect::Redo(_)
         | SideEffect::ReadersRefused
+        | SideEffect::BackupsEnd { .. }
+        | SideEffect::ReplicationWaits { .. }
         | SideEffect::BackupsSkipped => Statement::new(LabelV1::Effect, clause),
         SideEffect::NoListener(_)
         | SideEffect::ReadersOnPrimary
@@ -127,6 +129,8 @@ fn advice_on(effect: &SideEffect) -> Vec<Statement> {
         | SideEffect::ReadersRefused
         | SideEffect::ReadersOnPrimary
         | SideEffect::ReadersLoseReplica(_)
+        | SideEffect::BackupsEnd { .. }
+        | SideEffect::ReplicationWaits { .. }
         | SideEffect::BackupsSkipped
         | SideEffect::LogHeld(_)
         | SideEffect::OtherDifferences(_)

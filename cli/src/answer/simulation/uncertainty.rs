@@ -138,6 +138,8 @@ pub(crate) fn add_undetermined_results(assessed: &AssessedRun<'_>, answer: &mut 
             }
             // The sentence about the client's request already says that it is unknown.
             MissingEvidence::UnknownRequestResult(_) => {}
+            // `takeover::add_flaws` names it.
+            MissingEvidence::DoubtfulFlaw(..) => {}
             MissingEvidence::UnknownDcomAccess(on) => {
                 let subject = format!("who has DCOM access on {}", format_node(estate, on));
                 answer.unknown.push(

@@ -241,7 +241,7 @@ pub(in crate::commands) fn list_remaining_problems(
     let cluster = if plan.is_patch_night { &plan.initial_cluster } else { &plan.final_cluster };
     let verdict = plan.verdict(document.gate.overridden.is_some(), false);
     let has_findings = !gate.preexisting_errors.is_empty() || !gate.non_blocking_findings.is_empty();
-    if !has_findings && !Checkup::is_warranted(cluster.estate(), &[], verdict) {
+    if !plan.is_patch_night && !has_findings && !Checkup::is_warranted(cluster.estate(), &[], verdict) {
         return None;
     }
     let report = cluster.description().report();

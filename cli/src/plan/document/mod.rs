@@ -13,6 +13,7 @@ mod sources;
 mod sql;
 mod steps;
 mod summary;
+mod takeover;
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};

@@ -78,6 +78,7 @@ fn lasts(warning: &PlanWarning) -> bool {
         | NewSinglePointOfFailure { .. }
         | NewWeakSite { .. }
         | CoordinatorLost(_)
+        | Flaw(_)
         | InstanceRenamed { .. }
         | NewDistributedName(_)
         | SeveralAddressesInDns(_)
@@ -110,6 +111,7 @@ fn warning_weight(warning: &PlanWarning) -> WarningWeight {
         | NewDistributedName(_)
         | AddressUnreachable { .. }
         | CoordinatorLost(_)
+        | Flaw(_)
         | CommitsWait { .. }
         | FailoverDetour { .. }
         | PossiblyRenamedDisk { .. }
@@ -275,6 +277,8 @@ fn describe_overridable_blocker(
                  Look at `owner-node`, possible owners, networks and services."
             ),
         ),
+        OverridableBlocker::CannotStart(target) => super::takeover::describe_flaw(target),
+        OverridableBlocker::LongRedo(target) => super::takeover::describe_redo(target),
         OverridableBlocker::NotWorking(one) => super::side_effects::describe(one),
         OverridableBlocker::UnsupportedRelease { windows, sql } => {
             releases::describe_unsupported(*windows, *sql)
@@ -441,6 +445,7 @@ fn describe_failure_impact(stops_cluster: bool, roles: &[String]) -> String {
 
 fn describe_plan_warning(caution: &PlanWarning, objectives: &Objectives) -> SafetyCheckProblemV1 {
     match caution {
+        PlanWarning::Flaw(target) => super::takeover::describe_flaw(target),
         PlanWarning::SideEffect(one) => super::side_effects::describe(one),
         PlanWarning::Group { group, warning } => {
             let (kind, _, text) = groups::describe_warning(group, warning);
@@ -704,7 +709,8 @@ fn describe_uncertainty(uncertainty: &PlanUncertainty) -> SafetyCheckProblemV1 {
             &[name],
             format!("The new address of {name} is not registered in DNS, so clients may not find it."),
         ),
-        PlanUncertainty::RoleMayFailOnNode { role, node } => plan_wide_safety_problem(
+        PlanUncertainty::Flaw(target) => super::takeover::describe_flaw(target),
+PlanUncertainty::RoleMayFailOnNode { role, node } => plan_wide_safety_problem(
             "suspect",
             &[role, node],
             format!(

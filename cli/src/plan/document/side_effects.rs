@@ -15,6 +15,8 @@ pub(super) fn weight(one: &StepSideEffect) -> WarningWeight {
         | SideEffect::ClientsLeftBehind { .. }
         | SideEffect::ReadersRefused
         | SideEffect::ReadersLoseReplica(_)
+        | SideEffect::BackupsEnd { .. }
+        | SideEffect::ReplicationWaits { .. }
         | SideEffect::BackupsSkipped => WarningWeight::Harm,
         SideEffect::NoListener(_)
         | SideEffect::Redo(_)

@@ -2,6 +2,8 @@
 
 use callboard_sim::decisions::availability::AvailabilityGroupView;
 use callboard_sim::model::resource::{Resource, ResourceKind};
+use callboard_sim::model::service::agent_service_name;
+pub(crate) use callboard_sim::model::service::engine_service_name;
 use callboard_sim::model::version::ssis_versions_of_service;
 use callboard_validator::change::{Key, Kind, LiveCluster, Setting};
 use callboard_validator::words::names::same_name;
@@ -83,20 +85,4 @@ pub(crate) fn sql_instance_name(cluster: &LiveCluster, resource: &str) -> Option
         "" => Some(DEFAULT_SQL_INSTANCE.to_owned()),
         rest => Some(rest.strip_prefix(" (")?.strip_suffix(')')?.to_owned()),
     })
-}
-
-pub(crate) fn engine_service_name(instance: &str) -> String {
-    if same_name(instance, DEFAULT_SQL_INSTANCE) {
-        DEFAULT_SQL_INSTANCE.to_owned()
-    } else {
-        format!("MSSQL${instance}")
-    }
-}
-
-fn agent_service_name(instance: &str) -> String {
-    if same_name(instance, DEFAULT_SQL_INSTANCE) {
-        "SQLSERVERAGENT".to_owned()
-    } else {
-        format!("SQLAgent${instance}")
-    }
 }

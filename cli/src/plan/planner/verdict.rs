@@ -1,5 +1,6 @@
 //! Derives a plan's verdict from its safety checks and the assessments of its role moves.
 
+use callboard_sim::model::time::Millis;
 use callboard_sim::model::unknown::UnknownFact;
 use callboard_sim::verdict::{SettingInfluence, UnknownSetting, Verdict};
 use callboard_validator::change::{Key, Kind, Setting};
@@ -44,6 +45,12 @@ impl Plan {
         } else {
             verdict
         }
+    }
+
+    /// Returns the longest measured redo that follows one of the plan's failovers.
+    pub(crate) fn longest_redo(&self) -> Option<Millis> {
+        let roles = self.assessed_moves.iter().flat_map(|one| &one.assessment.effects.interrupted_roles);
+        roles.map(|role| role.redo).max().filter(|time| *time > Millis::ZERO)
     }
 
     /// Returns the missing facts that affect the verdict: owners and dependencies in the affected roles, and

@@ -3,6 +3,7 @@
 //! SQL Server instance applies to the groups on that node.
 
 use super::faults;
+use crate::decisions::start_failures;
 use crate::engine::context::StepContext;
 use crate::engine::resources::replicas::{availability_group_view, group_of_replica};
 use crate::engine::resources::{health, packages, services};
@@ -10,7 +11,7 @@ use crate::history::record::{Object, RecordKind};
 use crate::model::availability_group::ReplicaInstance;
 use crate::model::ids::{NodeId, PackageId, ReplicaId, ResourceId, ServiceId};
 use crate::model::scenario::{Fault, ServiceTarget};
-use crate::model::service::{ServiceKind, StartType};
+use crate::model::service::ServiceKind;
 use crate::model::time::Millis;
 use crate::model::verb::Verb;
 use crate::world::reason::Reason;
@@ -110,11 +111,8 @@ pub(crate) fn start_service(cx: &mut StepContext<'_>, target: ServiceTarget) {
         result = result.or(match cx.world.services[service] {
             Some(_) => Err(Reason::AlreadyInThatState),
             None if cx.world.nodes[info.node].machine != Machine::On => Err(Reason::MachineIsOff),
-            None if info.start_type == StartType::Disabled => Err(Reason::ServiceDisabled),
-            None => {
-                services::start_service_outside_cluster(cx, service, Reason::Script);
-                Ok(())
-            }
+            None => start_failures::check_service_start(info)
+                .map(|()| services::start_service_outside_cluster(cx, service, Reason::Script)),
         });
     }
     if let Err(reason) = result {

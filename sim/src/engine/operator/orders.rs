@@ -33,6 +33,12 @@ fn online_refusal_reason(cx: &StepContext<'_>, group: GroupId) -> Option<Reason>
     cx.world.nodes[cx.world.groups[group].owner].paused.then_some(Reason::NodeIsPaused)
 }
 
+/// Like [`online_refusal_reason`] for one resource. The witness also starts on a paused node.
+fn resource_refusal_reason(cx: &StepContext<'_>, resource: ResourceId) -> Option<Reason> {
+    online_refusal_reason(cx, cx.estate.resources[resource].group)
+        .filter(|reason| *reason != Reason::NodeIsPaused || !online::is_witness(cx, resource))
+}
+
 /// Sets a group's DefaultOwner and PersistentState, as an explicit online command does (`wsfc:W-START-06`,
 /// `W-START-07`).
 fn persist_owner_and_online_state(cx: &mut StepContext<'_>, group: GroupId) {
@@ -47,7 +53,7 @@ fn persist_owner_and_online_state(cx: &mut StepContext<'_>, group: GroupId) {
 pub(crate) fn bring_resource_online(cx: &mut StepContext<'_>, resource: ResourceId) {
     let group = cx.estate.resources[resource].group;
     let object = Object::Resource(resource);
-    if let Some(reason) = online_refusal_reason(cx, group) {
+    if let Some(reason) = resource_refusal_reason(cx, resource) {
         return record_refused_command(cx, Verb::Online, object, reason);
     }
     let state = &cx.world.resources[resource];
@@ -153,7 +159,12 @@ pub(crate) fn take_resource_offline(cx: &mut StepContext<'_>, resource: Resource
     if cx.world.resources[resource].state == ResourceState::Offline {
         return; // It succeeds, and keeps the resource offline from now on.
     }
-    stop_with_dependents(cx, resource);
+    // An online command covers only a resource and its dependencies, so the dependents stay offline until
+    // somebody starts them (MS-CMRP 3.1.4.2.18).
+    for dependent in offline::resource_and_dependents(cx, resource) {
+        cx.world.resources[dependent].wanted = false;
+    }
+    offline::take_offline_with_dependents(cx, resource, Reason::OperatorOffline);
 }
 
 /// Marks a resource as meant to be offline. A witness that is already offline keeps its state, but loses its
@@ -170,7 +181,7 @@ fn set_desired_state_offline(cx: &mut StepContext<'_>, resource: ResourceId) {
 
 /// Takes a resource offline with its dependents. They come back with it, except an availability group, which
 /// stays in the Resolving state until somebody starts it (github.com/MicrosoftDocs/sql-docs/issues/4577).
-fn stop_with_dependents(cx: &mut StepContext<'_>, resource: ResourceId) {
+fn stop_for_restart(cx: &mut StepContext<'_>, resource: ResourceId) {
     for dependent in offline::resource_and_dependents(cx, resource).into_iter().skip(1) {
         if cx.estate.resources[dependent].is_availability_group() {
             cx.world.resources[dependent].wanted = false;
@@ -199,8 +210,7 @@ pub(crate) fn take_group_offline(cx: &mut StepContext<'_>, group: GroupId) {
 /// Takes a resource offline and brings it online again, which makes a clustered service reread its
 /// configuration.
 pub(crate) fn restart_resource(cx: &mut StepContext<'_>, resource: ResourceId) {
-    let group = cx.estate.resources[resource].group;
-    if let Some(reason) = online_refusal_reason(cx, group) {
+    if let Some(reason) = resource_refusal_reason(cx, resource) {
         return record_refused_command(cx, Verb::Restart, Object::Resource(resource), reason);
     }
     if offline::resource_and_dependents(cx, resource).iter().any(|down| cx.estate.resources[*down].locked) {
@@ -210,7 +220,7 @@ pub(crate) fn restart_resource(cx: &mut StepContext<'_>, resource: ResourceId) {
         ResourceState::Offline | ResourceState::Failed => bring_resource_online(cx, resource),
         _ => {
             cx.world.resources[resource].wanted = true;
-            stop_with_dependents(cx, resource);
+            stop_for_restart(cx, resource);
         }
     }
 }

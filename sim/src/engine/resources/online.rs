@@ -18,7 +18,27 @@ use crate::world::{ClusterService, ResourceState};
 /// Starts every resource of a group that is meant to be online and has its dependencies (`wsfc:W-DEP-03`). A
 /// start that fails at once can unblock another resource, so this repeats until nothing starts.
 pub(crate) fn start_group_resources(cx: &mut StepContext<'_>, group: GroupId, reason: Reason) {
+    want_needed_addresses(cx, group);
     while start_ready_resources(cx, group, &cx.estate.groups[group].resources, reason) {}
+}
+
+/// A name that is meant to be online takes one of its alternative addresses along, even one that was added
+/// for another subnet and never started (MS-CMRP 3.1.4.2.18).
+fn want_needed_addresses(cx: &mut StepContext<'_>, group: GroupId) {
+    let estate = cx.estate;
+    let owner = cx.world.groups[group].owner;
+    for &name in &estate.groups[group].resources {
+        for part in estate.resources[name].depends_on.alternatives() {
+            let local = || part.any_of.iter().copied().filter(|one| !estate.is_outside_subnet(*one, owner));
+            if is_resource_waiting_to_start(cx, name)
+                && local().count() < part.any_of.len()
+                && local().all(|one| !cx.world.resources[one].wanted)
+                && let Some(address) = local().next()
+            {
+                cx.world.resources[address].wanted = true;
+            }
+        }
+    }
 }
 
 /// Starts the dependents of a resource that has come online, and anything that those unblock at once.
@@ -129,7 +149,7 @@ pub(crate) fn start(cx: &mut StepContext<'_>, resource: ResourceId, reason: Reas
 /// Runs the checks that make an Online call fail immediately, and starts the service of a Generic Service
 /// (`wsfc:W-GS-02`, `W-DISK-03`).
 fn check_online_call(cx: &mut StepContext<'_>, resource: ResourceId, owner: NodeId) -> Result<(), Reason> {
-    if let Some(defect) = start_failures::misconfiguration_reason(cx.estate, resource) {
+    if let Some(defect) = start_failures::misconfiguration_reason(cx.estate, cx.world, resource) {
         return Err(defect);
     }
     match cx.estate.resources[resource].kind {

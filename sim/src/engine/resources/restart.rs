@@ -111,10 +111,12 @@ fn is_unneeded_by_dependents(cx: &StepContext<'_>, resource: ResourceId) -> bool
 }
 
 /// Returns whether a resource's owner is paused and therefore starts nothing, not even a restart
-/// (`wsfc:W-NODE-06m`).
+/// (`wsfc:W-NODE-06m`). The witness is exempt (MS-CMRP 3.1.4.2.70).
 pub(super) fn is_blocked_by_pause(cx: &mut StepContext<'_>, resource: ResourceId) -> bool {
     let owner = cx.world.owner_of(cx.estate, resource);
-    cx.world.nodes[owner].paused && cx.assumes(assumed::PausedNodeAllowsRestart::False)
+    cx.world.nodes[owner].paused
+        && !online::is_witness(cx, resource)
+        && cx.assumes(assumed::PausedNodeAllowsRestart::False)
 }
 
 /// Returns a resource's current restart count in two ways, between which the assumption `restart-window`

@@ -3,6 +3,7 @@
 
 use super::{health, packages, pending};
 use crate::decisions::ssis;
+use crate::decisions::start_failures;
 use crate::engine::context::StepContext;
 use crate::history::record::{Object, RecordKind};
 use crate::model::assumptions::assumed;
@@ -58,10 +59,19 @@ fn start_service_process(
 pub(crate) fn start_automatic_services(cx: &mut StepContext<'_>, node: NodeId) {
     for service in cx.estate.services_on(node) {
         let automatic = cx.estate.services[service].start_type == StartType::Automatic;
-        if automatic && cx.world.services[service].is_none() {
+        if automatic && cx.world.services[service].is_none() && !refuse_start(cx, service) {
             start_service_process(cx, service, None, Reason::StartedAtBoot);
         }
     }
+}
+
+/// Records why a service cannot start. Returns whether that is so.
+fn refuse_start(cx: &mut StepContext<'_>, service: ServiceId) -> bool {
+    let info = &cx.estate.services[service];
+    let Err(reason) = start_failures::check_service_start(info) else { return false };
+    let what = RecordKind::Refused { verb: Verb::ServiceStart, object: Object::Service(service) };
+    cx.record(Some(info.node), what, reason);
+    true
 }
 
 /// Stops the service of a resource that goes offline (`wsfc:W-GS-05`).
@@ -163,7 +173,10 @@ fn schedule_service_recovery(cx: &mut StepContext<'_>, service: ServiceId) {
 /// cluster notices nothing (`wsfc:W-GS-08`).
 pub(crate) fn on_service_recovery_due(cx: &mut StepContext<'_>, service: ServiceId) {
     let node = cx.estate.services[service].node;
-    if cx.world.services[service].is_some() || cx.world.nodes[node].machine != Machine::On {
+    if cx.world.services[service].is_some()
+        || cx.world.nodes[node].machine != Machine::On
+        || refuse_start(cx, service)
+    {
         return;
     }
     start_service_outside_cluster(cx, service, Reason::RestartedByScm);

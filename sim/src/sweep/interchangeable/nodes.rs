@@ -45,6 +45,7 @@ fn is_node_unreferenced(estate: &Estate, node: NodeId) -> bool {
         && estate.cluster.lower_quorum_priority_node != Some(node)
         && estate.cluster.witness_share_host() != Some(WitnessShareHost::Node(node))
         && !has_local_data(estate, node)
+        && estate.resources.iter().all(|resource| resource.start_blocker(node).is_none())
 }
 
 /// Returns whether a node has local files, package folders or a SQL Server instance.

@@ -18,7 +18,9 @@ use crate::impact::{Overload, Risk, RunConsequences};
 use crate::model::assumptions::{AllowedValues, Assumption, AssumptionSet};
 use crate::model::decision::ChoicePoint;
 use crate::model::fault_class::FaultClass;
-use crate::model::ids::GroupId;
+use crate::model::flaw::Flaw;
+use crate::model::ids::{GroupId, ResourceId};
+use crate::model::network::LinkSelection;
 use crate::model::scenario::Scenario;
 use crate::model::time::SimTime;
 use crate::model::unknown::UnknownFact;
@@ -153,7 +155,7 @@ impl Assessment {
         if !simulated.run.given_up {
             comparison.try_random_outcomes(trial);
             comparison.try_unknown_settings(trial.what_if());
-            comparison.try_witness_in_lost_site(trial.what_if());
+            comparison.try_witness_in_each_site(trial.what_if());
         }
         let script = trial.what_if().script(&simulated.starts);
         let listed = with_temporary_script(trial.scenario_mut(), script, |scenario| {
@@ -236,6 +238,7 @@ impl Assessment {
                     matches!(
                         one,
                         MissingEvidence::RoleMayFailOnNode(..)
+                            | MissingEvidence::DoubtfulFlaw(..)
                             | MissingEvidence::ReplicasShareNode(..)
                             | MissingEvidence::ListenerAccountChanges { .. }
                             | MissingEvidence::NewValidationError
@@ -306,6 +309,8 @@ struct OutcomeComparison<'a> {
     missing_evidence: Vec<MissingEvidence>,
     promises_at_risk: BTreeSet<usize>,
     possible_overloads: Vec<Overload>,
+    /// The flaws that any random outcome meets.
+    flaws: BTreeSet<(ResourceId, Flaw)>,
 }
 
 impl<'a> OutcomeComparison<'a> {
@@ -331,6 +336,7 @@ impl<'a> OutcomeComparison<'a> {
             missing_evidence: reported.effects.missing_evidence.clone(),
             promises_at_risk: BTreeSet::new(),
             possible_overloads: Vec::new(),
+            flaws: reported.effects.flaws.iter().cloned().collect(),
         }
     }
 
@@ -428,6 +434,7 @@ impl<'a> OutcomeComparison<'a> {
                 self.possible_overloads.push(overload.clone());
             }
         }
+        self.flaws.extend(other.flaws.iter().cloned());
         for missing in &other.missing_evidence {
             let is_alike =
                 |known: &MissingEvidence| std::mem::discriminant(known) == std::mem::discriminant(missing);
@@ -437,24 +444,38 @@ impl<'a> OutcomeComparison<'a> {
         }
     }
 
-    /// Simulates the loss of a site again, assuming that a witness share of unknown location is in it.
-    fn try_witness_in_lost_site(&mut self, what_if: &WhatIfSequence) {
-        let sites = &what_if.scenario.estate.cluster.sites;
-        let may_have_share = |action: &Action| matches!(action, Action::SiteLoss(site) if sites[*site].hosts_witness_share.is_none());
-        if !what_if.scenario.script.iter().any(|step| may_have_share(&step.action)) {
-            return;
+    /// Repeats a run that loses a site or a link, with a witness share of unknown location in each site in turn.
+    fn try_witness_in_each_site(&mut self, what_if: &WhatIfSequence) {
+        let reported = self.reported_outcome;
+        let mut decides = false;
+        for (id, site) in what_if.scenario.estate.cluster.sites.pairs() {
+            let is_hit = |action: &Action| match action {
+                Action::SiteLoss(lost) => *lost == id,
+                Action::NetworkCut(LinkSelection::Between { .. }) | Action::OneWayCut(_) => true,
+                _ => false,
+            };
+            if site.hosts_witness_share.is_some()
+                || !what_if.scenario.script.iter().any(|step| is_hit(&step.action))
+            {
+                continue;
+            }
+            let mut varied = what_if.clone();
+            for estate in std::iter::once(&mut varied.scenario.estate).chain(&mut varied.scenario.later) {
+                estate
+                    .cluster
+                    .sites
+                    .iter_mut()
+                    .for_each(|one| one.hosts_witness_share = Some(one.name == site.name));
+            }
+            // `try_random_outcomes` has already said whether there are too many outcomes.
+            let _ = Trial::of(varied).each_outcome(Budget::of(self.max_runs()), |mut outcome| {
+                let Some(other) = self.evaluate(&mut outcome) else { return };
+                let is_better = other.ends_without_harm() && !self.can_end_without_harm;
+                decides |= is_better || !other.harmed_objects.is_subset(&reported.harmed_objects);
+                self.can_end_without_harm |= is_better;
+            });
         }
-        let mut varied = what_if.clone();
-        for estate in std::iter::once(&mut varied.scenario.estate).chain(&mut varied.scenario.later) {
-            estate.cluster.sites.iter_mut().for_each(|site| site.hosts_witness_share = Some(true));
-        }
-        let (reported, mut is_worse) = (self.reported_outcome, false);
-        // `try_random_outcomes` has already said whether there are too many outcomes.
-        let _ = Trial::of(varied).each_outcome(Budget::of(self.max_runs()), |mut outcome| {
-            is_worse |= (self.evaluate(&mut outcome))
-                .is_some_and(|other| !other.harmed_objects.is_subset(&reported.harmed_objects));
-        });
-        self.missing_evidence.extend(is_worse.then_some(MissingEvidence::UnknownWitnessShareSite));
+        self.missing_evidence.extend(decides.then_some(MissingEvidence::UnknownWitnessShareSite));
     }
 
     fn record_setting_influence(
@@ -525,6 +546,7 @@ impl<'a> OutcomeComparison<'a> {
         };
         let mut effects = reported.effects.clone();
         effects.missing_evidence = self.missing_evidence;
+        effects.flaws = self.flaws.into_iter().collect();
         effects.lasting_consequences.risks = self.further_failure_risks;
         effects.lasting_consequences.by_coin_toss = self
             .deciding_random_choice

@@ -258,7 +258,7 @@ impl AvailabilityGroupSweep {
             let group = estate
                 .availability_group_in_role(hit.role)
                 .filter(|group| hit.resources.contains(&group.resource));
-            match (group, hit.offline) {
+            match (group, hit.downtime()) {
                 (Some(group), None) => down.push((group.resource, hit)),
                 (Some(_), outage) => self.longest_outage = self.longest_outage.max(outage),
                 (None, _) => {}

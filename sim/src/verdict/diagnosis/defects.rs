@@ -41,6 +41,8 @@ pub enum Defect {
     ForcedQuorum,
     /// A replica was further behind than the assumption `tolerable-lag`.
     ReplicaFarBehind(ReplicaId),
+    /// A synchronous replica needed longer for its redo queue than the assumption `tolerable-redo`.
+    LongRedo(ReplicaId),
 }
 
 impl Defect {
@@ -49,6 +51,7 @@ impl Defect {
         match *self {
             Defect::ReplicaWithoutData(replica)
             | Defect::ReplicaBehind(replica)
+            | Defect::LongRedo(replica)
             | Defect::ReplicaFarBehind(replica) => Some(replica),
             _ => None,
         }
@@ -107,6 +110,7 @@ fn replica_defect(view: AvailabilityGroupView<'_>, replica: ReplicaId) -> Option
         SynchronizationState::Synchronizing if view.is_synchronous(replica) => {
             Some(Defect::ReplicaBehind(replica))
         }
+        _ if impact::readiness::long_redo(view, replica).is_some() => Some(Defect::LongRedo(replica)),
         // A synchronized replica has every commit, however long its redo takes.
         SynchronizationState::Synchronized
             if view.is_synchronous(replica) && !stated.synchronization_state_is_unknown =>
@@ -144,6 +148,7 @@ pub(super) fn repair(estate: &Estate, defects: &[Defect]) -> Option<Estate> {
             }
             Defect::NoQuorum
             | Defect::ReplicaFarBehind(_)
+            | Defect::LongRedo(_)
             | Defect::Offline(..)
             | Defect::WrongConfiguration(..)
             | Defect::BrokenChains(_) => {}

@@ -2,8 +2,9 @@
 
 use crate::decisions::placement::possible_owners;
 use crate::impact;
+use crate::impact::readiness::has_address_on;
 use crate::model::estate::Estate;
-use crate::model::ids::{GroupId, NodeId, NodeSet, ResourceId};
+use crate::model::ids::{GroupId, NodeSet};
 use crate::model::verb::Action;
 use crate::verdict::HarmedObject;
 
@@ -81,9 +82,4 @@ fn can_run_outside(estate: &Estate, role: GroupId, site: NodeSet) -> bool {
         (replica == group.initial_primary || is_automatic(replica) && is_automatic(group.initial_primary))
             && !estate.replica_nodes(replica).difference(site).is_empty()
     })
-}
-
-fn has_address_on(estate: &Estate, role: GroupId, node: NodeId) -> bool {
-    let fits = |resource: ResourceId| !estate.is_outside_subnet(resource, node);
-    estate.required_resources(role).all(|one| fits(one) && estate.resources[one].depends_on.satisfied(fits))
 }

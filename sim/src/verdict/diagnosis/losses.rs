@@ -89,9 +89,11 @@ pub(super) fn try_each(estate: &Estate, intent: &Intent, survived: &[&Action]) -
         .chain(witness.map(|_| Action::WitnessLoss))
         .chain(sites.map(Action::SiteLoss));
     let mut trial = Trial::new(without_helpers(estate));
+    // A sweep measures only how long resources are offline, so a redo needs a run of its own.
+    let has_redo = estate.replicas.iter().any(|replica| replica.redo_time.is_some());
     let simulate = |fault| {
         let mut loss = Loss { fault, consequences: Vec::new(), doubt: None, outages: Vec::new() };
-        if !survived.contains(&&loss.fault) {
+        if has_redo || !survived.contains(&&loss.fault) {
             loss.simulate(&mut trial, intent);
         }
         loss

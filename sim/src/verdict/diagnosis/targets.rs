@@ -4,18 +4,19 @@
 //! one is away too, or when a person moves the role.
 
 use super::losses::{assess, without_helpers};
-use crate::decisions::availability::AvailabilityGroupView;
 use crate::decisions::availability::fitness::Unfitness;
 use crate::decisions::placement::possible_owners;
+use crate::impact::readiness::{Objection, Readiness};
 use crate::model::estate::Estate;
+use crate::model::flaw::Flaw;
 use crate::model::ids::{GroupId, NodeId, ReplicaId, ResourceId};
 use crate::model::resource::ResourceKind;
 use crate::model::scenario::Scenario;
-use crate::model::service::{ServiceKind, StartType};
 use crate::model::verb::Action;
 use crate::verdict::trial::Trial;
 use crate::verdict::{CommandFailureCause, ResourceFailure, Verdict};
 use crate::world::World;
+use crate::world::reason::Reason;
 
 /// A node that could not run a role, although it is a possible owner or has a replica.
 #[derive(Debug, Clone)]
@@ -35,7 +36,8 @@ pub enum Obstacle {
     Replica(ReplicaId, Unfitness),
     /// A resource fails there.
     ResourceFails(ResourceFailure),
-    /// The service of this name, which a clustered instance needs, is disabled there.
+    /// The service of this name, which a clustered instance needs, is disabled there. No longer reported: such
+    /// an instance fails in the simulation, which is [`Obstacle::ResourceFails`].
     InstanceDisabled(String),
     /// This service comes online there with a wrong configuration.
     WrongConfiguration(ResourceId),
@@ -43,51 +45,32 @@ pub enum Obstacle {
 
 /// Lists the unfit targets of an estate in which nothing is broken.
 pub(super) fn find(estate: &Estate) -> Vec<UnfitTarget> {
-    let mut all = unfit_replicas(estate);
-    let mut trial = None;
-    for role in estate.groups.ids().filter(|role| estate.availability_group_in_role(*role).is_none()) {
-        for node in possible_owners(estate, role).iter() {
-            let obstacle = match disabled_instance(estate, role, node) {
-                Some(service) => Some(Obstacle::InstanceDisabled(service)),
-                None if may_differ_from_owner(estate, role, node) => {
-                    try_move(trial.get_or_insert_with(|| Trial::new(without_helpers(estate))), role, node)
-                }
-                None => None,
-            };
-            all.extend(obstacle.map(|obstacle| UnfitTarget { role, node, obstacle }));
-        }
-    }
-    all
-}
-
-fn unfit_replicas(estate: &Estate) -> Vec<UnfitTarget> {
-    if estate.availability_groups.is_empty() {
-        return Vec::new();
-    }
     let world = World::new(&Scenario::without_script(estate.clone()));
     let mut all = Vec::new();
-    for view in AvailabilityGroupView::all(estate, &world) {
-        let role = estate.resources[view.group.resource].group;
-        all.extend(view.secondaries().filter_map(|replica| {
-            let obstacle = Obstacle::Replica(replica, view.unfitness(replica)?);
-            Some(UnfitTarget { role, node: view.replica_node(replica), obstacle })
-        }));
+    let mut trial = None;
+    for Readiness { role, node, objections, .. } in Readiness::all(estate, &world) {
+        let is_replica = estate.availability_group_in_role(role).is_some();
+        if !is_replica && !possible_owners(estate, role).contains(node) {
+            continue;
+        }
+        let mut obstacle = objections.into_iter().find_map(|objection| to_obstacle(estate, objection));
+        if obstacle.is_none() && !is_replica && may_differ_from_owner(estate, role, node) {
+            obstacle = try_move(trial.get_or_insert_with(|| Trial::new(without_helpers(estate))), role, node);
+        }
+        all.extend(obstacle.map(|obstacle| UnfitTarget { role, node, obstacle }));
     }
     all
 }
 
-/// Returns the name of the service of a role's clustered instance, if it is disabled on a node.
-fn disabled_instance(estate: &Estate, role: GroupId, node: NodeId) -> Option<String> {
-    let instance =
-        estate.groups[role].resources.iter().find_map(|one| match &estate.resources[*one].kind {
-            ResourceKind::SqlServer { instance_name, .. } => Some(instance_name),
-            _ => None,
-        })?;
-    let mut services = estate.services_on(node).map(|one| &estate.services[one]);
-    let service = services.find(|service| {
-        matches!(&service.kind, ServiceKind::SqlServer { instance: own } if own.eq_ignore_ascii_case(instance))
-    })?;
-    (service.start_type == StartType::Disabled).then(|| service.name.clone())
+fn to_obstacle(estate: &Estate, objection: Objection) -> Option<Obstacle> {
+    match objection {
+        Objection::Unfit(replica, why) => Some(Obstacle::Replica(replica, why)),
+        Objection::Flaw(resource, Flaw { node, .. }) if !estate.is_helper(resource) => {
+            let reason = Reason::CannotStart { flaw: estate.resources[resource].start_blocker(node)?.kind };
+            Some(Obstacle::ResourceFails(ResourceFailure { resource, node, reason, is_start_failure: true }))
+        }
+        _ => None,
+    }
 }
 
 /// Returns whether a node has something that the role needs in another form than its owner node has. Trying

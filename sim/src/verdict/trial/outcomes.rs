@@ -160,5 +160,5 @@ pub fn can_placement_matter(estate: &Estate) -> bool {
         || !estate.intended.is_empty()
         || estate.call_graph.service_roles().next().is_some()
         || doubts::roles(estate).next().is_some()
-        || estate.resources.iter().any(differs)
+        || estate.resources.iter().any(|resource| !resource.flaws.is_empty() || differs(resource))
 }

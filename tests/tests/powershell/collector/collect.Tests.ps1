@@ -3,7 +3,7 @@
 BeforeDiscovery {
     $tree = [System.Management.Automation.Language.Parser]::ParseFile("$PSScriptRoot/../../../../validator/src/import/collect.ps1", [ref]$null, [ref]$null)
     $blocks = $tree.FindAll({ $args[0] -is [System.Management.Automation.Language.CommandAst] -and $args[0].GetCommandName() -eq 'Read-Part' }, $true) |
-        Where-Object { $_.CommandElements[1].Value -notin 'not_read', 'other_nodes', 'sql_server' } | ForEach-Object { @{ part = $_.CommandElements[1].Value; from = $_.Extent.StartOffset; to = $_.Extent.EndOffset } }
+        Where-Object { $_.CommandElements[1].Value -notin 'not_read', 'other_nodes', 'sql_server', 'sql_folders', 'sql_installations' } | ForEach-Object { @{ part = $_.CommandElements[1].Value; from = $_.Extent.StartOffset; to = $_.Extent.EndOffset } }
     $forbidden = 'Remove-Item x', 'Get-ClusterLog', '(Get-ClusterResource x).RestartAction = 1', '$x.Count++', '$x.Delete()', '[IO.File]::Delete("x")', '[wmi]"x"', '"x" > file', '"x" 2>> file',
         '& $x', '. $x', '& ("Remove" + "-Item")', 'iex x', 'net stop x', '$env:PATH = "x"', '$global:x = 1', 'New-Item x -Force', 'Read-Part x $x', 'New-Object -TypeName System.IO.StreamWriter',
         'Get-ClusterResource | Select-Text *', 'Get-CimInstance -ComputerName x', 'Invoke-WebRequest x', 'function Get-Date { Remove-Item x }', '$x | ForEach-Object Delete', 'Get-Acl @x', '"$(Remove-Item x)"',

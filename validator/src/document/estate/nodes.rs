@@ -93,7 +93,7 @@ pub struct NodeDocument {
 #[serde(default, rename_all = "kebab-case", deny_unknown_fields)]
 pub struct ServiceDocument {
     /// The short name of the service, as `sc.exe query state= all` shows it: `MsDtsServer130`, `MSSQLSERVER`,
-    /// `MSSQL$INSTANCE`. The last two are stand-alone instances of SQL Server. Required.
+    /// `MSSQL$INSTANCE`. The last two are instances of SQL Server, stand-alone or clustered. Required.
     pub name: Field<String>,
     /// The startup type: "Automatic", "Manual" or "Disabled". An Automatic service starts at boot, before the
     /// cluster brings its disks online. Default "Automatic", as setup leaves it.
@@ -105,4 +105,13 @@ pub struct ServiceDocument {
     /// The delay of the recovery action "Restart the Service", in ms. It is simulated only if the assumption
     /// `scm-recovery` is `on`. Default: no such action.
     pub restart_service_after: Field<Quantity>,
+    /// SQL Server: the build that is installed on this node, such as `16.0.4135.4`. Default: not checked.
+    pub product_version: Field<String>,
+    /// SQL Server: the local tempdb folders that this node lacks. With any, the instance does not start here.
+    /// An empty list means none. Default: not checked.
+    pub missing_folders: Field<Vec<Located<String>>>,
+    /// SQL Server: the state of the instance's TLS certificate on this node: "self-signed" if none is
+    /// configured, "present", "expired", "no-private-key" or "missing". With the last two, the instance does
+    /// not start here. Default: not checked.
+    pub certificate: Field<String>,
 }

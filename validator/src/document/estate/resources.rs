@@ -219,6 +219,16 @@ pub struct ResourceDocument {
     /// SQL Server Availability Group: DTC_SUPPORT for distributed transactions: "NONE" or "PER_DB". Only `plan`
     /// uses it. Default "NONE".
     pub dtc_support: Field<String>,
+    /// SQL Server: the folders of master, model and msdb. Default: not checked.
+    pub system_folders: Field<Vec<Located<String>>>,
+    /// SQL Server: the folders of tempdb. A node that lacks a local one lists it in `missing-folders` of its
+    /// service. Default: not checked.
+    pub tempdb_folders: Field<Vec<Located<String>>>,
+    /// SQL Server: the folders of the user databases. Default: not checked.
+    pub data_folders: Field<Vec<Located<String>>>,
+    /// SQL Server Availability Group: the databases with transactional replication or change data capture,
+    /// which wait for a lost replica. Default: none.
+    pub replicated_databases: Vec<Located<String>>,
 }
 
 /// A registry checkpoint: a key that the cluster saves with a resource and restores on its next owner node.

@@ -33,15 +33,24 @@ const ACCOUNT_FLAG_PROPERTIES: [(&str, i64, UserAccountControl); 4] = [
     ("AccountNotDelegated", 1, UserAccountControl::NOT_DELEGATED),
 ];
 
+/// The properties that keep an account from logging on, each with its estate key and the value that does.
+const LOGON_FAILURES: [(&str, &str, bool); 4] = [
+    ("LockedOut", "locked-out", true),
+    ("AccountExpired", "expired", true),
+    ("PasswordExpired", "password-expired", true),
+    ("Exists", "exists", false),
+];
+
 impl EstateBuilder<'_> {
     /// Adds the `[directory]` table, and marks it as unknown if the exports lack accounts or attributes.
     pub(super) fn add_accounts(&mut self) {
         let accounts = self.inventory.objects_of_kind(ObjectKind::Account);
         let is_complete = |account: &&InventoryObject| {
-            DELEGATION_KEYS
-                .iter()
-                .chain(&[SPNS_KEY])
-                .all(|key| account.facts.get(*key).is_some_and(|fact| !fact.value.is_cut_list()))
+            account.number_fact("Exists") == Some(0)
+                || DELEGATION_KEYS
+                    .iter()
+                    .chain(&[SPNS_KEY])
+                    .all(|key| account.facts.get(*key).is_some_and(|fact| !fact.value.is_cut_list()))
         };
         if accounts.is_empty() || self.lacks_a_service_account() || !accounts.iter().all(is_complete) {
             self.toml_sections[0].mark_unknown_if_missing(&["directory"]);
@@ -88,6 +97,11 @@ impl EstateBuilder<'_> {
             }
             let mut section = EstateSection::from_object("[[directory.account]]", account);
             section.set_value("user-account-control", FactValue::List(account_control_flags(account)));
+            for (property, key, value) in LOGON_FAILURES {
+                if account.number_fact(property) == Some(value.into()) {
+                    section.set_value(key, FactValue::Flag(value));
+                }
+            }
             self.mark_cut_lists(&mut section, account);
             if account.has_fact(DUPLICATE_SPNS_PROPERTY) && !account.has_fact(SPNS_KEY) {
                 section.set_value(SPNS_KEY, FactValue::List(duplicate_and_host_spns(account)));

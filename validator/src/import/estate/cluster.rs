@@ -10,8 +10,9 @@ use jiff::Timestamp;
 use super::EstateBuilder;
 use super::artefacts::{FileTablesByLocation, StorageLocation};
 use super::replicas::sql_release_of;
-use super::roles::{has_known_role, instance_service_names, is_built_in, resource_type_of};
+use super::roles::{has_known_role, is_built_in, resource_type_of};
 use super::section::EstateSection;
+use super::services::ClusteredInstance;
 use crate::import::implied::{ONLY_GROUPS_PROPERTY, has_lost_its_vote};
 use crate::import::inventory::{
     ALL_SERVICES_KNOWN_PROPERTY, COLLECTION_TIME_PROPERTY, DEFAULTS_OMITTED_PROPERTY, FactValue,
@@ -188,13 +189,9 @@ impl EstateBuilder<'_> {
 
     pub(super) fn add_nodes(&mut self, contents: &mut FileTablesByLocation) {
         let inventory = self.inventory;
-        let clustered: BTreeSet<String> = inventory
-            .objects_of_kind(ObjectKind::Resource)
-            .into_iter()
-            .filter_map(instance_service_names)
-            .flatten()
-            .map(|service| folded(&service))
-            .collect();
+        let resources = inventory.objects_of_kind(ObjectKind::Resource).into_iter();
+        let instances: Vec<_> =
+            resources.filter_map(|resource| ClusteredInstance::of(inventory, resource)).collect();
         let mut nodes = inventory.objects_of_kind(ObjectKind::Node);
         // A node without an id is numbered by its position, which could collide with another node's id.
         nodes.sort_by_key(|node| node.number_fact("node-id").unwrap_or(i64::MAX));
@@ -239,13 +236,8 @@ impl EstateBuilder<'_> {
             let files =
                 contents.take_tables_for_location(&StorageLocation::Node(folded(node.name())), &mut section);
             self.toml_sections.push(section);
-            let services = inventory
-                .children_of(ObjectKind::Service, &[node.name()])
-                .into_iter()
-                .filter(|service| !clustered.contains(&folded(service.name())));
-            self.toml_sections.extend(
-                services.map(|service| EstateSection::from_object("[[node.service]]", service)).chain(files),
-            );
+            self.add_services(node.name(), &instances);
+            self.toml_sections.extend(files);
         }
     }
 

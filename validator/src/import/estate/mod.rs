@@ -8,6 +8,7 @@ mod rights;
 mod roles;
 mod section;
 mod server_objects;
+mod services;
 mod shared_volumes;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use callboard_sim::model::availability_group::{AvailabilityMode, FailoverMode};
+use callboard_sim::model::service::engine_service_name;
 use callboard_sim::model::version::SqlVersion;
 
 use super::EstateBuilder;
@@ -16,7 +17,6 @@ use crate::import::record::ObjectKind;
 use crate::import::replicas::{
     CREATOR_PROPERTY, PRIMARY_REPLICA_PROPERTY, REPLICA_MODE_PROPERTIES, parse_keyword,
 };
-use crate::survey::replicas::sql_service_name;
 use crate::words::names::{self, folded, same_computer, same_name};
 use crate::words::releases::parse_sql_release;
 use crate::words::resource_types::ResourceType;
@@ -52,7 +52,7 @@ impl ResolvedReplica<'_> {
     fn has_service_with_account(&self, inventory: &Inventory) -> bool {
         let instance =
             self.imported_replica.name().split_once('\\').map_or(names::DEFAULT_INSTANCE, |(_, name)| name);
-        let service = sql_service_name(instance);
+        let service = engine_service_name(instance);
         let nodes = inventory.objects_of_kind(ObjectKind::Node).into_iter().map(InventoryObject::name);
         let mut nodes = nodes.filter(|node| self.clustered_instance.is_some() || same_name(node, self.host));
         nodes.any(|node| {
@@ -323,7 +323,7 @@ impl EstateBuilder<'_> {
                 section.mark_unknown_if_missing(&["synchronization-state"]);
                 let instance = self.inventory.get(ObjectKind::Instance, &[stated]);
                 section.set_text("product-version", instance.and_then(|one| one.text_fact("ProductVersion")));
-                section.stated_if_empty = &["log-backups"];
+                section.stated_if_empty = &["log-backups", "log-backup-jobs"];
                 if replica.has_service_with_account(self.inventory) {
                     section.keys.remove("account");
                 }

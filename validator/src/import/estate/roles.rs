@@ -1,6 +1,7 @@
 //! Writes the roles and resources of an imported cluster, and the TOML tables that refer to them, into its
 //! estate file.
 
+use callboard_sim::model::service::{agent_service_name, engine_service_name};
 use std::collections::BTreeSet;
 use std::net::Ipv4Addr;
 
@@ -39,11 +40,7 @@ pub(super) fn instance_service_names(resource: &InventoryObject) -> Option<[Stri
     let instance = resource
         .text_fact("instance-name")
         .filter(|_| resource_type_of(resource) == Some(ResourceType::SqlServer))?;
-    Some(if same_name(instance, "MSSQLSERVER") {
-        ["MSSQLSERVER", "SQLSERVERAGENT"].map(str::to_owned)
-    } else {
-        ["MSSQL", "SQLAgent"].map(|service| format!("{service}${instance}"))
-    })
+    Some([engine_service_name(instance), agent_service_name(instance)])
 }
 
 /// Whether a group is one that every cluster has, and that Failover Cluster Manager does not list as a role.
@@ -212,6 +209,9 @@ impl<'a> EstateBuilder<'a> {
                     })
                 };
                 section.set_text("service-account", instance_service_names(resource).and_then(account));
+                if let Some(instance) = super::services::ClusteredInstance::of(inventory, resource) {
+                    instance.add_folders(&mut section);
+                }
             }
             Some(ResourceType::AvailabilityGroup) => self.add_availability_group(resource, &mut section),
             _ => {}

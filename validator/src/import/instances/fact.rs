@@ -47,6 +47,18 @@ pub(in crate::import) enum Subject {
     Lacks(#[serde(with = "KindName")] ServerObjectKind),
     /// As [`Subject::Object`], from a list of dbatools.
     Listed(#[serde(with = "KindName")] ServerObjectKind),
+    /// `trustworthy` or nothing; the SID of its owner; the database.
+    Owner,
+    /// Nothing; its family; a database whose master key the instance opens.
+    MasterKey,
+    /// Nothing; a family of databases for which the password of a master key is stored; nothing.
+    KeyFamily,
+    /// Nothing; nothing; a database whose assemblies are loaded.
+    Assembly,
+    /// Nothing; nothing; a database with replication or change data capture.
+    LogReader,
+    /// Nothing; nothing; `clr` or `T1448`, if that is on.
+    Option,
 }
 
 const KEYWORDS: &[(&str, Subject)] = &[
@@ -67,6 +79,12 @@ const KEYWORDS: &[(&str, Subject)] = &[
     ("HAS_COLLATION", Subject::Collation),
     ("HAS_DIRECT_CLIENT", Subject::DirectClient),
     ("HAS_SERVICE_ACCOUNT", Subject::ServiceAccount),
+    ("HAS_OWNER", Subject::Owner),
+    ("HAS_MASTER_KEY", Subject::MasterKey),
+    ("HAS_KEY_FAMILY", Subject::KeyFamily),
+    ("HAS_ASSEMBLY", Subject::Assembly),
+    ("HAS_LOG_READER", Subject::LogReader),
+    ("HAS_OPTION", Subject::Option),
     ("WAS_READ", Subject::WasRead),
     ("NOT_READ", Subject::NotRead),
 ];
@@ -84,6 +102,12 @@ impl Subject {
             Subject::Collation => Part::LOGINS,
             Subject::RoutingUrl | Subject::Route | Subject::PrimaryRole => Part::Routing,
             Subject::LogBackup => Part::LogBackups,
+            Subject::Owner
+            | Subject::MasterKey
+            | Subject::KeyFamily
+            | Subject::Assembly
+            | Subject::LogReader
+            | Subject::Option => Part::DatabaseSettings,
             Subject::User | Subject::ClosedDatabase => Part::Users,
             Subject::Redo
             | Subject::Session

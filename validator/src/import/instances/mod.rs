@@ -11,6 +11,7 @@ pub(super) mod fact;
 mod gaps;
 mod listing;
 mod merge;
+mod needs;
 mod part;
 mod settings;
 mod side;
@@ -119,6 +120,8 @@ pub(super) fn add_instances(
             compare::Comparison { group, kind, evidence: own, all_evidence: &evidence }.add(inventory, notes);
         }
         settings::add_routing(group, inventory);
+        needs::add_database_settings(group, inventory);
+        needs::add_backup_jobs(group, inventory);
         settings::add_redo_times(group, inventory);
         settings::add_direct_clients(group, inventory);
         settings::add_readers(group, inventory);

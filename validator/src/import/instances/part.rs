@@ -20,6 +20,7 @@ pub(super) enum Part {
     Lacking(#[serde(with = "KindName")] ServerObjectKind),
     Routing,
     LogBackups,
+    DatabaseSettings,
     Users,
     /// The last part of every version of the query.
     Sessions,
@@ -43,6 +44,7 @@ pub(super) const PARTS: &[PartInfo] = &[
     PartInfo { part: Part::DATABASES, keyword: "database", plural: "databases", right: "VIEW ANY DATABASE" },
     PartInfo { part: Part::Routing, keyword: "routing", plural: "routing lists", right: "VIEW ANY DEFINITION" },
     PartInfo { part: Part::LogBackups, keyword: "log-backup", plural: "log backups", right: "SELECT on backupset in msdb" },
+    PartInfo { part: Part::DatabaseSettings, keyword: "setting", plural: "database settings", right: "VIEW SERVER STATE" },
     PartInfo { part: Part::Users, keyword: "user", plural: "database users", right: "access to the databases" },
     PartInfo { part: Part::Sessions, keyword: "session", plural: "sessions", right: "VIEW SERVER STATE" },
 ];

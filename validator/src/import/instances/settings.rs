@@ -95,7 +95,13 @@ pub(super) fn add_direct_clients(group: &Group<'_>, inventory: &mut Inventory) {
     }
 }
 
-fn set(group: &Group<'_>, replica: &Replica<'_>, key: &str, fact: Fact, inventory: &mut Inventory) {
+pub(super) fn set(
+    group: &Group<'_>,
+    replica: &Replica<'_>,
+    key: &str,
+    fact: Fact,
+    inventory: &mut Inventory,
+) {
     inventory.set(ObjectKind::Replica, &[&group.name, &replica.name], key, fact);
 }
 

@@ -1,5 +1,6 @@
 //! Reads `collected/1`, the JSON file that `collect.ps1` writes.
 
+use super::installations;
 use super::{objects, security};
 use crate::artefact::registry_values::relative_to_hklm;
 use crate::import::record::{ExportRecord, LineIndex, ObjectKind, ParsedExport, PropertyValue};
@@ -40,6 +41,10 @@ pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut P
                 export.records.extend(records("sql_server"));
                 export.has_failed_query = !is_whole() || json_section_rows(part).is_empty();
             }
+            ("sql_installations", _) => {
+                export.records.extend(installations::service_records(&records("sql_installations"), &records("sql_folders")));
+            }
+            ("sql_folders", _) => {}
             ("ssis_registry", _) => {
                 export.records.extend(records("ssis_registry").iter().flat_map(|row| registry_value_records(row, node)));
                 if is_whole() { export.fully_listed_kinds.insert(ObjectKind::RegistryValue); }
@@ -50,7 +55,13 @@ pub(super) fn read_collected_json(tree: &Tree, lines: &LineIndex, export: &mut P
                 None => export.push_skipped_item(line, "DCOM permissions that are the computer's default, deny somebody, or differ between releases"),
             },
             (_, Some(kind)) => {
-                export.records.extend(json_section_rows(part).iter().map(|row| record_from_row(kind, row, node, lines)));
+                for row in json_section_rows(part) {
+                    let mut record = record_from_row(kind, row, node, lines);
+                    if kind == ObjectKind::Account {
+                        record = installations::with_logon_state(record, export.export_time);
+                    }
+                    export.records.push(record);
+                }
                 if is_whole() { export.fully_listed_kinds.insert(kind); }
             }
             (other, None) => export.push_skipped_item(line, format!("the part `{other}`")),

@@ -12,6 +12,7 @@ pub(super) mod directory;
 mod fact_rows;
 pub(super) mod formats;
 mod grid;
+mod installations;
 mod json;
 mod known;
 mod list;

@@ -9,6 +9,7 @@ pub(crate) mod reasons;
 pub(crate) mod releases;
 mod replicas;
 mod script;
+mod takeover;
 mod updates;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -62,6 +63,7 @@ impl SafetyGate {
         // Reasons are shown in the order of these checks.
         let mut gate = SafetyGate::default();
         gate.check_values_are_known(differences, steps);
+        gate.check_takeovers(steps, &rehearsal.moves);
         gate.check_desired_estate(differences);
         if let Some(blocked) = &order.blocked {
             gate.hard_blockers.push(HardPlanBlocker::StepRefused {

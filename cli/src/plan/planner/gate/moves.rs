@@ -131,7 +131,10 @@ impl RoleMoveAssessment {
                 roles: chance.affected_roles.iter().map(|role| self.role_name(*role)).collect(),
             },
         });
-        let missing = self.assessment.effects.missing_evidence.iter().map(|missing| match *missing {
+        let missing = self.assessment.effects.missing_evidence.iter();
+        // The check of takeovers names a flaw.
+        let missing = missing.filter(|one| !matches!(one, MissingEvidence::DoubtfulFlaw(..)));
+        let missing = missing.map(|missing| match *missing {
             MissingEvidence::UnknownSsisConfiguration(service, _) => {
                 PlanUncertainty::UnknownSsisConfiguration(self.resource_name(service))
             }

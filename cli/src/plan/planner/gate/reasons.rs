@@ -5,6 +5,8 @@ use std::collections::BTreeSet;
 
 use callboard_sim::decisions::availability::fitness::Unfitness;
 use callboard_sim::impact::{LostCoordinator, SideEffect};
+use callboard_sim::model::flaw::Flaw;
+use callboard_sim::model::time::Millis;
 use callboard_sim::model::version::{SqlVersion, WindowsVersion};
 use callboard_validator::change::{CloudNeed, Property, Refusal, Setting, Value};
 use callboard_validator::finding::Finding;
@@ -119,6 +121,8 @@ pub(crate) enum OverridableBlocker {
         event: FailureEvent,
         offline: BTreeSet<String>,
     },
+    CannotStart(UnreadyTarget<Flaw>),
+    LongRedo(UnreadyTarget<Millis>),
 }
 
 /// A risk that is reported, but does not block the change plan.
@@ -237,6 +241,7 @@ pub(crate) enum PlanWarning {
         step: usize,
         client: String,
     },
+    Flaw(UnreadyTarget<Flaw>),
 }
 
 impl PlanWarning {
@@ -362,4 +367,14 @@ pub(crate) enum PlanUncertainty {
     IncompleteSimulation {
         step: usize,
     },
+    Flaw(UnreadyTarget<Flaw>),
+}
+
+/// A node that is not ready for the role which a step takes there.
+#[derive(PartialEq)]
+pub(crate) struct UnreadyTarget<T> {
+    pub(crate) step: usize,
+    pub(crate) role: String,
+    pub(crate) node: String,
+    pub(crate) why: T,
 }

@@ -245,7 +245,7 @@ fn redo_condition(cluster: &LiveCluster, setting: &Setting, to: &Value) -> Optio
     Some(StepCondition::RedoQueueShort {
         group: availability_group_name(group).to_owned(),
         replica: replica.server_name.clone(),
-        limit: replica.redo_time.map_or(MAX_REDO_TIME, |measured| measured.max(MAX_REDO_TIME)),
+        limit: MAX_REDO_TIME,
     })
 }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use callboard_sim::model::availability_group::SynchronizationState;
+use callboard_sim::model::flaw::FlawKind;
 use callboard_sim::model::server_object::ServerObjectKind;
 use callboard_sim::model::time::Millis;
 use callboard_sim::world::replicas::ReplicaSessionState;
@@ -110,6 +111,11 @@ pub(super) fn of_instance(viewer: Viewer<'_>) -> Table {
         is_auto_close_on: false,
         replica_id: it.replica.map(Member::replica_id),
         group_database_id: it.replica.map(|local| local.database_id(&it.name)),
+        owner_sid: it.replica.map(|local| local.owner_sid(&it.name)),
+        is_trustworthy_on: it.replica.is_some_and(|local| local.is_trustworthy(&it.name)),
+        is_master_key_encrypted_by_server: it.replica.is_some_and(|local| local.needs(FlawKind::MasterKeyClosed, &it.name)),
+        is_published: it.replica.is_some_and(|local| local.is_replicated(&it.name)),
+        is_cdc_enabled: false,
     })
 }
 

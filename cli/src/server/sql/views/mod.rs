@@ -15,6 +15,7 @@ macro_rules! table {
 mod cluster;
 mod databases;
 mod groups;
+mod needs;
 pub(super) mod objects;
 mod server;
 
@@ -84,6 +85,12 @@ const VIEWS: &[(&str, View, SqlVersion)] = {
         ("dm_exec_sessions", objects::sessions, Sql2005),
         ("dm_exec_connections", objects::connections, Sql2005),
         ("dm_server_services", objects::services, Sql2012),
+        ("database_recovery_status", needs::families, Sql2005),
+        ("master_key_passwords", needs::master_key_passwords, Sql2005),
+        ("dm_clr_appdomains", needs::app_domains, Sql2005),
+        ("configurations", needs::configurations, Sql2005),
+        ("dm_server_registry", needs::startup_parameters, Sql2012),
+        ("master_files", needs::files, Sql2005),
     ]
 };
 
@@ -133,7 +140,7 @@ const EMPTY_COLUMNS: [(&str, &str); 6] = [
     ),
     ("sys.dm_hadr_database_replica_cluster_states", "recovery_lsn truncation_lsn"),
     ("sys.dm_hadr_automatic_seeding", "start_time completion_time operation_id failure_state error_code"),
-    ("sys.databases", "source_database_id owner_sid create_date log_reuse_wait log_reuse_wait_desc"),
+    ("sys.databases", "source_database_id create_date log_reuse_wait log_reuse_wait_desc"),
 ];
 
 impl Catalog for Viewer<'_> {

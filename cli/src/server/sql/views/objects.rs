@@ -168,7 +168,13 @@ pub(super) fn credentials(viewer: Viewer<'_>) -> Table {
 }
 
 pub(super) fn jobs(viewer: Viewer<'_>) -> Table {
-    table!(viewer.objects(ServerObjectKind::Job), |it| {
+    let mut all = viewer.objects(ServerObjectKind::Job);
+    for name in viewer.backup_jobs() {
+        if all.iter().all(|job| !same_name(job.name, name)) {
+            all.push(Object { name, difference: None });
+        }
+    }
+    table!(all, |it| {
         job_id: id(&["job", it.name]),
         name: it.name,
         enabled: i64::from(!it.is_disabled()),

@@ -1,0 +1,66 @@
+//! Completes the readiness of each role and target with what only the simulated failovers show.
+
+use callboard_sim::impact::readiness::{ConditionState, Objection, Readiness};
+use callboard_sim::model::flaw::TakeoverCondition;
+use callboard_sim::model::scenario::Scenario;
+use callboard_sim::model::verb::Action;
+use callboard_sim::ssis;
+use callboard_sim::verdict::HarmedObject;
+use callboard_sim::verdict::diagnosis::{Damage, Loss, Obstacle};
+use callboard_sim::world::World;
+
+use super::Exam;
+use crate::analysis::findings::roles_with_unsimulated_problems;
+
+impl Exam {
+    pub(crate) fn readiness(&self) -> Vec<Readiness> {
+        let Exam { estate, diagnosis, findings, .. } = self;
+        let world = World::new(&Scenario::without_script(estate.clone()));
+        let suspects = roles_with_unsimulated_problems(estate, findings);
+        let mut all = Readiness::all(estate, &world);
+        for one in &mut all {
+            let Readiness { role, node, .. } = *one;
+            for target in diagnosis.unfit_targets.iter().filter(|it| it.role == role && it.node == node) {
+                if let Obstacle::WrongConfiguration(service) = target.obstacle {
+                    one.object_if(true, Objection::WrongConfiguration(service));
+                }
+            }
+            for service in estate.intended.iter().filter(|it| estate.resources[it.resource].group == role) {
+                let is_read =
+                    ssis::missing_information_on_any_owner(estate, &world, service.resource).is_none();
+                one.cover(TakeoverCondition::Works, is_read);
+            }
+            if suspects.contains(&role) {
+                one.cover(TakeoverCondition::Works, false);
+            }
+            let fault = Action::NodePowerOff(estate.groups[role].owner_node);
+            match diagnosis.losses_now().iter().find(|loss| loss.fault == fault) {
+                Some(loss) => add_loss_of_owner(one, loss),
+                None => one.cover(TakeoverCondition::MayRun, false),
+            }
+        }
+        all
+    }
+}
+
+fn add_loss_of_owner(one: &mut Readiness, loss: &Loss) {
+    let role = HarmedObject::Role(one.role);
+    one.object_if(loss.harms(HarmedObject::Cluster), Objection::NoQuorum);
+    for fact in loss.doubt.iter().flat_map(|doubt| &doubt.facts) {
+        one.object_if(fact.is_about_votes(), Objection::Unread(TakeoverCondition::MayRun, fact.key));
+    }
+    let is_explained = one
+        .objections
+        .iter()
+        .any(|objection| matches!(objection.judge().1, ConditionState::Failed | ConditionState::Limited));
+    for harm in loss.consequences.iter().filter(|harm| harm.victim == role) {
+        match harm.damage {
+            Damage::Outage(_) => one.object_if(!is_explained && !harm.is_by_chance, Objection::StaysOffline),
+            Damage::WrongConfiguration(service, node, _) => {
+                one.object_if(node == one.node, Objection::WrongConfiguration(service))
+            }
+            Damage::BrokenChain(_) | Damage::Refusal => one.object_if(true, Objection::ClientsRefused),
+            Damage::DataLoss | Damage::NotWorking(_) => {}
+        }
+    }
+}

@@ -1,0 +1,65 @@
+//! Words why a node cannot take a role over, for answers, plans and the report page alike.
+
+use callboard_sim::impact::readiness::Objection;
+use callboard_sim::model::estate::Estate;
+use callboard_sim::model::flaw::Flaw;
+use callboard_sim::model::ids::NodeId;
+
+use super::phrases::{display_duration, display_host, quoted_name};
+use super::side_effects::describe_gaps;
+
+fn node_name(estate: &Estate, node: NodeId) -> String {
+    display_host(&estate.cluster.nodes[node].name)
+}
+
+pub(crate) fn describe_flaw(estate: &Estate, flaw: &Flaw) -> String {
+    (flaw.kind.info().problem)(&quoted_name(&flaw.subject), &node_name(estate, flaw.node))
+}
+
+pub(crate) fn describe_fix(estate: &Estate, flaw: &Flaw) -> String {
+    (flaw.kind.info().fix)(&quoted_name(&flaw.subject), &node_name(estate, flaw.node))
+}
+
+/// Describes an objection to a node as a clause.
+pub(crate) fn describe_objection(estate: &Estate, objection: &Objection) -> String {
+    let name = |resource| quoted_name(&estate.resources[resource].name);
+    match objection {
+        Objection::NodeDown => "the node is down".to_owned(),
+        Objection::NodePaused => "the node is paused".to_owned(),
+        Objection::NotPossibleOwner => "the node is not a possible owner of every resource".to_owned(),
+        Objection::NoAddress => "the role has no IP address in that subnet".to_owned(),
+        Objection::Unread(_, key) => format!("`{key}` was not collected"),
+        Objection::Unfit(_, why) => why.to_string(),
+        Objection::ManualFailover => "manual failover only".to_owned(),
+        Objection::Flaw(resource, flaw)
+            if flaw.kind.stops_start() && estate.resources[*resource].is_availability_group() =>
+        {
+            format!("SQL Server would not restart: {}", describe_flaw(estate, flaw))
+        }
+        Objection::Flaw(_, flaw) => describe_flaw(estate, flaw),
+        Objection::NoService(resource) => {
+            format!("the service of {} is missing or disabled", name(*resource))
+        }
+        Objection::NotSynchronized => "the replica is not synchronized".to_owned(),
+        Objection::Asynchronous => "asynchronous commit: a failover can lose data".to_owned(),
+        Objection::LongRedo(time) => {
+            format!("the databases open only after about {} of redo", display_duration(*time))
+        }
+        Objection::Gaps(gaps) | Objection::JobsDisabled(gaps) | Objection::OtherDifferences(gaps) => {
+            describe_gaps(gaps)
+        }
+        Objection::OutOfReach => "the cloud network does not route the address there".to_owned(),
+        Objection::NoListener => "the AG has no listener".to_owned(),
+        Objection::DirectClients => "some clients bypass the listener".to_owned(),
+        Objection::OtherListenerAccount => {
+            "another service account, so the listener's SPN may not fit".to_owned()
+        }
+        Objection::NewerVersion => {
+            "a newer version upgrades the databases, so there is no failback".to_owned()
+        }
+        Objection::NoQuorum => "the cluster can lose quorum with the owner node".to_owned(),
+        Objection::StaysOffline => "the role stays offline when its owner node fails".to_owned(),
+        Objection::WrongConfiguration(service) => format!("{} loads the wrong configuration", name(*service)),
+        Objection::ClientsRefused => "authentication through the role breaks at a failover".to_owned(),
+    }
+}

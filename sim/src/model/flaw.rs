@@ -1,0 +1,218 @@
+//! What a node lacks to run a role. A flaw shows only at the next failover or restart.
+
+use super::estate::Estate;
+use super::ids::{GroupId, NodeId, NodeSet, ResourceId};
+use super::resource::Resource;
+
+/// One of the things that must hold for a node to take a role over.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum TakeoverCondition {
+    MayRun,
+    Starts,
+    HasData,
+    Works,
+    ClientsConnect,
+    StaysProtected,
+}
+
+impl TakeoverCondition {
+    /// Every condition, in the order in which a failover meets them.
+    pub const ALL: [Self; 6] =
+        [Self::MayRun, Self::Starts, Self::HasData, Self::Works, Self::ClientsConnect, Self::StaysProtected];
+}
+
+/// The effect of a flaw on a run that takes the role to its node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum FlawEffect {
+    /// The start fails in the simulation. Only proof justifies that.
+    StopsStart,
+    /// The verdict is `unknown` at best.
+    Doubt,
+    /// The verdict stays, and the flaw is named.
+    Warning,
+}
+
+/// The row of one [`FlawKind`].
+#[derive(Debug, Clone, Copy)]
+pub struct FlawInfo {
+    /// The keyword in JSON.
+    pub keyword: &'static str,
+    pub condition: TakeoverCondition,
+    pub effect: FlawEffect,
+    /// The ids of the sources.
+    pub sources: &'static [&'static str],
+    /// A clause without names, for the trace.
+    pub summary: &'static str,
+    /// Makes the clause for what is wrong, from the subject and the node.
+    pub problem: fn(&str, &str) -> String,
+    /// Makes the imperative clause for the fix, from the same.
+    pub fix: fn(&str, &str) -> String,
+}
+
+/// Defines [`FlawKind`] from rows of the form `Name keyword condition effect source, summary, problem, fix;`.
+macro_rules! flaws {
+    (|$subject:ident, $node:ident| $(
+        $name:ident $keyword:literal $condition:ident $effect:ident $source:literal,
+        $summary:literal, $problem:literal, $fix:literal;
+    )*) => {
+        /// A kind of [`Flaw`]. Those that stop a start are in the order in which the start meets them.
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+        pub enum FlawKind {
+            $($name,)*
+        }
+
+        impl FlawKind {
+            pub const ALL: &[FlawKind] = &[$(FlawKind::$name),*];
+
+            #[allow(unused_variables, reason = "not every clause needs both names")]
+            pub fn info(self) -> FlawInfo {
+                match self {
+                    $(FlawKind::$name => FlawInfo {
+                        keyword: $keyword,
+                        condition: TakeoverCondition::$condition,
+                        effect: FlawEffect::$effect,
+                        sources: &[$source],
+                        summary: $summary,
+                        problem: |$subject, $node| format!($problem),
+                        fix: |$subject, $node| format!($fix),
+                    },)*
+                }
+            }
+        }
+    };
+}
+
+flaws! { |subject, node|
+    NameCannotStart "name-cannot-start" Starts StopsStart "start:T-24", "its computer object was deleted",
+        "the computer object {subject} was deleted, and before Windows Server 2012 the name needs it to come online",
+        "restore the computer object {subject} in Active Directory";
+    ServiceMissing "service-missing" Starts StopsStart "start:T-06", "its service is not installed",
+        "the service {subject} is not installed on {node}",
+        "run Add Node in SQL Server Setup on {node}";
+    ServiceDisabled "service-disabled" Starts StopsStart "start:T-06", "its service is disabled",
+        "the service {subject} is disabled on {node}",
+        "set the startup type of the service {subject} on {node} to Manual";
+    AccountDeleted "account-deleted" Starts StopsStart "start:T-07", "its service account does not exist",
+        "the service account {subject} does not exist",
+        "restore the account {subject} in Active Directory";
+    AccountDisabled "account-disabled" Starts StopsStart "start:T-07", "its service account is disabled",
+        "the service account {subject} is disabled",
+        "enable the account {subject} in Active Directory";
+    AccountLockedOut "account-locked-out" Starts StopsStart "start:T-07", "its service account is locked out",
+        "the service account {subject} is locked out",
+        "unlock the account {subject}, and find out what locked it";
+    AccountExpired "account-expired" Starts StopsStart "start:T-07", "its service account has expired",
+        "the service account {subject} has expired",
+        "remove the expiration date of the account {subject}";
+    PasswordExpired "password-expired" Starts StopsStart "start:T-07", "the password of its service account has expired",
+        "the password of the service account {subject} has expired",
+        "reset the password of {subject}, and enter it for the service on every node";
+    SystemDiskStaysBehind "system-disk-stays-behind" Starts StopsStart "start:T-17",
+        "a system database is on a disk of another role",
+        "a system database is on the disk {subject}, which is in another role and does not follow it to {node}",
+        "move the disk {subject} into the role, and make SQL Server depend on it";
+    TempdbFolderMissing "tempdb-folder-missing" Starts StopsStart "start:T-15", "a tempdb folder is missing",
+        "the tempdb folder {subject} is missing on {node}",
+        "create the folder {subject} on {node}, with full control for the SQL Server service";
+    CertificateMissing "certificate-missing" Starts StopsStart "start:T-12", "its TLS certificate is missing",
+        "the TLS certificate of {subject} is missing on {node}",
+        "import the certificate with its private key on {node}, and let the service read the key";
+    PrivateKeyMissing "private-key-missing" Starts StopsStart "start:T-12", "its TLS certificate has no private key",
+        "the TLS certificate of {subject} has no private key on {node}",
+        "import the certificate with its private key on {node}, and let the service read the key";
+    NodeNotRead "node-not-read" Starts Doubt "start:T-06", "the node was not read",
+        "the service {subject}, its tempdb folders and its certificate were not collected on {node}",
+        "run `collect.ps1 -All` again when {node} accepts PowerShell remoting";
+    SystemDiskNotRequired "system-disk-not-required" Starts Doubt "start:T-17",
+        "a system database is on a disk that is not a dependency",
+        "a system database is on the disk {subject}, which is not a dependency and may come online too late",
+        "make SQL Server depend on the disk {subject}";
+    DataDiskStaysBehind "data-disk-stays-behind" HasData Doubt "start:T-18", "databases are on a disk of another role",
+        "databases on the disk {subject} stay RECOVERY_PENDING on {node} unless the disk, which is in another role, gets there first",
+        "move the disk {subject} into the role, and make SQL Server depend on it";
+    DataDiskNotRequired "data-disk-not-required" HasData Warning "start:T-18",
+        "databases are on a disk that is not a dependency",
+        "databases on the disk {subject} can come up RECOVERY_PENDING, because SQL Server does not wait for that disk",
+        "make SQL Server depend on the disk {subject}";
+    NeedUnknown "need-unknown" Works Doubt "ag:AG-130", "an object differs that may be needed",
+        "{subject} is missing or different on {node}, and the facts that show whether it is needed were not collected",
+        "run the replica query as a sysadmin on each replica, or set `needed` for {subject} in the estate file";
+    NotTrustworthy "not-trustworthy" Works Warning "start:T-33", "a database is not TRUSTWORTHY",
+        "database {subject} is not TRUSTWORTHY on {node}, so code that relies on that setting fails there (error 10314)",
+        "if {subject} needs TRUSTWORTHY, which widens its rights, set it while {node} is the primary";
+    OtherOwner "other-owner" Works Warning "start:T-33", "a database has another owner",
+        "database {subject} does not keep its owner on {node}, so EXECUTE AS OWNER and assemblies may fail there (error 15517)",
+        "give {subject} the same owner everywhere: run ALTER AUTHORIZATION while {node} is the primary";
+    MasterKeyClosed "master-key-closed" Works Warning "start:T-30", "a database master key may not open",
+        "{node} has no password for the master key of database {subject}, so decryption may fail there (error 15581)",
+        "run sp_control_dbmasterkey_password for {subject} on {node}, unless the replicas share a service master key";
+    ClrDisabled "clr-disabled" Works Warning "start:T-34", "CLR is disabled",
+        "CLR is disabled on {node}, so the assemblies of database {subject} fail there (error 6263)",
+        "set `clr enabled` to 1 with sp_configure on {node}";
+    ComputerObjectDeleted "computer-object-deleted" ClientsConnect Warning "start:T-24", "its computer object was deleted",
+        "the computer object {subject} was deleted: the name still comes online, but Kerberos logons to it may fail (event 1207)",
+        "restore the computer object {subject} in Active Directory, and repair the name";
+    ComputerObjectDisabled "computer-object-disabled" ClientsConnect Warning "start:T-24", "its computer object is disabled",
+        "the computer object {subject} is disabled, so the name or Kerberos logons to it may fail",
+        "enable the computer object {subject} in Active Directory";
+    CertificateExpired "certificate-expired" ClientsConnect Warning "start:T-14", "its TLS certificate has expired",
+        "the TLS certificate of {subject} has expired on {node}, so clients that validate it cannot connect",
+        "renew the certificate of {subject} on every node";
+    OlderBuild "older-build" StaysProtected Warning "start:T-22", "the node has an older build",
+        "{node} has an older build of SQL Server ({subject}), so a failover to it runs without the latest update",
+        "install the same update on {node}";
+    NewerBuild "newer-build" StaysProtected Warning "start:T-22", "the node has a newer build",
+        "{node} has a newer build of SQL Server ({subject}), so a failover to it may run upgrade scripts first",
+        "install the update of {node} on the other nodes";
+    NoBackupJob "no-backup-job" StaysProtected Warning "start:T-38", "no job takes log backups",
+        "log backups may stop while {node} is the preferred backup replica: it has no enabled job like {subject}",
+        "create and enable the job {subject} on {node}";
+}
+
+impl FlawKind {
+    pub fn stops_start(self) -> bool {
+        self.info().effect == FlawEffect::StopsStart
+    }
+}
+
+/// Something that one resource lacks on one node.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Flaw {
+    pub kind: FlawKind,
+    pub node: NodeId,
+    /// The name of the account, folder, disk, database or other thing at fault.
+    pub subject: String,
+    /// The Windows service whose facts show the flaw, if any.
+    pub service: Option<String>,
+}
+
+/// The nodes for which the estate has the facts that would show a flaw of a SQL Server instance.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub struct CheckedNodes {
+    /// Service, account, system databases and certificate.
+    pub start: NodeSet,
+    /// The disks of the user databases.
+    pub data: NodeSet,
+    pub build: NodeSet,
+}
+
+impl Resource {
+    /// Returns the first flaw that keeps the resource from coming online on a node. An availability group
+    /// has none, because its instance runs already.
+    #[doc(hidden)]
+    pub fn start_blocker(&self, node: NodeId) -> Option<&Flaw> {
+        let blocker = self.flaws.iter().find(|flaw| flaw.node == node && flaw.kind.stops_start());
+        blocker.filter(|_| !self.is_availability_group())
+    }
+}
+
+impl Estate {
+    /// Iterates over the flaws of those resources of a role that are meant to run.
+    #[doc(hidden)]
+    pub fn flaws_of(&self, role: GroupId) -> impl Iterator<Item = (ResourceId, &Flaw)> {
+        let members = self.groups[role].resources.iter().map(|id| (*id, &self.resources[*id]));
+        members
+            .filter(|(_, resource)| resource.persistent_state || resource.starts_online)
+            .flat_map(|(id, resource)| resource.flaws.iter().map(move |flaw| (id, flaw)))
+    }
+}

@@ -1,0 +1,66 @@
+//! Edits a description as the fix of a flaw would change the cluster.
+
+use callboard_sim::model::flaw::{Flaw, FlawKind};
+use serde_json::{Value as Json, json};
+
+use super::object::{find_or_insert_table, list_items_mut, text_or_empty};
+use super::{ClusterDescription, Key, Kind};
+use crate::survey::same_name;
+
+impl ClusterDescription {
+    /// Returns a copy without a flaw of `resource` on `node`; `None` if its kind has no simulated fix.
+    #[doc(hidden)]
+    pub fn with_flaw_fixed(&self, resource: &str, node: &str, flaw: &Flaw) -> Option<ClusterDescription> {
+        let mut next = self.clone();
+        let subject = flaw.subject.as_str();
+        let service = flaw.service.as_deref().unwrap_or(subject);
+        match flaw.kind {
+            FlawKind::ServiceMissing | FlawKind::ServiceDisabled => {
+                next.service_table(node, service)[Key::StartType] = json!("Manual");
+            }
+            FlawKind::TempdbFolderMissing => {
+                remove_item(&mut next.service_table(node, service)[Key::MissingFolders], subject);
+            }
+            FlawKind::CertificateMissing | FlawKind::PrivateKeyMissing => {
+                next.service_table(node, service)[Key::Certificate] = json!("present");
+            }
+            FlawKind::AccountDeleted | FlawKind::NameCannotStart => {
+                next.account_table(subject)[Key::AccountExists] = json!(true);
+            }
+            FlawKind::AccountDisabled => {
+                remove_item(&mut next.account_table(subject)[Key::UserAccountControl], "ACCOUNTDISABLE");
+            }
+            FlawKind::AccountLockedOut => next.account_table(subject)[Key::LockedOut] = json!(false),
+            FlawKind::AccountExpired => next.account_table(subject)[Key::AccountExpired] = json!(false),
+            FlawKind::PasswordExpired => next.account_table(subject)[Key::PasswordExpired] = json!(false),
+            FlawKind::SystemDiskStaysBehind
+            | FlawKind::SystemDiskNotRequired
+            | FlawKind::DataDiskStaysBehind => {
+                next.set_value(subject, Key::OwnerGroup, json!(self.role_of(resource)));
+                let mut dependencies = self.dependencies(resource);
+                dependencies.retain(|alternatives| *alternatives != [subject]);
+                dependencies.push(vec![subject.to_owned()]);
+                next.set_value(resource, Key::DependsOn, json!(dependencies));
+            }
+            _ => return None,
+        }
+        Some(next)
+    }
+
+    fn service_table(&mut self, node: &str, service: &str) -> &mut Json {
+        find_or_insert_table(
+            &mut self.table_mut(Kind::Node, node)[Key::Services],
+            Key::InstalledService,
+            service,
+        )
+    }
+
+    fn account_table(&mut self, name: &str) -> &mut Json {
+        let directory = &mut self.table_mut(Kind::Estate, "")[Key::Directory];
+        find_or_insert_table(&mut directory[Key::Accounts], Key::AccountName, name)
+    }
+}
+
+fn remove_item(list: &mut Json, name: &str) {
+    list_items_mut(list).retain(|item| !same_name(text_or_empty(item), name));
+}

@@ -1,0 +1,119 @@
+//! Writes the services of a node, and what they show of the failover cluster instances.
+
+use super::EstateBuilder;
+use super::roles::instance_service_names;
+use super::section::EstateSection;
+use crate::import::inventory::{ALL_SERVICES_KNOWN_PROPERTY, FactValue, Inventory, InventoryObject};
+use crate::import::record::ObjectKind;
+use crate::survey::paths::{self, PathKind, Volumes};
+use crate::words::accounts::same_account;
+use crate::words::names::{folded, same_name};
+use crate::words::resource_types::ResourceType;
+
+const FOLDER_KEYS: [(&str, &str); 3] = [
+    ("SystemFolders", "system-folders"),
+    ("TempdbFolders", "tempdb-folders"),
+    ("DataFolders", "data-folders"),
+];
+
+/// A failover cluster instance, with the names of its engine and Agent services.
+pub(super) struct ClusteredInstance<'a> {
+    inventory: &'a Inventory,
+    resource: &'a InventoryObject,
+    services: [String; 2],
+}
+
+impl<'a> ClusteredInstance<'a> {
+    pub(super) fn of(inventory: &'a Inventory, resource: &'a InventoryObject) -> Option<Self> {
+        Some(ClusteredInstance { inventory, resource, services: instance_service_names(resource)? })
+    }
+
+    fn may_run_on(&self, node: &str) -> bool {
+        let owners = self.resource.list_fact("possible-owners").unwrap_or_default();
+        owners.is_empty() || owners.iter().any(|owner| same_name(owner, node))
+    }
+
+    fn nodes(&self) -> impl Iterator<Item = &'a InventoryObject> {
+        self.inventory
+            .objects_of_kind(ObjectKind::Node)
+            .into_iter()
+            .filter(|node| self.may_run_on(node.name()))
+    }
+
+    fn installations(&self, service: &str) -> impl Iterator<Item = &'a InventoryObject> {
+        self.nodes().filter_map(move |node| self.inventory.get(ObjectKind::Service, &[node.name(), service]))
+    }
+
+    fn has_one_account(&self, service: &str) -> bool {
+        let mut accounts = self.installations(service).filter_map(|one| one.text_fact("account"));
+        accounts.next().is_none_or(|first| accounts.all(|other| same_account(first, other)))
+    }
+
+    /// Returns whether the exports say more of a service than its resource implies.
+    fn is_worth_listing(&self, service: &str) -> bool {
+        let lacks_it = |node: &InventoryObject| {
+            node.has_fact(ALL_SERVICES_KNOWN_PROPERTY)
+                && self.inventory.get(ObjectKind::Service, &[node.name(), service]).is_none()
+        };
+        self.installations(&self.services[0]).any(|one| one.has_fact("product-version"))
+            || self.installations(service).any(|one| one.text_fact("start-type") == Some("Disabled"))
+            || self.nodes().any(lacks_it)
+            || !self.has_one_account(service)
+    }
+
+    pub(super) fn add_folders(&self, section: &mut EstateSection) {
+        for (property, key) in FOLDER_KEYS {
+            let fact = self.installations(&self.services[0]).find_map(|service| service.facts.get(property));
+            section.keys.extend(fact.map(|fact| (key.to_owned(), fact.clone())));
+        }
+    }
+
+    /// Returns the folders that are on no clustered disk, which a passive node cannot see. `None` if the role
+    /// has storage whose volumes are not known.
+    fn local_folders(&self, folders: &[String]) -> Option<Vec<String>> {
+        let inventory = self.inventory;
+        let mut volumes = Volumes::new();
+        for volume in inventory.objects_of_kind(ObjectKind::Volume) {
+            let mounted = volume.list_fact("MountPoints").unwrap_or_default().iter().map(String::as_str);
+            volumes
+                .extend(mounted.chain([volume.name()]).map(|path| (paths::normalize_volume_path(path), 0)));
+        }
+        let local: Vec<String> =
+            folders.iter().filter(|path| paths::kind(path, &volumes) == PathKind::Local).cloned().collect();
+        let is_unread_storage = |one: &InventoryObject| {
+            let kind = one.text_fact("type").unwrap_or_default();
+            // Replication software has types of its own, such as `DataKeeper Volume`.
+            (kind == ResourceType::PhysicalDisk.name() || folded(kind).contains("volume"))
+                && one.text_fact("group") == self.resource.text_fact("group")
+                && inventory.children_of(ObjectKind::Volume, &[one.name()]).is_empty()
+        };
+        (local.is_empty()
+            || !inventory.objects_of_kind(ObjectKind::Resource).into_iter().any(is_unread_storage))
+        .then_some(local)
+    }
+}
+
+impl EstateBuilder<'_> {
+    pub(super) fn add_services(&mut self, node: &str, instances: &[ClusteredInstance<'_>]) {
+        for service in self.inventory.children_of(ObjectKind::Service, &[node]) {
+            let name = service.name();
+            let mut section = EstateSection::from_object("[[node.service]]", service);
+            let mut missing = service.list_fact("MissingFolders").map(<[String]>::to_vec);
+            if let Some(instance) =
+                instances.iter().find(|one| one.services.iter().any(|own| same_name(own, name)))
+            {
+                if !instance.may_run_on(node) || !instance.is_worth_listing(name) {
+                    continue;
+                }
+                // The resource has that account, and a plan changes it there.
+                if same_name(name, &instance.services[0]) && instance.has_one_account(name) {
+                    section.keys.remove("account");
+                }
+                missing = missing.and_then(|folders| instance.local_folders(&folders));
+            }
+            section.set_value("missing-folders", missing.map_or(FactValue::LeftOut, FactValue::List));
+            section.stated_if_empty = &["missing-folders"];
+            self.toml_sections.push(section);
+        }
+    }
+}

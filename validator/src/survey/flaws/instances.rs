@@ -1,0 +1,237 @@
+//! The flaws of a SQL Server instance: its services, folders, disks, certificate and build.
+
+use std::cmp::Ordering;
+use std::collections::BTreeSet;
+
+use callboard_sim::model::flaw::FlawKind;
+use callboard_sim::model::service::{CLUSTER_SERVICE, agent_service_name, engine_service_name};
+
+use super::{FlawSearch, Placement};
+use crate::document::estate::ServiceDocument;
+use crate::survey::paths::PathKind;
+use crate::survey::unknown::EstateTableRef;
+use crate::survey::{ResourceType, Survey, same_name};
+use crate::syntax::field::Field;
+
+/// The values of the key `certificate`, each with the flaw that it means.
+pub(crate) const CERTIFICATE_STATES: [(&str, Option<FlawKind>); 5] = [
+    ("self-signed", None),
+    ("present", None),
+    ("expired", Some(FlawKind::CertificateExpired)),
+    ("no-private-key", Some(FlawKind::PrivateKeyMissing)),
+    ("missing", Some(FlawKind::CertificateMissing)),
+];
+
+/// Returns the major version and the build number. The second number is left out, because the registry has the
+/// service pack there, and SQL Server has 0.
+fn parse_build(text: &str) -> Option<(u32, u32)> {
+    let mut numbers = text.trim().split('.').map(|number| number.parse().ok());
+    Some((numbers.next()??, numbers.nth(1)??))
+}
+
+fn has_start_type(service: &ServiceDocument, start_type: &str) -> bool {
+    service.start_type.text().is_some_and(|stated| same_name(stated, start_type))
+}
+
+impl Survey {
+    /// Returns whether a service of a node is the database engine of a failover cluster instance. Such a service
+    /// has no msdb of its own, and does not answer under the node's name.
+    pub(crate) fn is_clustered_engine(&self, node: usize, service: &ServiceDocument) -> bool {
+        let is_left_to_cluster = has_start_type(service, "Manual") || has_start_type(service, "Disabled");
+        (is_left_to_cluster || service.product_version.value().is_some())
+            && self.sql_servers().iter().any(|(resource, _, instance)| {
+                self.resources[*resource].owners.contains(&node)
+                    && service.name.text().is_some_and(|name| same_name(name, &engine_service_name(instance)))
+            })
+    }
+}
+
+impl<'a> FlawSearch<'a> {
+    fn find_service(&self, node: usize, name: &str) -> Option<(usize, &'a ServiceDocument)> {
+        let (_, index) = self.survey.installations_of(name).iter().find(|(on, _)| *on == node)?;
+        Some((*index, &self.survey.document.node[node].value.service[*index].value))
+    }
+
+    fn owner_of(&self, role: usize) -> Option<usize> {
+        let group = &self.survey.groups[role];
+        let first = group.preferred.first().or(self.survey.possible_owners_of_role(role).first());
+        group.owner.or(first.copied())
+    }
+
+    fn service_on_owner(&self, role: usize, name: &str) -> Option<&'a ServiceDocument> {
+        Some(self.find_service(self.owner_of(role)?, name)?.1)
+    }
+
+    fn instance_name(&self, sql: usize) -> Option<&'a str> {
+        let stated = self.survey.document.resource[sql].value.instance_name.text();
+        let is_read = !self.survey.is_unknown(EstateTableRef::Resource(sql), "instance-name");
+        stated.or(is_read.then_some("MSSQLSERVER"))
+    }
+
+    pub(super) fn check_clustered_instance(&mut self, resource: usize, role: usize) {
+        let survey = self.survey;
+        let document = &survey.document.resource[resource].value;
+        let instance = self.instance_name(resource);
+        let name = instance.map(engine_service_name).unwrap_or_default();
+        let usual_account = survey.clustered_sql_account(resource, instance.unwrap_or_default());
+        let on_owner = self.service_on_owner(role, &name);
+        let are_disks_known = self.check_disks(resource, role);
+        for &node in survey.possible_owners_of_role(role) {
+            let at = Placement { resource, node };
+            self.check_service(at, role, &name);
+            if are_disks_known && document.data_folders.value().is_some() {
+                self.flaws.checked_data.push(at);
+            }
+            let Some((index, service)) = self.find_service(node, &name) else {
+                self.check_account(at, usual_account);
+                // An export that never looked at any node keeps its verdict.
+                let was_sought = document.tempdb_folders.value().is_some();
+                if was_sought && survey.is_unknown(EstateTableRef::Node(node), "service") {
+                    self.add(at, FlawKind::NodeNotRead, &name, survey.nodes[node].name.place);
+                }
+                continue;
+            };
+            let is_read = self.check_installation(at, index, service.account.text().or(usual_account));
+            if is_read && are_disks_known && document.system_folders.value().is_some() {
+                self.flaws.checked_starts.push(at);
+            }
+            if let Some(on_owner) = on_owner {
+                self.check_build(at, &service.product_version, &on_owner.product_version);
+            }
+        }
+    }
+
+    pub(super) fn check_agent(&mut self, resource: usize, role: usize) {
+        let survey = self.survey;
+        let sql =
+            survey.resources_in(role).find(|one| survey.resources[*one].kind == ResourceType::SqlServer);
+        let Some(name) = sql.and_then(|sql| self.instance_name(sql)).map(agent_service_name) else { return };
+        for &node in survey.possible_owners_of_role(role) {
+            let at = Placement { resource, node };
+            self.check_service(at, role, &name);
+            self.check_account(at, self.find_service(node, &name).and_then(|(_, one)| one.account.text()));
+        }
+    }
+
+    fn check_service(&mut self, at: Placement, role: usize, name: &str) {
+        let node_place = self.survey.nodes[at.node].name.place;
+        match self.find_service(at.node, name) {
+            Some((_, service)) if has_start_type(service, "Disabled") => {
+                self.add(
+                    at,
+                    FlawKind::ServiceDisabled,
+                    name,
+                    service.start_type.place().unwrap_or(node_place),
+                );
+            }
+            None if self.proves_absence(at, role, name) => {
+                self.add(at, FlawKind::ServiceMissing, name, node_place)
+            }
+            _ => {}
+        }
+    }
+
+    /// Most estates leave the services of a clustered instance out, or list one only for its account. So a
+    /// service is absent only if the owner node has it as Setup leaves it, or the list has even the Cluster
+    /// service.
+    fn proves_absence(&self, at: Placement, role: usize, name: &str) -> bool {
+        let Some(on_owner) = self.service_on_owner(role, name) else { return false };
+        (has_start_type(on_owner, "Manual") || self.find_service(at.node, CLUSTER_SERVICE).is_some())
+            && !self.survey.is_unknown(EstateTableRef::Node(at.node), "service")
+    }
+
+    /// Checks what a database engine needs from its node. Returns whether all of that was read.
+    pub(super) fn check_installation(&mut self, at: Placement, index: usize, account: Option<&str>) -> bool {
+        let service = &self.survey.document.node[at.node].value.service[index].value;
+        let first = self.flaws.found.len();
+        let is_account_read = self.check_account(at, account);
+        for folder in service.missing_folders.value().into_iter().flatten() {
+            // A passive node cannot see a clustered disk, so that proves nothing.
+            if self.survey.path_kind(&folder.value) == PathKind::Local {
+                self.add(at, FlawKind::TempdbFolderMissing, &folder.value, folder.place);
+            }
+        }
+        if let Some(state) = service.certificate.located()
+            && let Some((_, Some(kind))) =
+                CERTIFICATE_STATES.iter().find(|(word, _)| same_name(word, state.value))
+        {
+            self.add(at, *kind, service.name.text().unwrap_or_default(), state.place);
+        }
+        self.flaws.found[first..].iter_mut().for_each(|flaw| flaw.service = Some(index));
+        is_account_read && service.missing_folders.value().is_some() && service.certificate.value().is_some()
+    }
+
+    pub(super) fn check_build(&mut self, at: Placement, own: &Field<String>, running: &Field<String>) {
+        let Some(stated) = own.located() else { return };
+        let Some((own, running)) = parse_build(stated.value).zip(running.text().and_then(parse_build)) else {
+            return;
+        };
+        match own.cmp(&running) {
+            Ordering::Equal => self.flaws.checked_builds.push(at),
+            // CLU049 reports another major version.
+            _ if own.0 != running.0 => {}
+            Ordering::Less => self.add(at, FlawKind::OlderBuild, stated.value, stated.place),
+            Ordering::Greater => self.add(at, FlawKind::NewerBuild, stated.value, stated.place),
+        }
+    }
+
+    /// Checks the disk of each folder of a clustered instance. Returns whether the disks of all are known.
+    fn check_disks(&mut self, resource: usize, role: usize) -> bool {
+        const SYSTEM: [FlawKind; 2] = [FlawKind::SystemDiskStaysBehind, FlawKind::SystemDiskNotRequired];
+        const DATA: [FlawKind; 2] = [FlawKind::DataDiskStaysBehind, FlawKind::DataDiskNotRequired];
+        let survey = self.survey;
+        let document = &survey.document.resource[resource].value;
+        let has_dependencies = !survey.is_unknown(EstateTableRef::Resource(resource), "depends-on");
+        let lists = [
+            (&document.system_folders, SYSTEM),
+            (&document.tempdb_folders, SYSTEM),
+            (&document.data_folders, DATA),
+        ];
+        let mut seen = BTreeSet::new();
+        for (folders, [stays_behind, not_required]) in lists {
+            for folder in folders.value().into_iter().flatten() {
+                let PathKind::Disk(disk) = survey.path_kind(&folder.value) else { continue };
+                if !seen.insert(disk) || self.has_own_disk_like(role, disk) {
+                    continue;
+                }
+                let (kind, spared) = match survey.resources[disk].group {
+                    Some(other) if other != role => (stays_behind, self.owner_of(role)),
+                    _ if has_dependencies && !survey.requires(resource, disk) => (not_required, None),
+                    _ => continue,
+                };
+                for &node in survey.possible_owners_of_role(role).iter().filter(|node| Some(**node) != spared)
+                {
+                    self.add(
+                        Placement { resource, node },
+                        kind,
+                        &survey.resources[disk].name.value,
+                        folder.place,
+                    );
+                }
+            }
+        }
+        // What looks local can be a volume that was not read, or one that other software replicates.
+        let mut shared =
+            [&document.system_folders, &document.data_folders].into_iter().filter_map(Field::value).flatten();
+        has_dependencies && shared.all(|folder| survey.path_kind(&folder.value) != PathKind::Local)
+    }
+
+    /// Two instances that never meet on a node can use the same drive letter, each for its own disk.
+    fn has_own_disk_like(&self, role: usize, disk: usize) -> bool {
+        let volumes = |one: usize| &self.survey.document.resource[one].value.volumes;
+        let mut own = self.survey.resources_in(role).filter(|one| *one != disk).flat_map(volumes);
+        own.any(|volume| volumes(disk).iter().any(|other| same_name(&other.value, &volume.value)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_patch_level_equals_the_product_version_of_its_build() {
+        assert_eq!(parse_build("13.3.6300.2"), Some((13, 6300)));
+        assert_eq!(parse_build(" 13.0.6300.2"), Some((13, 6300)));
+        assert_eq!(parse_build("2019"), None);
+    }
+}

@@ -1,0 +1,88 @@
+//! The flaws of the replicas of an availability group.
+
+use callboard_sim::model::flaw::FlawKind;
+
+use super::{FlawSearch, Placement};
+use crate::document::replica::ReplicaDocument;
+use crate::survey::replicas::{InstanceRef, ReplicaFacts};
+
+fn takes_log_backups(replica: &ReplicaDocument) -> bool {
+    replica.log_backups.value().is_some_and(|databases| !databases.is_empty())
+}
+
+impl<'a> FlawSearch<'a> {
+    fn table_of(&self, replica: &ReplicaFacts) -> &'a ReplicaDocument {
+        &self.survey.document.replica[replica.document_index].value
+    }
+
+    pub(super) fn check_replicas(&mut self, resource: usize) {
+        let survey = self.survey;
+        let Some(primary) = survey.initial_primary(resource) else { return };
+        for (position, replica) in survey.replicas_of(resource).enumerate() {
+            let nodes = match replica.instance {
+                InstanceRef::StandAlone(node, service) => {
+                    let at = Placement { resource, node };
+                    let account = replica.service_account.as_ref().map(|account| account.value.as_str());
+                    if self.check_installation(at, service, account) {
+                        self.flaws.checked_starts.push(at);
+                    }
+                    vec![node]
+                }
+                InstanceRef::Clustered(sql) => {
+                    let role = survey.resources[sql].group;
+                    role.map(|role| survey.possible_owners_of_role(role).to_vec()).unwrap_or_default()
+                }
+            };
+            for at in nodes.into_iter().map(|node| Placement { resource, node }) {
+                self.check_build(
+                    at,
+                    &self.table_of(replica).product_version,
+                    &self.table_of(primary).product_version,
+                );
+                self.check_databases(at, self.table_of(replica));
+                self.check_backup_jobs(at, replica);
+                self.check_unknown_needs(at, position);
+            }
+        }
+    }
+
+    fn check_databases(&mut self, at: Placement, replica: &ReplicaDocument) {
+        let lists = [
+            (FlawKind::NotTrustworthy, &replica.lacks_trustworthy),
+            (FlawKind::OtherOwner, &replica.lacks_owner),
+            (FlawKind::MasterKeyClosed, &replica.lacks_master_key),
+            (FlawKind::ClrDisabled, &replica.lacks_clr),
+        ];
+        for (kind, databases) in lists {
+            databases.iter().for_each(|database| self.add(at, kind, &database.value, database.place));
+        }
+    }
+
+    /// A replica without backups is normal while it is not preferred, and an outside tool needs no job. So only
+    /// a job on the replica that takes the backups shows that the others need one.
+    fn check_backup_jobs(&mut self, at: Placement, replica: &ReplicaFacts) {
+        let survey = self.survey;
+        let own = self.table_of(replica);
+        let Some(jobs) = own.log_backup_jobs.located().filter(|jobs| jobs.value.is_empty()) else { return };
+        let preference = survey.backup_preference(at.resource);
+        let can_be_preferred = |is_primary| preference.admits(is_primary, survey.backup_priority(replica));
+        let tables = survey.replicas_of(at.resource).map(|other| self.table_of(other));
+        let model =
+            tables.filter(|one| takes_log_backups(one)).find_map(|one| one.log_backup_jobs.value()?.first());
+        if let Some(job) = model
+            && (can_be_preferred(true) || can_be_preferred(false))
+            && !takes_log_backups(own)
+        {
+            self.add(at, FlawKind::NoBackupJob, &job.value, jobs.place);
+        }
+    }
+
+    /// One object is enough for the doubt, and a replica can have thousands.
+    fn check_unknown_needs(&mut self, at: Placement, position: usize) {
+        let mut doubtful = self.survey.server_objects_of(at.resource).filter(|object| object.is_need_unknown);
+        if let Some(object) = doubtful.find(|object| object.differences.iter().any(|(on, _)| *on == position))
+        {
+            self.add(at, FlawKind::NeedUnknown, &object.name.value, object.name.place);
+        }
+    }
+}
