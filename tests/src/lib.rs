@@ -12,6 +12,7 @@ pub mod delegation;
 pub mod drawn;
 pub mod estates;
 pub mod findings;
+pub mod flaws;
 pub mod fresh;
 pub mod fuzzing;
 pub mod groups;

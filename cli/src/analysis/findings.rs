@@ -118,7 +118,8 @@ impl FindingChanges {
         for (first, (these, those)) in
             [(&mut changes.first_corrected_finding, (a, b)), (&mut changes.first_new_finding, (b, a))]
         {
-            for finding in unsimulated_problems(these.1).filter(|one| !is_in(one, those.1)) {
+            let unready = these.1.iter().filter(|one| one.implies(Implication::UnreadyNode));
+            for finding in unsimulated_problems(these.1).chain(unready).filter(|one| !is_in(one, those.1)) {
                 first.get_or_insert_with(|| finding.clone());
                 if let Some(role) = role_of_finding(those.0, finding)
                     .filter(|_| finding.implies(Implication::HiddenDiskDependency))

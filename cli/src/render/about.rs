@@ -10,12 +10,13 @@ use crate::reference::{citations, source_page};
 const EVIDENCE_GRADES: [Grade; 5] =
     [Grade::Documented, Grade::Observed, Grade::Derived, Grade::Secondary, Grade::Assumed];
 
-const SOURCE_ID_PREFIXES: [(&str, &str); 7] = [
+const SOURCE_ID_PREFIXES: [(&str, &str); 8] = [
     ("seed", "the numbered statements of that Microsoft page"),
     ("tension", "conflicts in that page, and what callboard does about them (rules --coverage)"),
     ("ssis", "requirements of that page (S-), facts from other pages (D-) and from practice (F-)"),
     ("wsfc", "rules of Windows Server Failover Clustering (rules --fidelity)"),
     ("ag", "rules of SQL Server availability groups (rules --fidelity)"),
+    ("start", "what SQL Server needs to start and work on another node"),
     ("delegation", "rules of Kerberos delegation"),
     ("chains", "rules of the programs in a double hop, and of encryption types"),
 ];

@@ -83,7 +83,7 @@ pub(crate) fn describe(effect: &SideEffect, groups: &str, primary: &str) -> Stri
             singular_or_plural(replicas.len(), "is", "are")
         ),
         SideEffect::LogHeld(replicas) => format!(
-            "the transaction log on {primary} can't be truncated until {} {} back in {groups} or removed",
+            "the transaction log of {primary} can't be truncated until {} {} back in {groups} or removed",
             list_hosts(replicas),
             singular_or_plural(replicas.len(), "is", "are")
         ),

@@ -17,7 +17,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("database_disk_may_be_absent.md"),
     harm: HarmDemonstration::None("it depends on which disk comes online first, so `what-if` answers UNKNOWN"),
     checks: &[Check::Estate(check)],
-    implies: [BreaksFailover],
+    implies: [UnreadyNode, BreaksFailover],
 };
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {

@@ -17,6 +17,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("database_disk_not_required.md"),
     harm: HarmDemonstration::None("databases are not simulated; `what-if` names the disk"),
     checks: &[Check::Estate(check)],
+    implies: [UnreadyNode],
 };
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {

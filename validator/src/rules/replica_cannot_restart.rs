@@ -15,7 +15,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("replica_cannot_restart.md"),
     harm: HarmDemonstration::None("`what-if ESTATE reboot NODE` shows it for your own replicas"),
     checks: &[Check::Estate(check)],
-    implies: [BreaksFailover],
+    implies: [UnreadyNode, BreaksFailover],
 };
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {

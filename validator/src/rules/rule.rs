@@ -86,6 +86,8 @@ pub enum Implication {
     /// A failover fails, or a node or replica takes no part after its next restart, although the loss of
     /// one node need not show it.
     BreaksFailover,
+    /// A node lacks something that no simulated outage shows, so a comparison of outages would miss it.
+    UnreadyNode,
 }
 
 impl Rule {

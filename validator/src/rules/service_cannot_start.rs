@@ -15,7 +15,7 @@ pub(super) static RULE: Rule = rule! {
     page: include_str!("service_cannot_start.md"),
     harm: HarmDemonstration::None("`what-if shipped:second-node lose SQL1` shows it"),
     checks: &[Check::Estate(check)],
-    implies: [NoFailoverTarget, BreaksFailover, Unworkable],
+    implies: [UnreadyNode, NoFailoverTarget, BreaksFailover, Unworkable],
 };
 
 fn check(survey: &Survey, findings: &mut Findings<'_>) {

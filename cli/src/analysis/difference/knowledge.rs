@@ -51,6 +51,19 @@ fn identify(estate: &Estate, fact: UnknownFact) -> (String, &'static str) {
     (folded(name), fact.key)
 }
 
+/// Returns whether only `estate` shows if some instance would start on some node that both estates have.
+fn has_more_checked_starts(estate: &Estate, other: &Estate) -> bool {
+    estate.resources.iter().filter(|one| !one.checked_on.start.is_empty()).any(|resource| {
+        let Some(twin) = other.resources.iter().find(|one| same_name(&one.name, &resource.name)) else {
+            return false;
+        };
+        let names = resource.checked_on.start.iter().map(|node| &estate.cluster.nodes[node].name);
+        names
+            .filter_map(|name| other.cluster.nodes.find(|one| same_name(&one.name, name)))
+            .any(|node| twin.possible_owners.contains(node) && !twin.checked_on.start.contains(node))
+    })
+}
+
 fn known_facts(replica: &Replica) -> BTreeSet<ReplicaFact> {
     let mut facts: BTreeSet<_> = replica.compared.iter().copied().map(ReplicaFact::Objects).collect();
     facts.insert(ReplicaFact::Modes);
@@ -65,10 +78,11 @@ impl Exclusive {
         let unknown: BTreeSet<_> = estate.unknown.iter().map(|fact| identify(estate, *fact)).collect();
         let is_new = |text: &String| other.import_warnings.iter().all(|known| known.text != *text);
         let mut exclusive = Exclusive {
-            has_more_settings: list_unknown_settings(other).iter().any(|one| {
-                one.influence == SettingInfluence::DecidesVerdict
-                    && !unknown.contains(&identify(other, one.object_and_key))
-            }),
+            has_more_settings: has_more_checked_starts(estate, other)
+                || list_unknown_settings(other).iter().any(|one| {
+                    one.influence == SettingInfluence::DecidesVerdict
+                        && !unknown.contains(&identify(other, one.object_and_key))
+                }),
             import_warnings: estate
                 .import_warnings
                 .iter()

@@ -141,7 +141,7 @@ fn add_outages(answer: &mut Answer, plan: &Plan, document: &PlanV1) {
         .iter()
         .map(|one| format!("{} is {}", quoted_name(&one.of), one.describe_duration(rough_duration)));
     answer.state_first(MAX_LISTED, LabelV1::Outage, clauses);
-    let redo = plan.longest_redo().map(crate::text::phrases::display_duration);
+    let redo = plan.longest_redo().map(display_duration);
     answer.state(
         LabelV1::Outage,
         redo.map(|time| format!("plus up to {time} of redo before the databases open")),

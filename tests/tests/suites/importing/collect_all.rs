@@ -110,7 +110,7 @@ pub(super) fn query(change: &Change, server: &str, faults: &str) -> String {
     saved_results::unpadded(&saved_results::run_query(change, server, faults, 0))
 }
 
-fn lose(change: &Change, file: &str, node: &str) -> Value {
+pub(super) fn lose(change: &Change, file: &str, node: &str) -> Value {
     let said = change.run(&format!("what-if @{file} lose {node} --format json"));
     serde_json::from_str::<Value>(&said.out).unwrap_or_else(|_| panic!("{said:?}"))["answer"].take()
 }
@@ -161,7 +161,7 @@ fn the_collector_runs_the_query_that_is_printed() {
 }
 
 /// A script that runs these commands, and then `collect.ps1 -All` into a new folder.
-fn collect(change: &Change, folder: &str, before: &str) -> String {
+pub(super) fn collect(change: &Change, folder: &str, before: &str) -> String {
     format!(
         "Open-Cluster; {before}; $null = New-Item -ItemType Directory {folder}; $ProgressPreference = 'SilentlyContinue'
          & '{}' -All -Folder {folder} | Set-Content {folder}.said\n",

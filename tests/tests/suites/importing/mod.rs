@@ -1,6 +1,7 @@
 //! `import` and `redact`.
 
 mod collect_all;
+mod collect_flaws;
 mod collected_fields;
 mod fact_laws;
 mod import;

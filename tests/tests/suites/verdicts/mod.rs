@@ -9,5 +9,7 @@ mod explain_estate;
 mod implied_facts;
 mod other_side;
 mod recovery_laws;
+mod takeover;
+mod takeover_laws;
 mod verdict_laws;
 mod what_if;

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use callboard_sim::decisions::availability::fitness::Unfitness;
-use callboard_sim::impact::{LostCoordinator, SideEffect};
+use callboard_sim::impact::LostCoordinator;
 use callboard_sim::model::flaw::Flaw;
 use callboard_sim::model::time::Millis;
 use callboard_sim::model::version::{SqlVersion, WindowsVersion};
@@ -248,8 +248,8 @@ impl PlanWarning {
     /// Returns whether the warning makes the verdict conditional. Readers, backups and the like do not.
     pub(crate) fn is_condition(&self) -> bool {
         match self {
-            PlanWarning::SideEffect(one) => matches!(one.effect, SideEffect::NotWorking(_)),
-            PlanWarning::OneAddressInDns(_)
+            PlanWarning::SideEffect(_)
+            | PlanWarning::OneAddressInDns(_)
             | PlanWarning::SeveralAddressesInDns(_)
             | PlanWarning::Group { warning: GroupWarning::BasicBackupPriority(_), .. } => false,
             _ => true,

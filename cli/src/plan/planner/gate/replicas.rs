@@ -64,7 +64,7 @@ impl SafetyGate {
     pub(super) fn check_side_effects(&mut self, all: &[StepSideEffect]) {
         for one in all {
             match (&one.effect, one.until) {
-                (SideEffect::NotWorking(_), None) => {
+                (SideEffect::NotWorking(_), _) => {
                     self.overridable_blockers.push(OverridableBlocker::NotWorking(one.clone()));
                 }
                 // A suspended or older replica has a warning of its own.

@@ -1,0 +1,57 @@
+//! A flaw that is put into a simulated cluster comes back from the collector and the import.
+
+use callboard_tests::changes::Change;
+use callboard_tests::flaws::{self, conditions};
+use callboard_validator::import::EXPORT_SCRIPT_TEXT;
+
+use super::collect_all::{collect, lose, query};
+use crate::changes::serve::holds;
+
+/// Collects an estate into the folder `all`, after these commands; `None` without PowerShell.
+fn collected(text: &str, before: &str) -> Option<Change> {
+    let change = Change::between(text, "");
+    change.write("collect.ps1", EXPORT_SCRIPT_TEXT);
+    holds(&change, &collect(&change, "all", before)).then_some(change)
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn each_flaw_of_an_instance_comes_back_with_its_verdict() {
+    let mut wrong = Vec::new();
+    for (seed, flaw) in (200..).zip(flaws::of_instances()) {
+        let Some(change) = collected(&flaws::instance(seed, &flaw.patch), "") else { return };
+        let [whole, read] = ["current.toml", "all"].map(|file| lose(&change, file, "SQL1"));
+        let said = change.run("what-if @all lose SQL1").out;
+        if read["verdict"] != whole["verdict"] || !said.contains(flaw.words) {
+            wrong.push(format!("{}\n{said}", flaw.patch));
+        }
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
+
+#[test]
+#[ignore = "long: in .ci/full"]
+fn a_start_passes_only_on_a_node_that_was_read() {
+    let text = flaws::instance(0, "");
+    let Some(sound) = collected(&text, "") else { return };
+    let said = sound.run("report @all -o @page.html").out;
+    assert!(!said.contains("\nProblem") && !said.contains("\nWarning"), "{said}");
+    assert_eq!(conditions(&sound, "all")[1], "passed");
+    let Some(unread) = collected(&text, "Stop-Computer SQL2 -Force; Start-Sleep 60") else { return };
+    assert_eq!(conditions(&unread, "all")[1], "unknown");
+}
+
+#[test]
+fn each_flaw_of_a_replica_comes_back_from_the_query() {
+    let on_primary = "resource = [{ name = 'Orders AG', automated-backup-preference = 'PRIMARY' }]";
+    let without_job = ("log-backups = []\nlog-backup-jobs = []", "Log backup");
+    for (keys, words) in flaws::OF_REPLICAS.into_iter().chain([without_job]) {
+        let change = Change::between(&flaws::group(keys, on_primary), "");
+        std::fs::create_dir(change.path("all")).expect("the folder is ours");
+        for node in ["N1", "N2", "N3"] {
+            change.write(&format!("all/{node}.txt"), &query(&change, node, ""));
+        }
+        let said = change.run("what-if @all lose N1");
+        assert!(said.out.contains(words), "{keys}\n{}{}", said.out, said.err);
+    }
+}

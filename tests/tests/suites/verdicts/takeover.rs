@@ -1,0 +1,105 @@
+//! Whether the other node can take over: each flaw is named by each command, and a sound cluster has none.
+
+use callboard_tests::changes::Change;
+use callboard_tests::flaws::{self, ask, conditions};
+
+const REPORT: &str = "report @current.toml -o @page.html";
+const PATCH: &str = "plan @current.toml --change patch -o @plan.json";
+
+#[track_caller]
+fn assert_says(change: &Change, line: &str, start: &str, words: &str) {
+    let said = change.run(line);
+    assert!(
+        said.out.starts_with(start) && said.out.contains(words),
+        "{line}: {start}, {words}\n{}{}",
+        said.out,
+        said.err
+    );
+}
+
+#[test]
+fn each_command_names_each_flaw_of_an_instance() {
+    for (seed, flaw) in (0..).zip(flaws::of_instances()) {
+        let change = Change::between(&flaws::instance(seed, &flaw.patch), &flaws::instance(seed, ""));
+        for question in ["lose SQL1", "move Ledger to SQL2", "drain SQL1", "patch"] {
+            let line = format!("what-if @current.toml {question}");
+            assert_says(&change, &line, &flaw.verdict.to_uppercase(), flaw.words);
+        }
+        assert_says(&change, REPORT, if flaw.verdict == "no" { "FIX NEEDED" } else { "" }, flaw.words);
+        let plan = change.run(PATCH).out;
+        assert!(plan.starts_with("READY") == (flaw.verdict == "yes") && plan.contains(flaw.words), "{plan}");
+        if flaw.verdict == "no" {
+            assert_says(&change, REPORT, "", "(simulated)");
+            assert_says(&change, "diff @desired.toml @current.toml", "", "worse");
+        }
+    }
+}
+
+#[test]
+fn a_database_setting_that_stays_behind_is_named_only_where_the_group_goes() {
+    for (keys, words) in flaws::OF_REPLICAS {
+        let change = Change::between(&flaws::group(keys, ""), "");
+        assert_says(&change, REPORT, "", words);
+        assert_says(&change, "what-if @current.toml lose N1", "YES", words);
+        assert!(!change.run("what-if @current.toml lose N3").out.contains(words), "{words}");
+    }
+}
+
+#[test]
+fn a_well_built_cluster_has_no_problem_and_no_warning() {
+    for text in (0..4).map(|seed| flaws::instance(seed, "")).chain([flaws::group("", "")]) {
+        let change = Change::between(&text, "");
+        let said = change.run(REPORT).out;
+        assert!(
+            said.contains("FAILURE") && !said.contains("\nProblem") && !said.contains("\nWarning"),
+            "{said}"
+        );
+        let states = conditions(&change, "current.toml");
+        assert!(
+            !states.iter().any(|one| ["failed", "unknown", "warning"].contains(&one.as_str())),
+            "{states:?}"
+        );
+        assert_says(&change, PATCH, "READY", "");
+    }
+}
+
+#[test]
+fn a_flaw_that_is_no_longer_read_is_neither_passed_nor_fixed() {
+    let folders = |value| {
+        let service = format!("{{ name = 'MSSQLSERVER', missing-folders = {value} }}");
+        flaws::instance(0, &format!("node = [{{ name = 'SQL2', service = [{service}] }}]"))
+    };
+    let change = Change::between(&folders(r"['T:\TempDB']"), &folders("false"));
+    assert_eq!(conditions(&change, "desired.toml")[1], "not-checked");
+    assert_says(&change, "what-if @desired.toml lose SQL1", "YES", "Not checked");
+    assert_says(&change, "diff @current.toml @desired.toml", "UNKNOWN", "");
+}
+
+#[test]
+fn redo_counts_as_downtime_and_stops_a_plan() {
+    let change = Change::between(&flaws::group("redo-time = '4h'", ""), "");
+    let answer = ask(&change, "what-if @current.toml lose N1");
+    assert_eq!(answer["answer"]["roles"][0]["redo_ms"], 4 * 3_600_000, "{answer:#}");
+    assert_says(&change, "what-if @current.toml lose N1", "", "4 h");
+    assert_says(&change, PATCH, "NOT READY", "redo");
+}
+
+#[test]
+fn a_replica_that_cannot_restart_takes_over_but_must_not_be_patched() {
+    let locked =
+        "directory = { domain = 'contoso.example', account = [{ name = 'svc-n2', locked-out = true }] }";
+    let change = Change::between(&flaws::group(r"account = 'CONTOSO\svc-n2'", locked), "");
+    assert_says(&change, "what-if @current.toml lose N1", "YES", "locked out");
+    assert_says(&change, "what-if @current.toml patch", "NO", "locked out");
+    assert_says(&change, PATCH, "NOT READY", "locked out");
+}
+
+#[test]
+fn backups_and_replication_are_named_when_a_failure_stops_them() {
+    let keys = |keys: &str| format!("resource = [{{ name = 'Orders AG', {keys} }}]");
+    let on_primary = keys("automated-backup-preference = 'PRIMARY'");
+    let change = Change::between(&flaws::group("log-backups = []\nlog-backup-jobs = []", &on_primary), "");
+    assert_says(&change, "what-if @current.toml lose N1", "YES", "Log backup");
+    let change = Change::between(&flaws::group("", &keys("replicated-databases = ['Orders']")), "");
+    assert_says(&change, "what-if @current.toml lose N3", "YES", "replication");
+}

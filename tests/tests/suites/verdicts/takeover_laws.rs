@@ -1,0 +1,86 @@
+//! If the report says that a role would not start or work on a node, nothing that puts it there is approved.
+
+#![allow(clippy::unwrap_used, reason = "a test may panic")]
+
+use callboard_tests::changes::Change;
+use callboard_tests::pages::{as_estate, examples};
+use callboard_tests::{Overlay, callboard_on, flaws};
+use callboard_validator::rules::RULES;
+use serde_json::Value;
+
+fn items(list: &Value) -> impl Iterator<Item = &Value> {
+    list.as_array().into_iter().flatten()
+}
+
+/// Returns the number of roles that would fail on another node, and adds each answer that approves anyway.
+fn check(title: &str, name: &str, files: &Overlay, wrong: &mut Vec<String>) -> usize {
+    let run = |arguments: &[&str]| callboard_on(Overlay(files.0.clone()), arguments).out;
+    let Ok(report) = serde_json::from_str::<Value>(&run(&["report", name, "--format", "json"])) else {
+        return 0;
+    };
+    let text = String::from_utf8_lossy(&files.0[name]);
+    let has_replicas = text.contains("[[replica]]");
+    let has_two_nodes = text.matches("[[node]]").count() == 2;
+    let folder = Change::between("", "");
+    let mut count = 0;
+    for row in items(&report["estates"][0]["takeover"]) {
+        let fails = |condition| {
+            items(&row["conditions"]).any(|one| one["condition"] == condition && one["state"] == "failed")
+        };
+        if !fails("starts") && !fails("works") {
+            continue;
+        }
+        count += 1;
+        let [role, node] = ["roles", "nodes"].map(|key| row[key][0].as_str().unwrap());
+        let mut answers = Vec::new();
+        // A replica runs already, so it only has to start after a patch.
+        if !has_replicas || fails("works") {
+            answers.push(run(&[
+                "what-if",
+                name,
+                if has_replicas { "failover" } else { "move" },
+                role,
+                "to",
+                node,
+            ]));
+        }
+        if has_two_nodes {
+            answers.push(run(&["what-if", name, "patch"]));
+            answers.push(run(&["plan", name, "--change", "patch", "-o", &folder.path("plan.json")]));
+        }
+        let approvals = answers.iter().filter(|said| said.starts_with("YES") || said.starts_with("READY"));
+        wrong.extend(approvals.map(|said| format!("{title}: {role} on {node}\n{said}")));
+    }
+    count
+}
+
+#[test]
+#[cfg_attr(not(feature = "thorough"), ignore = "in .ci/run")]
+fn no_failing_example_of_a_rule_page_is_approved() {
+    let mut wrong = Vec::new();
+    let mut count = 0;
+    for rule in RULES {
+        for example in examples(rule.page).iter().filter(|example| example[0].has("bad")) {
+            if let Some((name, files)) = as_estate(example) {
+                count += check(rule.name, &name, &files, &mut wrong);
+            }
+        }
+    }
+    assert!(count >= 10 && wrong.is_empty(), "of {count}:\n{}", wrong.join("\n"));
+}
+
+#[test]
+fn no_generated_instance_that_would_not_start_is_approved() {
+    let mut wrong = Vec::new();
+    for (seed, flaw) in (100..).zip(flaws::of_instances()) {
+        let mut files = Overlay::default();
+        files.0.insert("drawn.toml".to_owned(), flaws::instance(seed, &flaw.patch).into_bytes());
+        assert_eq!(
+            check(flaw.words, "drawn.toml", &files, &mut wrong),
+            usize::from(flaw.verdict == "no"),
+            "{}",
+            flaw.patch
+        );
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+}
