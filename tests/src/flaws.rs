@@ -33,7 +33,7 @@ pub fn instance(seed: u64, patch: &str) -> String {
     let name = pick(2, &["MSSQLSERVER", "BOOKS"]);
     let named = format!("resource = [{{ name = 'SQL Server', instance-name = '{name}' }}]");
     let text = estate("second-node", &[&service("missing-folders = []"), &drawn, &named, patch]);
-    let text = text.replace("T:", pick(3, &["T:", "D:"])).replace("\"not true\"", "false");
+    let text = text.replace("T:", pick(3, &["T:", "D:"]));
     if name == "BOOKS" { text.replace("MSSQLSERVER", "MSSQL$BOOKS") } else { text }
 }
 
@@ -53,8 +53,7 @@ pub fn of_instances() -> Vec<InstanceFlaw> {
         (service(r"missing-folders = ['T:\TempDB']"), "TempDB", "no"),
         (service("certificate = 'missing'"), "certificate", "no"),
         (service("certificate = 'no-private-key'"), "private key", "no"),
-        // In a patch, `false` would remove the key.
-        (account("enabled = 'not true'"), "is disabled", "no"),
+        (account("user-account-control = 514"), "is disabled", "no"),
         (account("locked-out = true"), "locked out", "no"),
         (account("expired = true"), "has expired", "no"),
         (account("password-expired = true"), "password", "no"),

@@ -14,7 +14,7 @@ rows! {
     "W-NODE-05" Documented Simulated ["failures-and-recovery/static-quorum-is-lost-with-the-majority"]
         "Members without quorum stop their Cluster service (1177). Windows restarts it, and they rejoin by themselves when they can.";
     "W-NODE-06" Documented Simulated []
-        "A paused node keeps its vote and its roles, and stays paused after a restart. Nothing can move to it or come online on it.";
+        "A paused node keeps its vote and its roles, and stays paused after a restart. Nothing can move to it, and only the witness can come online on it.";
     "W-NODE-06m" Assumed Simulated []
         "Whether a resource that fails on a paused node is restarted there.";
     "W-NODE-07" Documented Simulated ["failures-and-recovery/a-stopped-node-is-drained-and-nobody-waits-for-heartbeats", "failures-and-recovery/a-resource-that-will-not-stop-does-not-hold-the-node-for-ever"]

@@ -22,7 +22,7 @@ rows! {
     "W-RES-09" Documented Simulated ["ssis/failover/s17-others-go-offline-when-the-budget-is-spent"]
         "Taking a failed resource offline succeeds.";
     "W-RES-10" Documented Simulated []
-        "Taking a resource offline first takes offline what depends on it.";
+        "Taking a resource offline first takes offline what depends on it. That does not come back with it.";
     "W-RES-11" Documented Simulated []
         "The cluster remembers whether an administrator set a resource online or offline, and restores that when it starts.";
     "W-RES-12" Documented Simulated ["tests/tests/suites/engine/events.rs::a_locked_resource_shows_it_and_so_does_its_group"]
@@ -80,7 +80,7 @@ rows! {
     "W-RST-13" Documented Checked []
         "RetryPeriodOnFailure is at least RestartPeriod.";
     "W-GRP-01" Documented Simulated ["sim/src/model/states.rs::group_state_follows_the_published_precedence_for_every_pair"]
-        "A role is Failed, Pending, Online, Offline or PartialOnline, in that order of precedence. One without resources is Online (O-044).";
+        "A role is Failed, Pending, Online, Offline or PartialOnline, in that order of precedence. Online needs only the resources on which nothing depends. One without resources is Online (O-044).";
     "W-GRP-02" Documented Simulated ["tests/tests/suites/engine/laws.rs::the_always_properties_hold_after_every_step_and_accepted_estates_never_panic"]
         "A role has one owner node, which runs all its resources. Dependencies stay within the role.";
     "W-GRP-03" Documented Simulated ["tests/tests/suites/engine/events.rs::a_locked_resource_shows_it_and_so_does_its_group"]

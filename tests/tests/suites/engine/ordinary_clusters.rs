@@ -423,8 +423,9 @@ fn the_address_of_the_other_subnet_is_offline_and_healthy() {
     let estate = Changed::of("two-subnets").with("resource", "Orders IP West", "state = 'Offline'");
     let role = &estate.ask("what-if|move|Orders|to=DB3")["answer"]["roles"][0];
     assert_eq!((&role["offline_ms"], &role["node"]), (&json!(17_000), &json!("DB3")));
-    let stopped = estate.with("resource", "Orders IP West", "persistent-state = 0");
-    assert_eq!(stopped.verdict("move|Orders|to=DB3"), "no");
+    // The name takes an address along that was added and never started (MS-CMRP 3.1.4.2.18).
+    let added = estate.with("resource", "Orders IP West", "persistent-state = 0");
+    assert_eq!(added.ask("what-if|move|Orders|to=DB3")["answer"]["roles"][0], *role);
 }
 
 #[test]

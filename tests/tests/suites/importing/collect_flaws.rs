@@ -42,6 +42,7 @@ fn a_start_passes_only_on_a_node_that_was_read() {
 }
 
 #[test]
+#[ignore = "long: in .ci/full"]
 fn each_flaw_of_a_replica_comes_back_from_the_query() {
     let on_primary = "resource = [{ name = 'Orders AG', automated-backup-preference = 'PRIMARY' }]";
     let without_job = ("log-backups = []\nlog-backup-jobs = []", "Log backup");

@@ -44,6 +44,10 @@ fn check(title: &str, name: &str, files: &Overlay, wrong: &mut Vec<String>) -> u
                 node,
             ]));
         }
+        // A service that runs on no node loses nothing by a move. It only has to be named.
+        if answers.iter().any(|said| said.contains("is already offline")) {
+            continue;
+        }
         if has_two_nodes {
             answers.push(run(&["what-if", name, "patch"]));
             answers.push(run(&["plan", name, "--change", "patch", "-o", &folder.path("plan.json")]));
