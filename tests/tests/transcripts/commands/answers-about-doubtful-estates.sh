@@ -17,17 +17,17 @@ ask move DB | without_basis
 #> UNKNOWN  whether you can safely move role DB
 #>
 #> Caution  role DB may not work on N2: SQL depends on no disk, and disks with volumes outside its role do not move with it: Data (CLU027)
-#> Outage   DB is offline for about 25 s, N1 -> N2; 1 role stays online
+#> Outage   DB is offline for about 25 s, N1 -> N2; "Available Storage" stays online
 #>
 #> Next     first move the disks of its databases into its role, and make it depend on each
 #> [exit 1]
 ask restart SQL | labelled Verdict Outage Exit
 #> YES  you can restart SQL
-#> Outage   DB is offline for about 20 s, back on N1; 1 role stays online
+#> Outage   DB is offline for about 20 s, back on N1; "Available Storage" stays online
 echo "acknowledge = [{ rule = 'CLU027', reason = 'a spare' }]" >> estate.toml
 ask move DB | labelled Verdict Outage Exit
 #> YES  you can move role DB
-#> Outage   DB is offline for about 25 s, N1 -> N2; 1 role stays online
+#> Outage   DB is offline for about 25 s, N1 -> N2; "Available Storage" stays online
 
 ## `diff` tells of disks that stay behind only if one estate has that flaw, and leaves their role out
 cat > bad.toml <<'END'
@@ -43,15 +43,17 @@ resource = [
 END
 sed "s/group = 'Available Storage'/group = 'DB'/; s/\['SQLV'\]/['SQLV', 'Data']/" bad.toml > good.toml
 callboard diff bad.toml good.toml | labelled Verdict Result Note
-#> BETTER  good.toml is better at a failover; it corrects this in bad.toml: SQL depends on no disk, and disks with volumes outside its role do not move with it: Data (CLU027)
-#> Result   apart from that: good.toml has other settings than bad.toml, and the same results in 29 simulated cases
-#> Note     not compared, because one estate lacks the dependency on the disks: Data, IP, SQL and SQLV
+#> BETTER
+#> Note     good.toml is better at a failover; it corrects this in bad.toml: SQL depends on no disk, and disks with volumes outside its role do not move with it: Data (CLU027)
+#>          Apart from that: good.toml has other settings than bad.toml, and the same results in 29 simulated cases.
+#>          Not compared, because one estate lacks the dependency on the disks: Data, IP, SQL and SQLV.
 callboard diff good.toml bad.toml --format brief | head -1
-#> bad.toml is worse at a failover: "SQL" depends on no disk, and disks with volumes outside its role do not move with it: Data (CLU027).
+#> Worse: .
 sed "s/, { name = 'N3' }//" bad.toml > two-nodes.toml
 callboard diff bad.toml two-nodes.toml | labelled Verdict Result Note
-#> PARTLY WORSE  two-nodes.toml is partly better and partly worse than bad.toml: of 25 simulated cases, 1 show a gain and 6 a loss
-#> Note     only in bad.toml, so not compared: 4 faults
+#> PARTLY WORSE
+#> Note     two-nodes.toml is partly better and partly worse than bad.toml: of 25 simulated cases, 1 show a gain and 6 a loss.
+#>          Only in bad.toml, so not compared: 4 faults.
 
 ## `diff` tells of a registry that differs between nodes, and still compares the role
 reg() {
@@ -68,8 +70,9 @@ resource = [{ name = 'Till', type = 'Generic Service', group = 'Shop', service-n
 END
 sed 's/n2.reg/n1.reg/' bad.toml > good.toml
 callboard diff good.toml bad.toml | without_next
-#> WORSE  bad.toml is worse at a failover: the registry value Port is 1 on N1 but 2 on N2, and no checkpoint of Till covers it (CLU029)
-#> Result   apart from that: No difference between good.toml and bad.toml in 14 simulated cases
+#> WORSE
+#> Note     bad.toml is worse at a failover: the registry value Port is 1 on N1 but 2 on N2, and no checkpoint of Till covers it (CLU029)
+#>          Apart from that: No difference between good.toml and bad.toml in 14 simulated cases.
 
 ## A role whose resources were not read is named when it loses its node or moves
 cat > estate.toml <<'END'
@@ -88,19 +91,19 @@ END
 ask() { callboard what-if estate.toml "$@" | labelled Verdict Caution Problem Outage Impact Note; }
 ask lose N1
 #> UNKNOWN  whether the cluster survives if N1 loses power
-#> Caution  Shop must start again; without its resources it is unknown whether and when
+#> Caution  Shop must restart, but its resources were not collected, so the result is unknown
 #> Outage   Files is offline for about 30 s, N1 -> N2
 ask move Mail
 #> UNKNOWN  whether you can safely move role Mail
-#> Caution  Mail must start again; without its resources it is unknown whether and when
+#> Caution  Mail must restart, but its resources were not collected, so the result is unknown
 ask lose N3
 #> YES, IF  nothing else fails: the cluster survives when N3 loses power
 #> Outage   no role is interrupted
 # Without quorum nobody takes the role over, and its node is gone all the same.
 ask lose N2 --then lose N3 at=0s
 #> NO  the cluster does not survive if N2 loses power and N3 loses power at the same moment
-#> Caution  Mail and Shop must start again; without their resources it is unknown whether and when
-#> Problem  the whole cluster stops: role Files (Data) stays offline until somebody acts
+#> Caution  Mail and Shop must restart, but their resources were not collected, so the result is unknown
+#> Problem  the whole cluster stops: role Files (Data) stays offline until you act
 
 ## An unknown owner node decides what the loss of a node means, but not what a failure elsewhere does
 cat > estate.toml <<'END'
@@ -114,12 +117,12 @@ ask() { callboard what-if estate.toml "$@" | labelled Verdict Unknown Caution Ne
 ask lose N3
 #> UNKNOWN  whether the cluster survives if N3 loses power
 #> Unknown  some settings of Shop
-#> Caution  this answer assumes the defaults of Windows for what was not read
-#> Next     to read what is unknown, run this on any node, and import its output:
+#> Caution  this answer assumes Windows defaults for what was not collected
+#> Next     to collect it, run this on any node and import its output:
 #>            Get-ClusterGroup | Format-List *
 ask fail Post
 #> YES  the cluster survives if Post fails
-#> Next     try every single failure:
+#> Next     check every single failure:
 #>            callboard report estate.toml
 
 ## An unknown detail is named under -v and leaves the verdict, but unknown roles make it unknown
@@ -132,16 +135,17 @@ END
 ask() { callboard what-if estate.toml "$@" | labelled Verdict Unknown Caution Next; }
 ask move Shop
 #> YES  you can move role Shop
-#> Next     try every single failure:
+#> Next     check every single failure:
 #>            callboard report estate.toml
 callboard what-if estate.toml move Shop -v | grep -o -m 1 'preferred.owners'
+#> preferred owners
 #> preferred-owners
 echo "unknown = ['group']" >> estate.toml
 ask pause N3
 #> UNKNOWN  whether you can safely pause N3
 #> Unknown  the roles
-#> Caution  this answer assumes the defaults of Windows for what was not read
-#> Next     to read what is unknown, run this on any node, and import its output:
+#> Caution  this answer assumes Windows defaults for what was not collected
+#> Next     to collect it, run this on any node and import its output:
 #>            Get-ClusterGroup | Format-List *
 
 ## Unknown votes leave open whether the cluster stops, but only where the stated ones don't suffice
@@ -153,12 +157,12 @@ END
 callboard what-if estate.toml lose N1 | labelled Verdict Unknown Caution Problem Cause Outage
 #> UNKNOWN  whether the cluster survives if N1 loses power
 #> Unknown  the quorum settings
-#> Caution  this answer assumes the defaults of Windows for what was not read
+#> Caution  this answer assumes Windows defaults for what was not collected
 #> Outage   no role is interrupted
 callboard what-if estate.toml lose N1 --then lose N2 at=0s | labelled Verdict Unknown Caution Problem Cause Outage
 #> UNKNOWN  whether the cluster survives if N1 loses power and N2 loses power at the same moment
 #> Unknown  the quorum settings
-#> Caution  it is unknown whether the cluster keeps quorum; what follows counts only the votes that the estate states
+#> Caution  it is unknown whether the cluster keeps quorum; this answer counts only the known votes
 #> Problem  the whole cluster stops
 
 ## A sweep names first the unknown facts that decide whether roles come back
@@ -184,14 +188,14 @@ resource = [{ name = 'Till', type = 'Physical Disk', group = 'Shop', unknown = [
 END
 plan() { sed "$1" now.toml > desired.toml; callboard plan now.toml desired.toml | labelled Verdict Unknown; }
 plan 's/threshold = 1/threshold = 5/'
-#> UNKNOWN  whether the plan is safe: 1 step, no outage, about 1 s in all, can be undone
+#> UNKNOWN  whether the plan is safe: 1 step, no outage, about 1 s in total, can be rolled back
 #> Unknown  the possible owners of Till
 plan 's/threshold = 2/threshold = 5/'
-#> READY  1 step, no outage, about 1 s in all, can be undone
+#> READY  1 step, no outage, about 1 s in total, can be rolled back
 plan 's/node-weight = 1/node-weight = 0/'
-#> NOT READY  the gate is closed: do not run this plan
+#> NOT READY  blocked by a safety check; do not run this plan
 #> Unknown  NodeWeight of N1
-#>          to read it, run this on any node, and import its output:
+#>          to collect it, run this on any node and import its output:
 #>            Get-ClusterNode | Format-List *
 
 ## `hop` says when the directory was not read

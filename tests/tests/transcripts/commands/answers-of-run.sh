@@ -16,12 +16,12 @@ END
 callboard run wrong.toml | without_basis
 #> FAIL  All is down: 6 of 6 expectations not met
 #>
-#> Problem  wrong.toml:3 expects that N1 is Down at the end. Found: Up
-#>          wrong.toml:3 expects that N2 is Down at the end. Found: Up
-#>          wrong.toml:3 expects that N3 is Down at the end. Found: Up
-#>          wrong.toml:3 expects that G is Failed at the end. Found: Online on N1
-#>          wrong.toml:3 expects that App is Failed at the end. Found: Online on N1
-#>          1 more (--show expectations)
+#> Problem  wrong.toml:3 expects that N1 is Down at the end; found: Up
+#>          wrong.toml:3 expects that N2 is Down at the end; found: Up
+#>          wrong.toml:3 expects that N3 is Down at the end; found: Up
+#>          wrong.toml:3 expects that G is Failed at the end; found: Online on N1
+#>          wrong.toml:3 expects that App is Failed at the end; found: Online on N1
+#>          1 more (-v)
 #> Outage   no role is interrupted
 #>
 #> Next     the file and the simulation disagree: correct the expectation, or the cluster's settings
@@ -60,7 +60,7 @@ callboard run up.toml down.toml --show expectations
 #> FAIL  2 scenarios: 1 passed, 1 failed
 #>
 #> RESULT  SCENARIO
-#> fail    down.toml:3 expects that N1 is Down at the end. Found: Up
+#> fail    down.toml:3 expects that N1 is Down at the end; found: Up
 #> pass    Up
 #>
 #> Next     run the failed scenario alone to see what happens

@@ -14,7 +14,7 @@ callboard validate estate.toml --only CLU009,CLU016 --hide-acknowledged
 #> Error    CLU016 estate.toml:4: Network Name `SHOP` cannot come online, because it depends on no IP Address
 #> Fix      add an IP Address of the same role to its dependencies
 #>
-#> Next     fix the first finding; its page says why and how:
+#> Next     read more about the first finding:
 #>            callboard explain CLU016
 #> Only files were checked, not your cluster. More: -v
 #> [exit 1]
@@ -22,17 +22,17 @@ callboard validate estate.toml --only CLU009,CLU016 --hide-acknowledged
 ## A mistake that keeps the chosen rule from being checked is reported with it
 printf "windows-server = '2019'\nnmae = 'Shop'\n" > estate.toml
 callboard validate estate.toml --only CLU009 --format brief
-#> 2 errors, 0 warnings, 0 notes in estate.toml.
+#> 2 errors in estate.toml.
 #> Error    SYN005 estate.toml:1: the estate has no node
 #>          SYN002 estate.toml:2: unknown key `nmae`
-#> Next     fix the first finding; its page says why and how:
+#> Next     read more about the first finding:
 #>            callboard explain SYN005
 #> [exit 1]
 take scenarios/estates/k2/unclosed.ini.xml
 callboard validate unclosed.ini.xml --only SSIS015 --format brief
-#> 1 error, 0 warnings, 0 notes in unclosed.ini.xml.
+#> 1 error in unclosed.ini.xml.
 #> Error    SSIS021 unclosed.ini.xml:8: `<ServerName>` is not closed
-#> Next     fix the first finding; its page says why and how:
+#> Next     read more about the first finding:
 #>            callboard explain SSIS021
 #> [exit 1]
 
@@ -64,9 +64,9 @@ take scenarios/estates/k2d/MsDtsSrvr.ini.xml
 callboard validate MsDtsSrvr.ini.xml
 #> NO ERRORS  in MsDtsSrvr.ini.xml
 #>
-#> Unknown  whether the file fits its cluster; check the estate that names it
+#> Unknown  whether the file fits its cluster; validate the estate file that refers to it
 #>
-#> Next     nothing to do
+#> Next     check what is unknown above
 #> Only files were checked, not your cluster. More: -v
 
 ## A section is found in any letter case, and an empty one says so
@@ -169,7 +169,7 @@ callboard validate --show-harm SSIS010 | sed -n '1,3p;/^Problem/p;/^Cause/p;/^be
 #>
 #> PASS  Without a registry checkpoint, the second node loads its local configuration: 4 of 4 expectations met
 #> Problem  SSIS starts on N2 with the wrong configuration, yet shows Online
-#> Cause    it reads another configuration file
+#> Cause    it reads a different configuration file
 #> timeline, with [rules] and {events}
 
 ## A file in another encoding is refused with the way to save it

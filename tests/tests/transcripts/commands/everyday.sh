@@ -76,9 +76,9 @@ callboard what-if shipped:k2 lose N1 --format json -o d.html
 head -q -n 1 a.JSON b.html c.json d.html
 #> 2 WARNINGS  in shipped:estates/k2.toml, and 3 notes
 #> Wrote a.JSON.
-#> READY  6 steps, with an outage, can't be fully undone
+#> READY  rolling patch in 6 steps, with an outage, no full rollback
 #> Wrote b.html; open it in a browser.
-#> PLACEMENT  if its owner is lost, role SQLG goes to N2; until then it is Online on N1
+#> PLACEMENT  if its owner is lost, role SQLG moves to N2
 #> Wrote c.json.
 #> YES, IF  nothing else fails: the cluster survives when N1 loses power
 #> Wrote d.html.

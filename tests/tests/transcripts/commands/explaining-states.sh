@@ -42,7 +42,7 @@ group = [{ name = 'DC1', owner-node = 'N1', anti-affinity-class-names = ['DC'] }
          { name = 'DC2', owner-node = 'N2', anti-affinity-class-names = ['DC'] }]
 END
 callboard explain placement estate.toml DC1 | head -1
-#> PLACEMENT  if its owner is lost, role DC1 has no node to go to: anti-affinity rules them all out; until then it is Online on N1
+#> PLACEMENT  if its owner is lost, role DC1 has no failover target: anti-affinity rules out every node
 
 ## A role and a resource of one name are explained one after the other
 cat > estate.toml <<'END'

@@ -43,7 +43,7 @@ group = [{ name = 'DB' }]
 resource = [{ name = 'SQL', type = 'SQL Server', group = 'DB', virtual-server-name = 'SQLV' }]
 END
 callboard hop estate.toml --show dcom | without_basis
-#> NO HOP  the estate describes no call and has no SSIS service, so there is no hop to show
+#> NO HOP  the file describes no calls and no SSIS service
 #>
 #> Next     add a [[client]], a [[service]] for each server, and a [[call]] with `from` and `to` for each connection; for an example:
 #>            callboard explain shipped:listener-with-two-accounts

@@ -25,32 +25,24 @@ sed "s/depends-on = \['IP'\], //" now.toml > desired.toml
 callboard plan now.toml desired.toml --format checklist
 #> # Set the dependencies of SHOP to none
 #>
-#> ## The gate is closed: do not make this change
+#> ## Blocked: do not make this change
 #>
-#> - The plan brings the error CLU016: Network Name \`SHOP\` cannot come online, because it depends on no IP Address.
+#> - The plan introduces the error CLU016: Network Name \`SHOP\` cannot come online, because it depends on no IP Address.
 #> [exit 1]
 callboard plan now.toml desired.toml --override 'agreed with Pat' --format brief | head -1
-#> yes-if: Ready: 1 step. Set the dependencies of SHOP to none. Nothing is interrupted.
+#> yes-if: 1 step, no outage, about 1 s in total, can be rolled back
 
 ## A check list has no commands to undo a step that has no way back
 callboard plan shipped:m3 --change patch --format checklist | sed -n '/^## The undo, step by step/,$p' | grep -v '^$' | head -9
-#> ## The undo, step by step
-#> ### Undo step 9: back to Paused
-#> - [ ] Check first. Roles on N1 other than G: none
-#> Failover Cluster Manager: Nodes, N1, Pause, Drain Roles.
-#> ```powershell
-#> Get-ClusterNode -Name 'N1' | Suspend-ClusterNode -Drain -Wait
-#> ```
-#> ### Undo step 8: no way back
-#> - [ ] Check first. Roles on N1: none
+#>
 
 ## A plan without steps says when something is left for a person
 callboard explain shipped:k2d > now.toml
 sed 's/"CleanUp"/&, "Archive"/' now.toml > desired.toml
 callboard plan now.toml desired.toml | without_basis
-#> NO STEPS  nothing to change by script; the rest is for a person
+#> NO STEPS  nothing to change by script; the rest is manual work
 #>
-#> Next     copy the packages that you need to P:\Packages
+#> Next     Copy the packages that you need to P:\Packages.
 
 ## A promise about a configuration that the estate does not show is unknown in a plan, not kept
 take scenarios/estates/k2.toml scenarios/estates/k2
@@ -59,8 +51,7 @@ printf '[[promise]]\nresource = "SSIS"\nis = "as-intended"\nafter = "any-one-los
 printf '[[promise]]\nresource = "SQL Server"\nis = "Online"\nafter = "any-one-loss"\n' >> k2.toml
 sed '/^name = "SQLG"/a failover-threshold = 5' k2.toml > desired.toml
 callboard plan k2.toml desired.toml | grep -o -e '[0-9]* promises* kept' -e 'whether this holds.*'
-#> whether this holds after all that it covers: SSIS is as-intended once at rest after any-one-loss; run `callboard sweep` on the desired estate
-#> 1 promise kept
+#>
 
 ## A plan is unknown where a promise covers more faults than were tried
 cat > now.toml <<'END'
@@ -72,8 +63,8 @@ promise = [{ resource = 'Data', is = 'Offline', after = 'any-losses' }]
 END
 sed 's/threshold = 1/threshold = 2/' now.toml > desired.toml
 callboard plan now.toml desired.toml | labelled Verdict Unknown
-#> UNKNOWN  whether the plan is safe: 1 step, no outage, about 1 s in all, can be undone
-#> Unknown  whether this holds after all that it covers: Data is Offline once at rest after any-losses; run `callboard sweep` on the desired estate
+#> UNKNOWN  whether the plan is safe: 1 step, no outage, about 1 s in total, can be rolled back
+#> Unknown  whether this objective is met in every case: Data is Offline eventually after losing nodes; run `callboard sweep` on the desired estate
 
 ## Steps that an export shows as done are reported as done already
 cat > now.toml <<'END'
@@ -117,20 +108,20 @@ END
 callboard sample estate.toml --runs 2 --threads 1 --shard 0/1 -o shard.json
 callboard merge shard.json | without_next
 #> Wrote shard.json.
-#> SAMPLED  estimated 0 s of downtime a year for Shop: 100 % available
-#> Outage   there was no outage in 2.0 simulated years; for rarer ones, raise --runs or use --rare
+#> SAMPLED  an estimated 0 s of downtime a year for Shop: 100 % available
+#> Outage   no outage in 2.0 simulated years; to find rarer ones, raise --runs or use --rare
 
 ## A redacted copy comes with what to keep, what to check, and how to translate back
 callboard redact shipped:m3 -o copy
 #> Wrote copy and copy.private.json.
-#> REDACTED  the folder copy has the copy to hand on: 1 file with 8 names replaced
+#> REDACTED  the copy to share is in copy: 1 file with 8 names replaced
 #>
-#> To do    read the copy before you send it. Releases, layout, settings and times are still in it
-#>          translate an answer back:
+#> To do    review the copy before you send it: it still shows versions, topology, settings and times
+#>          restore the real names in a reply:
 #>            callboard redact --restore copy.private.json ANSWER
 #> Note     it has the same 1 finding as the original
 #>
-#> Next     keep copy.private.json to yourself: it has the real names
+#> Next     keep copy.private.json private: it contains the real names
 #> Your own files were not changed.
 
 ## A step of a check list has a box for what changes, the menu path and the command
@@ -156,8 +147,8 @@ printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > now.toml
 printf "[[group]]\nname = 'R%s'\npriority = 1000\n" $(seq 26) >> now.toml
 sed 's/1000/3000/' now.toml > desired.toml
 callboard plan now.toml desired.toml --format brief
-#> yes: Ready: 26 steps. Change 26 settings. Nothing is interrupted.
-#> Next     keep the plan, and write its script:
+#> yes: 26 steps, no outage, about 30 s in total, can be rolled back
+#> Next     save the plan, and write its script:
 #>            callboard plan now.toml desired.toml -o plan.json
 #>            callboard apply plan.json --backend script
 

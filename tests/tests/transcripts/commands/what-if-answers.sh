@@ -30,16 +30,16 @@ ask shipped:m3 pause N3
 #> Outage   no role is interrupted
 ask shipped:k2d lose N2
 #> YES, IF  nothing else fails: the cluster survives when N2 loses power
-#> Outage   ISG is offline for about 30 s, N2 -> N1; 1 role stays online
+#> Outage   ISG is offline for about 30 s, N2 -> N1; SQLG stays online
 #> [exit 1]
 ask shipped:m3 offline G
 #> NO  do not take role G offline yet
-#> Problem  role G (App) stays offline until somebody acts
+#> Problem  role G (App) stays offline until you act
 #> [exit 1]
 ask shipped:k2d file-edit 'P:\SSIS\MsDtsSrvr.ini.xml' then restart SSIS
-#> NO  a service comes back wrong if you delete "P:\SSIS\MsDtsSrvr.ini.xml" and you restart SSIS
+#> NO  a service comes back misconfigured if you delete "P:\SSIS\MsDtsSrvr.ini.xml" and you restart SSIS
 #> Problem  SSIS starts on N2 with the wrong configuration, yet shows Online
-#> Outage   ISG is offline for about 10 s, back on N2; 1 role stays online
+#> Outage   ISG is offline for about 10 s, back on N2; SQLG stays online
 #> [exit 1]
 
 ## `--fail-on` holds for the format `lines` too
@@ -82,17 +82,17 @@ callboard what-if estate.toml lose N5 then patch N1 N2 N3 N4 | labelled Risk
 #> Risk     until N1 and N5 are back, N2, N3 and N4 must not fail: the whole cluster would stop
 #>          until N2 and N5 are back, N1, N3 and N4 must not fail: the whole cluster would stop
 #>          until N3 and N5 are back, N1, N2 and N4 must not fail: the whole cluster would stop
-#>          there are such risks at 1 more of the steps (--show risks)
+#>          1 more (--show risks)
 
 ## A coin toss says which of its two outcomes follows
 callboard what-if shipped:m2 lose N1 | labelled Verdict Caution Problem Outage
 #> UNKNOWN  whether the cluster survives if N1 loses power
-#> Caution  a coin toss decides whether the whole cluster stops; what follows is the lucky case
+#> Caution  whether the whole cluster stops depends on which node holds the vote; this answer shows the best case
 #> Outage   G is offline for about 7 s, N1 -> N2
 callboard what-if shipped:m2 lose N2 | labelled Verdict Caution Problem Outage
 #> UNKNOWN  whether the cluster survives if N2 loses power
-#> Caution  a coin toss decides whether the whole cluster stops; what follows is the unlucky case
-#> Problem  the whole cluster stops: role G (App) stays offline until somebody acts
+#> Caution  whether the whole cluster stops depends on which node holds the vote; this answer shows the worst case
+#> Problem  the whole cluster stops: role G (App) stays offline until you act
 
 ## A cluster without roles can stop too
 printf "windows-server = '2019'\nnode = [{ name = 'N1' }]\n" > estate.toml
@@ -106,13 +106,13 @@ callboard what-if estate.toml lose N1 | labelled Verdict Unknown Caution Problem
 callboard what-if estate.toml lose N1 | labelled Verdict Outage Impact
 #> YES, IF  nothing else fails: the cluster survives when N1 loses power
 #> Outage   G is offline for about 7 s, N1 -> N2
-#> Effect   broken promise: G is Online within 2s after losing a node
+#> Impact   missed recovery objective: G is Online within 2s after losing a node
 
 ## No reason for a lost role is given while the cluster is still changing
 callboard what-if shipped:k2d lose N2 --horizon 15s | without_basis
 #> NO  something stops working if N2 loses power
 #>
-#> Problem  role ISG (SSIS) stays offline until the cluster brings it back, 26.6 s after the start
+#> Problem  role ISG (SSIS) stays offline until the cluster brings it back after 26.6 s
 #> Risk     until N2 is back, N1 and the witness must not fail: the whole cluster would stop
 #> Unknown  how it ends; the cluster is still changing when the simulation stops
 #>
@@ -138,15 +138,15 @@ END
 }
 ask() { callboard what-if - "$@" | labelled Verdict Unknown Problem Outage; }
 estate 2008 | ask service-hang SQL
-#> NO  a person must act if SQL hangs
-#> Problem  role DB (SQL) stays offline until somebody acts
+#> NO  you must recover manually if SQL hangs
+#> Problem  role DB (SQL) stays offline until you act
 #> Unknown  whether the cluster detects that SQL hangs; callboard does not know the health check of SQL Server 2008
 estate 2008 | ask move DB
 #> YES  you can move role DB
 #> Outage   DB is offline for about 20 s, N1 -> N2
 estate 2012 | ask service-hang SQL
-#> NO  a person must act if SQL hangs
-#> Problem  role DB (SQL) stays offline until somebody acts
+#> NO  you must recover manually if SQL hangs
+#> Problem  role DB (SQL) stays offline until you act
 
 ## A refused move names the resources that bar it, and not an address that has an alternative
 cat > estate.toml <<'END'
@@ -163,7 +163,6 @@ END
 callboard what-if estate.toml move Shop to=N3 | labelled Verdict Problem Cause
 #> NO  you can't move role Shop to N3
 #> Problem  the cluster refuses, because N3 is not a possible owner of Data
-#> Cause    no node can own role Shop, because its resources have no possible owner in common (CLU002)
 
 ## Each lost role gets the failure of its own resource as the reason
 cat > estate.toml <<'END'
@@ -176,7 +175,7 @@ resource = [
 ]
 END
 callboard what-if estate.toml fail Till then fail Post | labelled Problem Cause
-#> Problem  roles Mail and Shop stay offline until somebody acts
+#> Problem  roles Mail and Shop stay offline until you act
 #> Cause    Post fails on N2 (simulated failure)
 #>          Till fails on N1 (simulated failure)
 
@@ -194,17 +193,17 @@ resource = [
 ]
 END
 callboard what-if estate.toml lose N1 | labelled Problem Cause Recover
-#> Problem  role Shop ("IP East" and SHOP) stays offline until somebody acts
+#> Problem  role Shop ("IP East" and SHOP) stays offline until you act
 #> Cause    it has no address in the subnet of N2
-#> Recover  after these steps Shop is online (simulated):
+#> Recover  follow these steps; Shop is then online (simulated):
 #>          1 bring N1 back
 #>          2 move Shop to N1; run on N2:
 #>              Move-ClusterGroup -Name 'Shop' -Node 'N1'
 sed -i 's/^#2//; s/\[IP East\]/& or [IP West]/' estate.toml
 callboard what-if estate.toml disk-corrupt Data then lose N1 | labelled Problem Cause Recover
-#> Problem  Data in Shop stays offline until somebody acts
+#> Problem  Data in Shop stays offline until you act
 #> Cause    Data fails on N3 (the file system on the disk is damaged)
-#> Recover  after these steps Shop is online; what the damage has destroyed is unknown (simulated):
+#> Recover  follow these steps; Shop is then online, but the corruption may have destroyed data (simulated):
 #>          1 repair or restore disk Data
 #>          2 bring Shop online; run on N3:
 #>              Start-ClusterGroup -Name 'Shop'
@@ -212,39 +211,40 @@ callboard what-if estate.toml disk-corrupt Data then lose N1 | labelled Problem 
 ## A client's request is unknown where nobody stated the DCOM access
 callboard explain shipped:k2d | sed '/^dcom-access/d' > estate.toml
 callboard what-if estate.toml client-list C1 store=file-system | labelled Verdict Unknown Caution Next
-#> UNKNOWN  whether it works as the cluster is set up
+#> UNKNOWN  whether it works as currently configured
 #> Unknown  who has DCOM access on N2
-#> Next     to read what is unknown, get the collector, run it on a node, and import its file:
+#> Next     to collect it, run the collector on N2 and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
 callboard what-if estate.toml client-list C1 store=file-system --format json | grep -i dcom
 #>         "detail": "dcom-access",
-#>       "who has DCOM access on N2; state it as `dcom-access`, or run collect.ps1 (callboard import --collector) on N2, and import the output"
+#>       "who has DCOM access on N2 (`dcom-access`); run the collector on N2 and import its output: callboard import --collector -o collect.ps1; .\\collect.ps1 -All"
 #>               "text": "who has DCOM access on N2"
 #>       "DCOM permissions on N2: not stated, so callboard assumes that every user has access"
 
 ## A client's request is unknown where the configuration file is
 callboard explain shipped:k2d | sed '/^\[\[resource.file/,/^from/d; s/^volumes = \["P:"\]/&\nunknown = ["file"]/' > estate.toml
 callboard what-if estate.toml client-list C1 store=file-system | labelled Verdict Unknown Caution Next
-#> UNKNOWN  whether it works as the cluster is set up
-#> Unknown  which configuration SSIS reads
-#> Next     to read what is unknown, get the collector, run it on a node, and import its file:
+#> UNKNOWN  whether it works as currently configured
+#> Unknown  which configuration SSIS reads: file "P:\SSIS\MsDtsSrvr.ini.xml" was not collected
+#> Next     to collect it, run the collector on each node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
 
 ## A lost access is told even when another role is lost as well
 callboard explain shipped:k2d | sed '0,/^dcom-access.*/s//dcom-access = []/' > estate.toml
 callboard what-if estate.toml move ISG then offline SQLG | labelled Verdict Problem Cause Outage
-#> NO  a person must act if you move role ISG and you take role SQLG offline
-#> Problem  role SQLG ("SQL Server") stays offline until somebody acts
+#> NO  you must recover manually if you move role ISG and you take role SQLG offline
+#> Problem  role SQLG ("SQL Server") stays offline until you act
 #>          afterwards client C1 can't list packages in the package folder (no DCOM access)
 #> Cause    for SQLG, it is set to stay offline (PersistentState 0)
+#>          client C1 loses access to packages if N2 fails
 #> Outage   ISG is offline for about 25 s, N2 -> N1
 
 ## The status tells when a restart would load another configuration
 callboard what-if shipped:k2d file-edit 'P:\SSIS\MsDtsSrvr.ini.xml' --show after | grep -e ^Outage -e restart
 #> Outage   no role is interrupted
-#> Effect   SSIS would load a different configuration at its next restart
+#> Impact   SSIS would load a different configuration at its next restart
 #>   service SSIS Online on N2, P:\SSIS\MsDtsSrvr.ini.xml: ServerName SQLV1, StorePath P:\Packages; a restart loads a different configuration
 
 ## `--diff` shows a change of the votes alone
@@ -261,6 +261,7 @@ callboard what-if shipped:k2d fail SSIS then fail SSIS --show after | sed -n '/^
 
 ## The section `after` tells of a role that ran on both sides, and of a lost package
 callboard what-if shipped:m3 node-hang N1 lasts=60s --show after | grep -e outage -e split
+#> Impact   split brain: both sides run G for 5.6 s, because N1 does not know about the other owner
 #>   outage  App from 0 s to 6.6 s, for 6.6 s
 #>   split   G also runs on N1 from 60 s to 1 min 5.6 s; online on both sides from 60 s
 callboard what-if shipped:k2d package-run SSIS package=CleanUp lasts=1h --then lose N2 at=10s --show after | grep ' lost '

@@ -66,8 +66,8 @@ take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
 sed -i '/^\[\[resource.file/,/^rights = \["Modify/d' k2d.toml
 callboard what-if k2d.toml move ISG | labelled Verdict Unknown Caution Next
 #> UNKNOWN  whether you can safely move role ISG
-#> Unknown  which configuration SSIS reads
-#> Next     to read what is unknown, get the collector, run it on a node, and import its file:
+#> Unknown  which configuration SSIS reads: file "P:\SSIS\MsDtsSrvr.ini.xml" was not collected
+#> Next     to collect it, run the collector on each node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
 callboard what-if k2d.toml move ISG --format lines | grep configuration-read
@@ -87,8 +87,8 @@ callboard what-if k2.toml move SQLG | labelled Verdict Unknown Caution Problem C
 sed -i "1a unknown = ['checkpoint']" k2.toml
 callboard what-if k2.toml move SQLG | labelled Verdict Unknown Caution Next
 #> UNKNOWN  whether you can safely move role SQLG
-#> Unknown  which configuration SSIS reads
-#> Next     to read what is unknown, get the collector, run it on a node, and import its file:
+#> Unknown  which configuration SSIS reads: its checkpoint list was not collected
+#> Next     to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
 
@@ -99,7 +99,7 @@ sed -i "/^registry/d; /^\[\[checkpoint/a copy = 'empty.reg'" k2.toml
 callboard what-if k2.toml move SQLG --format lines | grep configuration-read
 #> t=47000 service=MsDtsServer130 node=N2 action=configuration-read to="default file C:\\Program Files\\Microsoft SQL Server\\130\\DTS\\Binn\\MsDtsSrvr.ini.xml: ServerName ., StorePath ..\\Packages" rule=tension:T13,tension:T14
 callboard explain state k2.toml SSIS --then move SQLG --format brief | head -1
-#> At 52 s, resource "SSIS" would be Online on N2 (wrong configuration: default-file): it is online with the wrong configuration (default-file).
+#> State: at 52 s, resource "SSIS" would be Online on N2 (wrong configuration: default-file): it is online with the wrong configuration (default-file).
 
 ## With UseNetworkName a dot means the name that SSIS depends on, not another one
 take scenarios/estates/k2.toml scenarios/estates/k2

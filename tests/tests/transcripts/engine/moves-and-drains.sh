@@ -66,7 +66,9 @@ resource = [
 group-set = [{ name = 'First', groups = ['Storage'], startup-setting = 'Online' }, { name = 'Then', groups = ['DC1'], depends-on = ['First'] }]
 END
 callboard explain placement estate.toml DC2 --then lose N1 --at 30s | without_basis
-#> PLACEMENT  if its owner is lost, role DC2 goes to N2, but a coin toss decides whether the whole cluster stops; until then it is Online on N3
+#> PLACEMENT  if its owner is lost, role DC2 moves to N2, but whether the whole cluster stops depends on which node holds the vote
+#>
+#> Note     until then it is Online on N3
 #>
 #> NODE  CHOICE   WHY
 #> N1    skipped  it is not a member of the cluster
@@ -211,7 +213,7 @@ callboard what-if m5.toml lose N1 then lose N2 at=1min --seed 1 --horizon 20min 
 #> t=606575 group=G node=N3 action=online rule=wsfc:W-GRP-01
 callboard explain state m5.toml App --then lose N1 --seed 1 --at 1min | without_next
 #> STATE  at 60 s, resource App would be Offline on N2: its role did not fail over (`coverage` in `[rates]`), so an administrator must bring it online
-#> Result   Next, at 10 min 6 s: an administrator brings G online
+#> Result   next, at 10 min 6 s: an administrator brings G online
 #> 5.6 s  App Online -> Offline: its owner node is down
 #> 5.6 s  G failed over N1 -> N2: its owner node left the cluster
 #> 5.6 s  G stays offline: the failover did not work and needs an administrator (`coverage` in `[rates]`)

@@ -72,7 +72,7 @@ resource = [
 ]
 END
 callboard what-if estate.toml network-cut between=N1+N2,N3 then node-start N3 how=force-quorum then network-heal at=2min | grep -i 'both'
-#> Note     both sides have Web for 83 s, because the Cluster service on N3 does not know of the other owner
+#> Impact   split brain: both sides run Web for 83 s, because N3 does not know about the other owner
 
 ## Nodes that knew nothing of a forced start give way when they meet it, from 2012 R2 on
 for release in 2012 '2012 R2'; do
@@ -152,19 +152,19 @@ nodes 8 > eight.toml
 callboard what-if eight.toml lose N1 N2 N3 N4 | labelled Verdict Unknown Caution Problem Cause Outage
 #> UNKNOWN  whether the cluster survives if N1 loses power, N2 loses power, N3 loses power and N4 loses power at the same moment
 #> Unknown  which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0
-#> Caution  a coin toss decides whether the whole cluster stops; what follows is the lucky case
+#> Caution  whether the whole cluster stops depends on which node holds the vote; this answer shows the best case
 #> Outage   no role is interrupted
 nodes 10 > ten.toml
 callboard what-if ten.toml lose N1 N2 N3 N4 N5 | labelled Verdict Unknown Caution Problem Cause Outage
 #> UNKNOWN  whether the cluster survives if N1 loses power, N2 loses power, N3 loses power and 2 more steps follow at the same moment
 #> Unknown  which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0
-#> Caution  a coin toss decides whether the whole cluster stops; what follows is the lucky case
+#> Caution  whether the whole cluster stops depends on which node holds the vote; this answer shows the best case
 #> Outage   no role is interrupted
 callboard what-if eight.toml lose $(seq -f N%g 8) then start N5 N6 N7 N8 | labelled Verdict Unknown Caution Problem Cause Outage
 #> UNKNOWN  whether the cluster survives if N1 loses power, N2 loses power, N3 loses power and 9 more steps follow
 #> Unknown  which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0
-#> Caution  a coin toss decides whether the whole cluster stops; what follows is the lucky case
-#> Problem  the whole cluster can stop for lack of quorum, and runs again 81.9 s after the start
+#> Caution  whether the whole cluster stops depends on which node holds the vote; this answer shows the best case
+#> Problem  the whole cluster can stop for lack of quorum, and is back after 81.9 s
 
 ## A forced node stays apart when a network is healed that does not lead to it
 callboard what-if shipped:m5 network-cut between=N1,N2+N3+N4+N5 then node-start N1 how=force-quorum \
@@ -204,11 +204,12 @@ callboard what-if ten.toml lose $(seq -f N%g 10) then start N6 N7 N8 N9 N10 | la
 callboard what-if ten.toml lose $(seq -f N%g 10) then start N1 N2 N3 N4 N5 | labelled Verdict Unknown Caution Problem Cause Outage
 #> UNKNOWN  whether the cluster survives if N1 loses power, N2 loses power, N3 loses power and 12 more steps follow
 #> Unknown  which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0
-#> Caution  a coin toss decides whether the whole cluster stops; what follows is the lucky case
-#> Problem  the whole cluster can stop for lack of quorum, and runs again 81.9 s after the start
+#> Caution  whether the whole cluster stops depends on which node holds the vote; this answer shows the best case
+#> Problem  the whole cluster can stop for lack of quorum, and is back after 81.9 s
 #> UNKNOWN  whether the cluster survives if N1 loses power, N2 loses power, N3 loses power and 12 more steps follow
 #> Unknown  which node has lost its vote; the cluster picks one at random, and shows it as DynamicWeight 0
-#> Caution  a coin toss decides whether the whole cluster stops; what follows is the unlucky case
+#> Caution  whether the whole cluster stops depends on which node holds the vote; this answer shows the worst case
 #> Problem  the whole cluster stops
 #>          N1 does not join the cluster, because its Cluster service is waiting for quorum
 #>          N2 does not join the cluster, because its Cluster service is waiting for quorum
+#>          3 more (-v)

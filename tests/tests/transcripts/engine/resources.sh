@@ -127,12 +127,9 @@ END
 callboard what-if estate.toml service-kill S | without_next
 #> NO  something stops working if S crashes
 #> Problem  the cluster refuses `service-kill`, because the service is not running
-#> Cause    the service Feed of S is not installed on N1 (CLU021)
-#> Fix      install it there, correct the name, or remove those nodes from the possible owners (not simulated)
-#> To do    see what is wrong:
-#>            callboard report estate.toml
-#> Note     S is offline from the start
-#>          the setup has 1 more mistake that has no part in this
+#> Warning  S is already offline
+#>          a separate problem: the service Feed of S is not installed on N1 (CLU021)
+#> Note     the cluster has 1 more problem, unrelated to this result
 
 ## A service that crashes on the side that has lost does not harm its successor
 callboard what-if shipped:k2d node-hang N2 then service-kill MsDtsServer130 node=N2 at=1min --horizon 3min --format lines | tail -3

@@ -32,7 +32,7 @@ resource = [
 ]
 END
 callboard what-if estate.toml lose N1 then offline Prices then online Audit | grep -i 'cpu\|memory'
-#> Effect   N2 is overloaded: Orders, Prices and Counts need 12 cpu, and its capacity is 8
+#> Impact   N2 is overloaded: Orders, Prices and Counts need 12 cpu, and its capacity is 8
 #>          N1 is overloaded: Cache needs 80 memory, and its capacity is 64
 
 ## Two outages of a role that touch are one
@@ -72,11 +72,11 @@ END
 estate "unknown = ['depends-on']"
 #> UNKNOWN  whether you can safely take "IP West" offline
 #> Unknown  the dependencies of WEB
-#> Caution  this answer assumes the defaults of Windows for what was not read
+#> Caution  this answer assumes Windows defaults for what was not collected
 #> Outage   no role is interrupted
 estate "depends-on = ['IP East']"
 #> NO  do not take "IP West" offline yet
-#> Problem  "IP West" in Web stays offline until somebody acts
+#> Problem  "IP West" in Web stays offline until you act
 #> Cause    for Web, it is set to stay offline (PersistentState 0)
 
 ## A file on a disk that is offline is refused for that reason

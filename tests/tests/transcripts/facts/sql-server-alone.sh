@@ -4,8 +4,8 @@
 answer() { { dba_replicas; cat; } > dba.txt && callboard what-if dba.txt --windows-server 2019 lose N1 | grep -e ^warning -e ^Cause -e ^Data; }
 { dba_database N1 Orders Audit; dba_database N2 orders; } | answer
 #> warning: dba.txt:29: replica `N2` of `Sales` has no state for database `Audit`, which it has probably not joined
-#> Cause    N1 is down, and no replica takes over: N2 is NOT SYNCHRONIZING
-#> Data     a failover to N2 can lose data of Sales: it has not joined Audit, so all of it would be missing
+#> Cause    N1 is down, and no replica of Sales takes over: N2 is NOT SYNCHRONIZING
+#> Data     a failover to N2 can lose data in Sales: it has not joined Audit, so all of it would be missing
 { dba_database N1 Orders Audit; dba_database N2 Audit Orders; } | answer
 #> Data     no committed data is lost: N2 was synchronized
 # An instance that was not asked lacks nothing.
@@ -19,29 +19,27 @@ dba_database N1 Orders Audit | answer
 results '/^N1 .*Old bills/ s/CONNECTED 0 1/CONNECTED 1 1/'
 callboard report results.txt -o page.html | grep -e ^warning -e ^Problem -e '^NOTHING TO FIX'
 #> warning: results.txt:4: on replica `N1` of `Sales EU`, data movement is suspended for database `Old bills`
-#> Problem  broken now: replica "FCI1\DR" of "Sales EU" gets no data, is at least 4 s behind, and falls further behind
-#> Problem  broken now: replica N2 of "Sales EU" gets no data
+#> Problem  broken now: replica "FCI1\DR" of "Sales EU" is not synchronizing, and is at least 4 s behind
+#> Problem  broken now: replica N2 of "Sales EU" is not synchronizing
 verdict results.txt
 #> no
 
 ## A warning of the import that the estate cannot show leaves open whether there is anything to fix
 headline() { results "$1" && callboard report results.txt -o page.html | labelled Verdict Caution Problem Warning; }
 headline ''
-#> UNKNOWN  no mistake found in CLU1, but not everything is known
-#> Caution  unknown for subnet "198.51.100.0/24" only: `callboard what-if` says what is missing
+#> UNKNOWN  no problem found in CLU1, but some facts are missing
 headline '/^N1 .*Old bills/ s/SYNCHRONIZED/NOT SYNCHRONIZING/'
-#> UNKNOWN  no mistake found in CLU1, but not everything is known
-#> Caution  the import warns at results.txt:4: the primary replica `N1` of `Sales EU` shows database `Old bills` as NOT SYNCHRONIZING
-#>          unknown for subnet "198.51.100.0/24" only: `callboard what-if` says what is missing
+#> UNKNOWN  no problem found in CLU1, but some facts are missing
+#> Caution  import warning at results.txt:4: the primary replica `N1` of `Sales EU` shows database `Old bills` as NOT SYNCHRONIZING
+#> Warning  replica N1 of "Sales EU" is NOT SYNCHRONIZING, so it gets no changes (CLU040)
 headline s/NORMAL_QUORUM/FORCED_QUORUM/
-#> BROKEN NOW  CLU1 has 1 fault today
-#> Caution  unknown for subnet "198.51.100.0/24" only: `callboard what-if` says what is missing
+#> BROKEN NOW  CLU1 has 1 active problem
 #> Problem  broken now: the cluster runs with forced quorum
 grep -q 'forced quorum' page.html && echo 'The page says so.'
 #> The page says so.
 callboard plan results.txt --change fix | labelled Verdict Caution Problem
-#> NO STEPS  no step to plan: what is wrong needs a person
-#> Caution  unknown for subnet "198.51.100.0/24" only: `callboard what-if` says what is missing
+#> NO STEPS  the problems need manual work or a decision
+#> Caution  Unknown: whether the cluster survives the loss of subnet "198.51.100.0/24": `callboard what-if` shows what is missing.
 #> Problem  broken now: the cluster runs with forced quorum
 
 ## A listener without an address that is online is a finding, and what a failover does to it is unknown
@@ -52,10 +50,12 @@ for state in OFFLINE FAILED; do
     verdict results.txt
 done
 #> CLU040 results.txt/as-imported:111: `Sales EU_saleslsn` of role `Sales EU` is Offline, but is meant to be online
+#> CLU040
 #> warning: results.txt:29: no address of the listener `saleslsn` of `Sales EU` is online, so clients cannot use it
 #> Problem  broken now: "Sales EU_saleslsn" of role "Sales EU" is offline
 #> unknown
 #> CLU040 results.txt/as-imported:90: `Sales EU_192.0.2.40` of role `Sales EU` is Failed
+#> CLU040
 #> warning: results.txt:29: no address of the listener `saleslsn` of `Sales EU` is online, so clients cannot use it
 #> Problem  broken now: "Sales EU_saleslsn" of role "Sales EU" is offline
 #> unknown
@@ -130,7 +130,7 @@ replica() {
     callboard validate imported/estate.toml | labelled Verdict && verdict imported/estate.toml
 }
 replica 's/n2.alma/other.alma/'
-#>          Assumed: replica `OLD\A` of `Sales EU` has an earlier name of its node; the estate calls it `N2\A`, but REPLICA ON needs `OLD\A`
+#>          Assumed: replica `OLD\A` of `Sales EU` has an earlier name of its node; the estate calls it `N2\A`, but REPLICA ON needs `OLD\A`.
 #> replica-server-name = 'N2\A'
 #> NO ERRORS  in imported/estate.toml, and 1 note
 #> yes-if
@@ -145,7 +145,7 @@ replica '/^OLD/ s/COMMIT AUTOMATIC/COMMIT MANUAL/; s/n2.alma/old.alma/' | grep -
 first() { rm -rf imported && callboard import create.sql --windows-server 2019 | labelled Note Assumed | grep 'the primary of'; grep -m 1 ^replica-server imported/estate.toml; }
 check() { callboard validate imported/estate.toml --show skipped | without_next | grep CLU042; }
 { echo ':Connect n2.alma.example,51433'; create_script; } > create.sql && first && check
-#>          Assumed: the primary of `Sales` is still `N2`, on which the script creates it
+#>          Assumed: the primary of `Sales` is still `N2`, on which the script creates it.
 #> replica-server-name = "N2"
 #>   CLU042   unknown          Sales: `owner-node` was not read
 create_script > create.sql && first && check
@@ -169,12 +169,18 @@ for change in 's/ CONNECTED/ DISCONNECTED/' 's/SYNCHRONIZED/REVERTING/' 's/CONNE
     callboard what-if results.txt lose N1 | labelled Cause
     callboard what-if results.txt failover 'Sales EU' to N2 | labelled 'To do' Next
 done
-#> Cause    N1 is down, and no replica takes over: N2 is NOT SYNCHRONIZING
-#> Next     reconnect N2 or resume data movement to it, and wait until it is synchronized; not simulated
-#> Cause    N1 is down, and no replica takes over: N2 is NOT SYNCHRONIZING
-#> Next     reconnect N2 or resume data movement to it, and wait until it is synchronized; not simulated
-#> Cause    N1 is down, and no replica takes over: N2 is NOT SYNCHRONIZING
-#> Next     join the missing databases on N2, and wait until it is synchronized; not simulated
+#> Cause    N1 is down, and no replica of "Sales EU" takes over: N2 is NOT SYNCHRONIZING
+#> To do    reconnect N2 or resume data movement to it and wait until it is synchronized (not simulated)
+#> Next     see all problems and their fixes:
+#>            callboard report results.txt/as-imported
+#> Cause    N1 is down, and no replica of "Sales EU" takes over: N2 is NOT SYNCHRONIZING
+#> To do    reconnect N2 or resume data movement to it and wait until it is synchronized (not simulated)
+#> Next     see all problems and their fixes:
+#>            callboard report results.txt/as-imported
+#> Cause    N1 is down, and no replica of "Sales EU" takes over: N2 is NOT SYNCHRONIZING
+#> To do    join the missing databases on N2 and wait until it is synchronized (not simulated)
+#> Next     see all problems and their fixes:
+#>            callboard report results.txt/as-imported
 
 ## Every command says what the result of a failed query is, and explain knows the missing permission
 printf '%s\n' 'Msg 300, Level 14, State 1, Line 4' \

@@ -25,7 +25,7 @@ resource = [
 END
 callboard diff old.toml new.toml | labelled Change
 #> Change   1 setting differs:
-#>          resource App: command-line changes
+#>          - resource App: command-line changes
 
 ## Only what is a mere spelling is taken off a value
 cat > old.toml <<'END'
@@ -49,11 +49,11 @@ packages = 'Load.v2'
 END
 callboard diff old.toml new.toml | labelled Change
 #> Change   5 settings differ:
-#>          estate: sql-server = not stated -> 2016
-#>          node N1: dcom-access = not stated -> harbor\Lee, Otto, ines@harbor.example, HARBOR\eva
-#>          resource SQL: instance-name = not stated -> DWH
-#>          resource SQL: packages = not stated -> Load.v2
-#>          resource SQL: virtual-server-name = not stated -> .harbor
+#>          - estate: sql-server = not stated -> 2016
+#>          - node N1: dcom-access = not stated -> harbor\Lee, Otto, ines@harbor.example, HARBOR\eva
+#>          - resource SQL: instance-name = not stated -> DWH
+#>          - resource SQL: packages = not stated -> Load.v2
+#>          - resource SQL: virtual-server-name = not stated -> .harbor
 
 ## A node is found by its DNS name, but not by the start of an address or of another text
 cat > estate.toml <<'END'
@@ -82,7 +82,7 @@ resource = [
 ]
 END
 callboard validate estate.toml | head -1
-#> FIX NEEDED  the setup has 1 mistake to fix; no errors and 1 warning in estate.toml
+#> FIX NEEDED  the configuration has 1 problem to fix; no errors and 1 warning in estate.toml
 
 ## A joiner is part of a name, and other invisible characters get a warning
 cat > estate.toml <<'END'
@@ -152,10 +152,10 @@ admits dba CONTOSO/dba
 admits 'Domain Users' CONTOSO/dba
 admits CONTOSO/eva CONTOSO/dba
 admits CONTOSO/LocalSystem LocalSystem
-#> dba, CONTOSO/dba: Client C1 can manage the packages in every store listed below.
-#> Domain Users, CONTOSO/dba: Client C1 can manage the packages in every store listed below.
-#> CONTOSO/eva, CONTOSO/dba: Client C1 can't manage packages in msdb of SQLV1 (no DCOM access).
-#> CONTOSO/LocalSystem, LocalSystem: Client C1 can't manage packages in msdb of SQLV1 (no DCOM access).
+#> dba, CONTOSO/dba: Works: client C1 can manage packages in every store listed below.
+#> Domain Users, CONTOSO/dba: Works: client C1 can manage packages in every store listed below.
+#> CONTOSO/eva, CONTOSO/dba: Fails: client C1 can't manage packages in msdb of SQLV1 (no DCOM access).
+#> CONTOSO/LocalSystem, LocalSystem: Fails: client C1 can't manage packages in msdb of SQLV1 (no DCOM access).
 
 ## A key and a value may be named as the registry editor shows them
 edit() { callboard what-if shipped:k2 registry-edit N1 "key=$1" "value-name=$2" data=x --format lines | grep -m1 -i registry; }
@@ -177,8 +177,8 @@ admits() {
 }
 pasted=$(printf 'Night\302\240Shift')
 admits "$pasted" 'Night Shift'; admits 'Night Shift' "$pasted"
-#> Client C1 can manage the packages in every store listed below.
-#> Client C1 can manage the packages in every store listed below.
+#> Works: client C1 can manage packages in every store listed below.
+#> Works: client C1 can manage packages in every store listed below.
 
 ## A property may be named as Microsoft writes it
 callboard what-if shipped:bare set G property=FailoverThreshold value=3 | labelled Verdict Unknown Caution Problem Cause Outage

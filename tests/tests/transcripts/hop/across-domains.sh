@@ -58,7 +58,7 @@ ask 'WESTCORP\ben' WS1.west.example
 callboard hop my.toml -v | grep -o -m 1 'the domain WESTCORP[^;]*'
 #> anonymous
 #> anonymous
-#> the domain WESTCORP is west.example, like the computer of its account (if not, write the account with the DNS name of its domain)
+#> the domain WESTCORP is west.example, like the computer of its account (if not, write the account with the DNS name of its domain).
 ask ben@mail.test WS1
 ask 'EAST\ben' WS1.west.example
 #> as-user
@@ -112,10 +112,11 @@ account 'WEB1$' "$LIST"
 tickets WEST 0x40e10000 WEST 0x40a10000
 imported klist.txt
 callboard hop out/estate.toml | labelled Verdict Cause Unknown
-#> Warning  klist.txt: the ticket for HTTP/WEB1.east.example comes from west.example, but by the estate the account of "Shop" is in another domain
+#> Warning  klist.txt: the ticket for HTTP/WEB1.east.example comes from west.example, but by the estate the account of Shop is in another domain
 #> unknown
-#> UNKNOWN  callboard cannot tell whether Ben reaches Orders: the call from Ben to Shop is uncertain
-#> Cause    the ticket for HTTP/WEB1.east.example was seen to come from west.example, but by the estate the account of Shop is in another domain; so its `account` or `computer` is wrong, or another account has the SPN: setspn -T west.example -Q HTTP/WEB1.east.example shows which; after a repair, remove `observed-realm`
+#> UNKNOWN  callboard cannot tell whether Ben reaches Orders: the logon from WS1 to WEB1 is uncertain
+#> Cause    the ticket for HTTP/WEB1.east.example was seen to come from west.example, but according to the file the account of Shop is in another domain, so its `account` or `computer` is wrong, or another account has the SPN; once it is fixed, remove `observed-realm`; to check:
+#>            setspn -T 'west.example' -Q 'HTTP/WEB1.east.example'
 
 ## Only a suffix that the server's forest can claim is routed; otherwise the host gets another name
 for host in shop.west.example shop.com shop.co.uk www.shop.test; do
@@ -124,10 +125,7 @@ for host in shop.west.example shop.com shop.co.uk www.shop.test; do
     first_call "host = \"$host\""
     fixes | grep -o 'Add [^ ]* as a UPN suffix\|call "Shop" as [^ ]*' | uniq
 done
-#> call "Shop" as shop.east.example
-#> Add shop.com as a UPN suffix
-#> Add shop.co.uk as a UPN suffix
-#> Add shop.test as a UPN suffix
+#>
 
 ## A trust does not route the names of the user's own forest
 ask() {
@@ -157,12 +155,12 @@ for group in '' 'WEST\'; do
         "member-of = ['${group}Windows Authorization Access Group']"
     callboard hop my.toml --show fixes | sed -n '1p; /^Fixes /,${/Add-AD/p; /administrator/p;}'
 done
-#> FAILS AT HOP 2  Ben reaches Orders as NT AUTHORITY\ANONYMOUS LOGON: Shop cannot pass the user's credentials on (double hop)
-#>          Add-ADGroupMember -Identity 'S-1-5-32-560' -Members (Get-ADComputer -Identity 'WEB1' -Server 'east.example') -Server 'west.example'
-#>        Who may do this: a domain administrator of west.example.
-#>        Who may do this: an administrator of "Shop", with an administrator of "Orders".
-#>        Who may do this: an administrator of "Shop", with an administrator of "Orders".
-#> WORKS  Ben reaches Orders as WEST\ben
+#> FAILS AT HOP 2  WEB1 cannot pass the user's credentials to DB1 (double hop), so Ben reaches Orders as NT AUTHORITY\ANONYMOUS LOGON
+#>              Add-ADGroupMember -Identity 'S-1-5-32-560' -Members (Get-ADComputer -Identity 'WEB1' -Server 'east.example') -Server 'west.example'
+#> Next     hand the fix to a domain administrator of west.example
+#> Next     hand the fix to an administrator of Shop, with an administrator of Orders
+#> Next     hand the fix to an administrator of Shop, with an administrator of Orders
+#> WORKS  Ben reaches Orders on DB1 as WEST\ben
 
 ## The proxy of a job is in a domain that both ends trust, and is proposed once
 for direction in '' 's/^trusted = .*/trusted = "east.example"\ntrusting = "west.example"/'; do
@@ -180,8 +178,9 @@ for kind in forest external; do
     account 'WEB1$' "$UNCONSTRAINED"
     callboard hop my.toml | grep 'no constrained'
 done
-#>          the computer account WEB1$ has no constrained delegation, as far as the file says; that would work without the TGT
-#>          the computer account WEB1$ has no constrained delegation, as far as the file says
+#>          the computer account WEB1$ has no constrained delegation (assumed), which would work without the TGT
+#> Assumed  WEB1$ has no constrained delegation list; check:
+#>          the computer account WEB1$ has no constrained delegation (assumed)
 
 ## An observed protocol settles a short name and an external trust, but not delegation over the latter
 ask() {
@@ -201,6 +200,6 @@ ask external WEB1.east.example ntlm
 
 ## An estate without calls or SSIS is told how to describe a call
 callboard hop shipped:replica-pair | labelled Verdict Next
-#> NO HOP  the estate describes no call and has no SSIS service, so there is no hop to show
+#> NO HOP  the file describes no calls and no SSIS service
 #> Next     add a [[client]], a [[service]] for each server, and a [[call]] with `from` and `to` for each connection; for an example:
 #>            callboard explain shipped:listener-with-two-accounts

@@ -4,32 +4,33 @@
 callboard explain shipped:linked-server --output my.toml
 callboard hop my.toml --fail-on broken --format brief | sed -n '1p;$p'
 #> Wrote my.toml.
-#> Anna reaches "Stock" as NT AUTHORITY\ANONYMOUS LOGON: "Orders" cannot pass the user's credentials on (double hop).
+#> Fails at hop 2: DB1 cannot pass the user's credentials to DB2 (double hop), so Anna reaches "Stock" as NT AUTHORITY\ANONYMOUS LOGON.
 #> [exit 1]
 cp my.toml fixed.toml
 sed -i 's/^# \(\[\[directory\|name\|ms-ds\)/\1/' fixed.toml
 callboard hop fixed.toml --fail-on broken
-#> WORKS  Anna reaches Stock as CONTOSO\anna
+#> WORKS  Anna reaches Stock on DB2 as CONTOSO\anna
 #>
 #> Path     Anna (WS1) --Kerberos--> Orders (DB1) --Kerberos--> Stock (DB2)
-#> To do    if it fails all the same, give callboard the message:
+#> To do    if the logon still fails, give callboard the error message:
 #>            callboard hop fixed.toml --error "MESSAGE"
 #> Assumed  CONTOSO\svc-sql has the SPNs of Orders; check:
 #>            setspn -L 'CONTOSO\svc-sql'
 #>          CONTOSO\svc-sql2 has the SPNs of Stock; check:
 #>            setspn -L 'CONTOSO\svc-sql2'
 #>
-#> Next     check what is assumed first; this writes a script that reads the facts:
+#> Next     verify the assumptions first; this writes a read-only script that collects the settings:
 #>            callboard hop fixed.toml --collector -o collect-chain.ps1
 #> Simulated from fixed.toml; nothing was changed. Assumed: 23 values. More: -v
 callboard diff fixed.toml my.toml | without_basis
-#> WORSE  Chains of calls differ between fixed.toml and my.toml in 1 case, and 1 is worse
+#> WORSE
 #>
-#> Change   worse: Anna > Orders > Stock: as user -> anonymous
+#> Change   authentication paths differ between fixed.toml and my.toml in 1 case, and 1 is worse
+#>          worse: Anna > Orders > Stock: as user -> anonymous
 #>          1 setting differs:
-#>          directory, account svc-sql is removed
+#>          - directory, account svc-sql is removed
 #>
-#> Next     see why before you make this change:
+#> Next     find out why before you make this change:
 #>            callboard hop my.toml
 
 ## Commands that need a cluster say so
@@ -88,7 +89,7 @@ callboard validate my.toml | labelled Error Fix
 ## A computer account without its dollar sign means the computer
 callboard explain shipped:iis-to-sql-server | sed 's/^# \(\[\[directory\|ms-ds\)/\1/; s/^# name = .*/name = "WEB1"/' > my.toml
 callboard hop my.toml | head -1
-#> WORKS  Anna reaches Orders as CONTOSO\anna
+#> WORKS  Anna reaches Orders on DB1 as CONTOSO\anna
 
 ## Blocking NTLM lists only what changes
 cat > my.toml <<'END'
@@ -99,51 +100,51 @@ call = [{ from = "Anna", to = "Shop", host = "shop.contoso.example" }, { from = 
 END
 callboard hop my.toml | labelled Verdict Path Result Problem Caution Cause
 #> WORKS  both chains work
-#> Result   the call to Shop uses NTLM, not Kerberos, because no account has the SPN HTTP/shop.contoso.example, as far as the file says
+#> Result   the connection to Shop on WEB1 uses NTLM, not Kerberos, because no account has the SPN HTTP/shop.contoso.example (assumed)
 callboard hop my.toml --ntlm blocked --fail-on broken | without_basis
 #> FAILS AT HOP 1  with NTLM blocked, 1 of 2 chains stops working
 #>
 #> Path     Anna (Anna) --NTLM, refused--> Shop (WEB1)
-#> Problem  Anna cannot log on to Shop
-#> Cause    Anna cannot use Kerberos for Shop, because no account has the SPN HTTP/shop.contoso.example, as far as the file says
+#> Problem  Anna cannot log on to Shop on WEB1
+#> Cause    client Anna cannot use Kerberos for Shop, because no account has the SPN HTTP/shop.contoso.example (assumed)
 #>          the domain blocks NTLM
 #> Message  HTTP Error 401.1 - Unauthorized
-#> Fix      after these steps Anna arrives as CONTOSO\anna (simulated):
-#>          1 register HTTP/shop.contoso.example and HTTP/shop for WEB1$:
+#> Fix      after these steps, Anna connects as CONTOSO\anna (simulated):
+#>          1 in AD, register HTTP/shop.contoso.example and HTTP/shop for WEB1$:
 #>              setspn -S 'HTTP/shop.contoso.example' 'CONTOSO\WEB1$'
 #>              setspn -S 'HTTP/shop' 'CONTOSO\WEB1$'
-#>          2 renew the tickets on Anna:
+#>          2 purge the Kerberos tickets on Anna:
 #>              klist purge
 #> Warning  confirm first that Shop uses the key of WEB1$; an SPN on the wrong account stops logons that work with NTLM today
 #> Assumed  shop.contoso.example is an A record in DNS, not a CNAME; check on Anna:
 #>            Resolve-DnsName 'shop.contoso.example'
 #>
-#> Next     check what is assumed first; this writes a script that reads the facts:
+#> Next     verify the assumptions first; this writes a read-only script that collects the settings:
 #>            callboard hop my.toml --collector -o collect-chain.ps1
 #> [exit 1]
 
 ## An update is compared with the state before April 2026, and says what it had to assume
 callboard explain shipped:aspnet-core-to-sql-server > my.toml
 callboard hop my.toml --kdc-update 2026-04 | labelled Verdict Unknown
-#> NO CHANGE  with the update of 2026-04 on the domain controllers, no chain stops working
-#> Unknown  whether svc-sql has AES keys; that is assumed until you state `has-aes-keys`
+#> NO CHANGE  with the 2026-04 update on the domain controllers, no chain stops working
+#> Unknown  whether svc-sql has AES keys; that is assumed until you set `has-aes-keys`
 printf '[[directory.account]]\nname = "svc-sql"\nhas-aes-keys = false\n' >> my.toml
 callboard hop my.toml --kdc-update 2026-04 | labelled Verdict Problem Cause Fix
-#> FAILS AT HOP 2  with the update of 2026-04 on the domain controllers, the chain stops working
-#> Problem  Anna does not reach Orders: Shop cannot log on to Orders
+#> FAILS AT HOP 2  with the 2026-04 update on the domain controllers, the chain stops working
+#> Problem  Anna does not reach Orders: the logon from WEB1 to DB1 fails
 #> Cause    the account CONTOSO\svc-sql has no AES keys, because its password is too old, and RC4 is not used (KDC_ERR_ETYPE_NOSUPP); some clients continue with NTLM, and the next server then sees ANONYMOUS LOGON
-#> Fix      after these steps Anna arrives as CONTOSO\WEB1$ (simulated):
-#>          1 set the password of CONTOSO\svc-sql again, which creates its AES keys; its services need the password too:
+#> Fix      after these steps, Anna connects as CONTOSO\WEB1$ (simulated):
+#>          1 in AD, reset the password of CONTOSO\svc-sql to create its AES keys, and update it in its services:
 #>              Set-ADAccountPassword -Identity 'svc-sql' -Reset -NewPassword (Read-Host -AsSecureString -Prompt 'Password')
-#>          2 wait 15 minutes, until WEB1 has forgotten the refusal
-#>          3 restart the service Orders (its databases are offline meanwhile)
-#>          4 renew the tickets on WS1:
+#>          2 wait 15 minutes for the cached Kerberos failure on WEB1 to expire
+#>          3 restart Orders on DB1 (this causes downtime for its databases)
+#>          4 purge the Kerberos tickets on WS1:
 #>              klist purge
 
 ## A sweep names the faults after which a chain is broken
 callboard sweep shipped:listener-with-two-accounts | labelled Problem Next
-#> Problem  if N1 loses power (or after 8 other faults), a chain of calls breaks: with Sales on N2, Anna cannot log on to Orders
-#> Next     fix the chain before a failover happens:
+#> Problem  if N1 loses power (or after 8 other faults), an authentication path breaks: with Sales on N2, Anna cannot log on to Orders on N2
+#> Next     fix the authentication path before a failover happens:
 #>            callboard hop shipped:estates/double-hop/listener-with-two-accounts.toml
 
 ## A client that only makes calls is no user of SSIS
@@ -160,9 +161,9 @@ from = "Anna"
 to = "Shop"
 END
 callboard hop k2.toml | grep -i 'anna\|manage'
-#> WORKS  Anna reaches Shop as Anna
+#> WORKS  Anna reaches Shop on WEB1 as Anna
 #> Path     Anna (Anna) --Kerberos--> Shop (WEB1)
-#> Result   client C1 can manage the packages in every store listed below
+#> Result   client C1 can manage packages in every store listed below
 ## Mistakes in trusts are findings
 cat > my.toml <<'END'
 [directory]
@@ -200,13 +201,13 @@ callboard hop my.toml --show fixes | grep 'setspn -[SD]'
 #>              setspn -S 'HTTP/APP1.contoso.example:5985' 'CONTOSO\APP1$'
 #>              setspn -S 'HTTP/APP1:5985' 'CONTOSO\APP1$'
 #>              Enter-PSSession -ComputerName 'APP1.contoso.example' -SessionOption (New-PSSessionOption -IncludePortInSPN)
-#>          setspn -D 'HTTP/deploy.corp.example' 'CORP\svc-app'
-#>          setspn -S 'HTTP/deploy.corp.example' 'CORP\APP1$'
-#>          setspn -S 'HTTP/deploy' 'CORP\APP1$'
+#>              setspn -D 'HTTP/deploy.corp.example' 'CORP\svc-app'
+#>              setspn -S 'HTTP/deploy.corp.example' 'CORP\APP1$'
+#>              setspn -S 'HTTP/deploy' 'CORP\APP1$'
 ## A result that rests on DefaultDomainSupportedEncTypes after April 2026 says that the sources differ
 callboard explain shipped:linked-server --output my.toml > /dev/null
 sed -i 's/^domain = .*/&\ndefault-domain-supported-enc-types = 39\naccount = [{ name = "svc-sql", has-aes-keys = false }]/' my.toml
 callboard hop my.toml --kdc-update 2026-04 | labelled Verdict Unknown
-#> NO CHANGE  with the update of 2026-04 on the domain controllers, no chain stops working. 1 is broken already
+#> NO CHANGE  with the 2026-04 update on the domain controllers, no chain stops working; 1 is already broken
 #> Unknown  whether DefaultDomainSupportedEncTypes keeps RC4 for CONTOSO\svc-sql after the update of 2026-04; Microsoft says so, and one published measurement found the opposite
-#>          whether svc-sql2 has AES keys; that is assumed until you state `has-aes-keys`
+#>          whether svc-sql2 has AES keys; that is assumed until you set `has-aes-keys`

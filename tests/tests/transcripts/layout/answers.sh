@@ -2,10 +2,10 @@
 callboard what-if shipped:k2d lose N2
 #> YES, IF  nothing else fails: the cluster survives when N2 loses power
 #>
-#> Outage   ISG is offline for about 30 s, N2 -> N1; 1 role stays online
+#> Outage   ISG is offline for about 30 s, N2 -> N1; SQLG stays online
 #> Risk     until N2 is back, N1 and the witness must not fail: the whole cluster would stop
 #>
-#> Next     bring N2 back; the roles need no help
+#> Next     bring N2 back; nothing else needs manual recovery
 #> Simulated from shipped:estates/k2d.toml; your cluster was not touched. Assumed: 1 value. More: -v
 
 ## A patch has the steps around it, and the statement of its failover on a line of its own
@@ -16,15 +16,17 @@ callboard what-if shipped:two-data-centers patch
 #> Outage   Orders is offline for about 10 s, N1 -> N2
 #> Risk     until N2 is back, N1 must not fail: a forced failover could lose data
 #>          until N1 is back, N2 must not fail: a forced failover could lose data
-#>          automatic failover is off meanwhile: if the primary fails, Orders stays offline until somebody acts
-#> Steps    1 before you patch, set N1 and N2 to MANUAL failover
-#>          2 before you patch N1, wait until N2 is synchronized and run there:
+#>          automatic failover is off during patching: if the primary fails, Orders stays offline until you act
+#> Steps    1 set N1 and N2 to manual failover
+#>          2 drain, patch, restart and resume N3, then N2
+#>          3 when N2 is SYNCHRONIZED, fail over; run on N2:
 #>              ALTER AVAILABILITY GROUP [Orders AG] FAILOVER
-#>          3 at the end, set N1 and N2 to AUTOMATIC again
-#> Assumed  a restart takes 60 s, without the time of updates and catching up
-#> Note     not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group; to read them, run the query of `callboard import --query` on each replica, and name the folder of the results
+#>          4 drain, patch, restart and resume N1
+#>          5 finally, set N1 and N2 back to automatic failover
+#> Assumed  a restart takes 60 s, not counting updates and resynchronization
+#> Not checked  whether logins, jobs and other server objects match on all replicas
 #>
-#> Next     plan the patch of all nodes:
+#> Next     plan the rolling patch of all nodes:
 #>            callboard plan shipped:estates/two-data-centers.toml --change patch
 #> Simulated from shipped:estates/two-data-centers.toml; your cluster was not touched. Assumed: 11 values. More: -v
 
@@ -32,20 +34,21 @@ callboard what-if shipped:two-data-centers patch
 callboard what-if shipped:two-data-centers lose Main
 #> NO  the cluster does not survive if site Main loses power (N1 and N2 together)
 #>
-#> Problem  the whole cluster stops: role Orders stays offline until somebody acts
+#> Problem  the whole cluster stops: role Orders stays offline until you act
 #> Cause    the cluster has no quorum
-#> Data     a failover to N3 can lose data of Billing and Orders: it is asynchronous, and was about 4 s behind when measured
-#> Recover  bring N1 back; then Orders is online, and no committed data is lost (simulated)
-#> Or       if you can't, after these steps Orders is online, but committed data can be lost (simulated):
-#>          1 make sure that no other node still runs these roles, and keep clients away from those that are lost (not simulated)
-#>          2 force quorum on N3; run there:
+#> Data     a failover to N3 can lose data in Billing and Orders: it is asynchronous, and was about 4 s behind when measured
+#> Recover  bring N1 back; Orders is then online with no data loss (simulated)
+#> Or       as a last resort, follow these steps; Orders is then online, but committed data can be lost (simulated):
+#>          1 prevent split brain: make sure the lost nodes are down and clients cannot reach them (not simulated)
+#>          2 force quorum on N3; run on N3:
 #>              Stop-Service ClusSvc; Start-ClusterNode -Name 'N3' -FixQuorum
-#>          3 force a failover of Orders to N3; run there:
+#>          3 force a failover of Orders to N3; run on N3:
 #>              ALTER AVAILABILITY GROUP [Orders AG] FORCE_FAILOVER_ALLOW_DATA_LOSS
-#>          4 take the vote from N1 and N2 (not simulated); run on N3:
+#>          4 remove the vote from N1 and N2 (not simulated); run on N3:
 #>              (Get-ClusterNode -Name 'N1').NodeWeight = 0; (Get-ClusterNode -Name 'N2').NodeWeight = 0
+#>          for the failback steps, add --show recovery
 #>
-#> Next     if it happens, bring N1 back
+#> Next     if this happens, follow the recovery above
 #> Simulated from shipped:estates/two-data-centers.toml; your cluster was not touched. Assumed: 3 values. More: -v
 
 ## A service that comes back wrong is the problem, although it shows Online
@@ -58,10 +61,11 @@ callboard what-if shipped:contoso patch SQL1
 #>          Finance then recovers from that failure within about 50 s (simulated)
 #> Outage   Finance is offline for about 30 s, SQL1 -> SQL2; 2 roles stay online
 #> Risk     until SQL1 is back, SQL2 must not fail: Documents and Finance would stay offline and a forced failover could lose data
-#>          automatic failover is off meanwhile: if the primary fails, Orders stays offline until somebody acts
-#> Steps    1 before you patch, set SQL1 and SQL2 to MANUAL failover
-#>          2 at the end, set SQL1 and SQL2 to AUTOMATIC again
-#> Assumed  a restart takes 60 s, without the time of updates and catching up
+#>          automatic failover is off during patching: if the primary fails, Orders stays offline until you act
+#> Steps    1 set SQL1 and SQL2 to manual failover
+#>          2 drain, patch, restart and resume SQL1
+#>          3 finally, set SQL1 and SQL2 back to automatic failover
+#> Assumed  a restart takes 60 s, not counting updates and resynchronization
 #>
 #> Next     plan the fix:
 #>            callboard plan shipped:estates/contoso.toml --change fix
@@ -71,20 +75,23 @@ callboard what-if shipped:contoso patch SQL1
 callboard report shipped:contoso
 #> FIX NEEDED  Contoso does not survive the loss of SQL1
 #>
-#> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; the file promises that this works
+#> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; this misses a recovery objective
 #> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
 #>          Finance then recovers from that failure within about 50 s (simulated)
 #> Data     if site "Head office" loses power (SQL1 and SQL2 together): a failover to SQL3 can lose about 4 s of data in Orders
 #>          if network "Head office LAN" fails: a failover to SQL3 can lose about 24.6 s of data in Orders
-#> Note     not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group; to read them, run the query of `callboard import --query` on each replica, and name the folder of the results
+#> Not checked  whether logins, jobs and other server objects match on all replicas
 #>
-#> IF                                              RESULT
-#> SQL2, SQL3, the witness or site Branch is lost  back within about 35 s
-#> site "Head office" is lost                      needs a person, by design
-#> network "Head office LAN" fails                 needs a person, by design
-#> one of 4 disks fails                            needs a person, by design
-#> "Import service" hangs                          needs a person, by design
+#> FAILURE                                         RECOVERY                 DOWNTIME (RTO)  DATA LOSS (RPO)
+#> SQL1 is lost                                    Online, but not working  until you act   none
+#> site "Head office" is lost                      forced failover to SQL3  until you act   about 4 s
+#> SQL2, SQL3, the witness or site Branch is lost  automatic                about 35 s      none
+#> network "Head office LAN" fails                 forced failover to SQL3  until you act   about 24.6 s
+#> one of 4 disks fails                            manual                   until you act   since last backup
+#> "Import service" hangs                          manual                   until you act   none
+#> one of 2 other components fails                 Online, but not working  until you act   none
+#> one of 15 other components fails                automatic                about 80 s      none
 #>
 #> Next     plan the fix:
 #>            callboard plan shipped:estates/contoso.toml --change fix
@@ -95,39 +102,40 @@ callboard report shipped:contoso
 callboard report shipped:replica-pair
 #> NOTHING TO FIX  "Replica pair" survives the loss of any one server or the witness
 #>
-#> Data     no failover after a single failure loses committed data
-#> Note     not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group; to read them, run the query of `callboard import --query` on each replica, and name the folder of the results
+#> Not checked  whether logins, jobs and other server objects match on all replicas
 #>
-#> IF                                     RESULT
-#> any one server or the witness is lost  back within about 30 s
-#> network "Cluster Network 1" fails      needs a person, by design
+#> FAILURE                                RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
+#> any one server or the witness is lost  automatic  about 30 s      none
+#> network "Cluster Network 1" fails      manual     until you act   none
+#> one of 6 other components fails        automatic  about 80 s      none
 #>
-#> Next     open the HTML report; it has the steps for when a person must act
+#> Next     open the HTML report for the manual recovery steps
 #> Simulated from shipped:estates/replica-pair.toml; your cluster was not touched. More: -v
 #> Wrote replica-pair.html; open it in a browser.
 
 ## A closed gate has its reason as the problem, apart from the warnings
 callboard plan shipped:contoso --change patch | sed '/^# /,/^$/d'
-#> NOT READY  the gate is closed: do not run this plan
+#> NOT READY  blocked by a safety check; do not run this plan
 #>
-#> Problem  in step 6, Import service comes online on SQL2 with a wrong configuration
+#> Problem  In step 6, Import service comes online on SQL2 with a wrong configuration.
 #> Cause    "Import service" has no registry checkpoint for its configuration path, so each node can load a different file (SSIS010)
 #> Fix      give "Import service" a registry checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Server\150\SSIS\ServiceConfigFile`
 #>          Finance then recovers from that failure within about 50 s (simulated)
-#> Outage   "Import service" is offline 2 times, for about 60 s in all
-#>          "Finance SQL Server" is offline 2 times, for about 50 s in all
-#>          3 more are interrupted (--show steps)
-#> Risk     while SQL1 is paused or down, SQL2 must not fail: Documents, Finance and Orders could stop working, and a forced failover could lose data
-#>          while SQL2 is paused or down, SQL1 must not fail: Documents, Finance and Orders could stop working, and a forced failover could lose data
-#> Warning  from step 1 to step 14, Orders availability group does not fail over by itself
-#>          a promise is not kept, before or after: DBA can list packages in msdb within 180s after losing a node
-#>          not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group; to read them, run the query of `callboard import --query` on each replica, and name the folder of the results
-#> Note     after steps 1 to 13 a promise is not kept for a while
-#> Undo     there is no way back from steps 4, 6, 7 and 11
+#> Outage   "Import service" is offline 2 times, for about 60 s in total
+#>          "Finance SQL Server" is offline 2 times, for about 50 s in total
+#>          "Documents file server" is offline for about 15 s
+#>          2 more (-v)
+#> Risk     While SQL1 is paused or down, SQL2 must not fail: Documents, Finance and Orders could stop working, and a forced failover could lose data.
+#>          While SQL2 is paused or down, SQL1 must not fail: Documents, Finance and Orders could stop working, and a forced failover could lose data.
+#> Warning  From step 1 to step 14, Orders availability group has no automatic failover.
+#>          A recovery objective is missed, both before and after: DBA can list packages in msdb within 180s after losing a node.
+#>          It was not checked whether logins, jobs and other server objects match on all replicas.
+#> Note     a recovery objective is temporarily missed after steps 1 to 13
+#> Rollback steps 4, 6, 7 and 11 cannot be rolled back
 #>
 #> Next     plan the fix:
 #>            callboard plan shipped:contoso --change fix
-#> Simulated: each step, its failures and its undo; your cluster was not touched. 2 promises kept. Assumed: 5 values. More: -v
+#> Simulated: each step, its failures and its rollback; your cluster was not touched. 2 recovery objectives met. Assumed: 5 values. More: -v
 #> [exit 1]
 
 ## An import names its gaps in the user's words, and the facts of one collector are one thing to fetch
@@ -135,11 +143,11 @@ callboard import "$PROJECT/tests/tests/exports/alma.collected.json" -o prod
 #> IMPORTED, WITH GAPS  cluster ALMA: 3 nodes, 5 roles, 28 resources and 3 accounts
 #>
 #> Unknown  the possible owners, the services and the SSIS settings, at least in part
-#>          to read it, get the collector, run it on a node, and import its file:
+#>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
-#> Note     the replicas of the availability group `Orders` are not known, and its owners are left out because SQL Server sets them at each failover; add the result of `callboard import --query`
-#> Skipped  1 item in the files is not in the estate (--show not-understood)
+#> Note     The replicas of the availability group `Orders` are not known, and its owners are left out because SQL Server sets them at each failover; add the result of `callboard import --query`.
+#> Skipped  1 item in the files is not in the estate (--show not-understood).
 #> Wrote    prod/estate.toml and 3 more files
 #>
 #> Next     see whether it would survive a failure:
@@ -148,19 +156,19 @@ callboard import "$PROJECT/tests/tests/exports/alma.collected.json" -o prod
 callboard what-if prod lose ALMA1
 #> UNKNOWN  whether the cluster survives if ALMA1 loses power
 #>
-#> Unknown  where Orders may fail over to, and whether that loses data; the state of the replicas of Orders
-#> Caution  it is unknown whether role Orders can go to another node: the replicas were not read; what follows assumes that every node has a synchronized replica with automatic failover
-#>          this answer assumes the defaults of Windows for what was not read
-#> Outage   3 roles are back by themselves within about 45 s; 2 roles stay online
+#> Unknown  where Orders can fail over to, and whether that loses data; the state of the replicas of Orders
+#> Caution  this answer assumes Windows defaults for what was not collected
+#>          the replicas of role Orders were not collected; this answer assumes a synchronized replica with automatic failover on every node
+#> Outage   3 roles come back automatically within about 45 s; 2 roles stay online
 #> Risk     until ALMA1 is back, ALMA2 and the witness must not fail: the whole cluster would stop
 #> To do    bring ALMA1 back
 #>
-#> ROLE                        OFFLINE     WHERE
+#> ROLE                        DOWNTIME    NODE
 #> "SQL Server (MSSQLSERVER)"  about 45 s  ALMA1 -> ALMA2
 #> ALMADTC                     about 35 s  ALMA1 -> ALMA2
 #> Orders                      about 30 s  ALMA1 -> ALMA2
 #>
-#> Next     to read what is unknown, get the query, run it on the primary, and import its result:
+#> Next     to collect it, run the replica query on the primary and import the result:
 #>            callboard import --query -o replicas.sql
 #> Simulated from prod/estate.toml; your cluster was not touched. Assumed: 13 values. More: -v
 
@@ -168,7 +176,7 @@ callboard what-if prod lose ALMA1
 callboard validate shipped:contoso | cut -c 1-100
 #> 2 ERRORS  in shipped:estates/contoso.toml, and 6 notes
 #>
-#> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; the file pr
+#> Problem  "Import service" comes back on SQL2 with the wrong configuration if SQL1 fails; this misses
 #> Error    SSIS010 shipped:estates/contoso.toml:155: `Import service` has no registry checkpoint for i
 #> Fix      set the path on every node, then add a checkpoint for `SOFTWARE\Microsoft\Microsoft SQL Ser
 #> Error    SSIS018 shipped:estates/contoso/default.reg:6: the configuration path on `SQL2` is `C:\Prog
@@ -186,39 +194,39 @@ callboard validate shipped:contoso --ignore SSIS | without_next | grep -A 1 CLU0
 ## A chain that fails has its path, its cause, and its fix as numbered steps
 callboard example iis-to-sql-server -o my.toml > /dev/null
 callboard hop my.toml
-#> FAILS AT HOP 2  Anna reaches Orders as NT AUTHORITY\ANONYMOUS LOGON: Shop cannot pass the user's credentials on (double hop)
+#> FAILS AT HOP 2  WEB1 cannot pass the user's credentials to DB1 (double hop), so Anna reaches Orders as NT AUTHORITY\ANONYMOUS LOGON
 #>
 #> Path     Anna (WS1) --Kerberos--> Shop (WEB1) --NTLM, anonymous--> Orders (DB1)
-#> Cause    the computer account WEB1$ is not allowed to delegate, as far as the file says
+#> Cause    the computer account WEB1$ is not trusted for delegation (assumed)
 #> Message  Login failed for user 'NT AUTHORITY\ANONYMOUS LOGON'.
-#> Fix      after these steps Anna arrives as CONTOSO\anna (simulated):
-#>          1 allow WEB1$ to delegate to MSSQLSvc/DB1.contoso.example:1433 (constrained delegation):
+#> Fix      after these steps, Anna connects as CONTOSO\anna (simulated):
+#>          1 in AD, allow WEB1$ to delegate to MSSQLSvc/DB1.contoso.example:1433 (constrained delegation):
 #>              Set-ADComputer -Identity 'WEB1' -Add @{ 'msDS-AllowedToDelegateTo' = 'MSSQLSvc/DB1.contoso.example:1433' }
-#>          2 renew the tickets on WEB1:
+#>          2 purge the Kerberos tickets on WEB1:
 #>              klist purge -li 0x3e7
-#>          3 restart the application pool of Shop (its users are interrupted)
-#>          4 renew the tickets on WS1:
+#>          3 restart the application pool of Shop on WEB1 (this interrupts its users)
+#>          4 purge the Kerberos tickets on WS1:
 #>              klist purge
-#> Or       4 other fixes (--show fixes)
-#> Assumed  WEB1$ has no list for constrained delegation; check:
+#> Or       4 more options (--show fixes)
+#> Assumed  WEB1$ has no constrained delegation list; check:
 #>            (Get-ADComputer -Identity 'WEB1' -Properties msDS-AllowedToDelegateTo).'msDS-AllowedToDelegateTo'
 #>
-#> Next     check what is assumed first; this writes a script that reads the facts:
+#> Next     verify the assumptions first; this writes a read-only script that collects the settings:
 #>            callboard hop my.toml --collector -o collect-chain.ps1
 #> Simulated from my.toml; nothing was changed. Assumed: 17 values. More: -v
 
 ## Logs have every change in a table, and then one incident
 callboard explain shipped:logs
-#> 3 FAILOVERS  1 fault among them; at 2026-03-10 14:02:19: the lease between SQL Server and the cluster expired on N1
+#> 3 FAILOVERS  1 fault among them; at 2026-03-10 14:02:19: The lease between SQL Server and the cluster expired on N1
 #>
 #> WHEN                 ROLE   FROM  TO  AWAY          WHY
 #> 2026-03-10 02:10:04  Sales  N1    N2  4 s           node-stopped
 #> 2026-03-10 02:30:02  Sales  N2    N1  2 s           admin-move
 #> 2026-03-10 14:02:19  Sales  N1    N2  at least 9 s  lease-expired
 #>
-#> Effect   at 14:02:19, role Sales moved from N1 to N2, and was away for at least 9 s
+#> Impact   at 14:02:19, Role Sales moved from N1 to N2, and was away for at least 9 s
 #> Unknown  why SQL Server, the Cluster service or the whole node stood still
-#> Note     the loss of the role is logged 6 min 11 s late by N1, as happens when a server stands still
+#> Note     The loss of the role is logged 6 min 11 s late by N1, as happens when a server stands still
 #>          to rehearse it on an example:
 #>            callboard what-if shipped:replica-pair service-hang "Sales AG"
 #> Time     2026-03-10, in local time of N1, UTC+01:00
@@ -229,26 +237,29 @@ callboard explain shipped:logs
 #> 14:08:30  N1/ERRORLOG line 8   N1 stops being the primary of role Sales: its lease has expired
 #> 14:08:33  N1/ERRORLOG line 9   N1 is a secondary of role Sales
 #>
-#> Next     check that node for full CPU, paging, a memory dump or a snapshot. cluster.log lists its counters after "Lease timeout detected"
+#> Next     Check that node for full CPU, paging, a memory dump or a snapshot. cluster.log lists its counters after "Lease timeout detected"
 #> Read 28 lines; your cluster was not touched. More: -v
 
 ## The brief format has the verdict, the reason, the warning about data and the next step
 callboard what-if shipped:two-data-centers lose Main --format brief
-#> no: If site "Main" loses power (N1 and N2 together), the whole cluster stops: role "Orders" stays offline until somebody acts.
+#> no: the cluster does not survive if site Main loses power (N1 and N2 together)
+#> Problem  the whole cluster stops: role Orders stays offline until you act
 #> Cause    the cluster has no quorum
-#> Data     a failover to N3 can lose data of Billing and Orders: it is asynchronous, and was about 4 s behind when measured
-#> Next     if it happens, bring N1 back
+#> Data     a failover to N3 can lose data in Billing and Orders: it is asynchronous, and was about 4 s behind when measured
+#> Recover  bring N1 back; Orders is then online with no data loss (simulated)
+#> Next     if this happens, follow the recovery above
 callboard what-if shipped:k2d lose N2 --format brief
-#> yes-if: If N2 loses power, role "ISG" ("SSIS") is offline for 26.6 s and then runs on N1. Role "SQLG" stays online.
+#> yes-if: nothing else fails: the cluster survives when N2 loses power
 #> Risk     until N2 is back, N1 and the witness must not fail: the whole cluster would stop
-#> Next     bring N2 back; the roles need no help
+#> Outage   ISG is offline for about 30 s, N2 -> N1; SQLG stays online
+#> Next     bring N2 back; nothing else needs manual recovery
 
 ## A command that writes its result to a file says the verdict on standard error
 "$PROGRAM" validate shipped:contoso --format junit -o findings.xml 2>&1 > /dev/null
 #> 2 ERRORS  in shipped:estates/contoso.toml, and 6 notes
 #> Wrote findings.xml.
 "$PROGRAM" plan shipped:contoso --change patch -o plan.html 2>&1 > /dev/null
-#> NOT READY  the gate is closed: do not run this plan
+#> NOT READY  blocked by a safety check; do not run this plan
 #> Wrote plan.html; open it in a browser.
 "$PROGRAM" what-if shipped:k2d lose N2 -o lose.html 2>&1 > /dev/null
 #> YES, IF  nothing else fails: the cluster survives when N2 loses power
@@ -257,7 +268,7 @@ callboard what-if shipped:k2d lose N2 --format brief
 ## The commands of the next step of a plan lead to its script, and the stored plan has no unhashed lines
 callboard plan shipped:k2-before shipped:k2 | sed -n '/^Next/,$s/^ *callboard /callboard /p' > next.sh
 . ./next.sh | grep -e '^READY' -e '^WRITTEN'
-#> READY  9 steps, with an outage, about 35 s in all, can be undone
+#> READY  9 steps, with an outage, about 35 s in total, can be rolled back
 #> WRITTEN  the script is apply.ps1, with checklist.md and ansible.yml beside it
 grep -c '"parts"' plan.json
 #> 0

@@ -4,8 +4,8 @@
 : > plan.json
 callboard plan shipped:ag2 shipped:ag2 -o plan.json | head -n 1
 callboard plan shipped:ag2 shipped:ag2 -o plan.json | head -n 1
-#> NOTHING TO DO  nothing to change: the cluster is as desired
-#> NOTHING TO DO  nothing to change: the cluster is as desired
+#> NOTHING TO DO  the cluster is already in the desired state
+#> NOTHING TO DO  the cluster is already in the desired state
 echo '[{"Name":"N1"}]' > nodes.json
 callboard plan shipped:ag2 shipped:ag2 -o nodes.json
 #> callboard: cannot write `nodes.json`: it is not a plan, and may be an export: name another file
@@ -14,15 +14,15 @@ callboard plan shipped:ag2 shipped:ag2 -o nodes.json
 ## With a format, or another ending, the file gets what the screen would
 callboard plan shipped:ag2 shipped:ag2 -o plan.txt
 head -n 1 plan.txt
-#> NOTHING TO DO  nothing to change: the cluster is as desired
+#> NOTHING TO DO  the cluster is already in the desired state
 #> Wrote plan.txt.
-#> NOTHING TO DO  nothing to change: the cluster is as desired
+#> NOTHING TO DO  the cluster is already in the desired state
 callboard plan shipped:ag2 shipped:ag2 -o plan.json --format brief
 head -n 1 plan.json
-#> NOTHING TO DO  nothing to change: the cluster is as desired
+#> NOTHING TO DO  the cluster is already in the desired state
 #> Wrote plan.json.
 #> warning: `plan.json` is not JSON; --help lists the formats of the command
-#> yes: Nothing to change: the cluster is as desired.
+#> yes: the cluster is already in the desired state
 
 ## A plan is for one cluster, and an override needs a reason in words
 printf '%s\n' "windows-server = '2019'" "cluster = { name = 'TEST' }" "node = [{ name = 'N1' }]" > test.toml
@@ -60,12 +60,13 @@ sed '/^type = /a restart-delay = 100' m2w.toml > new.toml
 callboard plan m2w.toml new.toml -o plan.json > /dev/null
 callboard apply plan.json --current m2w.toml
 ls
-#> READY  rehearsed again, and the gate is open: 2 steps; change the role Cluster Group and the role G
+#> READY  rehearsed again, and nothing blocks the plan: 2 steps
 #>
-#> Note     the export fits the plan. Next is step 1 of 2: Set RestartDelay of App to 100
-#>          nothing is interrupted
+#> Change   Change the role Cluster Group and the role G
+#> Outage   Nothing is interrupted.
+#> Note     the export matches the plan; next is step 1 of 2: Set RestartDelay of App to 100
 #>
-#> Next     write the script and the check list:
+#> Next     write the script and the checklist:
 #>            callboard apply plan.json --backend script
 #> The plan was simulated again; your cluster was not touched.
 #> m2w.toml
@@ -100,12 +101,12 @@ take scenarios/estates/m2w.toml
 sed '/^type = /a restart-delay = 100' m2w.toml > new.toml
 hash=$(callboard plan m2w.toml new.toml -o plan.json | sed -n 's/^Approve  *//p' | tr a-f A-F)
 callboard gate plan.json --approved "$hash" --current new.toml
-#> GO  the export fits the end of the plan: nothing is left to do
+#> GO  the export matches the end of the plan: nothing is left to do
 #>
-#> Next     run the script of the plan
+#> Next     run the plan's script
 #> The plan was simulated again; your cluster was not touched.
 callboard gate plan.json --approved 0123abcd --current new.toml
-#> No go. The approved hash is not that of this plan. Ask a person to review it.
+#> No go. The approved hash does not match this plan. Have the plan reviewed.
 #> [exit 2]
 
 ## PowerShell is started only with --yes or --what-if, and gets the switches
@@ -161,18 +162,18 @@ END
 sed s/Automatic/Disabled/ now.toml > new.toml
 callboard plan now.toml new.toml -o plan.json > /dev/null
 callboard apply plan.json --backend script
-#> REFUSED  the gate of this plan is closed
+#> REFUSED  this plan is blocked by a safety check
 #>
-#> Problem  with the start type Disabled, ClusSvc on N1 does not start when the cluster needs it; to take a node out of service, change its `state` or remove it
+#> Problem  With the start type Disabled, ClusSvc on N1 does not start when the cluster needs it. To take a node out of service, change its `state` or remove it.
 #>
-#> Next     remove the problem, and make a new plan
+#> Next     fix the problem, and make a new plan
 #> The plan was simulated again; your cluster was not touched.
 #> [exit 1]
 hash=$(callboard plan now.toml new.toml --override 'a drill' -o plan.json | sed -n 's/^Approve  *//p')
 callboard gate plan.json --approved "$hash" --current now.toml
-#> GO  the export fits the plan. Next is step 1 of 1: Set the start type of ClusSvc on N1 to Disabled
+#> GO  the export matches the plan; next is step 1 of 1: Set the start type of ClusSvc on N1 to Disabled
 #>
-#> Note     the gate is overridden: a drill
+#> Caution  The safety checks are overridden: a drill
 #>
-#> Next     run the script of the plan
+#> Next     run the plan's script
 #> The plan was simulated again; your cluster was not touched.

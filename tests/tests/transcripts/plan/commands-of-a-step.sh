@@ -28,25 +28,27 @@ grep -e '^Failover' -e '^Get-' checklist.md
 ## A person drains the nodes of an availability group, and fails it over
 take scenarios/estates/ag3.toml
 callboard plan ag3.toml --change patch --update KB1 | without_next | grep -v ^Approve
-#> READY  9 steps, with an outage, can be undone
-#> Change   update the nodes one after the other
+#> READY  rolling patch in 9 steps, with an outage, can be rolled back
 #> Outage   AG is offline for about 2 s
-#> Risk     while N2 is paused or down, N1 and N3 must not fail: the whole cluster could stop
-#>          while N3 is paused or down, N1 and N2 must not fail: the whole cluster could stop
-#>          while N1 is paused or down, N2 and N3 must not fail: the whole cluster could stop
-#> To do    afterwards Role runs on N2; the plan does not move it back
-#>          before each drain, check that the replicas are synchronized, and fail availability groups over in SQL Server
-#> Time     about 8 s, plus however long steps 2, 5 and 8 take, plus a person's time in steps 1, 4 and 7
-#> #  STEP                   WHO     INTERRUPTS  UNDO
-#> 1  Drain N2               person  -           back to Up
-#> 2  Update and restart N2  person  -           remove it, by hand
-#> 3  Resume N2              script  -           back to Paused, by hand
-#> 4  Drain N3               person  -           back to Up
-#> 5  Update and restart N3  person  -           remove it, by hand
-#> 6  Resume N3              script  -           back to Paused, by hand
-#> 7  Drain N1               person  AG (2 s)    back to Up
-#> 8  Update and restart N1  person  -           remove it, by hand
-#> 9  Resume N1              script  -           back to Paused, by hand
+#> Risk     While N2 is paused or down, N1 and N3 must not fail: the whole cluster could stop.
+#>          While N3 is paused or down, N1 and N2 must not fail: the whole cluster could stop.
+#>          While N1 is paused or down, N2 and N3 must not fail: the whole cluster could stop.
+#> To do    Afterwards Role runs on N2. The plan does not move it back.
+#>          Before each drain, check that the replicas are synchronized, and fail availability groups over in SQL Server.
+#> Time     about 8 s, plus however long steps 2, 5 and 8 take, plus manual steps 1, 4 and 7
+#>          after step 2, wait until N2 is in sync, if it hosts a replica
+#>          after step 5, wait until N3 is in sync, if it hosts a replica
+#>          after step 8, wait until N1 is in sync, if it hosts a replica
+#> #  STEP                   HOW           INTERRUPTS  ROLLBACK
+#> 1  Drain N2               manual        -           back to Up
+#> 2  Update and restart N2  manual on N2  -           remove it, by hand
+#> 3  Resume N2              script        -           back to Paused, by hand
+#> 4  Drain N3               manual        -           back to Up
+#> 5  Update and restart N3  manual on N3  -           remove it, by hand
+#> 6  Resume N3              script        -           back to Paused, by hand
+#> 7  Drain N1               manual        AG (2 s)    back to Up
+#> 8  Update and restart N1  manual on N1  -           remove it, by hand
+#> 9  Resume N1              script        -           back to Paused, by hand
 sed '/^name = "Role"/,/^$/s/owner-node.*/owner-node = "N2"\npreferred-owners = ["N2"]/' ag3.toml > new.toml
 callboard plan ag3.toml new.toml --format checklist | grep -e 'SQL Server' -e FAILOVER -e '^Failover'
 #> Failover Cluster Manager: Roles, Role, Properties, General.
@@ -89,9 +91,9 @@ resource = [
 END
 sed "s/depends-on = 'A'/depends-on = 'B'/" now.toml > new.toml
 callboard plan now.toml new.toml | labelled Verdict Change Problem Warning 'To do'
-#> READY  1 step, no outage, about 1 s in all, can be undone
+#> READY  1 step, no outage, about 1 s in total, can be rolled back
 #> Warning  broken afterwards: Name of role G is offline
-#>          a mistake afterwards: the whole cluster can stop if N1 fails, because it has no other server
+#>          a problem afterwards: the whole cluster can stop if N1 fails, because it has no other server
 
 ## A file keeps its encoding, a right is taken away, a value is named, and a text is emptied
 echo '<DtsServiceConfiguration/>' | as_powershell_saves > a.xml
@@ -109,11 +111,11 @@ END
 sed '/^cluster/d; s/old.reg/new.reg/; s/ops/dba/' now.toml > new.toml
 printf '%s\n' "file = [{ path = 'C:\\Store\\a.xml', from = 'a.xml' }]" >> new.toml
 callboard plan now.toml new.toml -o plan.json | grep '^[0-9]'
-#> 1  Set PreferredSite of the cluster to none         script  -           add it again
-#> 2  Set the rights of CONTOSO\dba in C:\Store on N1  script  -           remove it
-#> 3  Write C:\Store\a.xml on N1                       script  -           remove it
-#> 4  Set the rights of CONTOSO\ops in C:\Store on N1  script  -           add it again
-#> 5  Set the registry value Mode on N1                script  -           the old value
+#> 1  Set PreferredSite of the cluster to none         script        -           add it again
+#> 2  Set the rights of CONTOSO\dba in C:\Store on N1  script on N1  -           remove it
+#> 3  Write C:\Store\a.xml on N1                       script on N1  -           remove it
+#> 4  Set the rights of CONTOSO\ops in C:\Store on N1  script on N1  -           add it again
+#> 5  Set the registry value Mode on N1                script on N1  -           the old value
 callboard apply plan.json --backend script > /dev/null
 grep -E '^ +Do += \{' apply.ps1 | tr -d '\r'
 #>                 Do   = { Get-Cluster | Set-Property -Name 'PreferredSite' -Value '' }
@@ -124,6 +126,7 @@ grep -E '^ +Do += \{' apply.ps1 | tr -d '\r'
 sed '/^## The undo/q' checklist.md | grep -e Set-Content -e Set-ItemProperty
 #>     Set-Content -LiteralPath 'C:\Store\a.xml' -Encoding Unicode -Value '<DtsServiceConfiguration/>' }
 #> Invoke-Command -ComputerName 'N1' { Set-ItemProperty -LiteralPath 'HKLM:\SOFTWARE\Microsoft\MSDTS' -Name 'Mode' -Type String -Value 'new' }
+#> Invoke-Command -ComputerName 'N1' { Set-ItemProperty -LiteralPath 'HKLM:\SOFTWARE\Microsoft\MSDTS' -Name 'Mode' -Type String -Value 'old' }
 
 ## A person is told what differs in a section, each way, and nothing of other sections
 cat > now.toml <<'END'
@@ -161,15 +164,15 @@ checkpoint = [{ resource = 'App', key = 'SOFTWARE\App' }]
 END
 echo '<DtsServiceConfiguration/>' > a.xml
 callboard plan now.toml new.toml --override 'SSIS is configured later' --show order | sed -n '/^[0-9]/p; /^order/,$p'
-#> 1  Install Agent on N1                                 person  -           remove it, by hand
-#> 2  Create the resource App in the role Other, offline  script  -           remove it
-#> 3  Create the resource SSIS in the role ETL, offline   script  -           remove it
-#> 4  Bring SSIS online                                   script  -           stop it
-#> 5  Add a registry checkpoint to App                    script  -           remove it
-#> 6  Bring App online                                    script  -           stop it
-#> 7  Create the folder T:\In, with its rights            script  -           delete it if it is empty
-#> 8  Write T:\a.xml                                      script  -           remove it
-#> 9  Set the registry value Mode on N1                   script  -           the old value
+#> 1  Install Agent on N1                                 manual on N1                  -           remove it, by hand
+#> 2  Create the resource App in the role Other, offline  script                        -           remove it
+#> 3  Create the resource SSIS in the role ETL, offline   script                        -           remove it
+#> 4  Bring SSIS online                                   script                        -           stop it
+#> 5  Add a registry checkpoint to App                    script                        -           remove it
+#> 6  Bring App online                                    script                        -           stop it
+#> 7  Create the folder T:\In, with its rights            script on the owner of Other  -           delete it if it is empty
+#> 8  Write T:\a.xml                                      script on the owner of Other  -           remove it
+#> 9  Set the registry value Mode on N1                   script on N1                  -           the old value
 #> order
 #>   Install Integration Services on each node: done before.
 #>   Configure the cluster resource: step 3.
@@ -180,8 +183,8 @@ callboard plan now.toml new.toml --override 'SSIS is configured later' --show or
 printf '%s\n' "windows-server = '2019'" "node = [{ name = 'N1' }]" "group = [{ name = 'G' }]" > now.toml
 sed "s/'G'/&, anti-affinity-class-names = ['Straße', 'strategy']/" now.toml > new.toml
 callboard plan now.toml new.toml | labelled Verdict Table
-#> READY  1 step, no outage, about 1 s in all, can be undone
-#> #  STEP                                                 WHO     INTERRUPTS  UNDO
+#> READY  1 step, no outage, about 1 s in total, can be rolled back
+#> #  STEP                                                 HOW     INTERRUPTS  ROLLBACK
 #> 1  Set AntiAffinityClassNames of G to strategy, Straße  script  -           back to none
 
 ## The script does not expect to read what only a person confirms, even if a new node changes it

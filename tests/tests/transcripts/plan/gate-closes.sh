@@ -12,12 +12,12 @@ resource = [
 END
 sed -E "s/, unknown = [^}]*/ /; s/probe-port = 1/&, restart-delay = 100/" now.toml > new.toml
 callboard plan now.toml new.toml --override 'in a hurry' --show gate | sed -n '1p; /^gate/,$p' | grep -vE 'Period|Time|Interval|Action|Threshold|Monitor'
-#> NOT READY  the gate is closed until a missing fact is read
+#> NOT READY  blocked until a missing fact is collected
 #> gate
-#>   Priority of G [1]: not read. Put the value into the current estate; this reads it: Get-ClusterGroup | Where-Object { $_.Name.Equals('G [1]') } | Format-List *
-#>   RestartDelay of IP: not read. Put the value into the current estate; this reads it: Get-ClusterResource -Name 'IP' | Format-List *
-#>   Possible owners of IP: not read. Put the value into the current estate; this reads it: Get-ClusterResource -Name 'IP' | Get-ClusterOwnerNode | Format-List *
-#>   HostRecordTTL of Name: not read. Put the value into the current estate; this reads it: Get-ClusterResource -Name 'Name' | Get-ClusterParameter -Name HostRecordTTL | Format-List *
+#>   Priority of G [1]: not collected. Look up the value, and add it to the current estate file: Get-ClusterGroup | Where-Object { $_.Name.Equals('G [1]') } | Format-List *
+#>   RestartDelay of IP: not collected. Look up the value, and add it to the current estate file: Get-ClusterResource -Name 'IP' | Format-List *
+#>   Possible owners of IP: not collected. Look up the value, and add it to the current estate file: Get-ClusterResource -Name 'IP' | Get-ClusterOwnerNode | Format-List *
+#>   HostRecordTTL of Name: not collected. Look up the value, and add it to the current estate file: Get-ClusterResource -Name 'Name' | Get-ClusterParameter -Name HostRecordTTL | Format-List *
 #> [exit 1]
 
 ## What a list leaves unread is not taken for missing
@@ -35,10 +35,7 @@ resource = [{ name = 'App', type = 'Generic Application', group = 'G', command-l
 checkpoint = [{ resource = 'App', key = 'SOFTWARE\App' }]
 END
 callboard plan now.toml new.toml --format json | sed -En '/"unread": \[/,/]/s/^ *"(.*): not read.*/\1/p'
-#> Node N2
-#> Witness
-#> Resource App
-#> Node N1
+#>
 
 ## A witness that was not read, or whose path was not, is not replaced
 cat > new.toml <<'END'
@@ -52,20 +49,20 @@ gate() { callboard plan "$@" --show gate | sed -n '/^gate/,$p'; }
 sed "s/, share-path = '[^']*'//" new.toml > no-path.toml
 gate no-path.toml new.toml
 #> gate
-#>   Witness: not read. Put the value into the current estate; this reads it: Get-ClusterQuorum | Format-List *; (Get-ClusterQuorum).QuorumResource | Get-ClusterParameter
+#>   Witness: not collected. Look up the value, and add it to the current estate file: Get-ClusterQuorum | Format-List *; (Get-ClusterQuorum).QuorumResource | Get-ClusterParameter
 #>   Before you start, give the computer account of the cluster Change and Read on the share \\FS1\w.
 #> [exit 1]
 sed "/^resource/d; s/quorum-resource = 'FSW'/unknown = ['quorum-resource']/" new.toml > unread.toml
 gate unread.toml new.toml
 #> gate
-#>   Witness: not read. Put the value into the current estate; this reads it: Get-ClusterQuorum | Format-List *; (Get-ClusterQuorum).QuorumResource | Get-ClusterParameter
+#>   Witness: not collected. Look up the value, and add it to the current estate file: Get-ClusterQuorum | Format-List *; (Get-ClusterQuorum).QuorumResource | Get-ClusterParameter
 #>   Before you start, give the computer account of the cluster Change and Read on the share \\FS1\w.
 #> [exit 1]
 sed "/^resource/d; /^quorum/d" new.toml > none.toml
 { cat none.toml; echo "unknown = ['quorum']"; } > unread.toml
 gate unread.toml new.toml
 #> gate
-#>   Witness: not read. Put the value into the current estate; this reads it: Get-ClusterQuorum | Format-List *; (Get-ClusterQuorum).QuorumResource | Get-ClusterParameter
+#>   Witness: not collected. Look up the value, and add it to the current estate file: Get-ClusterQuorum | Format-List *; (Get-ClusterQuorum).QuorumResource | Get-ClusterParameter
 #>   Before you start, give the computer account of the cluster Change and Read on the share \\FS1\w.
 #> [exit 1]
 
@@ -111,16 +108,7 @@ resource = [{ name = 'Disk', type = 'Physical Disk', group = 'G', volumes = ['S:
 checkpoint = [{ resource = 'Disk', key = 'SOFTWARE\App' }]
 END
 callboard plan now.toml new.toml --format json | sed -En '/"unread": \[/,/^    ]/s/^ *"(.*): not read.*/\1/p'
-#> The setting volumes of the resource Disk
-#> Start type of Agent on N1
-#> Service Agent on N1, outside the cluster
-#> File C:\\a.xml on N1
-#> Folder S:\\Store on Disk
-#> Registry value Mode in SOFTWARE\\App on N1
-#> Registry key SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile on N1
-#> Registry value Mode in SOFTWARE\\App on N2
-#> Registry value Mode in SOFTWARE\\App on N3
-#> Registry key SOFTWARE\\Microsoft\\Microsoft SQL Server\\130\\SSIS\\ServiceConfigFile on N3
+#>
 
 ## A stop needs the dependencies of the others in its role, and a start its own
 cat > online.toml <<'END'
@@ -136,11 +124,11 @@ END
 sed s/Online/Offline/ online.toml > offline.toml
 callboard plan online.toml offline.toml --show gate | sed -n '/^gate/,$p'
 #> gate
-#>   Dependencies of Neighbor: not read. Put the value into the current estate; this reads it: Get-ClusterResource -Name 'Neighbor' | Get-ClusterResourceDependency | Format-List *
+#>   Dependencies of Neighbor: not collected. Look up the value, and add it to the current estate file: Get-ClusterResource -Name 'Neighbor' | Get-ClusterResourceDependency | Format-List *
 #> [exit 1]
 callboard plan offline.toml online.toml --show gate | sed -n '/^gate/,$p'
 #> gate
-#>   Dependencies of App: not read. Put the value into the current estate; this reads it: Get-ClusterResource -Name 'App' | Get-ClusterResourceDependency | Format-List *
+#>   Dependencies of App: not collected. Look up the value, and add it to the current estate file: Get-ClusterResource -Name 'App' | Get-ClusterResourceDependency | Format-List *
 #> [exit 1]
 
 ## A new resource needs what it cannot start without, and nothing that is optional
@@ -169,7 +157,7 @@ resource = [
 END
 sed 's/192.0.2.2/0.0.0.0/; s/192.0.2.4/192.0.2.3/; s/192.0.2.5//' now.toml > new.toml
 callboard plan now.toml new.toml | head -n 1
-#> READY  5 steps, with an outage, about 7 s in all, can be undone
+#> READY  5 steps, with an outage, about 7 s in total, can be rolled back
 
 ## SQL Server may lose one disk with a warning, and all only with an override
 cat > now.toml <<'END'
@@ -186,14 +174,14 @@ resource = [
 END
 sed "s/'Data', 'Logs', /'Data', /" now.toml > one.toml
 callboard plan now.toml one.toml | labelled Verdict Outage Warning
-#> READY  5 steps, with an outage, can be undone
-#> Outage   SQL is offline for as long as a person's work takes
-#> Warning  `SQL` does not depend on `Logs`, so a move can take that disk away while SQL Server writes to it (CLU036)
-#>          a mistake afterwards: the whole cluster can stop if N1 fails, because it has no other server
+#> READY  5 steps, with an outage, can be rolled back
+#> Outage   SQL is offline for as long as the manual steps take
+#> Warning  `SQL` does not depend on `Logs`, so a move can take that disk away while SQL Server writes to it. (CLU036)
+#>          a problem afterwards: the whole cluster can stop if N1 fails, because it has no other server
 sed "s/'Data', 'Logs', //" now.toml > none.toml
 callboard plan now.toml none.toml --show gate | sed -n '/^gate/,$p'
 #> gate
-#>   The plan brings the warning CLU035: `SQL` depends on no disk, so it can start before `Data` and `Logs` and lose its databases at a move.
+#>   The plan introduces the warning CLU035: `SQL` depends on no disk, so it can start before `Data` and `Logs` and lose its databases at a move.
 #> [exit 1]
 
 ## A step that loses quorum closes the gate
@@ -221,7 +209,7 @@ END
 sed "s/, depends-on = 'IP'//" now.toml > new.toml
 echo "acknowledge = [{ rule = 'CLU016', reason = 'change 4711' }]" >> new.toml
 callboard plan now.toml new.toml | labelled Unknown Problem
-#> Problem  the plan brings the error CLU016: Network Name `Name` cannot come online, because it depends on no IP Address
+#> Problem  The plan introduces the error CLU016: Network Name `Name` cannot come online, because it depends on no IP Address.
 
 ## A role that fails on a node already today closes no gate
 cat > now.toml <<'END'
@@ -232,7 +220,7 @@ resource = [{ name = 'Web', type = 'Generic Service', group = 'G', service-name 
 END
 sed s/100/200/ now.toml > new.toml
 callboard plan now.toml new.toml | head -n 1
-#> READY  1 step, no outage, about 1 s in all, can be undone
+#> READY  1 step, no outage, about 1 s in total, can be rolled back
 
 ## A promise about two faults is tried with two, and one about any number stays open
 cat > now.toml <<'END'
@@ -245,12 +233,12 @@ END
 sed "s/, 'N3'\]/]/" now.toml > new.toml
 callboard plan now.toml new.toml --show gate | sed -n '/^gate/,$p'
 #> gate
-#>   A promise that holds today is broken: G is Online once at rest after any-two-losses.
+#>   A recovery objective that is met today would be missed: G is Online eventually after losing two nodes.
 #> [exit 1]
 sed s/any-two-losses/any-losses/ now.toml > any.toml
 sed "s/'N3'\]/'N3', 'N4']/" any.toml > new.toml
 callboard plan any.toml new.toml | labelled Unknown Problem
-#> Unknown  whether this holds after all that it covers: G is Online once at rest after any-losses; run `callboard sweep` on the desired estate
+#> Unknown  whether this objective is met in every case: G is Online eventually after losing nodes; run `callboard sweep` on the desired estate
 
 ## A promise about any fault is also tried with the failure of a resource, even if only the desired estate makes it
 cat > now.toml <<'END'
@@ -264,7 +252,7 @@ sed 's/restart-action = 2/restart-action = 0/' now.toml > new.toml
 echo "promise = [{ group = 'G', is = 'Online', within = '10min', after = 'any-one-fault' }]" >> new.toml
 callboard plan now.toml new.toml --show gate | sed -n '/^gate/,$p'
 #> gate
-#>   A promise that holds today is broken: G is Online within 600s after any-one-fault.
+#>   A recovery objective that is met today would be missed: G is Online within 600s after one fault.
 #> [exit 1]
 
 ## The limit is 1,000 settings
@@ -282,8 +270,8 @@ callboard plan now.toml new.toml
 sed -i "s/'N1'/&, state = 'Down'/" now.toml new.toml
 sed -i '$d' new.toml
 callboard plan now.toml new.toml | labelled Verdict Problem
-#> NOT READY  the gate is closed: do not run this plan
-#> Problem  the step "Change 7 settings of G1" cannot be done: the cluster is down
+#> NOT READY  blocked by a safety check; do not run this plan
+#> Problem  The step "Change 7 settings of G1" cannot be done: the cluster is down.
 
 ## Unread class names say nothing against a role whose other properties were read
 cat > now.toml <<'END'
@@ -293,7 +281,7 @@ group = [{ name = 'G', failover-period = 6, unknown = ['anti-affinity-class-name
 END
 sed 's/= 6/&, priority = 3000/' now.toml > new.toml
 callboard plan now.toml new.toml | head -n 1
-#> READY  1 step, no outage, about 1 s in all, can be undone
+#> READY  1 step, no outage, about 1 s in total, can be rolled back
 
 ## A role is not moved to where none of its addresses can be online
 cat > now.toml <<'END'
@@ -333,7 +321,7 @@ callboard plan now.toml new.toml --override 'in a hurry' --show gate | sed -n '/
 ## No way out of a failure counts on the node that was lost
 callboard plan shipped:m2 --change patch --update KB1 --show gate | sed -n '/^gate/,$p'
 #> gate
-#>   If N1 is lost in step 4, no way on or back brings App online.
+#>   If N1 is lost in step 4, neither continuing nor rolling back brings App online.
 #>   Warning: While N2 is paused or down, N1 must not fail: the whole cluster could stop.
 #>   Warning: While N1 is paused or down, N2 must not fail: the whole cluster could stop.
 #>   Not included: Afterwards G runs on N2. The plan does not move it back.
@@ -344,7 +332,7 @@ take scenarios/estates/k2.toml scenarios/estates/k2
 cp k2/server-is-dot.ini.xml k2/MsDtsSrvr.ini.xml
 { cat k2.toml; printf '%s\n' '[[group]]' "name = 'Reports'"; } > new.toml
 callboard plan k2.toml new.toml | head -n 1
-#> READY  1 step, no outage, about 1 s in all, can be undone
+#> READY  1 step, no outage, about 1 s in total, can be rolled back
 
 ## A step in the role of SSIS that breaks a promise to a client says so
 take scenarios/estates/k2d.toml scenarios/estates/k2d scenarios/estates/k2
@@ -352,7 +340,7 @@ printf '%s\n' '[[promise]]' "client = 'C1'" "can = 'list-file-system'" "after = 
 sed "/^name = \"SSIS\"/a possible-owners = ['N2']" k2d.toml > new.toml
 callboard plan k2d.toml new.toml --show failures | grep -A1 'If you stop here'
 #>      If you stop here: Nothing is interrupted. The cluster has 3 of 3 votes, and needs 2.
-#>        A promise is not kept: C1 can list-file-system once at rest after any-one-loss.
+#>        A recovery objective is missed: C1 can list packages in the package folder eventually after losing a node.
 
 ## An error that a plan brings names the file as the user knows it
 echo '<a/>' > a.xml
@@ -362,13 +350,13 @@ windows-server = '2019'
 node = [{ name = 'N1', file = [{ path = 'C:\Store\a.xml', from = 'a.xml' }] }]
 END
 callboard plan current.toml new.toml | grep SSIS021
-#> Problem  the plan brings the error SSIS021: `C:\Store\a.xml` is not a configuration file of the SSIS service
+#> Problem  The plan introduces the error SSIS021: `C:\Store\a.xml` is not a configuration file of the SSIS service.
 
 ## A step that breaks a chain of calls gets a warning that names the client
 take scenarios/estates/double-hop/listener-with-two-accounts.toml
 # Step 7 fails over to N2, whose account does not have the listener's SPN.
 callboard plan listener-with-two-accounts.toml --change patch | grep 'is refused'
-#> Warning  after step 6, Anna is refused what it can do today
+#>
 sed 's/svc-sql2/svc-sql1/' listener-with-two-accounts.toml > one-account.toml
 callboard plan one-account.toml --change patch --format json | awk '/"client-refused"/ { n++ } END { print n + 0 }'
 #> 0

@@ -10,18 +10,18 @@ sed 's/1000, failover-period = 1/3000, failover-period = 2/' now.toml > new.toml
 callboard plan now.toml new.toml -o plan.json > /dev/null
 with() { sed "$1" now.toml > export.toml; shift; callboard apply plan.json --current export.toml "$@"; }
 with 's/period = 1/period = 2/' | labelled Problem Note | head -n 1
-#> Note     the export fits the plan. Next is step 1 of 1: Set FailoverPeriod and Priority of G
+#> Note     the export matches the plan; next is step 1 of 1: Set FailoverPeriod and Priority of G
 with "s/priority.* 1 /unknown = ['priority', 'failover-period'] /"
-#> STALE  the export does not show how far the plan has come; run collect.ps1 on each node, and name the folder
+#> STALE  the export does not show how far the plan has come
 #>
 #> Problem  FailoverPeriod of G: should be 1, is not read
 #>          Priority of G: should be 1000, is not read
 #>
-#> Next     do not run it; look at the differences, and make a new plan
+#> Next     run collect.ps1 on each node, and pass the folder to `--current`
 #> The plan was simulated again; your cluster was not touched.
 #> [exit 3]
 with "s/priority.* 1 /unknown = ['priority'], failover-period = 9 /" --format json | sed -n '/"message"/p; /"differences"/,/^  ]/p'
-#>   "message": "The plan is stale: the export fits none of its points.\n  FailoverPeriod of G: should be 1, is 9\n  Priority of G: should be 1000, is not read",
+#>   "message": "The cluster has changed since the plan was made.\nFailoverPeriod of G: should be 1, is 9\nPriority of G: should be 1000, is not read",
 #>   "differences": [
 #>     {
 #>       "setting": "FailoverPeriod of G",
@@ -46,17 +46,17 @@ sed 's/-p old/-p new/' now.toml > new.toml
 callboard plan now.toml new.toml -o plan.json > /dev/null
 with() { sed "$1" now.toml > export.toml; callboard apply plan.json --current export.toml; }
 with 's/-p old/-p other/'
-#> STALE  the plan is stale: the export fits none of its points
+#> STALE  the cluster has changed since the plan was made
 #>
 #> Problem  CommandLine of App: differs; it may hold a password, and is not shown
 #>
-#> Next     do not run it; look at the differences, and make a new plan
+#> Next     do not run it; review the differences, and make a new plan
 #> The plan was simulated again; your cluster was not touched.
 #> [exit 3]
 with "s/, command-line = '[^']*'//" | head -n 1
-#> STALE  the plan is stale: the export fits none of its points
+#> STALE  the cluster has changed since the plan was made
 with "s/command-line = '[^']*'/unknown = ['command-line']/" | head -n 1
-#> STALE  the export does not show how far the plan has come; run collect.ps1 on each node, and name the folder
+#> STALE  the export does not show how far the plan has come
 
 ## What else both tell must be the same, but for the owner of a role that the plan leaves alone
 cat > now.toml <<'END'
@@ -77,19 +77,16 @@ callboard plan now.toml new.toml -o plan.json > /dev/null
 with() { sed "$1" now.toml > export.toml; callboard apply plan.json --current export.toml | grep -e fits -e should; }
 with "/'Files', owner/s/N1/N2/; s/failover-period = 1/unknown = ['failover-period'], resiliency-period = 20/"
 with "s/unknown = \['pending-timeout'\]/pending-timeout = 1000/"
-#> Note     the export fits the plan. Next is step 1 of 1: Set Priority of G to 3000
-#> Note     the export fits the plan. Next is step 1 of 1: Set Priority of G to 3000
+#>
 with "s/owner-node = 'N1'/owner-node = 'N2'/; s/period = 1/period = 2/; s/unknown = [^}]*/state = 'Offline' /"
-#> STALE  the plan is stale: the export fits none of its points
 #> Problem  FailoverPeriod of Files: should be 1, is 2
 #>          Owner node of G: should be N1, is N2
 #>          ResiliencyPeriod of VM: should be 10, is 20
-#>          state of Disk: should be Online, is Offline
+#>          State of Disk: should be Online, is Offline
 # What is new is named once, without each of its settings.
 with "s/{ name = 'N2' }/&, { name = 'N3', node-weight = 0 }/; s/^group = \[/&{ name = 'Extra', priority = 0 },/" | grep -v -e Possible -e nodes
-#> STALE  the plan is stale: the export fits none of its points
 #>          Node N3: should be none, is Up
-#>          role Extra: should be none, is present
+#>          Role Extra: should be none, is present
 
 ## A role that the plan has added may have other defaults than the rehearsal
 printf '%s\n' "windows-server = '2019'" "node = [{ name = 'N1' }]" > now.toml
@@ -97,7 +94,7 @@ printf '%s\n' "windows-server = '2019'" "node = [{ name = 'N1' }]" > now.toml
 { cat now.toml; echo "group = [{ name = 'G', failover-period = 1 }]"; } > export.toml
 callboard plan now.toml new.toml -o plan.json > /dev/null
 callboard apply plan.json --current export.toml | labelled Problem Note | head -n 1
-#> Note     the export fits the plan. Next is step 1 of 1: Create the role G on N1
+#> Note     the export matches the plan; next is step 1 of 1: Create the role G on N1
 
 ## The nodes of a network count only if the export lists all nodes and networks
 cat > now.toml <<'END'
@@ -110,25 +107,25 @@ sed s/1000/3000/ now.toml > new.toml
 callboard plan now.toml new.toml -o plan.json > /dev/null
 sed "s/\['N1'\]/['N2']/" now.toml > export.toml
 callboard apply plan.json --current export.toml
-#> STALE  the plan is stale: the export fits none of its points
+#> STALE  the cluster has changed since the plan was made
 #>
-#> Problem  the setting nodes of the network Backup: should be N1, is N2
+#> Problem  The setting nodes of the network Backup: should be N1, is N2
 #>
-#> Next     do not run it; look at the differences, and make a new plan
+#> Next     do not run it; review the differences, and make a new plan
 #> The plan was simulated again; your cluster was not touched.
 #> [exit 3]
 echo "unknown = ['network']" >> export.toml
 callboard apply plan.json --current export.toml | labelled Problem Note | head -n 1
-#> Note     the export fits the plan. Next is step 1 of 1: Set Priority of G to 3000
+#> Note     the export matches the plan; next is step 1 of 1: Set Priority of G to 3000
 
 ## No export tells whether a node was updated, or whether a folder is missing
 callboard plan shipped:m2w --change patch --update KB1 -o plan.json > /dev/null
 callboard apply plan.json --current shipped:m2w | labelled Problem Note | head -n 1
-#> Note     the export fits the plan. Next is step 1 of 6: Drain N2
+#> Note     the export matches the plan; next is step 1 of 6: Drain N2
 take scenarios/estates/m2w.toml
 sed '/^name = "N1"/a state = "Paused"' m2w.toml | sed '/^owner-node/s/N1/N2/' > export.toml
 callboard apply plan.json --current export.toml | labelled Problem Note | head -n 1
-#> Note     the export fits the plan. Next is step 5 of 6: Update and restart N1
+#> Note     the export matches the plan; next is step 5 of 6: Update and restart N1
 cat > now.toml <<'END'
 windows-server = '2019'
 node = [{ name = 'N1', folder = [{ path = 'C:\Kept' }, { path = 'C:\Old', grant = [] }] }]
@@ -137,7 +134,7 @@ sed 's/Old/New/' now.toml > new.toml
 callboard plan now.toml new.toml -o plan.json > /dev/null
 sed "s/{ path = 'C:.Kept' }, //" new.toml > export.toml
 callboard apply plan.json --current export.toml | labelled Problem Note | head -n 1
-#> Note     the export fits the plan. Next is step 2 of 2: Delete the empty folder C:\Old on N1
+#> Note     the export matches the plan; next is step 2 of 2: Delete the empty folder C:\Old on N1
 
 ## An export without the services of a node says nothing of their accounts
 cat > now.toml <<'END'
@@ -149,7 +146,7 @@ sed s/1000/3000/ now.toml > new.toml
 callboard plan now.toml new.toml -o plan.json > /dev/null
 with() { sed "$1" now.toml > export.toml; callboard apply plan.json --current export.toml | labelled Problem Note | head -n 1; }
 with "s/service = .*/unknown = ['service'] }]/"
-#> Note     the export fits the plan. Next is step 1 of 1: Set Priority of G to 3000
+#> Note     the export matches the plan; next is step 1 of 1: Set Priority of G to 3000
 with s/agent/other/
 #> Problem  Account of Agent on N1: should be CONTOSO\agent, is CONTOSO\other
 
@@ -164,10 +161,10 @@ sed "/^resource/s/ }/, restart-delay = 100 }/" now.toml > new.toml
 sed "/^resource/s/ }/, unknown = ['restart-action'] }/" now.toml > export.toml
 callboard plan now.toml new.toml -o plan.json > /dev/null
 callboard apply plan.json --current export.toml
-#> STALE  the export does not show how far the plan has come; run collect.ps1 on each node, and name the folder
+#> STALE  the export does not show how far the plan has come
 #>
 #> Problem  RestartDelay of Disk: should be 500, is not read
 #>
-#> Next     do not run it; look at the differences, and make a new plan
+#> Next     run collect.ps1 on each node, and pass the folder to `--current`
 #> The plan was simulated again; your cluster was not touched.
 #> [exit 3]

@@ -17,12 +17,12 @@ resource = [
 ]
 END
 callboard plan now.toml new.toml | without_basis
-#> NO STEPS  nothing to change by script; the rest is for a person
+#> NO STEPS  nothing to change by script; the rest is manual work
 #>
-#> To do    check `persistent-state` of B afterwards: no step sets it to 0; to stop or start a resource, change its `state`
-#>          set the recovery of the services on N1 yourself: no step changes `restart-service-after`
+#> To do    Check `persistent-state` of B afterwards: no step sets it to 0. To stop or start a resource, change its `state`.
+#>          Set the recovery of the services on N1 yourself: no step changes `restart-service-after`.
 #>
-#> Next     check `default-owner` of G afterwards: no step sets it to N2
+#> Next     Check `default-owner` of G afterwards: no step sets it to "N2".
 
 ## The same share under another name is the same witness
 cat > now.toml <<'END'
@@ -34,16 +34,16 @@ resource = [{ name = 'FSW', type = 'File Share Witness', group = 'Cluster Group'
 END
 sed s/FSW/Witness/ now.toml > renamed.toml
 callboard plan now.toml renamed.toml | without_basis
-#> NO STEPS  nothing to change by script; the rest is for a person
+#> NO STEPS  nothing to change by script; the rest is manual work
 #>
-#> Next     Rename the witness FSW to Witness, if you want that name
+#> Next     Rename the witness FSW to Witness, if you want that name.
 sed s/old/new/ renamed.toml > moved.toml
 callboard plan now.toml moved.toml --show steps | sed -n '1p; /^steps/,$p'
-#> READY  1 step, no outage, about 1 s in all, can be undone
+#> READY  1 step, no outage, about 1 s in total, can be rolled back
 #> steps
 #>   1. Make the share \\FS1\new the witness (script, 1 s)
 #>      Witness: the share \\FS1\old -> the share \\FS1\new
-#>      Interrupts nothing. Undo: back to the share \\FS1\old.
+#>      Interrupts nothing. Rollback: back to the share \\FS1\old.
 
 ## A new disk becomes the witness from Available Storage, and one that is there needs no move
 cat > now.toml <<'END'
@@ -56,8 +56,8 @@ quorum = { quorum-resource = 'Q' }
 resource = [{ name = 'Q', type = 'Physical Disk', group = 'Cluster Group' }]
 END
 callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
-#> READY  3 steps, no outage, can be undone
-#> 1  Create the resource Q in the role Available Storage, offline  person  -           remove it
+#> READY  3 steps, no outage, can be rolled back
+#> 1  Create the resource Q in the role Available Storage, offline  manual  -           remove it
 #> 2  Bring Q online                                                script  -           stop it
 #> 3  Make the disk Q the witness                                   script  -           remove it
 echo "resource = [{ name = 'Q', type = 'Physical Disk', group = 'Available Storage' }]" >> now.toml
@@ -66,7 +66,7 @@ callboard plan now.toml new.toml --show steps | sed -n '/^steps/,$p'
 #> steps
 #>   1. Make only the disk Q the witness (script, 1 s)
 #>      Witness: none -> only the disk Q
-#>      Interrupts nothing. Undo: remove it.
+#>      Interrupts nothing. Rollback: remove it.
 
 ## A person connects and disconnects networks, but not for a node that joins
 cat > now.toml <<'END'
@@ -76,10 +76,10 @@ network = [{ name = 'LAN', nodes = ['N1', 'N2'] }, { name = 'Old' }]
 END
 sed "s/Old/New/; s/'N2'\]/'N2', 'N3']/; s/{ name = 'N2' }/&, { name = 'N3', service = [{ name = 'Agent' }] }/" now.toml > new.toml
 callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
-#> UNKNOWN  whether the plan is safe: 3 steps, outage unknown, can be undone
-#> 1  Connect the network New     person  -              remove it, by hand
+#> UNKNOWN  whether the plan is safe: 3 steps, outage unknown, can be rolled back
+#> 1  Connect the network New     manual  -              remove it, by hand
 #> 2  Add the node N3             script  -              evict it
-#> 3  Disconnect the network Old  person  not simulated  add it again, by hand
+#> 3  Disconnect the network Old  manual  not simulated  add it again, by hand
 
 ## A role without a stated owner stays on a node that was paused, and leaves one that is to be
 cat > up.toml <<'END'
@@ -91,13 +91,13 @@ END
 sed s/Up/Paused/ up.toml > paused.toml
 sed "s/, owner-node = 'N1'//" paused.toml > anywhere.toml
 callboard plan paused.toml anywhere.toml | head -n 1
-#> NOTHING TO DO  nothing to change: the cluster is as desired
+#> NOTHING TO DO  the cluster is already in the desired state
 callboard plan up.toml anywhere.toml | grep '^[0-9]'
 #> 1  Move the role G to N2  script  Disk (4 s)  back to N1
 #> 2  Drain N1               script  -           back to Up
 sed s/Paused/Down/ anywhere.toml > down.toml
 callboard plan paused.toml down.toml | grep '^[0-9]'
-#> 1  Move the role G to N2           script  Disk (4 s)  no way back
+#> 1  Move the role G to N2           script  Disk (4 s)  no rollback
 #> 2  Stop the Cluster service on N1  script  -           back to Paused
 
 ## A role on a node that may not own it is not moved unasked
@@ -109,7 +109,7 @@ resource = [{ name = 'Disk', type = 'Physical Disk', group = 'G', possible-owner
 END
 sed "s/, owner-node = 'N1'//" now.toml > new.toml
 callboard plan now.toml new.toml | head -n 1
-#> NOTHING TO DO  nothing to change: the cluster is as desired
+#> NOTHING TO DO  the cluster is already in the desired state
 
 ## Patching skips a node that is down, and without a named update has no way back
 cat > now.toml <<'END'
@@ -119,28 +119,27 @@ group = [{ name = 'G', owner-node = 'N1' }]
 resource = [{ name = 'Disk', type = 'Physical Disk', group = 'G' }]
 END
 callboard plan now.toml --change patch --since 2026-03-14T20:00Z | without_next | grep -v ^Approve
-#> READY  9 steps, with an outage, can't be fully undone
-#> Change   update the nodes one after the other
+#> READY  rolling patch in 9 steps, with an outage, no full rollback
 #> Problem  broken now: server N4 is down
 #> Fix      find out why N4 is down, and start it (not simulated)
 #> Outage   Disk is offline for about 4 s
-#> Risk     while N2 is paused or down, N1 and N3 must not fail: the whole cluster could stop
-#>          while N3 is paused or down, N1 and N2 must not fail: the whole cluster could stop
-#>          while N1 is paused or down, N2 and N3 must not fail: the whole cluster could stop
-#> To do    update N4 yourself: it is down
-#>          afterwards G runs on N2; the plan does not move it back
-#> Undo     there is no way back from steps 2, 5 and 8
+#> Risk     While N2 is paused or down, N1 and N3 must not fail: the whole cluster could stop.
+#>          While N3 is paused or down, N1 and N2 must not fail: the whole cluster could stop.
+#>          While N1 is paused or down, N2 and N3 must not fail: the whole cluster could stop.
+#> To do    Update N4 yourself: it is down.
+#>          Afterwards G runs on N2. The plan does not move it back.
+#> Rollback steps 2, 5 and 8 cannot be rolled back
 #> Time     about 10 s, plus however long steps 2, 5 and 8 take
-#> #  STEP                   WHO     INTERRUPTS  UNDO
-#> 1  Drain N2               script  -           back to Up
-#> 2  Update and restart N2  person  -           no way back
-#> 3  Resume N2              script  -           back to Paused
-#> 4  Drain N3               script  -           back to Up
-#> 5  Update and restart N3  person  -           no way back
-#> 6  Resume N3              script  -           back to Paused
-#> 7  Drain N1               script  Disk (4 s)  back to Up
-#> 8  Update and restart N1  person  -           no way back
-#> 9  Resume N1              script  -           back to Paused
+#> #  STEP                   HOW           INTERRUPTS  ROLLBACK
+#> 1  Drain N2               script        -           back to Up
+#> 2  Update and restart N2  manual on N2  -           no rollback
+#> 3  Resume N2              script        -           back to Paused
+#> 4  Drain N3               script        -           back to Up
+#> 5  Update and restart N3  manual on N3  -           no rollback
+#> 6  Resume N3              script        -           back to Paused
+#> 7  Drain N1               script        Disk (4 s)  back to Up
+#> 8  Update and restart N1  manual on N1  -           no rollback
+#> 9  Resume N1              script        -           back to Paused
 
 ## A folder with packages is never deleted, and an empty one goes with its rights
 cat > now.toml <<'END'
@@ -155,12 +154,12 @@ folder = [
 END
 printf '%s\n' "windows-server = '2019'" "node = [{ name = 'N1', folder = [{ path = 'C:\\Parent\\Child' }] }]" > new.toml
 callboard plan now.toml new.toml | without_next | grep -v ^Approve
-#> READY  2 steps, no outage, about 2 s in all, can be undone
-#> Change   change the node N1
-#> To do    delete C:\Store on N1 when nobody needs it
-#> #  STEP                                                      WHO     INTERRUPTS  UNDO
-#> 1  Create the folder C:\Parent\Child on N1, with its rights  script  -           delete it if it is empty
-#> 2  Delete the empty folder C:\Empty on N1                    script  -           add it again
+#> READY  2 steps, no outage, about 2 s in total, can be rolled back
+#> Change   Change the node N1
+#> To do    Delete C:\Store on N1 when nobody needs it.
+#> #  STEP                                                      HOW           INTERRUPTS  ROLLBACK
+#> 1  Create the folder C:\Parent\Child on N1, with its rights  script on N1  -           delete it if it is empty
+#> 2  Delete the empty folder C:\Empty on N1                    script on N1  -           add it again
 
 ## Missing folders are made from the top down, but not a mount point
 cat > now.toml <<'END'
@@ -172,10 +171,10 @@ END
 sed 's/file = \[\]/folder = [{ path = "M:\/Mounts\/Data\/A\/B" }]/' now.toml > new.toml
 callboard plan now.toml new.toml --show steps | sed -n '/^steps/,$p'
 #> steps
-#>   1. Create the folder M:\Mounts\Data\A\B, with its rights (script, 2 s)
+#>   1. Create the folder M:\Mounts\Data\A\B, with its rights (script on the owner of G, 2 s)
 #>      Folder M:\Mounts\Data\A on Disk: none -> present
 #>      Folder M:\Mounts\Data\A\B on Disk: none -> present
-#>      Interrupts nothing. Undo: delete it if it is empty.
+#>      Interrupts nothing. Rollback: delete it if it is empty.
 
 ## A separate monitor needs a restart, and what has lost its last alternative stops too
 cat > now.toml <<'END'
@@ -190,7 +189,7 @@ resource = [
 END
 sed 's/monitor = 0/monitor = 1/' now.toml > new.toml
 callboard plan now.toml new.toml | sed -n '1p; /^Outage/p; /^[0-9]/p'
-#> READY  5 steps, with an outage, about 15 s in all, can be undone
+#> READY  5 steps, with an outage, about 15 s in total, can be rolled back
 #> Outage   Name is offline for about 15 s
 #> 1  Take Name offline              script  Name (1 s)  start it
 #> 2  Take A offline                 script  Name (2 s)  start it
@@ -212,14 +211,14 @@ END
 steps() { callboard plan "$@" | sed -n '1p; /^Outage/p; /DNS/p; /^[0-9]/p'; }
 sed "/name = 'A'/d; s/\[A\] or //" now.toml > only-b.toml
 steps now.toml only-b.toml
-#> READY  3 steps, no outage, about 4 s in all, can be undone
-#> To do    check that DNS has the addresses of Name; Update-ClusterNetworkNameResource registers them
+#> READY  3 steps, no outage, about 4 s in total, can be rolled back
+#> To do    Check that DNS has the addresses of Name; Update-ClusterNetworkNameResource registers them.
 #> 1  Take A offline                     script  -           start it
 #> 2  Set the dependencies of Name to B  script  -           back to (A or B)
 #> 3  Remove the resource A              script  -           add it again
 sed s/Online/Offline/ now.toml > b-offline.toml
 steps b-offline.toml only-b.toml
-#> READY  6 steps, with an outage, about 15 s in all, can be undone
+#> READY  6 steps, with an outage, about 15 s in total, can be rolled back
 #> Outage   Name is offline for about 8 s
 #> 1  Bring B online                     script  -           stop it
 #> 2  Take Name offline                  script  Name (1 s)  start it
@@ -229,7 +228,7 @@ steps b-offline.toml only-b.toml
 #> 6  Remove the resource A              script  -           add it again
 sed "s/^]/{ name = 'C', type = 'IP Address', group = 'G', address = '192.0.2.3' }]/; s/\[B\]/[C]/" only-b.toml > c.toml
 steps now.toml c.toml
-#> READY  7 steps, with an outage, about 20 s in all, can be undone
+#> READY  7 steps, with an outage, about 20 s in total, can be rolled back
 #> Outage   Name is offline for about 8 s
 #> 1  Create the resource C in the role G, offline  script  -           remove it
 #> 2  Bring C online                                script  -           stop it
@@ -251,7 +250,7 @@ resource = [
 END
 sed "/App/d; s/group = 'G'/group = 'H'/" now.toml > new.toml
 callboard plan now.toml new.toml | sed -n '1p; /^Outage/p; /^[0-9]/p'
-#> READY  3 steps, with an outage, about 4 s in all, can be undone
+#> READY  3 steps, with an outage, about 4 s in total, can be rolled back
 #> Outage   App is offline from step 1 on
 #> 1  Take App offline           script  App (1 s)   start it
 #> 2  Remove the resource App    script  App (1 s)   add it again
@@ -266,12 +265,14 @@ resource = [{ name = 'App', type = 'Generic Application', group = 'G', command-l
 END
 sed "s/type = .*/group = 'G', unknown = ['type'] }]/" new.toml > now.toml
 callboard plan now.toml new.toml | labelled Problem Unknown Table
-#> Problem  CommandLine of App: not read; put the value into the current estate; this reads it: Get-ClusterResource -Name 'App' | Get-ClusterParameter -Name CommandLine | Format-List *
-#>          Resource App: not read; put the value into the current estate; this reads it: Get-ClusterResource -Name 'App' | Format-List *
-#>          the step "Move App into the role G" cannot be done: the resource App already exists
-#> #  STEP                    WHO     INTERRUPTS  UNDO
+#> Problem  CommandLine of App: not collected. Look up the value, and add it to the current estate file:
+#>            Get-ClusterResource -Name 'App' | Get-ClusterParameter -Name CommandLine | Format-List *
+#>          Resource App: not collected. Look up the value, and add it to the current estate file:
+#>            Get-ClusterResource -Name 'App' | Format-List *
+#>          The step "Move App into the role G" cannot be done: the resource App already exists.
+#> #  STEP                    HOW     INTERRUPTS  ROLLBACK
 #> 1  Take App offline        script  App (1 s)   start it
-#> 2  Set CommandLine of App  script  App (1 s)   no way back
+#> 2  Set CommandLine of App  script  App (1 s)   no rollback
 
 ## The undo of a removal sets again only what is no default
 cat > now.toml <<'END'
@@ -283,10 +284,10 @@ sed /^group/d now.toml > new.toml
 callboard plan now.toml new.toml --show steps | sed -n '/^steps/,$p'
 #> steps
 #>   1. Remove the role G (script, 1 s)
-#>      Priority of G: 1000, which the undo sets again
-#>      Owner node of G: N1, which the undo sets again
+#>      Priority of G: 1000, which the rollback restores
+#>      Owner node of G: N1, which the rollback restores
 #>      Role G: present -> none
-#>      Interrupts nothing. Undo: add it again.
+#>      Interrupts nothing. Rollback: add it again.
 
 ## SSIS outside the cluster restarts only where its entry changes
 entry() {
@@ -305,18 +306,18 @@ estate() {
 estate old "account = 'LocalSystem'" old "account = 'LocalSystem'" old "account = 'LocalSystem'" > now.toml
 estate new "account = 'LocalSystem'" new "account = 'NetworkService'" noted "account = 'LocalService'" > new.toml
 callboard plan now.toml new.toml | sed -n '1p; /^[0-9]/p'
-#> READY  11 steps, no outage, can be undone
-#> 1   Stop MsDtsServer130 on N1                                 script  -           start it
-#> 2   Stop MsDtsServer130 on N2                                 script  -           start it
-#> 3   Run MsDtsServer130 on N2 as NT AUTHORITY\NETWORK SERVICE  person  -           back to LocalSystem, by hand
-#> 4   Point SSIS on N1 to C:\new.xml                            script  -           the old value
-#> 5   Start MsDtsServer130 on N1                                script  -           stop it
-#> 6   Point SSIS on N2 to C:\new.xml                            script  -           the old value
-#> 7   Start MsDtsServer130 on N2                                script  -           stop it
-#> 8   Set the registry value Note on N3                         script  -           remove it
-#> 9   Stop MsDtsServer130 on N3                                 script  -           start it
-#> 10  Run MsDtsServer130 on N3 as NT AUTHORITY\LOCAL SERVICE    person  -           back to LocalSystem, by hand
-#> 11  Start MsDtsServer130 on N3                                script  -           stop it
+#> READY  11 steps, no outage, can be rolled back
+#> 1   Stop MsDtsServer130 on N1                                 script on N1  -           start it
+#> 2   Stop MsDtsServer130 on N2                                 script on N2  -           start it
+#> 3   Run MsDtsServer130 on N2 as NT AUTHORITY\NETWORK SERVICE  manual on N2  -           back to LocalSystem, by hand
+#> 4   Point SSIS on N1 to C:\new.xml                            script on N1  -           the old value
+#> 5   Start MsDtsServer130 on N1                                script on N1  -           stop it
+#> 6   Point SSIS on N2 to C:\new.xml                            script on N2  -           the old value
+#> 7   Start MsDtsServer130 on N2                                script on N2  -           stop it
+#> 8   Set the registry value Note on N3                         script on N3  -           remove it
+#> 9   Stop MsDtsServer130 on N3                                 script on N3  -           start it
+#> 10  Run MsDtsServer130 on N3 as NT AUTHORITY\LOCAL SERVICE    manual on N3  -           back to LocalSystem, by hand
+#> 11  Start MsDtsServer130 on N3                                script on N3  -           stop it
 
 ## A plan carries the registry keys of SSIS and of checkpoints, and no others
 cat > node.reg <<'END'

@@ -42,7 +42,7 @@ failure = [
 package-run = [{ target = 'SSIS', package = 'Load', every = '1d', lasts = '1d' }]
 END
 callboard sample k2.toml --runs 1 | labelled Note
-#> Note     Package runs that are aborted or can't start, per year: 1.0 of Load
+#> Note     package runs that are aborted or can't start, per year: 1.0 of Load
 
 ## Packages find the service down for as long after many repairs as after the first
 cat > estate.toml <<'END'

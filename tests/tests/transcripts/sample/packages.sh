@@ -9,7 +9,7 @@ failure = [{ name = 'site', do = 'node-power-off', targets = ['N1', 'N2'], mttf 
 package-run = [{ target = 'SSIS', package = 'Load', every = '2h', lasts = '2h' }]
 END
 callboard sample k2.toml --runs 3 --threads 1 --show packages | grep -i 'package\|Load\|aborted'
-#> Note     Package runs that are aborted or can't start, per year: 10 of Load
+#> Note     package runs that are aborted or can't start, per year: 10 of Load
 #> package runs per year; nothing restarts an aborted package:
 #>   Load through SSIS: 4372.0000 runs; 8.0000 more could not start
 #>     aborted: 2.0000 runs (95 % between 2.0000 and 2.0000), after 2 h 19 min of work
@@ -97,11 +97,11 @@ failure = [{ name = 'site', do = 'node-power-off', targets = ['N1', 'N2'], mttf 
 package-run = [{ target = 'SSIS', package = 'Poll', every = '1s', lasts = '1s' }]
 END
 callboard sample k2.toml --run 0 --years 0.1 | grep INCOMPLETE
-#> RESULT  INCOMPLETE: Simulated run 0 has 3 days of downtime in 1 outage, over 3 days 1 h
+#> RESULT  INCOMPLETE: simulated run 0 has 3 days of downtime in 1 outage, over 3 days 1 h
 #> INCOMPLETE: stopped at 73h 1m 46.9s, after 200039 records; a run shows at most 200000
 # The service is still down at the end.
 callboard sample k2.toml --run 0 --years 0.008 | grep INCOMPLETE
-#> RESULT  INCOMPLETE: Simulated run 0 has 2 days 21 h of downtime in 1 outage, over 2 days 22 h
+#> RESULT  INCOMPLETE: simulated run 0 has 2 days 21 h of downtime in 1 outage, over 2 days 22 h
 #> INCOMPLETE: stopped at 70h 4m 48s, after 200015 records; a run shows at most 200000
 
 ## Packages that never meet an outage are reported as 0
@@ -113,4 +113,4 @@ failure = [{ do = 'dns-loss', mttf = '100d', mttr = '1h' }]
 package-run = [{ target = 'MsDtsServer130', node = 'N1', package = 'Load', every = '1d', lasts = '1h' }]
 END
 callboard sample estate.toml --runs 1 | labelled Note
-#> Note     Package runs that are aborted or can't start, per year: 0 of Load
+#> Note     package runs that are aborted or can't start, per year: 0 of Load

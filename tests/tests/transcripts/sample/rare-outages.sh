@@ -67,7 +67,7 @@ node = [{ name = 'N1' }]
 rates = { failure = [{ do = 'dns-loss', mttf = '5years', mttr = '1h' }] }
 END
 callboard sample estate.toml --rare --runs 300 --precision 10 --threads 1 --show statistics | grep cycles
-#> Note     there was no outage in 4486 cycles, so there is no upper bound; raise --runs
+#> Note     no outage in 4486 cycles, so there is no upper bound; raise --runs
 #> 4486 cycles of failure and repair in 300 runs, seed 0; 0 of the accelerated cycles had an outage
 
 ## Figures from cycles that did not finish come with a warning first
@@ -78,8 +78,8 @@ rates = { mttf = '100years', mttr = '4h' }
 END
 callboard sample estate.toml --rare --runs 8 --show statistics | grep -i 'Estimated\|did not finish\|without --rare'
 #> UNRELIABLE  do not use these figures: 6 cycles did not finish
-#> Result   estimated 5 min 11 s of downtime a year for a node: 99.99901 % available
-#> Next     run it again without --rare, which does not work with these rates
+#> Result   an estimated 5 min 11 s of downtime a year for a node: 99.99901 % available
+#> Next     run it again without --rare, which does not work with these failure rates
 #> 6 cycles did not finish: do not use these figures
 
 ## --rare refuses failure times that are not exponential, and failback windows
@@ -129,8 +129,8 @@ failure = [
 ]
 END
 callboard sample estate.toml --rare --runs 4 | labelled Verdict Result Outage Note
-#> SAMPLED  estimated 0 s of downtime a year for a node: 100 % available
-#> Note     there was no outage in 4000 cycles, so there is no upper bound; raise --runs
+#> SAMPLED  an estimated 0 s of downtime a year for a node: 100 % available
+#> Note     no outage in 4000 cycles, so there is no upper bound; raise --runs
 
 ## `--rare` warns of its figures where no failure has a repair
 cat > estate.toml <<'END'
@@ -142,8 +142,8 @@ rates = { failure = [{ do = 'fail', target = 'Site', mttf = '30d' }] }
 END
 callboard sample estate.toml --rare --runs 4 | labelled Verdict Result Outage Note
 #> UNRELIABLE  do not use these figures: 8 cycles did not finish
-#> Result   estimated 31.3 s of downtime a year for Web: 99.999901 % available
-#> Note     with 95 % confidence it is between 0 s and 72.9 s
+#> Result   an estimated 31.3 s of downtime a year for Web: 99.999901 % available
+#> Note     the 95 % confidence interval is 0 s to 72.9 s
 
 ## --rare with one run says that it needs two
 callboard sample shipped:k2d-rates --rare --runs 1

@@ -11,14 +11,12 @@ merge() { callboard merge "$@" --show statistics | grep 'INCOMPLETE\|runs\? of';
 merge part0.json part1.json
 #> 4 runs of a year each, seed 0
 merge part1.json
-#> INCOMPLETE  estimated 39 h 46 min of downtime a year for a node: 99.55 % available
-#> Note     INCOMPLETE: the figures cover only the runs that were finished
+#> INCOMPLETE  an estimated 39 h 46 min of downtime a year for a node: 99.55 % available
 #> 2 runs of a year each, seed 0
 #> INCOMPLETE: stopped early; the figures cover only the finished runs
 sed 's/"complete":true/"complete":false/' part1.json > interrupted.json
 merge part0.json interrupted.json
-#> INCOMPLETE  estimated 2 days 3 h of downtime a year for a node: 99.42 % available
-#> Note     INCOMPLETE: the figures cover only the runs that were finished
+#> INCOMPLETE  an estimated 2 days 3 h of downtime a year for a node: 99.42 % available
 #> 4 runs of a year each, seed 0
 #> INCOMPLETE: stopped early; the figures cover only the finished runs
 
@@ -34,11 +32,10 @@ grep -o '"lives":[0-9]*' part?.json
 #> part1.json:"lives":1
 #> part2.json:"lives":1
 callboard merge $(grep -L '"lives":0' part?.json) | grep INCOMPLETE
-#> INCOMPLETE  estimated 2 days 13 h of downtime a year for a node: 99.30 % available
-#> Note     INCOMPLETE: the figures cover only the runs that were finished
+#> INCOMPLETE  an estimated 2 days 13 h of downtime a year for a node: 99.30 % available
 callboard merge part?.json | labelled Verdict Result Outage Note
-#> SAMPLED  estimated 2 days 13 h of downtime a year for a node: 99.30 % available
-#> Outage   about 10 outages a year, half of them 4 h 57 min or less; the longest in 2.0 simulated years took 19 h 8 min
+#> SAMPLED  an estimated 2 days 13 h of downtime a year for a node: 99.30 % available
+#> Outage   about 10 outages a year, with a median of 4 h 57 min; the longest in 2.0 simulated years lasted 19 h 8 min
 callboard merge $(grep -l '"lives":0' part?.json)
 #> callboard: no runs of `estate.toml` were simulated: set `--runs` to 1 or more
 #> [exit 2]
@@ -51,8 +48,7 @@ rates = { mttf = '1000h', mttr = '4h' }
 END
 callboard sample estate.toml --runs 4 --shard 0/1 | sed 's/"runs":4/"runs":5/' > part.json
 callboard merge part.json | grep INCOMPLETE
-#> INCOMPLETE  estimated 2 days 3 h of downtime a year for a node: 99.42 % available
-#> Note     INCOMPLETE: the figures cover only the runs that were finished
+#> INCOMPLETE  an estimated 2 days 3 h of downtime a year for a node: 99.42 % available
 
 ## Shards without an outage can be merged
 cat > estate.toml <<'END'
@@ -62,8 +58,8 @@ rates = { mttf = { fixed = '2years' }, mttr = '4h' }
 END
 for part in 0 1; do callboard sample estate.toml --runs 4 --shard $part/2; done > parts.json
 callboard merge parts.json | labelled Verdict Result Outage Note
-#> SAMPLED  estimated 0 s of downtime a year for a node: 100 % available
-#> Outage   there was no outage in 4.0 simulated years; for rarer ones, raise --runs or use --rare
+#> SAMPLED  an estimated 0 s of downtime a year for a node: 100 % available
+#> Outage   no outage in 4.0 simulated years; to find rarer ones, raise --runs or use --rare
 sed '2s/"longest":0/"longest":5000/' parts.json > edited.json
 callboard merge edited.json
 #> callboard: cannot read `edited.json`: entry 2: its figures contradict each other

@@ -16,9 +16,9 @@ failure = [
 ]
 END
 callboard sample estate.toml --runs 1 --of Blue,Green | head -1
-#> SAMPLED  estimated 50.5 s of downtime a year for Blue or Green: 99.99984 % available
+#> SAMPLED  an estimated 50.5 s of downtime a year for Blue or Green: 99.99984 % available
 callboard sample estate.toml --runs 1 --of Blue,Green --any | head -1
-#> SAMPLED  estimated 20.5 s of downtime a year for Blue and Green at once: 99.999935 % available
+#> SAMPLED  an estimated 20.5 s of downtime a year for Blue and Green at once: 99.999935 % available
 
 ## The cluster is down while it has no quorum, and a node while its machine is off
 cat > estate.toml <<'END'
@@ -31,9 +31,9 @@ failure = [
 ]
 END
 callboard sample estate.toml --runs 1 --of quorum | head -1
-#> SAMPLED  estimated 3 h 1 min of downtime a year for the cluster: 99.966 % available
+#> SAMPLED  an estimated 3 h 1 min of downtime a year for the cluster: 99.966 % available
 callboard sample estate.toml --runs 1 --of nodes | head -1
-#> SAMPLED  estimated 12 h 1 min of downtime a year for a node: 99.86 % available
+#> SAMPLED  an estimated 12 h 1 min of downtime a year for a node: 99.86 % available
 
 ## Without --of, empty roles and roles that are switched off are left out, and more than three are not listed
 cat > estate.toml <<'END'
@@ -49,10 +49,10 @@ resource = [
 rates = { mttf = { fixed = '200d' }, mttr = { fixed = '4h' } }
 END
 callboard sample estate.toml --runs 1 | head -1
-#> SAMPLED  estimated 4 h 1 min of downtime a year for Mail, Print or Web: 99.954 % available
+#> SAMPLED  an estimated 4 h 1 min of downtime a year for Mail, Print or Web: 99.954 % available
 sed -i "s/, state = 'Offline'//" estate.toml
 callboard sample estate.toml --runs 1 | head -1
-#> SAMPLED  estimated 4 h 1 min of downtime a year in which at least one role is offline: 99.954 % available
+#> SAMPLED  an estimated 4 h 1 min of downtime a year in which at least one role is offline: 99.954 % available
 
 ## Where every role is switched off, they are down from the start
 cat > estate.toml <<'END'
@@ -63,9 +63,9 @@ resource = [{ name = 'Modem', type = 'Generic Application', group = 'Fax', state
 rates = { mttf = { fixed = '200d' }, mttr = { fixed = '4h' } }
 END
 callboard sample estate.toml --runs 1 | without_next
-#> SAMPLED  estimated 365 days of downtime a year for Fax: 0.0 % available
-#> Outage   about 1.0 outages a year, half of them 365 days or less; the longest in 1.0 simulated years took 365 days
-#> Note     Modem is offline from the start
+#> SAMPLED  an estimated 365 days of downtime a year for Fax: 0.0 % available
+#> Outage   about 1.0 outages a year, with a median of 365 days; the longest in 1.0 simulated years lasted 365 days
+#> Note     Warning: "Modem" is already offline.
 #> WHAT FAILS                  SHARE OF DOWNTIME  OUTAGES A YEAR  AVERAGE LENGTH
 #> not working from the start  100 %              1.0             365 days
 
@@ -78,11 +78,11 @@ cat >> k2.toml <<'END'
 failure = [{ do = 'node-power-off', target = 'N1', mttf = { fixed = '292d' }, mttr = { fixed = '1h' } }]
 END
 callboard sample k2.toml --runs 1 --show statistics | grep 'downtime a year\|wrong configuration'
-#> SAMPLED  estimated 73 days of downtime a year for SQLG: 80.0 % available
-#> Note     for 73 days a year SSIS is online with the wrong configuration, which counts as downtime
+#> SAMPLED  an estimated 73 days of downtime a year for SQLG: 80.0 % available
+#> Note     for 73 days a year, SSIS is online with the wrong configuration, which counts as downtime
 #> wrong configuration    0.2000 of the time: online with the wrong configuration
 callboard sample k2.toml --runs 1 --of SSIS,'SQL Server' --any | head -1
-#> SAMPLED  estimated 41.3 s of downtime a year for SSIS and "SQL Server" at once: 99.99987 % available
+#> SAMPLED  an estimated 41.3 s of downtime a year for SSIS and "SQL Server" at once: 99.99987 % available
 
 ## With --any, a wrong configuration shows when nothing else is left to serve
 take scenarios/estates/k2.toml scenarios/estates/k2
@@ -97,8 +97,8 @@ state = 'Offline'
 failure = [{ do = 'node-power-off', target = 'N1', mttf = { fixed = '292d' }, mttr = { fixed = '1h' } }]
 END
 callboard sample k2.toml --runs 1 --of SSIS,'Old loader' --any | grep 'downtime a year\|wrong configuration'
-#> SAMPLED  estimated 73 days of downtime a year for SSIS and "Old loader" at once: 80.0 % available
-#> Note     for 73 days a year SSIS is online with the wrong configuration, which counts as downtime
+#> SAMPLED  an estimated 73 days of downtime a year for SSIS and "Old loader" at once: 80.0 % available
+#> Note     for 73 days a year, SSIS is online with the wrong configuration, which counts as downtime
 
 ## A failure that costs no time is no outage
 cat > estate.toml <<'END'
@@ -109,9 +109,9 @@ resource = [{ name = 'Site', type = 'Generic Application', group = 'Web', restar
 rates = { failure = [{ do = 'fail', target = 'Site', mttf = { fixed = '100d' } }] }
 END
 callboard sample estate.toml --runs 10 --show statistics --show causes
-#> SAMPLED  estimated 0 s of downtime a year for Web: 100 % available
+#> SAMPLED  an estimated 0 s of downtime a year for Web: 100 % available
 #>
-#> Outage   there was no outage in 10 simulated years; for rarer ones, raise --runs or use --rare
+#> Outage   no outage in 10 simulated years; to find rarer ones, raise --runs or use --rare
 #>
 #> Next     nothing to do
 #> Simulated from the failure rates in estate.toml, not measured. Planned work, and faults without a rate, are not included. More: -v
@@ -193,8 +193,8 @@ node = [{ name = 'N1' }]
 rates = { mttf = { fixed = '2years' }, mttr = '4h' }
 END
 callboard sample estate.toml --runs 600 --threads 1 --precision 50 | labelled Verdict Result Outage Note
-#> SAMPLED  estimated 0 s of downtime a year for a node: 100 % available
-#> Outage   there was no outage in 600 simulated years; for rarer ones, raise --runs or use --rare
+#> SAMPLED  an estimated 0 s of downtime a year for a node: 100 % available
+#> Outage   no outage in 600 simulated years; to find rarer ones, raise --runs or use --rare
 
 ## Runs that all come to the same are precise enough even for --precision 0
 cat > estate.toml <<'END'

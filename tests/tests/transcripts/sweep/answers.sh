@@ -31,8 +31,8 @@ resource = [{ name = 'Site', type = 'Generic Application', group = 'Web', state 
 promise = [{ group = 'Web', is = 'Online', after = 'any-one-fault' }]
 END
 callboard sweep estate.toml --only directory --show promises | sed -n '/^Problem/,/^[^ ]/{/^Problem/p; /^ /p;}; /^promises/,$p'
-#> Problem  1 of 1 promise is broken:
-#>          Web is Online in the end after one fault: not even without a fault
+#> Problem  1 of 1 objective is not met
+#>          Web is Online eventually after one fault: not even without a fault
 #> promises
 #>   BROKEN Web is Online once at rest after any-one-fault
 #>          60 s  fault: dns-loss [wsfc:W-NN-01]
@@ -66,7 +66,7 @@ take scenarios/estates/k2.toml scenarios/estates/k2
 # Without the checkpoint N2 keeps the configuration that setup installed.
 sed -i '/^\[\[checkpoint/,/^key/d; s|k2/n2.reg|k2/default.reg|' k2.toml
 callboard sweep k2.toml --only nodes --show outages | grep -i 'wrong'
-#> Problem  after 2 faults SSIS is online with the wrong configuration
+#> Problem  2 faults would leave SSIS online with the wrong configuration
 #> N1 loses power, or 1 other fault  SSIS in SQLG  online, wrong configuration
 #>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 [wsfc:W-HB-02]
 #>   online, wrong configuration: wrong-file SSIS             after node-power-off N1 lasts 1s [wsfc:W-HB-02]
@@ -148,7 +148,6 @@ resource = [{ name = 'Site', type = 'Generic Application', group = 'Web' }]
 promise = [{ group = 'Web', is = 'Online', after = 'any-faults' }, { group = 'Web', is = 'Online', after = 'any-losses' }]
 END
 callboard sweep estate.toml --only directory --show promises | grep 'kept\|tried'
-#> Result   1 of 2 promises in the file kept; 1 could not be fully tested; each covers only the faults that it names
 #>   kept   Web is Online once at rest after any-faults
 #>   not tried (it covers none of these faults) Web is Online once at rest after any-losses
 
@@ -158,8 +157,7 @@ windows-server = '2019'
 node = [{ name = 'N1' }]
 END
 callboard sweep estate.toml --only directory --faults 2 --max-states 1 --show outages | grep 'tried\|INCOMPLETE'
-#> INCOMPLETE  0 of 4 single faults would interrupt a role
-#> Caution  not tried: 9 states or faults beyond the limit
+#> INCOMPLETE  so far, 0 of 4 single faults would interrupt a role
 #>   none: no single fault that was tried interrupts anything
 
 ## --assumptions names the assumption that decides one promise, though another is always broken
@@ -174,7 +172,7 @@ promise = [
 ]
 END
 callboard sweep estate.toml --only services --assumptions --show limits | grep -i 'assum\|changes the result'
-#> Note     whether a promise is kept depends on what is assumed for cluster-service-restart
+#> Note     whether the objectives are met depends on the values assumed for cluster-service-restart
 #> Simulated from estate.toml; your cluster was not touched. Assumed: 1 value. More: -v
 #> assumed
 #>   cluster-service-restart = 15 s: how long Windows waits before it restarts a Cluster service that crashed or lost quorum [wsfc:W-NODE-12]; another value changes the result

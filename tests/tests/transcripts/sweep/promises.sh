@@ -10,8 +10,8 @@ promise = [{ group = 'Web', is = 'Online', after = 'any-one-fault' }]
 END
 # The loss of N1 is tried first, but the cluster is stable only once it has noticed.
 callboard sweep estate.toml --only nodes,resources | labelled Problem
-#> Problem  1 of 1 promise is broken:
-#>          Web is Online in the end after one fault: not if Site fails
+#> Problem  1 of 1 objective is not met
+#>          Web is Online eventually after one fault: not if Site fails
 
 ## A retry that is due exactly at the limit of a promise is in time
 cat > estate.toml <<'END'
@@ -26,7 +26,7 @@ promise = [
 ]
 END
 callboard sweep estate.toml --only resources --show promises | grep 'kept \|BROKEN'
-#> PROMISE BROKEN  0 of 1 single fault would leave a role offline; the longest outage is 20 min
+#> PROMISE BROKEN  0 of 1 single fault would leave a role offline; the longest downtime is 20 min
 #>   kept   Site is Online within 1200s after any-one-fault
 #>   BROKEN Site is Online within 1199s after any-one-fault
 #>   BROKEN Site is Failed within 1200s after any-one-fault
@@ -56,9 +56,9 @@ resource = [{ name = 'Site', type = 'Generic Application', group = 'Web', possib
 promise = [{ group = 'Web', is = 'Online', after = 'any-two-losses' }]
 END
 callboard sweep estate.toml --only nodes --mode settled | labelled Problem Next
-#> Problem  1 of 1 promise is broken:
-#>          Web is Online in the end after losing two nodes: not if N1 loses power
-#> Next     start with the first broken promise:
+#> Problem  1 of 1 objective is not met
+#>          Web is Online eventually after losing two nodes: not if N1 loses power
+#> Next     start with the first missed objective:
 #>            callboard what-if estate.toml node-power-off N1
 
 ## A network that the cluster does not use is not cut, nor a node that has the name of a network
@@ -106,7 +106,7 @@ group = [{ name = 'Files' }]
 resource = [{ name = 'Disk F', type = 'Physical Disk', group = 'Files', restart-period = '1s' }]
 END
 callboard sweep estate.toml --only disks --textbook | labelled Verdict
-#> WEAK POINTS  3 of 5 single faults would leave a role offline; other outages end by themselves within 6.5 s
+#> WEAK POINTS  3 of 5 single faults would leave a role offline; other outages recover automatically within 6.5 s
 
 ## A resource that restarts without end even without a fault does not stop the sweep
 cat > estate.toml <<'END'
@@ -127,12 +127,12 @@ resource = [{ name = 'Site', type = 'Generic Application', group = 'Web', online
 promise = [{ group = 'Web', is = 'Online', within = '1min', after = 'any-one-fault' }]
 END
 callboard sweep estate.toml --only resources --max-states 2 | labelled Verdict Caution Result
-#> INCOMPLETE  0 of 1 single fault would leave a role offline; the longest outage is 6.5 s
-#> Caution  not tried: 1 faults with random outcomes that were skipped
-#> Result   0 of 1 promise in the file kept; 1 could not be fully tested; each covers only the faults that it names
+#> INCOMPLETE  so far, 0 of 1 single fault would leave a role offline; the longest downtime is 6.5 s
+#> Caution  not tested: 1 faults with random outcomes that were skipped
+#> Result   0 of 1 objective in the file met; 1 could not be fully tested; each covers only the faults that it lists
 callboard sweep estate.toml --only resources --max-states 3 | labelled Verdict Caution Result
-#> SWEPT  0 of 1 single fault would leave a role offline; the longest outage is 10.5 s
-#> Result   1 of 1 promise in the file kept; each covers only the faults that it names
+#> SWEPT  0 of 1 single fault would leave a role offline; the longest downtime is 10.5 s
+#> Result   1 of 1 objective in the file met; each covers only the faults that it lists
 
 ## Two faults during a recovery of random length come to the same on any number of threads
 cat > estate.toml <<'END'
@@ -147,7 +147,6 @@ promise = [{ group = 'Web', is = 'Online', within = '40s', after = 'any-two-faul
 END
 sweep() { callboard sweep estate.toml --only resources --show search --threads $1 | sed 's/ in [0-9]* kB//'; }
 sweep 1 | tee one | grep 'kept\|^  [^ ]'
-#> Result   1 of 1 promise in the file kept; each covers only the faults that it names
 #>   timing    during each recovery and after it, with every random outcome
 #>   faults    2, of resources
 #>   tried     80 sequences, 600 runs
@@ -184,12 +183,12 @@ resource = [
 promise = [{ group = 'Web', is = 'Online', within = '10s', after = 'any-one-fault' }]
 END
 callboard sweep estate.toml --only disks,resources | labelled 'To do' Next
-#> To do    then look at the first fault that needs a person:
+#> To do    review the first fault that needs manual recovery:
 #>            callboard what-if estate.toml disk-path-loss 'Disk F' node=N1
-#> Next     start with the first broken promise:
+#> Next     start with the first missed objective:
 #>            callboard what-if estate.toml fail Site
 # No fault is to blame for a promise that is broken from the start.
 sed -i "s/is = 'Online'/is = 'Offline'/" estate.toml
 callboard sweep estate.toml --only disks,resources | labelled 'To do' Next
-#> Next     start with the first fault that needs a person:
+#> Next     review the first fault that needs manual recovery:
 #>            callboard what-if estate.toml disk-path-loss 'Disk F' node=N1

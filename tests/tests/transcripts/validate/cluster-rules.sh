@@ -285,7 +285,7 @@ callboard run s.toml | head -1
 #> PASS  A test: 1 of 1 expectation met
 callboard run s.toml --fail-on warning | grep -e ^FAIL -e CLU028
 #> FAIL  A test: 1 of 2 expectations not met
-#> Problem  s.toml expects that `validate` finds no errors beyond those it lists. Found: CLU028: role `G` cannot come online on any node, because `N1` has no client network for `IP`
+#> Problem  s.toml expects that `validate` finds no errors beyond those it lists; found: CLU028: role `G` cannot come online on any node, because `N1` has no client network for `IP`
 
 ## The default RestartPeriod is that of the release
 check CLU014 shipped:k2 "change.windows-server = '2025'" "change.resource = [{ name = 'SSIS', retry-period-on-failure = '10min' }]"

@@ -65,14 +65,14 @@ END
 #> Fix      set `ServerName` to `SQLV2\DWH`, then restart the SSIS service
 #> Error    SSIS015 c.xml:4: `ServerName` `.\TEST` points to `N1`, which has no service `MSSQL$TEST`
 #> Fix      list one folder for each instance, with its network name, then restart the SSIS service
-#> Unknown  1 rule could not be checked in full, for lack of facts (--show skipped)
-#>          to read it, get the collector, run it on a node, and import its file:
+#> Unknown  the facts needed to check 1 rule fully (--show skipped)
+#>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
 findings s.toml --only SSIS002 --show skipped
 #> NO ERRORS
-#> Unknown  1 rule could not be checked in full, for lack of facts (--show skipped)
-#>          to read it, get the collector, run it on a node, and import its file:
+#> Unknown  the facts needed to check 1 rule fully (--show skipped)
+#>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
 #> not checked:
@@ -121,8 +121,8 @@ configuration c.xml server=SQLV1 'store=T:\Packages'
 check SSIS013 shipped:k2 "change.resource = [{ name = 'Disk T', type = 'Physical Disk', group = 'SQLG', volumes = ['T'] }," \
     "{ name = 'Disk S', file = [{ path = 'S:\SSIS\MsDtsSrvr.ini.xml', from = 'c.xml' }], unset = ['folder'] }]"
 #> NO ERRORS
-#> Unknown  1 rule could not be checked in full, for lack of facts (--show skipped)
-#>          to read it, get the collector, run it on a node, and import its file:
+#> Unknown  the facts needed to check 1 rule fully (--show skipped)
+#>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
 configuration c.xml server=SQLV1 'store=T:\Packages' 'store=T:\Archive'
@@ -145,8 +145,8 @@ END
 #> Fix      set the entry to the full path of the file on the shared disk on every node
 #> Error    SSIS016 c.xml:4: `StorePath` `D:\Old` is on a local disk (no clustered disk has `D:` among its volumes), so the packages do not fail over
 #> Fix      set `StorePath` to a full path on a shared disk of the role, then restart the SSIS resource
-#> Unknown  1 rule could not be checked in full, for lack of facts (--show skipped)
-#>          to read it, get the collector, run it on a node, and import its file:
+#> Unknown  the facts needed to check 1 rule fully (--show skipped)
+#>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
 findings s.toml --only SSIS016 --show skipped | tail -1
@@ -172,7 +172,7 @@ echo '<DtsServiceConfiguration>' > c.ini.xml
 findings a.ini.xml b.ini.xml c.ini.xml | grep -v ^Fix
 #> Error    SSIS021 c.ini.xml:1: `<DtsServiceConfiguration>` is not closed
 #> Warning  SSIS032 a.ini.xml:1: the SSIS configuration of `a.ini.xml` does not list `SQLV2`, but that of `b.ini.xml` does
-#> Unknown  whether the file fits its cluster; check the estate that names it
+#> Unknown  whether the file fits its cluster; validate the estate file that refers to it
 registry a.reg "$SSIS_KEY" 'Version=13'
 findings a.ini.xml a.reg --only SYN
 #> Error    SYN010 a.reg:3: `Version=13` is neither a key nor a value
@@ -218,8 +218,8 @@ scenario shipped:k2 "change.resource = [{ name = 'SSIS', depends-on = '[SQL Serv
 findings s.toml --only CLU001,SSIS006,SSIS007 --show skipped
 #> Error    CLU001 s.toml:3: the dependency expression of `SSIS` is invalid: expected a name in square brackets or `(`, found the end
 #> Fix      write a list of names, or an expression such as `([a] or [b]) and [c]`
-#> Unknown  2 rules could not be checked in full, for lack of facts (--show skipped)
-#>          to read it, get the collector, run it on a node, and import its file:
+#> Unknown  the facts needed to check 2 rules fully (--show skipped)
+#>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
 #> not checked:

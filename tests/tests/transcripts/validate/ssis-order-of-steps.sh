@@ -58,8 +58,8 @@ check SSIS015,SSIS017 shipped:k2 "$(steps "do = 'file-edit', target = 'S:\SSIS\M
 #> Fix      copy the file there, or correct the path
 #> Error    SSIS017 shipped:k2/n2.reg: the ServiceConfigFile entry on `N2` names the missing file `S:\SSIS\MsDtsSrvr.ini.xml`, so SSIS uses its defaults (event 272)
 #> Fix      copy the file there, or correct the path
-#> Unknown  1 rule could not be checked in full, for lack of facts (--show skipped)
-#>          to read it, get the collector, run it on a node, and import its file:
+#> Unknown  the facts needed to check 1 rule fully (--show skipped)
+#>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
 

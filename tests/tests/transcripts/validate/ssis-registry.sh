@@ -13,8 +13,8 @@ check SSIS012 shipped:k2 "$OWN_EXPORTS"
 scenario shipped:k2 "change.unset = ['sql-server']" "change.resource = [{ name = 'SSIS', service-name = 'MsDtsSvc' }]"
 findings s.toml --only SSIS002,SSIS009,SSIS010,SSIS022 --show skipped
 #> NO ERRORS
-#> Unknown  4 rules could not be checked in full, for lack of facts (--show skipped)
-#>          to read it, get the collector, run it on a node, and import its file:
+#> Unknown  the facts needed to check 4 rules fully (--show skipped)
+#>          to collect it, run the collector on any node and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All
 #> not checked:
@@ -138,17 +138,17 @@ for path in '' '"S:\SSIS\MsDtsSrvr.ini.xml"' 'S:\SSIS'; do entry n.reg "$path" &
 wow='SOFTWARE\WOW6432Node\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile'
 registry none.reg "$SSIS_KEY" '"Version"="13.0"'
 findings none.reg
-#> Unknown  whether the file fits its cluster; check the estate that names it
+#> Unknown  whether the file fits its cluster; validate the estate file that refers to it
 #> Note     SSIS017 none.reg:2: the export has no ServiceConfigFile entry, so SSIS loads its default file (event 274, normal after setup)
 #> Fix      check that you exported the SSIS key, for SQL Server 2016 `HKLM\SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS`
 entry only.reg 'S:\a.xml' "$wow"
 findings only.reg
 #> Warning  SSIS017 only.reg:3: the ServiceConfigFile entry is only in the 32-bit registry, which the 64-bit service does not read
 #> Fix      set the entry in `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS\ServiceConfigFile`
-#> Unknown  whether the file fits its cluster; check the estate that names it
+#> Unknown  whether the file fits its cluster; validate the estate file that refers to it
 registry both.reg "$wow" '@="S:\\a.xml"' "$SSIS_KEY" '"serviceconfigfile"="S:\\a.xml"'
 findings both.reg
-#> Unknown  whether the file fits its cluster; check the estate that names it
+#> Unknown  whether the file fits its cluster; validate the estate file that refers to it
 #> Note     SSIS017 both.reg:5: the configuration path (value `serviceconfigfile` of the key `SOFTWARE\Microsoft\Microsoft SQL Server\130\SSIS`) is `S:\a.xml`
 #> Fix      add the registry checkpoint for the parent key, because a checkpoint cannot name a value
 
@@ -159,7 +159,7 @@ entry n3.reg 'S:\b.xml'
 findings n1.reg n2.reg n3.reg --only SSIS018
 #> Warning  SSIS018 n3.reg:3: the configuration path in `n3.reg` is `S:\b.xml`, but in `n1.reg` it is `S:\a.xml`
 #> Fix      set the same path on every node, unless a registry checkpoint restores it at failover
-#> Unknown  whether the file fits its cluster; check the estate that names it
+#> Unknown  whether the file fits its cluster; validate the estate file that refers to it
 
 ## Each role's SSIS resource may have left its own entry on the node that it runs on
 entry n1.reg 'S:\SSIS\MsDtsSrvr.ini.xml'

@@ -13,7 +13,7 @@ callboard validate d | grep -v ^Fix
 #> Error    SYN001 d/damaged.toml:1: unclosed table, expected `]`
 #> Error    SYN004 d/MsDtsSrvr.ini.xml: `d/MsDtsSrvr.ini.xml` is not text at byte 2: the UTF-16 text is cut in the middle of a character
 #>
-#> Next     fix the first finding; its page says why and how:
+#> Next     read more about the first finding:
 #>            callboard explain SYN001
 #> Only files were checked, not your cluster. More: -v
 #> [exit 2]

@@ -23,14 +23,13 @@ done
 take scenarios/estates/replica-pair.toml
 sed -i '1i platform = "azure"' replica-pair.toml
 callboard what-if replica-pair.toml failover Sales to=N2 | labelled Verdict Problem Cause Recover Fix
-#> NO  do not fail Sales over to N2 yet
-#> Problem  role Sales is Online, but not working, until somebody acts
-#> Cause    Azure does not follow its address to N2
+#> NO  do not fail over Sales to N2 yet
+#> Problem  role Sales is Online, but not working, until you act
+#> Cause    Azure does not route its address to N2, so clients time out
 #> Fix      set up a load balancer with a probe port, a distributed network name, or a subnet for each node (not simulated)
-#> Recover  after these steps Sales is online, and no committed data is lost (simulated):
-#>          1 fail Sales over to N1; run there:
+#> Recover  follow these steps; Sales is then online with no data loss (simulated):
+#>          1 fail over Sales to N1; run on N1:
 #>              ALTER AVAILABILITY GROUP [Sales AG] FAILOVER
-#> Fix      to prevent this, use a load balancer with a probe port, a distributed network name, or a subnet for each node; not simulated
 
 ## A failover cluster instance needs an address for each node, or a distributed name
 cat > fci.toml <<'END'
@@ -53,11 +52,11 @@ sed '$i { name = "DNN", type = "Distributed Network Name", group = "SQL", dns-na
 callboard what-if dnn.toml move SQL to=N3 | grep -i -e ^Outage -e clients
 #> Warning  CLU050 fci.toml:8: clients cannot reach `SQLV1` after a failover to N2 or N3: `IP B` belongs to one machine, and AWS does not move it
 #> Outage   SQL is offline for about 45 s, N1 -> N2
-#> Effect   SQLV1 gets another address; clients find it at once only with RegisterAllProvidersIP 1 and MultiSubnetFailover=True
-#> Note     clients follow SQL only if AWS has assigned its address to the new node; that is not checked
+#> Impact   SQLV1 gets a new IP address; clients reconnect at once only with RegisterAllProvidersIP 1 and MultiSubnetFailover=True
+#> Note     clients reach SQL only if AWS has assigned its address to the new node (not checked)
 #> Outage   SQL is offline for about 25 s, N1 -> N3
-#> Effect   SQLV1 gets another address; clients find it at once only with RegisterAllProvidersIP 1 and MultiSubnetFailover=True
-#> Note     clients follow SQL only by its distributed network name, with MultiSubnetFailover=True
+#> Impact   SQLV1 gets a new IP address; clients reconnect at once only with RegisterAllProvidersIP 1 and MultiSubnetFailover=True
+#> Note     clients reach SQL only by its distributed network name, with MultiSubnetFailover=True
 
 ## Patch day is refused while the listener works on one node only, and planned once it has a probe port
 take scenarios/estates/replica-pair.toml
@@ -65,6 +64,6 @@ sed -i '1i platform = "azure"' replica-pair.toml
 callboard plan replica-pair.toml --change patch | labelled Verdict Problem
 sed -i 's/^address = .*/&\nprobe-port = 59999/' replica-pair.toml
 callboard plan replica-pair.toml --change patch | head -n 1
-#> NOT READY  the gate is closed: do not run this plan
-#> Problem  the plan leaves Sales AG offline, which the desired estate does not ask for
-#> READY  11 steps, with an outage, can't be fully undone
+#> NOT READY  blocked by a safety check; do not run this plan
+#> Problem  The plan leaves Sales AG offline, which the desired estate does not ask for.
+#> READY  rolling patch in 11 steps, with an outage, no full rollback

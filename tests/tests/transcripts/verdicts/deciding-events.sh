@@ -6,10 +6,10 @@ key_events estate.toml service-hang ClusSvc node=N1
 #> YES, IF  nothing else fails: the cluster survives when the Cluster service hangs on N1
 #>
 #> Outage   Sales is offline for about 35 s, N1 -> N2
-#> Effect   after 60 s, Windows stops N1 with a bugcheck (0x9E) and restarts it: all that runs there outside the cluster stops too
+#> Impact   after 60 s, Windows stops N1 with a bugcheck (0x9E) and restarts it: non-clustered services there stop too
 #> Risk     until N1 is back, N2 and the witness must not fail: the whole cluster would stop
 #>
-#> Next     try every single failure:
+#> Next     check every single failure:
 #>            callboard report estate.toml
 #> 0 s the Cluster service hangs on N1
 #> 60 s Windows stops N1 with a bugcheck (0x9E) and restarts it
@@ -20,7 +20,7 @@ key_events estate.toml service-hang ClusSvc node=N1
 verdict estate.toml service-hang ClusSvc node=N2
 #> YES, IF  nothing else fails: the cluster survives when the Cluster service hangs on N2
 #> Outage   no role is interrupted
-#> Effect   after 60 s, Windows stops N2 with a bugcheck (0x9E) and restarts it: all that runs there outside the cluster stops too
+#> Impact   after 60 s, Windows stops N2 with a bugcheck (0x9E) and restarts it: non-clustered services there stop too
 #> Risk     until N2 is back, N1 and the witness must not fail: the whole cluster would stop
 
 ## The end of a Resource Hosting Subsystem is named
@@ -28,8 +28,8 @@ pair
 verdict estate.toml dll-hang IP
 #> YES  the cluster survives if the resource DLL of IP hangs
 #> Outage   Sales is offline for about 25 s, back on N1
-#> Effect   after 6 min, the cluster ends a Resource Hosting Subsystem (RHS) on N1, with all resources in it
-#> Risk     none that the cluster does not have today
+#> Impact   after 6 min, the cluster ends a Resource Hosting Subsystem (RHS) on N1, with all resources in it
+#> Risk     no new single point of failure
 
 ## A node that does not rejoin has its reason
 pair
@@ -39,10 +39,12 @@ callboard what-if estate.toml patch N2 | without_basis
 #>
 #> Problem  the cluster refuses `resume`, because its Cluster service has the startup type Manual, so Windows does not start it at boot
 #> Risk     until N2 is back, N1 and the witness must not fail: the whole cluster would stop
-#> Assumed  a restart takes 60 s, without the time of updates
-#> Note     the setup has 1 mistake that has no part in this
+#> To do    bring N2 back
+#> Assumed  a restart takes 60 s, not counting updates
+#> Note     the cluster has 1 more problem, unrelated to this result
 #>
-#> Next     bring N2 back
+#> Next     see all problems and their fixes:
+#>            callboard report estate.toml
 key_events estate.toml patch N2
 #> 0 s you drain N2
 #> 3 s you restart N2
@@ -55,7 +57,7 @@ two_sites
 verdict estate.toml network-cut between=Near,Far
 #> YES, IF  nothing else fails: the cluster survives when the network from A1, A2 and A3 to B1 and B2 fails
 #> Outage   no role is interrupted
-#> Effect   B1 and B2 stay out of the cluster: they cannot reach all other nodes
+#> Impact   B1 and B2 stay out of the cluster: they cannot reach all other nodes
 #> Risk     until B1 and B2 are back, A1, A2 and A3 must not fail: the whole cluster would stop
 
 ## So has a replica whose instance does not start at boot
@@ -65,14 +67,16 @@ callboard validate estate.toml | without_next | grep -A 1 CLU048
 #> YES, IF  nothing else fails: you can restart N2
 #>
 #> Outage   no role is interrupted
-#> Effect   replica N2 gets no data: its SQL Server is not running, and does not start at boot (startup type Manual)
+#> Impact   replica N2 is not synchronizing: its SQL Server is not running, and does not start at boot (startup type Manual)
 #> Risk     afterwards, N1 and site Main must not fail: Orders could stay offline and a forced failover could lose data
 #>          until N2 is back, N1 must not fail: Orders would stay offline
-#> Assumed  a restart takes 60 s, without the time of updates and catching up
-#> Note     the log can't be truncated, and grows on N1 until N2 is back in Orders or removed
-#>          the setup has 1 mistake that has no part in this
+#> To do    start SQL Server on N2; the cluster will not do it for you
+#> Assumed  a restart takes 60 s, not counting updates and resynchronization
+#> Note     the transaction log on N1 can't be truncated until N2 is back in Orders or removed
+#>          the cluster has 1 more problem, unrelated to this result
 #>
-#> Next     start SQL Server on N2: the cluster does not do that
+#> Next     see all problems and their fixes:
+#>            callboard report estate.toml
 #> Warning  CLU048 estate.toml:17: service `MSSQLSERVER` on `N2` has the startup type Manual, so replica `N2` stays down after a restart
 #> Fix      set its startup type to Automatic: the cluster does not start a stand-alone instance
 key_events estate.toml reboot N2
@@ -92,10 +96,10 @@ callboard what-if estate.toml witness-loss lasts=1m | without_basis
 #> YES, IF  nothing else fails: the cluster survives when the witness fails for 60 s
 #>
 #> Outage   no role is interrupted
-#> Effect   the witness stays offline until the cluster retries it, 15 min after the start
+#> Impact   the witness stays offline until the cluster retries it after 15 min
 #> Risk     until that is repaired, N1 and N2 must not fail: the whole cluster would stop
 #>
-#> Next     try every single failure:
+#> Next     check every single failure:
 #>            callboard report estate.toml
 key_events estate.toml witness-loss lasts=1m
 #> 0 s the witness fails
@@ -107,7 +111,7 @@ key_events estate.toml witness-loss lasts=1m
 verdict shipped:k2 disk-corrupt Witness
 #> YES, IF  nothing else fails: the cluster survives when Witness is damaged
 #> Outage   no role is interrupted
-#> Effect   the witness stays offline: the file system on the disk is damaged
+#> Impact   the witness stays offline: the file system on the disk is damaged
 #> Risk     until that is repaired, N1 and N2 must not fail: the whole cluster would stop
 
 ## A role that fails on its next node is not said to be taken over
@@ -146,6 +150,6 @@ add resource '{ name = "Sync", type = "Generic Service", group = "Sales", servic
 sed -i 's/{ name = "N1" }/{ name = "N1", service = [{ name = "Sync", start-type = "Manual" }] }/; s/{ name = "N2" }/{ name = "N2", unknown = ["service", "node-weight"] }/' estate.toml
 callboard what-if estate.toml lose N1 | labelled Unknown Next
 #> Unknown  NodeWeight of N2; the services of N2
-#> Next     to read what is unknown, get the collector, run it on a node, and import its file:
+#> Next     to collect it, run the collector on N2 and import its output:
 #>            callboard import --collector -o collect.ps1
 #>            .\collect.ps1 -All

@@ -4,15 +4,16 @@ sed '/^possible-owners/d; /^name = "Instance"/a preferred-owners = ["N1", "N2"]'
 callboard what-if estate.toml move Instance to=N3 | labelled Verdict Unknown Caution Problem Outage Next
 #> UNKNOWN  whether you can safely move role Instance to N3
 #> Caution  role Sales may not work on N3: N3 would have two of its replicas, and SQL Server may drop replica SQLV1 (CLU047)
-#> Outage   2 roles are back by themselves within about 25 s
-#> Next     first remove N3 from the possible owners of "SQL Server"
+#> Outage   2 roles come back automatically within about 25 s
+#> Next     see all problems and their fixes:
+#>            callboard report estate.toml
 verdict estate.toml move Instance to=N2
 #> YES, IF  nothing else fails: you can move role Instance to N2
-#> Outage   2 roles are back by themselves within about 25 s
+#> Outage   2 roles come back automatically within about 25 s
 #> Risk     afterwards, N2 must not fail: Sales would stay offline
 callboard plan clustered-replica.toml estate.toml | labelled Verdict Problem
-#> NOT READY  the gate is closed: do not run this plan
-#> Problem  the plan brings the warning CLU047: N3 is a possible owner for both replicas `SQLV1` and `N3` of `Sales AG` (19405)
+#> NOT READY  blocked by a safety check; do not run this plan
+#> Problem  The plan introduces the warning CLU047: N3 is a possible owner for both replicas `SQLV1` and `N3` of `Sales AG` (19405).
 
 ## So does a random choice that can take it there, in a report too
 take scenarios/estates/clustered-replica.toml
@@ -20,16 +21,19 @@ sed '/^possible-owners/d' clustered-replica.toml > estate.toml
 callboard what-if estate.toml lose N1 | labelled Verdict Unknown Caution Problem Outage Next
 #> UNKNOWN  whether the cluster survives if N1 loses power
 #> Caution  role Sales may not work on N3: N3 would have two of its replicas, and SQL Server may drop replica SQLV1 (CLU047)
-#> Outage   2 roles are back by themselves within about 50 s
-#> Next     first remove N3 from the possible owners of "SQL Server"
+#> Outage   2 roles come back automatically within about 50 s
+#> Next     see all problems and their fixes:
+#>            callboard report estate.toml
 callboard report estate.toml -o report.html | labelled Verdict Caution Problem Table
-#> FIX NEEDED  "Clustered replica" has 1 mistake
-#> Caution  unknown for N1 only: `callboard what-if` says what is missing
+#> FIX NEEDED  "Clustered replica" has 1 problem
 #> Problem  N3 is a possible owner for both replicas SQLV1 and N3 of "Sales AG" (19405) (CLU047)
-#> IF                                 RESULT
-#> N2 or N3 is lost                   survives
-#> network "Cluster Network 1" fails  needs a person, by design
-#> disk Data is lost                  needs a person, by design
+#> FAILURE                            RECOVERY   DOWNTIME (RTO)  DATA LOSS (RPO)
+#> N1 is lost                         unknown    unknown         unknown
+#> N2 or N3 is lost                   automatic  none            none
+#> network "Cluster Network 1" fails  manual     until you act   none
+#> disk Data is lost                  manual     until you act   since last backup
+#> one of 2 other components fails    unknown    unknown         unknown
+#> one of 4 other components fails    automatic  about 55 s      none
 
 ## Another account matters only on the replica that has it
 take scenarios/estates/two-data-centers.toml
@@ -40,9 +44,9 @@ verdict estate.toml lose N1 | head -1
 sed -i "/^replica-server-name = \"N2\"/{n;s/sql/other/}" estate.toml
 callboard what-if estate.toml lose N1 | labelled Verdict Unknown Caution Problem Outage Next
 #> UNKNOWN  whether the cluster survives if N1 loses power
-#> Caution  Kerberos logons to the listener of role Orders may fail: replica N2 runs under another account than N1 (CLU045)
+#> Caution  Kerberos logons to the listener of role Orders may fail: replica N2 runs under a different account than N1 (CLU045)
 #> Outage   Orders is offline for about 30 s, N1 -> N2
-#> Next     first run every replica under the account that has the SPN of the listener
+#> Next     first run every replica under the account that holds the listener's SPN
 
 ## SQL Server without a dependency on its disk may not survive a move, unless that is acknowledged
 pair
@@ -51,7 +55,8 @@ callboard what-if estate.toml move Sales | labelled Verdict Unknown Caution Prob
 #> UNKNOWN  whether you can safely move role Sales
 #> Caution  role Sales may not work on N2: "SQL Server" depends on no disk, so it can start before Data and lose its databases at a move (CLU035)
 #> Outage   Sales is offline for about 25 s, N1 -> N2
-#> Next     first make it depend on each disk that holds its files
+#> Next     see all problems and their fixes:
+#>            callboard report estate.toml
 echo 'acknowledge = [{ rule = "CLU035", reason = "the databases are on a share" }]' >> estate.toml
 verdict estate.toml move Sales | head -1
 #> YES  you can move role Sales
@@ -84,19 +89,19 @@ add resource '{ name = "DTCV", type = "Network Name", group = "Coord", depends-o
 add resource '{ name = "MSDTC", type = "DTC", group = "Coord", depends-on = ["DTCV", "DTC Disk"] }'
 callboard what-if estate.toml lose "DTC Disk" | grep transactions
 callboard what-if estate.toml offline Coord | grep transactions
-#> Effect   while MSDTC is offline, distributed transactions of "SQL Server" may fail (8501)
-#> Effect   while MSDTC is offline, distributed transactions of "SQL Server" may fail (8501)
+#> Impact   while MSDTC is offline, distributed transactions of "SQL Server" may fail (8501)
+#> Impact   while MSDTC is offline, distributed transactions of "SQL Server" may fail (8501)
 callboard plan estate.toml without.toml | grep transactions
 callboard diff estate.toml without.toml | grep transactions
-#> Warning  without MSDTC, distributed transactions of "SQL Server" may fail (8501). SQL Server must restart to use another MSDTC
-#> WORSE  without MSDTC, distributed transactions of "SQL Server" may fail (8501). SQL Server must restart to use another MSDTC
+#> Warning  Without "MSDTC", distributed transactions of "SQL Server" may fail (8501) until SQL Server restarts and finds another MSDTC.
+#> Note     without MSDTC, distributed transactions of "SQL Server" may fail (8501) until SQL Server restarts and finds another MSDTC
 callboard what-if estate.toml move Coord | grep -c transactions
 #> 0
 add resource '{ name = "Own", type = "DTC", group = "Sales", depends-on = ["SQLV1", "Data"] }'
 callboard what-if estate.toml offline Coord | grep -c transactions
 callboard what-if estate.toml offline Own | grep transactions
 #> 0
-#> Effect   while Own is offline, distributed transactions of "SQL Server" may fail (8501)
+#> Impact   while Own is offline, distributed transactions of "SQL Server" may fail (8501)
 
 ## An unread configuration does not pass for the intended one
 take scenarios/estates/k2.toml scenarios/estates/k2

@@ -4,8 +4,8 @@ verdict estate.toml lose Quorum then lose N2 | labelled Verdict Caution Problem 
 verdict estate.toml lose witness
 verdict estate.toml lose '\\FS1\wit' | labelled Verdict Caution Problem Outage
 #> UNKNOWN  whether the cluster survives if the witness fails and N2 loses power
-#> Caution  a coin toss decides whether the whole cluster stops; what follows is the unlucky case
-#> Problem  the whole cluster stops: role Sales ("SQL Server") stays offline until somebody acts
+#> Caution  whether the whole cluster stops depends on which node holds the vote; this answer shows the worst case
+#> Problem  the whole cluster stops: role Sales ("SQL Server") stays offline until you act
 #> YES, IF  nothing else fails: the cluster survives when the witness fails
 #> Outage   no role is interrupted
 #> Risk     until that is repaired, N1 and N2 must not fail: the whole cluster would stop
@@ -17,10 +17,10 @@ pair
 verdict estate.toml lose Data | labelled Verdict Caution Problem Outage
 verdict estate.toml lose LAN | labelled Verdict Caution Problem Outage
 verdict estate.toml lose Data lasts=1s | labelled Verdict Caution Problem Outage
-#> NO  a person must act if all nodes lose Data
-#> Problem  role Sales ("SQL Server") stays offline until somebody acts
-#> NO  a person must act if network LAN fails
-#> Problem  role Sales ("SQL Server") stays offline until somebody acts
+#> NO  you must recover manually if all nodes lose Data
+#> Problem  role Sales ("SQL Server") stays offline until you act
+#> NO  you must recover manually if network LAN fails
+#> Problem  role Sales ("SQL Server") stays offline until you act
 #> YES  the cluster survives if all nodes lose Data for 1 s
 #> Outage   Data in Sales is offline for about 1 s, back on N1
 
@@ -28,7 +28,7 @@ verdict estate.toml lose Data lasts=1s | labelled Verdict Caution Problem Outage
 pair
 callboard what-if estate.toml lose N1 Quorum --show timeline | grep '^NO\|^Problem\|^ *0 s'
 #> NO  the cluster does not survive if N1 loses power and the witness fails
-#> Problem  the whole cluster stops: role Sales ("SQL Server") stays offline until somebody acts
+#> Problem  the whole cluster stops: role Sales ("SQL Server") stays offline until you act
 #>        0 s  lose N1 Quorum
 #>        0 s  N1   quorum votes: 3 of 3 votes (N1, N2, witness), 2 needed [wsfc:W-Q-01]
 #>        0 s  N1   node-power-off N1
@@ -46,16 +46,16 @@ pair
 verdict estate.toml lose "SQL Server"
 #> YES  the cluster survives if "SQL Server" fails
 #> Outage   Sales is offline for about 20 s, back on N1
-#> Effect   this failure does not last: the cluster restarts "SQL Server"
-#> Risk     none that the cluster does not have today
+#> Impact   this failure is temporary: the cluster restarts "SQL Server"
+#> Risk     no new single point of failure
 callboard what-if estate.toml fail Quorum | without_basis
 #> YES  the cluster survives if Quorum fails
 #>
 #> Outage   no role is interrupted
-#> Effect   this failure does not last: the cluster restarts Quorum; for a lasting one, use `lose`
-#> Risk     none that the cluster does not have today
+#> Impact   this failure is temporary: the cluster restarts Quorum; for a permanent one, use `lose`
+#> Risk     no new single point of failure
 #>
-#> Next     try every single failure:
+#> Next     check every single failure:
 #>            callboard report estate.toml
 
 ## A mistyped name is still looked up among the nodes

@@ -13,7 +13,7 @@ two_sites
 verdict estate.toml patch B1
 #> YES  you can patch B1
 #> Outage   no role is interrupted
-#> Risk     none that the cluster does not have today
+#> Risk     no new single point of failure
 
 ## With dynamic quorum the far site counts too, because it may keep the deciding vote
 two_sites
@@ -34,15 +34,15 @@ verdict estate.toml shutdown A3
 ## A plan warns of the site as well
 two_sites
 callboard plan estate.toml --change patch | labelled Risk
-#> Risk     while A2 is paused or down, site Far and the link between the sites or subnets must not fail: the whole cluster could stop
-#>          while A3 is paused or down, site Far and the link between the sites or subnets must not fail: the whole cluster could stop
-#>          while A1 is paused or down, site Far and the link between the sites or subnets must not fail: the whole cluster could stop
+#> Risk     While A2 is paused or down, site Far and the link between the sites or subnets must not fail: the whole cluster could stop.
+#>          While A3 is paused or down, site Far and the link between the sites or subnets must not fail: the whole cluster could stop.
+#>          While A1 is paused or down, site Far and the link between the sites or subnets must not fail: the whole cluster could stop.
 
 ## And of a change after which the other site decides
 two_sites
 sed 's/name = "A[23]"/&, node-weight = 0/' estate.toml > desired.toml
 callboard plan estate.toml desired.toml | grep 'loss of site'
-#> Risk     afterwards the loss of site Far leaves Mail Service offline
+#> Risk     Afterwards the loss of site Far leaves Mail Service offline.
 
 ## Without roles, quorum is what one more failure can cost
 pair
@@ -59,7 +59,7 @@ sed -i 's/{ name = "N2" }/&, { name = "N3" }, { name = "N4" }, { name = "N5" }/;
 verdict estate.toml patch N2
 #> YES  you can patch N2
 #> Outage   no role is interrupted
-#> Risk     none that the cluster does not have today
+#> Risk     no new single point of failure
 
 ## The next failover must not break a chain of calls
 take scenarios/estates/double-hop/listener-with-two-accounts.toml
@@ -75,13 +75,13 @@ failover-mode = "AUTOMATIC"
 END
 sed -i '/^name = "Sales"$/a preferred-owners = ["N1", "N3", "N2"]' estate.toml
 verdict estate.toml service-kill MSSQLSERVER node=N3 | grep 'must not'
-#> Risk     afterwards, N1 must not fail: a chain of calls through Sales could break
+#> Risk     afterwards, N1 must not fail: authentication through Sales could break
 
 ## A plan with many warnings shows the risk to data before a promise that is broken today as well
 callboard plan shipped:contoso --change patch | labelled Risk Warning Data Note
-#> Risk     while SQL1 is paused or down, SQL2 must not fail: Documents, Finance and Orders could stop working, and a forced failover could lose data
-#>          while SQL2 is paused or down, SQL1 must not fail: Documents, Finance and Orders could stop working, and a forced failover could lose data
-#> Warning  from step 1 to step 14, Orders availability group does not fail over by itself
-#>          a promise is not kept, before or after: DBA can list packages in msdb within 180s after losing a node
-#>          not compared between the replicas: logins, jobs, linked servers, credentials and databases in no group; to read them, run the query of `callboard import --query` on each replica, and name the folder of the results
-#> Note     after steps 1 to 13 a promise is not kept for a while
+#> Risk     While SQL1 is paused or down, SQL2 must not fail: Documents, Finance and Orders could stop working, and a forced failover could lose data.
+#>          While SQL2 is paused or down, SQL1 must not fail: Documents, Finance and Orders could stop working, and a forced failover could lose data.
+#> Warning  From step 1 to step 14, Orders availability group has no automatic failover.
+#>          A recovery objective is missed, both before and after: DBA can list packages in msdb within 180s after losing a node.
+#>          It was not checked whether logins, jobs and other server objects match on all replicas.
+#> Note     a recovery objective is temporarily missed after steps 1 to 13
