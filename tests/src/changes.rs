@@ -6,7 +6,7 @@ use serde_json::Value as Json;
 use tempfile::TempDir;
 use toml::{Table, Value};
 
-use crate::{Said, callboard, fresh};
+use crate::{Said, callboard_with_parts, fresh};
 
 /// `current.toml` and `desired.toml`.
 pub struct Change(pub TempDir);
@@ -77,11 +77,19 @@ impl Change {
 
     /// Runs a command line, in which `@NAME` is a file of its folder.
     pub fn run(&self, line: &str) -> Said {
+        self.run_with_parts(line).0
+    }
+
+    /// The same, with the parts of the answer that it printed.
+    pub fn run_with_parts(&self, line: &str) -> (Said, Option<Json>) {
         let words: Vec<String> = line
             .split_whitespace()
             .map(|word| word.strip_prefix('@').map_or_else(|| word.to_owned(), |name| self.path(name)))
             .collect();
-        callboard(&words.iter().map(String::as_str).collect::<Vec<_>>())
+        callboard_with_parts(
+            callboard::disk::DiskFiles,
+            &words.iter().map(String::as_str).collect::<Vec<_>>(),
+        )
     }
 
     /// Makes `plan.json`.

@@ -33,7 +33,7 @@ pub mod twin;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::LazyLock;
+use std::sync::{Arc, LazyLock};
 
 use callboard::disk::DiskFiles;
 use callboard::io::Io;
@@ -83,6 +83,13 @@ pub fn callboard_in(folder: &Path, files: impl Files, arguments: &[&str]) -> Sai
 /// Runs the program in a terminal of this width or in a pipe.
 pub fn laid_out(files: impl Files, arguments: &[&str], width: Option<usize>) -> Said {
     run_in(&workspace(), files, arguments, |io| io.width = width)
+}
+
+/// Runs the program, and returns the parts of its answer too, if it printed one as text.
+pub fn callboard_with_parts(files: impl Files, arguments: &[&str]) -> (Said, Option<serde_json::Value>) {
+    let shown = Arc::default();
+    let said = run_in(&workspace(), files, arguments, |io| io.shown = Arc::clone(&shown));
+    (said, shown.get().cloned())
 }
 
 fn run_in(folder: &Path, files: impl Files, arguments: &[&str], set_up: impl FnOnce(&mut Io<'_>)) -> Said {

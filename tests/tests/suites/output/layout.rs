@@ -6,10 +6,7 @@ use callboard::disk::{DiskFiles, files_below, portable_file_name};
 use callboard_tests::{laid_out, workspace};
 use serde_json::Value;
 
-const COLUMNS: usize = 120;
-const ROWS: usize = 30;
-/// The answer that needs two more rows for its warnings.
-const TALLER: &str = "what-if scenarios/estates/contoso.toml patch";
+use super::layout_laws::{COLUMNS, Case, collect};
 
 /// Questions of every kind that are quick to answer. `OUT` is an empty folder.
 const QUESTIONS: &[&str] = &[
@@ -40,13 +37,6 @@ const QUESTIONS: &[&str] = &[
     "explain placement shipped:k2d ISG",
 ];
 
-/// A question with its answer as JSON and as text.
-struct Case {
-    question: String,
-    answer: Value,
-    text: String,
-}
-
 fn ask(question: &str, more: &[&str], width: Option<usize>) -> String {
     let folder = tempfile::tempdir().unwrap();
     let folder_name = portable_file_name(folder.path());
@@ -61,79 +51,12 @@ impl Case {
         let for_json = question.split(" -o OUT").next().filter(|start| start.starts_with("report"));
         let json = ask(for_json.unwrap_or(question), &["--format", "json"], None);
         let answer = serde_json::from_str::<Value>(&json).ok()?["answer"].take();
-        Some(Case { question: question.to_owned(), answer, text: ask(question, &[], Some(COLUMNS)) })
-    }
-
-    fn strings(&self, field: &str) -> impl Iterator<Item = &str> {
-        self.answer[field].as_array().unwrap().iter().map(|text| text.as_str().unwrap())
+        Some(Case { question: question.to_owned(), answer, text: Some(ask(question, &[], Some(COLUMNS))) })
     }
 
     fn assert_laws(&self) {
-        self.begins_with_its_verdict();
-        self.has_one_next_step();
-        self.has_commands_only_as_commands();
-        self.shows_data_at_risk();
-        self.fits_a_console();
-    }
-
-    fn begins_with_its_verdict(&self) {
-        let Case { question, answer, text } = self;
-        let word = answer["parts"]["word"].as_str().unwrap();
-        assert!(text.starts_with(&format!("{word}  ")) && word == word.to_uppercase(), "{question}\n{text}");
-        let fitting: &[&str] = match answer["verdict"].as_str() {
-            Some("yes") => &["YES", "READY", "NOTHING TO DO"],
-            Some("yes-if") => &["YES, IF", "READY", "OVERRIDDEN", "NO STEPS"],
-            Some("unknown") => &["UNKNOWN", "NOT READY", "NO STEPS"],
-            Some(_) => &["NO", "NOT READY", "NO STEPS"],
-            None => return,
-        };
-        assert!(fitting.contains(&word), "{question}: {}\n{text}", answer["verdict"]);
-    }
-
-    fn has_one_next_step(&self) {
-        let Case { question, answer, text } = self;
-        assert_eq!(text.lines().filter(|line| line.starts_with("Next ")).count(), 1, "{question}\n{text}");
-        let is_bad = ["bad", "unknown"].contains(&answer["parts"]["tone"].as_str().unwrap());
-        assert!(!is_bad || answer["parts"]["next"]["text"] != "nothing to do", "{question}\n{text}");
-    }
-
-    /// A command in running text could be wrapped, and a page could not offer it.
-    fn has_commands_only_as_commands(&self) {
-        let mut prose = Vec::new();
-        collect(&self.answer["parts"], &mut prose, &mut Vec::new());
-        for text in prose {
-            let has_command = [": callboard ", "ALTER AVAILABILITY", "ALTER DATABASE", "GRANT ", ": Get-"]
-                .iter()
-                .any(|start| text.split('`').step_by(2).any(|outside| outside.contains(start)));
-            assert!(!has_command, "{}: {text}", self.question);
-        }
-    }
-
-    fn shows_data_at_risk(&self) {
-        let warns = |text: &str| {
-            ["lose data", "of data", "be lost", "data at risk", "loses data"]
-                .iter()
-                .any(|words| text.contains(words))
-        };
-        let flowed = self.text.split_whitespace().collect::<Vec<_>>().join(" ");
-        let mut all = self.strings("sentences").chain(self.strings("to_do")).chain(self.strings("unknown"));
-        if let Some(warning) = all.find(|text| warns(text)) {
-            assert!(
-                warns(&flowed) || flowed.contains("DATA AT RISK"),
-                "{}: {warning}\n{}",
-                self.question,
-                self.text
-            );
-        }
-    }
-
-    fn fits_a_console(&self) {
-        let Case { question, answer, text } = self;
-        let steps =
-            if question.starts_with("plan") { answer["table"]["rows"].as_array().unwrap().len() } else { 0 };
-        let rows: usize = text.lines().map(|line| line.chars().count().div_ceil(COLUMNS).max(1)).sum();
-        let limit = if question == TALLER { ROWS + 2 } else { ROWS };
-        assert!(rows <= limit + 2 * steps, "{question}: {rows} rows\n{text}");
+        let broken = self.broken_laws();
+        assert!(broken.is_empty(), "{}", broken.join("\n"));
     }
 
     fn keeps_commands_whole(&self, width: usize) {
@@ -154,18 +77,6 @@ impl Case {
         for sentence in self.strings("sentences").chain(advice).chain(self.strings("unknown")) {
             assert!(verbose.contains(sentence), "{}: {sentence}\n{verbose}", self.question);
         }
-    }
-}
-
-/// Collects the texts and the commands of the parts of an answer.
-fn collect<'a>(part: &'a Value, prose: &mut Vec<&'a str>, commands: &mut Vec<&'a str>) {
-    match part {
-        Value::Object(fields) if fields.contains_key("is_callboard") => {
-            commands.extend(part["text"].as_str());
-        }
-        Value::Object(fields) => fields.values().for_each(|value| collect(value, prose, commands)),
-        Value::Array(items) => items.iter().for_each(|item| collect(item, prose, commands)),
-        other => prose.extend(other.as_str()),
     }
 }
 
@@ -193,9 +104,9 @@ fn a_cure_stands_once_with_all_of_its_harm() {
 fn the_answer_about_logs_or_a_message_has_the_same_form() {
     for question in ["explain shipped:logs", "explain docs/examples/cluster.log", "explain event 1069"] {
         let mut json: Value = serde_json::from_str(&ask(question, &["--format", "json"], None)).unwrap();
-        let answer =
-            serde_json::json!({ "parts": json["parts"].take(), "sentences": [], "to_do": [], "unknown": [] });
-        let case = Case { question: question.to_owned(), answer, text: ask(question, &[], Some(COLUMNS)) };
+        let answer = serde_json::json!({ "parts": json["parts"].take() });
+        let case =
+            Case { question: question.to_owned(), answer, text: Some(ask(question, &[], Some(COLUMNS))) };
         case.assert_laws();
         case.keeps_commands_whole(20);
     }

@@ -3,6 +3,7 @@
 mod formats;
 mod generated;
 mod layout;
+mod layout_laws;
 mod outcomes;
 mod outputs;
 mod plain_english;

@@ -1,5 +1,5 @@
 //! Thousands of calls that nobody wrote by hand: each ends in order, the same input gives the same bytes, and exit codes and
-//! verdicts are those of the goldens.
+//! verdicts are those of the goldens. Each answer keeps the laws of the layout.
 //!
 //! No golden holds the text of these calls. To compare it between two commits, run the suite on both with `REPLAY=FOLDER`,
 //! and compare the two folders.
@@ -20,7 +20,7 @@ use callboard_tests::estates::made;
 use callboard_tests::fresh::{assert_golden, read, save_for_comparison};
 use callboard_tests::pages::{as_estate, examples, laid_over};
 use callboard_tests::traces::{shipped_scenarios, short_name};
-use callboard_tests::{Overlay, Said, callboard_on, drawn, workspace};
+use callboard_tests::{Overlay, Said, callboard_on, callboard_with_parts, drawn, workspace};
 use callboard_validator::check;
 use callboard_validator::files::resolve;
 use callboard_validator::redact::redact;
@@ -29,6 +29,7 @@ use callboard_validator::source::text::decode;
 use serde_json::json;
 use toml::{Table, Value};
 
+use super::layout_laws::Case;
 use crate::changes::{plan_laws, serve};
 
 /// One call in so many is made twice.
@@ -39,6 +40,7 @@ const REPEAT_EVERY: usize = 7;
 struct Answers {
     groups: BTreeMap<String, Group>,
     calls: usize,
+    broken_laws: Vec<String>,
 }
 
 #[derive(Default)]
@@ -71,8 +73,22 @@ impl Answers {
         group.text += text;
     }
 
+    /// Holds the answer that a call printed as text or as JSON to the laws of the layout.
+    fn check_layout(&mut self, group: &str, question: &str, said: &Said, parts: Option<serde_json::Value>) {
+        let text = parts.is_some().then(|| said.out.clone());
+        let answer = match parts {
+            Some(parts) => json!({ "parts": parts }),
+            None => serde_json::from_str::<serde_json::Value>(&said.out).unwrap_or_default()["answer"].take(),
+        };
+        if answer["parts"].is_object() {
+            let case = Case { question: question.to_owned(), answer, text };
+            self.broken_laws.extend(case.broken_laws().iter().map(|law| format!("{group}: {law}")));
+        }
+    }
+
     fn call(&mut self, group: &str, files: &Overlay, arguments: &[&str]) {
-        let said = callboard_on(files.clone(), arguments);
+        let (said, parts) = callboard_with_parts(files.clone(), arguments);
+        self.check_layout(group, &arguments.join(" "), &said, parts);
         self.calls += 1;
         if self.calls.is_multiple_of(REPEAT_EVERY) {
             assert_eq!(callboard_on(files.clone(), arguments).out, said.out, "{arguments:?}");
@@ -85,7 +101,8 @@ impl Answers {
     fn write(&mut self, group: &str, folder: &Change, lines: &[&str]) {
         let (mut outcomes, mut all) = (Vec::new(), String::new());
         for line in lines {
-            let said = folder.run(line);
+            let (said, parts) = folder.run_with_parts(line);
+            self.check_layout(group, line, &said, parts);
             outcomes.push(outcome(&line.split(' ').collect::<Vec<_>>(), &said));
             writeln!(all, "{line}\n{}{}", said.out, said.err).unwrap();
         }
@@ -106,6 +123,7 @@ impl Answers {
             writeln!(lines, "{title}{}", counted.collect::<String>()).unwrap();
         }
         assert_golden(name, &lines);
+        assert!(self.broken_laws.is_empty(), "{}", self.broken_laws.join("\n"));
     }
 }
 
