@@ -11,7 +11,7 @@ use super::{items, string};
 
 /// The shape of a well-built cluster. Its main site has two or three nodes.
 #[derive(Debug, Clone, Copy)]
-struct Shape {
+pub(super) struct Shape {
     main_nodes: usize,
     has_recovery_site: bool,
     /// Without sites, only the subnets tell where a node is.
@@ -23,10 +23,10 @@ struct Shape {
 }
 
 /// A mistake or a defect, as an edit of a well-built cluster. It returns false if the shape has no place for it.
-type Flaw = (&'static str, fn(&mut Json, Shape) -> bool);
+pub(super) type Flaw = (&'static str, fn(&mut Json, Shape) -> bool);
 
 #[rustfmt::skip]
-const FLAWS: &[Flaw] = &[
+pub(super) const FLAWS: &[Flaw] = &[
     ("node down", |estate, _| set(estate, "node", "Bravo", "state", json!("Down"))),
     ("node paused", |estate, _| set(estate, "node", "Bravo", "state", json!("Paused"))),
     ("witness failed", |estate, _| set(estate, "resource", "Witness", "state", json!("Failed"))),
@@ -63,7 +63,7 @@ fn table<'a>(estate: &'a mut Json, list: &str, name: &str) -> Option<&'a mut Jso
     tables.find(|one| one["name"] == name || one["replica-server-name"] == name)
 }
 
-fn set(estate: &mut Json, list: &str, name: &str, key: &str, value: Json) -> bool {
+pub(super) fn set(estate: &mut Json, list: &str, name: &str, key: &str, value: Json) -> bool {
     table(estate, list, name).map(|one| one[key] = value).is_some()
 }
 
@@ -181,7 +181,7 @@ impl Stated {
 }
 
 /// Each flaw in `shapes` drawn shapes that have a place for it.
-fn flawed(shapes: usize) -> impl Iterator<Item = (String, Shape, Json)> {
+pub(super) fn flawed(shapes: usize) -> impl Iterator<Item = (String, Shape, Json)> {
     FLAWS.iter().zip(0..).flat_map(move |((name, spoil), number)| {
         let fitting = (number * 100..).filter_map(move |seed| {
             let shape = Shape::drawn(seed);

@@ -3,6 +3,7 @@
 #![allow(clippy::unwrap_used, reason = "a test may panic")]
 
 mod agreement;
+mod answer_laws;
 mod browser;
 mod diagnosis_laws;
 mod files;
