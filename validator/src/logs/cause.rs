@@ -59,9 +59,14 @@ causes! {
     Crashed "crashed",
     /// The cluster keeps a node out because it left too often.
     Quarantined "quarantined",
+    /// SQL Server began to start, and ended with an error.
+    StartFailed "start-failed",
 }
 
 impl Cause {
+    /// The causes that come before a failed start, and so are not its consequences.
+    pub(super) const OCCASIONS_OF_START: [Cause; 3] = [Cause::AdminMove, Cause::NodeStopped, Cause::SqlStopped];
+
     /// Whether this cause is a deliberate action: a requested move, or an orderly stop of a node.
     pub fn is_planned(self) -> bool {
         matches!(self, Cause::AdminMove | Cause::NodeStopped)
@@ -89,14 +94,14 @@ impl Cause {
             Quarantined => &[QuorumLost],
             WitnessLost => &[HeartbeatsLost, StorageLost],
             QuorumLost | RhsDeadlock => &[WitnessLost],
-            HealthCheckTimeout | SqlUnhealthy => &[StorageLost],
+            HealthCheckTimeout | SqlUnhealthy | StartFailed => &[StorageLost],
             NetworkNameFailed => &[NetworkLost, AddressConflict],
             SqlStopped
             | LeaseExpired
             | SystemPermissionsMissing
             | ReplicaNotSynchronized
             | FailoverThresholdReached => {
-                return earlier < self || earlier == Crashed;
+                return earlier < self || matches!(earlier, Crashed | StartFailed);
             }
         };
         direct.iter().any(|cause| *cause == earlier || cause.is_consequence_of(earlier))

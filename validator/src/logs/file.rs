@@ -5,6 +5,9 @@ use std::io::{self, BufRead};
 
 use super::LogSummary;
 use super::clock::{ClockSetting, LogTimeZone, TimeZoneHints};
+use super::cause::Cause;
+use super::errors::ErrorSamples;
+use super::failed_start::{FailedStart, StartEvent, StartWatch};
 use super::head::Head;
 use super::history::Step;
 use super::language::LanguageTally;
@@ -41,12 +44,12 @@ pub(super) struct LogFile {
 }
 
 impl LogFile {
-    pub(super) fn read(text: &mut dyn BufRead, index: usize, room: &mut Room) -> io::Result<LogFile> {
+    pub(super) fn read(text: &mut dyn BufRead, index: usize, room: &mut Room, errors: &mut ErrorSamples) -> io::Result<LogFile> {
         let file = LogFile { heads: vec![Head::default()], ..LogFile::default() };
         let mut reader = FileReader { file, index, ..FileReader::default() };
         let mut line_count = 0;
         let mut has_section_headings = false;
-        let mut add = |record| reader.add_record(record, room);
+        let mut add = |record| reader.add_record(record, room, errors);
         let mut records = RecordReader::new(&mut add);
         for_each_line(text, &mut |line| {
             line_count = line.number;
@@ -54,6 +57,7 @@ impl LogFile {
             records.push_line(line);
         })?;
         records.finish();
+reader.end_log(room);
         let mut file = reader.finish();
         file.summary = LogSummary { line_count, has_section_headings, ..file.summary };
         room.finish_file(&mut file.observations);
@@ -86,10 +90,11 @@ struct FileReader {
     event_language: LanguageTally,
     /// Whether the last record that was kept is only the number of an error.
     ends_with_number: bool,
+    start: StartWatch,
 }
 
 impl FileReader {
-    fn add_record(&mut self, mut record: LogRecord, room: &mut Room) {
+    fn add_record(&mut self, mut record: LogRecord, room: &mut Room, errors: &mut ErrorSamples) {
         // Only SQL Server writes the states of a replica, whatever a tool has put before them.
         if record.kind.is_none() && record.time.is_some() && StateChange::parse(&record.text).is_some() {
             record.kind = Some(LogKind::SqlErrorLog);
@@ -113,7 +118,15 @@ impl FileReader {
             self.date_format = Some(format);
         }
         self.note_language(&record, error_number.is_some());
-        match signs::recognize(&record) {
+errors.add(&record, error_number);
+        let sighting = signs::recognize(&record);
+        let event = sighting.as_ref().map_or(StartEvent::Other, start_event);
+        if event == StartEvent::Begins {
+            self.end_log(room);
+        }
+        match sighting {
+            // It is kept together with the errors around it.
+            Some(_) if event == StartEvent::Fails => {}
             Some(sighting) if sighting.step == Some(Step::Connects) => self.add_connection(sighting.names),
             Some(sighting) => self.keep(sighting, &record, error_number.is_some(), room),
             None => {}
@@ -125,6 +138,23 @@ impl FileReader {
             self.file.time_zone_hints.scan_text(&record.text);
             self.local_node = self.local_node.take().or_else(|| parse_logging_node_name(&record.text));
             self.file.heads.last_mut().into_iter().for_each(|head| head.scan(&record));
+        }
+        let is_of_sql_server = matches!(record.kind, None | Some(LogKind::SqlErrorLog)) || record.provider == EventProvider::SqlServer;
+        if (is_of_sql_server || event == StartEvent::Fails) && let Some(failed) = self.start.push(record, event) {
+            self.keep_failed_start(failed, room);
+        }
+    }
+
+    fn end_log(&mut self, room: &mut Room) {
+        if let Some(failed) = self.start.finish() {
+            self.keep_failed_start(failed, room);
+        }
+    }
+
+    fn keep_failed_start(&mut self, failed: FailedStart, room: &mut Room) {
+        self.keep(signs::failed_start(), &failed.first_error, false, room);
+        if let Some(kept) = self.file.observations.last_mut().filter(|kept| kept.is_failed_start()) {
+            kept.start_errors.get_or_insert_with(|| room.share(failed.errors.into()));
         }
     }
 
@@ -211,6 +241,16 @@ impl FileReader {
             observation.logging_node = observation.logging_node.take().or_else(|| self.local_node.clone());
         }
         self.file
+    }
+}
+
+fn start_event(sighting: &Sighting) -> StartEvent {
+    match sighting.step {
+        Some(Step::Head) => StartEvent::Begins,
+        Some(Step::Stops) if sighting.evidence.cause() == Some(Cause::StartFailed) => StartEvent::Fails,
+        Some(Step::Exits) => StartEvent::Exits,
+        Some(Step::Stops | Step::Cycled | Step::TakesOver | Step::Follows) => StartEvent::IsOver,
+        _ => StartEvent::Other,
     }
 }
 

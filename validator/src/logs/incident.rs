@@ -56,6 +56,12 @@ pub struct Incident {
 }
 
 impl Incident {
+    /// Returns the first error of a start of SQL Server that failed. Its own log says more than that of Windows.
+    #[doc(hidden)]
+    pub fn failed_start(&self) -> Option<&Observation> {
+        self.timeline.iter().filter(|one| one.is_failed_start()).min_by_key(|one| !one.is_from_sql_server)
+    }
+
     /// Returns the fatal exception that SQL Server logged shortly before it crashed. It speaks for a crash of the
     /// process alone: a node that fails or loses power leaves no such line.
     pub fn fatal_exception(&self) -> Option<&Observation> {
@@ -270,7 +276,14 @@ impl<'a> IncidentCandidate<'a> {
             matches!(cause, Cause::HeartbeatsLost | Cause::QuorumLost) && is_of_shutdown(record)
         };
         let candidates = Vec::from_iter(signs.iter().filter(|sign| !is_departure(sign)).copied());
-        match earliest_cause(&candidates) {
+        let earliest = earliest_cause(&candidates);
+        // A stop or a move is only the occasion of a start that fails.
+        if let Some(failed) = signs.iter().find(|(cause, _)| *cause == Cause::StartFailed)
+            && earliest.is_some_and(|(cause, sign)| cause.is_planned() || sign.is_stop_request() || sign.is_failed_start())
+        {
+            return Some((*failed, true));
+        }
+        match earliest {
             // An administrator who moves a role after it has failed did not cause the failure.
             Some((cause, sign)) if !(cause.is_planned() && is_late(sign)) => {
                 // What keeps a role from failing over can only show after the failure.
@@ -300,6 +313,9 @@ impl<'a> IncidentCandidate<'a> {
             sign.logging_node.clone().filter(|_| !matches!(cause, Cause::HeartbeatsLost | Cause::AdminMove));
         let own = || signs.iter().filter(|(other, _)| *other == cause).map(|(_, record)| *record);
         let mut seen = BTreeSet::from([cause]);
+        if cause == Cause::StartFailed {
+            seen.extend(Cause::OCCASIONS_OF_START);
+        }
         let named = own().chain([first]).find_map(|record| record.mentioned_names.node.clone());
         let node = named.filter(|_| cause != Cause::Unknown).or(logged_by);
         let lost_node = node.as_ref().filter(|_| matches!(cause, Cause::HeartbeatsLost | Cause::NodeStopped));
@@ -372,7 +388,7 @@ fn is_expected_later_cause(first: Cause, later: Cause) -> bool {
     // hang.
     let changes_membership =
         matches!(first, Cause::NodeStopped | Cause::NetworkLost | Cause::HeartbeatsLost | Cause::Quarantined);
-    let is_recovery = later.is_planned() || matches!(later, Cause::SqlStopped | Cause::RhsDeadlock);
+    let is_recovery = later.is_planned() || matches!(later, Cause::SqlStopped | Cause::RhsDeadlock | Cause::StartFailed);
     later == first || later.is_consequence_of(first) || changes_membership || is_recovery
 }
 
@@ -407,7 +423,7 @@ mod tests {
                 is_from_sql_server: false,
                 head: 0,
                 server: None,
-                is_on_secondary: false,
+is_on_secondary: false, start_errors: None,
             };
         let observations = records.iter().enumerate().map(record).collect();
         let mut diagnosis = LogDiagnosis::default();

@@ -8,14 +8,18 @@
 mod cause;
 mod clock;
 mod copies;
+mod errors;
+mod failed_start;
 mod file;
 mod head;
 mod history;
 mod incident;
+mod intent;
 mod language;
 pub(crate) mod lines;
 mod moves;
 mod observation;
+mod overlaps;
 mod pattern;
 mod quotes;
 mod read;
@@ -30,11 +34,15 @@ pub use cause::Cause;
 pub use clock::{Clock, ClockDoubt, ClockSetting, ClockShift, LogTimeZone};
 pub use history::{Change, Doubt, Downtime, Host, Outcome, RoleKind};
 pub use incident::Incident;
+#[doc(hidden)]
+pub use intent::Intent;
+pub(crate) use signs::read_move;
 pub use observation::Observation;
 pub use pattern::MentionedNames;
 pub use read::LogKind;
 pub use timestamp::{DateFormat, Timestamp, parse_utc_offset};
 
+use errors::ErrorSamples;
 use file::LogFile;
 use room::Room;
 use servers::Series;
@@ -47,6 +55,7 @@ const MAX_INCIDENTS: usize = 1_000;
 pub struct LogSet {
     files: Vec<LogFile>,
     room: Room,
+    errors: ErrorSamples,
 }
 
 /// Statistics about one log file that was read.
@@ -102,6 +111,12 @@ pub struct LogDiagnosis {
     pub clock_doubts: Vec<(usize, ClockDoubt)>,
     /// The servers that have the name of their folder, because their translated logs state none.
     pub servers_named_by_folder: Vec<String>,
+    /// The text of the first error of each kind, whether or not it has a part in an incident.
+    #[doc(hidden)]
+    pub error_samples: Vec<String>,
+    /// The indexes of the error logs that begin before the previous one ends, so that a clock was wrong.
+    #[doc(hidden)]
+    pub overlapping_files: Vec<usize>,
 }
 
 impl LogDiagnosis {
@@ -140,7 +155,7 @@ impl LogSet {
     /// Reads a log like [`LogSet::read`]. Its path, with `/` between folders, shows which error logs are of
     /// one server: a log that was cycled does not name its own.
     pub fn read_named(&mut self, path: &str, text: &mut dyn BufRead) -> io::Result<LogSummary> {
-        let mut file = LogFile::read(text, self.files.len(), &mut self.room)?;
+        let mut file = LogFile::read(text, self.files.len(), &mut self.room, &mut self.errors)?;
         file.series = Series::of(path, self.files.len());
         file.folder = servers::folder_of_server(path);
         let summary = file.summary;
@@ -160,10 +175,12 @@ impl LogSet {
         file::name_only_group(&mut self.files);
         let files_after_gaps = servers::mark_gaps(&mut self.files);
         let mut servers = servers::identify(&mut self.files);
-        let mut diagnosis = LogDiagnosis { files_after_gaps, ..LogDiagnosis::default() };
+        let mut diagnosis = LogDiagnosis { files_after_gaps, error_samples: self.errors.texts, ..LogDiagnosis::default() };
+ let series = Vec::from_iter(self.files.iter().map(|file| file.series.clone()));
         let timelines = clock::build_timelines(self.files, &servers, &mut diagnosis);
         let mut reigns = Vec::new();
         for mut timeline in timelines {
+diagnosis.overlapping_files.extend(overlaps::resolve(&mut timeline.observations, &series));
             copies::merge(&mut timeline.observations, &mut servers);
             reigns.extend(history::take_incidents(&mut timeline.observations, &servers, &mut diagnosis));
             incident::add_incidents(&timeline, &mut diagnosis);

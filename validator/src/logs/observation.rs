@@ -8,7 +8,7 @@ use super::history::{Step, parse_silence};
 use super::pattern::MentionedNames;
 use super::read::{LogKind, LogRecord, first_bytes};
 use super::servers::ServerId;
-use super::signs::{CauseEvidence, Sighting};
+use super::signs::{CauseEvidence, STOP_REQUEST, Sighting};
 use super::timestamp::{self, Timestamp};
 
 /// The length of the text that is kept as proof. It reaches the reason of a change of state.
@@ -53,6 +53,8 @@ pub struct Observation {
     pub(super) server: Option<ServerId>,
     /// Whether that instance was last seen as a secondary.
     pub(super) is_on_secondary: bool,
+    /// The errors of a failed start, of which this record is the first.
+    pub(super) start_errors: Option<Arc<str>>,
 }
 
 impl Observation {
@@ -79,7 +81,7 @@ impl Observation {
             is_from_sql_server: sighting.is_from_sql_server,
             head: 0,
             server: None,
-            is_on_secondary: false,
+            is_on_secondary: false, start_errors: None,
         }
     }
 
@@ -102,6 +104,20 @@ impl Observation {
     /// Returns the cause that the record points to, however weakly.
     pub fn cause(&self) -> Option<Cause> {
         self.evidence.cause()
+    }
+
+    /// Returns the text of the record, and for a failed start also the errors that follow it.
+    #[doc(hidden)]
+    pub fn error_text(&self) -> &str {
+        self.start_errors.as_ref().unwrap_or(&self.text)
+    }
+
+    pub(super) fn is_failed_start(&self) -> bool {
+        self.cause() == Some(Cause::StartFailed)
+    }
+
+    pub(super) fn is_stop_request(&self) -> bool {
+        self.summary_template == STOP_REQUEST
     }
 
     /// Whether the record says that Windows shuts down, rather than only a service.

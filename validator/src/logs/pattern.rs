@@ -1,7 +1,10 @@
 //! Matches the text of a record against a pattern, and extracts the names in it.
 //!
 //! Only ASCII letters, digits and `(` are compared, without regard to case. Wrapped lines, typographic quotes
-//! and lost angle brackets therefore make no difference.
+//! and lost angle brackets therefore make no difference. Beside a name, the words of a pattern must be whole
+//! words of the text: the "to" in CONTOSO is none.
+
+use std::cell::OnceCell;
 
 use memchr::memmem::Finder;
 
@@ -9,6 +12,8 @@ use super::quotes::{leading_quoted_text, quoted_names};
 
 /// The length limit for a name that is extracted from a log message.
 const MAX_NAME_BYTES: usize = 128;
+/// The number of places at which one name is tried to end. It bounds the work for any text.
+const MAX_ENDS_OF_NAME: usize = 4;
 
 /// The names of the node, role, resource and peer that a log record mentions.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -33,6 +38,21 @@ enum Placeholder {
     AnyText,
 }
 
+impl Placeholder {
+    fn is_name(self) -> bool {
+        self != Placeholder::AnyText
+    }
+
+    /// Whether a text is a usual value. A role can have blanks in its name, but a node cannot.
+    fn is_plausible(self, text: &str) -> bool {
+        match self {
+            Placeholder::Node | Placeholder::TargetNodeOrAddress => text.split_whitespace().count() == 1,
+            Placeholder::Role | Placeholder::Resource => !text.trim().is_empty(),
+            Placeholder::AnyText => true,
+        }
+    }
+}
+
 /// A compiled pattern such as `Cluster node {node} was removed`. `{}` stands for any text.
 pub(super) struct MessagePattern {
     /// The literal parts of the pattern, each with the placeholder that follows it.
@@ -44,17 +64,23 @@ pub(super) struct MessagePattern {
 pub(super) struct NormalizedText<'a> {
     original: &'a str,
     normalized: Vec<u8>,
+    /// The offset in `original` of each normalized byte. Few texts match far enough to need it.
+    offsets: OnceCell<Vec<usize>>,
 }
 
 fn is_significant(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || byte == b'('
 }
 
+fn is_part_of_name(character: char) -> bool {
+ character.is_alphanumeric() || matches!(character, '-' | '_' | '$')
+}
+
 impl<'a> NormalizedText<'a> {
     pub(super) fn new(original: &'a str) -> NormalizedText<'a> {
         let mut normalized = original.as_bytes().to_ascii_lowercase();
         normalized.retain(|byte| is_significant(*byte));
-        NormalizedText { original, normalized }
+        NormalizedText { original, normalized, offsets: OnceCell::new() }
     }
 
     pub(super) fn original(&self) -> &'a str {
@@ -69,12 +95,26 @@ impl<'a> NormalizedText<'a> {
     /// Returns the original text between two positions of the normalized text, with the punctuation around
     /// it.
     fn between(&self, start: usize, end: usize) -> &'a str {
-        let offset = |position| {
-            let mut kept = self.original.bytes().enumerate().filter(|(_, byte)| is_significant(*byte));
-            kept.nth(position).map(|(offset, _)| offset)
-        };
-        let from = start.checked_sub(1).and_then(offset).map_or(0, |last| last + 1);
-        &self.original[from..offset(end).unwrap_or(self.original.len())]
+        let from = start.checked_sub(1).map_or(0, |last| self.offset(last) + 1);
+        &self.original[from..self.offset(end)]
+    }
+
+    fn offset(&self, position: usize) -> usize {
+        let bytes = self.original.as_bytes();
+        let offsets = self.offsets.get_or_init(|| (0..bytes.len()).filter(|at| is_significant(bytes[*at])).collect());
+        offsets.get(position).copied().unwrap_or(bytes.len())
+    }
+
+    fn begins_word(&self, start: usize) -> bool {
+        self.normalized[start] == b'(' || !self.original[..self.offset(start)].ends_with(is_part_of_name)
+    }
+
+    fn ends_word(&self, end: usize) -> bool {
+        self.normalized[end - 1] == b'(' || !self.rest(end).starts_with(is_part_of_name)
+    }
+
+    fn rest(&self, start: usize) -> &'a str {
+        self.between(start, self.normalized.len())
     }
 }
 
@@ -103,24 +143,47 @@ impl MessagePattern {
 
     /// Matches a log message against the pattern, and returns the names in its placeholders.
     pub(super) fn match_and_extract(&self, text: &NormalizedText<'_>) -> Option<MentionedNames> {
-        let ((first, placeholder), rest) = self.parts.split_first()?;
-        let mut position = first.find(&text.normalized)? + first.needle().len();
-        let (mut names, mut open) = (MentionedNames::default(), *placeholder);
-        for (literal, placeholder) in rest {
-            let start = position + literal.find(&text.normalized[position..])?;
+        let (first, _) = self.parts.first()?;
+        let start = first.find(&text.normalized)?;
+        let end = self.find_literal(0, text, start).next()? + first.needle().len();
+        // A line that was wrapped inside a name, or lost one, still tells of its event.
+        self.match_after(0, text, end, true).or_else(|| self.match_after(0, text, end, false))
+    }
+
+    /// Lists the places of a literal from a position on, without those inside a name.
+    fn find_literal(&self, part: usize, text: &NormalizedText<'_>, from: usize) -> impl Iterator<Item = usize> {
+        let (literal, next) = &self.parts[part];
+        let follows_name = part > 0 && self.parts[part - 1].1.is_some_and(Placeholder::is_name);
+        let precedes_name = next.is_some_and(Placeholder::is_name);
+        let find = move |from: usize| Some(from + literal.find(text.normalized.get(from..)?)?);
+        std::iter::successors(find(from), move |start| find(start + 1)).filter(move |start| {
+            (!follows_name || text.begins_word(*start)) && (!precedes_name || text.ends_word(start + literal.needle().len()))
+        })
+    }
+
+    /// Matches all that follows the literal of a part, which ends at `position`.
+    fn match_after(&self, part: usize, text: &NormalizedText<'_>, position: usize, needs_plausible_names: bool) -> Option<MentionedNames> {
+        let Some(open) = self.parts[part].1 else { return Some(MentionedNames::default()) };
+        let Some((next, _)) = self.parts.get(part + 1) else {
+            let tail = text.rest(position);
+            let name = leading_quoted_text(tail).or_else(|| in_parentheses(tail)).or_else(|| tail.split_whitespace().next());
+            let mut names = MentionedNames::default();
+            names.set_placeholder(Some(open), name.unwrap_or_default());
+            return Some(names);
+        };
+        // Most texts fail here, before anything is computed for their names.
+        next.find(&text.normalized[position..])?;
+        let quoted = leading_quoted_text(text.rest(position)).filter(|_| needs_plausible_names && open.is_name());
+        let quoted_length = quoted.map_or(0, |name| name.bytes().filter(|byte| is_significant(*byte)).count());
+        self.find_literal(part + 1, text, position + quoted_length).take(MAX_ENDS_OF_NAME).find_map(|start| {
             let gap = text.between(position, start);
-            names.set_placeholder(open, leading_quoted_text(gap).unwrap_or(gap));
-            (position, open) = (start + literal.needle().len(), *placeholder);
-        }
-        let tail = text.between(position, text.normalized.len());
-        names.set_placeholder(
-            open,
-            leading_quoted_text(tail)
-                .or_else(|| in_parentheses(tail))
-                .or_else(|| tail.split_whitespace().next())
-                .unwrap_or_default(),
-        );
-        Some(names)
+            if needs_plausible_names && quoted.is_none() && !open.is_plausible(gap) {
+                return None;
+            }
+            let mut names = self.match_after(part + 1, text, start + next.needle().len(), needs_plausible_names)?;
+            names.set_placeholder(Some(open), leading_quoted_text(gap).unwrap_or(gap));
+            Some(names)
+        })
     }
 
     pub(super) fn placeholder_count(&self) -> usize {

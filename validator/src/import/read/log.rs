@@ -194,8 +194,8 @@ impl ClusterLogParser<'_> {
             .take(2)
             .find(|at| ["[RCM] ", "[RHS] "].iter().any(|name| line[*at..].starts_with(name)))?;
         let message = &line[component + "[RCM] ".len()..];
-        if let Some(rest) = message.strip_prefix("move of group ") {
-            return self.record_move(rest, parse_line_timestamp(line)?, number);
+        if message.starts_with("move of group ") {
+            return self.record_move(message, parse_line_timestamp(line)?, number);
         }
         let (name, state) = if let Some(rest) = message.strip_prefix("TransitionToState(") {
             let (before, state) = rest.rsplit_once("-->")?;
@@ -279,21 +279,19 @@ impl ClusterLogParser<'_> {
         }
     }
 
-    /// Records a role move from a cluster.log message such as
-    /// `Sales from N1(1) to N2(2) of type MoveType::Manual is about to succeed`. Only the last move of a role
-    /// is kept.
+    /// Records a move that is about to succeed. Only the last move of a role is kept.
     fn record_move(&mut self, text: &str, at: DateTime, line: usize) -> Option<()> {
-        let (rest, kind) =
-            text.rsplit_once(" of type ").filter(|(_, kind)| kind.contains("about to succeed"))?;
-        let (rest, to) = rest.rsplit_once(" to ")?;
-        let (role, from) = rest.rsplit_once(" from ")?;
-        let [from, to] = [from, to].map(|node| node.split('(').next().unwrap_or(node).to_owned());
+        let (_, kind) = text.rsplit_once("MoveType").filter(|(_, kind)| kind.contains("about to succeed"))?;
+        let names = crate::logs::read_move(text)?;
+        let role = names.role?;
+        let from = names.node?;
+        let to = names.target_node_or_address?;
         self.moves.retain(|earlier| earlier.role != role);
         if self.moves.len() == MAX_ROLE_MOVES {
             self.moves.pop_front();
         }
         self.moves.push_back(RoleMove {
-            role: role.to_owned(),
+            role,
             from_node: from,
             to_node: to,
             is_caused_by_node_down: kind.contains("NodeDown"),

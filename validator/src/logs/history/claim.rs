@@ -267,6 +267,7 @@ impl Episode<'_> {
         let lacks_successor = !handover.has_arrived() && handover.outcome == Outcome::Moved;
         // The start after a crash may be on another node of a clustered instance.
         let node = handover.old.as_ref().and_then(|old| match (&old.host, old.kind) {
+            _ if sign.is_failed_start() => sign.logging_node.clone(),
             (Host::Named(node), RoleKind::Instance) => Some(node.clone()),
             _ => records[old.start.or(old.end)?].logging_node.clone(),
         });
@@ -297,6 +298,7 @@ impl Episode<'_> {
             add_view_of_cluster(&mut incident, other, latest_ms);
         }
         let mut seen = BTreeSet::from([incident.cause]);
+if incident.cause == Cause::StartFailed { seen.extend(Cause::OCCASIONS_OF_START); }
         incident.consequences.retain(|cause| seen.insert(*cause));
         let own = self.parts.iter().map(|(handover, _)| handover.to_change(records, incident.cause));
         let others = owner_changes(&of_cluster, incident.node.as_ref()).into_iter();

@@ -60,10 +60,27 @@ pub(super) fn find_cause(handover: &Handover, records: &Records, last_failure: O
     {
         finding = Finding::certain(AdminMove, order);
     }
+    let is_occasion = finding.cause.is_planned() || records[finding.sign].is_stop_request();
+    if is_occasion && let Some(failed) = failed_starts(handover, records) {
+        return failed;
+    }
     match ending {
         Some(ending) if finding.cause == AdminMove => finding.followed_by(ending.stop_after_move()),
         _ => finding,
     }
+}
+
+/// Finds the failed start that kept a clustered instance down after its stop, with the retries that ended alike.
+fn failed_starts(handover: &Handover, records: &Records) -> Option<Finding> {
+    let old = handover.old.as_ref().filter(|old| old.kind == RoleKind::Instance)?;
+    let end = old.end?;
+    let next_start = handover.new.as_ref().and_then(|new| new.start);
+    let mut failures = records.between(records.time(end), records.time(end) + MAX_MAINTENANCE_MS).filter(|(id, one)| {
+        one.is_failed_start() && one.server == Some(old.server) && next_start.is_none_or(|start| *id < start)
+    });
+    let (sign, first) = failures.next()?;
+    let retries = failures.filter(|(_, one)| one.text == first.text).map(|(id, _)| id);
+    Some(Finding { consequences: retries.collect(), ..Finding::certain(StartFailed, sign) })
 }
 
 /// Whether a record is a user's order that began the handover. A user who fails a group over after its primary

@@ -13,6 +13,8 @@ use crate::logs::timestamp::{DateFormat, Timestamp};
 
 /// The time after the head of a log within which a start shows itself.
 pub(super) const MAX_START_MS: i64 = 300_000;
+/// The time for which upgrade scripts may run before one of them ends a start.
+const MAX_FAILING_START_MS: i64 = 3_600_000;
 /// The time after the head of a log within which it says that it was cycled.
 const MAX_CYCLE_MS: i64 = 10_000;
 
@@ -106,7 +108,7 @@ pub(super) fn find(records: &Records, servers: &[Server]) -> Vec<Start> {
                 let node = if is_clustered { record.logging_node.clone() } else { None };
                 let has_moved =
                     node.as_ref().zip(process.node.as_ref()).is_some_and(|(a, b)| !a.eq_ignore_ascii_case(b));
-                if has_moved || process.has_ended || shows_start(records, id) {
+                if has_moved || process.has_ended || shows_start(records, id) || fails(records, id) {
                     let would_show_stop = record.step == Some(Step::Head) && !servers[server].is_translated;
                     starts.push(Start {
                         head: id,
@@ -143,8 +145,17 @@ pub(super) fn find(records: &Records, servers: &[Server]) -> Vec<Start> {
 fn after_head(records: &Records, head: RecordId) -> impl Iterator<Item = (RecordId, &Observation)> + Clone {
     let first = &records[head];
     let near = records.between(first.millis(), first.millis() + MAX_START_MS);
-    let own = near.filter(move |(id, one)| *id != head && one.server == first.server);
+    // The last lines of the previous file can have the time of the head.
+    let follows = move |id: RecordId, one: &Observation| id > head || (id < head && one.file_index == first.file_index);
+    let own = near.filter(move |(id, one)| follows(*id, one) && one.server == first.server);
     own.take_while(|(_, one)| !matches!(one.step, Some(Step::Head | Step::HeadAfterGap | Step::Stops)))
+}
+
+/// Whether the log that begins with a head ends with a failed start.
+pub(super) fn fails(records: &Records, head: RecordId) -> bool {
+    let first = &records[head];
+    let mut near = records.between(first.millis(), first.millis() + MAX_FAILING_START_MS);
+    near.any(|(_, one)| one.is_failed_start() && one.file_index == first.file_index && one.head == first.head)
 }
 
 fn shows_start(records: &Records, head: RecordId) -> bool {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::records::{RecordId, Records};
-use super::{Host, RoleKind, Step};
+use super::{Host, RoleKind, Step, starts};
 use crate::logs::incident::MAX_RECORD_GAP_MS;
 use crate::logs::observation::Observation;
 use crate::logs::servers::{PerServer, Server, ServerId};
@@ -86,7 +86,7 @@ impl Reader<'_> {
             (Some(Step::Stops), _) => self.end_all(server, id),
             (Some(Step::Starts { .. }), _) => {
                 self.end_all(server, id);
-                self.begin_instance(record, server, Some(id));
+if !starts::fails(records, id) { self.begin_instance(record, server, Some(id)); }
             }
             (Some(Step::Head | Step::HeadAfterGap), _) => self.begin_instance(record, server, None),
             (Some(step), Some(group)) => self.read_replica(records, id, server, step, group),

@@ -68,8 +68,27 @@ fn event_id_from_instance_id(instance_id: u32) -> u32 {
     instance_id & 0xffff
 }
 
+/// The part of SQL Server that wrote a record of its error log.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(super) enum RecordSource {
+    Session(u32),
+    Logon,
+    #[default]
+    Other,
+}
+
+impl RecordSource {
+    fn from_name(name: &str) -> RecordSource {
+        match name.strip_prefix("spid").and_then(|id| id.trim_end_matches('s').parse().ok()) {
+            Some(id) => RecordSource::Session(id),
+            None if name == "Logon" => RecordSource::Logon,
+            None => RecordSource::Other,
+        }
+    }
+}
+
 /// One entry of a log, with its wrapped lines joined.
-#[derive(Debug, Default)]
+#[derive(Debug, Clone, Default)]
 pub(super) struct LogRecord {
     /// The kind of log, as recognized from the start of the record's first line. `None` for a message pasted
     /// alone, or somebody's remark.
@@ -84,6 +103,7 @@ pub(super) struct LogRecord {
     pub(super) is_error: Option<bool>,
     pub(super) event_id: Option<u32>,
     pub(super) provider: EventProvider,
+    pub(super) source: RecordSource,
     pub(super) computer: Option<String>,
     /// The instance of SQL Server that wrote the record, if the record names it.
     pub(super) instance: Option<String>,

@@ -1,7 +1,7 @@
 //! Recognizes a line that begins a record: of cluster.log, of SQL Server's error log, or of a table of
 //! events.
 
-use super::{EventProvider, LogKind, LogRecord, event_id_from_instance_id};
+use super::{EventProvider, LogKind, LogRecord, RecordSource, event_id_from_instance_id};
 use crate::logs::timestamp::Timestamp;
 
 /// The number of bytes at the start of a line within which a timestamp must begin. Search tools put a file
@@ -59,6 +59,7 @@ pub(super) fn parse_record_start(text: &str, line: usize) -> Option<LogRecord> {
         rest
     } else if is_sql_session_id(first) || time.is_some() && is_sql_source(first) {
         record.kind = Some(LogKind::SqlErrorLog);
+        record.source = RecordSource::from_name(first);
         after_first
     } else if let Some(message) = after_translated_source(text) {
         record.kind = Some(LogKind::SqlErrorLog);

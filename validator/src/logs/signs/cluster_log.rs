@@ -5,15 +5,17 @@ use super::{LogSignature, log_signature};
 use crate::logs::cause::Cause::*;
 use crate::logs::history::Step;
 
+/// The line in which the cluster moves a role, for any reason.
+pub(super) const MOVE: &str = "move of group {role} from {node} to {peer} of type";
+
 #[rustfmt::skip]
 pub(super) const CLUSTER_LOG_SIGNATURES: &[LogSignature] = &[
-    log_signature(ProvenCause(AdminMove), "{role} moves from {node} to {peer}, as ordered",
-        &["move of group {role} from {node} to {peer} of type MoveType::Manual", "move of group {role} from {node} to {peer} of type MoveType::Drain"])
-        .with_required_pattern("of type MoveType").with_step(Step::Moves),
+    log_signature(ProvenCause(AdminMove), "{role} moves from {node} to {peer}, as ordered", &[MOVE]).with_required_pattern("of type MoveType::Manual").with_step(Step::Moves),
+    log_signature(ProvenCause(AdminMove), "{role} moves from {node} to {peer}, as ordered", &[MOVE]).with_required_pattern("of type MoveType::Drain").with_step(Step::Moves),
     log_signature(ProvenCause(AdminMove), "a node is drained", &["MoveType::Drain"]),
     log_signature(ProvenCause(AdminMove), "a move of {role} is ordered", &["MoveGroup: (Group:{role} Dest: {} MoveType::Manual"]),
     log_signature(ProvenCause(AdminMove), "a move is ordered", &["MoveType::Manual"]),
-    log_signature(UnexplainedFailure, "{role} moves from {node} to {peer}", &["move of group {role} from {node} to {peer} of type MoveType"]).with_required_pattern("of type MoveType").with_step(Step::Moves),
+    log_signature(UnexplainedFailure, "{role} moves from {node} to {peer}", &[MOVE]).with_required_pattern("of type MoveType").with_step(Step::Moves),
     log_signature(HarmlessMessage, "", &["RcmApi::MoveGroup {} MoveType"]),
     // Windows Server 2008 R2 logs no type of move.
     log_signature(ProvenCause(AdminMove), "a move is ordered", &["RcmApi::MoveGroup"]),

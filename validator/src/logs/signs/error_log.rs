@@ -7,6 +7,9 @@ use super::{LogSignature, log_signature};
 use crate::logs::cause::Cause::*;
 use crate::logs::history::Step;
 
+pub(in crate::logs) const STOP_REQUEST: &str = "SQL Server is told to stop{on}";
+pub(super) const FAILED_START: &str = "SQL Server fails to start{on}";
+
 #[rustfmt::skip]
 pub(super) const ERROR_LOG_SIGNATURES: &[LogSignature] = &[
     log_signature(ProvenCause(AdminMove), "a user fails {role} over to {local}", &["because of a user initiated failover"]).with_step(Step::Waits),
@@ -16,8 +19,12 @@ pub(super) const ERROR_LOG_SIGNATURES: &[LogSignature] = &[
 
     log_signature(ProvenCause(NodeStopped), "Windows shuts down{on}, and stops SQL Server", &["SQL Server is terminating because of a system shutdown"])
         .with_event_ids(&[17147]).with_step(Step::Stops),
-    log_signature(ProvenCause(SqlStopped), "SQL Server is told to stop{on}", &["SQL Server is terminating in response to", "Server shut down by request"])
+    log_signature(ProvenCause(SqlStopped), STOP_REQUEST, &["SQL Server is terminating in response to", "Server shut down by request"])
         .with_event_ids(&[17148]).with_step(Step::Stops),
+    log_signature(ProvenCause(StartFailed), FAILED_START,
+        &["Could not create tempdb", "Script level upgrade for database 'master' failed", "Cannot recover the master database",
+          "Could not start the network library", "to obtain configuration information at startup", "initerrlog: Could not open error log file"])
+        .with_event_ids(&[912, 1814, 3417, 17051, 17058, 17113, 17120, 17826]).with_step(Step::Stops),
     // The same words end the messages about a single session, which SQL Server may survive.
     log_signature(EarlyWarning(Crashed), "a session of SQL Server has a fatal exception{on}", &["generated fatal exception", "generated a fatal exception"]),
     log_signature(HarmlessMessage, "", &["SQL Server is terminating this process", "SQL Server is terminating this session"]),

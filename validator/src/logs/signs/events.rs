@@ -59,6 +59,7 @@ pub(super) const EVENT_SIGNATURES: &[LogSignature] = &[
 
     log_signature(ProvenCause(SqlStopped), "the SQL Server service ends unexpectedly{on}",
         &["service terminated unexpectedly", "service terminated with"]).with_event_ids(&[7024, 7031, 7034]).with_required_pattern("SQL Server ("),
+    log_signature(ProvenCause(StartFailed), "the SQL Server service fails to start{on}", &["SQL Server ({} service failed to start"]),
     log_signature(TimelineContext, "the SQL Server service has stopped", &["service entered the stopped state"]).with_required_pattern("SQL Server ("),
 
     log_signature(ProvenCause(AddressConflict), "another computer has the address of {resource}",

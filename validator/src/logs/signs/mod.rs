@@ -16,6 +16,7 @@ use super::history::Step;
 use super::pattern::{MentionedNames, MessagePattern, NormalizedText, clean_name};
 use super::quotes::{leading_quoted_text, quoted_names};
 use super::read::{EventProvider, LogKind, LogRecord};
+pub(super) use error_log::STOP_REQUEST;
 pub(super) use replica_state::{StateChange, is_cut_state_change};
 
 /// The length that a message pattern needs to match text that has no log line prefix, such as a timestamp. A
@@ -193,6 +194,23 @@ pub(super) fn recognize(record: &LogRecord) -> Option<Sighting> {
     find_signature(record).or_else(|| resource_error::recognize_resource_error(record))
 }
 
+/// Returns the meaning of the first error of a failed start, whatever its text is.
+pub(super) fn failed_start() -> Sighting {
+    Sighting {
+        evidence: CauseEvidence::ProvenCause(Cause::StartFailed),
+        step: Some(Step::Stops),
+        summary_template: error_log::FAILED_START,
+        names: MentionedNames::default(),
+        is_from_sql_server: true,
+    }
+}
+
+/// Reads the role and the two nodes of a move in cluster.log.
+pub(crate) fn read_move(message: &str) -> Option<MentionedNames> {
+    static PATTERN: LazyLock<MessagePattern> = LazyLock::new(|| MessagePattern::new(cluster_log::MOVE));
+    PATTERN.match_and_extract(&NormalizedText::new(message))
+}
+
 /// Finds the known message that a log record matches, and extracts the names in the record.
 fn find_signature(record: &LogRecord) -> Option<Sighting> {
     let text = NormalizedText::new(&record.text);
@@ -253,4 +271,49 @@ fn is_cluster_event(record: &LogRecord) -> bool {
 fn parse_reporting_resource_name(text: &str) -> Option<String> {
     let rest = text.strip_prefix("[RES]")?;
     leading_quoted_text(&rest[rest.find(['<', ':'])?..]).and_then(clean_name)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn assert_name_is_returned(pattern: &str, name: &str, quote: &str) {
+        let mut text = pattern.replace("{}", "1");
+        let mut fill = |placeholder: &str| {
+            text = text.replace(placeholder, &format!("{quote}{name}{quote}"));
+            pattern.contains(placeholder).then(|| name.to_owned())
+        };
+        let names = MentionedNames {
+            node: fill("{node}"),
+            role: fill("{role}"),
+            resource: fill("{resource}"),
+            target_node_or_address: fill("{peer}"),
+        };
+        assert_eq!(MessagePattern::new(pattern).match_and_extract(&NormalizedText::new(&text)), Some(names), "{text}");
+    }
+
+    #[test]
+    fn each_pattern_gives_back_names_that_contain_its_own_words() {
+        for pattern in COMPILED_SIGNATURES.iter().flat_map(|compiled| compiled.sign.patterns) {
+            for literal in pattern.split(['{', '}']).step_by(2) {
+                let words = Vec::from_iter(literal.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()));
+                let joined = ["", "-", "_"].map(|separator| words.join(separator));
+                for part in joined.iter().map(String::as_str).chain(words.iter().copied()) {
+                    for name in [format!("CON{part}SO"), format!("A-{part}-1"), format!("{part}1"), format!("Ä{part}")] {
+                        assert_name_is_returned(pattern, &name, "");
+                    }
+                }
+                assert_name_is_returned(pattern, &format!("A {} B", words.join(" ")), "'");
+            }
+        }
+    }
+
+    #[test]
+    fn a_role_without_quotes_can_have_the_words_of_a_move() {
+        for role in ["Copy from Web to Shop", "from", "SQL Server (TO)"] {
+            let names = read_move(&format!("move of group {role} from TO(1) to FROM(2) of type MoveType::Manual")).unwrap();
+            let read = [names.role, names.node, names.target_node_or_address].map(Option::unwrap);
+            assert_eq!(read, [role, "TO", "FROM"]);
+        }
+    }
 }
